@@ -8,13 +8,16 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 const alias = { '@shared': here('./src-shared') }
 
 /**
- * Loads node:http without its WebSocket client. An `import` evaluates all exports of a built-in module, and this one takes longer than the start of a
- * small program.
+ * Loads node:http without its WebSocket client. An `import` evaluates all exports of a built-in module, and this one
+ * takes longer than the start of a small program.
  */
 const quickHttp = {
   name: 'quick-http',
   renderChunk: (code: string): string =>
-    code.replace(/^import \{([^}]*)\} from "node:http";$/m, (_, names: string) => `const {${names.replaceAll(' as ', ': ')}} = process.getBuiltinModule("node:http");`),
+    code.replace(
+      /^import \{([^}]*)\} from "node:http";$/m,
+      (_, names: string) => `const {${names.replaceAll(' as ', ': ')}} = process.getBuiltinModule("node:http");`,
+    ),
 }
 
 export default defineConfig({
@@ -63,7 +66,11 @@ export default defineConfig({
     root: 'src-renderer',
     publicDir: false,
     resolve: { alias },
-    define: { __VUE_OPTIONS_API__: 'false', __VUE_PROD_DEVTOOLS__: 'false', __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false' },
+    define: {
+      __VUE_OPTIONS_API__: 'false',
+      __VUE_PROD_DEVTOOLS__: 'false',
+      __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'false',
+    },
     plugins: [vue()],
     build: {
       outDir: 'out/renderer',
@@ -72,7 +79,10 @@ export default defineConfig({
       assetsInlineLimit: 0, // the content policy forbids fonts in a style sheet
       rolldownOptions: {
         input: here('src-renderer/index.html'),
-        output: { assetFileNames: ({ names }) => (names[0]?.endsWith('.woff2') ? 'fonts/[name][extname]' : 'assets/[name]-[hash][extname]') }, // a PDF finds its font by name
+        output: {
+          assetFileNames: ({ names }) =>
+            names[0]?.endsWith('.woff2') ? 'fonts/[name][extname]' : 'assets/[name]-[hash][extname]',
+        }, // a PDF finds its font by name
       },
     },
   },

@@ -25,9 +25,13 @@ import { systems } from './stores/systems'
 
 useKeys()
 
-const components = Object.entries(import.meta.glob<Component>('./screens/*/*Screen.vue', { eager: true, import: 'default' }))
+const components = Object.entries(
+  import.meta.glob<Component>('./screens/*/*Screen.vue', { eager: true, import: 'default' }),
+)
 /** For the screen `home`, this is `HomeScreen.vue` in any folder of `screens`. */
-const component = computed(() => components.find(([path]) => path.toLowerCase().endsWith(`/${navigation.screen}screen.vue`.toLowerCase()))![1])
+const component = computed(
+  () => components.find(([path]) => path.toLowerCase().endsWith(`/${navigation.screen}screen.vue`.toLowerCase()))![1],
+)
 
 const unsubscribe: (() => void)[] = []
 onMounted(() => unsubscribe.push(engine.watchEngine(), live.watchFrames(), comparison.watchProgress()))
@@ -57,7 +61,10 @@ watch(
   },
 )
 
-/** Opens the result of a completed run if it was being watched. The result of a run that was stopped doesn't open by itself. */
+/**
+ * Opens the result of a completed run if it was being watched. The result of a run that was stopped doesn't open by
+ * itself.
+ */
 watch(
   () => live.frame?.ended,
   (ended) => {
@@ -65,7 +72,8 @@ watch(
     void runs.load()
     const ofRepeat = live.frame.repeat
     if (ofRepeat && !ofRepeat.isOver) return
-    if (ended.end === 'COMPLETED' && navigation.screen === (live.isDrill ? 'drills' : 'live')) void (ofRepeat ? repeat.open(ofRepeat.repeat) : result.open(live.frame.run))
+    if (ended.end === 'COMPLETED' && navigation.screen === (live.isDrill ? 'drills' : 'live'))
+      void (ofRepeat ? repeat.open(ofRepeat.repeat) : result.open(live.frame.run))
   },
 )
 </script>

@@ -22,7 +22,8 @@ export function useKeys(): void {
       navigation.isPaletteOpen = true
       return
     }
-    if (event.target instanceof HTMLElement && event.target.matches('input, textarea, select, [contenteditable]')) return
+    if (event.target instanceof HTMLElement && event.target.matches('input, textarea, select, [contenteditable]'))
+      return
     const action = actionOf(event)
     if (!action) return
     event.preventDefault()
@@ -31,7 +32,11 @@ export function useKeys(): void {
 
   /** Runs the plan also from the text editor, which would insert a line otherwise. */
   function pressInEditor(event: KeyboardEvent): void {
-    const isRun = (event.ctrlKey || event.metaKey) && event.key === 'Enter' && event.target instanceof HTMLElement && event.target.closest('.cm-editor') !== null
+    const isRun =
+      (event.ctrlKey || event.metaKey) &&
+      event.key === 'Enter' &&
+      event.target instanceof HTMLElement &&
+      event.target.closest('.cm-editor') !== null
     if (!isRun) return
     event.preventDefault()
     event.stopPropagation()
@@ -48,7 +53,8 @@ export function useKeys(): void {
     }
     if (event.key === '?') return () => (navigation.isHelpOpen = true)
     const isResult = navigation.screen === 'result' || navigation.screen === 'sideBySide'
-    if (event.key === 'Escape' && isResult && document.querySelector('[role="menu"], [role="dialog"]') === null) return () => timeView.reset()
+    if (event.key === 'Escape' && isResult && document.querySelector('[role="menu"], [role="dialog"]') === null)
+      return () => timeView.reset()
     return null
   }
 

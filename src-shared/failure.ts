@@ -47,7 +47,9 @@ export function writingTo<T>(dir: string, write: () => T, kept = ''): T {
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error
     const isMissing = 'code' in error && error.code === 'ENOENT'
-    const remedy = isMissing ? 'Create the folder first, or choose another one.' : 'Choose a folder that you may write to, and that has free space.'
+    const remedy = isMissing
+      ? 'Create the folder first, or choose another one.'
+      : 'Choose a folder that you may write to, and that has free space.'
     throw new FaultlineError('missing', `Could not write to ${dir}: ${error.message}`, `${remedy} ${kept}`.trimEnd())
   }
 }

@@ -1,4 +1,7 @@
-/** Raft settings of the nodes of a cluster. The plan defines them, the engine passes them on, and each node applies them. */
+/**
+ * Raft settings of the nodes of a cluster. The plan defines them, the engine passes them on, and each node applies
+ * them.
+ */
 
 /**
  * How timers adapt.
@@ -8,14 +11,15 @@
  *   never above `ceilingMs`.
  */
 export type TimerSettings =
-  | { kind: 'fixed' }
-  | { kind: 'backoff'; maxProbeMs: number }
-  | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
+  { kind: 'fixed' } | { kind: 'backoff'; maxProbeMs: number } | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
 
 export interface SnapshotSettings {
   /** Entries applied since the last snapshot after which a new one is taken; null = their number does not matter. */
   entries: number | null
-  /** Age of the last snapshot after which a new one is taken, if entries were applied since; null = its age does not matter. */
+  /**
+   * Age of the last snapshot after which a new one is taken, if entries were applied since; null = its age does not
+   * matter.
+   */
   ageMs: number | null
   /** Entries before the snapshot that stay in the log, for followers that lag a little. */
   keptEntries: number

@@ -1,4 +1,7 @@
-/** Decodes text files as people save them: in UTF-8, with or without a byte order mark, in UTF-16, or in an old encoding of Windows. */
+/**
+ * Decodes text files as people save them: in UTF-8, with or without a byte order mark, in UTF-16, or in an old encoding
+ * of Windows.
+ */
 
 /** Returns the value of a JSON text; null if it isn't JSON. */
 export function jsonOf(text: string): unknown {
@@ -25,13 +28,21 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   return { text: text.includes('\n') ? text : text.replaceAll('\r', '\n') } // line ends of the classic Mac OS
 }
 
-/** Determines the encoding by the first bytes of a file: a byte order mark, or the zero byte in the first character of UTF-16. */
-export function encodingOf(start: Uint8Array): { name: 'utf-8' | 'utf-16le' | 'utf-16be' } | { problem: string; remedy: string | null } {
+/**
+ * Determines the encoding by the first bytes of a file: a byte order mark, or the zero byte in the first character of
+ * UTF-16.
+ */
+export function encodingOf(
+  start: Uint8Array,
+): { name: 'utf-8' | 'utf-16le' | 'utf-16be' } | { problem: string; remedy: string | null } {
   const [first, second] = start
-  if (first === 0x1f && second === 0x8b) return { problem: 'is compressed', remedy: 'Unpack it first, for example with gunzip.' }
+  if (first === 0x1f && second === 0x8b)
+    return { problem: 'is compressed', remedy: 'Unpack it first, for example with gunzip.' }
   if (first === 0x50 && second === 0x4b) return { problem: 'is a ZIP archive', remedy: 'Unpack it first.' }
-  if ((first === 0xff && second === 0xfe) || (start.length > 1 && first !== 0 && second === 0)) return { name: 'utf-16le' }
-  if ((first === 0xfe && second === 0xff) || (start.length > 1 && first === 0 && second !== 0)) return { name: 'utf-16be' }
+  if ((first === 0xff && second === 0xfe) || (start.length > 1 && first !== 0 && second === 0))
+    return { name: 'utf-16le' }
+  if ((first === 0xfe && second === 0xff) || (start.length > 1 && first === 0 && second !== 0))
+    return { name: 'utf-16be' }
   return { name: 'utf-8' }
 }
 
@@ -44,14 +55,25 @@ function decoded(bytes: Uint8Array, encoding: string): string | null {
 }
 
 /** Punctuation of Windows-1252 below 0xA0. */
-const PUNCTUATION: Readonly<Record<number, string>> = { 0x80: '€', 0x84: '„', 0x85: '…', 0x91: '‘', 0x92: '’', 0x93: '“', 0x94: '”', 0x95: '•', 0x96: '–', 0x97: '—' }
+const PUNCTUATION: Readonly<Record<number, string>> = {
+  0x80: '€',
+  0x84: '„',
+  0x85: '…',
+  0x91: '‘',
+  0x92: '’',
+  0x93: '“',
+  0x94: '”',
+  0x95: '•',
+  0x96: '–',
+  0x97: '—',
+}
 
 /** Characters above 0xA0 that are the same in the encodings of Windows for western and central Europe. */
 const COMMON = new Set('\u00A0¤¦§¨©«¬®°±´µ¶·¸»ÁÂÄÇÉËÍÎÓÔÖ×ÚÜÝßáâäçéëíîóôö÷úüý')
 
 /**
- * Decodes Windows-1252, but only if no other common encoding is possible. The file doesn't say which one it has, and a wrong one
- * would silently change letters. In other alphabets, words consist mostly of bytes above 0x7F.
+ * Decodes Windows-1252, but only if no other common encoding is possible. The file doesn't say which one it has, and a
+ * wrong one would silently change letters. In other alphabets, words consist mostly of bytes above 0x7F.
  *
  * @returns null if the text could have another encoding
  */

@@ -6,6 +6,9 @@ import { root } from '../src-main/setup/places.mjs'
 
 it.concurrent.each(['format:check', 'lint', 'typecheck'])('npm run %s', { timeout: 1_800_000 }, async (script) => {
   const run = promisify(execFile)('npm', ['run', '-s', script], { cwd: root })
-  const failure = await run.then(() => '', ({ stdout, stderr }: { stdout: string; stderr: string }) => `failed:\n${stdout}${stderr}`)
+  const failure = await run.then(
+    () => '',
+    ({ stdout, stderr }: { stdout: string; stderr: string }) => `failed:\n${stdout}${stderr}`,
+  )
   expect(failure).toBe('')
 })

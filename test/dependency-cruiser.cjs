@@ -7,9 +7,25 @@ const path = require('node:path')
 const root = process.env.FAULTLINE_LINT_ROOT ?? path.resolve(__dirname, '..')
 
 /** Modules of src-main, lowest layer first. Modules in one layer don't import each other. */
-const mainLayers = [['raft'], ['node', 'workload', 'janitor', 'burner', 'setup'], ['store', 'report', 'export'], ['analysis'], ['sim'], ['engine'], ['cli', 'app']]
+const mainLayers = [
+  ['raft'],
+  ['node', 'workload', 'janitor', 'burner', 'setup'],
+  ['store', 'report', 'export'],
+  ['analysis'],
+  ['sim'],
+  ['engine'],
+  ['cli', 'app'],
+]
 
-const engineLayers = [['processes'], ['probes'], ['cluster'], ['systems'], ['faults', 'telemetry'], ['run'], ['scenarios', 'comparison', 'elsewhere', 'repeat', 'drills']]
+const engineLayers = [
+  ['processes'],
+  ['probes'],
+  ['cluster'],
+  ['systems'],
+  ['faults', 'telemetry'],
+  ['run'],
+  ['scenarios', 'comparison', 'elsewhere', 'repeat', 'drills'],
+]
 const analysisLayers = [['diagnosis', 'comparison'], ['judge']]
 
 /** The only file of the simulator that imports the judge. */
@@ -20,14 +36,28 @@ const libraries = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', '
 /** @param {string} name @param {string} comment @param {object} from @param {object} to */
 const forbid = (name, comment, from, to) => ({ name, severity: 'error', comment, from, to })
 
-/** One rule per module: it imports nothing from its own layer or a higher one. @param {string} folder @param {string[][]} layers */
+/**
+ * One rule per module: it imports nothing from its own layer or a higher one.
+ * @param {string} folder
+ * @param {string[][]} layers
+ */
 function noImportUpwards(folder, layers) {
   return layers.flatMap((modules, layer) =>
     modules.flatMap((module) => {
-      const others = layers.slice(layer).flat().filter((other) => other !== module)
+      const others = layers
+        .slice(layer)
+        .flat()
+        .filter((other) => other !== module)
       if (others.length === 0) return []
       const to = { path: others.map((other) => `^${folder}/${other}/`) }
-      return [forbid(`no-import-upwards-from-${module}`, `${module} imports only from lower layers`, { path: `^${folder}/${module}/` }, to)]
+      return [
+        forbid(
+          `no-import-upwards-from-${module}`,
+          `${module} imports only from lower layers`,
+          { path: `^${folder}/${module}/` },
+          to,
+        ),
+      ]
     }),
   )
 }
@@ -37,7 +67,12 @@ module.exports = {
     ...noImportUpwards('src-main', mainLayers),
     ...noImportUpwards('src-main/engine', engineLayers),
     ...noImportUpwards('src-main/analysis', analysisLayers),
-    forbid('report-reads-no-records', 'the report reads the judged result only', { path: '^src-main/report/' }, { path: '^src-main/' , pathNot: '^src-main/report/' }),
+    forbid(
+      'report-reads-no-records',
+      'the report reads the judged result only',
+      { path: '^src-main/report/' },
+      { path: '^src-main/', pathNot: '^src-main/report/' },
+    ),
     forbid(
       'diagnosis-reads-observations-only',
       'the diagnosis sees what an operator could see: no plan, no fault and no event of the engine, not even as a type',
@@ -48,35 +83,85 @@ module.exports = {
       'sim-runs-nodes-without-http',
       'the simulator runs everything of a node that is behind its HTTP server, and nothing of its process',
       { path: '^src-main/sim/' },
-      { path: ['^src-main/(workload|janitor|setup)/', '^src-main/node/(http/|(main|node|log|reports|metrics|traces)\\.ts$)'] },
+      {
+        path: [
+          '^src-main/(workload|janitor|setup)/',
+          '^src-main/node/(http/|(main|node|log|reports|metrics|traces)\\.ts$)',
+        ],
+      },
     ),
-    forbid('sim-without-engine', 'the simulator needs no engine', { path: '^src-main/sim/' }, { path: '^src-main/(engine|store|report)/' }),
-    forbid('sim-judge-in-one-file', 'one file connects the simulator to the judge', { path: '^src-main/sim/', pathNot: simulatorJudge }, { path: '^src-main/analysis/' }),
+    forbid(
+      'sim-without-engine',
+      'the simulator needs no engine',
+      { path: '^src-main/sim/' },
+      { path: '^src-main/(engine|store|report)/' },
+    ),
+    forbid(
+      'sim-judge-in-one-file',
+      'one file connects the simulator to the judge',
+      { path: '^src-main/sim/', pathNot: simulatorJudge },
+      { path: '^src-main/analysis/' },
+    ),
     forbid(
       'sim-without-node',
       'only the runner uses threads; simulated code reads no clock and no file, and files.ts only the names of flags and folders',
       { path: '^src-main/sim/', pathNot: '^src-main/sim/(runner|worker|files)\\.ts$' },
       { dependencyTypes: ['core'] },
     ),
-    forbid('shared-is-the-lowest-layer', 'src-shared imports nothing from the other parts', { path: '^src-shared/' }, { path: '^src-(main|renderer)/' }),
-    forbid('main-without-renderer', 'src-main imports nothing from the renderer', { path: '^src-main/' }, { path: '^src-renderer/' }),
-    forbid('renderer-without-main', 'the renderer imports only itself and src-shared', { path: '^src-renderer/' }, { path: '^src-main/' }),
-    forbid('renderer-without-node', 'the renderer is sandboxed', { path: '^src-renderer/' }, { dependencyTypes: ['core'] }),
+    forbid(
+      'shared-is-the-lowest-layer',
+      'src-shared imports nothing from the other parts',
+      { path: '^src-shared/' },
+      { path: '^src-(main|renderer)/' },
+    ),
+    forbid(
+      'main-without-renderer',
+      'src-main imports nothing from the renderer',
+      { path: '^src-main/' },
+      { path: '^src-renderer/' },
+    ),
+    forbid(
+      'renderer-without-main',
+      'the renderer imports only itself and src-shared',
+      { path: '^src-renderer/' },
+      { path: '^src-main/' },
+    ),
+    forbid(
+      'renderer-without-node',
+      'the renderer is sandboxed',
+      { path: '^src-renderer/' },
+      { dependencyTypes: ['core'] },
+    ),
     forbid(
       'renderer-without-main-libraries',
       'the renderer is sandboxed',
       { path: '^src-renderer/' },
       { path: 'node_modules/(better-sqlite3|prom-client|toxiproxy-node-client)/' },
     ),
-    forbid('pure-without-node', 'src-shared and the Raft core are pure', { path: ['^src-shared/', '^src-main/raft/'] }, { dependencyTypes: ['core'] }),
+    forbid(
+      'pure-without-node',
+      'src-shared and the Raft core are pure',
+      { path: ['^src-shared/', '^src-main/raft/'] },
+      { dependencyTypes: ['core'] },
+    ),
     forbid(
       'shared-uses-pure-libraries',
       'src-shared uses only libraries without side effects',
       { path: '^src-shared/' },
       { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js)/' },
     ),
-    forbid('core-without-libraries', 'the Raft core uses no library', { path: '^src-main/raft/' }, { dependencyTypes: libraries }),
-    forbid('electron-only-in-app', 'only src-main/app uses Electron', { pathNot: '^src-main/app/' }, { path: ['node_modules/electron/', '^electron$'] }),
+    forbid(
+      'core-without-libraries',
+      'the Raft core uses no library',
+      { path: '^src-main/raft/' },
+      { dependencyTypes: libraries },
+    ),
+    forbid(
+      'electron-only-in-app',
+      'only src-main/app uses Electron',
+      { pathNot: '^src-main/app/' },
+      { path: ['node_modules/electron/', '^electron$'] },
+    ),
     forbid(
       'sqlite-only-in-store',
       'only the store opens the database; the janitor uses SQLite for lock files, which the kernel releases when a process dies',
@@ -85,13 +170,21 @@ module.exports = {
     ),
     forbid('no-tests-in-the-app', 'the app imports nothing from the tests', { path: '^src-' }, { path: '^test/' }),
     forbid('no-cycles', 'import cycles hide the layers', {}, { circular: true }),
-    forbid('resolvable', 'the other rules can not check an import that does not resolve', {}, { couldNotResolve: true }),
+    forbid(
+      'resolvable',
+      'the other rules can not check an import that does not resolve',
+      {},
+      { couldNotResolve: true },
+    ),
   ],
   options: {
     baseDir: root,
     tsPreCompilationDeps: true, // type-only imports count too
     tsConfig: { fileName: path.join(root, 'tsconfig.json') },
     doNotFollow: { path: 'node_modules' },
-    enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'require', 'node', 'default', 'types'] },
+    enhancedResolveOptions: {
+      exportsFields: ['exports'],
+      conditionNames: ['import', 'require', 'node', 'default', 'types'],
+    },
   },
 }

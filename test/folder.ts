@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, onTestFinished, TestRunner } from 'vitest'
 
-/** Creates an empty folder. It is removed after the test, or after all tests of the file if it was created outside a test. */
+/**
+ * Creates an empty folder. It is removed after the test, or after all tests of the file if it was created outside a
+ * test.
+ */
 export function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
   const remove = (): void => rmSync(folder, { recursive: true, force: true })

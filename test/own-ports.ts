@@ -1,4 +1,7 @@
-/** Gives the labs of each worker of vitest and Playwright a range of ports of their own, since several files of tests run at a time. */
+/**
+ * Gives the labs of each worker of vitest and Playwright a range of ports of their own, since several files of tests
+ * run at a time.
+ */
 const FIRST_PORT = 10_000
 const PORTS_PER_WORKER = 2_500
 

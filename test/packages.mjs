@@ -19,9 +19,15 @@ const count = { passed: 0, failed: 0 }
 
 if (!process.argv.includes('--keep')) execFileSync('npm', ['run', '-s', 'package'], { cwd: root, stdio: 'inherit' })
 const made = path.join(root, 'out', 'packages')
-const [npmPackage, archive, deb] = Object.keys(megabytesMax).map((end) => path.join(made, fs.readdirSync(made).find((name) => name.endsWith(`.${end}`)) ?? `no .${end}`))
+const [npmPackage, archive, deb] = Object.keys(megabytesMax).map((end) =>
+  path.join(made, fs.readdirSync(made).find((name) => name.endsWith(`.${end}`)) ?? `no .${end}`),
+)
 
-for (const [file, most] of [[npmPackage, megabytesMax.tgz], [archive, megabytesMax['tar.gz']], [deb, megabytesMax.deb]]) {
+for (const [file, most] of [
+  [npmPackage, megabytesMax.tgz],
+  [archive, megabytesMax['tar.gz']],
+  [deb, megabytesMax.deb],
+]) {
   await check(`${path.basename(file)} has at most ${most} MB`, () => fs.statSync(file).size <= most * 1e6)
 }
 await check('npm install FILE: runs an experiment, exports a PDF, opens the window', () => installed(npmPackage))
@@ -31,9 +37,18 @@ const app = folder('app')
 shell(`tar xzf ${archive} --strip-components=1`, app)
 await check('the fuses are set', async () => {
   const fuses = await getCurrentFuseWire(path.join(app, 'faultline-window'))
-  const { RunAsNode, OnlyLoadAppFromAsar, EnableNodeOptionsEnvironmentVariable, EnableNodeCliInspectArguments, EnableCookieEncryption } = FuseV1Options
+  const {
+    RunAsNode,
+    OnlyLoadAppFromAsar,
+    EnableNodeOptionsEnvironmentVariable,
+    EnableNodeCliInspectArguments,
+    EnableCookieEncryption,
+  } = FuseV1Options
   const isOn = (fuse) => fuses[fuse] === FuseState.ENABLE
-  return [RunAsNode, OnlyLoadAppFromAsar, EnableCookieEncryption].every(isOn) && ![EnableNodeOptionsEnvironmentVariable, EnableNodeCliInspectArguments].some(isOn)
+  return (
+    [RunAsNode, OnlyLoadAppFromAsar, EnableCookieEncryption].every(isOn) &&
+    ![EnableNodeOptionsEnvironmentVariable, EnableNodeCliInspectArguments].some(isOn)
+  )
 })
 await check('the archive: its app runs', () => proves(path.join(app, 'faultline')))
 if (isRoot) {
@@ -59,9 +74,13 @@ function print(line) {
 async function check(claim, test) {
   const sinceMs = Date.now()
   let problem = 'no'
-  const isTrue = await Promise.resolve().then(test).catch((error) => ((problem = `${error.message}\n${error.stderr ?? ''}`), false))
+  const isTrue = await Promise.resolve()
+    .then(test)
+    .catch((error) => ((problem = `${error.message}\n${error.stderr ?? ''}`), false))
   count[isTrue ? 'passed' : 'failed']++
-  print(`${isTrue ? '✓' : '✗'} ${claim} (${((Date.now() - sinceMs) / 1000).toFixed(0)} s)${isTrue ? '' : `: ${problem}`}`)
+  print(
+    `${isTrue ? '✓' : '✗'} ${claim} (${((Date.now() - sinceMs) / 1000).toFixed(0)} s)${isTrue ? '' : `: ${problem}`}`,
+  )
 }
 
 /** Installs a package with npm in an empty folder, and does the main jobs there. @param {string} spec */
@@ -75,12 +94,23 @@ function installed(spec) {
   return verdict === 'HELD' && hasPdf && JSON.parse(shell('npx faultline doctor --smoke', home, data)).ok
 }
 
-/** Starts the app as a user with few rights, who has neither a network nor any other program of ours. @param {string} command */
+/**
+ * Starts the app as a user with few rights, who has neither a network nor any other program of ours.
+ * @param {string} command
+ */
 function proves(command) {
   const home = folder(`home-${count.passed + count.failed}`)
   if (isRoot) fs.chownSync(home, 65534, 65534)
-  const alone = isRoot ? 'unshare --net sh -c \'ip link set lo up; exec setpriv --reuid 65534 --regid 65534 --clear-groups "$0" "$@"\' ' : ''
-  return JSON.parse(shell(`${alone}${command} doctor --smoke`, home, { HOME: home, PATH: '/usr/sbin:/usr/bin:/bin', XDG_RUNTIME_DIR: home })).ok
+  const alone = isRoot
+    ? 'unshare --net sh -c \'ip link set lo up; exec setpriv --reuid 65534 --regid 65534 --clear-groups "$0" "$@"\' '
+    : ''
+  return JSON.parse(
+    shell(`${alone}${command} doctor --smoke`, home, {
+      HOME: home,
+      PATH: '/usr/sbin:/usr/bin:/bin',
+      XDG_RUNTIME_DIR: home,
+    }),
+  ).ok
 }
 
 /** @param {string} name */
@@ -91,5 +121,11 @@ function folder(name) {
 
 /** @param {string} command @param {string} [cwd] @param {Record<string, string>} [env] @returns {string} its output */
 function shell(command, cwd = place, env = {}) {
-  return execFileSync('/bin/sh', ['-c', command], { cwd, env: { ...process.env, ...env }, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], timeout: 600_000 })
+  return execFileSync('/bin/sh', ['-c', command], {
+    cwd,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: 600_000,
+  })
 }

@@ -1,4 +1,7 @@
-/** Resolves when the condition holds. The deadline only ends a test that would wait forever: a busy machine may need long. */
+/**
+ * Resolves when the condition holds. The deadline only ends a test that would wait forever: a busy machine may need
+ * long.
+ */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, deadlineMs = 60_000): Promise<void> {
   const giveUpAtMs = performance.now() + deadlineMs
   let pauseMs = 10 // grows, because some conditions read all processes or ask all nodes

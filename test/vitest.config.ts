@@ -5,8 +5,24 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { mainConstants } from '../src-main/setup/inline-script.mjs'
 
-/** Files that run long, the longest of each project first. Without earlier durations, vitest starts small files last, and the others would wait for these at the end. */
-const LONG = ['unit/sim/mutants', 'integration/exports', 'integration/faults/process', 'integration/engine/comparison', 'integration/faults/etcd', 'integration/engine/run', 'integration/faults/network', 'integration/faults/inside', 'integration/engine/scenarios', 'integration/engine/deaths', 'integration/engine/conditions', 'integration/workload'].map((name) => `/test/${name}.test.ts`)
+/**
+ * Files that run long, the longest of each project first. Without earlier durations, vitest starts small files last,
+ * and the others would wait for these at the end.
+ */
+const LONG = [
+  'unit/sim/mutants',
+  'integration/exports',
+  'integration/faults/process',
+  'integration/engine/comparison',
+  'integration/faults/etcd',
+  'integration/engine/run',
+  'integration/faults/network',
+  'integration/faults/inside',
+  'integration/engine/scenarios',
+  'integration/engine/deaths',
+  'integration/engine/conditions',
+  'integration/workload',
+].map((name) => `/test/${name}.test.ts`)
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

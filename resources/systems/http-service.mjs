@@ -1,13 +1,15 @@
 /**
- * A small replicated key-value service, as an example for http-service.yaml. A majority of the nodes confirms every write and every
- * read, so an acknowledged write survives the crash of a minority.
+ * A small replicated key-value service, as an example for http-service.yaml. A majority of the nodes confirms every
+ * write and every read, so an acknowledged write survives the crash of a minority.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { parseArgs } from 'node:util'
 
 const text = { type: 'string' }
-const { id, port, timeout, members } = parseArgs({ options: { id: text, port: text, timeout: text, members: text } }).values
+const { id, port, timeout, members } = parseArgs({
+  options: { id: text, port: text, timeout: text, members: text },
+}).values
 const all = members.split(',').map((member) => member.split('='))
 const others = all.filter(([name]) => name !== id).map(([, address]) => address)
 const timeoutMs = Number(timeout)
@@ -18,7 +20,8 @@ let leads = false
 let heardMs = performance.now()
 let writes = 0
 
-for (const line of existsSync('state.jsonl') ? readFileSync('state.jsonl', 'utf8').split('\n').filter(Boolean) : []) change(JSON.parse(line))
+for (const line of existsSync('state.jsonl') ? readFileSync('state.jsonl', 'utf8').split('\n').filter(Boolean) : [])
+  change(JSON.parse(line))
 function save(changes) {
   change(changes)
   appendFileSync('state.jsonl', `${JSON.stringify(changes)}\n`)
@@ -43,9 +46,16 @@ function hear({ epoch, kind, entries, data }) {
 
 async function tell(address, message) {
   try {
-    const response = await fetch(`http://${address}/peer`, { method: 'POST', body: JSON.stringify(message), signal: AbortSignal.timeout(timeoutMs) })
+    const response = await fetch(`http://${address}/peer`, {
+      method: 'POST',
+      body: JSON.stringify(message),
+      signal: AbortSignal.timeout(timeoutMs),
+    })
     const answer = await response.json()
-    if (answer.needsWhole) return message.epoch === state.epoch ? tell(address, { epoch: state.epoch, kind: 'whole', data: state.data }) : null
+    if (answer.needsWhole)
+      return message.epoch === state.epoch
+        ? tell(address, { epoch: state.epoch, kind: 'whole', data: state.data })
+        : null
     if (answer.epoch > state.epoch) [leads] = [false, save({ epoch: answer.epoch })]
     return answer.ok ? answer : null
   } catch {
@@ -99,7 +109,8 @@ async function campaign() {
   const known = [...answers, structuredClone(state)]
   const base = Math.max(...known.map((one) => one.base))
   const data = {}
-  for (const one of known.filter((one) => one.base === base)) for (const [key, entry] of Object.entries(one.data)) if (entry.n >= (data[key]?.n ?? 0)) data[key] = entry
+  for (const one of known.filter((one) => one.base === base))
+    for (const [key, entry] of Object.entries(one.data)) if (entry.n >= (data[key]?.n ?? 0)) data[key] = entry
   save({ base: epoch, data })
   writes = Math.max(0, ...Object.values(data).map(({ n }) => n))
   leads = (await majority({ epoch, kind: 'whole', data })) !== null && state.epoch === epoch

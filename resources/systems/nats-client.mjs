@@ -1,8 +1,8 @@
 /**
  * The client program of nats-jetstream.yaml. It speaks the protocol of NATS, and keeps one connection to each node.
  *
- * `nats-client.mjs create ADDRESS REPLICAS` creates the stream instead, and then waits. A stream that keeps the last message of each subject
- * is a key-value store, as in NATS itself.
+ * `nats-client.mjs create ADDRESS REPLICAS` creates the stream instead, and then waits. A stream that keeps the last
+ * message of each subject is a key-value store, as in NATS itself.
  */
 import { connect } from 'node:net'
 import { createInterface } from 'node:readline'
@@ -31,7 +31,10 @@ function open(address) {
       if (kind === 'PING') socket.write('PONG\r\n')
       if (bytes !== null) {
         const headerBytes = kind === 'HMSG' ? Number(rest.at(-2)) : 0
-        waiting.get(subject)?.({ headers: received.toString('utf8', end + 2, end + 2 + headerBytes), text: received.toString('utf8', end + 2 + headerBytes, end + 2 + bytes) })
+        waiting.get(subject)?.({
+          headers: received.toString('utf8', end + 2, end + 2 + headerBytes),
+          text: received.toString('utf8', end + 2 + headerBytes, end + 2 + bytes),
+        })
       }
       received = received.subarray(end + 2 + (bytes === null ? 0 : bytes + 2))
     }
@@ -60,10 +63,12 @@ function open(address) {
 async function answerTo({ op, key, value, address, withinMs }) {
   if (!connections.has(address)) connections.set(address, open(address))
   const connection = connections.get(address)
-  const [subject, payload] = op === 'write' ? [`kv.${key}`, value] : ['$JS.API.STREAM.MSG.GET.KV', JSON.stringify({ last_by_subj: `kv.${key}` })]
+  const [subject, payload] =
+    op === 'write' ? [`kv.${key}`, value] : ['$JS.API.STREAM.MSG.GET.KV', JSON.stringify({ last_by_subj: `kv.${key}` })]
   const answer = await connection.request(subject, payload, withinMs)
   if (answer === null) return { outcome: 'unknown', error: 'no answer' }
-  if (answer.headers.startsWith('NATS/1.0 503')) return { outcome: 'fail', error: 'no server has a leader for the stream' }
+  if (answer.headers.startsWith('NATS/1.0 503'))
+    return { outcome: 'fail', error: 'no server has a leader for the stream' }
   const { error, message } = JSON.parse(answer.text)
   if (error?.err_code === NO_MESSAGE) return { outcome: 'ok', value: null }
   if (error) return { outcome: 'unknown', error: error.description }
@@ -71,7 +76,15 @@ async function answerTo({ op, key, value, address, withinMs }) {
 }
 
 async function create(address, replicas) {
-  const stream = { name: 'KV', subjects: ['kv.>'], retention: 'limits', storage: 'file', discard: 'old', max_msgs_per_subject: 1, num_replicas: Number(replicas) }
+  const stream = {
+    name: 'KV',
+    subjects: ['kv.>'],
+    retention: 'limits',
+    storage: 'file',
+    discard: 'old',
+    max_msgs_per_subject: 1,
+    num_replicas: Number(replicas),
+  }
   for (;;) {
     const answer = await open(address).request('$JS.API.STREAM.CREATE.KV', JSON.stringify(stream), 5_000)
     if (answer?.text && !JSON.parse(answer.text).error) return

@@ -1,4 +1,7 @@
-/** The processes behind the window: the engine, which measures, and the files process, which handles everything that would disturb it. */
+/**
+ * The processes behind the window: the engine, which measures, and the files process, which handles everything that
+ * would disturb it.
+ */
 import { contract, type EngineStatus } from '@shared/api/contract'
 import type { EngineLink } from './engine-link'
 

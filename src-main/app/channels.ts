@@ -39,14 +39,22 @@ export function shellHandlers(
   /** where the last file was saved */
   let folder = app.getPath('documents')
   /** Asks where to save a file, and writes it. @param fileName what the dialog proposes */
-  async function save(fileName: string, write: (path: string) => string | Promise<string>): Promise<{ path: string | null }> {
+  async function save(
+    fileName: string,
+    write: (path: string) => string | Promise<string>,
+  ): Promise<{ path: string | null }> {
     const path = await chooseFile(window(), proposedPath(fileName, folder))
     if (path === null) return { path }
     folder = dirname(path)
     return { path: await write(path) }
   }
   /** @param id of the run or comparison */
-  const saveReport = (title: string, id: string, format: ReportFormat, content: () => Promise<string | Uint8Array>): Promise<{ path: string | null }> =>
+  const saveReport = (
+    title: string,
+    id: string,
+    format: ReportFormat,
+    content: () => Promise<string | Uint8Array>,
+  ): Promise<{ path: string | null }> =>
     save(reportFileName(title, id, format), async (path) => saveAs(path, format, await content()))
 
   return {

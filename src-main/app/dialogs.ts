@@ -4,13 +4,20 @@ import { SEALED_EXTENSION } from '@shared/api/drills'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { reportFormats } from '@shared/result/formats'
-import { dialog, type BrowserWindow, type MessageBoxOptions, type OpenDialogOptions, type SaveDialogOptions } from 'electron'
+import {
+  dialog,
+  type BrowserWindow,
+  type MessageBoxOptions,
+  type OpenDialogOptions,
+  type SaveDialogOptions,
+} from 'electron'
 import type { InProgress } from './exit'
 
 const STOP: Record<InProgress, { message: string; detail: string; buttons: string[] }> = {
   run: {
     message: 'A run is in progress. Stop it and close Faultline?',
-    detail: 'The run is canceled, all faults are undone, and all processes are ended. The results so far are kept and can be opened later.',
+    detail:
+      'The run is canceled, all faults are undone, and all processes are ended. The results so far are kept and can be opened later.',
     buttons: ['Stop run and close', 'Keep running'],
   },
   comparison: {
@@ -23,40 +30,63 @@ const STOP: Record<InProgress, { message: string; detail: string; buttons: strin
 /** Asks whether to stop what is in progress. */
 export async function confirmStop(window: BrowserWindow | null, what: InProgress): Promise<boolean> {
   const { message, detail, buttons } = STOP[what]
-  const options: MessageBoxOptions = { type: 'question', title: 'Faultline', message: translated(message), detail: translated(detail), buttons: buttons.map(translated), defaultId: 1, cancelId: 1, noLink: true }
+  const options: MessageBoxOptions = {
+    type: 'question',
+    title: 'Faultline',
+    message: translated(message),
+    detail: translated(detail),
+    buttons: buttons.map(translated),
+    defaultId: 1,
+    cancelId: 1,
+    noLink: true,
+  }
   const { response } = await (window ? dialog.showMessageBox(window, options) : dialog.showMessageBox(options))
   return response === 0
 }
 
 const SEALED = { name: translated('Sealed drills'), extensions: [SEALED_EXTENSION] }
 
-/** Asks where to save a report or a sealed drill, and asks again before an existing file is replaced. @returns null when the dialog was canceled */
+/**
+ * Asks where to save a report or a sealed drill, and asks again before an existing file is replaced.
+ * @returns null when the dialog was canceled
+ */
 export async function chooseFile(window: BrowserWindow | null, proposed: string): Promise<string | null> {
   const extension = extname(proposed).slice(1)
   const options: SaveDialogOptions = {
     title: texts.window.plans.save,
     defaultPath: proposed,
-    filters: [...Object.values(reportFormats).map(({ name, extension }) => ({ name, extensions: [extension] })), SEALED].filter(({ extensions }) => extensions[0] === extension).slice(0, 1),
+    filters: [...Object.values(reportFormats).map(({ name, extension }) => ({ name, extensions: [extension] })), SEALED]
+      .filter(({ extensions }) => extensions[0] === extension)
+      .slice(0, 1),
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   }
-  const { canceled, filePath } = await (window ? dialog.showSaveDialog(window, options) : dialog.showSaveDialog(options))
+  const { canceled, filePath } = await (window
+    ? dialog.showSaveDialog(window, options)
+    : dialog.showSaveDialog(options))
   return canceled || !filePath ? null : filePath
 }
 
 async function open(window: BrowserWindow | null, options: OpenDialogOptions): Promise<string | null> {
-  const { canceled, filePaths } = await (window ? dialog.showOpenDialog(window, options) : dialog.showOpenDialog(options))
+  const { canceled, filePaths } = await (window
+    ? dialog.showOpenDialog(window, options)
+    : dialog.showOpenDialog(options))
   return canceled ? null : (filePaths[0] ?? null)
 }
 
 /** Asks for a folder or a program. @returns null when the dialog was canceled */
-export const choosePath = (window: BrowserWindow | null, kind: 'openDirectory' | 'openFile'): Promise<string | null> => open(window, { properties: kind === 'openDirectory' ? [kind, 'createDirectory'] : [kind] })
+export const choosePath = (window: BrowserWindow | null, kind: 'openDirectory' | 'openFile'): Promise<string | null> =>
+  open(window, { properties: kind === 'openDirectory' ? [kind, 'createDirectory'] : [kind] })
 
 const opened = {
   plan: { title: translated('Open plan'), filters: [{ name: texts.window.plans.title, extensions: ['yaml', 'yml'] }] },
   drill: { title: translated('Open sealed drill'), filters: [SEALED] },
-  system: { title: translated('Choose the description of a system'), filters: [{ name: translated('Descriptions'), extensions: ['yaml', 'yml'] }] },
+  system: {
+    title: translated('Choose the description of a system'),
+    filters: [{ name: translated('Descriptions'), extensions: ['yaml', 'yml'] }],
+  },
 } satisfies Record<string, OpenDialogOptions>
 export type OpenedKind = keyof typeof opened
 
 /** Asks for a plan or a sealed drill. @returns null when the dialog was canceled */
-export const openFile = (window: BrowserWindow | null, kind: OpenedKind): Promise<string | null> => open(window, { ...opened[kind], properties: ['openFile'] })
+export const openFile = (window: BrowserWindow | null, kind: OpenedKind): Promise<string | null> =>
+  open(window, { ...opened[kind], properties: ['openFile'] })

@@ -5,7 +5,17 @@
 import { fork, type ChildProcess } from 'node:child_process'
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { type Channel, contract, type EngineStatus, type Message, type ProcessMessage, type ProcessRequest, type RequestOf, type ResponseOf, type Result } from '@shared/api/contract'
+import {
+  type Channel,
+  contract,
+  type EngineStatus,
+  type Message,
+  type ProcessMessage,
+  type ProcessRequest,
+  type RequestOf,
+  type ResponseOf,
+  type Result,
+} from '@shared/api/contract'
 import { endOf, exited } from '../engine/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
 import type { Runtime } from './runtime'
@@ -55,7 +65,8 @@ export class EngineLink {
     if (this.#child) return this.#status
     const { entry, runtime, workDir, logPath } = this.#options
     if (!runtime) return this.#became({ state: 'gone', lastLines: [NO_NODE] })
-    // Writes to the log file directly, without a pipe: the engine may outlive the shell and must be able to write while it cleans up.
+    // Writes to the log file directly, without a pipe: the engine may outlive the shell and must be able to write while
+    // it cleans up.
     const log = openLog(logPath)
     try {
       const child = fork(entry, [], {
@@ -78,11 +89,17 @@ export class EngineLink {
   }
 
   /** Sends a request to the engine. Always resolves, with an error if there is no response within the time limit. */
-  call<C extends Channel>(channel: C, request: RequestOf<C>, withinMs = (contract[channel] as Message).withinMs ?? ANSWER_MS_MAX): Promise<Result<ResponseOf<C>>> {
+  call<C extends Channel>(
+    channel: C,
+    request: RequestOf<C>,
+    withinMs = (contract[channel] as Message).withinMs ?? ANSWER_MS_MAX,
+  ): Promise<Result<ResponseOf<C>>> {
     const child = this.#child
     if (!child?.connected) return Promise.resolve(engineGone())
     if (this.#waiting.size >= WAITING_MAX) {
-      return Promise.resolve(failed('overloaded', `${WAITING_MAX} requests are waiting for the engine.`, 'Try again in a moment.'))
+      return Promise.resolve(
+        failed('overloaded', `${WAITING_MAX} requests are waiting for the engine.`, 'Try again in a moment.'),
+      )
     }
     const id = this.#nextId++
     const answer = new Promise<Result<unknown>>((resolve) => {
@@ -122,7 +139,11 @@ export class EngineLink {
     const parsed = contract[channel].response.safeParse(result.value)
     if (parsed.success) return { ok: true, value: parsed.data as ResponseOf<C> }
     const what = `The engine sent an invalid response to ${channel}: ${parsed.error.message}`
-    return failed('bad-answer', what, 'Window and engine may have different versions: close the window and start it again.')
+    return failed(
+      'bad-answer',
+      what,
+      'Window and engine may have different versions: close the window and start it again.',
+    )
   }
 
   #ended(child: ChildProcess, code: number | null, signal: string | null, problem: string | null): void {
@@ -155,4 +176,9 @@ function openLog(path: string): number {
   return openSync(path, 'a', 0o600)
 }
 
-const lastLinesOf = (path: string): string[] => endOf(path, TAIL_BYTES).toString('utf8').split('\n').filter((line) => line.trim() !== '').slice(-TAIL_LINES)
+const lastLinesOf = (path: string): string[] =>
+  endOf(path, TAIL_BYTES)
+    .toString('utf8')
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .slice(-TAIL_LINES)

@@ -1,6 +1,6 @@
 /**
- * Controls how the app exits. A run or comparison in progress is stopped only with the user's consent. The app then waits until the
- * engine has undone all faults and saved the records.
+ * Controls how the app exits. A run or comparison in progress is stopped only with the user's consent. The app then
+ * waits until the engine has undone all faults and saved the records.
  */
 import type { EngineLink } from './engine-link'
 

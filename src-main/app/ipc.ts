@@ -1,9 +1,18 @@
 /**
- * Answers the page. A request must come from the main frame of the app's own window and page, name a channel that pages can use, and match
- * its schema. The shell handles requests about windows and dialogs, and passes all others on.
+ * Answers the page. A request must come from the main frame of the app's own window and page, name a channel that pages
+ * can use, and match its schema. The shell handles requests about windows and dialogs, and passes all others on.
  */
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron'
-import { type Channel, contract, type Failure, failureOf, type Handlers, type Message, type RequestOf, type Result } from '@shared/api/contract'
+import {
+  type Channel,
+  contract,
+  type Failure,
+  failureOf,
+  type Handlers,
+  type Message,
+  type RequestOf,
+  type Result,
+} from '@shared/api/contract'
 import type { Backend } from './backend'
 import { CALL_IPC } from './bridge-channels'
 import { ORIGIN } from './pages'
@@ -12,7 +21,11 @@ import { ORIGIN } from './pages'
 export type ShellHandlers = Omit<Handlers<'shell'>, 'engine:shutdown'>
 
 /** @param ownWindow the window that may call, or null while there is none */
-export function handle(ownWindow: () => BrowserWindow | null, handlers: ShellHandlers, engine: Pick<Backend, 'call'>): void {
+export function handle(
+  ownWindow: () => BrowserWindow | null,
+  handlers: ShellHandlers,
+  engine: Pick<Backend, 'call'>,
+): void {
   ipcMain.handle(CALL_IPC, async (event, channel: unknown, request: unknown): Promise<Result<unknown>> => {
     if (!isOurs(event, ownWindow())) return refused('forbidden', 'This page may not send requests to Faultline.')
     if (!isChannel(channel)) return refused('unknown-channel', `There is no channel ${JSON.stringify(channel)}.`)
@@ -20,10 +33,14 @@ export function handle(ownWindow: () => BrowserWindow | null, handlers: ShellHan
     if (!parsed.success) return refused('bad-request', `${channel}: ${parsed.error.message}`)
     if (!(channel in handlers)) return engine.call(channel, parsed.data as RequestOf<Channel>)
     try {
-      return { ok: true, value: await (handlers as Record<string, (request: unknown) => unknown>)[channel]!(parsed.data) }
+      return {
+        ok: true,
+        value: await (handlers as Record<string, (request: unknown) => unknown>)[channel]!(parsed.data),
+      }
     } catch (error) {
       const failure = failureOf(error)
-      if (failure.code === 'internal') process.stderr.write(`faultline: ${channel} failed: ${error instanceof Error ? error.stack : String(error)}\n`)
+      if (failure.code === 'internal')
+        process.stderr.write(`faultline: ${channel} failed: ${error instanceof Error ? error.stack : String(error)}\n`)
       return { ok: false, error: failure }
     }
   })
@@ -36,7 +53,14 @@ function isOurs(event: IpcMainInvokeEvent, window: BrowserWindow | null): boolea
 }
 
 function isChannel(channel: unknown): channel is Channel {
-  return typeof channel === 'string' && Object.hasOwn(contract, channel) && !(contract[channel as Channel] as Message).isPrivate
+  return (
+    typeof channel === 'string' &&
+    Object.hasOwn(contract, channel) &&
+    !(contract[channel as Channel] as Message).isPrivate
+  )
 }
 
-const refused = (code: string, message: string): { ok: false; error: Failure } => ({ ok: false, error: { code, message, remedy: null } })
+const refused = (code: string, message: string): { ok: false; error: Failure } => ({
+  ok: false,
+  error: { code, message, remedy: null },
+})

@@ -87,7 +87,11 @@ async function boot(): Promise<void> {
   setMenu(process.platform)
   restrictPages()
   protocol.handle(SCHEME, (request) => servePage(request, builtPage()))
-  const active = { language: settings.language, dataFolder: dataDir, toxiproxy: process.env.FAULTLINE_TOXIPROXY ?? null }
+  const active = {
+    language: settings.language,
+    dataFolder: dataDir,
+    toxiproxy: process.env.FAULTLINE_TOXIPROXY ?? null,
+  }
   const shownSettings = () => ({ settings, active })
   const changeSettings = (changes: Partial<Settings>) => {
     settings = { ...settings, ...changes }
@@ -111,9 +115,16 @@ async function boot(): Promise<void> {
       return chosen === null && !reset ? shownSettings() : changeSettings({ [path]: chosen })
     },
   }
-  handle(() => window, shellHandlers(engine, () => window, settingsHandlers), engine)
+  handle(
+    () => window,
+    shellHandlers(engine, () => window, settingsHandlers),
+    engine,
+  )
 
-  window = openWindow(join(app.getAppPath(), 'out', 'preload', 'preload.cjs'), join(app.getPath('userData'), 'window.json'))
+  window = openWindow(
+    join(app.getAppPath(), 'out', 'preload', 'preload.cjs'),
+    join(app.getPath('userData'), 'window.json'),
+  )
   window.on('close', requestExit)
   await window.loadURL(`${ORIGIN}/index.html`)
   if (app.commandLine.hasSwitch('smoke')) {
@@ -126,7 +137,11 @@ async function boot(): Promise<void> {
 const start = process.argv.includes('--print-report') ? printReport : boot
 start().catch((error: unknown) => {
   const refusal = explainRefusal(error)
-  const text = refusal ? `${refusal.message}\n\n${refusal.remedy}` : error instanceof Error ? (error.stack ?? error.message) : String(error)
+  const text = refusal
+    ? `${refusal.message}\n\n${refusal.remedy}`
+    : error instanceof Error
+      ? (error.stack ?? error.message)
+      : String(error)
   process.stderr.write(translated(`faultline: the window could not be opened: ${text}\n`))
   dialog.showErrorBox('Faultline could not start', text)
   app.exit(1)

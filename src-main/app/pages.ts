@@ -1,4 +1,7 @@
-/** Serves the page's files at app://lab/, with a strict content security policy. Only known file types in one folder are served. */
+/**
+ * Serves the page's files at app://lab/, with a strict content security policy. Only known file types in one folder are
+ * served.
+ */
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, resolve, sep } from 'node:path'
@@ -9,17 +12,18 @@ export const SCHEME = 'app'
 export const ORIGIN = 'app://lab'
 
 /** @param nonce of the page's own style elements; the text editor creates one */
-const policyWith = (nonce: string): string => [
-  "default-src 'none'",
-  "script-src 'self'",
-  `style-src 'self' 'nonce-${nonce}'`,
-  "img-src 'self' data:",
-  "font-src 'self'",
-  "connect-src 'self'",
-  "base-uri 'none'",
-  "form-action 'none'",
-  "frame-ancestors 'none'",
-].join('; ')
+const policyWith = (nonce: string): string =>
+  [
+    "default-src 'none'",
+    "script-src 'self'",
+    `style-src 'self' 'nonce-${nonce}'`,
+    "img-src 'self' data:",
+    "font-src 'self'",
+    "connect-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join('; ')
 
 const TYPES: Record<string, string> = {
   '.html': 'text/html; charset=utf-8',
@@ -52,7 +56,9 @@ export async function servePage(request: { url: string; method: string }, root: 
   try {
     const nonce = randomBytes(16).toString('base64')
     const file = await readFile(found.path)
-    const body = found.path.endsWith('.html') ? file.toString('utf8').replace('{{nonce}}', nonce).replace('{{language}}', language) : file
+    const body = found.path.endsWith('.html')
+      ? file.toString('utf8').replace('{{nonce}}', nonce).replace('{{language}}', language)
+      : file
     return new Response(body, { headers: { ...headersWith(nonce), 'Content-Type': found.type } })
   } catch (error) {
     process.stderr.write(translated(`faultline: ${found.path} could not be read: ${String(error)}\n`))
@@ -68,7 +74,10 @@ const headersWith = (nonce: string): Record<string, string> => ({
 })
 
 function refusal(status: number): Response {
-  return new Response('not found', { status, headers: { ...headersWith(randomBytes(16).toString('base64')), 'Content-Type': 'text/plain' } })
+  return new Response('not found', {
+    status,
+    headers: { ...headersWith(randomBytes(16).toString('base64')), 'Content-Type': 'text/plain' },
+  })
 }
 
 function decode(path: string): string | null {

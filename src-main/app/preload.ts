@@ -1,4 +1,6 @@
-/** Gives the page its only access to the shell: four functions and no Electron object. The shell validates every call. */
+/**
+ * Gives the page its only access to the shell: four functions and no Electron object. The shell validates every call.
+ */
 import { contextBridge, ipcRenderer, type IpcRendererEvent } from 'electron'
 import type { Bridge } from '@shared/api/contract'
 import { CALL_IPC, COMPARISON_IPC, ENGINE_IPC, LIVE_IPC } from './bridge-channels'

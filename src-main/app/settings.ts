@@ -7,7 +7,8 @@ export function readSettings(path: string): Settings {
   try {
     return settings.parse({ ...DEFAULT_SETTINGS, ...(JSON.parse(readFileSync(path, 'utf8')) as object) })
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) process.stderr.write(translated(`faultline: the settings in ${path} are ignored: ${String(error)}\n`))
+    if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT'))
+      process.stderr.write(translated(`faultline: the settings in ${path} are ignored: ${String(error)}\n`))
     return DEFAULT_SETTINGS
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Proves an installation (`faultline doctor --smoke`): the window shows its screens, and a run of five seconds with a real
- * crash behind a real Toxiproxy is recorded, stopped, and cleaned up.
+ * Proves an installation (`faultline doctor --smoke`): the window shows its screens, and a run of five seconds with a
+ * real crash behind a real Toxiproxy is recorded, stopped, and cleaned up.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { BrowserWindow } from 'electron'
@@ -36,21 +36,33 @@ export interface SmokeResult {
 }
 
 /** @param lastFrame returns the newest frame of the run */
-export async function smokeTest(window: BrowserWindow, engine: Pick<Backend, 'call'>, lastFrame: () => unknown): Promise<SmokeResult> {
+export async function smokeTest(
+  window: BrowserWindow,
+  engine: Pick<Backend, 'call'>,
+  lastFrame: () => unknown,
+): Promise<SmokeResult> {
   const versions = { electron: process.versions.electron ?? '', node: process.versions.node }
   const screens = await screensIn(window)
   if (screens.length === 0) return { ok: false, screens, run: null, ...versions, problem: 'the window stayed blank' }
   const started = await engine.call('run:start', { text: PLAN })
   if (!started.ok) return { ok: false, screens, run: null, ...versions, problem: started.error.message }
   const untilMs = Date.now() + STOP_MS_MAX
-  while (Date.now() < untilMs && (liveFrame.safeParse(lastFrame()).data?.nowMs ?? 0) < RUN_MS) await pause(CHECK_EVERY_MS)
+  while (Date.now() < untilMs && (liveFrame.safeParse(lastFrame()).data?.nowMs ?? 0) < RUN_MS)
+    await pause(CHECK_EVERY_MS)
   const stopped = await engine.call('run:stop', {})
   if (!stopped.ok) return { ok: false, screens, run: null, ...versions, problem: stopped.error.message }
   const result = await engine.call('run:result', { run: started.value.run })
   if (!result.ok) return { ok: false, screens, run: null, ...versions, problem: result.error.message }
   const { requests, cleanup, faults } = result.value.report
   const run = { requests: requests.ok, crashed: typeof faults[0]?.effective_ms === 'number', cleanup }
-  const problem = run.requests === 0 ? 'no request succeeded' : !run.crashed ? 'the fault had no effect' : cleanup.done < cleanup.of ? 'the cleanup is incomplete' : null
+  const problem =
+    run.requests === 0
+      ? 'no request succeeded'
+      : !run.crashed
+        ? 'the fault had no effect'
+        : cleanup.done < cleanup.of
+          ? 'the cleanup is incomplete'
+          : null
   return { ok: problem === null, screens, run, ...versions, problem }
 }
 
@@ -58,7 +70,9 @@ export async function smokeTest(window: BrowserWindow, engine: Pick<Backend, 'ca
 async function screensIn(window: BrowserWindow): Promise<string[]> {
   const untilMs = Date.now() + PAGE_MS_MAX
   while (Date.now() < untilMs) {
-    const texts = (await window.webContents.executeJavaScript(`[...document.querySelectorAll('nav a, nav button')].map((item) => item.innerText.trim().split('\\n').at(-1))`)) as string[]
+    const texts = (await window.webContents.executeJavaScript(
+      `[...document.querySelectorAll('nav a, nav button')].map((item) => item.innerText.trim().split('\\n').at(-1))`,
+    )) as string[]
     const names = texts.filter((text) => text !== '')
     if (names.length > 0) return names
     await pause(CHECK_EVERY_MS)

@@ -32,7 +32,10 @@ export function readWindowState(path: string): WindowState | null {
  * @returns the bounds for a new window: the saved ones, limited to the size of their screen, or the default size,
  * which the system centers, if no screen shows them any more
  */
-export function placeWindow(saved: WindowState | null, screens: readonly Rectangle[]): Partial<Rectangle> & Pick<Rectangle, 'width' | 'height'> {
+export function placeWindow(
+  saved: WindowState | null,
+  screens: readonly Rectangle[],
+): Partial<Rectangle> & Pick<Rectangle, 'width' | 'height'> {
   const screen = saved && screens.find((area) => overlap(saved, area) >= VISIBLE_MIN)
   if (!saved || !screen) return SIZE_DEFAULT
   return {

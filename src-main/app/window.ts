@@ -15,17 +15,30 @@ export function openWindow(preload: string, statePath: string): BrowserWindow {
   // Without a display, Chromium can only create offscreen windows.
   const offscreen = app.commandLine.getSwitchValue('ozone-platform') === 'headless'
   const window = new BrowserWindow({
-    ...placeWindow(saved, screen.getAllDisplays().map((display) => display.workArea)),
+    ...placeWindow(
+      saved,
+      screen.getAllDisplays().map((display) => display.workArea),
+    ),
     minWidth: SIZE_MIN.width,
     minHeight: SIZE_MIN.height,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: nativeTheme.shouldUseDarkColors ? '#14171A' : '#F6F7F8', // no flash before the first paint
-    webPreferences: { preload, offscreen, sandbox: true, contextIsolation: true, nodeIntegration: false, webSecurity: true, spellcheck: false },
+    webPreferences: {
+      preload,
+      offscreen,
+      sandbox: true,
+      contextIsolation: true,
+      nodeIntegration: false,
+      webSecurity: true,
+      spellcheck: false,
+    },
   })
   if (saved?.maximized) window.maximize()
   if (!offscreen) window.once('ready-to-show', () => window.show())
-  window.on('close', () => writeWhole(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })))
+  window.on('close', () =>
+    writeWhole(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
+  )
   window.webContents.on('render-process-gone', (_event, details) => {
     process.stderr.write(translated(`faultline: the page ended (${details.reason}); reloading it\n`))
     if (details.reason !== 'clean-exit') window.webContents.reload()
@@ -56,13 +69,25 @@ function isOwnAddress(address: string): boolean {
   return `${url.protocol}//${url.host}` === ORIGIN
 }
 
-/** Sets the application menu. It has the standard entries for copy, zoom and quit, but none that reloads the page, which would forget what was done by hand. */
+/**
+ * Sets the application menu. It has the standard entries for copy, zoom and quit, but none that reloads the page, which
+ * would forget what was done by hand.
+ */
 export function setMenu(platform: NodeJS.Platform): void {
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
       ...(platform === 'darwin' ? [{ role: 'appMenu' as const }] : [{ role: 'fileMenu' as const }]),
       { role: 'editMenu' },
-      { label: 'View', submenu: [{ role: 'resetZoom' }, { role: 'zoomIn' }, { role: 'zoomOut' }, { type: 'separator' }, { role: 'togglefullscreen' }] },
+      {
+        label: 'View',
+        submenu: [
+          { role: 'resetZoom' },
+          { role: 'zoomIn' },
+          { role: 'zoomOut' },
+          { type: 'separator' },
+          { role: 'togglefullscreen' },
+        ],
+      },
       { role: 'windowMenu' },
     ]),
   )

@@ -10,13 +10,23 @@ else burn((workerData as BurnerConfig).share)
 
 function start(config: BurnerConfig): void {
   process.on('disconnect', () => process.exit(0))
-  const threads = Array.from({ length: config.cores }, () => new Worker(new URL(import.meta.url), { workerData: config }))
-  for (const thread of threads) thread.on('error', (error) => { throw error })
+  const threads = Array.from(
+    { length: config.cores },
+    () => new Worker(new URL(import.meta.url), { workerData: config }),
+  )
+  for (const thread of threads)
+    thread.on('error', (error) => {
+      throw error
+    })
   let since = { cpu: process.cpuUsage(), ms: performance.now() }
   setInterval(() => {
     const { user, system } = process.cpuUsage(since.cpu)
     const nowMs = performance.now()
-    process.send?.({ type: 'burned', cpuMs: (user + system) / 1_000, elapsedMs: nowMs - since.ms } satisfies BurnerReport)
+    process.send?.({
+      type: 'burned',
+      cpuMs: (user + system) / 1_000,
+      elapsedMs: nowMs - since.ms,
+    } satisfies BurnerReport)
     since = { cpu: process.cpuUsage(), ms: nowMs }
   }, REPORT_MS)
 }

@@ -1,4 +1,6 @@
-/** The protocol between the engine and a burner process: the start configuration, and the reports on the IPC channel. */
+/**
+ * The protocol between the engine and a burner process: the start configuration, and the reports on the IPC channel.
+ */
 
 /** Environment variable that holds the `BurnerConfig` as JSON. */
 export const BURNER_CONFIG_ENV = 'FAULTLINE_BURNER'

@@ -22,12 +22,26 @@ export async function commandOf([name = '', ...rest]: readonly string[]): Promis
   if (positionals.length < fewest || positionals.length > most) {
     const [action] = positionals
     const isUnknown = action !== undefined && verb.actions?.includes(action) === false
-    const what = isUnknown ? `Unknown action "${action}".` : positionals.length < fewest ? 'An argument is missing.' : `Unexpected argument "${positionals[most]}".`
+    const what = isUnknown
+      ? `Unknown action "${action}".`
+      : positionals.length < fewest
+        ? 'An argument is missing.'
+        : `Unexpected argument "${positionals[most]}".`
     throw new FaultlineError('usage', what, usageOf(verb))
   }
   // another option that may be repeated is a list separated by commas
-  const single = Object.fromEntries(Object.entries(others).map(([option, value]) => [option, Array.isArray(value) ? value.join(',') : value]))
-  return { verb, args: { positionals, values: single, sets: Array.isArray(set) ? set.map(String) : [], out: outputOf(values['json'] === true) } }
+  const single = Object.fromEntries(
+    Object.entries(others).map(([option, value]) => [option, Array.isArray(value) ? value.join(',') : value]),
+  )
+  return {
+    verb,
+    args: {
+      positionals,
+      values: single,
+      sets: Array.isArray(set) ? set.map(String) : [],
+      out: outputOf(values['json'] === true),
+    },
+  }
 }
 
 export const usageOf = (verb: Verb): string => `Usage: ${`faultline ${verb.name} ${verb.usage}`.trimEnd()}`
@@ -36,7 +50,11 @@ function loaded(name: string): Promise<Verb> {
   const known = verbNames.find((candidate) => candidate === name)
   if (known) return verbNamed(known)
   const near = nearestWord(name, verbNames)
-  throw new FaultlineError('usage', `Unknown verb "${name}".`, `${near ? `Did you mean "${near}"? ` : ''}\`faultline --help\` lists all verbs.`)
+  throw new FaultlineError(
+    'usage',
+    `Unknown verb "${name}".`,
+    `${near ? `Did you mean "${near}"? ` : ''}\`faultline --help\` lists all verbs.`,
+  )
 }
 
 function parsed(verb: Verb, words: string[]) {
@@ -45,13 +63,21 @@ function parsed(verb: Verb, words: string[]) {
   for (const word of words) {
     const before = args.at(-1) ?? ''
     const isNegative = /^-\d/.test(word) && before.startsWith('--') && options[before.slice(2)]?.type === 'string'
-    if (isNegative) args[args.length - 1] = `${before}=${word}` // `parseArgs` would take the number for an option
+    if (isNegative)
+      args[args.length - 1] = `${before}=${word}` // `parseArgs` would take the number for an option
     else args.push(word)
   }
   try {
-    return parseArgs({ args, options, allowPositionals: true, strict: true }) as { values: Record<string, string | boolean | (string | boolean)[] | undefined>; positionals: string[] }
+    return parseArgs({ args, options, allowPositionals: true, strict: true }) as {
+      values: Record<string, string | boolean | (string | boolean)[] | undefined>
+      positionals: string[]
+    }
   } catch (error) {
-    throw new FaultlineError('usage', optionProblem(error as NodeJS.ErrnoException, Object.keys(options)), usageOf(verb))
+    throw new FaultlineError(
+      'usage',
+      optionProblem(error as NodeJS.ErrnoException, Object.keys(options)),
+      usageOf(verb),
+    )
   }
 }
 

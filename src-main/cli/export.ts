@@ -16,19 +16,29 @@ export const exportHelp = [
 type Render<M, F> = (model: M, format: F, print: Printer) => Promise<string | Uint8Array>
 
 /**
- * Checks the options, and finds what the formats need. The result writes a file in each format, and returns the paths. Title and id become
- * part of the file names, and existing files are never replaced.
+ * Checks the options, and finds what the formats need. The result writes a file in each format, and returns the paths.
+ * Title and id become part of the file names, and existing files are never replaced.
  *
  * @throws FaultlineError when a format is unknown, or Electron is missing for a PDF
  */
-export async function exporter<M, F extends ReportFormat>({ format = '', paper = 'a4' }: VerbArguments['values'], known: readonly F[], render: Render<M, F>) {
-  const names = String(format).split(',').map((word) => word.trim()).filter((word) => word !== '')
+export async function exporter<M, F extends ReportFormat>(
+  { format = '', paper = 'a4' }: VerbArguments['values'],
+  known: readonly F[],
+  render: Render<M, F>,
+) {
+  const names = String(format)
+    .split(',')
+    .map((word) => word.trim())
+    .filter((word) => word !== '')
   const formats = [...new Set(names)].map((name) => oneOf(known, name, 'report format'))
   const size = oneOf(Object.keys(papers) as (keyof typeof papers)[], paper, 'paper size')
-  const print: Printer = formats.some((one) => one === 'pdf') ? await pdfPrinter(size) : () => Promise.reject(new Error('no PDF was requested'))
+  const print: Printer = formats.some((one) => one === 'pdf')
+    ? await pdfPrinter(size)
+    : () => Promise.reject(new Error('no PDF was requested'))
   return async (model: M, title: string, id: string, dir: string): Promise<string[]> => {
     const files: string[] = []
-    for (const one of formats) files.push(writeNew(join(dir, reportFileName(title, id, one)), await render(model, one, print)))
+    for (const one of formats)
+      files.push(writeNew(join(dir, reportFileName(title, id, one)), await render(model, one, print)))
     return files
   }
 }

@@ -1,4 +1,7 @@
-/** Shows the result of a gate on GitHub: in the summary of the job, and beside the lines of the plans. Does nothing elsewhere. */
+/**
+ * Shows the result of a gate on GitHub: in the summary of the job, and beside the lines of the plans. Does nothing
+ * elsewhere.
+ */
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { startOf } from '@shared/plan/edit'
@@ -16,11 +19,21 @@ export function tellGitHub(gate: Gate, plans: readonly NamedPlan[]): void {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: workspace = '.' } = process.env
   if (GITHUB_ACTIONS !== 'true') return
   const text = markdownOf(describeGate(gate))
-  if (summary && (existsSync(summary) ? statSync(summary).size : 0) + Buffer.byteLength(text) <= SUMMARY_BYTES_MAX) appendFileSync(summary, text)
+  if (summary && (existsSync(summary) ? statSync(summary).size : 0) + Buffer.byteLength(text) <= SUMMARY_BYTES_MAX)
+    appendFileSync(summary, text)
   const found = gate.plans.flatMap((plan, i) => {
     const { name, text: planText } = plans[i]!
     const file = existsSync(name) ? relative(workspace, resolve(name)) : null
-    return reasonsOf(plan).map((reason) => annotation(plan.answer === 'failed' ? 'error' : 'warning', file, file === null ? null : lineOf(planText, reason.expectation === null ? 'expect' : `expect[${reason.expectation}]`), `${plan.title}: ${reason.text}`))
+    return reasonsOf(plan).map((reason) =>
+      annotation(
+        plan.answer === 'failed' ? 'error' : 'warning',
+        file,
+        file === null
+          ? null
+          : lineOf(planText, reason.expectation === null ? 'expect' : `expect[${reason.expectation}]`),
+        `${plan.title}: ${reason.text}`,
+      ),
+    )
   })
   // The runner reads both streams, and stdout may belong to a JSON document.
   for (const line of found.slice(0, ANNOTATIONS_MAX)) process.stderr.write(`${line}\n`)

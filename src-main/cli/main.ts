@@ -25,14 +25,22 @@ async function main([name, ...rest]: string[]): Promise<number> {
   return args === null ? print(helpOf(verb)) : ((await verb.run(args)) ?? EXIT.held)
 }
 
-/** Passes `--lang` on to the processes that this one starts, and removes it from before the verb. @throws FaultlineError for an unknown language */
+/**
+ * Passes `--lang` on to the processes that this one starts, and removes it from before the verb.
+ * @throws FaultlineError for an unknown language
+ */
 function withoutLanguage(words: string[]): string[] {
   const at = words.findIndex((word) => word === '--lang' || word.startsWith('--lang='))
   if (at < 0) return words
   const isApart = words[at] === '--lang'
   const wanted = isApart ? (words[at + 1] ?? '') : words[at]!.slice('--lang='.length)
   const found = languageOf(wanted)
-  if (found === null) throw new FaultlineError('usage', `Unknown language "${wanted}".`, `Valid values: ${Object.keys(languageNames).join(', ')}.`)
+  if (found === null)
+    throw new FaultlineError(
+      'usage',
+      `Unknown language "${wanted}".`,
+      `Valid values: ${Object.keys(languageNames).join(', ')}.`,
+    )
   process.env.FAULTLINE_LANG = found
   return words.toSpliced(at, isApart ? 2 : 1)
 }
@@ -79,14 +87,21 @@ function helpOf(verb: Verb): string {
 /** Prints why the verb failed. @returns the exit code */
 function reportFailure(error: unknown, json: boolean): number {
   const refusal = explainRefusal(error)
-  const known = error instanceof FaultlineError || error instanceof StoreFailure ? error : refusal && { code: 'missing', ...refusal }
+  const known =
+    error instanceof FaultlineError || error instanceof StoreFailure
+      ? error
+      : refusal && { code: 'missing', ...refusal }
   if (known) {
     const { code, message, remedy } = known
     printFailure(json, { code, message, remedy, ...(error instanceof BadPlan && { problems: error.problems }) })
     return error instanceof FaultlineError ? exitCodes[error.code] : EXIT.missing
   }
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  printFailure(json, { code: 'internal', message: `Internal error: ${details}`, remedy: 'Please report this error with the text above.' })
+  printFailure(json, {
+    code: 'internal',
+    message: `Internal error: ${details}`,
+    remedy: 'Please report this error with the text above.',
+  })
   return EXIT.internalError
 }
 
@@ -103,7 +118,9 @@ const exitCodes: Record<FailureCode, number> = {
 function exitAfterOutput(code: number): number {
   const problem = lostOutput()
   if (problem === null) return code
-  note(`faultline: the output could not be written: ${problem}\n  Free some space, or write the output to another file.\n`)
+  note(
+    `faultline: the output could not be written: ${problem}\n  Free some space, or write the output to another file.\n`,
+  )
   return code === EXIT.held ? EXIT.missing : code
 }
 
@@ -113,7 +130,8 @@ Promise.resolve(args)
   .then((words) => main(withoutLanguage(words)))
   .catch((error: unknown) => reportFailure(error, args.includes('--json')))
   .then((code) => {
-    // Exits explicitly, because a leftover handle could keep the process alive. A failed write is reported after its callback.
+    // Exits explicitly, because a leftover handle could keep the process alive. A failed write is reported after its
+    // callback.
     process.stdout.write('', () => setImmediate(() => process.exit(exitAfterOutput(code))))
   })
 
@@ -125,7 +143,10 @@ const WELCOME = `Faultline breaks a real cluster on this computer and shows what
   faultline --help         list everything that the command line can do
 `
 
-/** Explains the first steps. In a terminal, it offers to run the quick experiment. @returns whether the user wants that */
+/**
+ * Explains the first steps. In a terminal, it offers to run the quick experiment.
+ * @returns whether the user wants that
+ */
 async function wantsQuickRun(): Promise<boolean> {
   note(WELCOME)
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false

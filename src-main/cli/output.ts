@@ -50,7 +50,9 @@ export function localized(text: string): string {
 /** A sign such as ✓ may stand before the words. */
 function inWords(text: string): string {
   const found = shipped(text) === text ? translated(text) : shipped(text)
-  return found === text ? text.replace(/^(\s*[^\p{L}\p{N}\s"“] )(.+)$/u, (_, sign: string, words: string) => sign + inWords(words)) : found
+  return found === text
+    ? text.replace(/^(\s*[^\p{L}\p{N}\s"“] )(.+)$/u, (_, sign: string, words: string) => sign + inWords(words))
+    : found
 }
 
 function localizedLine(line: string): string {
@@ -64,9 +66,14 @@ function localizedLine(line: string): string {
 }
 
 /** Prints why a verb failed. With `--json`, stdout gets it too. */
-export function printFailure(json: boolean, error: { code: string; message: string; remedy: string | null; problems?: Problem[] }): void {
+export function printFailure(
+  json: boolean,
+  error: { code: string; message: string; remedy: string | null; problems?: Problem[] },
+): void {
   if (json) process.stdout.write(`${JSON.stringify({ error }, null, 2)}\n`)
-  process.stderr.write(`faultline: ${translated(error.message)}\n${error.remedy ? `  ${translated(error.remedy)}\n` : ''}`)
+  process.stderr.write(
+    `faultline: ${translated(error.message)}\n${error.remedy ? `  ${translated(error.remedy)}\n` : ''}`,
+  )
 }
 
 /** Formats a problem in a plan as compilers do: `FILE:LINE:COLUMN: error: …`. */

@@ -15,21 +15,32 @@ const PRINT_SWITCH = '--print-report'
 
 export const papers = { a4: 'A4', letter: 'Letter' } as const
 
-/** Finds Electron first, so that a missing one is reported before any other work. @throws FaultlineError when there is none */
+/**
+ * Finds Electron first, so that a missing one is reported before any other work.
+ * @throws FaultlineError when there is none
+ */
 export async function pdfPrinter(paper: keyof typeof papers): Promise<Printer> {
   const electron = await findElectron({ log: say })
   if (!electron.ok) {
-    throw new FaultlineError('missing', `A PDF report needs Electron. ${electron.message}`, `${electron.remedy} You can also export HTML and print it in a browser.`)
+    throw new FaultlineError(
+      'missing',
+      `A PDF report needs Electron. ${electron.message}`,
+      `${electron.remedy} You can also export HTML and print it in a browser.`,
+    )
   }
   return async (html) => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-pdf-'))
     const [from, to] = [join(folder.path, 'report.html'), join(folder.path, 'report.pdf')]
     writeFileSync(from, html)
     const switches = ['--ozone-platform=headless', `--user-data-dir=${join(folder.path, 'profile')}`]
-    const ended = await run(electron.executable, [...appArguments(), ...switches, PRINT_SWITCH, from, to, papers[paper]], {
-      env: withoutNodeSwitches(process.env),
-      timeoutMs: PRINTING_MS,
-    })
+    const ended = await run(
+      electron.executable,
+      [...appArguments(), ...switches, PRINT_SWITCH, from, to, papers[paper]],
+      {
+        env: withoutNodeSwitches(process.env),
+        timeoutMs: PRINTING_MS,
+      },
+    )
     if (ended.code !== 0) throw new Error(reasonOf(ended))
     return readFileSync(to)
   }

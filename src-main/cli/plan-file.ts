@@ -15,7 +15,8 @@ import { BadPlan, note, problemLine } from './output'
 import { wholeNumber } from './values'
 
 /** The option of every verb that takes a plan. */
-export const setHelp = "  --set PATH=VALUE     use this value instead of the plan's, e.g. cluster.nodes=3 or timeline[0].for=5s; may be repeated"
+export const setHelp =
+  "  --set PATH=VALUE     use this value instead of the plan's, e.g. cluster.nodes=3 or timeline[0].for=5s; may be repeated"
 
 /**
  * Reads the text of a plan with the values given by `--set`.
@@ -41,18 +42,29 @@ export function withValues(text: string, sets: readonly string[]): string {
  * @param variant the value of `--variant`; without it, the plan is used as written
  * @throws BadPlan for a plan with errors, FaultlineError for an unreadable file or an unknown variant
  */
-export function readPlan(file: string, sets: readonly string[], variant?: string | boolean): { text: string; plan: Plan } {
-  const { text, parsed: { plan, variants, problems } } = readPortable(file, sets)
+export function readPlan(
+  file: string,
+  sets: readonly string[],
+  variant?: string | boolean,
+): { text: string; plan: Plan } {
+  const {
+    text,
+    parsed: { plan, variants, problems },
+  } = readPortable(file, sets)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems) process.stderr.write(`${problemLine(file, problem)}\n`)
   const names = variants.map(({ name }) => name)
   if (variant === undefined) {
-    if (names.length > 0) note(`${file} has the variants ${names.join(', ')}. This uses the plan as written; --variant NAME selects a variant.\n`)
+    if (names.length > 0)
+      note(
+        `${file} has the variants ${names.join(', ')}. This uses the plan as written; --variant NAME selects a variant.\n`,
+      )
     return { text, plan }
   }
   const chosen = variants.find(({ name }) => name === variant)
   if (chosen) return chosen
-  const remedy = names.length > 0 ? `The variants are ${names.join(', ')}.` : 'Leave out --variant, or add `variants` to the plan.'
+  const remedy =
+    names.length > 0 ? `The variants are ${names.join(', ')}.` : 'Leave out --variant, or add `variants` to the plan.'
   throw new FaultlineError('usage', `${file} has no variant "${String(variant)}".`, remedy)
 }
 
@@ -70,15 +82,29 @@ function readPortable(file: string, sets: readonly string[]): { text: string; pa
 }
 
 /** Reads a plan and the configurations that it compares. @throws as `readPlan`, also if it compares nothing */
-export function readComparisonPlan(file: string, sets: readonly string[]): { text: string; plan: Plan; comparison: PlanComparison } {
-  const { text, parsed: { plan, comparison, problems } } = readPortable(file, sets)
+export function readComparisonPlan(
+  file: string,
+  sets: readonly string[],
+): { text: string; plan: Plan; comparison: PlanComparison } {
+  const {
+    text,
+    parsed: { plan, comparison, problems },
+  } = readPortable(file, sets)
   if (!plan) throw new BadPlan(file, problems)
-  for (const problem of problems.filter(({ path }) => /^(compare|cluster|zones)\b/.test(path))) process.stderr.write(`${problemLine(file, problem)}\n`)
+  for (const problem of problems.filter(({ path }) => /^(compare|cluster|zones)\b/.test(path)))
+    process.stderr.write(`${problemLine(file, problem)}\n`)
   if (comparison) return { text, plan, comparison }
-  throw new FaultlineError('usage', `${file} has nothing to compare.`, 'Add a section like `compare: { vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] } }`.')
+  throw new FaultlineError(
+    'usage',
+    `${file} has nothing to compare.`,
+    'Add a section like `compare: { vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] } }`.',
+  )
 }
 
-/** Reads a whole text file, or standard input for `-`. @throws FaultlineError for a file that can't be read or decoded */
+/**
+ * Reads a whole text file, or standard input for `-`.
+ * @throws FaultlineError for a file that can't be read or decoded
+ */
 export function readText(file: string): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
@@ -96,10 +122,15 @@ export function* readInPieces(file: string): Generator<string> {
   const handle = file === '-' ? 0 : reading(file, () => openSync(resolve(file), 'r'))
   try {
     const bytes = Buffer.alloc(PIECE_BYTES)
-    const next = (): Buffer => bytes.subarray(0, reading(file, () => readSync(handle, bytes, 0, PIECE_BYTES, null)))
+    const next = (): Buffer =>
+      bytes.subarray(
+        0,
+        reading(file, () => readSync(handle, bytes, 0, PIECE_BYTES, null)),
+      )
     let piece = next()
     const encoding = encodingOf(piece)
-    if ('problem' in encoding) throw new FaultlineError('usage', `${nameOf(file)} ${encoding.problem}.`, encoding.remedy)
+    if ('problem' in encoding)
+      throw new FaultlineError('usage', `${nameOf(file)} ${encoding.problem}.`, encoding.remedy)
     const decoder = new TextDecoder(encoding.name, { fatal: true })
     let text = decoder.decode(piece, { stream: true })
     const hasOldLineEnds = text.includes('\r') && !text.includes('\n') // those of the classic Mac OS
@@ -120,7 +151,10 @@ function reading<T>(file: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    throw new FaultlineError('usage', `${file === '-' ? nameOf(file) : resolve(file)} can't be read: ${fileErrorText(error)}.`)
+    throw new FaultlineError(
+      'usage',
+      `${file === '-' ? nameOf(file) : resolve(file)} can't be read: ${fileErrorText(error)}.`,
+    )
   }
 }
 
@@ -132,6 +166,11 @@ export function seedFor(plan: Plan, value: string | boolean | undefined): number
   if (value === undefined) return plan.seed
   const seed = wholeNumber('--seed', value, 0)
   const problems = problemsWithSeed(plan, seed)
-  if (problems.length > 0) throw new FaultlineError('usage', `The plan has errors with seed ${seed}: ${problems.join('; ')}`, 'Choose another seed, or change the plan.')
+  if (problems.length > 0)
+    throw new FaultlineError(
+      'usage',
+      `The plan has errors with seed ${seed}: ${problems.join('; ')}`,
+      'Choose another seed, or change the plan.',
+    )
   return seed
 }

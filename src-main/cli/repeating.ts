@@ -25,7 +25,11 @@ interface Request extends Pick<RepeatRequest, 'isNew' | 'extended' | 'allowConcu
 const noteLine = (line: string): void => note(`${line}\n`)
 
 /** Performs all runs, or those until a person stops them. @throws FaultlineError when they can't begin */
-export async function repeatRuns({ text, plan, seed, count, ...request }: Request, archive: Archive, out: Output): Promise<RepeatModel> {
+export async function repeatRuns(
+  { text, plan, seed, count, ...request }: Request,
+  archive: Archive,
+  out: Output,
+): Promise<RepeatModel> {
   const { seeds, leftOut } = seedsFor(plan, seed, count)
   if (leftOut.length > 0) noteLine(say.leftOut(leftOut))
   using progress = new Progress(out.line, plan)
@@ -63,12 +67,21 @@ export interface NamedPlan {
 }
 
 /** Reads several plans. Their titles identify them, so they have to differ. @throws FaultlineError */
-export async function readPlans(names: readonly string[], sets: readonly string[], isTrusted: boolean): Promise<NamedPlan[]> {
+export async function readPlans(
+  names: readonly string[],
+  sets: readonly string[],
+  isTrusted: boolean,
+): Promise<NamedPlan[]> {
   const plans: NamedPlan[] = []
   for (const name of names) {
     const { text, plan } = readPlan(name, sets)
     const same = plans.find((other) => other.plan.title === plan.title)
-    if (same) throw new FaultlineError('usage', `${same.name} and ${name} have the same title: "${plan.title}".`, 'Give each plan a title of its own.')
+    if (same)
+      throw new FaultlineError(
+        'usage',
+        `${same.name} and ${name} have the same title: "${plan.title}".`,
+        'Give each plan a title of its own.',
+      )
     await trustSystemOf(plan, isTrusted)
     plans.push({ name, text, plan })
   }

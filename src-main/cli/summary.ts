@@ -40,11 +40,16 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'code':
       return [...(block.title === undefined ? [] : [block.title]), ...block.text.split('\n')]
     case 'figures':
-      return aligned(block.figures.map(({ name, value, quantity, note }) => [name, plain(textOf(value, quantity)), note]))
+      return aligned(
+        block.figures.map(({ name, value, quantity, note }) => [name, plain(textOf(value, quantity)), note]),
+      )
     case 'facts':
       return aligned(block.facts.map(({ name, value }) => [name, plain(value)]))
     case 'table':
-      return aligned([block.columns.map(({ name }) => name), ...block.rows.map((row) => row.map((cell, i) => plain(textOf(cell, block.columns[i]!.quantity))))])
+      return aligned([
+        block.columns.map(({ name }) => name),
+        ...block.rows.map((row) => row.map((cell, i) => plain(textOf(cell, block.columns[i]!.quantity)))),
+      ])
     case 'timeline':
       return timelineText(block.chart, width)
     // Only the collapsed parts have these. The report shows them.
@@ -57,5 +62,10 @@ export function linesOf(block: Block, width = WIDTH): string[] {
 
 export function aligned(rows: readonly (readonly string[])[]): string[] {
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]!)))) ?? []
-  return rows.map((row) => row.map((text, column) => padded(text, widths[column]!)).join('  ').trimEnd())
+  return rows.map((row) =>
+    row
+      .map((text, column) => padded(text, widths[column]!))
+      .join('  ')
+      .trimEnd(),
+  )
 }

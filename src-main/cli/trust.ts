@@ -11,7 +11,8 @@ import { answerTo, BadPlan, note } from './output'
 import { readText } from './plan-file'
 
 /** The option of every verb that can run a described system. */
-export const trustHelp = '  --trust              run the commands of a system description that is new here, or has changed, without asking'
+export const trustHelp =
+  '  --trust              run the commands of a system description that is new here, or has changed, without asking'
 
 /**
  * Reads a description whose commands may run.
@@ -20,7 +21,10 @@ export const trustHelp = '  --trust              run the commands of a system de
  * @param isAccepted the value of `--trust`
  * @throws BadPlan for a description with errors, FaultlineError if nobody accepts its commands
  */
-export async function trustedDescription(name: string, isAccepted: boolean): Promise<{ description: Description; file: string }> {
+export async function trustedDescription(
+  name: string,
+  isAccepted: boolean,
+): Promise<{ description: Description; file: string }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseDescription(text)
@@ -38,10 +42,18 @@ export async function trustSystemOf({ cluster }: Plan, isAccepted: boolean): Pro
   if (cluster.described) await trustedDescription(cluster.described.reference, isAccepted)
 }
 
-/** Shows the commands and asks whether to run them. @throws FaultlineError if the answer isn't yes, or if nobody can answer */
+/**
+ * Shows the commands and asks whether to run them.
+ * @throws FaultlineError if the answer isn't yes, or if nobody can answer
+ */
 async function askForTrust(description: Description, file: string): Promise<void> {
-  note(`${file} is new here, or has changed. It runs these commands on this computer:\n${commandsIn(description).map((line) => `  ${line}\n`).join('')}`)
-  const refused = (message: string): FaultlineError => new FaultlineError('usage', message, 'Read the file, then add --trust to run its commands.')
+  note(
+    `${file} is new here, or has changed. It runs these commands on this computer:\n${commandsIn(description)
+      .map((line) => `  ${line}\n`)
+      .join('')}`,
+  )
+  const refused = (message: string): FaultlineError =>
+    new FaultlineError('usage', message, 'Read the file, then add --trust to run its commands.')
   if (!process.stdin.isTTY || !process.stderr.isTTY) throw refused(`Nobody has accepted the commands of ${file} yet.`)
   if (!/^y(es)?$/i.test(await answerTo('Run them? [y/N] '))) throw refused(`The commands of ${file} were not run.`)
 }

@@ -9,14 +9,21 @@ export function oneOf<T extends string>(known: readonly T[], value: Value, what:
   const found = known.find((one) => one === value)
   if (found !== undefined) return found
   const near = nearestWord(String(value), known)
-  throw new FaultlineError('usage', `Unknown ${what} "${String(value)}".`, `${near ? `Did you mean "${near}"? ` : ''}Valid values: ${known.join(', ')}.`)
+  throw new FaultlineError(
+    'usage',
+    `Unknown ${what} "${String(value)}".`,
+    `${near ? `Did you mean "${near}"? ` : ''}Valid values: ${known.join(', ')}.`,
+  )
 }
 
 /** Returns the number given with an option, such as `--seed`. */
 export function wholeNumber(option: string, value: Value, least: number, most = Number.MAX_SAFE_INTEGER): number {
   const number = String(value).trim() === '' ? NaN : Number(value)
   if (Number.isInteger(number) && number >= least && number <= most) return number
-  throw new FaultlineError('usage', `${option} ${String(value)} is not an integer from ${least} to ${most === Number.MAX_SAFE_INTEGER ? '2^53−1' : most}.`)
+  throw new FaultlineError(
+    'usage',
+    `${option} ${String(value)} is not an integer from ${least} to ${most === Number.MAX_SAFE_INTEGER ? '2^53−1' : most}.`,
+  )
 }
 
 /** Returns the text given with an option that has no default. */

@@ -19,7 +19,10 @@ export interface Verb {
   accepts?: readonly Named[]
   /** what an option takes, where that is a fixed list; the Tab key offers it */
   choices?: Record<string, readonly string[]>
-  /** One line for each option, such as `  --seed N`; descriptions start in column 24. The command line accepts what stands here. */
+  /**
+   * One line for each option, such as `  --seed N`; descriptions start in column 24. The command line accepts what
+   * stands here.
+   */
   help?: string
   /** @returns the exit code; nothing = the verb has done what it was asked for */
   run(args: VerbArguments): Promise<number | void>
@@ -35,10 +38,18 @@ export const commonHelp = [
   '  -h, --help           show this help',
 ].join('\n')
 
-/** Returns the options that a help describes. One with a word after its name takes a value, and a list or `NAME=VALUE` may be repeated. */
+/**
+ * Returns the options that a help describes. One with a word after its name takes a value, and a list or `NAME=VALUE`
+ * may be repeated.
+ */
 export function optionsIn(help: string): NonNullable<ParseArgsConfig['options']> {
   const described = [...help.matchAll(/^ {2}(?:-(\w), )?--([\w-]+)(?: (\S+))?/gm)]
-  return Object.fromEntries(described.map(([, short, name, value]) => [name, { type: value ? 'string' : 'boolean', multiple: /^LIST$|=VALUE$/.test(value ?? ''), ...(short && { short }) }]))
+  return Object.fromEntries(
+    described.map(([, short, name, value]) => [
+      name,
+      { type: value ? 'string' : 'boolean', multiple: /^LIST$|=VALUE$/.test(value ?? ''), ...(short && { short }) },
+    ]),
+  )
 }
 
 /** Returns all options of a verb. */

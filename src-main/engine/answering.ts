@@ -1,4 +1,7 @@
-/** Answers the requests that the shell sends to this process, and turns errors into failures. The shell has validated each request. */
+/**
+ * Answers the requests that the shell sends to this process, and turns errors into failures. The shell has validated
+ * each request.
+ */
 import { failureOf, type Handlers, type ProcessMessage, type ProcessRequest, type Result } from '@shared/api/contract'
 import { FaultlineError } from '@shared/failure'
 import { explainRefusal } from '../setup/say.mjs'
@@ -26,7 +29,11 @@ export function send(message: ProcessMessage): void {
 /** Ends a process that could not start. The window shows the last lines of its log. */
 export function endWith(error: unknown): never {
   const expected = error instanceof FaultlineError || error instanceof StoreFailure ? error : explainRefusal(error)
-  const text = expected ? [expected.message, expected.remedy ?? ''].join('\n').trim() : error instanceof Error ? error.stack : String(error)
+  const text = expected
+    ? [expected.message, expected.remedy ?? ''].join('\n').trim()
+    : error instanceof Error
+      ? error.stack
+      : String(error)
   process.stderr.write(`engine: ${text}\n`)
   process.exit(1)
 }

@@ -46,12 +46,20 @@ export class Archive {
   /** @param rules identifies the version of `judge` */
   static async open(data = dataFolder(), judge = judgeInWorker, rules = () => rulesOfToday()): Promise<Archive> {
     const swept = await sweepAll(data.root)
-    return new Archive(openStore(data.database, { onSlowCopy: announceCopy, onUpdate: reportUpdate }), data, swept, judge, rules)
+    return new Archive(
+      openStore(data.database, { onSlowCopy: announceCopy, onUpdate: reportUpdate }),
+      data,
+      swept,
+      judge,
+      rules,
+    )
   }
 
   /** Opens the archive without cleaning up, for a process beside the engine. */
   static openOnly(data: DataFolder): Archive {
-    return new Archive(openStore(data.database), data, { undone: [], failed: [], held: false }, judgeInWorker, () => rulesOfToday())
+    return new Archive(openStore(data.database), data, { undone: [], failed: [], held: false }, judgeInWorker, () =>
+      rulesOfToday(),
+    )
   }
 
   /** Returns all runs, newest first, with what tells those with the same title apart. */
@@ -70,8 +78,8 @@ export class Archive {
   }
 
   /**
-   * Completes the list, newest first: with the key figures of runs that an earlier version judged, and the verdicts of runs whose engine
-   * was killed. Other work of this process continues meanwhile.
+   * Completes the list, newest first: with the key figures of runs that an earlier version judged, and the verdicts of
+   * runs whose engine was killed. Other work of this process continues meanwhile.
    *
    * @param mayContinue called before each run; false ends the work
    * @param signal also ends it during a run
@@ -106,10 +114,12 @@ export class Archive {
   }
 
   /**
-   * Deletes runs and repeats with their records and their files in the data folder, and gives the space back to the disk.
+   * Deletes runs and repeats with their records and their files in the data folder, and gives the space back to the
+   * disk.
    *
    * @param ids a run of a repeat can only lose its records, because the others alone would give another result
-   * @param keepResults deletes only what was recorded: verdict and report stay, and the run can still be opened, exported and compared
+   * @param keepResults deletes only what was recorded: verdict and report stay, and the run can still be opened,
+   *   exported and compared
    * @returns how many bytes the data folder is smaller
    * @throws FaultlineError when there is no such run, or while a run is measuring
    */
@@ -117,7 +127,12 @@ export class Archive {
     const { runs, repeats } = this.toDelete(ids, keepResults)
     if (keepResults) for (const run of runs) await this.model(run) // a run that was never judged gets its verdict first
     const measuring = acquireMeasuring()
-    if (!measuring) throw new FaultlineError('busy', 'Runs can’t be deleted while a run is measuring, because this would distort its result.', 'Wait until it ends, then try again.')
+    if (!measuring)
+      throw new FaultlineError(
+        'busy',
+        'Runs can’t be deleted while a run is measuring, because this would distort its result.',
+        'Wait until it ends, then try again.',
+      )
     try {
       const before = spaceOf(this.data).usedBytes
       for (const run of runs) {
@@ -150,7 +165,11 @@ export class Archive {
       this.requireRun(run)
       const owner = all.find(({ attempts }) => attempts.some((one) => one.run === run))
       if (keepResults || !owner || whole.includes(owner)) continue
-      throw new FaultlineError('usage', `Run ${run} is a part of repeat ${owner.repeat}, whose result would be wrong without it.`, `Delete ${owner.repeat}, or only the records of the run.`)
+      throw new FaultlineError(
+        'usage',
+        `Run ${run} is a part of repeat ${owner.repeat}, whose result would be wrong without it.`,
+        `Delete ${owner.repeat}, or only the records of the run.`,
+      )
     }
     return { runs: [...new Set(runs)], repeats: whole.map(({ repeat }) => repeat) }
   }
@@ -161,19 +180,26 @@ export class Archive {
     return this.store.loadHeader(run).header.planText
   }
 
-  /** Returns the plan of a run, and the drill that it was; null = it was none. @throws FaultlineError when there is no such run */
+  /**
+   * Returns the plan of a run, and the drill that it was; null = it was none.
+   * @throws FaultlineError when there is no such run
+   */
   planOf(run: string): { text: string; drill: string | null } {
     return { text: this.planText(run), drill: this.store.loadModel(run)?.drill?.drill ?? null }
   }
 
   private requireRun(run: string): void {
     if (this.store.hasRun(run)) return
-    throw new FaultlineError('not-found', `There is no run "${run}" in ${this.data.database}.`, '`faultline runs` lists the recorded runs.')
+    throw new FaultlineError(
+      'not-found',
+      `There is no run "${run}" in ${this.data.database}.`,
+      '`faultline runs` lists the recorded runs.',
+    )
   }
 
   /**
-   * Returns the result of a run as it was reported, and what `judgeAgain` found to differ. A run without a stored result, because its
-   * engine was killed, is judged now.
+   * Returns the result of a run as it was reported, and what `judgeAgain` found to differ. A run without a stored
+   * result, because its engine was killed, is judged now.
    *
    * @throws FaultlineError when there is no such run, or it is still in progress
    */
@@ -183,10 +209,20 @@ export class Archive {
     if (!stored) return this.firstResult(run)
     const [again, deleted] = [this.store.loadJudgedAgain(run)?.result, this.store.recordsDeleted(run)]
     const { report, ...rest } = completed(stored)
-    return { ...rest, report: { ...report, ...(again && { judged_again: again }), ...(deleted !== null && { records_deleted: deleted }) } }
+    return {
+      ...rest,
+      report: {
+        ...report,
+        ...(again && { judged_again: again }),
+        ...(deleted !== null && { records_deleted: deleted }),
+      },
+    }
   }
 
-  /** Returns the result of a repeat, computed from its runs. @throws FaultlineError while its first run is in progress */
+  /**
+   * Returns the result of a repeat, computed from its runs.
+   * @throws FaultlineError while its first run is in progress
+   */
   async repeat(id: string): Promise<RepeatModel | null> {
     const record = this.store.repeats.load(id)
     if (!record) return null
@@ -197,25 +233,42 @@ export class Archive {
       reports.push(model.report)
       tracks.push(trackOf(model))
     }
-    if (reports.length === 0) throw new FaultlineError('not-found', `The first run of repeat ${id} is still in progress.`, 'Wait until it ends.')
+    if (reports.length === 0)
+      throw new FaultlineError(
+        'not-found',
+        `The first run of repeat ${id} is still in progress.`,
+        'Wait until it ends.',
+      )
     return { result: repeatOf(record, reports), planText: record.planText, tracks }
   }
 
-  /** Returns two repeats, or a repeat and a run, to compare them; null = none of these is a repeat. @throws FaultlineError for more than two */
+  /**
+   * Returns two repeats, or a repeat and a run, to compare them; null = none of these is a repeat.
+   * @throws FaultlineError for more than two
+   */
   async repeatPair(ids: readonly string[]): Promise<[RepeatModel, RepeatModel] | null> {
     if (!ids.some((id) => this.store.repeats.load(id))) return null
     const [a, b, ...others] = ids
-    if (a === undefined || b === undefined || others.length > 0) throw new FaultlineError('usage', repeatWords.comparison.pairsOnly)
-    return [(await this.repeat(a)) ?? repeatOfOne(await this.model(a)), (await this.repeat(b)) ?? repeatOfOne(await this.model(b))]
+    if (a === undefined || b === undefined || others.length > 0)
+      throw new FaultlineError('usage', repeatWords.comparison.pairsOnly)
+    return [
+      (await this.repeat(a)) ?? repeatOfOne(await this.model(a)),
+      (await this.repeat(b)) ?? repeatOfOne(await this.model(b)),
+    ]
   }
 
   private async firstResult(run: string, signal?: AbortSignal): Promise<ReportModel> {
     const { header, closing } = this.store.loadHeader(run)
-    if (!closing && isLive(header)) throw new FaultlineError('not-found', `Run ${run} is still in progress.`, 'Wait until it ends.')
+    if (!closing && isLive(header))
+      throw new FaultlineError('not-found', `Run ${run} is still in progress.`, 'Wait until it ends.')
     const { plan, problems } = parsePlan(header.planText)
     if (!plan) {
       const what = `Run ${run} can't be opened: this version does not accept its plan (line ${problems[0]?.line}: ${problems[0]?.message}).`
-      throw new FaultlineError('missing', what, `Open it with Faultline ${header.version}, which recorded it. Its records are kept.`)
+      throw new FaultlineError(
+        'missing',
+        what,
+        `Open it with Faultline ${header.version}, which recorded it. Its records are kept.`,
+      )
     }
     const model = await this.judge({ database: this.data.database, run }, plan, { signal })
     delete model.report.linearizable.seconds // depends on this computer, not on the recorded run
@@ -226,7 +279,8 @@ export class Archive {
   }
 
   /**
-   * Judges the records of an old run by today's rules, once after each update. `model` then returns what differs, beside the reported result.
+   * Judges the records of an old run by today's rules, once after each update. `model` then returns what differs,
+   * beside the reported result.
    *
    * @param withinMs ends the judge after this time; the run is then as before
    * @returns false if the run has to be judged again later
@@ -247,7 +301,8 @@ export class Archive {
     const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs)
     try {
       const { report } = await this.judge({ database: this.data.database, run }, plan, { signal })
-      if (this.store.hasRun(run)) this.store.saveJudgedAgain(run, rules, judgementBeside(completed(stored).report, report))
+      if (this.store.hasRun(run))
+        this.store.saveJudgedAgain(run, rules, judgementBeside(completed(stored).report, report))
       return true
     } catch (error) {
       if (signal?.aborted) return false
@@ -266,12 +321,18 @@ export class Archive {
 }
 
 function announceCopy(bytes: number): void {
-  if (bytes >= ANNOUNCED_BYTES_MIN) process.stderr.write(`Copying the database (${megabytes(bytes)}) before it is updated for this version of Faultline. This happens once.\n`)
+  if (bytes >= ANNOUNCED_BYTES_MIN)
+    process.stderr.write(
+      `Copying the database (${megabytes(bytes)}) before it is updated for this version of Faultline. This happens once.\n`,
+    )
 }
 
 /** Says on stderr, which is the engine's log in the window, where the copy of the database is. */
 function reportUpdate(update: Update): void {
-  const copy = update.copy === null ? `No copy was made: ${update.why}.` : `A copy from before is in ${update.copy}. It is deleted after ${COPY_DAYS} days of use.`
+  const copy =
+    update.copy === null
+      ? `No copy was made: ${update.why}.`
+      : `A copy from before is in ${update.copy}. It is deleted after ${COPY_DAYS} days of use.`
   process.stderr.write(`The database was updated for this version of Faultline. ${copy}\n`)
 }
 
@@ -286,7 +347,19 @@ export function completed({ report, timeline, faults = [], ...rest }: ReportMode
   return {
     ...rest,
     faults,
-    report: { ...report, summary, started: report.started ?? rest.startedAt, groups, fidelity: { ...fidelity, gates: fidelity.gates ?? [] } },
-    timeline: { ...timeline, faults: timeline.faults.map((fault) => ({ ...fault, family: fault.family ?? faultKinds.find(({ kind }) => kind === fault.fault)?.family ?? 'process' })) },
+    report: {
+      ...report,
+      summary,
+      started: report.started ?? rest.startedAt,
+      groups,
+      fidelity: { ...fidelity, gates: fidelity.gates ?? [] },
+    },
+    timeline: {
+      ...timeline,
+      faults: timeline.faults.map((fault) => ({
+        ...fault,
+        family: fault.family ?? faultKinds.find(({ kind }) => kind === fault.fault)?.family ?? 'process',
+      })),
+    },
   }
 }

@@ -1,4 +1,6 @@
-/** Checks whether experiments can run on this computer, and how to fix what is missing. Downloads and installs nothing. */
+/**
+ * Checks whether experiments can run on this computer, and how to fix what is missing. Downloads and installs nothing.
+ */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { FaultlineError, messageOf } from '@shared/failure'
@@ -77,7 +79,10 @@ export async function examine(data: DataFolder, leftOut: readonly string[] = [])
   return process.platform === 'linux' ? [...done, ...SHIPPED_SYSTEMS.map(checkSystem)] : done
 }
 
-/** Finds the programs of a system that ships. Only plans on that system need them, so it is no problem if they are missing. */
+/**
+ * Finds the programs of a system that ships. Only plans on that system need them, so it is no problem if they are
+ * missing.
+ */
 function checkSystem(name: ShippedSystem): Check {
   try {
     return { name, ok: true, found: programsOf(name).join(', '), remedy: null, needed: false }
@@ -99,25 +104,37 @@ async function findingOf(check: (typeof checks)[string], data: DataFolder): Prom
 }
 
 function checkNode(): Finding {
-  const remedy = canRunEngine(process.versions.node) ? null : `Node ${OLDEST_NODE} or newer is required: run \`npm rebuild node\``
+  const remedy = canRunEngine(process.versions.node)
+    ? null
+    : `Node ${OLDEST_NODE} or newer is required: run \`npm rebuild node\``
   return { found: process.versions.node, remedy, needed: true }
 }
 
 async function checkToxiproxy(): Promise<Finding> {
   const found = await findToxiproxy({ make: false })
-  return found.ok ? { found: `${found.version} (${found.path})`, remedy: null, needed: true } : { found: null, remedy: found.remedy, needed: true }
+  return found.ok
+    ? { found: `${found.version} (${found.path})`, remedy: null, needed: true }
+    : { found: null, remedy: found.remedy, needed: true }
 }
 
 async function checkEtcd(): Promise<Finding> {
   const found = await findEtcd({ make: false })
   if (found.ok) return { found: `${found.version} (${found.path})`, remedy: null, needed: false }
-  return { found: null, remedy: `only plans with \`system: etcd\` need it: the first of them installs it, or: ${found.remedy}`, needed: false }
+  return {
+    found: null,
+    remedy: `only plans with \`system: etcd\` need it: the first of them installs it, or: ${found.remedy}`,
+    needed: false,
+  }
 }
 
 async function checkElectron(): Promise<Finding> {
   const found = await findElectron({ make: false })
   if (!found.ok) return { found: null, remedy: found.remedy, needed: false }
-  return { found: `${found.version}${found.official ? '' : ' (stand-in for development and tests)'}`, remedy: null, needed: false }
+  return {
+    found: `${found.version}${found.official ? '' : ' (stand-in for development and tests)'}`,
+    remedy: null,
+    needed: false,
+  }
 }
 
 async function checkPorts(): Promise<Finding> {
@@ -154,16 +171,28 @@ function checkOpenFiles(): Finding | null {
   const limit = written === 'unlimited' ? Infinity : Number(written)
   const needed = openFilesNeeded(SAMPLE.nodes, SAMPLE.ratePerS, SAMPLE.deadlineMs)
   const remedy = `${SAMPLE.nodes} nodes at ${SAMPLE.ratePerS} requests/s need up to ${needed} open files: raise the hard limit (\`ulimit -Hn ${2 ** Math.ceil(Math.log2(needed))}\` as root, or nofile in /etc/security/limits.conf), or lower the request rate`
-  return { found: `${written} per process`, remedy: limit >= needed ? null : remedy, needed: limit < openFilesNeeded(SAMPLE.nodes, 0, 0) }
+  return {
+    found: `${written} per process`,
+    remedy: limit >= needed ? null : remedy,
+    needed: limit < openFilesNeeded(SAMPLE.nodes, 0, 0),
+  }
 }
 
 /** Measures the data folder, and says where copies of the database are. */
 function checkSpace(data: DataFolder): Finding {
   mkdirSync(data.root, { recursive: true })
   const { usedBytes, freeBytes, copies } = spaceOf(data)
-  const copied = copies.length === 0 ? '' : `, of which ${megabytes(copies.reduce((sum, { bytes }) => sum + bytes, 0))} for copies from before an update: ${copies.map(({ path }) => path).join(', ')}`
-  const remedy = 'delete old runs (`faultline runs --delete --older-than 30d`; --keep-results keeps their verdicts and reports), or set FAULTLINE_DATA to a folder on another disk'
-  return { found: `${megabytes(freeBytes)} free, ${megabytes(usedBytes)} used by ${data.root}${copied}`, remedy: freeBytes >= FREE_BYTES_MIN ? null : remedy, needed: false }
+  const copied =
+    copies.length === 0
+      ? ''
+      : `, of which ${megabytes(copies.reduce((sum, { bytes }) => sum + bytes, 0))} for copies from before an update: ${copies.map(({ path }) => path).join(', ')}`
+  const remedy =
+    'delete old runs (`faultline runs --delete --older-than 30d`; --keep-results keeps their verdicts and reports), or set FAULTLINE_DATA to a folder on another disk'
+  return {
+    found: `${megabytes(freeBytes)} free, ${megabytes(usedBytes)} used by ${data.root}${copied}`,
+    remedy: freeBytes >= FREE_BYTES_MIN ? null : remedy,
+    needed: false,
+  }
 }
 
 /** Measures fsync in the data folder, where the nodes write their logs. */
@@ -183,7 +212,8 @@ async function checkClock(): Promise<Finding> {
     lagsMs.push(Math.max(0, performance.now() - dueMs))
   }
   const p99 = quantile(Float64Array.from(lagsMs).sort(), 0.99)!
-  const remedy = p99 <= TIMER_LAG_P99_MS ? null : 'the computer is busy: end other programs before you run an experiment'
+  const remedy =
+    p99 <= TIMER_LAG_P99_MS ? null : 'the computer is busy: end other programs before you run an experiment'
   return { found: `timers are up to ${p99.toFixed(2)} ms late (p99)`, remedy, needed: false }
 }
 

@@ -1,6 +1,8 @@
 /**
- * Entry point of the files process of the desktop app. It handles the requests that read files, parse plans, simulate or describe results.
- * The engine handles none of them during a run: a large result would keep its event loop busy for longer than a valid run allows.
+ * Entry point of the files process of the desktop app. It handles the requests that read files, parse plans, simulate
+ * or describe results.
+ * The engine handles none of them during a run: a large result would keep its event loop busy for longer than a valid
+ * run allows.
  */
 import { homedir } from 'node:os'
 import { join } from 'node:path'
@@ -41,13 +43,20 @@ function boot(): void {
   const completeList = async (): Promise<void> => {
     if (isCompleting) return
     isCompleting = true
-    await archive.completeList(() => !isMeasuring()).catch((error: unknown) => process.stderr.write(`list of runs: ${messageOf(error)}\n`))
+    await archive
+      .completeList(() => !isMeasuring())
+      .catch((error: unknown) => process.stderr.write(`list of runs: ${messageOf(error)}\n`))
     isCompleting = false
   }
 
   /** A forecast takes up to a second of processor time for each configuration, which a run in progress needs. */
   const forecast = <T>(simulate: () => T): T => {
-    if (isMeasuring()) throw new FaultlineError('busy', 'There is no forecast during a run, which it would disturb.', 'Wait until the run ends.')
+    if (isMeasuring())
+      throw new FaultlineError(
+        'busy',
+        'There is no forecast during a run, which it would disturb.',
+        'Wait until the run ends.',
+      )
     return simulate()
   }
 
@@ -59,7 +68,16 @@ function boot(): void {
     },
     'plans:list': () => {
       const { found, unreadable } = bundledPlans()
-      return { plans: found.map(({ id, plan, durationMs, text }) => ({ id, title: plan.title, hypothesis: plan.hypothesis, durationMs, text })), unreadable }
+      return {
+        plans: found.map(({ id, plan, durationMs, text }) => ({
+          id,
+          title: plan.title,
+          hypothesis: plan.hypothesis,
+          durationMs,
+          text,
+        })),
+        unreadable,
+      }
     },
     'scenarios:list': () => {
       const { found, unreadable } = scenarios()
@@ -78,7 +96,8 @@ function boot(): void {
     'drill:sealed': ({ source }) => drills.seal(source),
     'drill:open': ({ path }) => drills.open(path),
     'systems:list': () => shippedSystems(archive.data),
-    'system:find': ({ reference, plan }) => systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data),
+    'system:find': ({ reference, plan }) =>
+      systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data),
     'system:trust': ({ file, version }) => trustVersion(file, version, archive.data),
     'runs:list': () => {
       void completeList()

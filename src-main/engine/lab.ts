@@ -38,7 +38,10 @@ export class Lab {
   private closing = false
   private closed = false
 
-  constructor(data: DataFolder, private readonly options: LabOptions = {}) {
+  constructor(
+    data: DataFolder,
+    private readonly options: LabOptions = {},
+  ) {
     this.id = `lab-${process.pid}-${randomBytes(4).toString('hex')}`
     this.dir = join(data.labs, this.id)
     mkdirSync(join(this.dir, 'logs'), { recursive: true, mode: 0o700 })
@@ -63,12 +66,24 @@ export class Lab {
   /** Starts one of Faultline's own processes. @param config is passed as JSON, by the name of its variable */
   launch(entry: Entry, name: string, config: Record<string, object>, v8Flags: readonly string[] = []): ChildProcess {
     const env = Object.fromEntries(Object.entries(config).map(([variable, value]) => [variable, JSON.stringify(value)]))
-    return this.recorded(name, launchEntry(entry, { name, token: this.token, logFile: this.logFile(name), env, v8Flags }))
+    return this.recorded(
+      name,
+      launchEntry(entry, { name, token: this.token, logFile: this.logFile(name), env, v8Flags }),
+    )
   }
 
   /** Starts another program. @param log name of its log */
-  launchProgram(path: string, args: string[], name: string, log: string, options: Pick<LaunchOptions, 'env' | 'cwd'>): ChildProcess {
-    return this.recorded(name, launchProgram(path, args, { name, token: this.token, logFile: this.logFile(log), ...options }))
+  launchProgram(
+    path: string,
+    args: string[],
+    name: string,
+    log: string,
+    options: Pick<LaunchOptions, 'env' | 'cwd'>,
+  ): ChildProcess {
+    return this.recorded(
+      name,
+      launchProgram(path, args, { name, token: this.token, logFile: this.logFile(log), ...options }),
+    )
   }
 
   private recorded(name: string, child: ChildProcess): ChildProcess {
@@ -87,7 +102,10 @@ export class Lab {
     if (!this.closed) this.appendEnd({ type: 'process-ended', pid })
   }
 
-  /** Must be called before the fault is applied. The record is durable, so that a crash leaves nothing that can't be undone. */
+  /**
+   * Must be called before the fault is applied. The record is durable, so that a crash leaves nothing that can't be
+   * undone.
+   */
   faultRecorded(id: string, fault: string, undo: Call[], untilWallMs: number): void {
     this.ledger.append({ type: 'lease', id, fault, undo, until: untilWallMs })
   }
@@ -96,7 +114,10 @@ export class Lab {
     this.appendEnd({ type: 'lease-undone', id })
   }
 
-  /** Records an end. A full disk is ignored, because it must not stop the cleanup: undoing something a second time does no harm. */
+  /**
+   * Records an end. A full disk is ignored, because it must not stop the cleanup: undoing something a second time does
+   * no harm.
+   */
   private appendEnd(record: LedgerRecord): void {
     try {
       this.ledger.append(record)
@@ -108,7 +129,8 @@ export class Lab {
   /**
    * Ends the janitor and removes the folder. A second call does nothing.
    *
-   * @param areProcessesGone otherwise they are killed first. The folder stays if one of them survives, so that the next start tries again.
+   * @param areProcessesGone otherwise they are killed first. The folder stays if one of them survives, so that the next
+   *   start tries again.
    * @returns whether the janitor has ended
    */
   async close(areProcessesGone = true): Promise<boolean> {

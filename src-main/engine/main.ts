@@ -1,6 +1,6 @@
 /**
- * Entry point of the engine as a child process of the desktop app. It runs experiments, sends live frames, and cleans up on its own when the
- * app ends. Requests about files and results go to `files.ts`.
+ * Entry point of the engine as a child process of the desktop app. It runs experiments, sends live frames, and cleans
+ * up on its own when the app ends. Requests about files and results go to `files.ts`.
  */
 import { homedir } from 'node:os'
 import { z } from 'zod'
@@ -50,7 +50,12 @@ async function boot(): Promise<void> {
 
   /** Called before any file is read, which would disturb the run. */
   const requireIdle = (): void => {
-    if (current) throw new FaultlineError('busy', 'A run is already in progress in this window.', 'Wait until it ends, or stop it on the Live screen.')
+    if (current)
+      throw new FaultlineError(
+        'busy',
+        'A run is already in progress in this window.',
+        'Wait until it ends, or stop it on the Live screen.',
+      )
   }
   const requireRun = (): CurrentRun => {
     if (!current) throw new FaultlineError('not-found', 'No run is in progress.')
@@ -60,7 +65,11 @@ async function boot(): Promise<void> {
   const read = (written: string) => {
     const planText = portable(written, homedir())
     const { plan, problems } = parsePlan(planText, Infinity, systemsFrom(homedir()))
-    if (!plan) throw new FaultlineError('usage', `The plan has ${problems.length} errors. The first one: ${problems[0]?.message}`)
+    if (!plan)
+      throw new FaultlineError(
+        'usage',
+        `The plan has ${problems.length} errors. The first one: ${problems[0]?.message}`,
+      )
     return { plan, planText, store: archive.store, data: archive.data, onFrame }
   }
   const start = async (written: string, isOpenEnded = false): Promise<{ run: string }> => {
@@ -85,11 +94,14 @@ async function boot(): Promise<void> {
     if (!run) throw new FaultlineError('not-found', 'All runs of this repeat have ended.', 'Open it under Runs.')
     return keep({ run, stop: (by) => repeated.stop(by), ended: repeated.execute().then(() => cleanup) })
   }
-  const follow = (run: Run): { run: string } => keep({ run, stop: (by) => run.stop(by), ended: run.execute().then(({ model }) => model.report.cleanup) })
+  const follow = (run: Run): { run: string } =>
+    keep({ run, stop: (by) => run.stop(by), ended: run.execute().then(({ model }) => model.report.cleanup) })
   const keep = (started: CurrentRun): { run: string } => {
     current = started
     const { id } = started.run
-    started.ended.catch((error: unknown) => process.stderr.write(`run ${id}: ${messageOf(error)}\n`)).finally(() => (current = null))
+    started.ended
+      .catch((error: unknown) => process.stderr.write(`run ${id}: ${messageOf(error)}\n`))
+      .finally(() => (current = null))
     return { run: id }
   }
   /** Stops the current run and waits for its cleanup. Rejects when the run failed, which `keep` logs. */
@@ -97,7 +109,10 @@ async function boot(): Promise<void> {
     run.stop(by)
     return run.ended
   }
-  /** Stops everything in progress. Nothing is lost of a comparison: it can continue later. @returns null when there is no run */
+  /**
+   * Stops everything in progress. Nothing is lost of a comparison: it can continue later.
+   * @returns null when there is no run
+   */
   const stopAll = async (by: string): Promise<Cleanup | null> => {
     await comparisons.stop(by)
     return current && stop(current, by)
@@ -106,11 +121,13 @@ async function boot(): Promise<void> {
   answerRequests({
     'run:start': async (request) => {
       requireIdle()
-      if ('text' in request) return request.repeat === undefined ? start(request.text) : repeat(request.text, request.repeat)
+      if ('text' in request)
+        return request.repeat === undefined ? start(request.text) : repeat(request.text, request.repeat)
       if ('playground' in request) return start(playgroundPlan(request.playground), true)
       const { plan: id } = request
       const text = bundledPlans().found.find((plan) => plan.id === id)?.text ?? scenarioPlanText(id, scenarios().found)
-      if (text === null) throw new FaultlineError('not-found', `The plan “${id}” was deleted or can't be read.`, 'Choose another plan.')
+      if (text === null)
+        throw new FaultlineError('not-found', `The plan “${id}” was deleted or can't be read.`, 'Choose another plan.')
       return start(text)
     },
     'drill:begin': async ({ source, seed, sealed }) => {
@@ -126,7 +143,8 @@ async function boot(): Promise<void> {
       return { text: await drill.move(move), command: drill.commandFor(move) }
     },
     'run:inject': async (fault) => {
-      if (drill && !drill.hasEnded) throw new FaultlineError('busy', 'Faults can’t be injected during a drill.', 'Use the actions of the drill.')
+      if (drill && !drill.hasEnded)
+        throw new FaultlineError('busy', 'Faults can’t be injected during a drill.', 'Use the actions of the drill.')
       return { id: await requireRun().run.inject(fault) }
     },
     'run:end-fault': ({ id }) => requireRun().run.endFault(id),
@@ -143,10 +161,18 @@ async function boot(): Promise<void> {
   } satisfies Handlers<'engine'>)
   process.once('disconnect', () => {
     setTimeout(() => process.exit(1), ORPHANED_MS).unref()
-    void stopAll('the window closed').catch(() => null).then(() => exit(0))
+    void stopAll('the window closed')
+      .catch(() => null)
+      .then(() => exit(0))
   })
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => void stopAll('person').catch(() => null).then(() => exit(0)))
+    process.on(
+      signal,
+      () =>
+        void stopAll('person')
+          .catch(() => null)
+          .then(() => exit(0)),
+    )
   }
 
   function exit(code: number): never {

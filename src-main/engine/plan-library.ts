@@ -1,8 +1,8 @@
 /**
  * The user's own plans: files in the data folder, and files elsewhere that were opened through a dialog.
  *
- * The window refers to a plan by its id and never sends a path. A file that was changed by another program is never overwritten
- * without confirmation, and a deleted plan can be restored.
+ * The window refers to a plan by its id and never sends a path. A file that was changed by another program is never
+ * overwritten without confirmation, and a deleted plan can be restored.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -23,7 +23,9 @@ export class PlanLibrary {
   /** Returns all plans, the last changed first. A file that can't be read is listed with the reason. */
   list(): OwnPlan[] {
     const own = existsSync(this.folder) ? readdirSync(this.folder).filter((name) => /\.ya?ml$/.test(name)) : []
-    return [...own, ...Object.keys(this.opened())].map((id) => this.describe(id)).toSorted((a, b) => b.changedMs - a.changedMs)
+    return [...own, ...Object.keys(this.opened())]
+      .map((id) => this.describe(id))
+      .toSorted((a, b) => b.changedMs - a.changedMs)
   }
 
   /** @throws FaultlineError when the file is gone or not a text */
@@ -64,7 +66,12 @@ export class PlanLibrary {
   save(id: string, text: string, expected: string | null): OwnPlanText {
     const file = this.pathOf(id)
     const isChanged = expected !== null && existsSync(file) && sha256Of(readTextFile(file)) !== expected
-    if (isChanged) throw new FaultlineError('busy', `${basename(file)} was changed by another program.`, 'Save it under another name, load the file again, or overwrite it.')
+    if (isChanged)
+      throw new FaultlineError(
+        'busy',
+        `${basename(file)} was changed by another program.`,
+        'Save it under another name, load the file again, or overwrite it.',
+      )
     return writingTo(this.folder, () => {
       const partial = `${file}.partial`
       writeFileSync(partial, text)
@@ -75,7 +82,12 @@ export class PlanLibrary {
 
   /** Renames a plan in the data folder and returns its new id. */
   rename(id: string, name: string): OwnPlanText {
-    if (this.isOpened(id)) throw new FaultlineError('usage', 'A file outside the data folder can’t be renamed here.', 'Duplicate the plan, or rename the file in its folder.')
+    if (this.isOpened(id))
+      throw new FaultlineError(
+        'usage',
+        'A file outside the data folder can’t be renamed here.',
+        'Duplicate the plan, or rename the file in its folder.',
+      )
     const renamed = this.unusedName(name)
     return writingTo(this.folder, () => {
       renameSync(this.pathOf(id), join(this.folder, renamed))
@@ -83,7 +95,10 @@ export class PlanLibrary {
     })
   }
 
-  /** Moves a plan to the deleted ones. A file outside the data folder stays where it is, and is only removed from the list. */
+  /**
+   * Moves a plan to the deleted ones. A file outside the data folder stays where it is, and is only removed from the
+   * list.
+   */
   remove(id: string): void {
     writingTo(this.folder, () => {
       if (this.isOpened(id)) return this.setOpened({ ...this.opened(), [id]: undefined })
@@ -119,9 +134,27 @@ export class PlanLibrary {
     try {
       const { plan, problems } = parsePlan(readTextFile(file))
       const errors = problems.filter(({ severity }) => severity === 'error').length
-      return { id, name, title: plan?.title ?? null, durationMs: plan && planDurationMs(plan), errors, changedMs: statSync(file).mtimeMs, outside, unreadable: null }
+      return {
+        id,
+        name,
+        title: plan?.title ?? null,
+        durationMs: plan && planDurationMs(plan),
+        errors,
+        changedMs: statSync(file).mtimeMs,
+        outside,
+        unreadable: null,
+      }
     } catch (error) {
-      return { id, name, title: null, durationMs: null, errors: 0, changedMs: 0, outside, unreadable: fileErrorText(error) }
+      return {
+        id,
+        name,
+        title: null,
+        durationMs: null,
+        errors: 0,
+        changedMs: 0,
+        outside,
+        unreadable: fileErrorText(error),
+      }
     }
   }
 
@@ -141,20 +174,29 @@ export class PlanLibrary {
   private opened(): Record<string, string> {
     try {
       const read = JSON.parse(readFileSync(join(this.folder, OPENED), 'utf8')) as unknown
-      return Object.fromEntries(Object.entries(read ?? {}).filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
+      return Object.fromEntries(
+        Object.entries(read ?? {}).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+      )
     } catch {
       return {} // absent, or damaged: only the list of opened files is lost
     }
   }
 
   private setOpened(opened: Record<string, string | undefined>): void {
-    const kept = Object.entries(opened).filter(([, path]) => path !== undefined).slice(-OPENED_MAX)
+    const kept = Object.entries(opened)
+      .filter(([, path]) => path !== undefined)
+      .slice(-OPENED_MAX)
     writeFileSync(join(this.folder, OPENED), JSON.stringify(Object.fromEntries(kept)))
   }
 
   /** Returns a file name made of the name's letters and digits, with a number if it is in use. */
   private unusedName(name: string): string {
-    const words = name.replace(/\.ya?ml$/, '').normalize('NFC').toLowerCase().split(/[^\p{L}\p{M}\p{N}]+/u).filter(Boolean)
+    const words = name
+      .replace(/\.ya?ml$/, '')
+      .normalize('NFC')
+      .toLowerCase()
+      .split(/[^\p{L}\p{M}\p{N}]+/u)
+      .filter(Boolean)
     const stem = words.join('-').slice(0, NAME_LENGTH_MAX) || 'plan'
     for (let number = 1; ; number++) {
       const id = `${stem}${number === 1 ? '' : `-${number}`}.yaml`

@@ -1,4 +1,7 @@
-/** Reads plan files and lists the bundled plans. A file that can't be read is listed with the reason and does not hide the others. */
+/**
+ * Reads plan files and lists the bundled plans. A file that can't be read is listed with the reason and does not hide
+ * the others.
+ */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
@@ -39,11 +42,17 @@ export const SAMPLE_PLAN = 'leader-crash'
 
 /** Returns the plans in `resources/plans`: the sample first, the others by title. */
 export function bundledPlans(folder = resourcePath('plans')): Listing<BundledPlan> {
-  const { found, unreadable } = readFolder(folder, (name) => name.endsWith('.yaml'), (name) => {
-    const read = readPlanFile(join(folder, name))
-    return { ...read, id: name.replace(/\.yaml$/, ''), durationMs: planDurationMs(read.plan) }
-  })
-  const sorted = found.toSorted((a, b) => Number(b.id === SAMPLE_PLAN) - Number(a.id === SAMPLE_PLAN) || a.plan.title.localeCompare(b.plan.title))
+  const { found, unreadable } = readFolder(
+    folder,
+    (name) => name.endsWith('.yaml'),
+    (name) => {
+      const read = readPlanFile(join(folder, name))
+      return { ...read, id: name.replace(/\.yaml$/, ''), durationMs: planDurationMs(read.plan) }
+    },
+  )
+  const sorted = found.toSorted(
+    (a, b) => Number(b.id === SAMPLE_PLAN) - Number(a.id === SAMPLE_PLAN) || a.plan.title.localeCompare(b.plan.title),
+  )
   return { found: sorted, unreadable }
 }
 
@@ -52,7 +61,11 @@ export function bundledPlans(folder = resourcePath('plans')): Listing<BundledPla
  *
  * @param isWanted whether to read the entry with this name
  */
-export function readFolder<T>(folder: string, isWanted: (name: string) => boolean, read: (name: string) => T): Listing<T> {
+export function readFolder<T>(
+  folder: string,
+  isWanted: (name: string) => boolean,
+  read: (name: string) => T,
+): Listing<T> {
   const listing: Listing<T> = { found: [], unreadable: [] }
   let names: string[] = []
   try {
@@ -72,8 +85,8 @@ export function readFolder<T>(folder: string, isWanted: (name: string) => boolea
 }
 
 /**
- * Returns a function that reads a file, and repeats its last result while the text is the same. The window loads the same lists again and
- * again, and parsing their plans takes a quarter of a second.
+ * Returns a function that reads a file, and repeats its last result while the text is the same. The window loads the
+ * same lists again and again, and parsing their plans takes a quarter of a second.
  */
 export function remembered<T>(read: (file: string, text: string) => T): (file: string) => T {
   const known = new Map<string, { text: string; value: T }>()
@@ -92,7 +105,10 @@ export const readPlanFile = remembered((file, text): PlanFile => {
   const { plan, variants, problems } = parsePlan(text)
   if (plan) return { file, text, plan, variants }
   const [first, ...more] = problems.map(({ line, message }) => `line ${line}: ${message}`)
-  throw new FileProblem(file, more.length === 0 ? first! : `${first} (and ${more.length} more; \`faultline plan check FILE\` lists them)`)
+  throw new FileProblem(
+    file,
+    more.length === 0 ? first! : `${first} (and ${more.length} more; \`faultline plan check FILE\` lists them)`,
+  )
 })
 
 /** @throws FileProblem for everything but a text file that can be decoded */
@@ -102,7 +118,11 @@ export function readTextFile(file: string): string {
   try {
     if (!statSync(file).isFile()) throw new FileProblem(file, 'it is a folder or a device, not a file')
     const decoded = decodeText(readFileSync(file))
-    if ('problem' in decoded) throw new FileProblem(file, `it ${decoded.problem}${decoded.remedy === null ? '' : `. ${decoded.remedy.replace(/\.$/, '')}`}`)
+    if ('problem' in decoded)
+      throw new FileProblem(
+        file,
+        `it ${decoded.problem}${decoded.remedy === null ? '' : `. ${decoded.remedy.replace(/\.$/, '')}`}`,
+      )
     return decoded.text
   } catch (error) {
     throw error instanceof FileProblem ? error : new FileProblem(file, fileErrorText(error))
@@ -167,11 +187,16 @@ export function systemsFrom(folder: string): Systems {
 
 /** Returns the path of a description. `~` is the user's own folder, as in a shell. */
 export const systemPath = (reference: string, folder: string): string =>
-  isFileReference(reference) ? resolve(folder, reference.replace(/^~(?=[\\/])/, () => homedir())) : resourcePath('systems', `${reference}.yaml`)
+  isFileReference(reference)
+    ? resolve(
+        folder,
+        reference.replace(/^~(?=[\\/])/, () => homedir()),
+      )
+    : resourcePath('systems', `${reference}.yaml`)
 
 /**
- * Returns the text of a plan so that it means the same without its folder and its description: with whole paths, and with the description's
- * nodes. A run stores this text.
+ * Returns the text of a plan so that it means the same without its folder and its description: with whole paths, and
+ * with the description's nodes. A run stores this text.
  */
 export function portable(text: string, folder: string): string {
   const whole = withReferences(text, (reference) => systemPath(reference, folder))
@@ -202,8 +227,17 @@ export function readSystem(reference: string, folder: string): SystemFile {
     const problem = `${reference} has an error in line ${first!.line}, column ${first!.column}: ${first!.message}${more.length === 0 ? '' : ` (and ${more.length} more; \`faultline system try ${reference}\` lists them)`}`
     return { file, text: '', found: { problem, suggestion: null } }
   } catch (error) {
-    const near = existsSync(dirname(file)) ? nearestWord(basename(file), readdirSync(dirname(file)).filter((name) => /\.ya?ml$/.test(name))) : null
+    const near = existsSync(dirname(file))
+      ? nearestWord(
+          basename(file),
+          readdirSync(dirname(file)).filter((name) => /\.ya?ml$/.test(name)),
+        )
+      : null
     const suggestion = near && near !== basename(file) ? reference.slice(0, -basename(file).length) + near : null
-    return { file, text: '', found: { problem: `the description ${reference} can't be read: ${fileErrorText(error)}`, suggestion } }
+    return {
+      file,
+      text: '',
+      found: { problem: `the description ${reference} can't be read: ${fileErrorText(error)}`, suggestion },
+    }
   }
 }

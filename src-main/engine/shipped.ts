@@ -1,4 +1,7 @@
-/** Finds what ships with Faultline by its name: plans, comparisons, scenarios and drills, wherever a plan file is accepted. */
+/**
+ * Finds what ships with Faultline by its name: plans, comparisons, scenarios and drills, wherever a plan file is
+ * accepted.
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { nearestWord } from '@shared/plan/nearest'
@@ -20,12 +23,18 @@ const NUMBER = /^\d\d-/
 /** Lists everything that ships, without reading the files. */
 export function shipped(): Shipped[] {
   const files = (kind: ShippedKind, folder: string): Shipped[] =>
-    namesIn(folder).filter((name) => name.endsWith('.yaml')).map((name) => ({ name: name.replace(/\.yaml$/, ''), kind, file: resourcePath(folder, name) }))
+    namesIn(folder)
+      .filter((name) => name.endsWith('.yaml'))
+      .map((name) => ({ name: name.replace(/\.yaml$/, ''), kind, file: resourcePath(folder, name) }))
   const scenarios = namesIn('scenarios').filter((name) => NUMBER.test(name))
   return [
     ...files('plan', 'plans'),
     ...files('comparison', 'comparisons'),
-    ...scenarios.map((name): Shipped => ({ name, kind: 'scenario', file: resourcePath('scenarios', name, 'plan.yaml') })),
+    ...scenarios.map((name): Shipped => ({
+      name,
+      kind: 'scenario',
+      file: resourcePath('scenarios', name, 'plan.yaml'),
+    })),
     ...files('drill', 'drills'),
   ]
 }
@@ -37,7 +46,10 @@ const namesIn = (folder: string): string[] => readdirSync(resourcePath(folder)).
  * `01-carts`; null for anything else.
  */
 export function shippedNamed(text: string): Shipped | null {
-  const word = text.replace(/^(?:.*[\\/])?resources[\\/](?:plans|comparisons|scenarios|drills)[\\/]/, '').replace(/([\\/]plan)?\.ya?ml$/i, '').toLowerCase()
+  const word = text
+    .replace(/^(?:.*[\\/])?resources[\\/](?:plans|comparisons|scenarios|drills)[\\/]/, '')
+    .replace(/([\\/]plan)?\.ya?ml$/i, '')
+    .toLowerCase()
   const all = shipped()
   return all.find(({ name }) => name === word) ?? all.find(({ name }) => name.replace(NUMBER, '') === word) ?? null
 }
@@ -52,8 +64,15 @@ export function fileNamed(text: string): string {
   const found = shippedNamed(text)
   if (found) return found.file
   if (/[\\/.]/.test(text) || text === '') return text // a path: whoever reads it reports that it does not exist
-  const near = nearestWord(text, shipped().flatMap(({ name }) => [name, name.replace(NUMBER, '')]))
-  throw new FaultlineError('usage', `There is no file and no plan "${text}".`, `${near ? `Did you mean ${near}? ` : ''}\`faultline plans\` lists the plans that ship.`)
+  const near = nearestWord(
+    text,
+    shipped().flatMap(({ name }) => [name, name.replace(NUMBER, '')]),
+  )
+  throw new FaultlineError(
+    'usage',
+    `There is no file and no plan "${text}".`,
+    `${near ? `Did you mean ${near}? ` : ''}\`faultline plans\` lists the plans that ship.`,
+  )
 }
 
 /**
@@ -66,5 +85,9 @@ export function systemFileNamed(text: string): { file: string; isShipped: boolea
   if (all.some((name) => name === text)) return { file: resourcePath('systems', `${text}.yaml`), isShipped: true }
   if (existsSync(text) || /[\\/.]/.test(text)) return { file: text, isShipped: false }
   const near = nearestWord(text, all)
-  throw new FaultlineError('usage', `There is no file and no system "${text}".`, `${near ? `Did you mean ${near}? ` : ''}These ship: ${all.join(', ')}.`)
+  throw new FaultlineError(
+    'usage',
+    `There is no file and no system "${text}".`,
+    `${near ? `Did you mean ${near}? ` : ''}These ship: ${all.join(', ')}.`,
+  )
 }

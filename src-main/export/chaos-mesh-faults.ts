@@ -34,48 +34,107 @@ export function translate(spec: FaultSpec, pods: Pods, target: KubernetesTarget)
 /* eslint-disable-next-line @typescript-eslint/no-explicit-any -- each entry has the values of its own fault */
 const translations: Record<string, Translate<any>> = {
   crash: ({ disk }: { disk: string }, scene) =>
-    disk === 'empty' ? 'no volume is emptied' : onPods(scene, 'PodChaos', { action: 'pod-failure' }, 'the container is replaced until the fault ends, and not killed with SIGKILL'),
+    disk === 'empty'
+      ? 'no volume is emptied'
+      : onPods(
+          scene,
+          'PodChaos',
+          { action: 'pod-failure' },
+          'the container is replaced until the fault ends, and not killed with SIGKILL',
+        ),
   restart: ({ disk }: { disk: string }, scene) =>
-    disk === 'empty' ? 'no volume is emptied' : onPods(scene, 'PodChaos', { action: 'pod-kill', gracePeriod: 30 }, 'the controller of the pod decides how long it is down'),
+    disk === 'empty'
+      ? 'no volume is emptied'
+      : onPods(
+          scene,
+          'PodChaos',
+          { action: 'pod-kill', gracePeriod: 30 },
+          'the controller of the pod decides how long it is down',
+        ),
 
-  latency: ({ latency, jitter }: { latency: number; jitter: number }, scene) => onLinks(scene, { action: 'delay', delay: { latency: `${latency}ms`, jitter: `${jitter}ms` } }),
+  latency: ({ latency, jitter }: { latency: number; jitter: number }, scene) =>
+    onLinks(scene, { action: 'delay', delay: { latency: `${latency}ms`, jitter: `${jitter}ms` } }),
   bandwidth: ({ rate }: { rate: number }, scene) =>
-    onLinks(scene, { action: 'bandwidth', bandwidth: { rate: `${rate / 1000}kbps`, ...QUEUE } }, 'the limit applies to all connections together'),
+    onLinks(
+      scene,
+      { action: 'bandwidth', bandwidth: { rate: `${rate / 1000}kbps`, ...QUEUE } },
+      'the limit applies to all connections together',
+    ),
   partition({ mode, shape }: { mode: string; shape: string }, scene) {
     if (shape !== 'around') return `no selector describes the shape ${shape}`
-    if (mode === 'refuse') return onLinks(scene, { action: 'partition', partitionBehavior: 'reject' }, 'partitionBehavior needs a Chaos Mesh from late 2026')
-    return onLinks(scene, { action: 'partition' }, ...(mode === 'drop' ? ['TCP sends lost packets again when the partition ends, as with mode: stall'] : []))
+    if (mode === 'refuse')
+      return onLinks(
+        scene,
+        { action: 'partition', partitionBehavior: 'reject' },
+        'partitionBehavior needs a Chaos Mesh from late 2026',
+      )
+    return onLinks(
+      scene,
+      { action: 'partition' },
+      ...(mode === 'drop' ? ['TCP sends lost packets again when the partition ends, as with mode: stall'] : []),
+    )
   },
-  loss: ({ share }: { share: number }, scene) => onLinks(scene, { action: 'loss', loss: { loss: percent(share) } }, 'packets are lost, not messages, and TCP sends them again'),
-  duplicate: ({ share }: { share: number }, scene) => onLinks(scene, { action: 'duplicate', duplicate: { duplicate: percent(share) } }, 'packets come twice, not messages, and TCP drops the second'),
+  loss: ({ share }: { share: number }, scene) =>
+    onLinks(
+      scene,
+      { action: 'loss', loss: { loss: percent(share) } },
+      'packets are lost, not messages, and TCP sends them again',
+    ),
+  duplicate: ({ share }: { share: number }, scene) =>
+    onLinks(
+      scene,
+      { action: 'duplicate', duplicate: { duplicate: percent(share) } },
+      'packets come twice, not messages, and TCP drops the second',
+    ),
 
   'fsync-slow': ({ delay, grow }: { delay: number; grow: number }, scene) =>
-    onDisk(scene, { action: 'latency', delay: `${delay}ms`, methods: ['fsync'] }, ...(grow > 0 ? ['the delay does not grow'] : [])),
+    onDisk(
+      scene,
+      { action: 'latency', delay: `${delay}ms`, methods: ['fsync'] },
+      ...(grow > 0 ? ['the delay does not grow'] : []),
+    ),
   'disk-full': (_values, scene) => onDisk(scene, { action: 'fault', errno: ENOSPC, methods: ['write'] }),
   'disk-error': (_values, scene) => onDisk(scene, { action: 'fault', errno: EIO, methods: ['write', 'fsync'] }),
   'disk-hang': (_values, scene) => onDisk(scene, { action: 'latency', delay: '1h', methods: ['write', 'fsync'] }),
 
   'clock-step': ({ step }: { step: number }, scene) => onPods(scene, 'TimeChaos', { timeOffset: `${step}ms` }),
-  cpu: ({ share, cores }: { share: number; cores: number }, scene) => onPods(scene, 'StressChaos', { stressors: { cpu: { workers: cores, load: Math.round(share * 100) } } }),
-  memory: ({ size }: { size: number }, scene) => onPods(scene, 'StressChaos', { stressors: { memory: { workers: 1, size: `${size}B` } } }),
+  cpu: ({ share, cores }: { share: number; cores: number }, scene) =>
+    onPods(scene, 'StressChaos', { stressors: { cpu: { workers: cores, load: Math.round(share * 100) } } }),
+  memory: ({ size }: { size: number }, scene) =>
+    onPods(scene, 'StressChaos', { stressors: { memory: { workers: 1, size: `${size}B` } } }),
 }
 
 const percent = (share: number): string => String(Number((share * 100).toFixed(3)))
 
-function onPods({ spec, pods, target: { container } }: Scene, kind: ChaosObject['kind'], what: Record<string, unknown>, ...changed: string[]): Translation {
+function onPods(
+  { spec, pods, target: { container } }: Scene,
+  kind: ChaosObject['kind'],
+  what: Record<string, unknown>,
+  ...changed: string[]
+): Translation {
   const selected = pods.of(spec.target)
-  return selected ? { kind, spec: { ...selected, ...(container === null ? {} : { containerNames: [container] }), ...what }, changed } : NO_SELECTOR
+  return selected
+    ? { kind, spec: { ...selected, ...(container === null ? {} : { containerNames: [container] }), ...what }, changed }
+    : NO_SELECTOR
 }
 
 function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: string[]): Translation {
   const { data } = scene.target
-  return data === null ? 'target.yaml has no data' : onPods(scene, 'IOChaos', { volumePath: data, path: `${data}/**/*`, percent: 100, ...what }, ...changed)
+  return data === null
+    ? 'target.yaml has no data'
+    : onPods(scene, 'IOChaos', { volumePath: data, path: `${data}/**/*`, percent: 100, ...what }, ...changed)
 }
 
 function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...changed: string[]): Translation {
   if (spec.values.path === 'client') {
     const selected = pods.of(spec.target)
-    return selected ? { kind: 'NetworkChaos', spec: { ...selected, ...what, direction: 'to' }, changed: [...changed, 'it acts on everything that the pods send, not only to clients'] } : NO_SELECTOR
+    return selected
+      ? {
+          kind: 'NetworkChaos',
+          spec: { ...selected, ...what, direction: 'to' },
+          changed: [...changed, 'it acts on everything that the pods send, not only to clients'],
+        }
+      : NO_SELECTOR
   }
   const links = pods.linksOf(spec.target)
   if (!links) return NO_SELECTOR

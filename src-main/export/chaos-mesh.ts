@@ -34,9 +34,15 @@ export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTa
   }
   notes.push(...unusedSections(plan, 'Chaos Mesh'))
   const totalMs = planDurationMs(plan)
-  const needsLeader = branches.some((branch) => branch.some(({ children }) => (children as string[] | undefined)?.includes(FIND_LEADER)))
+  const needsLeader = branches.some((branch) =>
+    branch.some(({ children }) => (children as string[] | undefined)?.includes(FIND_LEADER)),
+  )
   if (needsLeader && 'image' in target.leader && target.leader.image === EXAMPLE_IMAGE) {
-    notes.push({ what: 'leader', isLost: false, why: 'its image in target.yaml is only an example: write one that has kubectl and the programs of the command' })
+    notes.push({
+      what: 'leader',
+      isLost: false,
+      why: 'its image in target.yaml is only an example: write one that has kubectl and the programs of the command',
+    })
   }
   const workflow = {
     apiVersion: 'chaos-mesh.org/v1alpha1',
@@ -45,23 +51,43 @@ export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTa
     spec: {
       entry: 'timeline',
       templates: [
-        { name: 'timeline', templateType: 'Parallel', deadline: inSeconds(totalMs + SLACK_MS), children: branches.map(([branch]) => branch!.name) },
+        {
+          name: 'timeline',
+          templateType: 'Parallel',
+          deadline: inSeconds(totalMs + SLACK_MS),
+          children: branches.map(([branch]) => branch!.name),
+        },
         ...branches.flat(),
         ...(needsLeader ? [leaderFinder(target)] : []),
       ],
     },
   }
   const undo = 'To stop early and undo all faults: kubectl delete -f workflow.yaml'
-  return { faults: branches.length, notes, files: { 'workflow.yaml': `${headOf(plan, notes, undo)}${stringify(workflow, { lineWidth: 0 })}` } }
+  return {
+    faults: branches.length,
+    notes,
+    files: { 'workflow.yaml': `${headOf(plan, notes, undo)}${stringify(workflow, { lineWidth: 0 })}` },
+  }
 }
 
 /** Waits until the fault is due, finds the leader if the fault needs it, and injects the fault. */
-function branchOf(spec: FaultSpec, { kind, spec: chaos }: ChaosObject, plan: Plan, target: KubernetesTarget): Template[] {
+function branchOf(
+  spec: FaultSpec,
+  { kind, spec: chaos }: ChaosObject,
+  plan: Plan,
+  target: KubernetesTarget,
+): Template[] {
   const { atMs, untilMs } = faultTimes(spec, plan)
   const name = nameOf(spec.id)
-  const wait: Template[] = atMs === 0 ? [] : [{ name: `${name}-wait`, templateType: 'Suspend', deadline: inSeconds(atMs) }]
+  const wait: Template[] =
+    atMs === 0 ? [] : [{ name: `${name}-wait`, templateType: 'Suspend', deadline: inSeconds(atMs) }]
   const finds = 'command' in target.leader && JSON.stringify(chaos).includes(LEADER_LABEL.key) ? [FIND_LEADER] : []
-  const fault: Template = { name: faultTemplate(spec.id), templateType: kind, deadline: inSeconds(untilMs - atMs), [kind === 'IOChaos' ? 'ioChaos' : `${kind[0]!.toLowerCase()}${kind.slice(1)}`]: chaos }
+  const fault: Template = {
+    name: faultTemplate(spec.id),
+    templateType: kind,
+    deadline: inSeconds(untilMs - atMs),
+    [kind === 'IOChaos' ? 'ioChaos' : `${kind[0]!.toLowerCase()}${kind.slice(1)}`]: chaos,
+  }
   const children = [...wait.map((one) => one.name), ...finds, fault.name]
   return [{ name, templateType: 'Serial', deadline: inSeconds(untilMs + SLACK_MS), children }, ...wait, fault]
 }
@@ -69,19 +95,29 @@ function branchOf(spec: FaultSpec, { kind, spec: chaos }: ChaosObject, plan: Pla
 /** Chaos Mesh can't select a leader, so this labels its pod. Each fault runs it again, because the leader changes. */
 function leaderFinder({ leader, namespace, labels }: KubernetesTarget): Template {
   const { command, image } = leader as { command: string; image: string }
-  const all = Object.entries(labels).map(([key, value]) => `${key}=${value}`).join(',')
+  const all = Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',')
   const script = [
     'set -e',
     `kubectl -n ${namespace} label pods -l '${all}' ${LEADER_LABEL.key}-`,
     `leader=$(${command.trim()})`,
     `kubectl -n ${namespace} label pod "$leader" ${LEADER_LABEL.key}=${LEADER_LABEL.value}`,
   ]
-  return { name: FIND_LEADER, templateType: 'Task', deadline: inSeconds(FIND_WITHIN_MS), task: { container: { name: FIND_LEADER, image, command: ['sh', '-c', script.join('\n')] } } }
+  return {
+    name: FIND_LEADER,
+    templateType: 'Task',
+    deadline: inSeconds(FIND_WITHIN_MS),
+    task: { container: { name: FIND_LEADER, image, command: ['sh', '-c', script.join('\n')] } },
+  }
 }
 
 /** What the plan claims, and what was observed on the computer that exported it. */
 function annotationsOf({ hypothesis }: Plan, observed: Observed): Record<string, string> {
-  return { ...(hypothesis ? { 'faultline/hypothesis': hypothesis } : {}), ...(observed === null ? {} : { 'faultline/observed': observed }) }
+  return {
+    ...(hypothesis ? { 'faultline/hypothesis': hypothesis } : {}),
+    ...(observed === null ? {} : { 'faultline/observed': observed }),
+  }
 }
 
 const inSeconds = (ms: number): string => `${ms / 1000}s`
@@ -90,4 +126,9 @@ const inSeconds = (ms: number): string => `${ms / 1000}s`
 export const faultTemplate = (id: string): string => `${nameOf(id)}-fault`
 
 /** A name as Kubernetes accepts it (DNS-1123). */
-const nameOf = (text: string): string => text.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 50).replace(/^-+|-+$/g, '') || 'plan'
+const nameOf = (text: string): string =>
+  text
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .slice(0, 50)
+    .replace(/^-+|-+$/g, '') || 'plan'

@@ -1,4 +1,7 @@
-/** What all exports have in common: the list of what changes its meaning or is lost, and the comment at the top of each file. */
+/**
+ * What all exports have in common: the list of what changes its meaning or is lost, and the comment at the top of each
+ * file.
+ */
 import type { Plan } from '@shared/plan/plan'
 
 export interface Note {
@@ -32,9 +35,13 @@ export function unusedSections({ guards, expect, loads }: Plan, engine: string):
 
 /** What is lost comes first. */
 export const noteLines = (notes: readonly Note[]): string[] =>
-  notes.toSorted((a, b) => Number(b.isLost) - Number(a.isLost)).map(({ what, isLost, why }) => `${isLost ? 'not exported' : 'differs'}: ${what}: ${why}`)
+  notes
+    .toSorted((a, b) => Number(b.isLost) - Number(a.isLost))
+    .map(({ what, isLost, why }) => `${isLost ? 'not exported' : 'differs'}: ${what}: ${why}`)
 
 /** The comment at the top of a file. */
 export function headOf({ title }: Plan, notes: readonly Note[], undo: string): string {
-  return [`${title}, exported by Faultline`, ...noteLines(notes), undo].map((line) => `# ${line.replaceAll('\n', ' ')}\n`).join('')
+  return [`${title}, exported by Faultline`, ...noteLines(notes), undo]
+    .map((line) => `# ${line.replaceAll('\n', ' ')}\n`)
+    .join('')
 }

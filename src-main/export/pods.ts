@@ -74,7 +74,13 @@ export class Pods {
 
   private get followers(): PodSelector {
     const others = Object.entries(this.leaderLabels)
-    return { mode: 'all', selector: { ...this.all.selector, expressionSelectors: others.map(([key, value]) => ({ key, operator: 'NotIn', values: [value] })) } }
+    return {
+      mode: 'all',
+      selector: {
+        ...this.all.selector,
+        expressionSelectors: others.map(([key, value]) => ({ key, operator: 'NotIn', values: [value] })),
+      },
+    }
   }
 
   private named(ids: readonly string[]): PodSelector {
@@ -83,13 +89,24 @@ export class Pods {
 
   private ofPart({ take, leading, others }: Extract<Target, { kind: 'set' }>['parts'][number]): PodSelector | null {
     const voters = votersOf(this.nodes)
-    const isStatic = leading.length === others.filter((id) => voters.includes(id)).length && leading.every((id) => others.includes(id))
-    const isFollowers = leading.length === 0 && others.length === voters.length && voters.every((id) => others.includes(id))
-    const found = isStatic ? this.named(others) : isFollowers ? this.followers : others.length === 0 ? this.leader : null
+    const isStatic =
+      leading.length === others.filter((id) => voters.includes(id)).length && leading.every((id) => others.includes(id))
+    const isFollowers =
+      leading.length === 0 && others.length === voters.length && voters.every((id) => others.includes(id))
+    const found = isStatic
+      ? this.named(others)
+      : isFollowers
+        ? this.followers
+        : others.length === 0
+          ? this.leader
+          : null
     return found && take !== null ? { ...found, mode: 'fixed', value: String(take) } : found
   }
 
-  /** The pods that a target's links lead to. A drawn pod has no complement, so all pods take its place: none has a link to itself. */
+  /**
+   * The pods that a target's links lead to. A drawn pod has no complement, so all pods take its place: none has a link
+   * to itself.
+   */
   private outside(target: Target): PodSelector {
     if (target.kind === 'leader') return this.followers
     const named = this.of(target)?.selector.pods?.[this.target.namespace]

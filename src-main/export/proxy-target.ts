@@ -1,4 +1,7 @@
-/** The `target.yaml` of an export to the Chaos Toolkit: a cluster whose links pass Toxiproxy, as those of `faultline up` do. */
+/**
+ * The `target.yaml` of an export to the Chaos Toolkit: a cluster whose links pass Toxiproxy, as those of `faultline up`
+ * do.
+ */
 import { text } from '@shared/plan/field'
 import { type Opened, readFormat } from '@shared/plan/format'
 import { nodeMethods } from '@shared/plan/schedule'
@@ -8,13 +11,21 @@ export interface ProxyTarget {
   toxiproxy: string
   /** for each node, an address that answers with JSON: `id`, `role`, `term` and `pid` */
   status: Record<string, string>
-  /** shell commands by name: `leader` prints the leader's id; the others get `$NODE` and `$PID`, and are called as the signal or call that they perform */
+  /**
+   * shell commands by name: `leader` prints the leader's id; the others get `$NODE` and `$PID`, and are called as the
+   * signal or call that they perform
+   */
   commands: Record<string, string>
 }
 
 const signals = ['SIGKILL', 'SIGSTOP', 'SIGCONT']
 
-const address = text({ help: 'an address, e.g. http://127.0.0.1:8474', maxLength: 500, pattern: /^https?:\/\/\S+$/, like: 'an address that begins with http://' })
+const address = text({
+  help: 'an address, e.g. http://127.0.0.1:8474',
+  maxLength: 500,
+  pattern: /^https?:\/\/\S+$/,
+  like: 'an address that begins with http://',
+})
 const command = text({ help: 'a shell command', maxLength: 2_000 })
 
 export function parseProxyTarget(written: string): Opened<ProxyTarget> {
@@ -39,7 +50,12 @@ export interface UpLine {
 
 /** The first `target.yaml`. @param up the cluster; null = an example to fill in */
 export function newProxyTarget(up: UpLine | null): string {
-  const { toxiproxy, nodes, admin, token } = up ?? { toxiproxy: 'http://127.0.0.1:8474', nodes: [{ id: 'n1', http: 'http://127.0.0.1:2001' }], admin: 'http://127.0.0.1:2000', token: 'TOKEN' }
+  const { toxiproxy, nodes, admin, token } = up ?? {
+    toxiproxy: 'http://127.0.0.1:8474',
+    nodes: [{ id: 'n1', http: 'http://127.0.0.1:2001' }],
+    admin: 'http://127.0.0.1:2000',
+    token: 'TOKEN',
+  }
   return `# Where the exported faults act.${up ? '' : ' Replace the values by yours, and export again.'}
 target: 1
 toxiproxy: ${toxiproxy}      # it has a proxy for each link: n1-n2 for n1's connection to n2, and client-n1

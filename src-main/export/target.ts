@@ -1,5 +1,6 @@
 /**
- * The file `target.yaml` beside an export. It says where the faults act: which pod stands for a node, or where Toxiproxy listens.
+ * The file `target.yaml` beside an export. It says where the faults act: which pod stands for a node, or where
+ * Toxiproxy listens.
  * It is written once, with values to replace, and read again by every later export to the same folder.
  */
 import { text } from '@shared/plan/field'
@@ -36,8 +37,19 @@ export const targetFormat = (...keys: string[]): Format => ({
   bytesMax: 64 * 1024,
 })
 
-const name = (help: string) => text({ help, maxLength: 253, pattern: /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/, like: 'a name in Kubernetes, such as etcd-0' })
-const path = text({ help: 'where the volume with the data is mounted, e.g. /var/lib/etcd', maxLength: 500, pattern: /^\//, like: 'an absolute path' })
+const name = (help: string) =>
+  text({
+    help,
+    maxLength: 253,
+    pattern: /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/,
+    like: 'a name in Kubernetes, such as etcd-0',
+  })
+const path = text({
+  help: 'where the volume with the data is mounted, e.g. /var/lib/etcd',
+  maxLength: 500,
+  pattern: /^\//,
+  like: 'an absolute path',
+})
 const command = text({ help: "a shell command that prints the name of the leader's pod", maxLength: 2_000 })
 const image = text({ help: 'an image with kubectl and the programs of the command', maxLength: 500 })
 
@@ -46,8 +58,12 @@ export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, '
     const pods = root.map('pods', { known: cluster.nodes.map(({ id }) => id) })
     cluster.nodes.forEach(({ id }, index) => {
       if (!pods.has(id)) missing(pods, id, 'the pod that stands for this node', `${id}: etcd-${index}`)
-      const [pod, other] = [writtenText(pods.node(id)), cluster.nodes.slice(0, index).find((one) => writtenText(pods.node(one.id)) === writtenText(pods.node(id)))]
-      if (pod !== null && other) root.source.error(`pods.${id}`, `${pod} already stands for ${other.id}`, null, pods.node(id))
+      const [pod, other] = [
+        writtenText(pods.node(id)),
+        cluster.nodes.slice(0, index).find((one) => writtenText(pods.node(one.id)) === writtenText(pods.node(id))),
+      ]
+      if (pod !== null && other)
+        root.source.error(`pods.${id}`, `${pod} already stands for ${other.id}`, null, pods.node(id))
     })
     return {
       namespace: root.read('namespace', name('the namespace of the cluster')) ?? '',

@@ -1,6 +1,6 @@
 /**
- * Identifies processes reliably. Pids are reused, so a process is signalled only if its pid, start time, boot and lab token all match the
- * values recorded when the lab started it.
+ * Identifies processes reliably. Pids are reused, so a process is signalled only if its pid, start time, boot and lab
+ * token all match the values recorded when the lab started it.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
@@ -10,18 +10,29 @@ import { readBootId, readState, readVariable } from './state'
 export const TOKEN_ENV = 'FAULTLINE_TOKEN'
 
 /** `token`: null if unknown; then start time and boot decide */
-export const identity = z.object({ pid: z.number().int(), startTime: z.string(), bootId: z.string(), token: z.string().nullable() })
+export const identity = z.object({
+  pid: z.number().int(),
+  startTime: z.string(),
+  bootId: z.string(),
+  token: z.string().nullable(),
+})
 export type Identity = z.infer<typeof identity>
 
 /**
- * @param token the lab's token, if the caller passed it to the process. Otherwise it is read from the process's environment, which is
+ * @param token the lab's token, if the caller passed it to the process. Otherwise it is read from the process's
+ *   environment, which is
  *   not available directly after a spawn.
  * @returns null if there is no such process; a zombie counts as ended
  */
 export function identify(pid: number, token: string | null = null): Identity | null {
   const state = readState(pid)
   if (!state) return null
-  return { pid, startTime: state.startTime, bootId: readBootId(), token: token ?? readVariable(pid, TOKEN_ENV)?.value ?? null }
+  return {
+    pid,
+    startTime: state.startTime,
+    bootId: readBootId(),
+    token: token ?? readVariable(pid, TOKEN_ENV)?.value ?? null,
+  }
 }
 
 /** @returns true only if the recorded process still exists, and false for another process with its pid */
@@ -50,8 +61,8 @@ const POLL_MS = 5
 const KILL_WAIT_MS = 3000
 
 /**
- * Kills the recorded process and waits until it is gone. The process could still end between the last check and the signal, and its pid be
- * reused. That is very unlikely, since pids are assigned in a cycle.
+ * Kills the recorded process and waits until it is gone. The process could still end between the last check and the
+ * signal, and its pid be reused. That is very unlikely, since pids are assigned in a cycle.
  */
 export async function endProcess(identity: Identity): Promise<Ending> {
   if (!isSame(identity)) return { result: 'gone', wasThere: false }
@@ -59,7 +70,8 @@ export async function endProcess(identity: Identity): Promise<Ending> {
   if (refused) return { result: 'alive', why: refused }
   const deadline = performance.now() + KILL_WAIT_MS
   while (isSame(identity)) {
-    if (performance.now() >= deadline) return { result: 'alive', why: `pid ${identity.pid} still exists ${KILL_WAIT_MS} ms after SIGKILL` }
+    if (performance.now() >= deadline)
+      return { result: 'alive', why: `pid ${identity.pid} still exists ${KILL_WAIT_MS} ms after SIGKILL` }
     await delay(POLL_MS)
   }
   return { result: 'gone', wasThere: true }

@@ -1,6 +1,7 @@
 /**
- * The lab folder's journal of started processes and active faults. Each record is on disk before its action takes place, so that a later
- * cleanup knows what may still exist. The file has one JSON document per line and is only appended to.
+ * The lab folder's journal of started processes and active faults. Each record is on disk before its action takes
+ * place, so that a later cleanup knows what may still exist. The file has one JSON document per line and is only
+ * appended to.
  */
 import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Locks that the kernel releases when their holder dies for any reason. A lock is a SQLite file with an exclusive transaction that stays open
- * for the engine's life (fcntl on Unix). Lock files hold no data.
+ * Locks that the kernel releases when their holder dies for any reason. A lock is a SQLite file with an exclusive
+ * transaction that stays open for the engine's life (fcntl on Unix). Lock files hold no data.
  */
 import { mkdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -42,7 +42,8 @@ export function lockFile(path: string): Lock | null {
     if (isBusy(error)) return null
     throw error
   }
-  // The previous holder may have removed the file while we waited. A lock on a deleted file would exclude no other process.
+  // The previous holder may have removed the file while we waited. A lock on a deleted file would exclude no other
+  // process.
   const after = inodeOf(path)
   if (after === null || (before !== null && before !== after)) {
     database.close()

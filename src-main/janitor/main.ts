@@ -1,8 +1,9 @@
 /**
  * The janitor process. It waits for the engine to exit and then undoes within seconds what the engine left behind.
  *
- * The engine starts it with an IPC channel, which closes as soon as the engine dies for any reason. The janitor ignores signals from a
- * terminal or to a process group. It exits when the engine reports that everything is undone, or after its own cleanup.
+ * The engine starts it with an IPC channel, which closes as soon as the engine dies for any reason. The janitor ignores
+ * signals from a terminal or to a process group. It exits when the engine reports that everything is undone, or after
+ * its own cleanup.
  */
 import { appendFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,7 +22,9 @@ for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, ()
 
 const config = JSON.parse(process.env[JANITOR_CONFIG_ENV] ?? 'null') as JanitorConfig | null
 if (!config || !process.send) {
-  console.error(`janitor: this process is started by the engine. It needs an IPC channel and ${JANITOR_CONFIG_ENV} = {"labDir": …}`)
+  console.error(
+    `janitor: this process is started by the engine. It needs an IPC channel and ${JANITOR_CONFIG_ENV} = {"labDir": …}`,
+  )
   process.exit(2)
 }
 const { labDir } = config
@@ -45,7 +48,8 @@ async function cleanUp(): Promise<boolean> {
     const swept = await sweep(labDir)
     for (const { kind, what, why } of swept.failed) log(`${kind} ${what}: ${why}`)
     if (!swept.held) return swept.failed.length === 0
-    // If the lock stays held, the engine is still alive and will start another janitor, or another process is cleaning up.
+    // If the lock stays held, the engine is still alive and will start another janitor, or another process is cleaning
+    // up.
     if (performance.now() >= deadline) return true
     await delay(LOCK_POLL_MS)
   }

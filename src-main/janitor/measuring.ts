@@ -1,6 +1,7 @@
 /**
- * Allows one measuring run at a time per user and machine, whatever the data folder: two runs on one host would distort both results. Each
- * measuring run holds its own lock file in the runtime folder, which the kernel releases if the process dies.
+ * Allows one measuring run at a time per user and machine, whatever the data folder: two runs on one host would distort
+ * both results. Each measuring run holds its own lock file in the runtime folder, which the kernel releases if the
+ * process dies.
  */
 import { accessSync, constants, existsSync, lstatSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -55,9 +56,15 @@ export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFold
 export function reserveMeasuring({ allowConcurrent = false, alternative = '' } = {}): Measuring {
   const measuring = acquireMeasuring({ allowConcurrent })
   if (measuring) return measuring
-  const others = otherMeasuringPids().map((pid) => `process ${pid}`).join(', ')
+  const others = otherMeasuringPids()
+    .map((pid) => `process ${pid}`)
+    .join(', ')
   const remedy = ['Wait until it ends, then start again.', alternative].filter(Boolean).join(' ')
-  throw new FaultlineError('busy', `Another run is measuring on this computer${others && ` (${others})`}. Two runs at once would distort both results.`, remedy)
+  throw new FaultlineError(
+    'busy',
+    `Another run is measuring on this computer${others && ` (${others})`}. Two runs at once would distort both results.`,
+    remedy,
+  )
 }
 
 /** @returns pids of the other engines whose runs are measuring now */
@@ -79,10 +86,14 @@ function measuringNow(folder: string): string[] {
   })
 }
 
-/** Returns the user's folder for files that last until the machine shuts down. It creates the folder, and rejects one that belongs to another user. */
+/**
+ * Returns the user's folder for files that last until the machine shuts down. It creates the folder, and rejects one
+ * that belongs to another user.
+ */
 export function runtimeFolder(env: NodeJS.ProcessEnv = process.env): string {
   const uid = process.getuid?.() ?? -1
-  // The system's folder is tried even if the variable is missing (cron, sudo) or names another user's folder (su): two folders would mean two locks.
+  // The system's folder is tried even if the variable is missing (cron, sudo) or names another user's folder (su): two
+  // folders would mean two locks.
   const candidates = [env['XDG_RUNTIME_DIR'], `/run/user/${uid}`, tmpdir(), '/tmp']
   const base = candidates.find((candidate) => candidate !== undefined && isUsable(candidate)) ?? tmpdir()
   const folder = join(base, `faultline-${uid}`)

@@ -1,12 +1,13 @@
 /**
- * Finds all processes of a lab's nodes, also those that left their parent. A process belongs to a node if one of these is true:
+ * Finds all processes of a lab's nodes, also those that left their parent. A process belongs to a node if one of these
+ * is true:
  *
  * - the engine has started it for the node, or it descends from such a process;
  * - its environment names the lab and the node. Some programs overwrite their environment, such as Redis;
  * - it has no terminal, and works in the node's folder.
  *
- * A process that was found once stays known. Only processes that are new since the last look are examined, so this can be used while a
- * run measures.
+ * A process that was found once stays known. Only processes that are new since the last look are examined, so this can
+ * be used while a run measures.
  */
 import { readdirSync, readlinkSync } from 'node:fs'
 import { relative, sep } from 'node:path'
@@ -61,7 +62,10 @@ export class NodeFinder {
     const stat = readState(pid)
     if (!stat) return null
     const isSame = last?.startTime === stat.startTime // otherwise the pid was used again
-    const node = (isSame ? last.node : null) ?? this.markOf(pid, stat) ?? (stat.parent > 1 ? this.nodeOf(stat.parent, before) : null)
+    const node =
+      (isSame ? last.node : null) ??
+      this.markOf(pid, stat) ??
+      (stat.parent > 1 ? this.nodeOf(stat.parent, before) : null)
     this.known.set(pid, { node, startTime: stat.startTime, isNew: !isSame })
     return node
   }

@@ -1,6 +1,6 @@
 /**
- * How the engine talks to the janitor process: a configuration at its start, and one message on the IPC channel, which says that everything is
- * undone. The janitor answers once, when it is watching.
+ * How the engine talks to the janitor process: a configuration at its start, and one message on the IPC channel, which
+ * says that everything is undone. The janitor answers once, when it is watching.
  */
 
 /** Environment variable that holds the `JanitorConfig` as JSON. */

@@ -37,7 +37,9 @@ export function statOf(pid: number): string[] | null {
 
 function stateFromProc(pid: number): ProcessState | null {
   const fields = statOf(pid)
-  return fields && { letter: fields[0]!, startTime: fields[19]!, parent: Number(fields[1]), hasTerminal: fields[4] !== '0' }
+  return (
+    fields && { letter: fields[0]!, startTime: fields[19]!, parent: Number(fields[1]), hasTerminal: fields[4] !== '0' }
+  )
 }
 
 function stateFromPs(pid: number): ProcessState | null {
@@ -49,13 +51,16 @@ function stateFromPs(pid: number): ProcessState | null {
     return null // ps exits with 1 if there is no such process
   }
   const [letters, ...start] = line.split(/\s+/)
-  return letters && start.length > 0 ? { letter: letters.charAt(0), startTime: start.join(' '), parent: 0, hasTerminal: true } : null
+  return letters && start.length > 0
+    ? { letter: letters.charAt(0), startTime: start.join(' '), parent: 0, hasTerminal: true }
+    : null
 }
 
 /**
  * Reads a variable from the environment with which a process was started.
  *
- * @returns null if the environment can't be read (another user's process, just spawned, ended, no /proc, or overwritten by the program, as
+ * @returns null if the environment can't be read (another user's process, just spawned, ended, no /proc, or overwritten
+ *   by the program, as
  *   Redis does); otherwise the value, null if unset
  */
 export function readVariable(pid: number, name: string): { value: string | null } | null {
@@ -74,7 +79,9 @@ export function readVariable(pid: number, name: string): { value: string | null 
 /** @returns pids of all processes started with this value; an empty list on systems without /proc */
 export function pidsWithVariable(name: string, value: string): number[] {
   if (process.platform !== 'linux') return []
-  const pids = readdirSync('/proc').filter((entry) => /^\d+$/.test(entry)).map(Number)
+  const pids = readdirSync('/proc')
+    .filter((entry) => /^\d+$/.test(entry))
+    .map(Number)
   return pids.filter((pid) => readVariable(pid, name)?.value === value)
 }
 

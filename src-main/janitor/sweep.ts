@@ -1,6 +1,6 @@
 /**
- * Undoes what a dead engine left behind: resumes stopped processes, ends running ones, and removes the engine's folders. It never touches a lab
- * whose lock is held, nor a process that is not recorded in the lab's ledger.
+ * Undoes what a dead engine left behind: resumes stopped processes, ends running ones, and removes the engine's
+ * folders. It never touches a lab whose lock is held, nor a process that is not recorded in the lab's ledger.
  */
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,15 +31,20 @@ export interface Swept {
 /** A younger folder without a ledger may belong to an engine that is still starting. */
 const SETTING_UP_MS = 60_000
 
-/** Cleans up all labs of a data folder whose engine is gone. A lab that can't be read, for example another user's, is reported and skipped. */
+/**
+ * Cleans up all labs of a data folder whose engine is gone. A lab that can't be read, for example another user's, is
+ * reported and skipped.
+ */
 export async function sweepAll(dataDir: string): Promise<Swept> {
   const labs = join(dataDir, 'labs')
   const all: Swept = { undone: [], failed: [], held: false }
-  const failed = (folder: string) => (error: unknown): void => {
-    const why = `it can't be read (${error instanceof Error ? error.message : String(error)}). End what is left by hand, then delete the folder`
-    all.failed.push({ kind: 'folder', what: folder, why })
-  }
-  for (const labDir of await labFolders(labs).catch(failed(labs)) ?? []) {
+  const failed =
+    (folder: string) =>
+    (error: unknown): void => {
+      const why = `it can't be read (${error instanceof Error ? error.message : String(error)}). End what is left by hand, then delete the folder`
+      all.failed.push({ kind: 'folder', what: folder, why })
+    }
+  for (const labDir of (await labFolders(labs).catch(failed(labs))) ?? []) {
     const swept = await sweep(labDir).catch(failed(labDir))
     all.undone.push(...(swept?.undone ?? []))
     all.failed.push(...(swept?.failed ?? []))
@@ -56,7 +61,8 @@ async function labFolders(labs: string): Promise<string[]> {
 /**
  * Cleans up one lab. It takes about 4 s at most, however many processes there are.
  *
- * @returns what was undone and what could not be; after a failure the folder stays, so that the next cleanup tries again
+ * @returns what was undone and what could not be; after a failure the folder stays, so that the next cleanup tries
+ *   again
  */
 export async function sweep(labDir: string): Promise<Swept> {
   const swept: Swept = { undone: [], failed: [], held: false }
@@ -117,8 +123,8 @@ interface Found {
 }
 
 /**
- * Finds processes that the engine spawned but could not record before it was killed, and those that nodes have started. The lab's unique
- * token identifies them, or their node.
+ * Finds processes that the engine spawned but could not record before it was killed, and those that nodes have started.
+ * The lab's unique token identifies them, or their node.
  */
 function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
   if (left.token === null) return []

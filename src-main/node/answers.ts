@@ -15,10 +15,13 @@ export type WriteAnswer =
   /** the entry was appended but is not known to be committed: it may still take effect */
   | { kind: 'unknown'; reason: string }
 
-/** How a leader proves that a read is current: by a new round of messages, or by the lease that earlier rounds gave it. */
+/**
+ * How a leader proves that a read is current: by a new round of messages, or by the lease that earlier rounds gave it.
+ */
 export type ReadConsistency = 'linearizable' | 'lease'
 
-export type ReadAnswer = { kind: 'read'; value: Uint8Array | null; index: number; stalenessMs?: number | null } | Refused
+export type ReadAnswer =
+  { kind: 'read'; value: Uint8Array | null; index: number; stalenessMs?: number | null } | Refused
 
 export type TransferAnswer =
   | { ok: true; durationMs: number }

@@ -1,4 +1,7 @@
-/** Creates the parts of a node and connects them: core, driver, peer links, snapshots and sampler. It knows neither HTTP nor the process. */
+/**
+ * Creates the parts of a node and connects them: core, driver, peer links, snapshots and sampler. It knows neither HTTP
+ * nor the process.
+ */
 import { SNAPSHOT_DEFAULTS } from '@shared/raft'
 import type { NodeSample } from '@shared/run/event'
 import { createRaft } from '../raft/raft'
@@ -24,7 +27,9 @@ const BYTES_PER_MESSAGE_MAX = 1024 * 1024
 const INFLIGHT_MAX = 64
 /** Bounds the memory per follower on both sides: a follower may answer heartbeats while its disk accepts nothing. */
 const INFLIGHT_BYTES_MAX = 16 * 1024 * 1024
-/** The largest error of a laptop's monotonic clock, with a margin: crystals stay within 100 ppm, and slewing adds 500. */
+/**
+ * The largest error of a laptop's monotonic clock, with a margin: crystals stay within 100 ppm, and slewing adds 500.
+ */
 const LEASE_DRIFT_PPM = 1_000
 
 export interface NodeParts {
@@ -135,7 +140,10 @@ export function assemble(
   return { raft, wal, driver, transport, sampler, snapshotter, streams, startState }
 }
 
-function raftConfig({ id, voters, learners, raft, test }: NodeConfig, { random }: Host): Parameters<typeof createRaft>[0] {
+function raftConfig(
+  { id, voters, learners, raft, test }: NodeConfig,
+  { random }: Host,
+): Parameters<typeof createRaft>[0] {
   return {
     ...raft,
     id,

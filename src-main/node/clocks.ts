@@ -1,6 +1,6 @@
 /**
- * The clocks of a node. `truth` is the clock of the whole run and dates every report. The node itself works with the other
- * clocks, which failpoints can make wrong.
+ * The clocks of a node. `truth` is the clock of the whole run and dates every report. The node itself works with the
+ * other clocks, which failpoints can make wrong.
  */
 import type { Failpoints } from './failpoints'
 import type { Clock } from './host'
@@ -44,8 +44,8 @@ interface RateSegment {
 }
 
 /**
- * A clock whose rate can change. Each change continues from the current reading, so the clock never jumps and never runs
- * backwards. Its readings can be converted to true time.
+ * A clock whose rate can change. Each change continues from the current reading, so the clock never jumps and never
+ * runs backwards. Its readings can be converted to true time.
  */
 export class AdjustableClock implements Clock {
   /** oldest first; each change of the rate adds one */

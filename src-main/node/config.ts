@@ -1,11 +1,15 @@
-/** Validates the configuration that the engine passed in the environment. A node with a wrong configuration must not vote. */
+/**
+ * Validates the configuration that the engine passed in the environment. A node with a wrong configuration must not
+ * vote.
+ */
 import { failpoint } from '@shared/run/failpoint'
 import { CHAIN_MAX_MOST } from '@shared/raft'
 import { NODE_CONFIG_ENV, type NodeConfig } from './protocol'
 
 /** @returns the configuration, or what is wrong with it */
 export function parseNodeConfig(text: string | undefined): NodeConfig | string {
-  if (text === undefined) return `${NODE_CONFIG_ENV} is not set. Node processes are started by the engine, which passes the configuration as JSON`
+  if (text === undefined)
+    return `${NODE_CONFIG_ENV} is not set. Node processes are started by the engine, which passes the configuration as JSON`
   let config: NodeConfig
   try {
     config = JSON.parse(text) as NodeConfig
@@ -22,10 +26,22 @@ const CHECKS: readonly Check[] = [
   ['id is a non-empty string', ({ id }) => isName(id)],
   ['dir is a non-empty string', ({ dir }) => isName(dir)],
   ['token is a non-empty string', ({ token }) => isName(token)],
-  ['originNs is a decimal number as a string', ({ originNs }) => typeof originNs === 'string' && /^\d+$/.test(originNs)],
-  ['httpPort and peerPort are two different ports', ({ httpPort, peerPort }) => isPort(httpPort) && isPort(peerPort) && httpPort !== peerPort],
-  ['voters and learners are non-empty strings, with at least one voter', ({ voters, learners }) => voters.length > 0 && [...voters, ...learners].every(isName)],
-  ['each voter and learner is listed once', ({ voters, learners }) => new Set([...voters, ...learners]).size === voters.length + learners.length],
+  [
+    'originNs is a decimal number as a string',
+    ({ originNs }) => typeof originNs === 'string' && /^\d+$/.test(originNs),
+  ],
+  [
+    'httpPort and peerPort are two different ports',
+    ({ httpPort, peerPort }) => isPort(httpPort) && isPort(peerPort) && httpPort !== peerPort,
+  ],
+  [
+    'voters and learners are non-empty strings, with at least one voter',
+    ({ voters, learners }) => voters.length > 0 && [...voters, ...learners].every(isName),
+  ],
+  [
+    'each voter and learner is listed once',
+    ({ voters, learners }) => new Set([...voters, ...learners]).size === voters.length + learners.length,
+  ],
   [
     'peers are other nodes, each with a port, and include all other voters and learners',
     ({ id, peers, voters, learners }) =>
@@ -35,14 +51,22 @@ const CHECKS: readonly Check[] = [
   ],
   [
     'forced voters are this node or its peers',
-    ({ id, peers, forced }) => forced === undefined || (isName(forced.id) && forced.voters.length > 0 && forced.voters.every((voter) => voter === id || peers.some((peer) => peer.id === voter))),
+    ({ id, peers, forced }) =>
+      forced === undefined ||
+      (isName(forced.id) &&
+        forced.voters.length > 0 &&
+        forced.voters.every((voter) => voter === id || peers.some((peer) => peer.id === voter))),
   ],
   ['heartbeatMs and requestTimeoutMs are positive', ({ raft }) => raft.heartbeatMs > 0 && raft.requestTimeoutMs > 0],
   [
     'electionTimeoutMs is [minimum, maximum], above heartbeatMs',
-    ({ raft: { electionTimeoutMs: range, heartbeatMs } }) => range.length === 2 && range[0] > heartbeatMs && range[0] <= range[1],
+    ({ raft: { electionTimeoutMs: range, heartbeatMs } }) =>
+      range.length === 2 && range[0] > heartbeatMs && range[0] <= range[1],
   ],
-  ['preVote and checkQuorum are true or false', ({ raft }) => [raft.preVote, raft.checkQuorum].every((value) => typeof value === 'boolean')],
+  [
+    'preVote and checkQuorum are true or false',
+    ({ raft }) => [raft.preVote, raft.checkQuorum].every((value) => typeof value === 'boolean'),
+  ],
   ['reads is linearizable, lease or local', ({ raft }) => ['linearizable', 'lease', 'local'].includes(raft.reads)],
   ['checkQuorum is true if reads is lease', ({ raft }) => raft.reads !== 'lease' || raft.checkQuorum],
   [
@@ -54,7 +78,10 @@ const CHECKS: readonly Check[] = [
   ],
   ['sampleEveryMs is above 0', ({ sampleEveryMs = 1 }) => sampleEveryMs > 0],
   ['limitsMs are positive', ({ limitsMs = [] }) => limitsMs.every((limit) => limit > 0)],
-  ['failpoints are valid', ({ failpoints = {} }) => Object.values(failpoints).every((one) => failpoint.safeParse(one).success)],
+  [
+    'failpoints are valid',
+    ({ failpoints = {} }) => Object.values(failpoints).every((one) => failpoint.safeParse(one).success),
+  ],
 ]
 
 /** A check that throws because a part is missing counts as failed. */

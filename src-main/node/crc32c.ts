@@ -1,6 +1,6 @@
 /**
- * CRC-32C (Castagnoli, RFC 3720 appendix B.4), the checksum of peer frames and log records. Node's `zlib.crc32` uses a different
- * polynomial. This version is table-driven and processes eight bytes per step ("slicing by 8").
+ * CRC-32C (Castagnoli, RFC 3720 appendix B.4), the checksum of peer frames and log records. Node's `zlib.crc32` uses a
+ * different polynomial. This version is table-driven and processes eight bytes per step ("slicing by 8").
  */
 
 const REVERSED_POLYNOMIAL = 0x82f63b78

@@ -1,15 +1,30 @@
 /**
- * Connects the Raft core to the disk, the network and the clients. It passes messages, time and proposals to the core and
- * carries out the core's instructions in the order given. It makes no decisions itself; an error in the core ends the process.
+ * Connects the Raft core to the disk, the network and the clients. It passes messages, time and proposals to the core
+ * and carries out the core's instructions in the order given. It makes no decisions itself; an error in the core ends
+ * the process.
  *
- * All input of one turn of the event loop is handled together at the end of that turn. A batch therefore costs one frame
- * per peer and one fsync.
+ * All input of one turn of the event loop is handled together at the end of that turn. A batch therefore costs one
+ * frame per peer and one fsync.
  *
- * The way of a write: `write` queues it, `turn` proposes the queue, `processReady` sends the entries to the followers and
- * appends them to the log, `onDurable` confirms the fsync to the core. Once a quorum has the entry, `processReady` applies
- * it and answers the client.
+ * The way of a write: `write` queues it, `turn` proposes the queue, `processReady` sends the entries to the followers
+ * and appends them to the log, `onDurable` confirms the fsync to the core. Once a quorum has the entry, `processReady`
+ * applies it and answers the client.
  */
-import type { ChangeResult, CoreEvent, KeptEntries, LogIndex, MembershipChange, Message, NodeId, Raft, Ready, SnapshotMeta, Status, Term, TransferResult } from '../raft/types'
+import type {
+  ChangeResult,
+  CoreEvent,
+  KeptEntries,
+  LogIndex,
+  MembershipChange,
+  Message,
+  NodeId,
+  Raft,
+  Ready,
+  SnapshotMeta,
+  Status,
+  Term,
+  TransferResult,
+} from '../raft/types'
 import type { ReadAnswer, ReadConsistency, WriteAnswer } from './answers'
 import type { Clock } from './clocks'
 import { realHost, type Timer, type Timers } from './host'
@@ -22,7 +37,10 @@ import type { Wal } from './storage/wal'
 
 /** After this many steps of the core the event loop gets a turn, so that the sockets are served. */
 const READIES_PER_TURN_MAX = 8
-/** Writes wait at most this long for the quorum's disks. On a slow link the next batch must leave before the last one is confirmed. */
+/**
+ * Writes wait at most this long for the quorum's disks. On a slow link the next batch must leave before the last one is
+ * confirmed.
+ */
 const BATCH_WAIT_MS_MAX = 4
 
 export interface DriverOptions {
@@ -76,7 +94,12 @@ export class Driver {
 
   start(): void {
     const { wal, onSync, onDiskFailure } = this.options
-    wal.start({ runningMs: this.pauses.beat, onSync, onFailure: onDiskFailure, onDurable: (seq) => this.guard(() => this.onDurable(seq)) })
+    wal.start({
+      runningMs: this.pauses.beat,
+      onSync,
+      onFailure: onDiskFailure,
+      onDurable: (seq) => this.guard(() => this.onDurable(seq)),
+    })
     this.schedule()
   }
 
@@ -100,7 +123,12 @@ export class Driver {
   /** Returns this node's own value, which may be stale. Works in any role. */
   readLocal(key: string): ReadAnswer {
     const { machine } = this
-    return { kind: 'read', value: machine.get(key), index: machine.applied, stalenessMs: this.localAge.ageMs(this.options.clock.nowMs()) }
+    return {
+      kind: 'read',
+      value: machine.get(key),
+      index: machine.applied,
+      stalenessMs: this.localAge.ageMs(this.options.clock.nowMs()),
+    }
   }
 
   /**
@@ -114,15 +142,21 @@ export class Driver {
       if (message.type === 'append' && message.term >= this.leaderTerm) {
         this.leaderTerm = message.term
         const { commit: index, term, quorumAgeMs } = message
-        if (transitMs !== null && quorumAgeMs !== undefined) this.localAge.observe({ index, term, atMs: nowMs - transitMs - quorumAgeMs }, this.machine)
+        if (transitMs !== null && quorumAgeMs !== undefined)
+          this.localAge.observe({ index, term, atMs: nowMs - transitMs - quorumAgeMs }, this.machine)
       }
       this.options.raft.receive(message, nowMs)
       this.schedule()
     })
   }
 
-  /** Passes the measured round-trip times to the core, whose adaptive timers follow them. A link to a dead peer has none. */
-  observeRoundTrips(links: readonly { peer: string; connected: boolean; rttMs: number | null; rttDeviationMs: number | null }[]): void {
+  /**
+   * Passes the measured round-trip times to the core, whose adaptive timers follow them. A link to a dead peer has
+   * none.
+   */
+  observeRoundTrips(
+    links: readonly { peer: string; connected: boolean; rttMs: number | null; rttDeviationMs: number | null }[],
+  ): void {
     this.guard(() => {
       const nowMs = this.wake()
       for (const { peer, connected, rttMs, rttDeviationMs } of links) {
@@ -147,7 +181,10 @@ export class Driver {
     return result
   }
 
-  /** Begins to transfer leadership before this node stops. Returns the next leader; null if there is nothing to wait for. */
+  /**
+   * Begins to transfer leadership before this node stops. Returns the next leader; null if there is nothing to wait
+   * for.
+   */
   handOver(): NodeId | null {
     const to = this.options.raft.handOver(this.wake())
     this.schedule()
@@ -252,9 +289,10 @@ export class Driver {
   /**
    * Returns when the queued writes may be proposed: a time in the past, or Infinity while this node's disk is busy.
    *
-   * Writes queue up while the last batch is being written. No disk starts on the next batch before it has finished this one,
-   * and one proposal costs one frame per peer and one fsync per node however many writes it holds. Waiting for this node's
-   * disk costs nothing, since no answer is sent before it is done. Waiting for the quorum is limited to `BATCH_WAIT_MS_MAX`.
+   * Writes queue up while the last batch is being written. No disk starts on the next batch before it has finished this
+   * one, and one proposal costs one frame per peer and one fsync per node however many writes it holds. Waiting for
+   * this node's disk costs nothing, since no answer is sent before it is done. Waiting for the quorum is limited to
+   * `BATCH_WAIT_MS_MAX`.
    */
   private proposeAtMs(): number {
     if (!this.isLeading) return 0
@@ -319,11 +357,17 @@ export class Driver {
   private armTimer(): void {
     if (this.isStopped) return
     const proposeAtMs = this.writes.hasQueued ? this.proposeAtMs() : Infinity
-    const nextMs = Math.min(this.options.raft.nextTickMs(), this.writes.nextDeadlineMs(), this.reads.nextDeadlineMs(), proposeAtMs)
+    const nextMs = Math.min(
+      this.options.raft.nextTickMs(),
+      this.writes.nextDeadlineMs(),
+      this.reads.nextDeadlineMs(),
+      proposeAtMs,
+    )
     if (this.timer !== null && this.timerMs <= nextMs) return
     if (this.timer !== null) this.timers.clearTimeout(this.timer)
     this.timerMs = nextMs
-    // The turn runs after the sockets were read. A process that was paused must read its peers' messages before it may suspect them.
+    // The turn runs after the sockets were read. A process that was paused must read its peers' messages before it may
+    // suspect them.
     this.timer = this.timers.setTimeout(
       () => {
         this.timer = null
@@ -346,7 +390,10 @@ export class Driver {
 /** A disk that hangs for hours must not fill the memory. The core repeats lost messages. */
 const HELD_MAX = 1_000
 
-/** Holds back messages that depend on log entries which are not durable yet (Raft §5: persist before answering). Keeps their order. */
+/**
+ * Holds back messages that depend on log entries which are not durable yet (Raft §5: persist before answering). Keeps
+ * their order.
+ */
 export class HeldMessages {
   private readonly held: { seq: number; messages: Message[] }[] = []
 
@@ -356,7 +403,10 @@ export class HeldMessages {
     if (this.held.length > HELD_MAX) this.held.shift()
   }
 
-  /** @param leaderTerm the newest leader's. It may have replaced entries before they were written, so an answer to an older leader could promise too much */
+  /**
+   * @param leaderTerm the newest leader's. It may have replaced entries before they were written, so an answer to an
+   *   older leader could promise too much
+   */
   release(durableSeq: number, leaderTerm: Term, send: (message: Message) => void): void {
     let released = 0
     for (const { seq, messages } of this.held) {

@@ -1,5 +1,13 @@
-/** The failpoints: faults that this process injects into itself. The code at a failpoint checks here whether it is active. */
-import { type Failpoint, failpoint as failpointSchema, type FailpointKind, type FailpointOf } from '@shared/run/failpoint'
+/**
+ * The failpoints: faults that this process injects into itself. The code at a failpoint checks here whether it is
+ * active.
+ */
+import {
+  type Failpoint,
+  failpoint as failpointSchema,
+  type FailpointKind,
+  type FailpointOf,
+} from '@shared/run/failpoint'
 import { type Host, realHost, type Timer } from './host'
 
 /** The longest wait of one system timer. Longer waits use several. */
@@ -16,7 +24,8 @@ export class Failpoints {
     atStart: Readonly<Record<string, Failpoint>> = {},
     private readonly host: Pick<Host, 'clock' | 'timers'> = realHost(),
   ) {
-    for (const [id, failpoint] of Object.entries(atStart)) this.active.set(id, { ...failpoint, sinceMs: this.host.clock.nowMs() })
+    for (const [id, failpoint] of Object.entries(atStart))
+      this.active.set(id, { ...failpoint, sinceMs: this.host.clock.nowMs() })
   }
 
   /**
@@ -86,7 +95,10 @@ interface ResizableBuffer extends ArrayBuffer {
   resize(bytes: number): void
 }
 
-/** Allocates step by step, so that the event loop keeps running, and writes to each piece, so that it occupies real memory. */
+/**
+ * Allocates step by step, so that the event loop keeps running, and writes to each piece, so that it occupies real
+ * memory.
+ */
 class Ballast {
   private readonly pieces: ResizableBuffer[] = []
   private heldBytes = 0

@@ -1,6 +1,7 @@
 /**
- * What a node uses of its computer: files, sockets, clock, timers and randomness. Everything below `assemble.ts` and `start-state.ts` gets
- * them from here. The process passes the real ones. The simulator runs several nodes in one process, on simulated ones.
+ * What a node uses of its computer: files, sockets, clock, timers and randomness. Everything below `assemble.ts` and
+ * `start-state.ts` gets them from here. The process passes the real ones. The simulator runs several nodes in one
+ * process, on simulated ones.
  */
 import { once } from 'node:events'
 import files from 'node:fs/promises'

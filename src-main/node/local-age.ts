@@ -1,6 +1,7 @@
 /**
- * How old the answer to a local read may be. An append tells which entries its leader had committed, and when a quorum still followed that
- * leader. This node's state is as current as that moment only once it includes these entries, which takes long if the disk is slow.
+ * How old the answer to a local read may be. An append tells which entries its leader had committed, and when a quorum
+ * still followed that leader. This node's state is as current as that moment only once it includes these entries, which
+ * takes long if the disk is slow.
  */
 
 /** At `atMs`, the leader of `term` had committed the entries up to `index`. */
@@ -27,8 +28,8 @@ export class LocalAge {
   }
 
   /**
-   * A new leader may not know how far its predecessors have committed. It begins with an entry of its own term, after all of theirs. So the
-   * state must include an entry of that term, too.
+   * A new leader may not know how far its predecessors have committed. It begins with an entry of its own term, after
+   * all of theirs. So the state must include an entry of that term, too.
    */
   onApplied({ applied, appliedTerm }: Applied): void {
     const { awaited } = this

@@ -1,6 +1,6 @@
 /**
- * The node's log for people: JSON lines with `ts`, `level`, `msg` (the kind of message) and `node`. Lines are collected in a
- * bounded queue and written in batches, so that neither a slow file nor a burst of messages delays a request.
+ * The node's log for people: JSON lines with `ts`, `level`, `msg` (the kind of message) and `node`. Lines are collected
+ * in a bounded queue and written in batches, so that neither a slow file nor a burst of messages delays a request.
  */
 import { write, writeSync } from 'node:fs'
 
@@ -51,7 +51,9 @@ export class NodeLog {
       return
     }
     const { node, nowNs, wallMs } = this.options
-    this.queue.push(JSON.stringify({ ts: new Date(wallMs()).toISOString(), at_ns: nowNs(), level, msg: kind, node, ...fields }))
+    this.queue.push(
+      JSON.stringify({ ts: new Date(wallMs()).toISOString(), at_ns: nowNs(), level, msg: kind, node, ...fields }),
+    )
   }
 
   private schedule(): void {
@@ -76,7 +78,8 @@ export class NodeLog {
     this.dropped = 0
     const lines = this.queue
     this.queue = []
-    for (const { kind, suppressed } of this.limit.takeSuppressed()) this.push('warning', 'suppressed', { of: kind, suppressed })
+    for (const { kind, suppressed } of this.limit.takeSuppressed())
+      this.push('warning', 'suppressed', { of: kind, suppressed })
     if (dropped > 0) this.push('warning', 'dropped', { lines: dropped })
     lines.push(...this.queue)
     this.queue = []
@@ -84,7 +87,10 @@ export class NodeLog {
   }
 }
 
-/** Limits the lines of each kind: a burst first, then a steady rate. It counts the suppressed lines, and the next line reports them. */
+/**
+ * Limits the lines of each kind: a burst first, then a steady rate. It counts the suppressed lines, and the next line
+ * reports them.
+ */
 const BURST = 20
 const LINES_PER_S = 10
 /** Kinds are fixed words, so this bound only guards against a mistake in the code. */
@@ -99,7 +105,9 @@ interface TokenBucket {
 export class RateLimit {
   private readonly buckets = new Map<string, TokenBucket>()
 
-  /** @returns the number of lines of this kind suppressed since the last one; null if this one must be suppressed, too */
+  /**
+   * @returns the number of lines of this kind suppressed since the last one; null if this one must be suppressed, too
+   */
   admit(kind: string, nowMs: number): number | null {
     const bucket = this.bucketOf(kind, nowMs)
     if (bucket === null) return null
@@ -137,7 +145,10 @@ export class RateLimit {
 
 const STANDARD_OUTPUT = 1
 
-/** Writes to standard output, which the engine redirects to a file. Errors are ignored: a log that can't be written must not end the node. */
+/**
+ * Writes to standard output, which the engine redirects to a file. Errors are ignored: a log that can't be written must
+ * not end the node.
+ */
 export function writeOut(text: string, done: () => void): void {
   write(STANDARD_OUTPUT, text, () => done())
 }

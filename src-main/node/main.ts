@@ -51,7 +51,8 @@ process.on('disconnect', stop)
 process.on('message', (command: NodeCommand) => {
   if (command?.type === 'stop') return stop()
   if (command?.type === 'failpoint') {
-    const failure = failpoints === null ? 'the node is not configured yet' : failpoints.set(command.id, command.failpoint)
+    const failure =
+      failpoints === null ? 'the node is not configured yet' : failpoints.set(command.id, command.failpoint)
     return reports.send({ type: 'failpoint-answer', order: command.order, failure })
   }
   const text = `ignored an unknown command: ${JSON.stringify(command)}`
@@ -68,7 +69,13 @@ if (typeof config === 'string') {
   stallLoop(failpoints)
   holdBallast(failpoints)
   const clocks = clocksOf(host.clock, failpoints)
-  log = new NodeLog({ node: config.id, nowNs: clocks.truth.nowNs, wallMs: clocks.wallMs, write: writeOut, writeNow: writeOutNow })
+  log = new NodeLog({
+    node: config.id,
+    nowNs: clocks.truth.nowNs,
+    wallMs: clocks.wallMs,
+    write: writeOut,
+    writeNow: writeOutNow,
+  })
   node = new Node(config, failpoints, reports, log, clocks, host, fail)
   await node.start()
 }

@@ -1,4 +1,7 @@
-/** The node's Prometheus metrics, in a registry of their own. Labels of frequent metrics are bound once, not per request. */
+/**
+ * The node's Prometheus metrics, in a registry of their own. Labels of frequent metrics are bound once, not per
+ * request.
+ */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
 
 export type Op = 'get' | 'put' | 'delete' | 'cas' | 'append'
@@ -26,7 +29,10 @@ export class Metrics {
   private readonly fsync: Histogram
   private readonly requests = new Map<string, { observe(seconds: number): void }>()
 
-  /** @param limitsMs latency limits of the plan's objectives; each becomes a bucket boundary, so that requests are counted exactly */
+  /**
+   * @param limitsMs latency limits of the plan's objectives; each becomes a bucket boundary, so that requests are
+   *   counted exactly
+   */
   constructor(look: () => Gauges, limitsMs: readonly number[] = []) {
     const registers = [this.registry]
     const requests = new Histogram({
@@ -38,7 +44,11 @@ export class Metrics {
     })
     for (const op of OPS) for (const outcome of OUTCOMES) this.requests.set(op + outcome, requests.labels(op, outcome))
     this.elections = new Counter({ name: 'raft_elections_total', help: 'Elections this node has started', registers })
-    this.redirects = new Counter({ name: 'http_requests_redirected_total', help: 'Requests answered with the name of the leader', registers })
+    this.redirects = new Counter({
+      name: 'http_requests_redirected_total',
+      help: 'Requests answered with the name of the leader',
+      registers,
+    })
     this.fsync = new Histogram({
       name: 'wal_fsync_duration_seconds',
       help: 'Time to write and sync one batch of the log',
@@ -58,9 +68,14 @@ export class Metrics {
     gauge('raft_term', 'Current term', [], (gauge, { term }) => gauge.set(term))
     gauge('raft_is_leader', '1 while this node is the leader', [], (gauge, { isLeader }) => gauge.set(isLeader ? 1 : 0))
     gauge('raft_commit_index', 'Highest log index known to be committed', [], (gauge, { commit }) => gauge.set(commit))
-    gauge('queue_size', 'Waiting writes (for their commit), reads (for a quorum) and log entries (for the disk)', ['queue'], (gauge, { queues }) => {
-      for (const [queue, size] of Object.entries(queues)) gauge.set({ queue }, size)
-    })
+    gauge(
+      'queue_size',
+      'Waiting writes (for their commit), reads (for a quorum) and log entries (for the disk)',
+      ['queue'],
+      (gauge, { queues }) => {
+        for (const [queue, size] of Object.entries(queues)) gauge.set({ queue }, size)
+      },
+    )
     gauge('link_rtt_seconds', 'Smoothed round-trip time to a peer', ['peer'], (gauge, { links }) => {
       for (const { peer, rttMs } of links) if (rttMs !== null) gauge.set({ peer }, rttMs / 1000)
     })

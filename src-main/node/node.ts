@@ -1,6 +1,6 @@
 /**
- * One node: log, Raft core, peer links, state machine and HTTP server. `start` runs them in the order in which they depend on each
- * other. The HTTP routes use it as a `NodeApi`.
+ * One node: log, Raft core, peer links, state machine and HTTP server. `start` runs them in the order in which they
+ * depend on each other. The HTTP routes use it as a `NodeApi`.
  */
 import { randomBytes } from 'node:crypto'
 import { LostLog } from '../raft/invariant'
@@ -51,7 +51,9 @@ export class Node implements NodeApi {
     private readonly fail: Fail,
   ) {
     this.metrics = new Metrics(() => this.gauges(), config.limitsMs)
-    this.traces = config.traces ? new Traces(clocks.truth.nowNs, (report) => reports.send({ type: 'traces', ...report })) : null
+    this.traces = config.traces
+      ? new Traces(clocks.truth.nowNs, (report) => reports.send({ type: 'traces', ...report }))
+      : null
   }
 
   /** Starts the HTTP server first, so that /healthz can report that the log is being replayed. */
@@ -69,10 +71,20 @@ export class Node implements NodeApi {
     this.phase = 'serving'
     parts.driver.start()
     parts.sampler.start()
-    if (startState.tornBytes > 0) this.note('warning', `the log ended in ${startState.tornBytes} bytes that were never synced; the node removed them`)
+    if (startState.tornBytes > 0)
+      this.note(
+        'warning',
+        `the log ended in ${startState.tornBytes} bytes that were never synced; the node removed them`,
+      )
     if (startState.bitFlipNote !== null) this.note('info', startState.bitFlipNote)
     this.log.line('info', 'ready', { boot: this.boot, pid: process.pid, http: config.httpPort, peer: config.peerPort })
-    this.reports.send({ type: 'ready', atNs: this.clocks.truth.nowNs(), boot: this.boot, pid: process.pid, tornBytes: startState.tornBytes })
+    this.reports.send({
+      type: 'ready',
+      atNs: this.clocks.truth.nowNs(),
+      boot: this.boot,
+      pid: process.pid,
+      tornBytes: startState.tornBytes,
+    })
   }
 
   /** Waits as long as the `slow-start` failpoints demand. */
@@ -99,7 +111,10 @@ export class Node implements NodeApi {
     await this.parts?.wal.close()
   }
 
-  /** Lets another voter lead, so that clients need not wait for an election timeout. Stops waiting when that voter is gone, too. */
+  /**
+   * Lets another voter lead, so that clients need not wait for an election timeout. Stops waiting when that voter is
+   * gone, too.
+   */
   private async handOver(): Promise<void> {
     const to = this.parts?.driver.handOver() ?? null
     if (to === null) return
@@ -142,7 +157,8 @@ export class Node implements NodeApi {
     try {
       return await readStartState(this.config, this.failpoints, this.host)
     } catch (error) {
-      const code = error instanceof CorruptLog || error instanceof CorruptSnapshot ? NODE_EXIT.corruptLog : NODE_EXIT.disk
+      const code =
+        error instanceof CorruptLog || error instanceof CorruptSnapshot ? NODE_EXIT.corruptLog : NODE_EXIT.disk
       this.fail(code, `node ${this.config.id} can't open its log in ${this.config.dir}: ${(error as Error).message}`)
       return null
     }
@@ -150,25 +166,36 @@ export class Node implements NodeApi {
 
   private assemble(startState: StartState): NodeParts {
     const { config } = this
-    return assemble(config, this.failpoints, this.boot, this.clocks, startState, {
-      onEvent: (event) => this.report(event),
-      onSample: (sample) => this.reports.send({ type: 'sample', sample }),
-      onSync: (durationMs) => {
-        this.metrics.observeSync(durationMs)
-        this.traces?.synced(durationMs)
-        if (durationMs >= SLOW_SYNC_MS) this.log.line('warning', 'slow-sync', { ms: Math.round(durationMs) })
+    return assemble(
+      config,
+      this.failpoints,
+      this.boot,
+      this.clocks,
+      startState,
+      {
+        onEvent: (event) => this.report(event),
+        onSample: (sample) => this.reports.send({ type: 'sample', sample }),
+        onSync: (durationMs) => {
+          this.metrics.observeSync(durationMs)
+          this.traces?.synced(durationMs)
+          if (durationMs >= SLOW_SYNC_MS) this.log.line('warning', 'slow-sync', { ms: Math.round(durationMs) })
+        },
+        onSnapshot: (index, what) => {
+          this.log.line('info', 'snapshot', { index, what })
+          this.reports.send({
+            type: 'event',
+            event: { atNs: this.clocks.truth.nowNs(), node: config.id, kind: 'snapshot', index, what },
+          })
+        },
+        onNote: (level, text) => this.note(level, text),
+        onDiskFailure: (error) => this.fail(NODE_EXIT.disk, `node ${config.id} stops: ${error.message}`),
+        onBug: (error) => {
+          if (error instanceof LostLog) this.fail(NODE_EXIT.corruptLog, `node ${config.id} stops: ${error.message}`)
+          else this.fail(NODE_EXIT.bug, `node ${config.id} stops: ${describe(error)}`)
+        },
       },
-      onSnapshot: (index, what) => {
-        this.log.line('info', 'snapshot', { index, what })
-        this.reports.send({ type: 'event', event: { atNs: this.clocks.truth.nowNs(), node: config.id, kind: 'snapshot', index, what } })
-      },
-      onNote: (level, text) => this.note(level, text),
-      onDiskFailure: (error) => this.fail(NODE_EXIT.disk, `node ${config.id} stops: ${error.message}`),
-      onBug: (error) => {
-        if (error instanceof LostLog) this.fail(NODE_EXIT.corruptLog, `node ${config.id} stops: ${error.message}`)
-        else this.fail(NODE_EXIT.bug, `node ${config.id} stops: ${describe(error)}`)
-      },
-    }, this.host)
+      this.host,
+    )
   }
 
   private report(event: CoreEvent): void {

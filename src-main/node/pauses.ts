@@ -1,6 +1,6 @@
 /**
- * Notices when this process did not run: it was frozen, the computer slept, or a long computation blocked the event loop. That time must
- * not count as a delay of the disk.
+ * Notices when this process did not run: it was frozen, the computer slept, or a long computation blocked the event
+ * loop. That time must not count as a delay of the disk.
  */
 
 /** How often a node wakes up, at least. */

@@ -1,6 +1,7 @@
 /**
- * Holds each linearizable read from its arrival until its answer. Reads that arrive in one turn of the event loop share one
- * ReadIndex request or one lease check. Once leadership is confirmed, they wait until the state machine reaches that index.
+ * Holds each linearizable read from its arrival until its answer. Reads that arrive in one turn of the event loop share
+ * one ReadIndex request or one lease check. Once leadership is confirmed, they wait until the state machine reaches
+ * that index.
  */
 import type { Raft, ReadState } from '../raft/types'
 import type { ReadAnswer, ReadConsistency, Refused } from './answers'
@@ -66,7 +67,9 @@ export class PendingReads {
     const ahead: ReadState[] = []
     for (const state of this.confirmed) {
       if (state.index > machine.applied) ahead.push(state)
-      else for (const { key, settle } of this.take(state.read)) settle({ kind: 'read', value: machine.get(key), index: machine.applied })
+      else
+        for (const { key, settle } of this.take(state.read))
+          settle({ kind: 'read', value: machine.get(key), index: machine.applied })
     }
     this.confirmed = ahead
   }
@@ -79,7 +82,10 @@ export class PendingReads {
     while (this.nextDeadlineMs() <= nowMs) {
       const { handle } = this.groups[0]!
       this.confirmed = this.confirmed.filter(({ read }) => read !== handle) // while nothing is applied, they would pile up
-      this.refuse(handle, { kind: 'unavailable', reason: `no quorum confirmed this leader within ${this.requestTimeoutMs} ms` })
+      this.refuse(handle, {
+        kind: 'unavailable',
+        reason: `no quorum confirmed this leader within ${this.requestTimeoutMs} ms`,
+      })
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Holds each write from its arrival until its answer. Writes queue up until the driver proposes them as one batch. Each is
- * answered when its log entry is applied, when this node loses leadership, or at its deadline.
+ * Holds each write from its arrival until its answer. Writes queue up until the driver proposes them as one batch. Each
+ * is answered when its log entry is applied, when this node loses leadership, or at its deadline.
  */
 import type { Entry, Raft } from '../raft/types'
 import type { WriteAnswer } from './answers'
@@ -16,8 +16,8 @@ type Settle = (answer: WriteAnswer) => void
 /**
  * Writes that were proposed together, at the log indexes from `first` on.
  *
- * They are kept as a few large records in an array, not as one map entry per write. A V8 map that grows and shrinks keeps its
- * former tables, and all requests in them, alive through several garbage collections.
+ * They are kept as a few large records in an array, not as one map entry per write. A V8 map that grows and shrinks
+ * keeps its former tables, and all requests in them, alive through several garbage collections.
  */
 interface ProposedBatch {
   first: number
@@ -70,13 +70,26 @@ export class PendingWrites {
     const result = raft.propose(data, nowMs)
     if (!result.ok) {
       const refusal: WriteAnswer =
-        result.reason === 'overloaded' ? { kind: 'overloaded' } : { kind: 'not-leader', leader: result.leader, term: result.term }
+        result.reason === 'overloaded'
+          ? { kind: 'overloaded' }
+          : { kind: 'not-leader', leader: result.leader, term: result.term }
       for (const settle of settles) settle(refusal)
       return
     }
     // Another leader overwrote our older writes at these indexes, and now we overwrite that leader's entries.
-    this.settleAsUnknown(({ first, settles: { length } }) => first + length > result.index, 'the entry was overwritten', result.index)
-    this.proposed.push({ first: result.index, term: result.term, arrivedMs, settles, next: 0, unanswered: settles.length })
+    this.settleAsUnknown(
+      ({ first, settles: { length } }) => first + length > result.index,
+      'the entry was overwritten',
+      result.index,
+    )
+    this.proposed.push({
+      first: result.index,
+      term: result.term,
+      arrivedMs,
+      settles,
+      next: 0,
+      unanswered: settles.length,
+    })
     this.proposedCount += settles.length
   }
 
@@ -108,7 +121,10 @@ export class PendingWrites {
    * @param leadsTerm the term that this node leads now; null if it is not the leader
    */
   steppedDown(leadsTerm: number | null): void {
-    this.settleAsUnknown(({ term }) => term !== leadsTerm, 'the leader stepped down before the write was known to be committed')
+    this.settleAsUnknown(
+      ({ term }) => term !== leadsTerm,
+      'the leader stepped down before the write was known to be committed',
+    )
   }
 
   /** when `expire` must be called next */
@@ -123,7 +139,12 @@ export class PendingWrites {
     for (const proposed of this.proposed) {
       if (!(proposed.arrivedMs[proposed.next]! <= arrivedUntilMs)) break
       const end = countUntil(proposed.arrivedMs, arrivedUntilMs)
-      this.settleAsUnknown((one) => one === proposed, `not known to be committed within ${this.requestTimeoutMs} ms`, proposed.first, proposed.first + end)
+      this.settleAsUnknown(
+        (one) => one === proposed,
+        `not known to be committed within ${this.requestTimeoutMs} ms`,
+        proposed.first,
+        proposed.first + end,
+      )
       proposed.next = end
     }
     const expired = countUntil(this.queued.arrivedMs, arrivedUntilMs)
@@ -140,9 +161,18 @@ export class PendingWrites {
   }
 
   /** Settles the writes of the matching batches, from index `fromIndex` on and before `endIndex`, as unknown. */
-  private settleAsUnknown(matches: (proposed: ProposedBatch) => boolean, reason: string, fromIndex = 0, endIndex = Infinity): void {
+  private settleAsUnknown(
+    matches: (proposed: ProposedBatch) => boolean,
+    reason: string,
+    fromIndex = 0,
+    endIndex = Infinity,
+  ): void {
     for (const proposed of this.proposed.filter(matches)) {
-      for (let place = Math.max(0, fromIndex - proposed.first); place < Math.min(proposed.settles.length, endIndex - proposed.first); place++) {
+      for (
+        let place = Math.max(0, fromIndex - proposed.first);
+        place < Math.min(proposed.settles.length, endIndex - proposed.first);
+        place++
+      ) {
         const settle = proposed.settles[place]
         if (settle === undefined) continue
         proposed.settles[place] = undefined

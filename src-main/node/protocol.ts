@@ -9,11 +9,11 @@ import type { TraceReport } from './traces'
 export const NODE_CONFIG_ENV = 'FAULTLINE_NODE'
 
 /**
- * V8 flags for node processes: the heap may grow further before a full garbage collection. The flags set its initial size (MB)
- * and its growth after each collection (percent).
+ * V8 flags for node processes: the heap may grow further before a full garbage collection. The flags set its initial
+ * size (MB) and its growth after each collection (percent).
  *
- * By default V8 collects whenever the heap has grown by a few megabytes. Under load that happens every second, since the newest
- * log entries live that long, and it delays all requests by some 10 ms.
+ * By default V8 collects whenever the heap has grown by a few megabytes. Under load that happens every second, since
+ * the newest log entries live that long, and it delays all requests by some 10 ms.
  */
 export const NODE_V8_FLAGS: readonly string[] = ['--initial-old-space-size=128', '--heap-growing-percent=400']
 
@@ -37,8 +37,8 @@ export interface NodeConfig extends Monitoring {
   httpPort: number
   peerPort: number
   /**
-   * All nodes that this one may ever connect to, including later members. The port belongs to the proxy of this directed link,
-   * or to the peer itself with --direct.
+   * All nodes that this one may ever connect to, including later members. The port belongs to the proxy of this
+   * directed link, or to the peer itself with --direct.
    */
   peers: { id: string; port: number }[]
   /** the initial voters, the same on every node; a node that is neither voter nor learner waits to be added */
@@ -63,7 +63,9 @@ export interface NodeConfig extends Monitoring {
   test?: {
     /** a new segment of the log begins at this size */
     segmentBytes?: number
-    /** a snapshot is due after this many bytes of entries, and at most as many stay in the log before it; default 8 MiB */
+    /**
+     * a snapshot is due after this many bytes of entries, and at most as many stay in the log before it; default 8 MiB
+     */
     logBytes?: number
     /** how often an idle node wakes up and measures its links */
     beatMs?: number

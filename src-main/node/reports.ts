@@ -1,6 +1,6 @@
 /**
- * Sends the node's reports to the engine over the IPC channel, which may close at any moment. Events are always sent. Samples,
- * quorum acknowledgements and traces are left out while the engine reads too slowly.
+ * Sends the node's reports to the engine over the IPC channel, which may close at any moment. Events are always sent.
+ * Samples, quorum acknowledgements and traces are left out while the engine reads too slowly.
  */
 import type { QuorumAck, RunEvent } from '@shared/run/event'
 import type { CoreEvent } from '../raft/types'
@@ -33,7 +33,8 @@ export class Reports {
   /** Reports an event of the core in the run's terms. */
   core(event: CoreEvent, node: string, { truth, timers }: Clocks): void {
     const atNs = truth.nowNs()
-    if (event.kind === 'quorumAck') return this.ack({ node, term: event.term, sentNs: timers.trueNs(event.sentMs), atNs })
+    if (event.kind === 'quorumAck')
+      return this.ack({ node, term: event.term, sentNs: timers.trueNs(event.sentMs), atNs })
     this.send({ type: 'event', event: runEventOf(event, { atNs, node }) })
   }
 

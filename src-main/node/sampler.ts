@@ -1,6 +1,6 @@
 /**
- * Reports the node's state at a fixed interval: role and log, resource use, delays of the event loop and the disk, and the links. Its timer
- * also serves other regular checks.
+ * Reports the node's state at a fixed interval: role and log, resource use, delays of the event loop and the disk, and
+ * the links. Its timer also serves other regular checks.
  */
 import type { NodeSample } from '@shared/run/event'
 import type { NodeConfig } from './protocol'
@@ -18,8 +18,8 @@ const MEMORY_MS = 1_000
 
 export class Sampler {
   /**
-   * `loopLagMsMax`: longest delay of the event loop since the last sample, which is how late a tick came. It lacks the part of the delay before
-   * the tick was due.
+   * `loopLagMsMax`: longest delay of the event loop since the last sample, which is how late a tick came. It lacks the
+   * part of the delay before the tick was due.
    */
   private readonly measured = { rssBytes: 0, loopLagMsMax: 0, fsyncs: 0, fsyncMsMax: 0, fsyncMsSum: 0 }
 
@@ -38,7 +38,11 @@ export class Sampler {
   start(): void {
     const { raft, sampleEveryMs = SAMPLE_MS } = this.config
     const nowMs = this.clocks.truth.nowMs()
-    const [sample, memory, roundTrips] = [new Interval(sampleEveryMs, nowMs), new Interval(MEMORY_MS, -Infinity), new Interval(ROUND_TRIPS_MS, nowMs)]
+    const [sample, memory, roundTrips] = [
+      new Interval(sampleEveryMs, nowMs),
+      new Interval(MEMORY_MS, -Infinity),
+      new Interval(ROUND_TRIPS_MS, nowMs),
+    ]
     let lastBeatMs = nowMs
     const beat = (): void => {
       this.driver.beat()
@@ -46,7 +50,8 @@ export class Sampler {
       const atMs = this.clocks.truth.nowMs()
       this.measured.loopLagMsMax = Math.max(this.measured.loopLagMsMax, atMs - lastBeatMs - BEAT_MS)
       lastBeatMs = atMs
-      if (raft.timers?.kind === 'adaptive' && roundTrips.isDue(atMs)) this.driver.observeRoundTrips(this.transport.state())
+      if (raft.timers?.kind === 'adaptive' && roundTrips.isDue(atMs))
+        this.driver.observeRoundTrips(this.transport.state())
       if (!sample.isDue(atMs)) return
       if (memory.isDue(atMs)) this.measured.rssBytes = process.memoryUsage.rss()
       this.onSample(this.take())

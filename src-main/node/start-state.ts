@@ -27,20 +27,36 @@ export interface StartState {
 }
 
 /** @throws CorruptLog or CorruptSnapshot if the data can't be trusted; system errors if it can't be read */
-export async function readStartState({ dir, raft, test, forced: wantedMembers }: NodeConfig, failpoints: Failpoints, host: Host = realHost()): Promise<StartState> {
+export async function readStartState(
+  { dir, raft, test, forced: wantedMembers }: NodeConfig,
+  failpoints: Failpoints,
+  host: Host = realHost(),
+): Promise<StartState> {
   const bitFlipNote = await flipBit(dir, failpoints.of('bit-flip')[0]?.seed ?? null, host)
   const { store, machine } = await SnapshotStore.open(dir, host)
   const snapshot = store.manifest
   const kept = keptEntriesOf({ raft, test })
-  const { wal, durable, tornBytes } = await openWal(dir, { ...test, failpoints, host }, snapshot, { ...kept, entries: kept.entries + 1 }) // the extra entry gives the term before the kept ones
+  const { wal, durable, tornBytes } = await openWal(dir, { ...test, failpoints, host }, snapshot, {
+    ...kept,
+    entries: kept.entries + 1,
+  }) // the extra entry gives the term before the kept ones
   const known = Math.max(durable.hardState.term, snapshot?.term ?? 0)
-  const forced = wantedMembers ? await saveForcedMembers(dir, wantedMembers, known, host) : await readForcedMembers(dir, host)
-  return { store, machine: machine ?? new StateMachine(), wal, durable: { ...durable, snapshot, forced }, tornBytes, bitFlipNote }
+  const forced = wantedMembers
+    ? await saveForcedMembers(dir, wantedMembers, known, host)
+    : await readForcedMembers(dir, host)
+  return {
+    store,
+    machine: machine ?? new StateMachine(),
+    wal,
+    durable: { ...durable, snapshot, forced },
+    tornBytes,
+    bitFlipNote,
+  }
 }
 
 /**
- * Returns how much of the log stays before a snapshot, in memory and on disk. With large values, a limit for the number of entries alone
- * would allow gigabytes.
+ * Returns how much of the log stays before a snapshot, in memory and on disk. With large values, a limit for the number
+ * of entries alone would allow gigabytes.
  */
 export function keptEntriesOf({ raft, test }: Pick<NodeConfig, 'raft' | 'test'>): KeptEntries {
   return { entries: raft.snapshot?.keptEntries ?? SNAPSHOT_DEFAULTS.keptEntries, bytes: test?.logBytes ?? LOG_BYTES }
@@ -59,8 +75,8 @@ interface FlippedBit {
 }
 
 /**
- * Flips one bit of the log before the node reads it, as a decaying disk would. The original byte is first saved durably beside
- * the log, so that any later start can restore it.
+ * Flips one bit of the log before the node reads it, as a decaying disk would. The original byte is first saved durably
+ * beside the log, so that any later start can restore it.
  *
  * @param seed selects the bit; null restores a bit that an earlier start flipped
  * @returns what was done, in words; null if nothing was done, or if an earlier start had chosen the bit
@@ -99,15 +115,21 @@ async function readFlippedBit({ files }: Host, dir: string): Promise<FlippedBit 
   return text && (JSON.parse(String(text)) as FlippedBit)
 }
 
-/** Finds the payloads of all records before the last batch. Damage in the last batch would look like an incomplete write. */
-async function payloadsBeforeTheLastBatch({ files: disk }: Host, dir: string): Promise<{ file: string; from: number; to: number }[]> {
+/**
+ * Finds the payloads of all records before the last batch. Damage in the last batch would look like an incomplete
+ * write.
+ */
+async function payloadsBeforeTheLastBatch(
+  { files: disk }: Host,
+  dir: string,
+): Promise<{ file: string; from: number; to: number }[]> {
   const files = (await disk.readdir(dir)).filter((name) => /^wal-\d{8}\.log$/.test(name)).toSorted()
   const places: { file: string; from: number; to: number; batch: string }[] = []
   for (const file of files) {
     const bytes = await disk.readFile(join(dir, file))
     const header = decodeFileHeader(bytes)
     if (typeof header === 'string') continue
-    for (let offset = FILE_HEADER_BYTES; ; ) {
+    for (let offset = FILE_HEADER_BYTES; ;) {
       const parsed = parseRecord(bytes, offset, header.salt)
       if (parsed === null) break
       places.push({ file, from: offset + RECORD_HEADER_BYTES, to: parsed.endOffset, batch: `${file} ${parsed.batch}` })
@@ -135,7 +157,11 @@ const FORCED_MEMBERS_FILE = 'forced-members.json'
 /** The lost nodes may have elected leaders in terms that this node has not heard of. No term may have two leaders. */
 const MISSED_TERMS_MAX = 1_000
 
-const forcedMembersSchema = z.object({ id: z.string(), term: z.number().int().positive(), voters: z.array(z.string().min(1)).min(1) })
+const forcedMembersSchema = z.object({
+  id: z.string(),
+  term: z.number().int().positive(),
+  voters: z.array(z.string().min(1)).min(1),
+})
 
 /** The file with the forced membership is damaged. Without it the node would follow an obsolete one. */
 class DamagedForcedMembers extends Error {
@@ -145,7 +171,10 @@ class DamagedForcedMembers extends Error {
 }
 
 /** @throws DamagedForcedMembers; system errors if the file can't be read */
-export async function readForcedMembers(dir: string, host: Host = realHost()): Promise<z.infer<typeof forcedMembersSchema> | null> {
+export async function readForcedMembers(
+  dir: string,
+  host: Host = realHost(),
+): Promise<z.infer<typeof forcedMembersSchema> | null> {
   const text = await ifExists(host.files.readFile(join(dir, FORCED_MEMBERS_FILE)))
   if (text === null) return null
   await syncFolder(host, dir) // the previous process may have been killed between the rename and this sync
@@ -157,7 +186,12 @@ export async function readForcedMembers(dir: string, host: Host = realHost()): P
 }
 
 /** @param known the newest term on this disk */
-export async function saveForcedMembers(dir: string, { id, voters }: ForcedMembers, known: Term, host: Host = realHost()): Promise<ForcedMembership> {
+export async function saveForcedMembers(
+  dir: string,
+  { id, voters }: ForcedMembers,
+  known: Term,
+  host: Host = realHost(),
+): Promise<ForcedMembership> {
   const before = await readForcedMembers(dir, host).catch((error: unknown) => {
     if (error instanceof DamagedForcedMembers) return null // the node had reached the term of that decision, so `known` includes it
     throw error

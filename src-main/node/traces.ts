@@ -1,6 +1,7 @@
 /**
- * Traces requests that carry a sampled `traceparent`: when they arrived, when they were answered, and how their log entries
- * progressed. It observes the calls between driver and core, which know nothing of it. It exists only if the engine wants traces.
+ * Traces requests that carry a sampled `traceparent`: when they arrived, when they were answered, and how their log
+ * entries progressed. It observes the calls between driver and core, which know nothing of it. It exists only if the
+ * engine wants traces.
  */
 import type { OperationKind } from '@shared/run/operation'
 import { type LogMoment, type NodeRequest, sampledParent } from '@shared/run/trace'
@@ -104,7 +105,8 @@ export class Traces {
 
   private onProposed(data: readonly Uint8Array[], { index, term }: { index: number; term: number }): void {
     this.record('proposed', { first: index, last: index + data.length - 1, term })
-    for (const [place, command] of data.entries()) Object.assign(this.writes.get(command) ?? {}, { index: index + place, term })
+    for (const [place, command] of data.entries())
+      Object.assign(this.writes.get(command) ?? {}, { index: index + place, term })
   }
 
   private onReceived(message: Message): void {
@@ -135,7 +137,8 @@ export class Traces {
   }
 
   private record(what: LogMoment['what'], range: EntryRange, more: Pick<LogMoment, 'peer' | 'diskMs'> = {}): void {
-    if (this.report.moments.length < REPORT_MAX) this.report.moments.push({ what, atNs: this.nowNs(), ...range, ...more })
+    if (this.report.moments.length < REPORT_MAX)
+      this.report.moments.push({ what, atNs: this.nowNs(), ...range, ...more })
     else this.report.leftOut++
   }
 
@@ -149,10 +152,13 @@ export class Traces {
 
 const nothing = (): TraceReport => ({ requests: [], moments: [], leftOut: 0 })
 
-/** Splits entries into ranges of one term each, since an index alone does not identify an entry. Terms in a log never decrease. */
+/**
+ * Splits entries into ranges of one term each, since an index alone does not identify an entry. Terms in a log never
+ * decrease.
+ */
 function rangesOf(entries: readonly Entry[]): EntryRange[] {
   const ranges: EntryRange[] = []
-  for (let from = 0; from < entries.length; ) {
+  for (let from = 0; from < entries.length;) {
     const { index: first, term } = entries[from]!
     const isOne = entries.at(-1)!.term === term
     const next = isOne ? entries.length : entries.findIndex((entry, at) => at > from && entry.term !== term)

@@ -1,4 +1,7 @@
-/** Reads and writes terms, indexes and counters as 8 bytes, little endian. The largest value is 2^53 − 1, the largest safe integer. */
+/**
+ * Reads and writes terms, indexes and counters as 8 bytes, little endian. The largest value is 2^53 − 1, the largest
+ * safe integer.
+ */
 
 export const UINT53_BYTES = 8
 

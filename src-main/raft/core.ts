@@ -48,7 +48,9 @@ export interface Leader {
   /** When the newest round began that a quorum has acknowledged. */
   quorumAckMs: number | null
   heartbeatDueMs: number
-  /** Index of the no-op that began this term. From here on, the leader may commit by counting replicas (Raft §5.4.2). */
+  /**
+   * Index of the no-op that began this term. From here on, the leader may commit by counting replicas (Raft §5.4.2).
+   */
   noopIndex: LogIndex
   /** Size of the data in all entries after the commit index. */
   uncommittedBytes: number
@@ -72,7 +74,14 @@ export interface Leader {
 /** What the caller has not taken yet. */
 type Outbox = Omit<Ready, 'persist' | 'apply'>
 
-export const emptyOutbox = (): Outbox => ({ sendNow: [], sendAfterPersist: [], snapshots: [], reads: [], failedReads: [], events: [] })
+export const emptyOutbox = (): Outbox => ({
+  sendNow: [],
+  sendAfterPersist: [],
+  snapshots: [],
+  reads: [],
+  failedReads: [],
+  events: [],
+})
 
 export interface Core {
   readonly config: RaftConfig
@@ -99,7 +108,10 @@ export interface Core {
   applied: LogIndex
   /** Range from which election timeouts are drawn: the configured one, or the one that adaptive timers chose. */
   timeoutsMs: readonly [number, number]
-  /** Adaptive timers: a shorter range that has not taken effect yet. It is the longest of those measured since `sinceMs`. */
+  /**
+   * Adaptive timers: a shorter range that has not taken effect yet. It is the longest of those measured since
+   * `sinceMs`.
+   */
   shrinking: { sinceMs: number; range: readonly [number, number]; reason: string } | null
   /** Latest round-trip time of each link, for adaptive timers only. */
   readonly roundTrips: Map<NodeId, { smoothedMs: number; varianceMs: number }>
@@ -128,8 +140,9 @@ export interface Core {
 /**
  * Becomes a follower in `term` under `leader`; null = not known yet. A newer term clears the vote (Raft §5.1).
  *
- * A new leader brings a new election timeout, which applies when the timer next restarts. The node with the shortest one usually wins an
- * election. If the others kept theirs, the crash of each leader would take longer to notice than that of the one before.
+ * A new leader brings a new election timeout, which applies when the timer next restarts. The node with the shortest
+ * one usually wins an election. If the others kept theirs, the crash of each leader would take longer to notice than
+ * that of the one before.
  */
 export function becomeFollower(core: Core, term: Term, leader: NodeId | null): void {
   if (term < core.term) broken(`${core.config.id} becomeFollower`, `term would fall from ${core.term} to ${term}`)

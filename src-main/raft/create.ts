@@ -17,7 +17,10 @@ import type { Durable, Entry, HardState, LogIndex, Membership, RaftConfig, Snaps
 export function createCore(config: RaftConfig, durable: Durable, nowMs: number): Core {
   checkConfig(config)
   const snapshot = durable.snapshot ?? null
-  const found = snapshot === null ? { base: LOG_START, entries: durable.entries, isContinuous: true } : logAfterSnapshot(snapshot, durable.entries)
+  const found =
+    snapshot === null
+      ? { base: LOG_START, entries: durable.entries, isContinuous: true }
+      : logAfterSnapshot(snapshot, durable.entries)
   const log = new RaftLog(found.entries, found.base)
   const lastTerm = found.entries.at(-1)?.term ?? 0
   const known = durable.hardState.term
@@ -72,7 +75,12 @@ export function createCore(config: RaftConfig, durable: Durable, nowMs: number):
  */
 function isOnlyVoter({ config, members, commit }: Core): boolean {
   const { voters, outgoing } = members.current
-  return voters.length === 1 && voters[0] === config.id && outgoing.length === 0 && (members.index <= commit || members.isForced)
+  return (
+    voters.length === 1 &&
+    voters[0] === config.id &&
+    outgoing.length === 0 &&
+    (members.index <= commit || members.isForced)
+  )
 }
 
 function checkConfig(config: RaftConfig): void {
@@ -82,10 +90,14 @@ function checkConfig(config: RaftConfig): void {
   if (voters.length === 0) broken(`${id} create`, 'there is no voter')
   if (new Set(names).size !== names.length) broken(`${id} create`, `a node is named twice: ${names.join(' ')}`)
   if (timers?.kind === 'adaptive' && !(timers.floorMs > 0 && timers.ceilingMs >= 2 * timers.floorMs)) {
-    broken(`${id} create`, `adaptive timeouts from ${timers.floorMs} to ${timers.ceilingMs}: the ceiling has to be twice the floor`)
+    broken(
+      `${id} create`,
+      `adaptive timeouts from ${timers.floorMs} to ${timers.ceilingMs}: the ceiling has to be twice the floor`,
+    )
   }
   if (!(priority >= 0 && priority <= PRIORITY_MAX)) broken(`${id} create`, `priority ${priority}`)
-  if (!(min > 0 && min <= max && heartbeatMs > 0)) broken(`${id} create`, `timeouts ${min}…${max}, heartbeat ${heartbeatMs}`)
+  if (!(min > 0 && min <= max && heartbeatMs > 0))
+    broken(`${id} create`, `timeouts ${min}…${max}, heartbeat ${heartbeatMs}`)
 }
 
 /**
@@ -121,12 +133,21 @@ function logAfterSnapshot({ index, term }: SnapshotMeta, entries: readonly Entry
   if (first.index === index + 1) return { base, entries, isContinuous: true }
   if (first.index > index + 1) broken('create', `the log begins at ${first.index}, the snapshot ends at ${index}`)
   if (entries[index - first.index]?.term !== term) return { base, entries: [], isContinuous: false }
-  return first.index === LOG_START.index + 1 ? { base: LOG_START, entries, isContinuous: true } : { base: first, entries: entries.slice(1), isContinuous: true }
+  return first.index === LOG_START.index + 1
+    ? { base: LOG_START, entries, isContinuous: true }
+    : { base: first, entries: entries.slice(1), isContinuous: true }
 }
 
-function membersOf({ voters, learners = [] }: RaftConfig, { snapshot, entries, forced }: Omit<Durable, 'hardState'>): MembershipHistory {
-  const first: { index: LogIndex; term: Term; membership: Membership } = snapshot ?? { ...LOG_START, membership: { voters, outgoing: [], learners } }
+function membersOf(
+  { voters, learners = [] }: RaftConfig,
+  { snapshot, entries, forced }: Omit<Durable, 'hardState'>,
+): MembershipHistory {
+  const first: { index: LogIndex; term: Term; membership: Membership } = snapshot ?? {
+    ...LOG_START,
+    membership: { voters, outgoing: [], learners },
+  }
   const members = new MembershipHistory(first.index, first.term, first.membership, forced)
-  for (const { index, term, type, data } of entries) if (index > first.index && type === 'config') members.append(index, term, decodeMembership(data))
+  for (const { index, term, type, data } of entries)
+    if (index > first.index && type === 'config') members.append(index, term, decodeMembership(data))
   return members
 }

@@ -2,7 +2,15 @@
  * Leader election: PreVote, votes and their replies (Raft §5.2 and §5.4.1, dissertation §9.6). Voters ignore candidates
  * while they hear a leader (dissertation §4.2.3).
  */
-import { becomeFollower, type Candidate, type Core, drawElectionTimeout, raiseCommit, reportRole, restartElectionTimer } from './core'
+import {
+  becomeFollower,
+  type Candidate,
+  type Core,
+  drawElectionTimeout,
+  raiseCommit,
+  reportRole,
+  restartElectionTimer,
+} from './core'
 import { becomeLeader } from './leader'
 import { allVoters, isVoter } from './membership/membership'
 import { quorumBallot } from './quorum'
@@ -101,7 +109,8 @@ export function onVote(core: Core, message: Vote): void {
     return
   }
   const isFree = core.vote === null || core.vote === from
-  const granted = term === core.term && isFree && isUpToDate(core, message.lastTerm, message.lastIndex) && !ignoresVote(core, message)
+  const granted =
+    term === core.term && isFree && isUpToDate(core, message.lastTerm, message.lastIndex) && !ignoresVote(core, message)
   if (granted) {
     core.vote = from
     if (core.state.role === 'candidate') becomeFollower(core, core.term, null) // gives up its own PreVote round
@@ -111,8 +120,8 @@ export function onVote(core: Core, message: Vote): void {
 }
 
 /**
- * A vote for an earlier campaign does not count any more, but it shows how long votes take: on a voter's slow disk, or a
- * slow link. So does a refusal. A candidate that can't win must give the voter's own campaign that time.
+ * A vote for an earlier campaign does not count any more, but it shows how long votes take: on a voter's slow disk, or
+ * a slow link. So does a refusal. A candidate that can't win must give the voter's own campaign that time.
  */
 export function onLateVote(core: Core, { pre, term }: VoteReply): void {
   const { voteStorage, nowMs } = core
@@ -141,11 +150,12 @@ export function onVoteDurable(core: Core): void {
 }
 
 /**
- * Returns how much longer a node that has voted waits for a leader, because votes are stored slowly; 0 if disks are fast enough.
+ * Returns how much longer a node that has voted waits for a leader, because votes are stored slowly; 0 if disks are
+ * fast enough.
  *
  * Votes must be stored before they are sent, so the election timeout must exceed the time of a write (Raft §5.6). If it
- * does not, no election succeeds: nodes campaign before their vote requests leave, or before the others' votes arrive. So
- * a node waits for as long as the slowest vote took, and for up to four times longer to spread the candidates.
+ * does not, no election succeeds: nodes campaign before their vote requests leave, or before the others' votes arrive.
+ * So a node waits for as long as the slowest vote took, and for up to four times longer to spread the candidates.
  *
  * There is no upper limit, because with a limit no leader could be elected on disks that are slower still. But only one
  * write may have been slow, so the wait grows to that length over the first campaigns.
@@ -182,7 +192,16 @@ function requestVotes(core: Core, pre: boolean, transfer: boolean): void {
   const term = pre ? core.term + 1 : core.term
   for (const to of allVoters(core.members.current)) {
     if (to === config.id) continue
-    const request: Vote = { type: 'vote', from: config.id, to, term, pre, transfer, lastIndex: log.last, lastTerm: log.lastTerm }
+    const request: Vote = {
+      type: 'vote',
+      from: config.id,
+      to,
+      term,
+      pre,
+      transfer,
+      lastIndex: log.last,
+      lastTerm: log.lastTerm,
+    }
     if (pre) core.outbox.sendNow.push(request)
     else core.outbox.sendAfterPersist.push(request)
   }
@@ -194,7 +213,13 @@ function recordVote(core: Core, candidate: Candidate, from: NodeId, granted: boo
   const result = quorumBallot(core.members.current, candidate.granted, candidate.refused)
   if (result !== 'open' && candidate.pre && candidate.suspect) {
     const { leader, sinceMs } = candidate.suspect
-    core.outbox.events.push({ kind: 'checked', term: core.term, leader, isGone: result === 'won', silentMs: core.nowMs - sinceMs })
+    core.outbox.events.push({
+      kind: 'checked',
+      term: core.term,
+      leader,
+      isGone: result === 'won',
+      silentMs: core.nowMs - sinceMs,
+    })
   }
   if (result === 'lost') becomeFollower(core, core.term, null)
   else if (result === 'won' && candidate.pre) campaign(core, false, false)

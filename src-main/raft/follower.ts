@@ -43,7 +43,10 @@ function onAppendBeforeLog(core: Core, message: Append): void {
   const known = prevIndex - message.prevIndex
   const last = message.entries[known - 1]
   if (last && last.term !== prevTerm) {
-    broken(`${core.config.id} onAppend`, `entry ${prevIndex} has term ${prevTerm} in a snapshot, ${last.term} at its leader`)
+    broken(
+      `${core.config.id} onAppend`,
+      `entry ${prevIndex} has term ${prevTerm} in a snapshot, ${last.term} at its leader`,
+    )
   }
   onAppend(core, { ...message, prevIndex, prevTerm, entries: message.entries.slice(known) })
 }
@@ -88,7 +91,8 @@ function rejectAppend(core: Core, message: Append): void {
   const conflictTerm = found ?? 0
   // The hint never points to a committed entry: these match, and a leader that waits for a snapshot would take the
   // reply for an old one.
-  const conflictIndex = found === null ? log.last + 1 : Math.max(log.firstOfTerm(found) ?? message.prevIndex, core.commit + 1)
+  const conflictIndex =
+    found === null ? log.last + 1 : Math.max(log.firstOfTerm(found) ?? message.prevIndex, core.commit + 1)
   sendReply(core, { ...replyTo(core, message), accepted: false, match: message.prevIndex, conflictIndex, conflictTerm })
 }
 
@@ -128,7 +132,10 @@ function appendMissing(core: Core, prevIndex: LogIndex, entries: readonly Entry[
   const from = prevIndex + 1 + known
   if (from <= log.last) {
     if (from <= core.commit) {
-      broken(`${core.config.id} appendMissing`, `entry ${from} is committed (to ${core.commit}) and would be overwritten`)
+      broken(
+        `${core.config.id} appendMissing`,
+        `entry ${from} is committed (to ${core.commit}) and would be overwritten`,
+      )
     }
     core.outbox.events.push({ kind: 'truncated', fromIndex: from, toIndex: log.last, term: core.term })
     log.truncate(from)

@@ -5,7 +5,10 @@ export class BrokenInvariant extends Error {
   override name = 'BrokenInvariant'
 }
 
-/** The disk lost entries that this node had confirmed to its leader. The core is correct, but the node must not continue. */
+/**
+ * The disk lost entries that this node had confirmed to its leader. The core is correct, but the node must not
+ * continue.
+ */
 export class LostLog extends Error {
   override name = 'LostLog'
 }

@@ -66,7 +66,8 @@ export function beginRound(core: Core, leader: Leader): void {
 /** A follower has acknowledged a round. A quorum may have reached a newer one. */
 export function acknowledgeRounds(core: Core, leader: Leader): void {
   const { members, config } = core
-  const roundOf = (id: NodeId): number => (id === config.id ? leader.rounds.current : (leader.followers.get(id)?.round ?? 0))
+  const roundOf = (id: NodeId): number =>
+    id === config.id ? leader.rounds.current : (leader.followers.get(id)?.round ?? 0)
   const sentMs = leader.rounds.acknowledge(reachedByQuorum(members.current, roundOf))
   if (sentMs !== null) {
     leader.quorumAckMs = sentMs
@@ -139,9 +140,11 @@ export function checkDisk(core: Core): void {
   const silentMs = nowMs - sinceMs
   const limitMs = config.diskStallMs ?? timeoutsMs[1]
   const wasLeader = state.role === 'leader'
-  if (wasLeader && silentMs > limitMs / 4) state.outpacedSinceMs = isOutpaced(core, state) ? (state.outpacedSinceMs ?? nowMs) : null
+  if (wasLeader && silentMs > limitMs / 4)
+    state.outpacedSinceMs = isOutpaced(core, state) ? (state.outpacedSinceMs ?? nowMs) : null
   if (silentMs <= limitMs) return
-  if (wasLeader && (state.outpacedSinceMs === null || nowMs - Math.max(state.outpacedSinceMs, sinceMs) < limitMs / 2)) return
+  if (wasLeader && (state.outpacedSinceMs === null || nowMs - Math.max(state.outpacedSinceMs, sinceMs) < limitMs / 2))
+    return
   core.isDiskStalled = true
   core.outbox.events.push({ kind: 'diskStalled', term, silentMs, wasLeader })
   // A candidate past PreVote continues. It only waits for its own vote to be durable, and has not sent any vote request

@@ -52,7 +52,9 @@ export class RaftLog {
     return this.#durable
   }
 
-  /** Returns the term at `index`, or null if the log does not reach it or was compacted there. The term at index 0 is 0. */
+  /**
+   * Returns the term at `index`, or null if the log does not reach it or was compacted there. The term at index 0 is 0.
+   */
   term(index: LogIndex): Term | null {
     if (index === this.#baseIndex) return this.#baseTerm
     return this.#entries[index - this.first]?.term ?? null
@@ -150,7 +152,11 @@ export class RaftLog {
 }
 
 /** Returns how many of the entries before position `end` are within the limits, counted from the last one. */
-export function countKept(entries: readonly Entry[], end: number, { entries: most, bytes: bytesMax }: KeptEntries): number {
+export function countKept(
+  entries: readonly Entry[],
+  end: number,
+  { entries: most, bytes: bytesMax }: KeptEntries,
+): number {
   let [count, bytes] = [0, 0]
   while (count < Math.min(most, end)) {
     bytes += entries[end - count - 1]!.data.byteLength

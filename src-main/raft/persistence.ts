@@ -9,7 +9,10 @@ import type { HardState, LogIndex, Ready, SnapshotMeta } from './types'
 interface Write {
   seq: number
   hardState: HardState | null
-  /** Last log index that this write makes durable. It is lowered when a newer leader overwrites part of the write in memory. */
+  /**
+   * Last log index that this write makes durable. It is lowered when a newer leader overwrites part of the write in
+   * memory.
+   */
   last: LogIndex
   handedMs: number
 }
@@ -63,7 +66,12 @@ export class Persistence {
     const seq = ++this.#seq
     const restored = this.#restored
     this.#restored = null
-    this.#pending.push({ seq, hardState: changed ? this.#handed : null, last: entries.at(-1)?.index ?? 0, handedMs: nowMs })
+    this.#pending.push({
+      seq,
+      hardState: changed ? this.#handed : null,
+      last: entries.at(-1)?.index ?? 0,
+      handedMs: nowMs,
+    })
     return { seq, hardState: changed ? { term, vote } : null, entries, restored }
   }
 

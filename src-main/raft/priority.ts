@@ -5,7 +5,8 @@
  *   long at 0. With timeouts from [T, 2T], a node of priority 0 lets all others campaign first.
  * - A leader of low priority yields. After an election timeout it transfers leadership to the voter with the highest
  *   priority above its own that is active, up to date and as fast as the others: a leader with a slow disk would soon
- *   step down. It waits ten times as long before the next attempt, even if the attempt deposed it: a target that reaches
+ *   step down. It waits ten times as long before the next attempt, even if the attempt deposed it: a target that
+ *   reaches
  *   no majority raises the term and then can't win. Each further attempt that follows at once doubles this time.
  */
 import type { NodeId, RaftConfig } from './types'

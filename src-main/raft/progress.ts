@@ -9,8 +9,8 @@
  *   snapshot has arrived.
  *
  * A lost message can't stop replication. Each heartbeat checks the entry before `next`, and the reply either confirms
- * the guess or leads back to probing. Nothing is sent again before such a reply: on a slow link the entries may still be
- * in transit, and sending them twice would delay the follower further.
+ * the guess or leads back to probing. Nothing is sent again before such a reply: on a slow link the entries may still
+ * be in transit, and sending them twice would delay the follower further.
  */
 import type { LogIndex, NodeId, RaftConfig } from './types'
 import { SendWindow } from './window'
@@ -34,7 +34,8 @@ export class Progress {
   /** Mode `snapshot`: none is in transit. One is requested with a heartbeat, once the follower replies. */
   isSnapshotDue = false
   /**
-   * Mode `snapshot`: the leader's newest round when the follower confirmed that it has the snapshot; Infinity = not yet.
+   * Mode `snapshot`: the leader's newest round when the follower confirmed that it has the snapshot; Infinity = not
+   * yet.
    * A follower that rejects a later round has lost it.
    */
   installedRound = Infinity
@@ -48,7 +49,10 @@ export class Progress {
   readonly pause = { ms: 0, untilMs: 0 }
   /** When the leader began to track this follower. It stands in for `lastReplyMs` until there is a reply. */
   readonly trackedSinceMs: number
-  /** Mode `snapshot`: it has arrived once the follower reaches this index, even if the log was compacted further meanwhile. */
+  /**
+   * Mode `snapshot`: it has arrived once the follower reaches this index, even if the log was compacted further
+   * meanwhile.
+   */
   #snapshotIndex: LogIndex = 0
   /** Mode `probe`: an append is in flight, or a heartbeat must be answered first. */
   #isProbeInflight = false
@@ -76,7 +80,10 @@ export class Progress {
     return !this.isSilent && !this.window.isFull && this.#inflight.length < maxInflight
   }
 
-  /** The last entry that this follower does not need from the log: it has the entry, or gets it with a snapshot in transit. */
+  /**
+   * The last entry that this follower does not need from the log: it has the entry, or gets it with a snapshot in
+   * transit.
+   */
   get coveredIndex(): LogIndex {
     return this.mode === 'snapshot' ? this.#snapshotIndex : this.match
   }

@@ -51,7 +51,10 @@ export function reachedByMajority(values: number[]): number {
   return values[majorityOf(values.length) - 1] ?? 0
 }
 
-/** Returns whether one set of voters has decided: won by a majority of grants, lost once a majority can no longer be reached. */
+/**
+ * Returns whether one set of voters has decided: won by a majority of grants, lost once a majority can no longer be
+ * reached.
+ */
 export function ballotResult(voters: number, granted: number, refused: number): 'won' | 'lost' | 'open' {
   if (granted >= majorityOf(voters)) return 'won'
   return voters - refused < majorityOf(voters) ? 'lost' : 'open'

@@ -4,10 +4,27 @@
  */
 import { becomeFollower, type Core, emptyOutbox } from './core'
 import { createCore } from './create'
-import { ignoresVote, onElectionTimeout, onVoteDurable, onLateVote, onMembers, onTimeoutNow, onVote, onVoteReply } from './election'
+import {
+  ignoresVote,
+  onElectionTimeout,
+  onVoteDurable,
+  onLateVote,
+  onMembers,
+  onTimeoutNow,
+  onVote,
+  onVoteReply,
+} from './election'
 import { onAppend, onLogLost, rejectStaleLeader } from './follower'
 import { broken } from './invariant'
-import { acknowledgeRounds, beginRound, checkDisk, onEntriesDurable, quorumDeadlineMs, readByLease, stepDownWithoutQuorum } from './leader'
+import {
+  acknowledgeRounds,
+  beginRound,
+  checkDisk,
+  onEntriesDurable,
+  quorumDeadlineMs,
+  readByLease,
+  stepDownWithoutQuorum,
+} from './leader'
 import { advanceChange, proposeChange } from './membership/change'
 import { onVoteOfNonVoter } from './membership/effect'
 import { appendToLog, onFollowerReply, sendAppends } from './replication'
@@ -143,7 +160,9 @@ class RaftNode implements Raft {
   changeMembership(change: MembershipChange, { force = false }: { force?: boolean }, nowMs: number): ChangeResult {
     const core = this.#enter(nowMs)
     const { state, leader, term } = core
-    return state.role === 'leader' ? proposeChange(core, state, change, force) : { ok: false, reason: 'not-leader', leader, term }
+    return state.role === 'leader'
+      ? proposeChange(core, state, change, force)
+      : { ok: false, reason: 'not-leader', leader, term }
   }
 
   snapshotMeta(index: LogIndex): SnapshotMeta | null {
@@ -173,7 +192,8 @@ class RaftNode implements Raft {
   hasReady(): boolean {
     const { isFlushDue, outbox, persistence, term, vote, log } = this.#core
     const { sendNow, sendAfterPersist, snapshots, reads, failedReads, events } = outbox
-    const waiting = sendNow.length + sendAfterPersist.length + snapshots.length + reads.length + failedReads.length + events.length
+    const waiting =
+      sendNow.length + sendAfterPersist.length + snapshots.length + reads.length + failedReads.length + events.length
     return isFlushDue || waiting > 0 || persistence.hasWork(term, vote, log) || this.#applyUntil() > this.#core.applying
   }
 
@@ -277,7 +297,8 @@ function onAppendReply(core: Core, message: Extract<Message, { type: 'appendRepl
   if (state.role !== 'leader') return // it led this term and stepped down without a quorum
   const follower = state.followers.get(message.from)
   if (!follower || message.round === 0) return // round 0 replies to an append of an earlier term
-  if (message.round > state.rounds.current) broken(`${core.config.id} onAppendReply`, `round ${message.round} never began`)
+  if (message.round > state.rounds.current)
+    broken(`${core.config.id} onAppendReply`, `round ${message.round} never began`)
   follower.lastReplyMs = core.nowMs
   follower.isSilent = false
   follower.window.onReply(message.round, core.nowMs, core.timeoutsMs[0] / 2)
@@ -292,7 +313,8 @@ function statusOf(core: Core): Status {
   const { config, state, log } = core
   const progress: Status['progress'] = {}
   if (state.role === 'leader') {
-    for (const { id, match, next, lastReplyMs, mode } of state.followers.values()) progress[id] = { match, next, lastReplyMs, mode }
+    for (const { id, match, next, lastReplyMs, mode } of state.followers.values())
+      progress[id] = { match, next, lastReplyMs, mode }
   }
   return {
     id: config.id,

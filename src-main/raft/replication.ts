@@ -54,7 +54,8 @@ function batchFrom({ config, log }: Core, from: LogIndex, maxBytes: number): Bat
 /** Handles a follower's reply of this term. */
 export function onFollowerReply(core: Core, leader: Leader, follower: Progress, message: AppendReply): void {
   const { match, accepted } = message
-  if (accepted && match > core.log.last) broken(`${core.config.id} onFollowerReply`, `${follower.id} has ${match} of ${core.log.last}`)
+  if (accepted && match > core.log.last)
+    broken(`${core.config.id} onFollowerReply`, `${follower.id} has ${match} of ${core.log.last}`)
   if (hasLostLog(follower, message)) {
     onLogLost(core, follower, message.conflictIndex)
   } else if (hasLostSnapshot(follower, message)) {
@@ -74,12 +75,18 @@ export function onFollowerReply(core: Core, leader: Leader, follower: Progress, 
  * Returns whether the follower's log ends before an entry that it has confirmed. A reply to an earlier round may only
  * be late.
  */
-function hasLostLog({ match, matchRound }: Progress, { accepted, round, conflictIndex, conflictTerm }: AppendReply): boolean {
+function hasLostLog(
+  { match, matchRound }: Progress,
+  { accepted, round, conflictIndex, conflictTerm }: AppendReply,
+): boolean {
   return !accepted && conflictTerm === 0 && conflictIndex <= match && round > matchRound
 }
 
 /** Returns whether the follower's log ends before a snapshot that it had installed. Its disk was emptied since. */
-function hasLostSnapshot({ mode, installedRound, coveredIndex }: Progress, { accepted, round, conflictIndex }: AppendReply): boolean {
+function hasLostSnapshot(
+  { mode, installedRound, coveredIndex }: Progress,
+  { accepted, round, conflictIndex }: AppendReply,
+): boolean {
   return mode === 'snapshot' && !accepted && conflictIndex <= coveredIndex && round > installedRound
 }
 
@@ -102,7 +109,9 @@ function onLogLost(core: Core, follower: Progress, next: LogIndex): void {
  */
 export function advanceCommit(core: Core, leader: Leader): void {
   const { members, config, log } = core
-  const index = reachedByQuorum(members.current, (id) => (id === config.id ? log.durable : (leader.followers.get(id)?.match ?? 0)))
+  const index = reachedByQuorum(members.current, (id) =>
+    id === config.id ? log.durable : (leader.followers.get(id)?.match ?? 0),
+  )
   if (index <= core.commit || log.term(index) !== core.term) return
   const isConfigNew = core.commit < members.index
   raiseCommit(core, index)
@@ -122,7 +131,8 @@ function nextProbeIndex(core: Core, { match: refused, conflictIndex, conflictTer
 function sendAppend(core: Core, leader: Leader, follower: Progress, entries: readonly Entry[]): void {
   const prevIndex = Math.max(follower.next, core.log.first) - 1 // `next` is before the log only while a snapshot is in transit
   const prevTerm = core.log.term(prevIndex)
-  if (prevTerm === null) broken(`${core.config.id} sendAppend`, `${follower.id} would need ${prevIndex} of ${core.log.last}`)
+  if (prevTerm === null)
+    broken(`${core.config.id} sendAppend`, `${follower.id} would need ${prevIndex} of ${core.log.last}`)
   core.outbox.sendNow.push({
     type: 'append',
     from: core.config.id,

@@ -16,7 +16,10 @@ export const HELD_BYTES_MAX = 32 * 1024 * 1024
 /** About how much memory an entry takes besides its data. */
 const ENTRY_OVERHEAD_BYTES = 128
 const NOTHING_KEPT: KeptEntries = { entries: 0, bytes: 0 }
-/** Nothing is kept for a follower that was silent for longer. On a slow link, the reply to a large append may take seconds. */
+/**
+ * Nothing is kept for a follower that was silent for longer. On a slow link, the reply to a large append may take
+ * seconds.
+ */
 export const HELD_SILENCE_MS = 15_000
 
 /**
@@ -46,12 +49,14 @@ export function snapshotInstalled(core: Core, to: NodeId): void {
 
 export function snapshotMetaAt(core: Core, index: LogIndex): SnapshotMeta | null {
   const term = core.log.term(index)
-  return term === null || index < core.members.firstKnownIndex ? null : { index, term, membership: core.members.at(index) }
+  return term === null || index < core.members.firstKnownIndex
+    ? null
+    : { index, term, membership: core.members.at(index) }
 }
 
 /**
- * Compacts the log up to `index`, except for `kept`, or less while a follower catches up. A snapshot can only cover entries that are
- * applied and durable on this node.
+ * Compacts the log up to `index`, except for `kept`, or less while a follower catches up. A snapshot can only cover
+ * entries that are applied and durable on this node.
  */
 export function compact(core: Core, index: LogIndex, kept: KeptEntries = NOTHING_KEPT): void {
   const { log, applied, config, members } = core
@@ -111,7 +116,8 @@ function installSnapshot(core: Core, meta: SnapshotMeta): void {
   } else {
     log.reset(meta.index, meta.term)
     members.reset(meta.index, meta.term, meta.membership)
-    if (JSON.stringify(before) !== JSON.stringify(members.current)) reportMembership(core, stageOf(before, members.current))
+    if (JSON.stringify(before) !== JSON.stringify(members.current))
+      reportMembership(core, stageOf(before, members.current))
   }
   core.commit = core.applying = core.applied = meta.index
 }

@@ -63,7 +63,10 @@ export function forgetLeaderLink(core: Core, leader: NodeId): void {
   const { timers, heartbeatMs, electionTimeoutMs } = core.config
   if (timers?.kind !== 'adaptive') return
   core.roundTrips.delete(leader)
-  const next = candidateTimeouts(slowestLink(core, timers, heartbeatMs, allVoters(core.members.current)), electionTimeoutMs)
+  const next = candidateTimeouts(
+    slowestLink(core, timers, heartbeatMs, allVoters(core.members.current)),
+    electionTimeoutMs,
+  )
   if (core.timeoutsMs[0] !== next.range[0]) setTimeouts(core, next)
 }
 
@@ -87,7 +90,12 @@ function candidateTimeouts(slowest: Timeouts | null, configured: readonly [numbe
   return slowest && slowest.range[0] > configured[0] ? slowest : { range: configured, reason: 'the leader is silent' }
 }
 
-function slowestLink({ roundTrips }: Core, timers: Adaptive, heartbeatMs: number, peers: readonly NodeId[]): Timeouts | null {
+function slowestLink(
+  { roundTrips }: Core,
+  timers: Adaptive,
+  heartbeatMs: number,
+  peers: readonly NodeId[],
+): Timeouts | null {
   let slowest: Timeouts | null = null
   for (const peer of peers) {
     const link = roundTrips.get(peer)
@@ -100,7 +108,9 @@ function slowestLink({ roundTrips }: Core, timers: Adaptive, heartbeatMs: number
   return slowest
 }
 
-/** Sets a new range. The running timer stays as it is; from its next start on, it has the same place in the new range. */
+/**
+ * Sets a new range. The running timer stays as it is; from its next start on, it has the same place in the new range.
+ */
 function setTimeouts(core: Core, { range, reason }: Timeouts): void {
   const [fromMs, toMs] = [core.timeoutsMs[0], range[0]]
   core.timeoutsMs = range

@@ -30,7 +30,10 @@ export function beginTransfer(core: Core, leader: Leader, to: NodeId): TransferR
 export function handOver(core: Core, leader: Leader): NodeId | null {
   if (leader.transfer) return leader.transfer.to
   const ready = readyVoters(core, leader).toSorted((a, b) => a.lagMs - b.lagMs)
-  const to = preferredLeader({ priority: -1, peerPriorities: core.config.peerPriorities ?? {} }, ready.map(({ id }) => id))
+  const to = preferredLeader(
+    { priority: -1, peerPriorities: core.config.peerPriorities ?? {} },
+    ready.map(({ id }) => id),
+  )
   return to !== null && beginTransfer(core, leader, to).ok ? to : null
 }
 
@@ -60,12 +63,18 @@ export function expireTransfer(core: Core): void {
   core.outbox.events.push({ kind: 'transfer', term, to, stage: state.successors.has(to) ? 'unknown' : 'given-up' })
 }
 
-/** Transfers leadership to a voter of higher priority, if one is ready (`priority.ts`). This is checked with each heartbeat. */
+/**
+ * Transfers leadership to a voter of higher priority, if one is ready (`priority.ts`). This is checked with each
+ * heartbeat.
+ */
 export function yieldToHigherPriority(core: Core, leader: Leader): void {
   if (core.nowMs < core.yieldDueMs || leader.transfer) return
   const timeoutMs = core.timeoutsMs[1]
   const ready = readyVoters(core, leader).filter(({ lagMs }) => lagMs < core.timeoutsMs[0])
-  const to = preferredLeader(core.config, ready.map(({ id }) => id))
+  const to = preferredLeader(
+    core.config,
+    ready.map(({ id }) => id),
+  )
   if (to === null || !beginTransfer(core, leader, to).ok) return
   const { atMs, pause } = core.lastYield
   core.lastYield = { atMs: core.nowMs, pause: yieldPause(pause, (core.nowMs - atMs) / timeoutMs) }
@@ -76,7 +85,11 @@ export function yieldToHigherPriority(core: Core, leader: Leader): void {
 function readyVoters(core: Core, leader: Leader): Progress[] {
   const { members, commit } = core
   return [...leader.followers.values()].filter(
-    (follower) => members.current.voters.includes(follower.id) && isActive(core, follower) && follower.mode === 'replicate' && follower.match >= commit,
+    (follower) =>
+      members.current.voters.includes(follower.id) &&
+      isActive(core, follower) &&
+      follower.mode === 'replicate' &&
+      follower.match >= commit,
   )
 }
 

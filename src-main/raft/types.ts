@@ -60,8 +60,10 @@ interface Envelope {
 }
 
 export type Message = Envelope &
+  /**
+   * `transfer`: the leader asked for this campaign (`timeoutNow`), so voters reply even if they still hear that leader.
+   */
   (
-    /** `transfer`: the leader asked for this campaign (`timeoutNow`), so voters reply even if they still hear that leader. */
     | { type: 'vote'; pre: boolean; transfer: boolean; lastIndex: LogIndex; lastTerm: Term }
     | { type: 'voteReply'; pre: boolean; granted: boolean }
     | {
@@ -103,7 +105,10 @@ export type Message = Envelope &
     | { type: 'timeoutNow' }
     /** This follower had confirmed all entries up to `match` in this term, and its log now ends before that. */
     | { type: 'logLost'; match: LogIndex }
-    /** Tells a node without a vote who the members are. `membership` is committed as of the entry at `index` with `entryTerm`. */
+    /**
+     * Tells a node without a vote who the members are. `membership` is committed as of the entry at `index` with
+     * `entryTerm`.
+     */
     | { type: 'members'; index: LogIndex; entryTerm: Term; membership: Membership }
   )
 
@@ -134,8 +139,17 @@ export type CoreEvent =
    * - `undone`: the membership from before the change is back.
    * - `forced`: an operator set the membership; the log ends at `index`.
    */
-  | { kind: 'membership'; term: Term; index: LogIndex; membership: Membership; stage: 'learner' | 'joint' | 'final' | 'undone' | 'forced' }
-  /** The disk has not finished a write in time. The node gives up leadership and does not campaign until the disk responds. */
+  | {
+      kind: 'membership'
+      term: Term
+      index: LogIndex
+      membership: Membership
+      stage: 'learner' | 'joint' | 'final' | 'undone' | 'forced'
+    }
+  /**
+   * The disk has not finished a write in time. The node gives up leadership and does not campaign until the disk
+   * responds.
+   */
   | { kind: 'diskStalled'; term: Term; silentMs: number; wasLeader: boolean }
 
 export interface ReadState {
@@ -156,8 +170,8 @@ export interface Ready {
    */
   persist: { seq: number; hardState: HardState | null; entries: Entry[]; restored: SnapshotMeta | null } | null
   /**
-   * Send these once this and all earlier `persist` are durable; at once if no write is outstanding. They promise a term,
-   * a vote or entries that a crash could still revert (Raft figure 2: update stable storage before responding).
+   * Send these once this and all earlier `persist` are durable; at once if no write is outstanding. They promise a
+   * term, a vote or entries that a crash could still revert (Raft figure 2: update stable storage before responding).
    */
   sendAfterPersist: Message[]
   /**
@@ -185,19 +199,22 @@ export interface Ready {
  * - `adaptive`: election timeouts follow the measured round trips, between `floorMs` and `ceilingMs`.
  */
 export type Timers =
-  | { kind: 'fixed' }
-  | { kind: 'backoff'; maxProbeMs: number }
-  | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
+  { kind: 'fixed' } | { kind: 'backoff'; maxProbeMs: number } | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
 
 export interface RaftConfig {
   id: NodeId
-  /** Voters of the cluster's first configuration, equal on every node. A membership in the log or in a snapshot replaces it. */
+  /**
+   * Voters of the cluster's first configuration, equal on every node. A membership in the log or in a snapshot replaces
+   * it.
+   */
   voters: readonly NodeId[]
   /** Learners of the first configuration. Default: none. */
   learners?: readonly NodeId[]
   /** Default: fixed. */
   timers?: Timers
-  /** 0 to 100, default 100. A node of low priority campaigns later and yields leadership to higher ones (`priority.ts`). */
+  /**
+   * 0 to 100, default 100. A node of low priority campaigns later and yields leadership to higher ones (`priority.ts`).
+   */
   priority?: number
   /** Priorities of the other nodes, 100 for those not listed. If absent, a leader never yields. */
   peerPriorities?: Readonly<Record<NodeId, number>>
@@ -206,7 +223,10 @@ export interface RaftConfig {
    * each node.
    */
   lease?: { driftPpm: number } | null
-  /** How long a write may take before the disk counts as stalled. Default: the longest election timeout. Infinity = no limit. */
+  /**
+   * How long a write may take before the disk counts as stalled. Default: the longest election timeout. Infinity = no
+   * limit.
+   */
   diskStallMs?: number
   /** How long a step of a membership change may take before it is undone. Default: one minute. */
   changeLimitMs?: number
@@ -248,10 +268,16 @@ export interface Status {
   transferTo: NodeId | null
   isDiskStalled: boolean
   /** Leaders only: the progress of each follower. */
-  progress: Record<NodeId, { match: LogIndex; next: LogIndex; lastReplyMs: number | null; mode: 'probe' | 'replicate' | 'snapshot' }>
+  progress: Record<
+    NodeId,
+    { match: LogIndex; next: LogIndex; lastReplyMs: number | null; mode: 'probe' | 'replicate' | 'snapshot' }
+  >
 }
 
-/** A refusal is a value, which the caller maps to HTTP. `index` is the position of the first value; the others follow it. */
+/**
+ * A refusal is a value, which the caller maps to HTTP. `index` is the position of the first value; the others follow
+ * it.
+ */
 export type ProposeResult =
   | { ok: true; index: LogIndex; term: Term }
   | { ok: false; reason: 'not-leader'; leader: NodeId | null; term: Term }
@@ -275,17 +301,19 @@ export type LeaseResult = { ok: true } | NotLeader | { ok: false; reason: 'no-le
  * `busy`: another transfer or a membership change is in progress. `silent`: the target has not replied for an election
  * timeout.
  */
-export type TransferResult = { ok: true } | NotLeader | { ok: false; reason: 'self' | 'not-a-voter' | 'busy' | 'silent' }
+export type TransferResult =
+  { ok: true } | NotLeader | { ok: false; reason: 'self' | 'not-a-voter' | 'busy' | 'silent' }
 
 /**
- * `asLearner`: the node gets no vote; a voter loses its vote and stays. `atOnce`: the node votes immediately, even if it has
- * not caught up or does not respond.
+ * `asLearner`: the node gets no vote; a voter loses its vote and stays. `atOnce`: the node votes immediately, even if
+ * it has not caught up or does not respond.
  */
 export type MembershipChange = { add: NodeId; asLearner?: boolean; atOnce?: boolean } | { remove: NodeId }
 
 /**
  * Why a change is refused:
- * - `busy`: another change or a leadership transfer is in progress. But the removal of a node that is being added cancels
+ * - `busy`: another change or a leadership transfer is in progress. But the removal of a node that is being added
+ *   cancels
  *   the addition.
  * - `not-ready`: no entry of this leader's term is committed yet.
  * - `would-lose-quorum`: the active voters are not a majority of the new set. `force` overrides this.
@@ -303,7 +331,9 @@ export type ChangeInProgress = { kind: 'add' | 'remove' | 'transfer'; node: Node
 
 /** The interface of the core. `createRaft` in `raft.ts` returns one. */
 export interface Raft {
-  /** This process did not run for the last `ms`. Call this before anything else; the disk is not blamed for that time. */
+  /**
+   * This process did not run for the last `ms`. Call this before anything else; the disk is not blamed for that time.
+   */
   paused(ms: number): void
   /** Advances time: runs the election and heartbeat timers and CheckQuorum. */
   tick(nowMs: number): void

@@ -1,8 +1,9 @@
 /**
  * How many bytes of entries may be in flight to one follower. As for snapshots, this follows the follower's answers.
  *
- * On a narrow link, heartbeats wait behind the entries. If too many of these are in transit, the follower seems silent and
- * suspects its leader. So the window grows with the bytes that the follower confirms, and shrinks while heartbeats are late.
+ * On a narrow link, heartbeats wait behind the entries. If too many of these are in transit, the follower seems silent
+ * and suspects its leader. So the window grows with the bytes that the follower confirms, and shrinks while heartbeats
+ * are late.
  * Late is relative to the fastest reply of the last seconds, because a distant follower needs more bytes in flight, not
  * fewer. Slow disks don't matter: heartbeats are answered without them.
  */
@@ -42,7 +43,8 @@ export class SendWindow {
     if (isNewPeriod) this.#periodSinceMs = nowMs
     this.#fastestMs = isNewPeriod ? [tookMs, current] : [Math.min(current, tookMs), before]
     this.#isLate = tookMs - Math.min(...this.#fastestMs) > lateMs
-    if (this.#isLate && this.isFull) this.bytes = isNewPeriod ? WINDOW_BYTES_MIN : Math.max(WINDOW_BYTES_MIN, this.bytes / 2)
+    if (this.#isLate && this.isFull)
+      this.bytes = isNewPeriod ? WINDOW_BYTES_MIN : Math.max(WINDOW_BYTES_MIN, this.bytes / 2)
   }
 
   onConfirmed(bytes: number): void {

@@ -1,4 +1,7 @@
-/** Writes all tables of a result below each other as CSV, for spreadsheets: each with a title, units in the header, and raw numbers. */
+/**
+ * Writes all tables of a result below each other as CSV, for spreadsheets: each with a title, units in the header, and
+ * raw numbers.
+ */
 import { words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Cell, type Column, type Document, plain, type Table } from '@shared/result/document'
@@ -8,8 +11,16 @@ import type { ReportModel, Timeline } from '@shared/run/report'
 export const renderCsv = (model: ReportModel): string => csvOf(describeRun(model))
 
 export function csvOf({ title, facts, parts }: Document): string {
-  const tables = parts.flatMap(({ sections }) => sections.flatMap((section) => section.blocks.flatMap((block) => tablesIn(block, section.title))))
-  const texts = tables.map(({ name, columns, rows }) => [row([name]), row(columns.map(header)), ...rows.map((cells) => row(cells.map((cell, i) => valueOf(cell, columns[i]!))))].join(''))
+  const tables = parts.flatMap(({ sections }) =>
+    sections.flatMap((section) => section.blocks.flatMap((block) => tablesIn(block, section.title))),
+  )
+  const texts = tables.map(({ name, columns, rows }) =>
+    [
+      row([name]),
+      row(columns.map(header)),
+      ...rows.map((cells) => row(cells.map((cell, i) => valueOf(cell, columns[i]!)))),
+    ].join(''),
+  )
   // Excel reads a file as UTF-8 only if it begins with a byte order mark.
   return `\uFEFF${[row([title, ...facts.map(plain)]), ...texts].join('\r\n')}`
 }
@@ -22,7 +33,18 @@ function tablesIn(block: Block, name: string): Named[] {
     case 'verdict':
       return [{ name, columns: named(say.verdictColumns), rows: [[block.headline, block.sentence, block.end]] }]
     case 'figures':
-      return [{ name, columns: named(say.figureColumns), rows: block.figures.map((one) => [one.name, valueOf(one.value, one), typeof one.value === 'number' ? quantities[one.quantity].unit : '', one.note]) }]
+      return [
+        {
+          name,
+          columns: named(say.figureColumns),
+          rows: block.figures.map((one) => [
+            one.name,
+            valueOf(one.value, one),
+            typeof one.value === 'number' ? quantities[one.quantity].unit : '',
+            one.note,
+          ]),
+        },
+      ]
     case 'facts':
       return [{ name, columns: named(say.factColumns), rows: block.facts.map((fact) => [fact.name, fact.value]) }]
     case 'table':
@@ -32,7 +54,9 @@ function tablesIn(block: Block, name: string): Named[] {
     case 'timeline':
       return [binsOf(block.chart.timeline, name)]
     case 'code':
-      return block.title === undefined ? [] : [{ name, columns: named(say.factColumns), rows: [[block.title, block.text]] }]
+      return block.title === undefined
+        ? []
+        : [{ name, columns: named(say.factColumns), rows: [[block.title, block.text]] }]
     case 'text':
     case 'list':
     case 'operations':
@@ -52,7 +76,11 @@ function binsOf({ bins }: Timeline, name: string): Named {
     ...['p50', 'p99', 'max'].map((quantile): Column => ({ name: quantile, quantity: 'duration' })),
   ]
   const series = [bins.startMs, bins.ok, bins.fail, bins.unknown, bins.availability, bins.p50, bins.p99, bins.max]
-  return { name: `${name}: ${words.files.bins(duration(bins.widthMs))}`, columns, rows: bins.startMs.map((_, i) => series.map((values) => values[i] ?? null)) }
+  return {
+    name: `${name}: ${words.files.bins(duration(bins.widthMs))}`,
+    columns,
+    rows: bins.startMs.map((_, i) => series.map((values) => values[i] ?? null)),
+  }
 }
 
 function header({ name, quantity }: Column): string {
@@ -69,7 +97,10 @@ function valueOf(cell: Cell, { quantity }: Pick<Column, 'quantity'>): string {
 
 const row = (cells: readonly string[]): string => `${cells.map(quoted).join(',')}\r\n`
 
-/** A spreadsheet would execute a text that begins like a formula, such as the expectation "== 0". The apostrophe marks it as text. */
+/**
+ * A spreadsheet would execute a text that begins like a formula, such as the expectation "== 0". The apostrophe marks
+ * it as text.
+ */
 function quoted(cell: string): string {
   const text = /^[=+@\t\r]|^-(?![\d.]+$)/.test(cell) ? `'${cell}` : cell
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text

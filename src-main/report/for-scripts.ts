@@ -20,10 +20,16 @@ export interface ScriptTask {
 }
 
 /** @param input what the function of this format takes */
-export function forScripts<F extends ScriptFormat>(format: F, ...input: Parameters<(typeof scriptFormats)[F]>): Promise<string> {
+export function forScripts<F extends ScriptFormat>(
+  format: F,
+  ...input: Parameters<(typeof scriptFormats)[F]>
+): Promise<string> {
   if (language === 'en') return Promise.resolve((scriptFormats[format] as (...input: unknown[]) => string)(...input))
   return new Promise((resolve, reject) => {
-    const worker = new Worker(builtFile('english'), { workerData: { format, input } satisfies ScriptTask, env: { ...process.env, FAULTLINE_LANG: 'en' } })
+    const worker = new Worker(builtFile('english'), {
+      workerData: { format, input } satisfies ScriptTask,
+      env: { ...process.env, FAULTLINE_LANG: 'en' },
+    })
     worker.once('message', resolve)
     worker.once('error', reject)
   })

@@ -1,4 +1,7 @@
-/** Renders reports. To add a text format, write a function of the model, add it here, and name the format in `@shared/result/formats`. */
+/**
+ * Renders reports. To add a text format, write a function of the model, add it here, and name the format in
+ * `@shared/result/formats`.
+ */
 import { FaultlineError, messageOf } from '@shared/failure'
 import type { Document } from '@shared/result/document'
 import type { DocumentFormat, RepeatFormat, ReportFormat } from '@shared/result/formats'
@@ -32,11 +35,19 @@ export async function render(model: ReportModel, format: ReportFormat, print: Pr
 
 const documentFormats = { html: htmlOf, md: markdownOf, csv: csvOf }
 
-export async function renderDocument(document: Document, format: DocumentFormat, print: Printer): Promise<string | Uint8Array> {
+export async function renderDocument(
+  document: Document,
+  format: DocumentFormat,
+  print: Printer,
+): Promise<string | Uint8Array> {
   return format === 'pdf' ? printed(htmlOf(document, true), print) : documentFormats[format](document)
 }
 
-export async function renderRepeat(model: RepeatModel, format: RepeatFormat, print: Printer): Promise<string | Uint8Array> {
+export async function renderRepeat(
+  model: RepeatModel,
+  format: RepeatFormat,
+  print: Printer,
+): Promise<string | Uint8Array> {
   if (format === 'json') return `${JSON.stringify(model.result, null, 2)}\n`
   if (format === 'junit') return forScripts('repeatJunit', model)
   return format === 'csv' ? forScripts('repeatCsv', model) : renderDocument(describeRepeat(model), format, print)
@@ -48,7 +59,11 @@ async function printed(html: string, print: Printer): Promise<Uint8Array> {
     return await print(html)
   } catch (error) {
     if (error instanceof FaultlineError) throw error
-    throw new FaultlineError('missing', `The PDF could not be printed: ${messageOf(error)}`, 'Save the report as HTML, and print it in a browser.')
+    throw new FaultlineError(
+      'missing',
+      `The PDF could not be printed: ${messageOf(error)}`,
+      'Save the report as HTML, and print it in a browser.',
+    )
   }
 }
 

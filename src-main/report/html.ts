@@ -1,10 +1,25 @@
-/** Draws a result as one HTML file without requests, so that it can be mailed, archived and printed. Only the film adds a script. */
+/**
+ * Draws a result as one HTML file without requests, so that it can be mailed, archived and printed. Only the film adds
+ * a script.
+ */
 import { createHash } from 'node:crypto'
 import { words } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { translated } from '@shared/languages/translated'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Cell, type Column, type Document, type Inline, type Part, plain, type Section, type Table, type Text, textOf } from '@shared/result/document'
+import {
+  type Block,
+  type Cell,
+  type Column,
+  type Document,
+  type Inline,
+  type Part,
+  plain,
+  type Section,
+  type Table,
+  type Text,
+  textOf,
+} from '@shared/result/document'
 import { quantities } from '@shared/result/numbers'
 import { plotSvg } from '@shared/result/plot-svg'
 import { faultDetailsId } from '@shared/result/sections/faults'
@@ -29,7 +44,8 @@ export interface Opening {
   script: string
 }
 
-export const htmlOf = (document: Document, isOpen = false, opening: Opening | null = null): string => new Page(document, isOpen, opening).markup.text
+export const htmlOf = (document: Document, isOpen = false, opening: Opening | null = null): string =>
+  new Page(document, isOpen, opening).markup.text
 
 class Page {
   /** times that the text links to, in ms */
@@ -44,10 +60,16 @@ class Page {
   get markup(): Markup {
     const { title, facts, parts } = this.document
     // The timeline has a line for each moment that the other parts link to, so the first part is drawn last.
-    const [others, first] = [parts.slice(1).map((part) => this.part(part)), parts.slice(0, 1).map((part) => this.part(part))]
-    const verdict = parts.flatMap(({ sections }) => sections.flatMap(({ blocks }) => blocks)).find((block) => block.kind === 'verdict')
+    const [others, first] = [
+      parts.slice(1).map((part) => this.part(part)),
+      parts.slice(0, 1).map((part) => this.part(part)),
+    ]
+    const verdict = parts
+      .flatMap(({ sections }) => sections.flatMap(({ blocks }) => blocks))
+      .find((block) => block.kind === 'verdict')
     const { opening } = this
-    const script = opening === null ? '' : `; script-src 'sha256-${createHash('sha256').update(opening.script).digest('base64')}'`
+    const script =
+      opening === null ? '' : `; script-src 'sha256-${createHash('sha256').update(opening.script).digest('base64')}'`
     return markup`<!doctype html>
 <html lang="${language}">
 <head>
@@ -60,8 +82,11 @@ class Page {
 <style>${new Markup(look + (opening?.style ?? ''))}</style>
 </head>
 <body>
-${opening && markup`${opening.markup}<script>${new Markup(opening.script)}</script>
-`}<header>
+${
+  opening &&
+  markup`${opening.markup}<script>${new Markup(opening.script)}</script>
+`
+}<header>
 <p class="kicker">${words.files.kicker}</p>
 <h1>${title}</h1>
 <p class="facts">${facts.map((fact) => markup`<span>${this.text(fact)}</span>`)}</p>
@@ -117,7 +142,8 @@ ${this.blocks(blocks)}
         return markup`${block.title === undefined ? null : markup`<h4>${block.title}</h4>`}<pre>${block.text}</pre>`
       case 'figures':
         return markup`<div class="figures">${block.figures.map(
-          ({ name, value, quantity, note }) => markup`<div><span>${name}</span><strong>${this.text(textOf(value, quantity))}</strong><small>${note}</small></div>`,
+          ({ name, value, quantity, note }) =>
+            markup`<div><span>${name}</span><strong>${this.text(textOf(value, quantity))}</strong><small>${note}</small></div>`,
         )}</div>`
       case 'facts':
         return markup`<dl>${block.facts.map(({ name, value }) => markup`<div><dt>${name}</dt><dd>${this.text(value)}</dd></div>`)}</dl>`
@@ -190,7 +216,10 @@ const LANE = 34
 /** average width of a character at 11 px */
 const CHAR = 6.2
 
-/** Draws the operations of a linearizability violation: a lane for each client, and a bar for each operation in the order of events. */
+/**
+ * Draws the operations of a linearizability violation: a lane for each client, and a bar for each operation in the
+ * order of events.
+ */
 function operationsSvg(violation: Violation): Markup {
   const { lanes, momentsNs } = layOut(violation)
   const x = (moment: number): number => LEFT + (moment / momentsNs.length) * (WIDTH - LEFT)

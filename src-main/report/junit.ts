@@ -1,12 +1,20 @@
 /**
- * Writes the expectations of a run as JUnit XML, for CI systems. Elements and attributes follow `junit-10.xsd` of Jenkins' xunit plugin,
- * which refuses all others.
+ * Writes the expectations of a run as JUnit XML, for CI systems. Elements and attributes follow `junit-10.xsd` of
+ * Jenkins' xunit plugin, which refuses all others.
  *
- * GitLab shows only the text of a failure, and Jenkins its message as the headline, so both have the whole sentence. GitLab groups by
- * `classname` and shows only the first of several cases with the same name.
+ * GitLab shows only the text of a failure, and Jenkins its message as the headline, so both have the whole sentence.
+ * GitLab groups by `classname` and shows only the first of several cases with the same name.
  */
 import { gateWords, repeatWords, words } from '@shared/languages'
-import { headlineOf, keyFigures, missedObjectives, nameOf, observedText, reasonOf, summaryOf } from '@shared/result/outcome'
+import {
+  headlineOf,
+  keyFigures,
+  missedObjectives,
+  nameOf,
+  observedText,
+  reasonOf,
+  summaryOf,
+} from '@shared/result/outcome'
 import { plain, textOf } from '@shared/result/document'
 import { reasonsOf } from '@shared/result/gate'
 import { type RepeatModel, spreadText } from '@shared/result/repeat'
@@ -24,47 +32,53 @@ interface Case {
 }
 
 export function renderJunit({ report, timeline, startedAt }: ReportModel): string {
-  return junitOf([{
-    title: report.plan.title,
-    startedAt,
-    seconds: Math.max(0, timeline.toMs - timeline.fromMs) / 1_000,
-    properties: [
-      { name: words.summary.title, value: headlineOf(report) },
-      ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(textOf(value, quantity)) })),
-      ...missedObjectives(report).map((value) => ({ name: words.objectives.columns.objective, value })),
-      { name: words.reproduce.run, value: report.run },
-      { name: words.reproduce.seed, value: String(report.plan.seed) },
-    ],
-    cases: casesOf(report),
-  }])
+  return junitOf([
+    {
+      title: report.plan.title,
+      startedAt,
+      seconds: Math.max(0, timeline.toMs - timeline.fromMs) / 1_000,
+      properties: [
+        { name: words.summary.title, value: headlineOf(report) },
+        ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(textOf(value, quantity)) })),
+        ...missedObjectives(report).map((value) => ({ name: words.objectives.columns.objective, value })),
+        { name: words.reproduce.run, value: report.run },
+        { name: words.reproduce.seed, value: String(report.plan.seed) },
+      ],
+      cases: casesOf(report),
+    },
+  ])
 }
 
 /** The same for a repeat, with one case for each expectation over all its runs. */
 export function renderRepeatJunit({ result, tracks }: RepeatModel): string {
-  return junitOf([{
-    title: result.title,
-    startedAt: result.started,
-    seconds: secondsOf(tracks),
-    properties: [
-      { name: words.summary.title, value: repeatWords.headline(result) },
-      { name: repeatWords.sections.runs, value: result.runs.map(({ run }) => run).join(' ') },
-    ],
-    cases: repeatCases(result),
-  }])
+  return junitOf([
+    {
+      title: result.title,
+      startedAt: result.started,
+      seconds: secondsOf(tracks),
+      properties: [
+        { name: words.summary.title, value: repeatWords.headline(result) },
+        { name: repeatWords.sections.runs, value: result.runs.map(({ run }) => run).join(' ') },
+      ],
+      cases: repeatCases(result),
+    },
+  ])
 }
 
 /** The same for a gate, with a suite for each plan. */
 export function renderGateJunit(plans: readonly GatedPlan[], models: readonly RepeatModel[]): string {
-  return junitOf(plans.map((plan, i) => {
-    const { result, tracks } = models[i]!
-    return {
-      title: plan.title,
-      startedAt: result.started,
-      seconds: secondsOf(tracks),
-      properties: [{ name: words.summary.title, value: gateWords.headline[plan.answer] }],
-      cases: gateCases(plan),
-    }
-  }))
+  return junitOf(
+    plans.map((plan, i) => {
+      const { result, tracks } = models[i]!
+      return {
+        title: plan.title,
+        startedAt: result.started,
+        seconds: secondsOf(tracks),
+        properties: [{ name: words.summary.title, value: gateWords.headline[plan.answer] }],
+        cases: gateCases(plan),
+      }
+    }),
+  )
 }
 
 const secondsOf = (tracks: RepeatModel['tracks']): number => tracks.reduce((sum, { toMs }) => sum + toMs, 0) / 1_000
@@ -79,7 +93,10 @@ interface Suite {
 
 function junitOf(suites: readonly Suite[]): string {
   const text = markup`<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="faultline" ${totalsOf(suites.flatMap(({ cases }) => cases), suites.reduce((sum, { seconds }) => sum + seconds, 0))}>
+<testsuites name="faultline" ${totalsOf(
+    suites.flatMap(({ cases }) => cases),
+    suites.reduce((sum, { seconds }) => sum + seconds, 0),
+  )}>
 ${suites.map(suiteOf)}
 </testsuites>
 `.text
@@ -91,7 +108,10 @@ function suiteOf({ title, startedAt, seconds, properties, cases: given }: Suite)
   // A class name ends at its last dot, so the title must not have one.
   const className = `faultline.${title.replaceAll('.', '_')}`
   // Readers add up the times of the cases, so each has an equal part of the run's.
-  const drawn = cases.map((one) => markup`<testcase classname="${className}" name="${one.name}" time="${(seconds / cases.length).toFixed(3)}">${bodyOf(one)}</testcase>`)
+  const drawn = cases.map(
+    (one) =>
+      markup`<testcase classname="${className}" name="${one.name}" time="${(seconds / cases.length).toFixed(3)}">${bodyOf(one)}</testcase>`,
+  )
   return markup`<testsuite name="${title}" timestamp="${startedAt}" skipped="${countOf(cases, 'skipped')}" ${totalsOf(cases, seconds)}>
 <properties>
 ${properties.map(({ name, value }) => markup`<property name="${name}" value="${value}"/>`)}
@@ -100,7 +120,8 @@ ${drawn}
 </testsuite>`
 }
 
-const countOf = (cases: readonly Case[], outcome: Outcome): number => cases.filter((one) => one.outcome === outcome).length
+const countOf = (cases: readonly Case[], outcome: Outcome): number =>
+  cases.filter((one) => one.outcome === outcome).length
 
 const totalsOf = (cases: readonly Case[], seconds: number): Markup =>
   markup`tests="${cases.length}" failures="${countOf(cases, 'failure')}" errors="${countOf(cases, 'error')}" time="${seconds.toFixed(3)}"`
@@ -128,10 +149,21 @@ function casesOf(report: Report): Case[] {
   const cases = report.expectations.map((one): Case => {
     const name = `${nameOf(one)} ${one.expected}`
     if (isBroken) return { name, outcome: 'error', sentence: `${summaryOf(report)} ${whereOf(report)}` }
-    return { name, outcome: one.held === null ? 'skipped' : one.held ? 'passed' : 'failure', sentence: sentenceOf(one, report) }
+    return {
+      name,
+      outcome: one.held === null ? 'skipped' : one.held ? 'passed' : 'failure',
+      sentence: sentenceOf(one, report),
+    }
   })
-  const isExplained = report.verdict === 'INCONCLUSIVE' ? cases.some(({ outcome }) => outcome !== 'passed' && outcome !== 'failure') : cases.length > 0
-  const verdict: Case = { name: words.summary.title.toLowerCase(), outcome: isBroken ? 'error' : 'skipped', sentence: `${reasonOf(report)} ${whereOf(report)}` }
+  const isExplained =
+    report.verdict === 'INCONCLUSIVE'
+      ? cases.some(({ outcome }) => outcome !== 'passed' && outcome !== 'failure')
+      : cases.length > 0
+  const verdict: Case = {
+    name: words.summary.title.toLowerCase(),
+    outcome: isBroken ? 'error' : 'skipped',
+    sentence: `${reasonOf(report)} ${whereOf(report)}`,
+  }
   return isExplained ? cases : [...cases, verdict]
 }
 
@@ -144,17 +176,46 @@ function repeatCases(result: Repeat): Case[] {
     sentence: `${spreadText(one)} ${where}`,
   }))
   const isExplained = cases.some(({ outcome }) => outcome !== 'passed') || (verdict === 'HELD' && cases.length > 0)
-  return isExplained ? cases : [...cases, { name: words.summary.title.toLowerCase(), outcome: valid ? 'skipped' : 'error', sentence: `${summary} ${where}` }]
+  return isExplained
+    ? cases
+    : [
+        ...cases,
+        {
+          name: words.summary.title.toLowerCase(),
+          outcome: valid ? 'skipped' : 'error',
+          sentence: `${summary} ${where}`,
+        },
+      ]
 }
 
-const gateOutcomes = { passed: 'passed', failed: 'failure', open: 'skipped' } as const satisfies Record<GateAnswer, Outcome>
+const gateOutcomes = { passed: 'passed', failed: 'failure', open: 'skipped' } as const satisfies Record<
+  GateAnswer,
+  Outcome
+>
 
 function gateCases(plan: GatedPlan): Case[] {
   const reasons = reasonsOf(plan)
-  const sentence = (expectation: number | null): string => [...reasons.filter((one) => one.expectation === expectation).map(({ text }) => text), whereOf({ run: plan.repeat })].join(' ')
-  const cases = plan.expectations.map((one, i): Case => ({ name: `${nameOf(one)} ${one.expected}`, outcome: gateOutcomes[one.answer], sentence: sentence(i) }))
+  const sentence = (expectation: number | null): string =>
+    [
+      ...reasons.filter((one) => one.expectation === expectation).map(({ text }) => text),
+      whereOf({ run: plan.repeat }),
+    ].join(' ')
+  const cases = plan.expectations.map((one, i): Case => ({
+    name: `${nameOf(one)} ${one.expected}`,
+    outcome: gateOutcomes[one.answer],
+    sentence: sentence(i),
+  }))
   const isExplained = !reasons.some(({ expectation }) => expectation === null)
-  return isExplained ? cases : [...cases, { name: words.summary.title.toLowerCase(), outcome: plan.valid ? 'skipped' : 'error', sentence: sentence(null) }]
+  return isExplained
+    ? cases
+    : [
+        ...cases,
+        {
+          name: words.summary.title.toLowerCase(),
+          outcome: plan.valid ? 'skipped' : 'error',
+          sentence: sentence(null),
+        },
+      ]
 }
 
 const sentenceOf = (one: ExpectationResult, report: Report): string =>

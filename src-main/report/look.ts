@@ -1,4 +1,7 @@
-/** The report's style sheet. It is light by default and in print, and follows the system's dark mode. Colours are those of the window. */
+/**
+ * The report's style sheet. It is light by default and in print, and follows the system's dark mode. Colours are those
+ * of the window.
+ */
 import { faultFamilies } from '@shared/plan/faults/fault'
 import { comparedLooks } from '@shared/result/chart'
 
@@ -18,7 +21,10 @@ const DARK = `
 --process:#db3403; --network:#7fd3fa; --storage:#853bcb; --clock:#f9f5b6; --resource:#2fb5a0; --traffic:#f28fcf; --operator:#a8c94f;
 --ok:#3f8f72; --fail:#eef1f4; --unknown:#a493e0; --p50:#6d92b8; --p99:#dfe6ee; --max:#7b858f; --availability:#86a3f9; --grid:#262c32;`
 
-/** Uses system fonts, because Inter would add 65 KB to every file. Only a PDF brings a Chinese one (app/pdf.ts). The layout fits DejaVu Sans, the widest of them. */
+/**
+ * Uses system fonts, because Inter would add 65 KB to every file. Only a PDF brings a Chinese one (app/pdf.ts). The
+ * layout fits DejaVu Sans, the widest of them.
+ */
 const PAGE = `
 * { box-sizing: border-box }
 body {
@@ -165,8 +171,8 @@ ${['leader', 'follower', 'candidate', 'learner', 'paused', 'down', 'ok', 'fail',
 }`
 
 /**
- * In print, all sections are open, and the first page has room for the timeline. Browsers leave out backgrounds unless told otherwise, and
- * with them the colours of the legend and the verdict.
+ * In print, all sections are open, and the first page has room for the timeline. Browsers leave out backgrounds unless
+ * told otherwise, and with them the colours of the legend and the verdict.
  */
 const PRINT = `
 @page { margin: 16mm 14mm }
@@ -202,4 +208,10 @@ const PRINT = `
   .timeline { max-height: 110mm }
 }`
 
-export const look = [`:root { color-scheme: light dark; ${LIGHT} }`, `@media screen and (prefers-color-scheme: dark) { :root { ${DARK} } }`, PAGE, CHART, PRINT].join('\n')
+export const look = [
+  `:root { color-scheme: light dark; ${LIGHT} }`,
+  `@media screen and (prefers-color-scheme: dark) { :root { ${DARK} } }`,
+  PAGE,
+  CHART,
+  PRINT,
+].join('\n')

@@ -1,4 +1,7 @@
-/** Draws a result as Markdown for a pull request, with the verdict first. A section that would make it too long is left out. */
+/**
+ * Draws a result as Markdown for a pull request, with the verdict first. A section that would make it too long is left
+ * out.
+ */
 import { words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, type Inline, plain, type Table, type Text, textOf } from '@shared/result/document'
@@ -44,7 +47,9 @@ function block(one: Block): string {
     case 'code':
       return one.title === undefined ? fenced(one.text) : `**${escaped(one.title)}**\n\n${fenced(one.text)}`
     case 'figures':
-      return one.figures.map(({ name, value, quantity, note }) => `- ${name}: **${text(textOf(value, quantity))}** (${escaped(note)})`).join('\n')
+      return one.figures
+        .map(({ name, value, quantity, note }) => `- ${name}: **${text(textOf(value, quantity))}** (${escaped(note)})`)
+        .join('\n')
     case 'facts':
       return one.facts.map(({ name, value }) => `- ${escaped(name)}: ${text(value)}`).join('\n')
     case 'table':
@@ -71,11 +76,14 @@ export function markdownTable({ columns, rows }: Table): string {
 
 /** A summary is HTML: Markdown has no effect there. */
 function folded(summary: readonly Text[], blocks: readonly Block[]): string {
-  const [first = '', ...others] = summary.map((part) => escapeText(plain(part)).replaceAll('\n', ' ')).filter((part) => part !== '')
+  const [first = '', ...others] = summary
+    .map((part) => escapeText(plain(part)).replaceAll('\n', ' '))
+    .filter((part) => part !== '')
   return `<details>\n<summary><b>${first}</b> ${others.join(' · ')}</summary>\n\n${drawn(blocks)}\n\n</details>`
 }
 
-const text = (whole: Text): string => (typeof whole !== 'string' && 'length' in whole ? whole.map(inline).join('') : inline(whole))
+const text = (whole: Text): string =>
+  typeof whole !== 'string' && 'length' in whole ? whole.map(inline).join('') : inline(whole)
 
 function inline(part: Inline): string {
   if (typeof part === 'string') return escaped(part)

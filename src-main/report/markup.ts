@@ -9,7 +9,10 @@ export class Markup {
 
 type Part = string | number | Markup | readonly Markup[] | null
 
-/** Use as in `<td>${anything}</td>`. Null inserts nothing, and lists are joined. Every attribute value needs double quotes. */
+/**
+ * Use as in `<td>${anything}</td>`. Null inserts nothing, and lists are joined. Every attribute value needs double
+ * quotes.
+ */
 export function markup(literals: TemplateStringsArray, ...parts: readonly Part[]): Markup {
   const texts = parts.map((part, i) => written(part) + (literals[i + 1] ?? ''))
   return new Markup((literals[0] ?? '') + texts.join(''))

@@ -10,7 +10,9 @@ import { saveRepeat } from './save-comparison'
 
 /** Returns the paths. Files of an earlier gate are replaced. @throws FaultlineError when a file can't be written */
 export async function saveGate(gate: Gate, models: readonly RepeatModel[], dir: string): Promise<string[]> {
-  const reports = models.map((model) => saveRepeat(model, join(dir, fileNameOf(model.result.title) || model.result.repeat)).at(-1)!)
+  const reports = models.map((model) =>
+    saveRepeat(model, join(dir, fileNameOf(model.result.title) || model.result.repeat)).at(-1)!,
+  )
   return [
     writeWhole(join(dir, 'summary.md'), markdownOf(describeGate(gate))),
     writeWhole(join(dir, 'junit.xml'), await forScripts('gateJunit', gate.plans, models)),

@@ -11,18 +11,39 @@ const RANGE_WIDTH = 17
 const PLANNED = '░'
 const SIGNS: Record<Look, string> = {
   ...{ phase: ' ', fault: '▓', page: '!', ticket: '!', led: '─', none: '×' },
-  ...{ leader: '█', follower: '─', running: '─', learner: '·', candidate: '?', paused: '=', down: '×', 'stale-leader': '▒' },
+  ...{
+    leader: '█',
+    follower: '─',
+    running: '─',
+    learner: '·',
+    candidate: '?',
+    paused: '=',
+    down: '×',
+    'stale-leader': '▒',
+  },
 }
 const LEVELS = '▁▂▃▄▅▆▇█'
 
 /** @param width number of characters in a line */
-export function timelineText({ timeline: { fromMs, toMs }, others, lanes, charts }: TimelineChart, width = 100): string[] {
+export function timelineText(
+  { timeline: { fromMs, toMs }, others, lanes, charts }: TimelineChart,
+  width = 100,
+): string[] {
   const nameWidth = NAME_WIDTH + (others === undefined ? 0 : 1) // names of compared runs are longer
-  const line = (name: string, text: string): string => `${padded(columnsOf(name).slice(0, nameWidth - 1).join(''), nameWidth)}${text}`.trimEnd()
+  const line = (name: string, text: string): string =>
+    `${padded(
+      columnsOf(name)
+        .slice(0, nameWidth - 1)
+        .join(''),
+      nameWidth,
+    )}${text}`.trimEnd()
   const columns = width - nameWidth - RANGE_WIDTH
-  const column = (ms: number): number => Math.min(columns - 1, Math.max(0, Math.floor(((ms - fromMs) / (toMs - fromMs)) * columns)))
+  const column = (ms: number): number =>
+    Math.min(columns - 1, Math.max(0, Math.floor(((ms - fromMs) / (toMs - fromMs)) * columns)))
   const labels = timeTicks(fromMs, toMs, columns, 10).map((ms): Mark => ({ from: column(ms), text: timeLabel(ms) }))
-  const states = new Set(lanes.filter(({ group }) => group === 'nodes').flatMap(({ spans }) => spans.map(({ look }) => look as NodeState)))
+  const states = new Set(
+    lanes.filter(({ group }) => group === 'nodes').flatMap(({ spans }) => spans.map(({ look }) => look as NodeState)),
+  )
   return [
     line('', written(columns, labels)),
     ...lanes.map((lane) => line(lane.title, drawn(lane, columns, column))),
@@ -52,7 +73,8 @@ function written(columns: number, marks: readonly Mark[], cells = Array.from({ l
 
 function drawn({ spans, outlines }: Lane, columns: number, column: (ms: number) => number): string {
   const cells = Array.from({ length: columns }, () => ' ')
-  const fill = ({ fromMs, toMs }: { fromMs: number; toMs: number }, sign: string): void => void cells.fill(sign, column(fromMs), Math.max(column(fromMs) + 1, column(toMs)))
+  const fill = ({ fromMs, toMs }: { fromMs: number; toMs: number }, sign: string): void =>
+    void cells.fill(sign, column(fromMs), Math.max(column(fromMs) + 1, column(toMs)))
   for (const outline of outlines) fill(outline, PLANNED)
   for (const span of spans) fill(span, SIGNS[span.look])
   const marks = spans.flatMap(({ fromMs, toMs, look, label, shortLabel }): Mark[] => {
@@ -64,10 +86,22 @@ function drawn({ spans, outlines }: Lane, columns: number, column: (ms: number) 
   return written(columns, marks, cells)
 }
 
-/** Draws the last series, which is in front in a chart. Each character shows the worst value of its time: the lowest one, or the highest latency. */
-function levels({ axis: { kind, min, max, label }, series }: Chart, columns: number, column: (ms: number) => number): string {
+/**
+ * Draws the last series, which is in front in a chart. Each character shows the worst value of its time: the lowest
+ * one, or the highest latency.
+ */
+function levels(
+  { axis: { kind, min, max, label }, series }: Chart,
+  columns: number,
+  column: (ms: number) => number,
+): string {
   // Where the last series has no value, such as a P99 of few requests, the one before it counts.
-  const points = series.at(-1)!.points.map(([ms], i): [number, number] => [ms, series.findLast((one) => !Number.isNaN(one.points[i]![1]))?.points[i]![1] ?? Number.NaN])
+  const points = series
+    .at(-1)!
+    .points.map(([ms], i): [number, number] => [
+      ms,
+      series.findLast((one) => !Number.isNaN(one.points[i]![1]))?.points[i]![1] ?? Number.NaN,
+    ])
   const worst = kind === 'log' ? Math.max : Math.min
   const range = ` ${words.timeline.interval(label(min), label(max))}`
   const values = Array.from({ length: columns }, () => Number.NaN)
@@ -76,7 +110,10 @@ function levels({ axis: { kind, min, max, label }, series }: Chart, columns: num
       if (!Number.isNaN(value)) values[at] = Number.isNaN(values[at]) ? value : worst(values[at]!, value)
     }
   })
-  const position = (value: number): number => (kind === 'log' ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min))
-  const cells = values.map((value) => (Number.isNaN(value) ? ' ' : LEVELS[Math.min(LEVELS.length - 1, Math.floor(position(value) * LEVELS.length))]!))
+  const position = (value: number): number =>
+    kind === 'log' ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min)
+  const cells = values.map((value) =>
+    Number.isNaN(value) ? ' ' : LEVELS[Math.min(LEVELS.length - 1, Math.floor(position(value) * LEVELS.length))]!,
+  )
   return `${cells.join('')}${range}`
 }

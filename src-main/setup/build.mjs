@@ -23,7 +23,10 @@ export async function ensureBuilt() {
     timeoutMs: buildMs + 10_000,
     onWait: (owner) => say(`waiting for process ${owner.pid}, which is building the app`),
   })
-  return built.catch((error) => `the app could not be built: ${refusalText(error)}; or run \`npm run build\` once as the owner of this checkout`)
+  return built.catch(
+    (error) =>
+      `the app could not be built: ${refusalText(error)}; or run \`npm run build\` once as the owner of this checkout`,
+  )
 }
 
 async function buildOnce() {

@@ -21,15 +21,24 @@ export async function makeDeb({ app, version, to, tool }) {
     }
     fs.cpSync(app, path.join(folder('opt'), 'faultline'), { recursive: true, verbatimSymlinks: true })
     fs.symlinkSync('/opt/faultline/faultline', path.join(folder('usr', 'bin'), 'faultline'))
-    fs.copyFileSync(packaging('faultline.desktop'), path.join(folder('usr', 'share', 'applications'), 'faultline.desktop'))
-    fs.copyFileSync(packaging('icon.png'), path.join(folder('usr', 'share', 'icons', 'hicolor', '512x512', 'apps'), 'faultline.png'))
+    fs.copyFileSync(
+      packaging('faultline.desktop'),
+      path.join(folder('usr', 'share', 'applications'), 'faultline.desktop'),
+    )
+    fs.copyFileSync(
+      packaging('icon.png'),
+      path.join(folder('usr', 'share', 'icons', 'hicolor', '512x512', 'apps'), 'faultline.png'),
+    )
     fs.copyFileSync(inRoot('LICENSE'), path.join(folder('usr', 'share', 'doc', 'faultline'), 'copyright'))
     const control = folder('DEBIAN')
     for (const script of ['postinst', 'prerm']) {
       fs.copyFileSync(packaging(script), path.join(control, script))
       fs.chmodSync(path.join(control, script), 0o755)
     }
-    fs.writeFileSync(path.join(control, 'control'), controlText(version, path.basename(to).split('_').at(-1)?.replace('.deb', '') ?? '', sizeKib(tree)))
+    fs.writeFileSync(
+      path.join(control, 'control'),
+      controlText(version, path.basename(to).split('_').at(-1)?.replace('.deb', '') ?? '', sizeKib(tree)),
+    )
     fs.chmodSync(tree, 0o755)
     await tool('dpkg-deb', ['--root-owner-group', '-Zgzip', '--build', tree, to])
   } finally {
@@ -47,7 +56,9 @@ Version: ${version}
 Architecture: ${architecture}
 Maintainer: Faultline <faultline@localhost>
 Installed-Size: ${installedKib}
-Depends: ${Object.values(needs.libraries).map((names) => names.join(' | ')).join(', ')}
+Depends: ${Object.values(needs.libraries)
+    .map((names) => names.join(' | '))
+    .join(', ')}
 Section: devel
 Priority: optional
 Description: Chaos engineering lab for clusters
@@ -58,5 +69,7 @@ Description: Chaos engineering lab for clusters
 /** @param {string} folder @returns {number} */
 function sizeKib(folder) {
   const files = fs.readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-  return Math.ceil(files.reduce((sum, entry) => sum + fs.statSync(path.join(entry.parentPath, entry.name)).size, 0) / 1024)
+  return Math.ceil(
+    files.reduce((sum, entry) => sum + fs.statSync(path.join(entry.parentPath, entry.name)).size, 0) / 1024,
+  )
 }

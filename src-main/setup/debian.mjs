@@ -10,9 +10,10 @@ const debianMs = 120_000
 const rememberMs = 10 * 60_000
 
 /**
- * Downloads the package with apt, which verifies its signature, and unpacks it into the cache. It uses package lists of its own, because
- * those of the system may be missing, and only root can update them.
- * @param {{ name: string, size: string, to: string, log: (line: string) => void }} options `to`: folder for the files of the package
+ * Downloads the package with apt, which verifies its signature, and unpacks it into the cache. It uses package lists of
+ * its own, because those of the system may be missing, and only root can update them.
+ * @param {{ name: string, size: string, to: string, log: (line: string) => void }} options `to`: folder for the files
+ *   of the package
  * @returns {Promise<{ what: string, problem: string | null }>}
  */
 export async function unpackDebianPackage({ name, size, to, log }) {
@@ -26,10 +27,15 @@ export async function unpackDebianPackage({ name, size, to, log }) {
   fs.mkdirSync(cacheFolder(), { recursive: true })
   const folder = fs.mkdtempSync(path.join(cacheFolder(), `.${name}-`))
   try {
-    for (const part of ['lists/partial', 'cache/archives/partial']) fs.mkdirSync(path.join(folder, part), { recursive: true })
+    for (const part of ['lists/partial', 'cache/archives/partial'])
+      fs.mkdirSync(path.join(folder, part), { recursive: true })
     const places = ['-qq', '-o', `Dir::State::Lists=${folder}/lists`, '-o', `Dir::Cache=${folder}/cache`]
     for (const order of [['update'], ['download', name]]) {
-      const ended = await run(aptGet, [...places, ...order], { cwd: folder, timeoutMs: debianMs / 2, env: { ...process.env, LC_ALL: 'C' } })
+      const ended = await run(aptGet, [...places, ...order], {
+        cwd: folder,
+        timeoutMs: debianMs / 2,
+        env: { ...process.env, LC_ALL: 'C' },
+      })
       if (ended.code === 0) continue
       rememberFailure(name, reasonOf(ended))
       return { what, problem: reasonOf(ended) }

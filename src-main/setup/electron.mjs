@@ -1,6 +1,6 @@
 /**
- * Finds an Electron for the app, or downloads one: the folder set by the user, the official binary, or the stand-in (for
- * development and tests on Linux x64). Start Electron with ELECTRON_OVERRIDE_DIST_PATH set to `distPath`.
+ * Finds an Electron for the app, or downloads one: the folder set by the user, the official binary, or the stand-in
+ * (for development and tests on Linux x64). Start Electron with ELECTRON_OVERRIDE_DIST_PATH set to `distPath`.
  */
 import fs from 'node:fs'
 import net from 'node:net'
@@ -59,20 +59,31 @@ export async function findElectron({ make = true, log = () => {} } = {}) {
   }
 }
 
-/** The desktop app is an Electron itself, which starts with this app whatever its arguments are. @param {string} folder @returns {Promise<ElectronFound | ElectronMissing>} */
+/**
+ * The desktop app is an Electron itself, which starts with this app whatever its arguments are.
+ * @param {string} folder
+ * @returns {Promise<ElectronFound | ElectronMissing>}
+ */
 async function ownElectron(folder) {
   const executable = path.join(folder, appExecutable)
   const electron = await electronVersion(executable)
-  if (electron.ok) return { ok: true, distPath: folder, executable, version: electron.version, official: true, tried: [] }
+  if (electron.ok)
+    return { ok: true, distPath: folder, executable, version: electron.version, official: true, tried: [] }
   const line = `${executable} ${electron.reason}`
-  return { ok: false, tried: [line], message: `The window can't be started: ${line}`, remedy: 'Install Faultline again.' }
+  return {
+    ok: false,
+    tried: [line],
+    message: `The window can't be started: ${line}`,
+    remedy: 'Install Faultline again.',
+  }
 }
 
 /** The program of the window in the desktop app, as resources/packaging/electron-builder.yml names it. */
 const appExecutable = 'faultline-window'
 
 /**
- * The environment in which an Electron starts this app. It names the Node that runs the engine if Electron's own is too old.
+ * The environment in which an Electron starts this app. It names the Node that runs the engine if Electron's own is too
+ * old.
  * The desktop app's command line may run inside Electron itself, which the app then finds without help.
  * @param {ElectronFound} electron
  * @returns {NodeJS.ProcessEnv}
@@ -113,20 +124,24 @@ export async function officialElectron({ make, log }) {
   const failed = recentFailure(what, rememberMs)
   if (failed !== null) return { problem: `${version} could not be downloaded: ${failed}` }
   if (!make) return { problem: `${version} is not downloaded yet` }
-  return exclusively(path.join(cacheFolder(), `${what}.lock`), async () => {
-    if (isThere()) return { distPath }
-    const sinceMs = Date.now()
-    log(`downloading Electron ${version} (about 110 MB)`)
-    const problem = (await unreachable()) ?? (await download(packageFolder))
-    if (problem !== null) {
-      rememberFailure(what, problem)
-      log(`Electron ${version} could not be downloaded: ${problem}`)
-      return { problem: `${version} could not be downloaded: ${problem}` }
-    }
-    forgetFailure(what)
-    log(`downloaded Electron in ${lasted(sinceMs)}`)
-    return { distPath }
-  }, { timeoutMs: downloadMs + 30_000, onWait: () => log('waiting for another process, which is downloading Electron') })
+  return exclusively(
+    path.join(cacheFolder(), `${what}.lock`),
+    async () => {
+      if (isThere()) return { distPath }
+      const sinceMs = Date.now()
+      log(`downloading Electron ${version} (about 110 MB)`)
+      const problem = (await unreachable()) ?? (await download(packageFolder))
+      if (problem !== null) {
+        rememberFailure(what, problem)
+        log(`Electron ${version} could not be downloaded: ${problem}`)
+        return { problem: `${version} could not be downloaded: ${problem}` }
+      }
+      forgetFailure(what)
+      log(`downloaded Electron in ${lasted(sinceMs)}`)
+      return { distPath }
+    },
+    { timeoutMs: downloadMs + 30_000, onWait: () => log('waiting for another process, which is downloading Electron') },
+  )
 }
 
 /** @param {string} packageFolder @param {string} distPath @param {string} version */
@@ -140,7 +155,10 @@ function isComplete(packageFolder, distPath, version) {
   )
 }
 
-/** Checks the connection first, because the download of the `electron` package has no timeout. @returns null = reachable; otherwise the error */
+/**
+ * Checks the connection first, because the download of the `electron` package has no timeout.
+ * @returns null = reachable; otherwise the error
+ */
 async function unreachable() {
   const env = process.env
   if (env['HTTPS_PROXY'] || env['https_proxy']) return null // a proxy can't be checked this way

@@ -17,7 +17,9 @@ const loopback = ['127.0.0.1', 'localhost', '::1']
  * @param {NodeJS.ProcessEnv} env changed in place
  */
 export function bypassProxyForLoopback(env) {
-  const excluded = [env['no_proxy'], env['NO_PROXY']].flatMap((list) => (list ?? '').split(/[\s,]+/)).filter((host) => host !== '')
+  const excluded = [env['no_proxy'], env['NO_PROXY']]
+    .flatMap((list) => (list ?? '').split(/[\s,]+/))
+    .filter((host) => host !== '')
   const hosts = excluded.includes('*') ? '*' : [...new Set([...excluded, ...loopback])].join(',')
   env['no_proxy'] = hosts // programs differ in which of the two they read first
   env['NO_PROXY'] = hosts

@@ -17,29 +17,48 @@ function ways() {
   const unpacked = path.join(cacheFolder(), 'etcd-debian')
   const built = path.join(cacheFolder(), `etcd-${version}`, `etcd-${platformName()}`)
   return [
-    { from: 'package', to: path.join(unpacked, 'usr', 'bin', 'etcd'), install: (log) => unpackDebianPackage({ name: 'etcd-server', size: '9 MB', to: unpacked, log }) },
+    {
+      from: 'package',
+      to: path.join(unpacked, 'usr', 'bin', 'etcd'),
+      install: (log) => unpackDebianPackage({ name: 'etcd-server', size: '9 MB', to: unpacked, log }),
+    },
     {
       from: 'build',
       to: built,
-      install: (log) => buildWithGo({ name: `etcd ${version}`, module: 'etcd', goPackage: 'go.etcd.io/etcd/server/v3', linkerFlags: '-s -w', takes: '2 min', timeoutMs: 600_000 }, built, log),
+      install: (log) =>
+        buildWithGo(
+          {
+            name: `etcd ${version}`,
+            module: 'etcd',
+            goPackage: 'go.etcd.io/etcd/server/v3',
+            linkerFlags: '-s -w',
+            takes: '2 min',
+            timeoutMs: 600_000,
+          },
+          built,
+          log,
+        ),
     },
   ]
 }
 
 /** @param {Parameters<typeof findProgram>[1]} [options] */
 export const findEtcd = (options = {}) =>
-  findProgram({
-    name: 'etcd',
-    kind: 'an etcd server',
-    command: 'etcd',
-    variable: 'FAULTLINE_ETCD',
-    versionOption: '--version',
-    versionIn: (output) => /^etcd Version: (\d+\.\d+\.\d+\S*)/m.exec(output)?.[1] ?? null,
-    isAccepted: (version) => isAtLeast(version, oldest),
-    required: `${oldest} or newer`,
-    remedy: `Install etcd ${oldest} or newer on the PATH (on Debian and Ubuntu: \`apt-get install etcd-server\`), or set FAULTLINE_ETCD to its server, or install Go and start again.`,
-    ways: ways(),
-  }, options)
+  findProgram(
+    {
+      name: 'etcd',
+      kind: 'an etcd server',
+      command: 'etcd',
+      variable: 'FAULTLINE_ETCD',
+      versionOption: '--version',
+      versionIn: (output) => /^etcd Version: (\d+\.\d+\.\d+\S*)/m.exec(output)?.[1] ?? null,
+      isAccepted: (version) => isAtLeast(version, oldest),
+      required: `${oldest} or newer`,
+      remedy: `Install etcd ${oldest} or newer on the PATH (on Debian and Ubuntu: \`apt-get install etcd-server\`), or set FAULTLINE_ETCD to its server, or install Go and start again.`,
+      ways: ways(),
+    },
+    options,
+  )
 
 /** Returns the path of an etcd that was installed here, or null. */
 export const installedEtcd = () => ways().find(({ to }) => fs.existsSync(to))?.to ?? null

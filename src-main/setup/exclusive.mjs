@@ -32,7 +32,8 @@ export async function exclusively(lockFile, make, { timeoutMs, onWait }) {
     if (held === null) break
     if (!isReported) onWait?.(held)
     isReported = true
-    if (Date.now() > untilMs) throw new Error(`waited ${timeoutMs / 1000} s for process ${held.pid}, which holds ${lockFile}`)
+    if (Date.now() > untilMs)
+      throw new Error(`waited ${timeoutMs / 1000} s for process ${held.pid}, which holds ${lockFile}`)
     await pause(checkEveryMs)
   }
   try {
@@ -92,7 +93,11 @@ function startTimeOf(pid) {
   }
 }
 
-/** Creates the file together with its content. Returns false if it exists. @param {string} lockFile @param {Owner} owner */
+/**
+ * Creates the file together with its content. Returns false if it exists.
+ * @param {string} lockFile
+ * @param {Owner} owner
+ */
 function place(lockFile, owner) {
   const draft = write(lockFile, owner)
   try {

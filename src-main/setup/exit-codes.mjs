@@ -1,4 +1,7 @@
-/** The exit codes of the command line and of the set-up scripts. They are public: users' scripts and CI jobs test for them. */
+/**
+ * The exit codes of the command line and of the set-up scripts. They are public: users' scripts and CI jobs test for
+ * them.
+ */
 export const EXIT = Object.freeze({
   /** the hypothesis held, or the command is done */
   held: 0,

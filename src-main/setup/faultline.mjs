@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The command `faultline` of an installed copy. It runs under the user's Node if that is new enough, else under one of its own.
+// The command `faultline` of an installed copy. It runs under the user's Node if that is new enough, else under one of
+// its own.
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { canRunEngine, OLDEST_NODE, prepareEnvironment } from './environment.mjs'
@@ -15,8 +16,13 @@ else {
   prepareEnvironment()
   const node = await npmPackage('node', { log: say }).catch((error) => ({ problem: refusalText(error) }))
   if ('problem' in node) {
-    say(`this is Node ${process.version}, and Faultline needs ${OLDEST_NODE} or newer. It could not install one: ${node.problem}.\nInstall a newer Node (https://nodejs.org), and start again.`)
+    say(
+      `this is Node ${process.version}, and Faultline needs ${OLDEST_NODE} or newer. It could not install one: ${node.problem}.\nInstall a newer Node (https://nodejs.org), and start again.`,
+    )
     process.exit(EXIT.missing)
   }
-  replacedBy(path.join(node.folder, 'bin', process.platform === 'win32' ? 'node.exe' : 'node'), [cli, ...process.argv.slice(2)])
+  replacedBy(path.join(node.folder, 'bin', process.platform === 'win32' ? 'node.exe' : 'node'), [
+    cli,
+    ...process.argv.slice(2),
+  ])
 }

@@ -1,4 +1,5 @@
-// Builds pinned Go programs. Each has a folder in resources/ whose go.mod and go.sum pin the versions and checksums of all dependencies.
+// Builds pinned Go programs. Each has a folder in resources/ whose go.mod and go.sum pin the versions and checksums of
+// all dependencies.
 import fs from 'node:fs'
 import path from 'node:path'
 import { inRoot } from './places.mjs'
@@ -27,12 +28,17 @@ export async function buildWithGo({ name, module, goPackage, linkerFlags, takes,
   try {
     for (const file of ['go.mod', 'go.sum']) fs.copyFileSync(inRoot('resources', module, file), path.join(folder, file))
     const draft = path.join(folder, 'program')
-    const ended = await run('go', ['build', '-trimpath', '-buildvcs=false', '-ldflags', linkerFlags, '-o', draft, goPackage], {
-      cwd: folder,
-      // ignores the user's Go settings, so that the result is always the same; a checksum that is missing in go.sum is an error
-      env: { ...process.env, GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '-mod=readonly' },
-      timeoutMs,
-    })
+    const ended = await run(
+      'go',
+      ['build', '-trimpath', '-buildvcs=false', '-ldflags', linkerFlags, '-o', draft, goPackage],
+      {
+        cwd: folder,
+        // ignores the user's Go settings, so that the result is always the same; a checksum that is missing in go.sum
+        // is an error
+        env: { ...process.env, GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '-mod=readonly' },
+        timeoutMs,
+      },
+    )
     if (ended.code !== 0) return { what, problem: reasonOf(ended) }
     fs.renameSync(draft, to)
     log(`built ${name} in ${lasted(sinceMs)}`)

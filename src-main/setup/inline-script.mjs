@@ -10,7 +10,13 @@ export async function bundledScript(entry) {
   const result = await build({
     ...{ configFile: false, logLevel: 'warn', publicDir: false },
     resolve: { alias: { '@shared': inRoot('src-shared') } },
-    build: { write: false, target: 'es2022', minify: true, modulePreload: false, rolldownOptions: { input: inRoot(entry), output: { format: 'iife' } } },
+    build: {
+      write: false,
+      target: 'es2022',
+      minify: true,
+      modulePreload: false,
+      rolldownOptions: { input: inRoot(entry), output: { format: 'iife' } },
+    },
   })
   const [built] = [result].flat()
   if (!built || !('output' in built)) throw new Error(`${entry} was not bundled`)
@@ -18,4 +24,6 @@ export async function bundledScript(entry) {
 }
 
 /** Constants that the bundler replaces in `src-main`. */
-export const mainConstants = async () => ({ FILM_PLAYER: JSON.stringify(await bundledScript('src-main/report/film/player.ts')) })
+export const mainConstants = async () => ({
+  FILM_PLAYER: JSON.stringify(await bundledScript('src-main/report/film/player.ts')),
+})

@@ -6,13 +6,24 @@ import { inRoot } from './places.mjs'
 export function listLanguages() {
   const folder = inRoot('src-shared', 'languages')
   if (!fs.existsSync(folder)) return
-  const codes = fs.readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name).sort()
+  const codes = fs
+    .readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort()
   /** @param {string} what @param {string} from */
-  const imports = (what, from) => codes.map((code) => `import { ${what} as ${code} } from './${code}${from}'\n`).join('')
+  const imports = (what, from) =>
+    codes.map((code) => `import { ${what} as ${code} } from './${code}${from}'\n`).join('')
   /** @param {string} what */
   const about = (what) => `/** ${what} \`npm run build\` writes this file from the folders here. */\n`
-  write('names.ts', `${about('The name of each language.')}${imports('name', '/name')}\nexport const names = { ${codes.join(', ')} }\n`)
-  write('all.ts', `${about('The texts of each language.')}${imports('texts', '')}import type { names } from './names'\nimport type { Translation } from './typed'\n\nexport const all: Record<keyof typeof names, Translation> = { ${codes.join(', ')} }\n`)
+  write(
+    'names.ts',
+    `${about('The name of each language.')}${imports('name', '/name')}\nexport const names = { ${codes.join(', ')} }\n`,
+  )
+  write(
+    'all.ts',
+    `${about('The texts of each language.')}${imports('texts', '')}import type { names } from './names'\nimport type { Translation } from './typed'\n\nexport const all: Record<keyof typeof names, Translation> = { ${codes.join(', ')} }\n`,
+  )
 
   /** @param {string} name @param {string} text */
   function write(name, text) {

@@ -46,16 +46,20 @@ export async function underRightNode() {
 async function getBundledNode() {
   if (await isRight()) return null
   if (!fs.existsSync(inRoot('node_modules', 'node'))) return 'the dependencies are not installed'
-  return exclusively(inRoot('node_modules', '.faultline-node.lock'), async () => {
-    if (await isRight()) return null // installed by the process that this one waited for
-    const sinceMs = Date.now()
-    say(`installing Node ${requiredNodeMajor} (only once)`)
-    const ended = await run('npm', ['rebuild', 'node', '--ignore-scripts=false'], { cwd: root, timeoutMs: getMs })
-    if (ended.code !== 0) return `\`npm rebuild node\`: ${reasonOf(ended)}`
-    if (!(await isRight())) return `\`npm rebuild node\` did not install Node ${requiredNodeMajor} in ${bundledNode}`
-    say(`installed Node ${requiredNodeMajor} in ${lasted(sinceMs)}`)
-    return null
-  }, { timeoutMs: getMs + 10_000, onWait: (owner) => say(`waiting for process ${owner.pid}, which is installing Node`) })
+  return exclusively(
+    inRoot('node_modules', '.faultline-node.lock'),
+    async () => {
+      if (await isRight()) return null // installed by the process that this one waited for
+      const sinceMs = Date.now()
+      say(`installing Node ${requiredNodeMajor} (only once)`)
+      const ended = await run('npm', ['rebuild', 'node', '--ignore-scripts=false'], { cwd: root, timeoutMs: getMs })
+      if (ended.code !== 0) return `\`npm rebuild node\`: ${reasonOf(ended)}`
+      if (!(await isRight())) return `\`npm rebuild node\` did not install Node ${requiredNodeMajor} in ${bundledNode}`
+      say(`installed Node ${requiredNodeMajor} in ${lasted(sinceMs)}`)
+      return null
+    },
+    { timeoutMs: getMs + 10_000, onWait: (owner) => say(`waiting for process ${owner.pid}, which is installing Node`) },
+  )
 }
 
 /** An interrupted install may have left half of it. */

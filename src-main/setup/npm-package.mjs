@@ -42,18 +42,39 @@ export async function installedPackage(name, version, { make = true, log }) {
   const isThere = () => fs.existsSync(path.join(home, '.complete'))
   if (isThere()) return { folder }
   if (!make) return { problem: `${name} ${version} is installed when it is first needed` }
-  return exclusively(`${home}.lock`, async () => {
-    if (isThere()) return { folder }
-    const sinceMs = Date.now()
-    log(`installing ${name} ${version} (only once)`)
-    fs.mkdirSync(home, { recursive: true })
-    const settings = ['--no-save', '--no-package-lock', '--no-audit', '--no-fund', '--ignore-scripts=false', '--global=false', '--loglevel=error']
-    const ended = await run('npm', ['install', ...settings, '--prefix', home, `${name}@${version}`], { cwd: home, timeoutMs: installMs })
-    if (ended.code !== 0) return { problem: `\`npm install ${name}@${version}\`: ${reasonOf(ended)}. Behind a company proxy, set HTTPS_PROXY or npm's \`registry\`` }
-    fs.writeFileSync(path.join(home, '.complete'), '')
-    log(`installed ${name} in ${lasted(sinceMs)}`)
-    return { folder }
-  }, { timeoutMs: installMs + 10_000, onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${name}`) })
+  return exclusively(
+    `${home}.lock`,
+    async () => {
+      if (isThere()) return { folder }
+      const sinceMs = Date.now()
+      log(`installing ${name} ${version} (only once)`)
+      fs.mkdirSync(home, { recursive: true })
+      const settings = [
+        '--no-save',
+        '--no-package-lock',
+        '--no-audit',
+        '--no-fund',
+        '--ignore-scripts=false',
+        '--global=false',
+        '--loglevel=error',
+      ]
+      const ended = await run('npm', ['install', ...settings, '--prefix', home, `${name}@${version}`], {
+        cwd: home,
+        timeoutMs: installMs,
+      })
+      if (ended.code !== 0)
+        return {
+          problem: `\`npm install ${name}@${version}\`: ${reasonOf(ended)}. Behind a company proxy, set HTTPS_PROXY or npm's \`registry\``,
+        }
+      fs.writeFileSync(path.join(home, '.complete'), '')
+      log(`installed ${name} in ${lasted(sinceMs)}`)
+      return { folder }
+    },
+    {
+      timeoutMs: installMs + 10_000,
+      onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${name}`),
+    },
+  )
 }
 
 /** Returns the oldest version that package.json accepts: the one this copy was tested with. @param {string} name */

@@ -1,9 +1,9 @@
 /**
- * `npm run package`: makes everything that can be handed to somebody else, in out/packages: the npm package, and for Linux
- * a folder with the desktop app as `.tar.gz` and `.deb`. The app needs no network, no Node and no Go.
+ * `npm run package`: makes everything that can be handed to somebody else, in out/packages: the npm package, and for
+ * Linux a folder with the desktop app as `.tar.gz` and `.deb`. The app needs no network, no Node and no Go.
  *
- * It is made for the platform that it runs on. An AppImage and a dmg are configured, but need tools that only other computers
- * have, so they are made only on request: `npm run package -- AppImage`.
+ * It is made for the platform that it runs on. An AppImage and a dmg are configured, but need tools that only other
+ * computers have, so they are made only on request: `npm run package -- AppImage`.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -45,12 +45,29 @@ await tool('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination',
 const app = await makeApp(process.argv.slice(2))
 if (process.platform === 'linux') {
   const name = `faultline-${version}-linux-${process.arch}`
-  await tool('tar', ['--create', '--gzip', '--file', path.join(folder, `${name}.tar.gz`), '--owner=0', '--group=0', `--transform=s,^\\.,${name},`, '--directory', app, '.'])
-  await makeDeb({ app, version, to: path.join(folder, `faultline_${version}_${process.arch === 'x64' ? 'amd64' : process.arch}.deb`), tool })
+  await tool('tar', [
+    '--create',
+    '--gzip',
+    '--file',
+    path.join(folder, `${name}.tar.gz`),
+    '--owner=0',
+    '--group=0',
+    `--transform=s,^\\.,${name},`,
+    '--directory',
+    app,
+    '.',
+  ])
+  await makeDeb({
+    app,
+    version,
+    to: path.join(folder, `faultline_${version}_${process.arch === 'x64' ? 'amd64' : process.arch}.deb`),
+    tool,
+  })
 }
 for (const name of fs.readdirSync(folder).toSorted()) {
   const file = path.join(folder, name)
-  if (fs.statSync(file).isFile()) say(`${(fs.statSync(file).size / 1e6).toFixed(1).padStart(6)} MB  ${path.relative(process.cwd(), file)}`)
+  if (fs.statSync(file).isFile())
+    say(`${(fs.statSync(file).size / 1e6).toFixed(1).padStart(6)} MB  ${path.relative(process.cwd(), file)}`)
 }
 say(`made the packages in ${lasted(sinceMs)}`)
 
@@ -67,7 +84,10 @@ async function makeApp(formats) {
   if (!electron.official) say(`the app gets the Electron ${electron.version} stand-in: don't publish it`)
   const toxiproxy = await findToxiproxy({ log: say })
   if (!toxiproxy.ok) throw new Error(`${toxiproxy.message}\n${toxiproxy.remedy}`)
-  const inside = await tool(electron.executable, ['-p', 'process.versions.node'], { ...process.env, ELECTRON_RUN_AS_NODE: '1' })
+  const inside = await tool(electron.executable, ['-p', 'process.versions.node'], {
+    ...process.env,
+    ELECTRON_RUN_AS_NODE: '1',
+  })
   const node = canRunEngine(inside.trim()) ? [] : [{ from: process.execPath, to: 'bin/node' }]
 
   const { build, Platform } = await import(pathToFileURL(path.join(builder.folder, 'out', 'index.js')).href)
@@ -83,7 +103,16 @@ async function makeApp(formats) {
       electronLanguages: languages,
       npmRebuild: false, // the database has ready-made binaries for each platform
       directories: { output: folder, buildResources: inRoot('resources', 'packaging') },
-      files: ['package.json', 'out/**', '!out/.*', '!out/packages/**', 'resources/**', '!resources/screenshots/**', 'src-main/setup/*.mjs', ...unusedParts],
+      files: [
+        'package.json',
+        'out/**',
+        '!out/.*',
+        '!out/packages/**',
+        'resources/**',
+        '!resources/screenshots/**',
+        'src-main/setup/*.mjs',
+        ...unusedParts,
+      ],
       asar: true,
       asarUnpack: ['package.json', 'out/main/**', 'resources/**', 'src-main/**', 'node_modules/**'], // what another process runs or reads
       extraResources: [
@@ -91,7 +120,10 @@ async function makeApp(formats) {
         { from: inRoot('resources', 'packaging'), to: 'packaging' },
         ...node,
       ],
-      extraFiles: [inRoot('resources', 'packaging', 'faultline'), inRoot('LICENSE')].map((from) => ({ from, to: path.basename(from) })),
+      extraFiles: [inRoot('resources', 'packaging', 'faultline'), inRoot('LICENSE')].map((from) => ({
+        from,
+        to: path.basename(from),
+      })),
       electronFuses: {
         runAsNode: true, // engine and nodes run as plain Node processes
         enableCookieEncryption: true,
@@ -102,19 +134,41 @@ async function makeApp(formats) {
         grantFileProtocolExtraPrivileges: false,
       },
       afterPack: async (/** @type {{ appOutDir: string }} */ { appOutDir }) => removeDefaultApp(appOutDir),
-      linux: { executableName: 'faultline-window', category: 'Development', icon: inRoot('resources', 'packaging', 'icon.png') },
+      linux: {
+        executableName: 'faultline-window',
+        category: 'Development',
+        icon: inRoot('resources', 'packaging', 'icon.png'),
+      },
       mac: { category: 'public.app-category.developer-tools', binaries: ['Contents/Resources/bin/toxiproxy-server'] },
     },
   })
-  return path.join(folder, process.platform === 'linux' ? 'linux-unpacked' : process.platform === 'darwin' ? 'mac' : 'win-unpacked')
+  return path.join(
+    folder,
+    process.platform === 'linux' ? 'linux-unpacked' : process.platform === 'darwin' ? 'mac' : 'win-unpacked',
+  )
 }
 
-/** Removes what electron-builder leaves where it gets an unpacked Electron, and a snapshot that a fuse has switched off. @param {string} appFolder */
+/**
+ * Removes what electron-builder leaves where it gets an unpacked Electron, and a snapshot that a fuse has switched off.
+ * @param {string} appFolder
+ */
 function removeDefaultApp(appFolder) {
-  for (const left of ['version', '.complete', 'resources/default_app.asar', 'resources/app', 'browser_v8_context_snapshot.bin']) fs.rmSync(path.join(appFolder, left), { recursive: true, force: true })
+  for (const left of [
+    'version',
+    '.complete',
+    'resources/default_app.asar',
+    'resources/app',
+    'browser_v8_context_snapshot.bin',
+  ])
+    fs.rmSync(path.join(appFolder, left), { recursive: true, force: true })
 }
 
-/** Runs a program to its end and returns its output. @param {string} command @param {string[]} args @param {NodeJS.ProcessEnv} [env] */
+/**
+ * Runs a program to its end and returns its output.
+ * @param {string} command
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} [env]
+ */
 async function tool(command, args, env) {
   const ended = await run(command, args, { cwd: root, timeoutMs: packMs, ...(env ? { env } : {}) })
   if (ended.code !== 0) throw new Error(`${command}: ${reasonOf(ended)}`)

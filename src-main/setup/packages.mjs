@@ -25,7 +25,8 @@ export function hasDisplay(env = process.env, platform = process.platform) {
 /**
  * @param {object} options
  * @param {boolean} options.virtualDisplay whether a virtual display is needed too
- * @returns {Promise<string[][]>} for each missing item the alternative packages that provide it; empty = nothing is missing
+ * @returns {Promise<string[][]>} for each missing item the alternative packages that provide it; empty = nothing is
+ *   missing
  */
 export async function missingPackages({ virtualDisplay }) {
   if (process.platform !== 'linux') return []
@@ -61,19 +62,23 @@ export async function installPackages(missing, log) {
   if (missing.length === 0) return null
   const debian = fs.existsSync('/etc/os-release') && isDebianLike(fs.readFileSync('/etc/os-release', 'utf8'))
   const aptGet = debian ? findOnPath('apt-get') : null
-  if (aptGet === null) return `the window needs these packages (Debian names): ${missing.map((names) => names[0]).join(', ')}. Install them with your package manager`
+  if (aptGet === null)
+    return `the window needs these packages (Debian names): ${missing.map((names) => names[0]).join(', ')}. Install them with your package manager`
   if (process.getuid?.() !== 0) {
     const names = await knownNames(missing)
     return `run: sudo apt-get install -y --no-install-recommends ${names.join(' ')}`
   }
   log(`installing Debian packages: ${missing.map((names) => names[0]).join(' ')}`)
-  const install = async () => run(aptGet, installArguments(await knownNames(missing)), { env: aptEnvironment, timeoutMs: 300_000 })
+  const install = async () =>
+    run(aptGet, installArguments(await knownNames(missing)), { env: aptEnvironment, timeoutMs: 300_000 })
   let ended = await install()
   if (ended.code !== 0) {
     await run(aptGet, ['update', '-qq'], { env: aptEnvironment, timeoutMs: 300_000 }) // a new system has no package lists or old ones
     ended = await install()
   }
-  return ended.code === 0 ? null : `apt-get install failed: ${reasonOf(ended)}; run: apt-get update && apt-get ${installArguments(await knownNames(missing)).join(' ')}`
+  return ended.code === 0
+    ? null
+    : `apt-get install failed: ${reasonOf(ended)}; run: apt-get update && apt-get ${installArguments(await knownNames(missing)).join(' ')}`
 }
 
 const aptEnvironment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
@@ -88,7 +93,12 @@ async function knownNames(groups) {
   return [...new Set(groups.map((names) => names.find((name) => known.has(name)) ?? names[0] ?? ''))]
 }
 
-/** @param {string} policy output of `apt-cache policy` @returns {Set<string>} packages that have a version to install */
+/**
+ * @param {string} policy output of `apt-cache policy`
+ * @returns {Set<string>} packages that have a version to install
+ */
 export function installableIn(policy) {
-  return new Set([...policy.matchAll(/^(\S+):\n(?:  .*\n)*?  Candidate: (?!\(none\))\S+/gm)].map((match) => match[1] ?? ''))
+  return new Set(
+    [...policy.matchAll(/^(\S+):\n(?:  .*\n)*?  Candidate: (?!\(none\))\S+/gm)].map((match) => match[1] ?? ''),
+  )
 }

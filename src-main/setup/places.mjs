@@ -5,8 +5,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * The folder of the checkout or of the installed copy. It is searched upwards, because this code also runs from a bundle in
- * out/. The desktop app keeps its files beside its archive, since programs can't be started from inside.
+ * The folder of the checkout or of the installed copy. It is searched upwards, because this code also runs from a
+ * bundle in out/. The desktop app keeps its files beside its archive, since programs can't be started from inside.
  */
 export const root = findRoot(path.dirname(fileURLToPath(import.meta.url))).replace(/app\.asar$/, 'app.asar.unpacked')
 
@@ -16,11 +16,15 @@ export const inRoot = (...parts) => path.join(root, ...parts)
 /** Whether this is a checkout with its sources, which can be built and tested. Other copies were installed. */
 export const isCheckout = fs.existsSync(inRoot('electron.vite.config.ts'))
 
-/** The folder of the desktop app that this copy belongs to, with the program of the window; null = it came through npm or git. */
+/**
+ * The folder of the desktop app that this copy belongs to, with the program of the window; null = it came through npm
+ * or git.
+ */
 export const appFolder = path.basename(root) === 'app.asar.unpacked' ? path.dirname(path.dirname(root)) : null
 
 /**
- * Returns the path of a program that the desktop app brings along, such as `node` or `toxiproxy-server`; null = it has none.
+ * Returns the path of a program that the desktop app brings along, such as `node` or `toxiproxy-server`; null = it has
+ * none.
  * @param {string} name
  */
 export function broughtAlong(name) {
@@ -36,9 +40,11 @@ export function broughtAlong(name) {
  * @param {string} [home]
  */
 export function cacheFolder(env = process.env, platform = process.platform, home = os.homedir()) {
-  if (env['XDG_CACHE_HOME'] && path.isAbsolute(env['XDG_CACHE_HOME'])) return path.join(env['XDG_CACHE_HOME'], 'faultline')
+  if (env['XDG_CACHE_HOME'] && path.isAbsolute(env['XDG_CACHE_HOME']))
+    return path.join(env['XDG_CACHE_HOME'], 'faultline')
   if (platform === 'darwin') return path.join(home, 'Library', 'Caches', 'faultline')
-  if (platform === 'win32') return path.join(env['LOCALAPPDATA'] ?? path.join(home, 'AppData', 'Local'), 'faultline', 'Cache')
+  if (platform === 'win32')
+    return path.join(env['LOCALAPPDATA'] ?? path.join(home, 'AppData', 'Local'), 'faultline', 'Cache')
   return path.join(home, '.cache', 'faultline')
 }
 

@@ -1,6 +1,7 @@
 /**
- * Finds a program that Faultline needs, or installs it. It tries in this order: the path that the user has set, the desktop app's own program, PATH,
- * the cache, and the ways to install it there. Each attempt is reported with its result.
+ * Finds a program that Faultline needs, or installs it. It tries in this order: the path that the user has set, the
+ * desktop app's own program, PATH, the cache, and the ways to install it there. Each attempt is reported with its
+ * result.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -47,17 +48,33 @@ export async function findProgram(program, { make = true, log = () => {} }) {
   /** @type {Tried[]} */
   const tried = []
   /** @param {string} remedy @returns {Missing} */
-  const missing = (remedy) => ({ ok: false, tried, message: `${name} was not found. Tried:\n${tried.map(({ what, result }) => `  ${what}: ${result}`).join('\n')}`, remedy })
+  const missing = (remedy) => ({
+    ok: false,
+    tried,
+    message: `${name} was not found. Tried:\n${tried.map(({ what, result }) => `  ${what}: ${result}`).join('\n')}`,
+    remedy,
+  })
 
   const named = process.env[variable]
-  if (named) return (await accept(program, named, 'explicit', tried)) ?? missing(`Correct ${variable}, or unset it to let Faultline find or install ${name}.`)
+  if (named)
+    return (
+      (await accept(program, named, 'explicit', tried)) ??
+      missing(`Correct ${variable}, or unset it to let Faultline find or install ${name}.`)
+    )
 
   const places = [...new Set(ways.map(({ to }) => to))]
   /** @type {{ from: Source, file: string | null, absence?: Omit<Tried, 'from'> }[]} */
   const candidates = [
     { from: 'app', file: broughtAlong(command) },
     { from: 'path', file: findOnPath(command), absence: { what: command, result: 'not on the PATH' } },
-    ...places.map((to) => /** @type {const} */ ({ from: 'cache', file: fs.existsSync(to) ? to : null, absence: { what: to, result: 'does not exist' } })),
+    ...places.map(
+      (to) =>
+        /** @type {const} */ ({
+          from: 'cache',
+          file: fs.existsSync(to) ? to : null,
+          absence: { what: to, result: 'does not exist' },
+        }),
+    ),
   ]
   for (const { from, file, absence } of candidates) {
     const found = file === null ? null : await accept(program, file, from, tried)
@@ -66,10 +83,14 @@ export async function findProgram(program, { make = true, log = () => {} }) {
   }
   if (!make) return missing(remedy)
   try {
-    const found = await exclusively(path.join(cacheFolder(), `${command}.lock`), () => install(program, places, tried, log), {
-      timeoutMs: installMs,
-      onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${name}`),
-    })
+    const found = await exclusively(
+      path.join(cacheFolder(), `${command}.lock`),
+      () => install(program, places, tried, log),
+      {
+        timeoutMs: installMs,
+        onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${name}`),
+      },
+    )
     return found ?? missing(remedy)
   } catch (error) {
     const refusal = explainRefusal(error)
@@ -79,7 +100,13 @@ export async function findProgram(program, { make = true, log = () => {} }) {
   }
 }
 
-/** @param {Program} program @param {string[]} places in the cache @param {Tried[]} tried @param {Log} log @returns {Promise<Found | null>} */
+/**
+ * @param {Program} program
+ * @param {string[]} places in the cache
+ * @param {Tried[]} tried
+ * @param {Log} log
+ * @returns {Promise<Found | null>}
+ */
 async function install(program, places, tried, log) {
   for (const file of places.filter((place) => fs.existsSync(place))) {
     const found = await accept(program, file, 'cache', tried) // installed by another process meanwhile
@@ -111,7 +138,12 @@ async function accept({ kind, versionOption, versionIn, isAccepted, required }, 
   const ended = await run(file, [versionOption], { timeoutMs: 10_000 })
   const version = ended.code === 0 ? versionIn(ended.stdout) : null
   const isRight = version !== null && isAccepted(version, from)
-  const problem = ended.code !== 0 ? `does not run: ${reasonOf(ended)}` : version === null ? `is not ${kind}: its version is "${ended.stdout.trim().slice(0, 80)}"` : `is ${version}; ${required} is required`
+  const problem =
+    ended.code !== 0
+      ? `does not run: ${reasonOf(ended)}`
+      : version === null
+        ? `is not ${kind}: its version is "${ended.stdout.trim().slice(0, 80)}"`
+        : `is ${version}; ${required} is required`
   tried.push({ from, what: file, result: isRight ? version : problem })
   return isRight ? { ok: true, path: file, version, from, tried } : null
 }

@@ -27,4 +27,5 @@ export async function makeReady() {
   return true
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href && !(await makeReady())) process.exitCode = EXIT.missing
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href && !(await makeReady()))
+  process.exitCode = EXIT.missing

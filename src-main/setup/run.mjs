@@ -21,7 +21,8 @@ const tidyMs = 5_000
  * @param {string} command
  * @param {string[]} args
  * @param {object} options
- * @param {number} options.timeoutMs then the program is ended, and with `ownGroup` also all processes that it has started
+ * @param {number} options.timeoutMs then the program is ended, and with `ownGroup` also all processes that it has
+ *   started
  * @param {string} [options.cwd]
  * @param {NodeJS.ProcessEnv} [options.env]
  * @param {boolean} [options.show] print its output; otherwise it is captured
@@ -112,7 +113,10 @@ export function findOnPath(program, searchPath = process.env['PATH'] ?? '') {
   return null
 }
 
-/** Returns false for files that this user can't access, so that the search continues as in a shell. @param {string} file */
+/**
+ * Returns false for files that this user can't access, so that the search continues as in a shell.
+ * @param {string} file
+ */
 function isProgram(file) {
   try {
     fs.accessSync(file, fs.constants.X_OK)
@@ -130,7 +134,8 @@ function isProgram(file) {
  */
 export function replacedBy(program, args, env = process.env) {
   const child = spawn(program, args, { stdio: 'inherit', env })
-  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => child.kill(signal))
+  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
+    process.on(signal, () => child.kill(signal))
   child.once('error', (error) => {
     process.stderr.write(`faultline: ${program} could not be started: ${error.message}\n`)
     process.exit(1)

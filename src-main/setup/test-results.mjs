@@ -28,15 +28,24 @@ export function resultsOfPlaywright({ suites, errors }) {
   const specsIn = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(specsIn)]
   const states = { expected: 'passed', flaky: 'passed', unexpected: 'failed', skipped: 'skipped' }
   return [
-    ...suites.flatMap(specsIn).flatMap(({ file, title, tests }) =>
-      tests.map(({ status, results }) => ({ name: `${file}: ${title}`, state: states[status], why: firstLine(results.flatMap((result) => result.errors)[0]?.message) })),
-    ),
+    ...suites
+      .flatMap(specsIn)
+      .flatMap(({ file, title, tests }) =>
+        tests.map(({ status, results }) => ({
+          name: `${file}: ${title}`,
+          state: states[status],
+          why: firstLine(results.flatMap((result) => result.errors)[0]?.message),
+        })),
+      ),
     ...errors.map(({ message }) => ({ name: 'Playwright', state: 'failed', why: firstLine(message) })),
   ]
 }
 
 /** @param {string | undefined} message */
-const firstLine = (message) => stripVTControlCharacters(message ?? '').trim().split('\n')[0] || 'see above'
+const firstLine = (message) =>
+  stripVTControlCharacters(message ?? '')
+    .trim()
+    .split('\n')[0] || 'see above'
 
 /**
  * Combines the results of a run with those of a second run, which repeated all failed tests.
@@ -56,6 +65,8 @@ export function combined(first, second) {
 
 /** @param {Result[]} results */
 export function closingLine(results) {
-  const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map((state) => results.filter((result) => result.state === state).length)
+  const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(
+    (state) => results.filter((result) => result.state === state).length,
+  )
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
 }

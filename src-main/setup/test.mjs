@@ -31,7 +31,13 @@ const programs = [
   {
     name: 'vitest',
     isChosen: project !== 'e2e',
-    command: [inRoot('node_modules', 'vitest', 'vitest.mjs'), 'run', '--config', 'test/vitest.config.ts', ...(project ? ['--project', project] : [])],
+    command: [
+      inRoot('node_modules', 'vitest', 'vitest.mjs'),
+      'run',
+      '--config',
+      'test/vitest.config.ts',
+      ...(project ? ['--project', project] : []),
+    ],
     alone: ['--lastFailed', '--no-file-parallelism'],
     resultsOf: resultsOfVitest,
   },
@@ -69,7 +75,10 @@ for (const note of notes) say(note)
 process.stdout.write(`${closingLine(results)}\n`)
 process.exitCode = results.some(({ state }) => state === 'failed') ? 1 : 0
 
-/** Prepares what the tests on clusters and in windows need. @returns {Promise<import('./test-results.mjs').Result[]>} what failed */
+/**
+ * Prepares what the tests on clusters and in windows need.
+ * @returns {Promise<import('./test-results.mjs').Result[]>} what failed
+ */
 async function prepare() {
   const sinceMs = Date.now()
   const problems = []
@@ -95,9 +104,25 @@ async function resultsOfRun({ name, command, resultsOf }, args) {
   fs.rmSync(file, { force: true }) // an old report must not be counted
   const display = name === 'playwright' && !hasDisplay() ? ['xvfb-run', '-a', '-s', '-screen 0 1920x1080x24'] : []
   const [first, ...others] = [...display, process.execPath, ...command, ...args]
-  const ended = await run(first, others, { cwd: root, env, timeoutMs: programMsMax, show: true, ownGroup: true, stop: stop.signal })
+  const ended = await run(first, others, {
+    cwd: root,
+    env,
+    timeoutMs: programMsMax,
+    show: true,
+    ownGroup: true,
+    stop: stop.signal,
+  })
   if (stop.signal.aborted) process.exit(EXIT.canceled)
   const found = fs.existsSync(file) ? resultsOf(JSON.parse(fs.readFileSync(file, 'utf8'))) : []
   const isExplained = ended.code === 0 ? found.length > 0 : found.some(({ state }) => state === 'failed')
-  return isExplained ? found : [...found, { name, state: 'failed', why: ended.code === 0 ? 'no test ran' : ended.code === null ? reasonOf(ended) : `exit code ${ended.code}` }]
+  return isExplained
+    ? found
+    : [
+        ...found,
+        {
+          name,
+          state: 'failed',
+          why: ended.code === 0 ? 'no test ran' : ended.code === null ? reasonOf(ended) : `exit code ${ended.code}`,
+        },
+      ]
 }

@@ -13,24 +13,34 @@ export function findToxiproxy(options = {}) {
   const { toxiproxy: sidecar } = readSidecars()
   const { version, goPackage, goVersionVariable } = sidecar
   const to = cachedToxiproxy(version)
-  const build = { name: `Toxiproxy ${version}`, module: 'toxiproxy', goPackage, linkerFlags: `-s -w -X ${goVersionVariable}=${version}`, takes: '30 s', timeoutMs: 300_000 }
-  return findProgram({
-    name: 'Toxiproxy',
-    kind: 'a Toxiproxy server',
-    command: 'toxiproxy-server',
-    variable: 'FAULTLINE_TOXIPROXY',
-    versionOption: '-version',
-    versionIn,
-    isAccepted: (found, from) => from === 'explicit' || isNewEnough(found, version),
-    required: `${version} or a later ${version.split('.')[0]}.x`,
-    remedy:
-      `Install Toxiproxy ${version} (https://github.com/Shopify/toxiproxy/releases) on the PATH, ` +
-      'or set FAULTLINE_TOXIPROXY to its server, or install Go 1.23 or newer (https://go.dev/dl) and start again.',
-    ways: [
-      { from: 'release', to, install: (log) => downloadToxiproxy(sidecar, to, log) },
-      { from: 'build', to, install: (log) => buildWithGo(build, to, log) },
-    ],
-  }, options)
+  const build = {
+    name: `Toxiproxy ${version}`,
+    module: 'toxiproxy',
+    goPackage,
+    linkerFlags: `-s -w -X ${goVersionVariable}=${version}`,
+    takes: '30 s',
+    timeoutMs: 300_000,
+  }
+  return findProgram(
+    {
+      name: 'Toxiproxy',
+      kind: 'a Toxiproxy server',
+      command: 'toxiproxy-server',
+      variable: 'FAULTLINE_TOXIPROXY',
+      versionOption: '-version',
+      versionIn,
+      isAccepted: (found, from) => from === 'explicit' || isNewEnough(found, version),
+      required: `${version} or a later ${version.split('.')[0]}.x`,
+      remedy:
+        `Install Toxiproxy ${version} (https://github.com/Shopify/toxiproxy/releases) on the PATH, ` +
+        'or set FAULTLINE_TOXIPROXY to its server, or install Go 1.23 or newer (https://go.dev/dl) and start again.',
+      ways: [
+        { from: 'release', to, install: (log) => downloadToxiproxy(sidecar, to, log) },
+        { from: 'build', to, install: (log) => buildWithGo(build, to, log) },
+      ],
+    },
+    options,
+  )
 }
 
 /** Returns the path of the downloaded or built server. @param {string} version */
@@ -45,8 +55,13 @@ export function cachedToxiproxy(version) {
  */
 export const versionIn = (output) => /^toxiproxy-server version v?(\d+\.\d+\.\d+\S*|git)\s*$/m.exec(output)?.[1] ?? null
 
-/** Returns whether a version is a release with the same major version, and not older. @param {string} version @param {string} wanted */
-export const isNewEnough = (version, wanted) => /^\d+\.\d+\.\d+$/.test(version) && version.split('.')[0] === wanted.split('.')[0] && isAtLeast(version, wanted)
+/**
+ * Returns whether a version is a release with the same major version, and not older.
+ * @param {string} version
+ * @param {string} wanted
+ */
+export const isNewEnough = (version, wanted) =>
+  /^\d+\.\d+\.\d+$/.test(version) && version.split('.')[0] === wanted.split('.')[0] && isAtLeast(version, wanted)
 
 const releaseAnswerMs = 5_000
 const releaseTotalMs = 120_000

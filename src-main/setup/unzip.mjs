@@ -71,7 +71,8 @@ function directoryOf(file) {
 function contentOf(file, entry) {
   const header = readAt(file, entry.at, 30) // its name and extra field may differ in length from the directory's
   const packed = readAt(file, entry.at + 30 + header.readUInt16LE(26) + header.readUInt16LE(28), entry.packedSize)
-  if (entry.method !== 0 && entry.method !== 8) throw new Error(`${entry.name}: compression method ${entry.method} is unknown`)
+  if (entry.method !== 0 && entry.method !== 8)
+    throw new Error(`${entry.name}: compression method ${entry.method} is unknown`)
   const content = entry.method === 0 ? packed : zlib.inflateRawSync(packed)
   if (content.length !== entry.size) throw new Error(`${entry.name}: ${content.length} bytes instead of ${entry.size}`)
   return content

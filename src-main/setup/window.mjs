@@ -16,7 +16,8 @@ export async function openWindow(args) {
   if (!electron.ok) {
     say(`${electron.message}\n${electron.remedy}`)
     const missing = await missingPackages({ virtualDisplay: false })
-    if (missing.length > 0) say((await installPackages(missing, say)) ?? 'the missing packages are installed now: start the window again')
+    if (missing.length > 0)
+      say((await installPackages(missing, say)) ?? 'the missing packages are installed now: start the window again')
     process.exit(EXIT.missing)
   }
   if (!electron.official) say(`the official Electron is not available: using the Electron ${electron.version} stand-in`)

@@ -100,7 +100,8 @@ export class Client {
     const { nodes, queue } = this.cluster
     const waitedMs = queue.nowMs - arrivedMs
     const limitMs = this.cluster.requestTimeoutMs(number)
-    if (isExpired && waitedMs < limitMs - ROUNDING_MS) violated('each request has its whole time limit', `${this.name} was refused after ${waitedMs} of ${limitMs} ms`)
+    if (isExpired && waitedMs < limitMs - ROUNDING_MS)
+      violated('each request has its whole time limit', `${this.name} was refused after ${waitedMs} of ${limitMs} ms`)
     if (waitedMs <= limitMs + LATE_MS_MAX || nodes.process(id).thawedMs >= arrivedMs) return
     violated('no request outlasts its time limit', `${this.name} was answered after ${waitedMs} of ${limitMs} ms`)
   }
@@ -171,7 +172,9 @@ export class Client {
     operation.outcome = outcome
     if (outcome !== 'unknown') operation.end_ns = Math.round(queue.nowMs * 1e6)
     hash.number(queue.nowMs)
-    hash.text(`${operation.client}${operation.op}${operation.key}${outcome}${operation.result ?? operation.prior ?? ''}`)
+    hash.text(
+      `${operation.client}${operation.op}${operation.key}${outcome}${operation.result ?? operation.prior ?? ''}`,
+    )
     this.phases.operationEnded()
     this.think()
   }
@@ -195,12 +198,16 @@ class OperationGenerator {
     private readonly random: () => number,
   ) {}
 
-  /** Returns the next operation, and the data that it puts into the log. Every attempt uses the same data; null for a read. */
+  /**
+   * Returns the next operation, and the data that it puts into the log. Every attempt uses the same data; null for a
+   * read.
+   */
   next(startNs: number): { operation: Operation; data: Uint8Array | null } {
     const key = `k${drawIndex(this.random, this.plan.keys)}`
     const op = this.#drawOp()
     const operation: Operation = { client: this.name, key, op, outcome: 'unknown', start_ns: startNs, end_ns: null }
-    if (op !== 'get' && op !== 'delete') operation.value = `${this.name}.${++this.#values};`.padEnd(op === 'put' ? this.plan.valueBytes : 0, '-')
+    if (op !== 'get' && op !== 'delete')
+      operation.value = `${this.name}.${++this.#values};`.padEnd(op === 'put' ? this.plan.valueBytes : 0, '-')
     if (op === 'cas') operation.expect = this.#knownValues.get(key) ?? null
     return { operation, data: op === 'get' ? null : encodeCommand(this.#command(operation)) }
   }

@@ -95,7 +95,10 @@ export class Link {
   }
 
   private release(left: () => void, arrived: () => void): void {
-    this.arrivalMs = Math.max(this.arrivalMs, this.queue.nowMs + this.delayMs + (this.jitterMs === 0 ? 0 : this.random() * this.jitterMs))
+    this.arrivalMs = Math.max(
+      this.arrivalMs,
+      this.queue.nowMs + this.delayMs + (this.jitterMs === 0 ? 0 : this.random() * this.jitterMs),
+    )
     this.queue.at(this.arrivalMs, arrived)
     left()
   }
@@ -107,7 +110,10 @@ export class SimulatedNetwork {
   /** the most bytes that a connection ever held back */
   backlogBytesMax = 0
   private readonly links = new Map<string, Link>()
-  private readonly listeners = new Map<number, { process: SimulatedProcess; accept: (connection: Connection) => void }>()
+  private readonly listeners = new Map<
+    number,
+    { process: SimulatedProcess; accept: (connection: Connection) => void }
+  >()
   private readonly open = new Set<SimulatedConnection>()
 
   constructor(
@@ -223,7 +229,8 @@ class SimulatedConnection implements Connection {
   uncork(): void {
     const { corked } = this
     this.corked = null
-    if (corked !== null && corked.length > 0 && !this.destroyed) this.send(corked.length === 1 ? corked[0]! : Buffer.concat(corked))
+    if (corked !== null && corked.length > 0 && !this.destroyed)
+      this.send(corked.length === 1 ? corked[0]! : Buffer.concat(corked))
   }
 
   setTimeout(ms: number, onTimeout?: () => void): void {

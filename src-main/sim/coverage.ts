@@ -117,7 +117,8 @@ export class CoreEventCoverage {
       case 'membership':
         if (!isLeader) return
         if (event.stage === 'undone') coverage.hit('membership change undone')
-        if (event.stage === 'final') this.#lastSteps.push({ index: event.index, term: event.term, voters: event.membership.voters.length })
+        if (event.stage === 'final')
+          this.#lastSteps.push({ index: event.index, term: event.term, voters: event.membership.voters.length })
     }
   }
 

@@ -1,7 +1,7 @@
 /**
  * A cluster in virtual time that loses its leader, on the same core that a node runs. It simulates only what an
- * election needs: network delays, disks that take no time, and one crash. A forecast simulates hundreds of crashes while a
- * user waits for it, and whole nodes would take five times as long.
+ * election needs: network delays, disks that take no time, and one crash. A forecast simulates hundreds of crashes
+ * while a user waits for it, and whole nodes would take five times as long.
  */
 import { createRaft } from '../raft/raft'
 import type { Entry, Message, NodeId, Raft, RaftConfig } from '../raft/types'
@@ -15,11 +15,14 @@ export interface ElectionScenario {
   broadcastMs: number
   /** `handicapped`: half of the survivors (rounded down) lack entries. They campaign, but can't win. */
   logs: 'equal' | 'handicapped'
-  /** absent = as in the paper: a heartbeat takes half the shortest timeout, and there is neither PreVote nor CheckQuorum */
+  /**
+   * absent = as in the paper: a heartbeat takes half the shortest timeout, and there is neither PreVote nor CheckQuorum
+   */
   raft?: Pick<RaftConfig, 'heartbeatMs' | 'preVote' | 'checkQuorum'>
 }
 
-export const heartbeatOf = ({ raft, timeoutMs }: Pick<ElectionScenario, 'raft' | 'timeoutMs'>): number => raft?.heartbeatMs ?? timeoutMs[0] / 2
+export const heartbeatOf = ({ raft, timeoutMs }: Pick<ElectionScenario, 'raft' | 'timeoutMs'>): number =>
+  raft?.heartbeatMs ?? timeoutMs[0] / 2
 
 /** Random numbers, uniform in [0, 1). */
 export interface ElectionChance {
@@ -123,7 +126,9 @@ export class ElectionCluster {
     this.#process(message.to, raft, atMs)
   }
 
-  /** Carries out what the core has ready. Storing takes no time, so messages that wait for the disk leave at once, too. */
+  /**
+   * Carries out what the core has ready. Storing takes no time, so messages that wait for the disk leave at once, too.
+   */
   #process(id: NodeId, raft: Raft, nowMs: number): void {
     for (let steps = 0; raft.hasReady(); steps++) {
       if (steps === MAX_STEPS) throw new Error(`${id} never runs out of work`)
@@ -138,7 +143,8 @@ export class ElectionCluster {
   #send(message: Message, nowMs: number): void {
     // Appends that would repair a short log are lost, as if they were in transit when the leader crashes.
     if (message.type === 'append' && message.entries.length > 0 && this.#short.has(message.to)) return
-    const atMs = nowMs + (this.#isInstant ? 0 : this.#meanDelayMs * (1 + DELAY_SPREAD * (2 * this.#chance.delays() - 1)))
+    const atMs =
+      nowMs + (this.#isInstant ? 0 : this.#meanDelayMs * (1 + DELAY_SPREAD * (2 * this.#chance.delays() - 1)))
     let place = this.#flights.length
     while (place > 0 && this.#flights[place - 1]!.atMs <= atMs) place-- // of two messages with equal arrival times, the one sent first arrives first
     this.#flights.splice(place, 0, { atMs, message })

@@ -20,7 +20,10 @@ export interface ElectionOptions extends ElectionScenario {
   seed: number
 }
 
-/** The figures of `sim election`. Censored elections count with the limit, so with any of them the figures are lower bounds. */
+/**
+ * The figures of `sim election`. Censored elections count with the limit, so with any of them the figures are lower
+ * bounds.
+ */
 export interface ElectionResult {
   trials: number
   censored: number
@@ -90,10 +93,12 @@ function electOnce(options: ElectionOptions, trial: number): number | null {
 
 function assertPossible({ nodes, timeoutMs, broadcastMs, trials }: ElectionOptions): void {
   const [minMs, maxMs] = timeoutMs
-  if (!Number.isInteger(nodes) || nodes < 3) throw new RangeError(`${nodes} nodes: at least 3 are needed, a majority has to survive`)
+  if (!Number.isInteger(nodes) || nodes < 3)
+    throw new RangeError(`${nodes} nodes: at least 3 are needed, a majority has to survive`)
   const isRange = minMs > 0 && maxMs >= minMs && maxMs < ELECTION_LIMIT_MS
   if (!isRange) throw new RangeError(`timeouts ${minMs}..${maxMs}: not a range`)
-  if (!(broadcastMs >= 0 && broadcastMs < ELECTION_LIMIT_MS)) throw new RangeError(`broadcast ${broadcastMs}: not a time`)
+  if (!(broadcastMs >= 0 && broadcastMs < ELECTION_LIMIT_MS))
+    throw new RangeError(`broadcast ${broadcastMs}: not a time`)
   if (!Number.isInteger(trials) || trials < 1) throw new RangeError(`${trials} trials: at least 1 is needed`)
 }
 
@@ -129,7 +134,12 @@ interface ClosedFormInput {
  *
  * @returns milliseconds from the crash to the next leader; null where the formula does not apply (L > 0.2 w, or w = 0)
  */
-export function closedFormMs({ nodes, timeoutMs: [minMs, maxMs], broadcastMs, storeMs }: ClosedFormInput): number | null {
+export function closedFormMs({
+  nodes,
+  timeoutMs: [minMs, maxMs],
+  broadcastMs,
+  storeMs,
+}: ClosedFormInput): number | null {
   const spreadMs = maxMs - minMs
   const oneWayMs = broadcastMs / 2
   if (spreadMs <= 0 || oneWayMs > LARGEST_SHARE * spreadMs) return null
@@ -148,7 +158,8 @@ export function splitProbability(nodes: number, share: number): number {
   const survivors = nodes - 1
   const candidates = survivors - Math.floor(nodes / 2) + 1
   let sum = 0
-  for (let k = candidates - 1; k <= survivors; k++) sum += choose(survivors, k) * share ** k * (1 - share) ** (survivors - k)
+  for (let k = candidates - 1; k <= survivors; k++)
+    sum += choose(survivors, k) * share ** k * (1 - share) ** (survivors - k)
   return sum
 }
 

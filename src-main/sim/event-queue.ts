@@ -1,4 +1,7 @@
-/** The event queue of a simulation, which defines its virtual time. Events at the same time run in the order in which they were added. */
+/**
+ * The event queue of a simulation, which defines its virtual time. Events at the same time run in the order in which
+ * they were added.
+ */
 
 interface QueuedEvent {
   atMs: number

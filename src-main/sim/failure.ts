@@ -12,7 +12,8 @@ export interface Failure {
 
 /** Returns the failure for an error that ended a simulation. An unexpected exception is a failure, too. */
 export function failureOf(error: unknown, where: Pick<Failure, 'step' | 'atMs'>): Failure {
-  if (error instanceof Violation) return { kind: error.kind, invariant: error.invariant, detail: error.message, ...where }
+  if (error instanceof Violation)
+    return { kind: error.kind, invariant: error.invariant, detail: error.message, ...where }
   if (error instanceof BrokenInvariant) return { kind: 'safety', invariant: 'core', detail: error.message, ...where }
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return { kind: 'safety', invariant: 'no exception', detail, ...where }

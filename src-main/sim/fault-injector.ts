@@ -55,9 +55,11 @@ export class FaultInjector {
       const { number } = member
       const disk = cluster.nodes.disk(member.id)
       const isWrite = (operation: Operation): boolean => operation === 'write' || operation === 'sync'
-      disk.delayMs = (operation) => (isWrite(operation) ? min + random() * (max - min) + this.#writeDelaysMs[number]! : 0.01)
+      disk.delayMs = (operation) =>
+        isWrite(operation) ? min + random() * (max - min) + this.#writeDelaysMs[number]! : 0.01
       disk.onBegin = (operation, path, delayMs) => {
-        if (operation === 'write' && path.endsWith('.log') && (member.core?.unsynced ?? 0) > 0) this.#onWrite(member, delayMs)
+        if (operation === 'write' && path.endsWith('.log') && (member.core?.unsynced ?? 0) > 0)
+          this.#onWrite(member, delayMs)
       }
     }
   }
@@ -150,7 +152,10 @@ export class FaultInjector {
       case 'link':
         return this.#cut(linksCut(members, fault, member), fault)
       case 'clog':
-        return this.#cut({ event: 'path clogged', links: peersOf(members, member, draws[0]).map((peer) => [peer, id]) }, { ...fault, draws: [0, 0, 1] })
+        return this.#cut(
+          { event: 'path clogged', links: peersOf(members, member, draws[0]).map((peer) => [peer, id]) },
+          { ...fault, draws: [0, 0, 1] },
+        )
       case 'narrow': {
         coverage.hit('link narrow')
         const links = peersOf(members, member, draws[0]).map((peer) => nodes.link(peer, id))
@@ -193,7 +198,10 @@ export class FaultInjector {
     }
   }
 
-  /** The leader crashes while it adds a node. Sometimes only that node has learned of it, because no voter heard the leader any more. */
+  /**
+   * The leader crashes while it adds a node. Sometimes only that node has learned of it, because no voter heard the
+   * leader any more.
+   */
   #addAndCrash(member: Member, { draws, forMs }: ScheduledFault): void {
     const { cluster, links, plan } = this
     const leader = cluster.leader()
@@ -264,7 +272,10 @@ export class FaultInjector {
     })
   }
 
-  /** Flips a bit in a snapshot of a running node. In half of the cases a node is added at once, which may need this snapshot. */
+  /**
+   * Flips a bit in a snapshot of a running node. In half of the cases a node is added at once, which may need this
+   * snapshot.
+   */
   #damageSnapshot(member: Member, draws: ScheduledFault['draws']): void {
     const { nodes, random } = this.cluster
     const [part] = nodes.disk(member.id).find('.snap')
@@ -284,8 +295,8 @@ export class FaultInjector {
   }
 
   /**
-   * The cluster loses nodes for good, and an operator makes the survivors the only voters. Each of them has all committed entries;
-   * otherwise acknowledged writes would be lost, as documented.
+   * The cluster loses nodes for good, and an operator makes the survivors the only voters. Each of them has all
+   * committed entries; otherwise acknowledged writes would be lost, as documented.
    */
   #forceMembers({ id, draws, forMs }: ScheduledFault): void {
     const { members, invariants, nodes, coverage } = this.cluster
@@ -338,8 +349,15 @@ function failOnce(draw: number, end: () => void): (operation: Operation) => void
   }
 }
 
-/** Returns which links a network fault cuts: one link in one or both directions, or those between two sides of a partition. */
-function linksCut(members: readonly Member[], { kind, draws }: ScheduledFault, { id, number }: Member): { event: CoverageEvent; links: [NodeId, NodeId][] } {
+/**
+ * Returns which links a network fault cuts: one link in one or both directions, or those between two sides of a
+ * partition.
+ */
+function linksCut(
+  members: readonly Member[],
+  { kind, draws }: ScheduledFault,
+  { id, number }: Member,
+): { event: CoverageEvent; links: [NodeId, NodeId][] } {
   const links: [NodeId, NodeId][] = []
   const add = (from: NodeId, to: NodeId): void => {
     if (from !== to) links.push([from, to])
@@ -351,7 +369,9 @@ function linksCut(members: readonly Member[], { kind, draws }: ScheduledFault, {
     return { event: 'link cut', links }
   }
   // The target's side of the partition: from the target alone to about half of the nodes.
-  const isOnTargetSide = members.map((other) => other.number === number || (draws[0] < 0.6 && (draws[1] * 97 * (other.number + 1)) % 1 < 0.4))
+  const isOnTargetSide = members.map(
+    (other) => other.number === number || (draws[0] < 0.6 && (draws[1] * 97 * (other.number + 1)) % 1 < 0.4),
+  )
   for (const a of members) {
     for (const b of members) {
       if (!isOnTargetSide[a.number] || isOnTargetSide[b.number]) continue
@@ -363,10 +383,17 @@ function linksCut(members: readonly Member[], { kind, draws }: ScheduledFault, {
 }
 
 function stormConditions({ delayMs: [min, max] }: LinkConditions, draws: ScheduledFault['draws']): LinkConditions {
-  return { delayMs: [min, max * (1 + 9 * draws[0])], loss: 0.3 * draws[1], replays: 0.3 * draws[2], late: 0.3 * draws[0] }
+  return {
+    delayMs: [min, max * (1 + 9 * draws[0])],
+    loss: 0.3 * draws[1],
+    replays: 0.3 * draws[2],
+    late: 0.3 * draws[0],
+  }
 }
 
 /** Returns about six in ten of the other nodes. */
 function peersOf(members: readonly Member[], member: Member, share: number): NodeId[] {
-  return members.flatMap(({ id, number }) => (number !== member.number && (share * 89 * (number + 1)) % 1 < 0.6 ? [id] : []))
+  return members.flatMap(({ id, number }) =>
+    number !== member.number && (share * 89 * (number + 1)) % 1 < 0.6 ? [id] : [],
+  )
 }

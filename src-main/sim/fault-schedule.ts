@@ -83,9 +83,11 @@ export function drawFaultSchedule(random: () => number, nodes: number, electionM
   add('crash-while-writing', 2000 + random() * 20_000)
   add('partition', 2000 + random() * 32_000)
   add(random() < 0.5 ? 'link' : 'clog', 2000 + random() * 32_000)
-  for (let atMs = 1500 + random() * everyMs; atMs < FAULTS_UNTIL_MS - 2000; atMs += 2 * everyMs * random()) add(draw(random, FAULTS), atMs)
+  for (let atMs = 1500 + random() * everyMs; atMs < FAULTS_UNTIL_MS - 2000; atMs += 2 * everyMs * random())
+    add(draw(random, FAULTS), atMs)
   if (random() < 0.75) {
-    for (let atMs = 3000 + random() * 5000; atMs < FAULTS_UNTIL_MS; atMs += 6400 * random()) add(draw(random, OPERATIONS), atMs)
+    for (let atMs = 3000 + random() * 5000; atMs < FAULTS_UNTIL_MS; atMs += 6400 * random())
+      add(draw(random, OPERATIONS), atMs)
   }
   if (random() < 0.08) add('force-members', FAULTS_UNTIL_MS * (0.4 + 0.5 * random()))
   return faultSchedule.sort((a, b) => a.atMs - b.atMs).map((fault, i) => ({ id: i + 1, ...fault }))

@@ -1,6 +1,6 @@
 /**
- * The files of a simulated node, in memory. They survive its process. A power failure loses what was not synced, and may leave a part of what
- * was being written.
+ * The files of a simulated node, in memory. They survive its process. A power failure loses what was not synced, and
+ * may leave a part of what was being written.
  */
 import { constants } from 'node:fs'
 import { dirname } from 'node:path'
@@ -63,7 +63,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Loses what was not synced. Parts of it may survive: the first files and names that were changed, and the beginning of each write in progress.
+   * Loses what was not synced. Parts of it may survive: the first files and names that were changed, and the beginning
+   * of each write in progress.
    *
    * @param random decides what survives; 0 = nothing
    * @returns whether a write was in progress, and how much of it survived
@@ -85,7 +86,10 @@ export class SimulatedDisk {
     return fate
   }
 
-  /** Returns for how long the disk has worked at most, now or recently. A process may pause between two steps of one write, so two periods count together. */
+  /**
+   * Returns for how long the disk has worked at most, now or recently. A process may pause between two steps of one
+   * write, so two periods count together.
+   */
   get busyMs(): number {
     const currentMs = (this.pending.size > 0 ? this.queue.nowMs : this.busyUntilMs) - this.busySinceMs
     const periodsMs = [...this.formerMs, currentMs]
@@ -94,7 +98,9 @@ export class SimulatedDisk {
 
   /** Returns the files whose path contains `part`, with their content. Changing the content damages the file. */
   find(part = ''): { path: string; content: Buffer }[] {
-    return [...this.names].flatMap(([path, file]) => (file !== 'folder' && path.includes(part) ? [{ path, content: file.content }] : []))
+    return [...this.names].flatMap(([path, file]) =>
+      file !== 'folder' && path.includes(part) ? [{ path, content: file.content }] : [],
+    )
   }
 
   /** Removes a file or a folder, as a damaged file system might. */
@@ -126,7 +132,13 @@ export class SimulatedDisk {
     }
   }
 
-  private operate<T>(process: SimulatedProcess, operation: Operation, path: string, work: () => T, write: Pending['write'] = null): Promise<T> {
+  private operate<T>(
+    process: SimulatedProcess,
+    operation: Operation,
+    path: string,
+    work: () => T,
+    write: Pending['write'] = null,
+  ): Promise<T> {
     return new Promise((resolve, reject) => {
       const finish = (): void => {
         try {
@@ -171,13 +183,16 @@ export class SimulatedDisk {
     if (flags === 'w') file.resize(0)
     const write = (bytes: Buffer, position: number): { bytesWritten: number } => {
       const grownBytes = position + bytes.length - file.content.length
-      if (grownBytes > 0 && this.capacityBytes < Infinity && this.usedBytes + grownBytes > this.capacityBytes) throw systemError('ENOSPC', path)
+      if (grownBytes > 0 && this.capacityBytes < Infinity && this.usedBytes + grownBytes > this.capacityBytes)
+        throw systemError('ENOSPC', path)
       file.write(bytes, position, isSynced)
       return { bytesWritten: bytes.length }
     }
     return {
       read: (buffer, offset, length, position) =>
-        operate('read', path, () => ({ bytesRead: file.content.copy(buffer, offset, position, Math.min(file.content.length, position + length)) })),
+        operate('read', path, () => ({
+          bytesRead: file.content.copy(buffer, offset, position, Math.min(file.content.length, position + length)),
+        })),
       write: (buffer, offset, length, position) => {
         const bytes = buffer.subarray(offset, offset + length)
         return operate('write', path, () => write(bytes, position), isSynced ? { file, bytes, position } : null)
@@ -229,7 +244,8 @@ export class SimulatedDisk {
 }
 
 /** Returns whether a folder itself has this file. */
-const isIn = (folder: string, path: string): boolean => path.lastIndexOf('/') === folder.length && path.startsWith(folder)
+const isIn = (folder: string, path: string): boolean =>
+  path.lastIndexOf('/') === folder.length && path.startsWith(folder)
 
 type Operate = <T>(operation: Operation, path: string, work: () => T, write?: Pending['write']) => Promise<T>
 
@@ -275,7 +291,8 @@ class File {
     if (this.unsynced.length === 0) return
     const synced = this.unsynced
     this.unsynced = []
-    for (const { position, writtenBytes } of synced) if (writtenBytes > 0) this.onDurable(position, this.content.subarray(position, position + writtenBytes))
+    for (const { position, writtenBytes } of synced)
+      if (writtenBytes > 0) this.onDurable(position, this.content.subarray(position, position + writtenBytes))
   }
 
   /** Undoes changes, the newest first. */
@@ -292,11 +309,17 @@ class File {
   }
 
   private change(position: number, end: number, writtenBytes: number): void {
-    this.unsynced.push({ position, before: Buffer.from(this.content.subarray(position, end)), length: this.length, writtenBytes })
+    this.unsynced.push({
+      position,
+      before: Buffer.from(this.content.subarray(position, end)),
+      length: this.length,
+      writtenBytes,
+    })
   }
 
   private reserve(length: number): void {
-    if (length > this.bytes.length) this.bytes = Buffer.concat([this.content, Buffer.alloc(Math.max(length, 2 * this.length) - this.length)])
+    if (length > this.bytes.length)
+      this.bytes = Buffer.concat([this.content, Buffer.alloc(Math.max(length, 2 * this.length) - this.length)])
   }
 }
 
@@ -314,7 +337,9 @@ const CLOSED: FileHandle = {
   close: () => Promise.resolve(),
 }
 
-/** Without a stack, which would take longer than the operation: a node that starts looks for files that do not exist. */
+/**
+ * Without a stack, which would take longer than the operation: a node that starts looks for files that do not exist.
+ */
 function systemError(code: string, path: string): Error {
   const { stackTraceLimit } = Error
   Error.stackTraceLimit = 0

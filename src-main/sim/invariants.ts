@@ -52,7 +52,10 @@ export class Invariants {
         return this.#votes.get(voter)?.get(term) === node || (hardState.term === term && hardState.vote === node)
       })
       if (voters.length > 0 && votes.length * 2 <= voters.length) {
-        violated('a leader has a majority of votes', `${node} leads term ${term} by ${votes.length} of ${voters.length} votes`)
+        violated(
+          'a leader has a majority of votes',
+          `${node} leads term ${term} by ${votes.length} of ${voters.length} votes`,
+        )
       }
     }
   }
@@ -81,12 +84,19 @@ export class Invariants {
     const stored = this.disk(node)
     const { hardState } = stored
     if (term < hardState.term || (term === hardState.term && vote !== hardState.vote)) {
-      violated('term never falls', `${node} starts in ${term} with a vote for ${vote}, its disk holds ${hardState.term} and ${hardState.vote}`)
+      violated(
+        'term never falls',
+        `${node} starts in ${term} with a vote for ${vote}, its disk holds ${hardState.term} and ${hardState.vote}`,
+      )
     }
     this.#terms.set(node, term)
     if (stored.term(log.baseIndex) !== log.baseTerm) return // its snapshot has replaced the log
     for (let index = log.baseIndex + 1; index <= Math.max(log.last, stored.last); index++) {
-      if (log.term(index) !== stored.term(index)) violated('stored is found again', `${node} starts with term ${log.term(index)} at ${index}, its disk holds ${stored.term(index)}`)
+      if (log.term(index) !== stored.term(index))
+        violated(
+          'stored is found again',
+          `${node} starts with term ${log.term(index)} at ${index}, its disk holds ${stored.term(index)}`,
+        )
     }
   }
 
@@ -106,7 +116,10 @@ export class Invariants {
     const seen = this.#entries.get(key)
     if (seen === undefined) {
       this.#entries.set(key, { entry, prevTerm })
-    } else if (seen.prevTerm !== prevTerm || (seen.entry.data !== entry.data && Buffer.compare(seen.entry.data, entry.data) !== 0)) {
+    } else if (
+      seen.prevTerm !== prevTerm ||
+      (seen.entry.data !== entry.data && Buffer.compare(seen.entry.data, entry.data) !== 0)
+    ) {
       violated('log matching', `${node} at index ${entry.index}, term ${entry.term}`)
     }
   }
@@ -117,7 +130,14 @@ export class Invariants {
    * @param quorums the memberships at the last check and now. What the old one committed may show only when the new one
    * is in the log
    */
-  checkCommit(node: NodeId, inTerm: Term, log: LogCopy, from: LogIndex, to: LogIndex, quorums: readonly Quorums[]): void {
+  checkCommit(
+    node: NodeId,
+    inTerm: Term,
+    log: LogCopy,
+    from: LogIndex,
+    to: LogIndex,
+    quorums: readonly Quorums[],
+  ): void {
     if (to < from) violated('commit never falls', `${node} from ${from} to ${to}`)
     for (let index = from + 1; index <= to; index++) {
       const entry = log.entries[index - log.baseIndex - 1] ?? null
@@ -128,27 +148,36 @@ export class Invariants {
       }
       if (known !== undefined) {
         if (known.entry.term !== entry.term) {
-          violated('committed prefixes agree', `entry ${index}: term ${known.entry.term} was committed, ${node} commits ${entry.term}`)
+          violated(
+            'committed prefixes agree',
+            `entry ${index}: term ${known.entry.term} was committed, ${node} commits ${entry.term}`,
+          )
         }
         continue
       }
-      if (index !== this.committed.length + 1) violated('commit within the log', `${node} commits ${index} after ${this.committed.length}`)
+      if (index !== this.committed.length + 1)
+        violated('commit within the log', `${node} commits ${index} after ${this.committed.length}`)
       this.committed.push({ entry, inTerm, answeredMs: Infinity, answer: null })
       const missing = quorums.map((members) => this.#missingQuorum(members, entry))
       if (!missing.includes(null)) violated('committed is durable on a quorum', missing.at(-1)!)
     }
   }
 
-  /** A node applies only entries that are committed, and durable on this node. Every state machine gives the same answers. */
+  /**
+   * A node applies only entries that are committed, and durable on this node. Every state machine gives the same
+   * answers.
+   */
   checkApply(node: NodeId, entry: Entry, answer: Applied, isLeader: boolean): void {
     const known = this.committed[entry.index - 1]
-    if (known?.entry.term !== entry.term) violated('applied ≤ commit', `${node} applies ${entry.index} of term ${entry.term}`)
+    if (known?.entry.term !== entry.term)
+      violated('applied ≤ commit', `${node} applies ${entry.index} of term ${entry.term}`)
     const disk = this.disk(node)
     if (!disk.holds(entry)) violated('applied is durable', `${node} applies ${entry.index}`)
     if (isLeader) known.answeredMs = Math.min(known.answeredMs, this.nowMs())
     const word = hashAnswer(answer)
     if (known.answer === null) known.answer = word
-    else if (known.answer !== word) violated('state machines agree', `${node} answers entry ${entry.index} with ${answer.kind}, others did not`)
+    else if (known.answer !== word)
+      violated('state machines agree', `${node} answers entry ${entry.index} with ${answer.kind}, others did not`)
   }
 
   /**
@@ -160,7 +189,8 @@ export class Invariants {
     switch (message.type) {
       case 'vote':
         if (!message.pre) this.#checkVote(from, term, from)
-        if (!message.pre && message.transfer && this.#givenUp.has(`${term - 1} ${from}`)) violated('given up is given up', `${from} takes over in term ${term}`)
+        if (!message.pre && message.transfer && this.#givenUp.has(`${term - 1} ${from}`))
+          violated('given up is given up', `${from} takes over in term ${term}`)
         return
       case 'voteReply':
         if (!message.pre && message.granted) this.#checkVote(from, term, to)
@@ -177,8 +207,14 @@ export class Invariants {
         return
       case 'appendReply': {
         const disk = this.disk(from)
-        if (disk.hardState.term < term || (message.accepted && Math.max(disk.last, disk.snapshotIndex) < message.match)) {
-          violated('durable before sent', `${from} promises entries to ${message.match} in term ${term}, has ${disk.last}`)
+        if (
+          disk.hardState.term < term ||
+          (message.accepted && Math.max(disk.last, disk.snapshotIndex) < message.match)
+        ) {
+          violated(
+            'durable before sent',
+            `${from} promises entries to ${message.match} in term ${term}, has ${disk.last}`,
+          )
         }
       }
     }
@@ -192,19 +228,25 @@ export class Invariants {
 
   /** A read's index covers everything that was committed when the read began. */
   checkRead(node: NodeId, index: LogIndex, committedAtStart: LogIndex): void {
-    if (index < committedAtStart) violated('no stale read', `${node} reads at ${index}, ${committedAtStart} was committed`)
+    if (index < committedAtStart)
+      violated('no stale read', `${node} reads at ${index}, ${committedAtStart} was committed`)
   }
 
   /** A local read contains every write that was answered before its age began. */
   checkLocalRead(node: NodeId, index: LogIndex, ageMs: number): void {
     const next = this.committed[index]
     const sinceMs = next === undefined ? 0 : this.nowMs() - next.answeredMs
-    if (sinceMs > ageMs) violated('a local read is as fresh as it says', `${node} reads at ${index}, ${ageMs} ms old; the next write was answered ${sinceMs} ms ago`)
+    if (sinceMs > ageMs)
+      violated(
+        'a local read is as fresh as it says',
+        `${node} reads at ${index}, ${ageMs} ms old; the next write was answered ${sinceMs} ms ago`,
+      )
   }
 
   /** A snapshot covers only committed entries. */
   checkSnapshot(node: NodeId, { index, term }: SnapshotMeta): void {
-    if (this.committed[index - 1]?.entry.term !== term) violated('snapshot of what is committed', `${node} receives ${index} of term ${term}`)
+    if (this.committed[index - 1]?.entry.term !== term)
+      violated('snapshot of what is committed', `${node} receives ${index} of term ${term}`)
   }
 
   /** A write that was acknowledged to a client is committed, with exactly its data. */
@@ -219,7 +261,8 @@ export class Invariants {
   #missingQuorum({ voters, outgoing }: Quorums, entry: Entry): string | null {
     for (const set of outgoing.length > 0 ? [voters, outgoing] : [voters]) {
       const holders = set.filter((voter) => this.disk(voter).holds(entry)).length
-      if (holders * 2 <= set.length) return `entry ${entry.index} of term ${entry.term} is on ${holders} of ${set.length} disks`
+      if (holders * 2 <= set.length)
+        return `entry ${entry.index} of term ${entry.term} is on ${holders} of ${set.length} disks`
     }
     return null
   }
@@ -227,12 +270,16 @@ export class Invariants {
   #checkVote(voter: NodeId, term: Term, candidate: NodeId): void {
     const { hardState } = this.disk(voter)
     if (hardState.term < term || (hardState.term === term && hardState.vote !== candidate)) {
-      violated('durable before sent', `${voter} votes for ${candidate} in ${term}, disk: ${hardState.vote} in ${hardState.term}`)
+      violated(
+        'durable before sent',
+        `${voter} votes for ${candidate} in ${term}, disk: ${hardState.vote} in ${hardState.term}`,
+      )
     }
     let votes = this.#votes.get(voter)
     if (votes === undefined) this.#votes.set(voter, (votes = new Map()))
     const former = votes.get(term)
-    if (former !== undefined && former !== candidate) violated('one vote a term', `${voter} in ${term}: ${former}, ${candidate}`)
+    if (former !== undefined && former !== candidate)
+      violated('one vote a term', `${voter} in ${term}: ${former}, ${candidate}`)
     votes.set(term, candidate)
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Invariants of a single node, checked on what its core receives, writes and sends. Invariants of the whole cluster are in
- * `invariants.ts`.
+ * Invariants of a single node, checked on what its core receives, writes and sends. Invariants of the whole cluster are
+ * in `invariants.ts`.
  */
 import type { Entry, LogIndex, Message, NodeId, Raft, Ready, Status, Term } from '../raft/types'
 import { violated } from './failure'
@@ -12,7 +12,10 @@ type Vote = Extract<Message, { type: 'vote' }>
 /** A node does not notice shorter pauses of its process. One write may take two of them. */
 const PAUSES_MS_MAX = 2 * (BEAT_MS + 150)
 
-/** A leader yields to a node of higher priority after 10 longest election timeouts, and next after 20. The rest is for drifting clocks. */
+/**
+ * A leader yields to a node of higher priority after 10 longest election timeouts, and next after 20. The rest is for
+ * drifting clocks.
+ */
 const THREE_YIELDS_TIMEOUTS = 29
 
 /** A request for a vote, and the state of this node when it arrived. */
@@ -53,7 +56,11 @@ export class NodeInvariants {
 
   /** A disk is blamed only for the time that it has worked, and not for a pause of the process. */
   checkBlame(silentMs: number, busyMs: number): void {
-    if (silentMs > busyMs + PAUSES_MS_MAX) violated('a pause is not taken for a slow disk', `${this.node.id} blames its disk for ${silentMs} ms, which has worked for ${busyMs} ms`)
+    if (silentMs > busyMs + PAUSES_MS_MAX)
+      violated(
+        'a pause is not taken for a slow disk',
+        `${this.node.id} blames its disk for ${silentMs} ms, which has worked for ${busyMs} ms`,
+      )
   }
 
   /** A leader that yields to a node which can't keep the leadership tries it less and less often. */
@@ -61,7 +68,8 @@ export class NodeInvariants {
     const { maxElectionTimeoutMs, queue } = this.world
     const [last, before] = this.#yieldsMs
     this.#yieldsMs = [queue.nowMs, last]
-    if (queue.nowMs - before < THREE_YIELDS_TIMEOUTS * maxElectionTimeoutMs) violated('leadership settles', `${this.node.id} yields for the third time within ${queue.nowMs - before} ms`)
+    if (queue.nowMs - before < THREE_YIELDS_TIMEOUTS * maxElectionTimeoutMs)
+      violated('leadership settles', `${this.node.id} yields for the third time within ${queue.nowMs - before} ms`)
   }
 
   /** Called after everything that can make the core a candidate. */
@@ -80,7 +88,14 @@ export class NodeInvariants {
     this.#wasLeader = role === 'leader'
     if (message.type !== 'vote') return
     const lastTerm = raft.snapshotMeta(last)?.term ?? this.node.log.term(last) ?? 0
-    this.#requests.push({ vote: message, silentMs: nowMs - this.#leaderContactMs, isLeaderKnown: leader !== null, isLeader: false, last, lastTerm })
+    this.#requests.push({
+      vote: message,
+      silentMs: nowMs - this.#leaderContactMs,
+      isLeaderKnown: leader !== null,
+      isLeader: false,
+      last,
+      lastTerm,
+    })
   }
 
   /**
@@ -88,7 +103,8 @@ export class NodeInvariants {
    * election timer (Raft §5.2).
    */
   afterReceive(raft: Raft, message: Message, nowMs: number): void {
-    if (message.type === 'voteReply' || message.type === 'timeoutNow') this.checkCandidacy(raft, nowMs, message.type === 'timeoutNow')
+    if (message.type === 'voteReply' || message.type === 'timeoutNow')
+      this.checkCandidacy(raft, nowMs, message.type === 'timeoutNow')
     const isRestarted = raft.nextTickMs() > this.#timerMs
     if (message.type !== 'append' && message.type !== 'vote' && !isRestarted) return
     const status = raft.status()
@@ -111,14 +127,18 @@ export class NodeInvariants {
     const requests = this.#requests
     if (requests.length > 0) {
       for (const messages of [sendNow, sendAfterPersist]) {
-        for (const message of messages) if (message.type === 'voteReply' && message.granted) this.#checkVote(message, requests)
+        for (const message of messages)
+          if (message.type === 'voteReply' && message.granted) this.#checkVote(message, requests)
       }
       this.#requests = []
     }
     const message = this.#restartedBy
     this.#restartedBy = null
     if (message === null) return
-    violated('election timer', `${this.node.id} restarts it for a ${message.type} of term ${message.term} in term ${this.node.term}`)
+    violated(
+      'election timer',
+      `${this.node.id} restarts it for a ${message.type} of term ${message.term} in term ${this.node.term}`,
+    )
   }
 
   /**
@@ -131,14 +151,20 @@ export class NodeInvariants {
     if (first === undefined) return
     if (first.index > log.last + 1) violated('log without gaps', `${id} writes ${first.index} after ${log.last}`)
     if (first.index > log.last) return
-    if (!events.some((event) => event.kind === 'truncated')) violated('truncation is told', `${id} overwrites ${first.index}`)
+    if (!events.some((event) => event.kind === 'truncated'))
+      violated('truncation is told', `${id} overwrites ${first.index}`)
     if (first.index <= commit) violated('commit never falls', `${id} overwrites the committed entry ${first.index}`)
-    if (role === 'leader' && term === first.term) violated('a leader never overwrites its entries', `${id} at ${first.index}`)
+    if (role === 'leader' && term === first.term)
+      violated('a leader never overwrites its entries', `${id} at ${first.index}`)
   }
 
   /** A follower that hears its leader suspects it after an election timeout, however slow its disk once was. */
   #checkPatience({ electionTimeoutMs, leader }: Status, waitsMs: number): void {
-    if (leader !== null && waitsMs > electionTimeoutMs + 1) violated('a silent leader is suspected in time', `${this.node.id} waits for ${waitsMs} ms, its timeout is ${electionTimeoutMs} ms`)
+    if (leader !== null && waitsMs > electionTimeoutMs + 1)
+      violated(
+        'a silent leader is suspected in time',
+        `${this.node.id} waits for ${waitsMs} ms, its timeout is ${electionTimeoutMs} ms`,
+      )
   }
 
   #checkVote({ to, pre, term }: Extract<Message, { type: 'voteReply' }>, requests: readonly Request[]): void {
@@ -154,7 +180,13 @@ export class NodeInvariants {
   /** A node that hears a leader does not grant a PreVote (dissertation §9.6). */
   #checkPreVote(asked: readonly Request[]): void {
     // a node that was asked twice in one turn may have changed in between
-    if (asked.some(({ silentMs, isLeaderKnown, isLeader }) => !isLeader && (!isLeaderKnown || silentMs >= this.world.minElectionTimeoutMs))) return
+    if (
+      asked.some(
+        ({ silentMs, isLeaderKnown, isLeader }) =>
+          !isLeader && (!isLeaderKnown || silentMs >= this.world.minElectionTimeoutMs),
+      )
+    )
+      return
     const { vote, silentMs } = asked[0]!
     violated('no pre-vote against a leader that is heard', `${this.node.id} for ${vote.from} after ${silentMs} ms`)
   }
@@ -166,7 +198,10 @@ export class NodeInvariants {
   #checkLease(candidate: NodeId, silentMs: number): void {
     const { hasLeases, minElectionTimeoutMs } = this.world
     if (!hasLeases || silentMs >= minElectionTimeoutMs) return
-    violated('no vote while a lease relies on the voter', `${this.node.id} for ${candidate}, ${silentMs} ms after a leader's append`)
+    violated(
+      'no vote while a lease relies on the voter',
+      `${this.node.id} for ${candidate}, ${silentMs} ms after a leader's append`,
+    )
   }
 
   /**
@@ -175,6 +210,9 @@ export class NodeInvariants {
    */
   #checkUpToDate({ vote: { from, lastTerm, lastIndex }, last, lastTerm: own }: Request): void {
     if (lastTerm > own || (lastTerm === own && lastIndex >= last)) return
-    violated('votes only for logs up to date', `${this.node.id} (${last} of term ${own}) for ${from} (${lastIndex} of term ${lastTerm})`)
+    violated(
+      'votes only for logs up to date',
+      `${this.node.id} (${last} of term ${own}) for ${from} (${lastIndex} of term ${lastTerm})`,
+    )
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Several production nodes in one process and in virtual time: everything behind HTTP, on simulated disks and links. A test prepares
- * them, starts them, changes disks, links and lives, and waits for conditions:
+ * Several production nodes in one process and in virtual time: everything behind HTTP, on simulated disks and links. A
+ * test prepares them, starts them, changes disks, links and lives, and waits for conditions:
  *
  *     const nodes = new SimulatedNodes({ raft: { snapshot: { entries: 40 } } })
  *     nodes.start()
@@ -60,7 +60,9 @@ interface Life {
 const FIRST_PORT = 7_001
 const LIMIT_MS = 60_000
 const EVENTS_AT_ONCE_MAX = 100_000
-/** Resolves when all promises that can continue now have done so: Node.js runs this queue after that of the promises. */
+/**
+ * Resolves when all promises that can continue now have done so: Node.js runs this queue after that of the promises.
+ */
 const allPromises = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve))
 
 export class SimulatedNodes {
@@ -178,11 +180,15 @@ export class SimulatedNodes {
 
   /** The outcome is unknown if the node dies before it answers. */
   write(id: string, command: Command): Promise<WriteAnswer> {
-    return this.answer<WriteAnswer>(id, { kind: 'unknown', reason: `${id} has died` }, (settle) => this.parts(id).driver.write(encodeCommand(command), settle))
+    return this.answer<WriteAnswer>(id, { kind: 'unknown', reason: `${id} has died` }, (settle) =>
+      this.parts(id).driver.write(encodeCommand(command), settle),
+    )
   }
 
   read(id: string, key: string): Promise<ReadAnswer> {
-    return this.answer<ReadAnswer>(id, { kind: 'unavailable', reason: `${id} has died` }, (settle) => this.parts(id).driver.read(key, 'linearizable', settle))
+    return this.answer<ReadAnswer>(id, { kind: 'unavailable', reason: `${id} has died` }, (settle) =>
+      this.parts(id).driver.read(key, 'linearizable', settle),
+    )
   }
 
   /** Makes a snapshot, as an operator would. */
@@ -207,16 +213,26 @@ export class SimulatedNodes {
     const leader = await this.leader(limitMs)
     const { last } = this.status(leader)
     const running = [...this.lives.keys()]
-    await this.until('all nodes have applied the same log', () => running.every((id) => this.isServing(id) && this.status(id).applied >= last), limitMs)
+    await this.until(
+      'all nodes have applied the same log',
+      () => running.every((id) => this.isServing(id) && this.status(id).applied >= last),
+      limitMs,
+    )
   }
 
-  /** Lets time pass until the condition holds. Several calls may wait at once. @throws after `limitMs` of virtual time */
+  /**
+   * Lets time pass until the condition holds. Several calls may wait at once.
+   * @throws after `limitMs` of virtual time
+   */
   async until(what: string, holds: () => boolean, limitMs = LIMIT_MS): Promise<void> {
     const endMs = this.nowMs + limitMs
     this.waiting++
     try {
       while (!holds()) {
-        if (this.nowMs >= endMs) throw new Error(`not within ${limitMs} ms: ${what}\n${[...this.failures, ...this.notes.slice(-10)].join('\n')}`)
+        if (this.nowMs >= endMs)
+          throw new Error(
+            `not within ${limitMs} ms: ${what}\n${[...this.failures, ...this.notes.slice(-10)].join('\n')}`,
+          )
         await (this.step ??= this.takeStep(endMs))
       }
     } finally {
@@ -249,7 +265,8 @@ export class SimulatedNodes {
     const hasRun = this.queue.runNext(untilMs)
     this.eventsNow = this.nowMs === this.eventsAtMs ? this.eventsNow + 1 : 0
     this.eventsAtMs = this.nowMs
-    if (this.eventsNow > EVENTS_AT_ONCE_MAX) throw new Error(`time stands still at ${this.nowMs} ms: some node repeats itself without a pause`)
+    if (this.eventsNow > EVENTS_AT_ONCE_MAX)
+      throw new Error(`time stands still at ${this.nowMs} ms: some node repeats itself without a pause`)
     return hasRun
   }
 

@@ -1,4 +1,7 @@
-/** What the checks of a single node use of the simulation, and of the copy that `observed-core.ts` keeps of the node's core. */
+/**
+ * What the checks of a single node use of the simulation, and of the copy that `observed-core.ts` keeps of the node's
+ * core.
+ */
 import type { LogIndex, NodeId, Role, Term } from '../raft/types'
 import type { Coverage } from './coverage'
 import type { EventQueue } from './event-queue'
@@ -12,7 +15,10 @@ export interface Observation {
   readonly hash: HistoryHash
   readonly coverage: Coverage
   steps: number
-  /** The shortest possible election timeout. A node that heard a leader within this time must not help another candidate. */
+  /**
+   * The shortest possible election timeout. A node that heard a leader within this time must not help another
+   * candidate.
+   */
   readonly minElectionTimeoutMs: number
   /** Upper end of the range from which election timeouts are drawn; with adaptive timers, the lowest that it can be. */
   readonly maxElectionTimeoutMs: number

@@ -1,6 +1,6 @@
 /**
- * Observes the core of a running node: the calls between driver and core, which know nothing of it. It keeps a copy of the core's log and
- * status, and checks each step.
+ * Observes the core of a running node: the calls between driver and core, which know nothing of it. It keeps a copy of
+ * the core's log and status, and checks each step.
  */
 import type { NodeParts } from '../node/assemble'
 import type { CoreEvent, Durable, LogIndex, Membership, NodeId, Raft, Ready, Role, Term } from '../raft/types'
@@ -45,7 +45,12 @@ export class ObservedCore implements ObservedStatus {
     this.number = world.numberOf(id)
     this.commit = snapshot?.index ?? 0
     this.log.restart(this.commit, snapshot?.term ?? 0)
-    const isContinued = snapshot == null || entries.length === 0 || entries.some((entry) => entry.index > snapshot.index || (entry.index === snapshot.index && entry.term === snapshot.term))
+    const isContinued =
+      snapshot == null ||
+      entries.length === 0 ||
+      entries.some(
+        (entry) => entry.index > snapshot.index || (entry.index === snapshot.index && entry.term === snapshot.term),
+      )
     if (isContinued) for (const entry of entries) if (entry.index > this.commit) this.log.put(entry)
     this.rules = new NodeInvariants(this, world, nowMs, raft.status())
     world.invariants.checkRestart(id, hardState, this.log)
@@ -126,7 +131,8 @@ export class ObservedCore implements ObservedStatus {
         world.invariants.checkSnapshot(this.id, meta)
         const isNewer = restore.call(raft, meta, nowMs)
         if (!isNewer) return false
-        if (this.stored.snapshotIndex < meta.index) violated('snapshot is durable before it counts', `${this.id} restores ${meta.index}`)
+        if (this.stored.snapshotIndex < meta.index)
+          violated('snapshot is durable before it counts', `${this.id} restores ${meta.index}`)
         this.commit = meta.index
         if (this.log.term(meta.index) !== meta.term) this.log.restart(meta.index, meta.term)
         world.coverage.hit('snapshot installed')
@@ -220,7 +226,8 @@ export class ObservedCore implements ObservedStatus {
     if (commit === this.commit) return
     const { id, log, world } = this
     // an older entry on a majority may still be overwritten (Raft figure 8)
-    if (role === 'leader' && log.term(commit) !== term) violated('a leader counts only entries of its term', `${id} at ${commit}`)
+    if (role === 'leader' && log.term(commit) !== term)
+      violated('a leader counts only entries of its term', `${id} at ${commit}`)
     const quorums = before === membership ? [membership] : [before, membership]
     world.invariants.checkCommit(id, term, log, this.commit, commit, quorums)
     this.commit = commit

@@ -7,7 +7,12 @@ import type { Cluster, Member } from './cluster'
 const VOTERS_MIN = 3
 
 /** @param draws random numbers from 0 to 1 for the details */
-export function operate(cluster: Cluster, kind: 'transfer' | 'snapshot' | 'add' | 'remove', member: Member, draws: readonly number[]): void {
+export function operate(
+  cluster: Cluster,
+  kind: 'transfer' | 'snapshot' | 'add' | 'remove',
+  member: Member,
+  draws: readonly number[],
+): void {
   if (kind === 'snapshot') {
     // a disk that fails also ends the node, which reports it
     member.ask(({ snapshotter }) => void snapshotter.make().catch(() => undefined))
@@ -22,11 +27,16 @@ export function operate(cluster: Cluster, kind: 'transfer' | 'snapshot' | 'add' 
       return
     }
     const change = kind === 'add' ? addition(cluster, membership.voters, draws) : removal(membership, member)
-    if (change !== null && !driver.changeMembership(change, draws[2]! < 0.1).ok) cluster.coverage.hit('membership change refused')
+    if (change !== null && !driver.changeMembership(change, draws[2]! < 0.1).ok)
+      cluster.coverage.hit('membership change refused')
   })
 }
 
-function addition({ members }: Cluster, voters: readonly string[], [how = 0, which = 0]: readonly number[]): MembershipChange | null {
+function addition(
+  { members }: Cluster,
+  voters: readonly string[],
+  [how = 0, which = 0]: readonly number[],
+): MembershipChange | null {
   const spares = members.filter(({ id, isServing }) => isServing && !voters.includes(id))
   const candidates = how < 0.05 ? voters : spares.map(({ id }) => id) // a voter that is added as a learner loses its vote
   const add = candidates[Math.floor(which * candidates.length)]

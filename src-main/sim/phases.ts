@@ -13,7 +13,10 @@ import { BEAT_MS, OPERATIONS_MIN, type SimulationPlan, slowestMsOf, VIRTUAL_MS_M
 const EXTENSION_MAX_MS = 60_000
 /** The same until a crash loses unsynced data. It may need many tries if writes are few and slow. */
 const CRASH_MAX_MS = 600_000
-/** How long clients may then take for missing operations. With slow disks and distant nodes, each write takes many seconds. */
+/**
+ * How long clients may then take for missing operations. With slow disks and distant nodes, each write takes many
+ * seconds.
+ */
 const HEALED_MAX_MS = 1_800_000
 const POLL_MS = 100
 /** How long nodes have at the end to make snapshots that are due. */
@@ -65,7 +68,10 @@ export class Phases {
     await this.#waitUntil(() => this.#servesClients(), 'serves clients after the heal')
     await this.#extendWhile(() => history.length < OPERATIONS_MIN, HEALED_MAX_MS) // makes up for operations that the faults prevented
     this.#phase = 'drained'
-    await this.#waitUntil(() => this.#openOperations === 0 && this.#hasConverged(invariants.committed.length), 'answers every client after the heal')
+    await this.#waitUntil(
+      () => this.#openOperations === 0 && this.#hasConverged(invariants.committed.length),
+      'answers every client after the heal',
+    )
     await this.#runUntil(Math.max(VIRTUAL_MS_MIN, this.cluster.queue.nowMs + IDLE_MS))
     checkReplicas(this.cluster)
     checkMemory(this.cluster)
@@ -128,7 +134,11 @@ export class Phases {
     const { plan } = this
     const { queue } = this.cluster
     const timeoutMs = plan.raft.timers.kind === 'adaptive' ? plan.raft.timers.ceilingMs : plan.raft.electionTimeoutMs[1]
-    const deadlineMs = queue.nowMs + CONVERGE_TIMEOUTS * timeoutMs + CONVERGE_WRITES * slowestMsOf(plan) + 2 * Math.max(...plan.clients.map((client) => client.deadlineMs))
+    const deadlineMs =
+      queue.nowMs +
+      CONVERGE_TIMEOUTS * timeoutMs +
+      CONVERGE_WRITES * slowestMsOf(plan) +
+      2 * Math.max(...plan.clients.map((client) => client.deadlineMs))
     while (!isDone()) {
       if (queue.nowMs >= deadlineMs) throw new Violation('liveness', what, this.#describeNodes())
       await this.#runUntil(queue.nowMs + POLL_MS)

@@ -1,6 +1,6 @@
 /**
- * Draws the plan of a simulation from its seed, before anything runs: nodes and their settings, clocks, network, disks, clients and
- * the fault schedule.
+ * Draws the plan of a simulation from its seed, before anything runs: nodes and their settings, clocks, network, disks,
+ * clients and the fault schedule.
  */
 import type { RaftSettings } from '@shared/raft'
 import { drawIndex, seededRandom } from '@shared/stats/random'
@@ -46,7 +46,17 @@ export interface SimulationPlan {
   /** Voters, learners, and nodes that may be added. */
   nodes: number
   /** Settings of every node. */
-  raft: Pick<RaftSettings, 'heartbeatMs' | 'electionTimeoutMs' | 'preVote' | 'checkQuorum' | 'reads' | 'requestTimeoutMs' | 'timers' | 'snapshot'>
+  raft: Pick<
+    RaftSettings,
+    | 'heartbeatMs'
+    | 'electionTimeoutMs'
+    | 'preVote'
+    | 'checkQuorum'
+    | 'reads'
+    | 'requestTimeoutMs'
+    | 'timers'
+    | 'snapshot'
+  >
   /** Limits that a node process does not let users set. */
   limits: NonNullable<NodeConfig['test']> & { logBytes: number }
   /** By how much each node's clock is fast, in millionths. */
@@ -154,8 +164,14 @@ export function planOf(seed: number, { faults, nodes }: PlanOptions): Simulation
     operations: OPERATIONS_MIN + drawIndex(random, 20),
     faultsUntilMs: hasFaults ? FAULTS_UNTIL_MS : FAULTS_UNTIL_MS / 2,
   }
-  const limits = { ...plan.limits, logBytes: plan.raft.snapshot.entries === null ? LOG_SEGMENTS * plan.limits.segmentBytes : Infinity }
-  return { ...withSlowNodes({ ...plan, limits }), faultSchedule: hasFaults ? drawFaultSchedule(random, all, electionMinMs) : [] }
+  const limits = {
+    ...plan.limits,
+    logBytes: plan.raft.snapshot.entries === null ? LOG_SEGMENTS * plan.limits.segmentBytes : Infinity,
+  }
+  return {
+    ...withSlowNodes({ ...plan, limits }),
+    faultSchedule: hasFaults ? drawFaultSchedule(random, all, electionMinMs) : [],
+  }
 }
 
 function drawTimers(random: () => number, heartbeatMs: number, electionMinMs: number): RaftSettings['timers'] {
@@ -170,14 +186,26 @@ export function slowestMsOf({ slowDisksMs, distancesMs }: Pick<SimulationPlan, '
   return Math.max(0, ...slowDisksMs, ...distancesMs.map((ms) => 2 * ms))
 }
 
-/** Returns the plan with limits that slow disks and distant nodes can meet: several entries in each message, and clients that wait for it. */
+/**
+ * Returns the plan with limits that slow disks and distant nodes can meet: several entries in each message, and clients
+ * that wait for it.
+ */
 function withSlowNodes<T extends Omit<SimulationPlan, 'faultSchedule'>>(plan: T): T {
   const slowestMs = slowestMsOf(plan)
   if (slowestMs === 0) return plan
   const { core } = plan.limits
-  const clients = plan.clients.map((client) => ({ ...client, timeoutMs: client.timeoutMs + 4 * slowestMs, deadlineMs: client.deadlineMs + 12 * slowestMs }))
+  const clients = plan.clients.map((client) => ({
+    ...client,
+    timeoutMs: client.timeoutMs + 4 * slowestMs,
+    deadlineMs: client.deadlineMs + 12 * slowestMs,
+  }))
   const raft = { ...plan.raft, requestTimeoutMs: plan.raft.requestTimeoutMs + 8 * slowestMs }
-  return { ...plan, raft, limits: { ...plan.limits, core: { ...core, maxEntriesPerMessage: 16, maxInflight: 8 } }, clients }
+  return {
+    ...plan,
+    raft,
+    limits: { ...plan.limits, core: { ...core, maxEntriesPerMessage: 16, maxInflight: 8 } },
+    clients,
+  }
 }
 
 /** In one of ten simulations, about half of the disks are always slow, some of them slower than an election. */
@@ -186,7 +214,10 @@ function drawSlowDisks(random: () => number, nodes: number, electionMinMs: numbe
   return Array.from({ length: nodes }, () => (random() < share ? electionMinMs * (0.3 + 1.7 * random()) : 0))
 }
 
-/** In one of ten simulations, most nodes are far from each other. A vote may then take longer than an election timeout, if timeouts adapt. */
+/**
+ * In one of ten simulations, most nodes are far from each other. A vote may then take longer than an election timeout,
+ * if timeouts adapt.
+ */
 function drawDistances(random: () => number, nodes: number, maxMs: number): number[] {
   const share = random() < 0.1 ? 0.7 : 0
   return Array.from({ length: nodes }, () => (random() < share ? random() * maxMs : 0))

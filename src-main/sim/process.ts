@@ -2,7 +2,10 @@
 import type { Clock, Files, Host, Network, Timer, Timers } from '../node/host'
 import type { EventQueue } from './event-queue'
 
-/** In the order in which an event loop serves them after the process was frozen. The thread that writes a file was frozen, too. */
+/**
+ * In the order in which an event loop serves them after the process was frozen. The thread that writes a file was
+ * frozen, too.
+ */
 const SOURCES = ['socket', 'immediate', 'timer', 'file'] as const
 export type Source = (typeof SOURCES)[number]
 

@@ -1,4 +1,7 @@
-/** Invariants of a leader's messages to one follower: no entry is sent twice without need, and no damaged snapshot again and again. */
+/**
+ * Invariants of a leader's messages to one follower: no entry is sent twice without need, and no damaged snapshot again
+ * and again.
+ */
 import type { LogIndex, Message, NodeId, Term } from '../raft/types'
 import { violated } from './failure'
 
@@ -24,8 +27,8 @@ export class ReplicationInvariants {
   }
 
   /**
-   * Called when the leader sends a message. On a narrow link, earlier entries may still be in transit, and sending them again would delay the
-   * follower further. So the follower must have rejected something first.
+   * Called when the leader sends a message. On a narrow link, earlier entries may still be in transit, and sending them
+   * again would delay the follower further. So the follower must have rejected something first.
    */
   checkSend(message: Message): void {
     if (message.type !== 'append' || message.entries.length === 0) return
@@ -33,7 +36,11 @@ export class ReplicationInvariants {
     if (term !== this.#term) this.#followers.clear()
     this.#term = term
     const sent = this.#sentTo(to)
-    if (!sent.isProbed && prevIndex < sent.last) violated('no entry is sent twice', `${from} sends entry ${prevIndex + 1} to ${to} again, which has rejected nothing`)
+    if (!sent.isProbed && prevIndex < sent.last)
+      violated(
+        'no entry is sent twice',
+        `${from} sends entry ${prevIndex + 1} to ${to} again, which has rejected nothing`,
+      )
     sent.last = Math.max(sent.last, prevIndex + entries.length)
   }
 
@@ -45,11 +52,15 @@ export class ReplicationInvariants {
     sent.isProbed = !message.accepted
   }
 
-  /** Called when the leader begins to send its newest snapshot. It must replace a damaged one, or the follower never gets a whole one. */
+  /**
+   * Called when the leader begins to send its newest snapshot. It must replace a damaged one, or the follower never
+   * gets a whole one.
+   */
   checkSnapshot(to: NodeId, isDamaged: boolean): void {
     const sent = this.#sentTo(to)
     sent.damaged = isDamaged ? sent.damaged + 1 : 0
-    if (sent.damaged > DAMAGED_MAX) violated('a damaged snapshot is replaced', `${to} was sent one ${sent.damaged} times`)
+    if (sent.damaged > DAMAGED_MAX)
+      violated('a damaged snapshot is replaced', `${to} was sent one ${sent.damaged} times`)
   }
 
   #sentTo(id: NodeId): Sent {

@@ -37,9 +37,14 @@ export async function runSeeds(options: RunSeedsOptions): Promise<Tally> {
     next = range.to + 1
     return range
   }
-  const workers = Array.from({ length: threads }, () => new Worker(entry, { resourceLimits, workerData: { faults, nodes } satisfies PlanOptions }))
+  const workers = Array.from(
+    { length: threads },
+    () => new Worker(entry, { resourceLimits, workerData: { faults, nodes } satisfies PlanOptions }),
+  )
   try {
-    await Promise.all(workers.map((worker) => feed(worker, take, (tally) => (addTally(total, tally), onProgress?.(total)))))
+    await Promise.all(
+      workers.map((worker) => feed(worker, take, (tally) => (addTally(total, tally), onProgress?.(total)))),
+    )
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()))
   }
@@ -63,7 +68,10 @@ function feed(worker: Worker, take: () => SeedRange | null, done: (tally: Tally)
   })
 }
 
-/** Built files are in out/main, and shared chunks one folder below. The bundler must not treat this as an asset of its own. */
+/**
+ * Built files are in out/main, and shared chunks one folder below. The bundler must not treat this as an asset of its
+ * own.
+ */
 function builtEntry(): URL {
   const here = import.meta.url
   const file = here.includes('/chunks/') ? '../sim.js' : './sim.js'

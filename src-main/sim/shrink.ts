@@ -18,7 +18,11 @@ interface Shrunk {
 }
 
 /** @param run runs a plan; the same plan must always give the same result */
-export async function shrink(plan: SimulationPlan, failure: Failure, run: (plan: SimulationPlan) => Promise<SimulationResult>): Promise<Shrunk> {
+export async function shrink(
+  plan: SimulationPlan,
+  failure: Failure,
+  run: (plan: SimulationPlan) => Promise<SimulationResult>,
+): Promise<Shrunk> {
   const found: Shrunk = { plan, failure, runs: 0 }
   const fails = async (faultSchedule: readonly ScheduledFault[]): Promise<boolean> => {
     found.runs++
@@ -32,7 +36,11 @@ export async function shrink(plan: SimulationPlan, failure: Failure, run: (plan:
   // Faults after a safety failure can't have caused it.
   const before = plan.faultSchedule.filter(({ atMs }) => atMs <= failure.atMs)
   if (failure.kind === 'safety' && before.length < plan.faultSchedule.length) await fails(before)
-  for (let size = half(found.plan.faultSchedule.length); size >= 1 && found.runs < RUNS_MAX; size = size === 1 ? 0 : half(size)) {
+  for (
+    let size = half(found.plan.faultSchedule.length);
+    size >= 1 && found.runs < RUNS_MAX;
+    size = size === 1 ? 0 : half(size)
+  ) {
     let at = 0
     while (at < found.plan.faultSchedule.length && found.runs < RUNS_MAX) {
       const { faultSchedule } = found.plan

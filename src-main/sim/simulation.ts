@@ -1,4 +1,7 @@
-/** Runs one simulation: a cluster of production nodes in virtual time, from a plan to a result. The same plan always gives the same history. */
+/**
+ * Runs one simulation: a cluster of production nodes in virtual time, from a plan to a result. The same plan always
+ * gives the same history.
+ */
 import type { Failpoint } from '@shared/run/failpoint'
 import type { Operation } from '@shared/run/operation'
 import { seededRandom } from '@shared/stats/random'
@@ -74,14 +77,27 @@ class Simulation implements Observation, Cluster, Observer {
     const [min, max] = raft.electionTimeoutMs
     this.minElectionTimeoutMs = raft.timers.kind === 'adaptive' ? raft.timers.floorMs : min
     this.maxElectionTimeoutMs = raft.timers.kind === 'adaptive' ? 2 * raft.timers.floorMs : max
-    this.nodes = new SimulatedNodes({ ids, voters: ids.slice(0, plan.voters), learners, seed, raft, config: (id) => this.#configOf(id), observer: this })
+    this.nodes = new SimulatedNodes({
+      ids,
+      voters: ids.slice(0, plan.voters),
+      learners,
+      seed,
+      raft,
+      config: (id) => this.#configOf(id),
+      observer: this,
+    })
     this.members = ids.map((id, i) => new Member(id, i, this.nodes))
-    this.invariants = new Invariants((id) => this.nodes.stored(id), () => this.queue.nowMs)
+    this.invariants = new Invariants(
+      (id) => this.nodes.stored(id),
+      () => this.queue.nowMs,
+    )
     this.#coreEvents = new CoreEventCoverage(coverage, plan.voters)
     this.#links = new Links(this.nodes, plan.conditions, plan.distancesMs, seed)
     this.#faultInjector = new FaultInjector(this, this.#links, plan, stream('disk'))
     this.#phases = new Phases(plan, this, this.#faultInjector)
-    this.#clients = plan.clients.map((client, i) => new Client(`c${i + 1}`, client, this, this.#phases, stream(`c${i + 1}`)))
+    this.#clients = plan.clients.map(
+      (client, i) => new Client(`c${i + 1}`, client, this, this.#phases, stream(`c${i + 1}`)),
+    )
     if (plan.clockPpm.some((ppm) => ppm !== 0)) coverage.hit('clock drifted')
   }
 
@@ -101,7 +117,13 @@ class Simulation implements Observation, Cluster, Observer {
     const { queue, history, coverage } = this
     if (queue.nowMs >= VIRTUAL_MS_MIN) coverage.hit('60 s of virtual time')
     if (history.length >= OPERATIONS_MIN) coverage.hit('200 client operations')
-    const networkFaults = ['partition', 'one-way partition', 'link cut', 'path clogged', 'storm of loss and replays'] as const
+    const networkFaults = [
+      'partition',
+      'one-way partition',
+      'link cut',
+      'path clogged',
+      'storm of loss and replays',
+    ] as const
     if (networkFaults.reduce((sum, kind) => sum + coverage.count(kind), 0) >= 2) coverage.hit('two network faults')
     this.#coreEvents.finish((index, term) => this.invariants.committed[index - 1]?.entry.term === term)
     if (coverage.count('snapshot installed') + coverage.count('membership change finished') > 0) {
@@ -148,7 +170,16 @@ class Simulation implements Observation, Cluster, Observer {
     this.#faultInjector.onStarted(member, startState)
     const disk = this.nodes.disk(id)
     const isSnapshotDamaged = (): boolean => readSnapshot(disk, startState.store.manifest) === null
-    member.core = new ObservedCore(id, parts, startState.durable, this.nodes.stored(id), this, () => disk.busyMs, isSnapshotDamaged, nowMs - ROUNDING_MS)
+    member.core = new ObservedCore(
+      id,
+      parts,
+      startState.durable,
+      this.nodes.stored(id),
+      this,
+      () => disk.busyMs,
+      isSnapshotDamaged,
+      nowMs - ROUNDING_MS,
+    )
   }
 
   onEvent(id: NodeId, event: CoreEvent): void {
@@ -174,8 +205,11 @@ class Simulation implements Observation, Cluster, Observer {
   #configOf(id: NodeId): Partial<NodeConfig> {
     const { plan } = this
     const number = this.numberOf(id)
-    const peerPriorities = plan.priorities ? Object.fromEntries(plan.priorities.map((priority, i) => [idOf(i), priority])) : undefined
-    const clock: Record<string, Failpoint> = plan.clockPpm[number] === 0 ? {} : { clock: { kind: 'clock-drift', ppm: plan.clockPpm[number]! } }
+    const peerPriorities = plan.priorities
+      ? Object.fromEntries(plan.priorities.map((priority, i) => [idOf(i), priority]))
+      : undefined
+    const clock: Record<string, Failpoint> =
+      plan.clockPpm[number] === 0 ? {} : { clock: { kind: 'clock-drift', ppm: plan.clockPpm[number]! } }
     return {
       raft: { ...plan.raft, priority: plan.priorities?.[number], peerPriorities },
       test: plan.limits,
@@ -188,6 +222,7 @@ class Simulation implements Observation, Cluster, Observer {
   #judge(): void {
     const { verdict, key } = this.judge(this.history)
     if (verdict === 'unknown') this.coverage.hit('history undecided')
-    if (verdict === 'violated') throw new Violation('safety', 'linearizable', `no order explains what clients saw of key ${key}`)
+    if (verdict === 'violated')
+      throw new Violation('safety', 'linearizable', `no order explains what clients saw of key ${key}`)
   }
 }

@@ -1,4 +1,7 @@
-/** What a node has stored, read from the bytes that its disk has made durable. The invariants rely on it, and not on what the node believes. */
+/**
+ * What a node has stored, read from the bytes that its disk has made durable. The invariants rely on it, and not on
+ * what the node believes.
+ */
 import { decodeManifest } from '../node/snapshots/manifest'
 import { decodeFileHeader, FILE_HEADER_BYTES, parseRecord } from '../node/storage/record'
 import type { Entry, HardState, LogIndex, Term } from '../raft/types'
@@ -65,7 +68,11 @@ export class StoredLog extends LogCopy {
     if (salt === undefined) return
     let hardState: HardState | null = null
     const entries: Entry[] = []
-    for (let parsed = parseRecord(bytes, offset, salt); parsed !== null; parsed = parseRecord(bytes, parsed.endOffset, salt)) {
+    for (
+      let parsed = parseRecord(bytes, offset, salt);
+      parsed !== null;
+      parsed = parseRecord(bytes, parsed.endOffset, salt)
+    ) {
       if (parsed.record.type === 'hardState') ({ hardState } = parsed.record)
       else entries.push(parsed.record.entry)
       if (!parsed.isLast) continue

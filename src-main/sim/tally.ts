@@ -27,7 +27,13 @@ export function addResult(tally: Tally, { seed, failure, digest, covered, ...cou
   const hash = new HashSum()
   hash.add(seed, digest)
   const failed = failure === null ? [] : [{ seed, ...failure }]
-  addTally(tally, { ...counts, seeds: 1, failed, coverage: Object.fromEntries(covered.map((event) => [event, 1])), hash: hash.words })
+  addTally(tally, {
+    ...counts,
+    seeds: 1,
+    failed,
+    coverage: Object.fromEntries(covered.map((event) => [event, 1])),
+    hash: hash.words,
+  })
 }
 
 export function addTally(tally: Tally, other: Tally): void {
@@ -71,7 +77,13 @@ export function missedCoverageGoals({ seeds, coverage }: Pick<Tally, 'seeds' | '
   const missed: string[] = []
   for (const event of COVERAGE_EVENTS) {
     const covered = coverage[event] ?? 0
-    const least = IN_EVERY_SEED.includes(event) ? seeds : IN_HALF_OF_THE_SEEDS.includes(event) ? Math.ceil(seeds / 2) : NO_GOAL.includes(event) ? 0 : 1
+    const least = IN_EVERY_SEED.includes(event)
+      ? seeds
+      : IN_HALF_OF_THE_SEEDS.includes(event)
+        ? Math.ceil(seeds / 2)
+        : NO_GOAL.includes(event)
+          ? 0
+          : 1
     if (covered < least) missed.push(`${event}: met in ${covered} of ${seeds} seeds, at least ${least} were promised`)
   }
   return missed

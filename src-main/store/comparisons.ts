@@ -1,4 +1,7 @@
-/** Stores comparisons of configurations. Each trial is in the file when `addTrial` returns, so a comparison that was cut off can continue. */
+/**
+ * Stores comparisons of configurations. Each trial is in the file when `addTrial` returns, so a comparison that was cut
+ * off can continue.
+ */
 import type { Calm, Comparison, Trial } from '@shared/run/comparison'
 import type { RunEnd } from '@shared/run/report'
 import type Database from 'better-sqlite3'
@@ -27,26 +30,38 @@ interface Row extends Omit<StoredComparison, 'result'> {
   result: string | null
 }
 
-const COLUMNS = 'id, comparison, title, plan_text AS planText, seed, trials, started_wall_ms AS startedWallMs, seconds, end, result'
+const COLUMNS =
+  'id, comparison, title, plan_text AS planText, seed, trials, started_wall_ms AS startedWallMs, seconds, end, result'
 
 /** @param attempt explains errors of the database file */
 export function comparisonStore(database: Database.Database, attempt: <T>(doing: string, step: () => T) => T) {
   const find = database.prepare<[string], Row>(`SELECT ${COLUMNS} FROM comparison WHERE comparison = ?`)
   const all = database.prepare<[], Row>(`SELECT ${COLUMNS} FROM comparison ORDER BY started_wall_ms DESC, id DESC`)
-  const insert = database.prepare('INSERT INTO comparison (comparison, title, plan_text, seed, trials, started_wall_ms) VALUES (@comparison, @title, @planText, @seed, @trials, @startedWallMs)')
-  const insertTrial = database.prepare('INSERT INTO trial (comparison_id, configuration, block, leaderless_ms, first_commit_ms) VALUES (@id, @configuration, @block, @leaderlessMs, @firstCommitMs)')
-  const insertCalm = database.prepare('INSERT OR REPLACE INTO calm (comparison_id, configuration, elections, seconds) VALUES (@id, @configuration, @elections, @seconds)')
+  const insert = database.prepare(
+    'INSERT INTO comparison (comparison, title, plan_text, seed, trials, started_wall_ms) VALUES (@comparison, @title, @planText, @seed, @trials, @startedWallMs)',
+  )
+  const insertTrial = database.prepare(
+    'INSERT INTO trial (comparison_id, configuration, block, leaderless_ms, first_commit_ms) VALUES (@id, @configuration, @block, @leaderlessMs, @firstCommitMs)',
+  )
+  const insertCalm = database.prepare(
+    'INSERT OR REPLACE INTO calm (comparison_id, configuration, elections, seconds) VALUES (@id, @configuration, @elections, @seconds)',
+  )
   const setSeconds = database.prepare('UPDATE comparison SET seconds = ? WHERE id = ?')
   const trialsOf = database.prepare<[number], Omit<Trial, 'order'> & { disturbed: string | null }>(
     'SELECT configuration, block, leaderless_ms AS leaderlessMs, first_commit_ms AS firstCommitMs, disturbed FROM trial WHERE comparison_id = ? ORDER BY id',
   )
-  const calmOf = database.prepare<[number], Calm>('SELECT configuration, elections, seconds FROM calm WHERE comparison_id = ? ORDER BY configuration')
+  const calmOf = database.prepare<[number], Calm>(
+    'SELECT configuration, elections, seconds FROM calm WHERE comparison_id = ? ORDER BY configuration',
+  )
   const idOf = (comparison: string): number => {
     const row = find.get(comparison)
     if (!row) throw new Error(`there is no comparison ${comparison}`)
     return row.id
   }
-  const storedOf = ({ id: _, result, ...row }: Row): StoredComparison => ({ ...row, result: result === null ? null : (JSON.parse(result) as Comparison) })
+  const storedOf = ({ id: _, result, ...row }: Row): StoredComparison => ({
+    ...row,
+    result: result === null ? null : (JSON.parse(result) as Comparison),
+  })
 
   return {
     create: (header: ComparisonHeader): void => attempt('creating a comparison', () => void insert.run(header)),
@@ -58,20 +73,45 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
       }),
     /** Marks the trials of a block, which then has to be repeated. */
     markDisturbed: (comparison: string, block: number, why: string): void =>
-      attempt('marking a block', () => void database.prepare('UPDATE trial SET disturbed = ? WHERE comparison_id = ? AND block = ? AND disturbed IS NULL').run(why, idOf(comparison), block)),
-    addCalm: (comparison: string, calm: Calm): void => attempt('storing elections', () => void insertCalm.run({ id: idOf(comparison), ...calm })),
+      attempt(
+        'marking a block',
+        () =>
+          void database
+            .prepare('UPDATE trial SET disturbed = ? WHERE comparison_id = ? AND block = ? AND disturbed IS NULL')
+            .run(why, idOf(comparison), block),
+      ),
+    addCalm: (comparison: string, calm: Calm): void =>
+      attempt('storing elections', () => void insertCalm.run({ id: idOf(comparison), ...calm })),
     /** Opens a comparison again for more trials. */
-    reopen: (comparison: string, trials: number): void => attempt('continuing a comparison', () => void database.prepare('UPDATE comparison SET end = NULL, trials = ? WHERE id = ?').run(trials, idOf(comparison))),
+    reopen: (comparison: string, trials: number): void =>
+      attempt(
+        'continuing a comparison',
+        () =>
+          void database
+            .prepare('UPDATE comparison SET end = NULL, trials = ? WHERE id = ?')
+            .run(trials, idOf(comparison)),
+      ),
     close: (comparison: string, end: RunEnd, seconds: number, result: Comparison): void =>
-      attempt('closing a comparison', () => void database.prepare('UPDATE comparison SET end = ?, seconds = ?, result = ? WHERE id = ?').run(end, seconds, JSON.stringify(result), idOf(comparison))),
+      attempt(
+        'closing a comparison',
+        () =>
+          void database
+            .prepare('UPDATE comparison SET end = ?, seconds = ?, result = ? WHERE id = ?')
+            .run(end, seconds, JSON.stringify(result), idOf(comparison)),
+      ),
     /** Returns null if there is no such comparison. */
-    load: (comparison: string): (StoredComparison & { records: { trials: Trial[]; disturbed: number; calm: Calm[] } }) | null =>
+    load: (
+      comparison: string,
+    ): (StoredComparison & { records: { trials: Trial[]; disturbed: number; calm: Calm[] } }) | null =>
       attempt('reading a comparison', () => {
         const row = find.get(comparison)
         if (!row) return null
         const found = trialsOf.all(row.id).map((trial, i) => ({ ...trial, order: i + 1 }))
         const trials = found.filter(({ disturbed }) => disturbed === null).map(({ disturbed: _, ...trial }) => trial)
-        return { ...storedOf(row), records: { trials, disturbed: found.length - trials.length, calm: calmOf.all(row.id) } }
+        return {
+          ...storedOf(row),
+          records: { trials, disturbed: found.length - trials.length, calm: calmOf.all(row.id) },
+        }
       }),
     /** newest first */
     list: (): StoredComparison[] => attempt('listing comparisons', () => all.all().map(storedOf)),

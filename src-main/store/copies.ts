@@ -1,9 +1,19 @@
 /**
- * Copies of the database from before an update. With one, a person can return to the earlier version of Faultline, which refuses an
- * updated database.
+ * Copies of the database from before an update. With one, a person can return to the earlier version of Faultline,
+ * which refuses an updated database.
  */
 import { spawnSync } from 'node:child_process'
-import { closeSync, constants, fsyncSync, openSync, readdirSync, renameSync, rmSync, statfsSync, statSync } from 'node:fs'
+import {
+  closeSync,
+  constants,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statfsSync,
+  statSync,
+} from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
 import Database from 'better-sqlite3'
 
@@ -24,13 +34,19 @@ export interface Copy {
 export type Update = { copy: string } | { copy: null; why: string }
 
 /**
- * Copies the database before its schema changes. The copy appears under its name when it is complete and on disk. Other processes can write
- * meanwhile.
+ * Copies the database before its schema changes. The copy appears under its name when it is complete and on disk. Other
+ * processes can write meanwhile.
  *
  * @param version schema of the database. Another process may update it during the copy, which is then discarded.
- * @param onSlow called before a copy that may take long, with its size. File systems that share blocks between files copy at once.
+ * @param onSlow called before a copy that may take long, with its size. File systems that share blocks between files
+ *   copy at once.
  */
-export function copyBeforeUpdate(path: string, database: Database.Database, version: number, onSlow: (bytes: number) => void = () => undefined): Update {
+export function copyBeforeUpdate(
+  path: string,
+  database: Database.Database,
+  version: number,
+  onSlow: (bytes: number) => void = () => undefined,
+): Update {
   const copy = copyPath(path, version)
   const partial = `${copy}.partial-${process.pid}`
   try {
@@ -58,15 +74,17 @@ export function copyBeforeUpdate(path: string, database: Database.Database, vers
 }
 
 /**
- * Runs `copy` while the database file contains all changes and stays as it is. Other processes write to the WAL only: SQLite does not transfer
- * the WAL to the file while somebody reads from the file alone ("WAL-mode file format", WAL_READ_LOCK(0)).
+ * Runs `copy` while the database file contains all changes and stays as it is. Other processes write to the WAL only:
+ * SQLite does not transfer the WAL to the file while somebody reads from the file alone ("WAL-mode file format",
+ * WAL_READ_LOCK(0)).
  *
  * @returns what `copy` returns; false if another process reads an older state, which keeps the file incomplete
  */
 export function whileUnchanged(path: string, database: Database.Database, copy: () => boolean): boolean {
   const writer = new Database(path, { timeout: LOCK_MS_MAX })
   try {
-    const transferWal = () => (database.pragma('wal_checkpoint(PASSIVE)') as { busy: number; log: number; checkpointed: number }[])[0]!
+    const transferWal = () =>
+      (database.pragma('wal_checkpoint(PASSIVE)') as { busy: number; log: number; checkpointed: number }[])[0]!
     transferWal() // most of it, while others can still write
     writer.exec('BEGIN IMMEDIATE') // nobody else writes until the file is complete and being read
     const { busy, log, checkpointed } = transferWal()
@@ -82,7 +100,8 @@ export function whileUnchanged(path: string, database: Database.Database, copy: 
 }
 
 /**
- * Copies a file in another process. If this process opened and closed the database file itself, the system would release SQLite's locks on it.
+ * Copies a file in another process. If this process opened and closed the database file itself, the system would
+ * release SQLite's locks on it.
  *
  * @param mode see `copyFileSync`
  */
@@ -92,7 +111,8 @@ function copyFile(from: string, to: string, mode: number): boolean {
 }
 
 /** Returns where the copy of a database with this schema is. */
-export const copyPath = (path: string, version: number): string => join(dirname(path), `${prefixOf(path)}${version}${extname(path)}`)
+export const copyPath = (path: string, version: number): string =>
+  join(dirname(path), `${prefixOf(path)}${version}${extname(path)}`)
 
 /** Returns the copies beside a database. */
 export function copiesOf(path: string): Copy[] {
@@ -107,13 +127,18 @@ export function deleteOldCopies(path: string, database: Database.Database, now: 
   const names = namesOf(path)
   if (names.length === 0) return
   const today = dayOf(now)
-  if (!database.prepare('SELECT 1 FROM day_used WHERE day = ?').get(today)) database.prepare('INSERT OR IGNORE INTO day_used (day) VALUES (?)').run(today)
+  if (!database.prepare('SELECT 1 FROM day_used WHERE day = ?').get(today))
+    database.prepare('INSERT OR IGNORE INTO day_used (day) VALUES (?)').run(today)
   for (const name of names) {
     const file = join(dirname(path), name)
     const madeAt = statSync(file, { throwIfNoEntry: false })?.mtime
     if (madeAt === undefined) continue // another process was faster
-    const daysUsed = database.prepare<[string], number>('SELECT count(*) FROM day_used WHERE day > ?').pluck().get(dayOf(madeAt))!
-    const isOver = extname(name) === extname(path) ? daysUsed >= COPY_DAYS : now.getTime() - madeAt.getTime() > PARTIAL_MS_MAX
+    const daysUsed = database
+      .prepare<[string], number>('SELECT count(*) FROM day_used WHERE day > ?')
+      .pluck()
+      .get(dayOf(madeAt))!
+    const isOver =
+      extname(name) === extname(path) ? daysUsed >= COPY_DAYS : now.getTime() - madeAt.getTime() > PARTIAL_MS_MAX
     if (isOver) rmSync(file, { force: true })
   }
 }
@@ -123,7 +148,9 @@ const namesOf = (path: string): string[] => readdirSync(dirname(path)).filter((n
 const dayOf = (date: Date): string => date.toISOString().slice(0, 10)
 
 function contentBytes(database: Database.Database): number {
-  const [pages, free, size] = ['page_count', 'freelist_count', 'page_size'].map((name) => database.pragma(name, { simple: true }) as number)
+  const [pages, free, size] = ['page_count', 'freelist_count', 'page_size'].map(
+    (name) => database.pragma(name, { simple: true }) as number,
+  )
   return (pages! - free!) * size!
 }
 

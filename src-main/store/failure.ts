@@ -3,7 +3,8 @@ import { statfsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import Database from 'better-sqlite3'
 
-export type StoreFailureCode = 'database-newer' | 'database-corrupt' | 'database-unusable' | 'database-busy' | 'database-full'
+export type StoreFailureCode =
+  'database-newer' | 'database-corrupt' | 'database-unusable' | 'database-busy' | 'database-full'
 
 export class StoreFailure extends Error {
   constructor(
@@ -16,7 +17,10 @@ export class StoreFailure extends Error {
   }
 }
 
-/** Runs a step on the database. Turns SQLite's errors about the file into a `StoreFailure`; other errors are bugs and pass through. */
+/**
+ * Runs a step on the database. Turns SQLite's errors about the file into a `StoreFailure`; other errors are bugs and
+ * pass through.
+ */
 export function explained<T>(path: string, doing: string, step: () => T): T {
   try {
     return step()
@@ -70,7 +74,8 @@ function isDiskFull(path: string): boolean {
   }
 }
 
-const full = (path: string, doing: string): StoreFailure => new StoreFailure('database-full', `${path}: ${doing}: the disk is full`, 'Free some space, then try again.')
+const full = (path: string, doing: string): StoreFailure =>
+  new StoreFailure('database-full', `${path}: ${doing}: the disk is full`, 'Free some space, then try again.')
 
 function unusable(path: string, doing: string, message: string): StoreFailure {
   return new StoreFailure(

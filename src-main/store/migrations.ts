@@ -1,8 +1,9 @@
 /**
- * All migrations of the database in order. `user_version` counts the applied ones. To change the schema, add one at the end.
+ * All migrations of the database in order. `user_version` counts the applied ones. To change the schema, add one at the
+ * end.
  *
- * Times of records are integer nanoseconds: since load start for operations, since the run's origin for everything else. Fields that are counted
- * or sorted have a column; the rest is JSON.
+ * Times of records are integer nanoseconds: since load start for operations, since the run's origin for everything
+ * else. Fields that are counted or sorted have a column; the rest is JSON.
  */
 
 /** A table of records at a time, with one column besides the JSON. */
@@ -114,8 +115,8 @@ CREATE INDEX trace_run ON trace (run_id);
 `,
   // Results of the probes: every second, each node is probed directly and over its client path.
   timedTable('probe_reading', 'node'),
-  // What the list of runs shows besides the columns of `run`. It has a table of its own, because SQLite reads through a row's large
-  // `model` to reach a column behind it.
+  // What the list of runs shows besides the columns of `run`. It has a table of its own, because SQLite reads through a
+  // row's large `model` to reach a column behind it.
   `
 CREATE TABLE run_entry (
   run_id INTEGER PRIMARY KEY REFERENCES run (id) ON DELETE CASCADE,
@@ -133,7 +134,8 @@ CREATE TABLE run_entry (
   faults TEXT
 ) STRICT;
 `,
-  // Comparisons of configurations and their trials. A comparison without `end` was cut off and can continue: its complete trials count.
+  // Comparisons of configurations and their trials. A comparison without `end` was cut off and can continue: its
+  // complete trials count.
   // A disturbed trial stays, but was repeated.
   `
 CREATE TABLE comparison (
@@ -168,8 +170,9 @@ CREATE TABLE calm (
 `,
   // Key figures of drills, as JSON.
   'ALTER TABLE run_entry ADD COLUMN drill TEXT',
-  // What happens to a run after its result was reported. `judged_again` has what later rules make of its records; the result is null if
-  // nothing differs. `records_deleted_ms` is set when only the result was kept. `day_used` counts the days since a copy of the database.
+  // What happens to a run after its result was reported. `judged_again` has what later rules make of its records; the
+  // result is null if nothing differs. `records_deleted_ms` is set when only the result was kept. `day_used` counts the
+  // days since a copy of the database.
   `
 CREATE TABLE judged_again (
   run_id INTEGER PRIMARY KEY REFERENCES run (id) ON DELETE CASCADE,
@@ -180,8 +183,8 @@ CREATE TABLE judged_again (
 ALTER TABLE run_entry ADD COLUMN records_deleted_ms INTEGER;
 CREATE TABLE day_used (day TEXT PRIMARY KEY) STRICT;
 `,
-  // Repeats: the same plan run several times with one seed after another. Their runs are ordinary runs. A repeat without `end` is in progress
-  // or was cut off; it can continue.
+  // Repeats: the same plan run several times with one seed after another. Their runs are ordinary runs. A repeat
+  // without `end` is in progress or was cut off; it can continue.
   `
 CREATE TABLE repeat (
   id INTEGER PRIMARY KEY,

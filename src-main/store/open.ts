@@ -19,7 +19,10 @@ export interface OpenOptions {
 }
 
 /** @throws StoreFailure when the file can't be used; the file is then unchanged */
-export function openDatabase(path: string, { onSlowCopy, onUpdate, now = new Date() }: OpenOptions = {}): Database.Database {
+export function openDatabase(
+  path: string,
+  { onSlowCopy, onUpdate, now = new Date() }: OpenOptions = {},
+): Database.Database {
   return explained(path, 'opening', () => {
     makeFolder(path)
     const database = new Database(path, { timeout: BUSY_TIMEOUT_MS })
@@ -28,11 +31,13 @@ export function openDatabase(path: string, { onSlowCopy, onUpdate, now = new Dat
       refuseNewer(path, versionOf(database))
       if (versionOf(database) === 0) database.pragma('auto_vacuum = INCREMENTAL') // only possible before the first table exists
       enterWal(database)
-      // With NORMAL, a killed process loses nothing. A power cut may lose the last transactions, but it also ends the run.
+      // With NORMAL, a killed process loses nothing. A power cut may lose the last transactions, but it also ends the
+      // run.
       // Fewer fsyncs here also disturb the nodes less, whose fsyncs are measured.
       database.pragma('synchronous = NORMAL')
       const version = versionOf(database)
-      const update = version > 0 && version < migrations.length ? copyBeforeUpdate(path, database, version, onSlowCopy) : null
+      const update =
+        version > 0 && version < migrations.length ? copyBeforeUpdate(path, database, version, onSlowCopy) : null
       migrate(path, database)
       if (update) onUpdate?.(update)
       deleteOldCopies(path, database, now)
@@ -45,8 +50,8 @@ export function openDatabase(path: string, { onSlowCopy, onUpdate, now = new Dat
 }
 
 /**
- * Switches to WAL mode and retries while the database is busy. SQLite ignores the busy timeout for this switch, because two
- * processes could block each other. This happens when two engines create the database at the same time.
+ * Switches to WAL mode and retries while the database is busy. SQLite ignores the busy timeout for this switch, because
+ * two processes could block each other. This happens when two engines create the database at the same time.
  */
 function enterWal(database: Database.Database): void {
   const deadlineMs = performance.now() + BUSY_TIMEOUT_MS
@@ -71,7 +76,10 @@ function makeFolder(path: string): void {
   }
 }
 
-/** Runs all missing migrations in one transaction. It checks the version again under the write lock, in case another engine was faster. */
+/**
+ * Runs all missing migrations in one transaction. It checks the version again under the write lock, in case another
+ * engine was faster.
+ */
 function migrate(path: string, database: Database.Database): void {
   if (versionOf(database) === migrations.length) return
   database

@@ -1,11 +1,17 @@
 /** Converts client operations to rows and back. */
 import type { DegradedRead, OperationRecord } from '@shared/run/operation'
 
-/** Bits of the column `applies`. A set bit means that the field exists, so that null ("key absent") differs from a missing field. */
+/**
+ * Bits of the column `applies`. A set bit means that the field exists, so that null ("key absent") differs from a
+ * missing field.
+ */
 const APPLIES = { expect: 1, result: 2, prior: 4 } as const
 
 /** The fields that are columns as they are. */
-type Plain = Pick<OperationRecord, 'client' | 'key' | 'op' | 'outcome' | 'intended_ns' | 'start_ns' | 'end_ns' | 'settled_ns' | 'node' | 'attempts'>
+type Plain = Pick<
+  OperationRecord,
+  'client' | 'key' | 'op' | 'outcome' | 'intended_ns' | 'start_ns' | 'end_ns' | 'settled_ns' | 'node' | 'attempts'
+>
 
 export interface OperationRow extends Plain, Record<'value' | 'expect' | 'result' | 'prior' | 'error', string | null> {
   applies: number
@@ -19,11 +25,22 @@ export interface OperationRow extends Plain, Record<'value' | 'expect' | 'result
 
 const COLUMNS = [
   ...['client', 'key', 'op', 'outcome', 'intended_ns', 'start_ns', 'end_ns', 'settled_ns', 'value', 'applies'],
-  ...['expect', 'result', 'prior', 'swapped', 'log_index', 'censored', 'checked', 'node', 'attempts', 'error', 'degraded'],
+  ...[
+    'expect',
+    'result',
+    'prior',
+    'swapped',
+    'log_index',
+    'censored',
+    'checked',
+    'node',
+    'attempts',
+    'error',
+    'degraded',
+  ],
 ]
 
-export const INSERT_OPERATION =
-  `INSERT INTO operation (run_id, ${COLUMNS.join(', ')}) VALUES (@run_id, ${COLUMNS.map((name) => `@${name}`).join(', ')})`
+export const INSERT_OPERATION = `INSERT INTO operation (run_id, ${COLUMNS.join(', ')}) VALUES (@run_id, ${COLUMNS.map((name) => `@${name}`).join(', ')})`
 
 /** @see operationsByKey */
 export const SELECT_OPERATIONS_BY_ID = `SELECT ${COLUMNS.map((name) => `operation.${name}`).join(', ')} FROM json_each(?) AS wanted CROSS JOIN operation ON operation.id = wanted.value`
@@ -32,12 +49,26 @@ export const SELECT_OPERATIONS_BY_ID = `SELECT ${COLUMNS.map((name) => `operatio
 export const SELECT_OPERATIONS = `SELECT ${COLUMNS.join(', ')} FROM operation WHERE run_id = ? ORDER BY start_ns, id`
 
 export function rowOf(operation: OperationRecord): OperationRow {
-  const { value = null, expect, result, prior, error = null, swapped, index = null, censored, checked, degraded } = operation
+  const {
+    value = null,
+    expect,
+    result,
+    prior,
+    error = null,
+    swapped,
+    index = null,
+    censored,
+    checked,
+    degraded,
+  } = operation
   return {
     ...operation,
     settled_ns: Math.round(operation.settled_ns),
     value,
-    applies: (expect === undefined ? 0 : APPLIES.expect) | (result === undefined ? 0 : APPLIES.result) | (prior === undefined ? 0 : APPLIES.prior),
+    applies:
+      (expect === undefined ? 0 : APPLIES.expect) |
+      (result === undefined ? 0 : APPLIES.result) |
+      (prior === undefined ? 0 : APPLIES.prior),
     expect: expect ?? null,
     result: result ?? null,
     prior: prior ?? null,
@@ -53,8 +84,8 @@ export function rowOf(operation: OperationRecord): OperationRow {
 export const operationOf = (row: OperationRow): OperationRecord => operationWith(row, (text) => text)
 
 /**
- * Returns a reader that keeps each text only once. Clients, keys and nodes repeat in every row, and a value also occurs in the answers
- * of later operations.
+ * Returns a reader that keeps each text only once. Clients, keys and nodes repeat in every row, and a value also occurs
+ * in the answers of later operations.
  */
 export function operationReader(): (row: OperationRow) => OperationRecord {
   const texts = new Map<string, string>()

@@ -6,7 +6,13 @@ import { groupedByKey, type OperationRecord, type OperationsByKey } from '@share
 import type { JudgedAgain, ReportModel } from '@shared/run/report'
 import type { TraceRecord } from '@shared/run/trace'
 import { jsonOf } from '@shared/text'
-import { operationOf, operationReader, type OperationRow, SELECT_OPERATIONS, SELECT_OPERATIONS_BY_ID } from './operations'
+import {
+  operationOf,
+  operationReader,
+  type OperationRow,
+  SELECT_OPERATIONS,
+  SELECT_OPERATIONS_BY_ID,
+} from './operations'
 import { type LongRecords, type RunRecords, type RunTraces, timedTables } from './records'
 import { closingOf, headerOf, type HeaderRow, SELECT_CLOSING, SELECT_HEADERS } from './runs'
 
@@ -17,17 +23,29 @@ export function recordReader(database: Database.Database) {
   const headerRow = select<HeaderRow>(`${SELECT_HEADERS} WHERE id = ?`)
   const closingRow = select<Parameters<typeof closingOf>[0]>(SELECT_CLOSING)
   const model = select<{ model: string | null }>('SELECT model FROM run WHERE id = ?')
-  const judgedAgain = select<{ rules: string; result: string | null }>('SELECT rules, result FROM judged_again WHERE run_id = ?')
+  const judgedAgain = select<{ rules: string; result: string | null }>(
+    'SELECT rules, result FROM judged_again WHERE run_id = ?',
+  )
   const deletedMs = select<{ ms: number | null }>('SELECT records_deleted_ms AS ms FROM run_entry WHERE run_id = ?')
   const anyEvent = select<unknown>('SELECT 1 FROM event WHERE run_id = ? LIMIT 1')
-  const acks = select<QuorumAck>('SELECT node, term, sent_ns AS sentNs, at_ns AS atNs FROM quorum_ack WHERE run_id = ? ORDER BY at_ns, id')
+  const acks = select<QuorumAck>(
+    'SELECT node, term, sent_ns AS sentNs, at_ns AS atNs FROM quorum_ack WHERE run_id = ? ORDER BY at_ns, id',
+  )
   /** The bodies need no validation: only this store writes to the database, from the same types. */
   const timed = <T>(kind: keyof typeof timedTables): ((id: number) => T[]) => {
     const { table, column } = timedTables[kind]
-    const rows = select<{ body: string }>(`SELECT at_ns AS atNs, ${column}, body FROM ${table} WHERE run_id = ? ORDER BY at_ns, id`)
-    return (id) => Array.from(rows.iterate(id), ({ body, ...columns }) => ({ ...columns, ...(JSON.parse(body) as object) }) as T)
+    const rows = select<{ body: string }>(
+      `SELECT at_ns AS atNs, ${column}, body FROM ${table} WHERE run_id = ? ORDER BY at_ns, id`,
+    )
+    return (id) =>
+      Array.from(rows.iterate(id), ({ body, ...columns }) => ({ ...columns, ...(JSON.parse(body) as object) }) as T)
   }
-  const [events, nodeSamples, labSamples, probes] = [timed<RunEvent>('events'), timed<NodeSample>('nodeSamples'), timed<LabSample>('labSamples'), timed<ProbeReading>('probes')]
+  const [events, nodeSamples, labSamples, probes] = [
+    timed<RunEvent>('events'),
+    timed<NodeSample>('nodeSamples'),
+    timed<LabSample>('labSamples'),
+    timed<ProbeReading>('probes'),
+  ]
   const intervals = select<IntervalRow>(
     `SELECT second, intended, ok, fail, unknown, response_histogram AS response, send_lag_histogram AS sendLag
      FROM load_interval WHERE run_id = ? ORDER BY second, id`,
@@ -52,10 +70,13 @@ export function recordReader(database: Database.Database) {
   })
 
   /**
-   * Reads all tables in one transaction, so that the records of a running run are consistent. Reads operations row by row, because a
-   * list of all rows would take as much memory again.
+   * Reads all tables in one transaction, so that the records of a running run are consistent. Reads operations row by
+   * row, because a list of all rows would take as much memory again.
    */
-  const records = database.transaction((id: number): RunRecords => ({ ...allButOperations(id), operations: Array.from(operations.iterate(id), operationReader()) }))
+  const records = database.transaction((id: number): RunRecords => ({
+    ...allButOperations(id),
+    operations: Array.from(operations.iterate(id), operationReader()),
+  }))
 
   return {
     header,
@@ -107,8 +128,8 @@ interface KeyRows {
 }
 
 /**
- * Reads the operations of a run key by key, in portions, because a long run has more than fit into memory. Keys come in the order of their
- * first operations. Only the ids of all operations stay in memory.
+ * Reads the operations of a run key by key, in portions, because a long run has more than fit into memory. Keys come in
+ * the order of their first operations. Only the ids of all operations stay in memory.
  */
 function operationsByKey(database: Database.Database, run: number): OperationsByKey<OperationRecord> {
   const keys = new Map<string, KeyRows>()

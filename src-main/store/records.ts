@@ -11,7 +11,10 @@ export interface RunHeader {
   /** SHA-256 of planText, hex */
   planSha256: string
   seed: number
-  /** Wall clock at the origin, in ms since the epoch. It is the only link between the run's monotonic times and the wall clock. */
+  /**
+   * Wall clock at the origin, in ms since the epoch. It is the only link between the run's monotonic times and the wall
+   * clock.
+   */
   startedWallMs: number
   host: Host
   version: string

@@ -1,9 +1,14 @@
-/** Stores repeats: which runs belong together, and what they have in common. The runs themselves are stored like all others. */
+/**
+ * Stores repeats: which runs belong together, and what they have in common. The runs themselves are stored like all
+ * others.
+ */
 import type { Attempt, RepeatRecord } from '@shared/run/repeat'
 import type { RunEnd, RunLabels, Verdict } from '@shared/run/report'
 import type Database from 'better-sqlite3'
 
-export type RepeatHeader = Omit<RepeatRecord, 'started' | 'end' | 'note' | 'tags' | 'attempts'> & { startedWallMs: number }
+export type RepeatHeader = Omit<RepeatRecord, 'started' | 'end' | 'note' | 'tags' | 'attempts'> & {
+  startedWallMs: number
+}
 
 interface Row extends Pick<RepeatRecord, 'repeat' | 'title' | 'planText' | 'end' | 'note'> {
   id: number
@@ -21,8 +26,10 @@ interface AttemptRow extends Omit<Attempt, 'end' | 'valid'> {
   valid: number | null
 }
 
-const REPEATS = 'SELECT id, repeat, title, plan_text AS planText, conditions, seeds, started_wall_ms AS startedWallMs, end, note, tags FROM repeat'
-const ATTEMPTS = 'SELECT repeat_id AS repeatId, run, seed, end, stopped_by AS stoppedBy, verdict, valid FROM repeat_run JOIN run ON run.id = run_id'
+const REPEATS =
+  'SELECT id, repeat, title, plan_text AS planText, conditions, seeds, started_wall_ms AS startedWallMs, end, note, tags FROM repeat'
+const ATTEMPTS =
+  'SELECT repeat_id AS repeatId, run, seed, end, stopped_by AS stoppedBy, verdict, valid FROM repeat_run JOIN run ON run.id = run_id'
 
 /** @param attempt explains errors of the database file */
 export function repeatStore(database: Database.Database, attempt: <T>(doing: string, step: () => T) => T) {
@@ -30,32 +37,60 @@ export function repeatStore(database: Database.Database, attempt: <T>(doing: str
   const all = database.prepare<[], Row>(`${REPEATS} ORDER BY started_wall_ms DESC, id DESC`)
   const attemptsOf = database.prepare<[number], AttemptRow>(`${ATTEMPTS} WHERE repeat_id = ? ORDER BY run.id`)
   const allAttempts = database.prepare<[], AttemptRow>(`${ATTEMPTS} ORDER BY run.id`)
-  const change = (doing: string, sql: string) => (values: Record<string, string | number | null>): void => attempt(doing, () => void database.prepare(sql).run(values))
+  const change =
+    (doing: string, sql: string) =>
+    (values: Record<string, string | number | null>): void =>
+      attempt(doing, () => void database.prepare(sql).run(values))
   const deleteAll = database.transaction((repeat: string) => {
-    database.prepare('DELETE FROM run WHERE id IN (SELECT run_id FROM repeat_run JOIN repeat ON repeat.id = repeat_id WHERE repeat = ?)').run(repeat)
+    database
+      .prepare(
+        'DELETE FROM run WHERE id IN (SELECT run_id FROM repeat_run JOIN repeat ON repeat.id = repeat_id WHERE repeat = ?)',
+      )
+      .run(repeat)
     database.prepare('DELETE FROM repeat WHERE repeat = ?').run(repeat)
   })
 
   return {
     create: ({ conditions, seeds, startedWallMs, ...header }: RepeatHeader): void =>
-      change('creating a repeat', 'INSERT INTO repeat (repeat, title, plan_text, conditions, seeds, started_wall_ms) VALUES (@repeat, @title, @planText, @conditions, @seeds, @startedWallMs)')({
+      change(
+        'creating a repeat',
+        'INSERT INTO repeat (repeat, title, plan_text, conditions, seeds, started_wall_ms) VALUES (@repeat, @title, @planText, @conditions, @seeds, @startedWallMs)',
+      )({
         ...header,
         conditions: JSON.stringify(conditions),
         seeds: JSON.stringify(seeds),
         startedWallMs: Math.round(startedWallMs),
       }),
     /** Adds a run that was just created. */
-    addRun: (repeat: string, run: string): void => change('storing a run', 'INSERT INTO repeat_run (repeat_id, run_id) SELECT repeat.id, run.id FROM repeat, run WHERE repeat = @repeat AND run = @run')({ repeat, run }),
+    addRun: (repeat: string, run: string): void =>
+      change(
+        'storing a run',
+        'INSERT INTO repeat_run (repeat_id, run_id) SELECT repeat.id, run.id FROM repeat, run WHERE repeat = @repeat AND run = @run',
+      )({ repeat, run }),
     /** @param end null = it continues */
-    setEnd: (repeat: string, end: RunEnd | null): void => change('closing a repeat', 'UPDATE repeat SET end = @end WHERE repeat = @repeat')({ repeat, end }),
+    setEnd: (repeat: string, end: RunEnd | null): void =>
+      change('closing a repeat', 'UPDATE repeat SET end = @end WHERE repeat = @repeat')({ repeat, end }),
     /** Plans other runs than when it was created. */
-    setSeeds: (repeat: string, seeds: readonly number[]): void => change('extending a repeat', 'UPDATE repeat SET seeds = @seeds WHERE repeat = @repeat')({ repeat, seeds: JSON.stringify(seeds) }),
-    saveLabels: (repeat: string, { note, tags }: RunLabels): void => change('saving a note', 'UPDATE repeat SET note = @note, tags = @tags WHERE repeat = @repeat')({ repeat, note, tags: JSON.stringify(tags) }),
+    setSeeds: (repeat: string, seeds: readonly number[]): void =>
+      change(
+        'extending a repeat',
+        'UPDATE repeat SET seeds = @seeds WHERE repeat = @repeat',
+      )({ repeat, seeds: JSON.stringify(seeds) }),
+    saveLabels: (repeat: string, { note, tags }: RunLabels): void =>
+      change(
+        'saving a note',
+        'UPDATE repeat SET note = @note, tags = @tags WHERE repeat = @repeat',
+      )({ repeat, note, tags: JSON.stringify(tags) }),
     /** newest first */
     list: (): RepeatRecord[] =>
       attempt('listing repeats', () => {
         const attempts = allAttempts.all()
-        return all.all().map((row) => recordOf(row, attempts.filter(({ repeatId }) => repeatId === row.id)))
+        return all.all().map((row) =>
+          recordOf(
+            row,
+            attempts.filter(({ repeatId }) => repeatId === row.id),
+          ),
+        )
       }),
     /** Returns null if there is no such repeat. */
     load: (repeat: string): RepeatRecord | null =>
@@ -68,7 +103,10 @@ export function repeatStore(database: Database.Database, attempt: <T>(doing: str
   }
 }
 
-function recordOf({ id: _, conditions, seeds, startedWallMs, tags, ...row }: Row, attempts: readonly AttemptRow[]): RepeatRecord {
+function recordOf(
+  { id: _, conditions, seeds, startedWallMs, tags, ...row }: Row,
+  attempts: readonly AttemptRow[],
+): RepeatRecord {
   return {
     ...row,
     started: new Date(startedWallMs).toISOString(),
@@ -76,6 +114,10 @@ function recordOf({ id: _, conditions, seeds, startedWallMs, tags, ...row }: Row
     seeds: JSON.parse(seeds) as number[],
     tags: JSON.parse(tags) as string[],
     // A run without an end is in progress, or its engine was killed. The second kind gets a verdict later.
-    attempts: attempts.map(({ repeatId: _id, end, valid, ...one }) => ({ ...one, end: end ?? (one.verdict === null ? 'RUNNING' : 'ERRORED'), valid: valid === null ? null : valid === 1 })),
+    attempts: attempts.map(({ repeatId: _id, end, valid, ...one }) => ({
+      ...one,
+      end: end ?? (one.verdict === null ? 'RUNNING' : 'ERRORED'),
+      valid: valid === null ? null : valid === 1,
+    })),
   }
 }

@@ -8,7 +8,10 @@ import type { RunHeader } from './records'
 export type IsLive = (owner: Pick<RunHeader, 'run' | 'lab'>) => boolean
 
 /** Lists and figures are stored as JSON. Columns with other names than in the summary are not part of it. */
-interface ListRow extends Pick<RunSummary, 'run' | 'title' | 'stopped_by' | 'verdict' | 'sha256' | 'seed' | 'note' | 'duration_ms'>, Pick<RunFigures, 'availability' | 'p99_ms' | 'recovery_ms'> {
+interface ListRow
+  extends
+    Pick<RunSummary, 'run' | 'title' | 'stopped_by' | 'verdict' | 'sha256' | 'seed' | 'note' | 'duration_ms'>,
+    Pick<RunFigures, 'availability' | 'p99_ms' | 'recovery_ms'> {
   lab: string
   started_wall_ms: number
   end: RunEnd | null
@@ -30,10 +33,31 @@ FROM run LEFT JOIN run_entry ON run_id = run.id ORDER BY started_wall_ms DESC, r
 
 /** Returns all runs, newest first. */
 export function listRuns(database: Database.Database, isLive: IsLive): RunSummary[] {
-  return database.prepare<[], ListRow>(LIST).all().map((row) => summaryOf(row, row.end === null && isLive({ run: row.run, lab: row.lab })))
+  return database
+    .prepare<[], ListRow>(LIST)
+    .all()
+    .map((row) => summaryOf(row, row.end === null && isLive({ run: row.run, lab: row.lab })))
 }
 
-function summaryOf({ lab: _, started_wall_ms, end, valid, tags, reasons, availability, p99_ms, recovery, recovery_ms, faults, drill, records_deleted_ms, ...same }: ListRow, isLive: boolean): RunSummary {
+function summaryOf(
+  {
+    lab: _,
+    started_wall_ms,
+    end,
+    valid,
+    tags,
+    reasons,
+    availability,
+    p99_ms,
+    recovery,
+    recovery_ms,
+    faults,
+    drill,
+    records_deleted_ms,
+    ...same
+  }: ListRow,
+  isLive: boolean,
+): RunSummary {
   return {
     ...same,
     started: new Date(started_wall_ms).toISOString(),
@@ -41,7 +65,17 @@ function summaryOf({ lab: _, started_wall_ms, end, valid, tags, reasons, availab
     valid: valid === null ? null : valid === 1,
     invalid: JSON.parse(reasons) as string[],
     tags: JSON.parse(tags) as string[],
-    figures: recovery === null ? null : { availability, p99_ms, recovery, recovery_ms, faults: JSON.parse(faults) as string[], drill: JSON.parse(drill) as RunFigures['drill'] },
+    figures:
+      recovery === null
+        ? null
+        : {
+            availability,
+            p99_ms,
+            recovery,
+            recovery_ms,
+            faults: JSON.parse(faults) as string[],
+            drill: JSON.parse(drill) as RunFigures['drill'],
+          },
     ...(records_deleted_ms !== null && { records_deleted: new Date(records_deleted_ms).toISOString() }),
   }
 }
@@ -52,29 +86,57 @@ ON CONFLICT (run_id) DO UPDATE SET reasons = @reasons, availability = @availabil
 
 /** @param model null = the stored result is damaged */
 export function saveFigures(database: Database.Database, id: number, model: ReportModel | null): void {
-  const none: RunFigures = { availability: null, p99_ms: null, recovery: 'not measured', recovery_ms: null, faults: [], drill: null }
+  const none: RunFigures = {
+    availability: null,
+    p99_ms: null,
+    recovery: 'not measured',
+    recovery_ms: null,
+    faults: [],
+    drill: null,
+  }
   const { faults, drill, ...figures } = model === null ? none : figuresOf(model)
-  database.prepare(SAVE_FIGURES).run({ id, ...figures, faults: JSON.stringify(faults), drill: JSON.stringify(drill), reasons: JSON.stringify(model?.report.invalid ?? []) })
+  database.prepare(SAVE_FIGURES).run({
+    id,
+    ...figures,
+    faults: JSON.stringify(faults),
+    drill: JSON.stringify(drill),
+    reasons: JSON.stringify(model?.report.invalid ?? []),
+  })
 }
 
 /** Returns the judged runs whose key figures are missing because an earlier version judged them, newest first. */
 export function runsWithoutFigures(database: Database.Database): string[] {
-  const sql = 'SELECT run FROM run LEFT JOIN run_entry ON run_id = run.id WHERE verdict IS NOT NULL AND recovery IS NULL ORDER BY started_wall_ms DESC'
+  const sql =
+    'SELECT run FROM run LEFT JOIN run_entry ON run_id = run.id WHERE verdict IS NOT NULL AND recovery IS NULL ORDER BY started_wall_ms DESC'
   return database.prepare<[], string>(sql).pluck().all()
 }
 
 export function saveLabels(database: Database.Database, id: number, { note, tags }: RunLabels): void {
-  const sql = 'INSERT INTO run_entry (run_id, note, tags) VALUES (@id, @note, @tags) ON CONFLICT (run_id) DO UPDATE SET note = @note, tags = @tags'
+  const sql =
+    'INSERT INTO run_entry (run_id, note, tags) VALUES (@id, @note, @tags) ON CONFLICT (run_id) DO UPDATE SET note = @note, tags = @tags'
   database.prepare(sql).run({ id, note, tags: JSON.stringify(tags) })
 }
 
-const RECORDS = ['event', 'quorum_ack', 'node_sample', 'lab_sample', 'probe_reading', 'load_interval', 'operation', 'trace']
+const RECORDS = [
+  'event',
+  'quorum_ack',
+  'node_sample',
+  'lab_sample',
+  'probe_reading',
+  'load_interval',
+  'operation',
+  'trace',
+]
 
 /** Deletes everything that was recorded, and keeps the plan and the result. */
 export function deleteRecords(database: Database.Database, id: number, nowMs: number): void {
   const all = database.transaction(() => {
     for (const table of RECORDS) database.prepare(`DELETE FROM ${table} WHERE run_id = ?`).run(id)
-    database.prepare('INSERT INTO run_entry (run_id, records_deleted_ms) VALUES (@id, @nowMs) ON CONFLICT (run_id) DO UPDATE SET records_deleted_ms = @nowMs').run({ id, nowMs })
+    database
+      .prepare(
+        'INSERT INTO run_entry (run_id, records_deleted_ms) VALUES (@id, @nowMs) ON CONFLICT (run_id) DO UPDATE SET records_deleted_ms = @nowMs',
+      )
+      .run({ id, nowMs })
   })
   all.immediate()
 }
@@ -82,8 +144,8 @@ export function deleteRecords(database: Database.Database, id: number, nowMs: nu
 const INCREMENTAL = 2
 
 /**
- * Returns the space of deleted records to the file system. A database of an earlier version can't do this in steps: it is rewritten once,
- * which can take minutes.
+ * Returns the space of deleted records to the file system. A database of an earlier version can't do this in steps: it
+ * is rewritten once, which can take minutes.
  */
 export function freeSpace(database: Database.Database): void {
   const isIncremental = database.pragma('auto_vacuum', { simple: true }) === INCREMENTAL

@@ -12,14 +12,31 @@ import { openDatabase, type OpenOptions } from './open'
 import { recordReader } from './reading'
 import { repeatStore } from './repeats'
 import type { Appended, RunClosing, RunHeader } from './records'
-import { deleteRecords, freeSpace, type IsLive, listRuns, runsWithoutFigures, saveFigures, saveLabels } from './run-list'
-import { closingRowOf, headerOf, headerRowOf, type HeaderRow, INSERT_HEADER, SELECT_HEADERS, UPDATE_CLOSING } from './runs'
+import {
+  deleteRecords,
+  freeSpace,
+  type IsLive,
+  listRuns,
+  runsWithoutFigures,
+  saveFigures,
+  saveLabels,
+} from './run-list'
+import {
+  closingRowOf,
+  headerOf,
+  headerRowOf,
+  type HeaderRow,
+  INSERT_HEADER,
+  SELECT_HEADERS,
+  UPDATE_CLOSING,
+} from './runs'
 import { recordWriter } from './writing'
 
 export type Store = ReturnType<typeof openStore>
 
 /**
- * All calls are synchronous. Every method throws `StoreFailure` when the file can't be used, and an ordinary error when the run doesn't exist.
+ * All calls are synchronous. Every method throws `StoreFailure` when the file can't be used, and an ordinary error when
+ * the run doesn't exist.
  */
 export function openStore(path: string, options: OpenOptions = {}) {
   const database = openDatabase(path, options)
@@ -37,18 +54,37 @@ export function openStore(path: string, options: OpenOptions = {}) {
   return {
     comparisons: comparisonStore(database, attempt),
     repeats: repeatStore(database, attempt),
-    createRun: (header: RunHeader): void => attempt('creating a run', () => void database.prepare(INSERT_HEADER).run(headerRowOf(header))),
+    createRun: (header: RunHeader): void =>
+      attempt('creating a run', () => void database.prepare(INSERT_HEADER).run(headerRowOf(header))),
     /** Stores a batch in one transaction. */
-    append: <K extends keyof Appended>(run: string, kind: K, records: Readonly<Appended[K]>): void => attempt('storing records', () => write[kind](idOf(run), records)),
+    append: <K extends keyof Appended>(run: string, kind: K, records: Readonly<Appended[K]>): void =>
+      attempt('storing records', () => write[kind](idOf(run), records)),
     /** Replaces the plan by the one that the run has followed, with faults that were injected by hand. */
     revisePlan: (run: string, text: string, sha256: string): void =>
-      attempt('saving a plan', () => void database.prepare('UPDATE run SET plan_text = ?, plan_sha256 = ? WHERE id = ?').run(text, sha256, idOf(run))),
-    closeRun: (run: string, closing: RunClosing): void => attempt('closing a run', () => void database.prepare(UPDATE_CLOSING).run({ id: idOf(run), ...closingRowOf(closing) })),
+      attempt(
+        'saving a plan',
+        () =>
+          void database
+            .prepare('UPDATE run SET plan_text = ?, plan_sha256 = ? WHERE id = ?')
+            .run(text, sha256, idOf(run)),
+      ),
+    closeRun: (run: string, closing: RunClosing): void =>
+      attempt(
+        'closing a run',
+        () => void database.prepare(UPDATE_CLOSING).run({ id: idOf(run), ...closingRowOf(closing) }),
+      ),
     /** Saves the judge's result, which is then the reported one. */
-    saveModel: (run: string, model: ReportModel): void => attempt('saving a result', () => intoOneFile(database, () => saveModel(database, idOf(run), model))),
+    saveModel: (run: string, model: ReportModel): void =>
+      attempt('saving a result', () => intoOneFile(database, () => saveModel(database, idOf(run), model))),
     /** Keeps what later rules make of the same records beside the reported result. @param result null = the same */
     saveJudgedAgain: (run: string, rules: string, result: JudgedAgain | null): void =>
-      attempt('saving a result', () => void database.prepare('INSERT OR REPLACE INTO judged_again (run_id, rules, result) VALUES (?, ?, ?)').run(idOf(run), rules, result && JSON.stringify(result))),
+      attempt(
+        'saving a result',
+        () =>
+          void database
+            .prepare('INSERT OR REPLACE INTO judged_again (run_id, rules, result) VALUES (?, ?, ?)')
+            .run(idOf(run), rules, result && JSON.stringify(result)),
+      ),
     loadJudgedAgain: (run: string) => attempt('reading a result', () => read.judgedAgain(idOf(run))),
     hasRun: (run: string): boolean => attempt('finding a run', () => findId(database, run) !== null),
     loadHeader: (run: string) => attempt('reading a run', () => read.header(idOf(run))),
@@ -56,7 +92,10 @@ export function openStore(path: string, options: OpenOptions = {}) {
     recordsDeleted: (run: string) => attempt('reading a run', () => read.recordsDeleted(idOf(run))),
     hasRecords: (run: string) => attempt('reading a run', () => read.hasRecords(idOf(run))),
     loadRecords: (run: string) => attempt('reading a run', () => read.records(idOf(run))),
-    /** Returns the records of a run that has ended. Its operations stay in the store, which has to stay open while they are read. */
+    /**
+     * Returns the records of a run that has ended. Its operations stay in the store, which has to stay open while they
+     * are read.
+     */
     openRecords: (run: string) => attempt('reading a run', () => read.longRecords(idOf(run))),
     loadTraces: (run: string) => attempt('reading traces', () => read.traces(idOf(run))),
     loadModel: (run: string) => attempt('reading a result', () => read.model(idOf(run))),
@@ -64,10 +103,13 @@ export function openStore(path: string, options: OpenOptions = {}) {
     listRuns: (isLive: IsLive): RunSummary[] => attempt('listing runs', () => listRuns(database, isLive)),
     /** Returns the runs that an earlier version judged without storing their key figures, newest first. */
     runsWithoutFigures: (): string[] => attempt('listing runs', () => runsWithoutFigures(database)),
-    addFigures: (run: string): void => attempt('saving key figures', () => saveFigures(database, idOf(run), read.model(idOf(run)))),
-    saveLabels: (run: string, labels: RunLabels): void => attempt('saving a note', () => saveLabels(database, idOf(run), labels)),
+    addFigures: (run: string): void =>
+      attempt('saving key figures', () => saveFigures(database, idOf(run), read.model(idOf(run)))),
+    saveLabels: (run: string, labels: RunLabels): void =>
+      attempt('saving a note', () => saveLabels(database, idOf(run), labels)),
     /** Deletes the records of a run and keeps its result. */
-    deleteRecords: (run: string, nowMs: number): void => attempt('deleting records', () => deleteRecords(database, idOf(run), nowMs)),
+    deleteRecords: (run: string, nowMs: number): void =>
+      attempt('deleting records', () => deleteRecords(database, idOf(run), nowMs)),
     /** Deletes a run with all its records. `freeSpace` then makes the file smaller. */
     deleteRun: (run: string): void => {
       attempt('deleting a run', () => database.prepare('DELETE FROM run WHERE id = ?').run(idOf(run)))
@@ -75,9 +117,16 @@ export function openStore(path: string, options: OpenOptions = {}) {
     },
     freeSpace: (): void => attempt('freeing space', () => freeSpace(database)),
     /** Returns the runs that were never closed, oldest first. */
-    unclosedRuns: (): RunHeader[] => attempt('listing runs', () => database.prepare<[], HeaderRow>(`${SELECT_HEADERS} WHERE end IS NULL ORDER BY started_wall_ms, id`).all().map(headerOf)),
+    unclosedRuns: (): RunHeader[] =>
+      attempt('listing runs', () =>
+        database
+          .prepare<[], HeaderRow>(`${SELECT_HEADERS} WHERE end IS NULL ORDER BY started_wall_ms, id`)
+          .all()
+          .map(headerOf),
+      ),
     /** Writes `history.jsonl` in order of start_ns, without loading it into memory. */
-    writeHistory: (run: string, target: string): void => attempt('reading a history', () => writeHistoryFile(database, idOf(run), target)),
+    writeHistory: (run: string, target: string): void =>
+      attempt('reading a history', () => writeHistoryFile(database, idOf(run), target)),
     close: () => database.close(),
   }
 }
@@ -85,8 +134,8 @@ export function openStore(path: string, options: OpenOptions = {}) {
 /**
  * Writes, and moves all changes from the WAL into the database file, so that a copy of that file alone is complete.
  *
- * SQLite does this after a commit if the WAL holds at least `wal_autocheckpoint` pages. If another connection prevents it,
- * the commit still succeeds.
+ * SQLite does this after a commit if the WAL holds at least `wal_autocheckpoint` pages. If another connection prevents
+ * it, the commit still succeeds.
  */
 function intoOneFile(database: Database.Database, write: () => void): void {
   const defaultPages = database.pragma('wal_autocheckpoint', { simple: true }) as number

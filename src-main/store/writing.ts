@@ -1,4 +1,7 @@
-/** Appends records, one transaction per batch. Fields that are sorted or counted have a column; the JSON body holds the rest. */
+/**
+ * Appends records, one transaction per batch. Fields that are sorted or counted have a column; the JSON body holds the
+ * rest.
+ */
 import type { LoadInterval, QuorumAck } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
 import type { TraceRecord } from '@shared/run/trace'
@@ -6,7 +9,9 @@ import type Database from 'better-sqlite3'
 import { INSERT_OPERATION, rowOf } from './operations'
 import { type Appended, timedTables } from './records'
 
-export function recordWriter(database: Database.Database): { [K in keyof Appended]: (id: number, records: Readonly<Appended[K]>) => void } {
+export function recordWriter(database: Database.Database): {
+  [K in keyof Appended]: (id: number, records: Readonly<Appended[K]>) => void
+} {
   /** IMMEDIATE takes the write lock at the start of the transaction. SQLite applies the busy timeout only there. */
   const batch = <T>(sql: string, valuesOf: (id: number, record: T) => unknown) => {
     const insert = database.prepare(sql)
@@ -19,24 +24,41 @@ export function recordWriter(database: Database.Database): { [K in keyof Appende
   }
   const timed = (kind: keyof typeof timedTables) => {
     const { table, column } = timedTables[kind]
-    return batch(`INSERT INTO ${table} (run_id, at_ns, ${column}, body) VALUES (?, ?, ?, ?)`, (id, record: { atNs: number }) => {
-      const { atNs, [column]: value, ...body } = record as typeof record & Record<string, unknown>
-      return [id, Math.round(atNs), value, JSON.stringify(body)]
-    })
+    return batch(
+      `INSERT INTO ${table} (run_id, at_ns, ${column}, body) VALUES (?, ?, ?, ?)`,
+      (id, record: { atNs: number }) => {
+        const { atNs, [column]: value, ...body } = record as typeof record & Record<string, unknown>
+        return [id, Math.round(atNs), value, JSON.stringify(body)]
+      },
+    )
   }
 
   return {
     events: timed('events'),
-    acks: batch('INSERT INTO quorum_ack (run_id, node, term, sent_ns, at_ns) VALUES (?, ?, ?, ?, ?)', (id, { node, term, sentNs, atNs }: QuorumAck) => [id, node, term, Math.round(sentNs), Math.round(atNs)]),
+    acks: batch(
+      'INSERT INTO quorum_ack (run_id, node, term, sent_ns, at_ns) VALUES (?, ?, ?, ?, ?)',
+      (id, { node, term, sentNs, atNs }: QuorumAck) => [id, node, term, Math.round(sentNs), Math.round(atNs)],
+    ),
     nodeSamples: timed('nodeSamples'),
     labSamples: timed('labSamples'),
     probes: timed('probes'),
     intervals: batch(
       'INSERT INTO load_interval (run_id, second, intended, ok, fail, unknown, response_histogram, send_lag_histogram) VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
-      (id, { second, intended, ok, fail, unknown, ...histograms }: LoadInterval) =>
-        [id, second, intended, ok, fail, unknown, Buffer.from(histograms.responseHistogram, 'base64'), Buffer.from(histograms.sendLagHistogram, 'base64')],
+      (id, { second, intended, ok, fail, unknown, ...histograms }: LoadInterval) => [
+        id,
+        second,
+        intended,
+        ok,
+        fail,
+        unknown,
+        Buffer.from(histograms.responseHistogram, 'base64'),
+        Buffer.from(histograms.sendLagHistogram, 'base64'),
+      ],
     ),
     operations: batch(INSERT_OPERATION, (id, record: OperationRecord) => ({ run_id: id, ...rowOf(record) })),
-    traces: batch('INSERT INTO trace (run_id, body) VALUES (?, ?)', (id, record: TraceRecord) => [id, JSON.stringify(record)]),
+    traces: batch('INSERT INTO trace (run_id, body) VALUES (?, ?)', (id, record: TraceRecord) => [
+      id,
+      JSON.stringify(record),
+    ]),
   }
 }

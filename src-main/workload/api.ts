@@ -1,4 +1,7 @@
-/** The interface between the client and the system under test: how an operation becomes a request, and what an answer means. */
+/**
+ * The interface between the client and the system under test: how an operation becomes a request, and what an answer
+ * means.
+ */
 import type { Attempt, Exchange } from './attempt'
 import type { ClientRequest, Verdict } from './outcome'
 
@@ -18,15 +21,22 @@ export interface ServiceApi {
   hasSessions: boolean
 }
 
-/** Errors of requests that waited too long for a free connection, or for a client program. They say nothing about the node. */
+/**
+ * Errors of requests that waited too long for a free connection, or for a client program. They say nothing about the
+ * node.
+ */
 export const HELD_BACK = { pool: 'no connection in the pool', program: 'all copies are busy' } as const
 
 /** Whether a described system's node failed to answer, so that the client should ask another one. */
-export const hasNodeFailed = (last: Attempt): boolean => last.kind === 'lost' && last.error !== HELD_BACK.pool && last.error !== HELD_BACK.program
+export const hasNodeFailed = (last: Attempt): boolean =>
+  last.kind === 'lost' && last.error !== HELD_BACK.pool && last.error !== HELD_BACK.program
 
 /** The outcome of a request that was sent and not answered: a write may have taken effect. */
 export const unansweredOutcome = (op: ClientRequest['op']): Verdict['outcome'] => (op === 'get' ? 'fail' : 'unknown')
 
-export function lostVerdict(op: ClientRequest['op'], { isSent, isTimedOut, error }: Extract<Attempt, { kind: 'lost' }>): Verdict {
+export function lostVerdict(
+  op: ClientRequest['op'],
+  { isSent, isTimedOut, error }: Extract<Attempt, { kind: 'lost' }>,
+): Verdict {
   return { outcome: isSent ? unansweredOutcome(op) : 'fail', isTimedOut, error }
 }

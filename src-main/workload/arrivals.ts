@@ -1,6 +1,7 @@
 /**
- * Decides when requests should start. Arrivals are drawn at a rate of one and then placed on the time axis by the current rate. A change of
- * the rate therefore affects only later arrivals, and the same seed with the same changes gives the same arrivals.
+ * Decides when requests should start. Arrivals are drawn at a rate of one and then placed on the time axis by the
+ * current rate. A change of the rate therefore affects only later arrivals, and the same seed with the same changes
+ * gives the same arrivals.
  */
 import { seededRandom } from '@shared/stats/random'
 
@@ -39,24 +40,33 @@ export class Arrivals {
     if (settings.arrivals === 'poisson') this.advance()
   }
 
-  /** @returns the next arrival, integer ns since the start of the load, never before the previous one; null if there are no more */
+  /**
+   * @returns the next arrival, integer ns since the start of the load, never before the previous one; null if there are
+   *   no more
+   */
   next(): number | null {
     const { startNs } = this.curve
     const offset = requestsIn(this.curve, this.sinceNs - startNs)
-    const atNs = Math.max(this.sinceNs, Math.round(startNs + timeFor(this.curve, Math.max(0, offset + this.nextRequests - this.requestsBySince))))
+    const atNs = Math.max(
+      this.sinceNs,
+      Math.round(startNs + timeFor(this.curve, Math.max(0, offset + this.nextRequests - this.requestsBySince))),
+    )
     return atNs < this.settings.durationMs * 1e6 ? atNs : null
   }
 
   advance(): void {
-    // Exponential gaps, drawn by inversion, give a Poisson process. Constant gaps are whole numbers, which do not drift.
+    // Exponential gaps, drawn by inversion, give a Poisson process. Constant gaps are whole numbers, which do not
+    // drift.
     this.nextRequests += this.settings.arrivals === 'constant' ? 1 : -Math.log(1 - this.random())
   }
 
   /** @param nowNs time of the change; all requests due by then must have been taken */
   changeRate(curve: RateCurve, nowNs: number): void {
     const nextNs = this.next()
-    if (nextNs !== null && nextNs < nowNs) throw new Error(`the rate changes at ${nowNs} ns, and a request due at ${nextNs} ns was not taken`)
-    this.requestsBySince += requestsIn(this.curve, nowNs - this.curve.startNs) - requestsIn(this.curve, this.sinceNs - this.curve.startNs)
+    if (nextNs !== null && nextNs < nowNs)
+      throw new Error(`the rate changes at ${nowNs} ns, and a request due at ${nextNs} ns was not taken`)
+    this.requestsBySince +=
+      requestsIn(this.curve, nowNs - this.curve.startNs) - requestsIn(this.curve, this.sinceNs - this.curve.startNs)
     this.sinceNs = nowNs
     this.curve = curve
   }

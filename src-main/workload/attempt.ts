@@ -1,8 +1,9 @@
 /**
  * One HTTP exchange with one node, and its exact result. Nothing is sent twice here.
  *
- * Whether a lost request counts as "fail" or "unknown" depends on whether any byte may have left. On a new connection none has before
- * `connect`. A pooled connection is written to at once, so a byte has left even if the connection turns out to be dead.
+ * Whether a lost request counts as "fail" or "unknown" depends on whether any byte may have left. On a new connection
+ * none has before `connect`. A pooled connection is written to at once, so a byte has left even if the connection turns
+ * out to be dead.
  */
 import { request, type Agent, type OutgoingHttpHeaders } from 'node:http'
 import type { ProgramAnswer, ProgramRequest } from '@shared/system/program'
@@ -49,9 +50,14 @@ export type Attempt = {
   startNs: number
   /** the answer was complete, the connection was lost, or a time limit expired */
   endNs: number
-} & ({ kind: 'answer'; status: number; body: string; ofProgram?: ProgramAnswer } | { kind: 'lost'; isSent: boolean; isTimedOut: boolean; error: string })
+} & (
+  | { kind: 'answer'; status: number; body: string; ofProgram?: ProgramAnswer }
+  | { kind: 'lost'; isSent: boolean; isTimedOut: boolean; error: string }
+)
 
-type Ending = Pick<Extract<Attempt, { kind: 'answer' }>, 'kind' | 'status' | 'body' | 'ofProgram'> | { kind: 'lost'; isTimedOut: boolean; error: string }
+type Ending =
+  | Pick<Extract<Attempt, { kind: 'answer' }>, 'kind' | 'status' | 'body' | 'ofProgram'>
+  | { kind: 'lost'; isTimedOut: boolean; error: string }
 
 /** The course of one exchange: its moments and time limits. It ends once. */
 export class Course {
@@ -87,13 +93,18 @@ export class Course {
     const { begunNs, sentNs } = this
     const startNs = sentNs ?? begunNs
     const moments = { begunNs, startNs, endNs: Math.max(startNs, endNs) } // a stalled computer can send after the time limit
-    this.onEnd(ending.kind === 'answer' ? { ...moments, ...ending } : { ...moments, ...ending, isSent: sentNs !== null })
+    this.onEnd(
+      ending.kind === 'answer' ? { ...moments, ...ending } : { ...moments, ...ending, isSent: sentNs !== null },
+    )
   }
 
   /** A timer fires up to a millisecond early or late, so the exact limit is recorded. */
   private loseBy(limitNs: number, error: string): number {
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.end({ kind: 'lost', isTimedOut: true, error }, limitNs), Math.max(0, Math.ceil((limitNs - this.now()) / 1e6)))
+    this.timer = setTimeout(
+      () => this.end({ kind: 'lost', isTimedOut: true, error }, limitNs),
+      Math.max(0, Math.ceil((limitNs - this.now()) / 1e6)),
+    )
     return limitNs
   }
 }

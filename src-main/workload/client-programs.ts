@@ -1,8 +1,9 @@
 /**
- * Runs the copies of a client program, and passes requests to them (`src-shared/system/program.ts`). It is the counterpart of `attempt.ts`
- * for systems whose protocol the load generator doesn't speak.
+ * Runs the copies of a client program, and passes requests to them (`src-shared/system/program.ts`). It is the
+ * counterpart of `attempt.ts` for systems whose protocol the load generator doesn't speak.
  *
- * A copy that ends, breaks the protocol or stops answering can't be measured any more, so it is reported and not replaced.
+ * A copy that ends, breaks the protocol or stops answering can't be measured any more, so it is reported and not
+ * replaced.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import type { StartableProgram } from '@shared/system/client'
@@ -46,7 +47,15 @@ export class ClientPrograms {
     const begunNs = now()
     const limitNs = Math.min(limits.connectByNs, limits.deadlineNs)
     if (!this.places.tryAcquire() && !(await this.places.acquire(Math.max(0, (limitNs - begunNs) / 1e6)))) {
-      return { kind: 'lost', isSent: false, isTimedOut: true, error: HELD_BACK.program, begunNs, startNs: begunNs, endNs: Math.max(begunNs, limitNs) }
+      return {
+        kind: 'lost',
+        isSent: false,
+        isTimedOut: true,
+        error: HELD_BACK.program,
+        begunNs,
+        startNs: begunNs,
+        endNs: Math.max(begunNs, limitNs),
+      }
     }
     const copy = this.copies.reduce((least, one) => (one.load < least.load ? one : least))
     return new Promise((resolve) => {
@@ -86,10 +95,14 @@ class Copy {
     const { [WORKLOAD_CONFIG_ENV]: _config, ELECTRON_RUN_AS_NODE: _run, ...inherited } = process.env
     this.child = spawn(program, args, { cwd: dir, detached: true, env: { ...inherited, ...env } })
     this.child.on('error', (error) => this.broken(`can't start: ${error.message}`))
-    this.child.on('exit', (code, signal) => setTimeout(() => this.broken(`ended (${signal ?? `exit code ${code}`})`), LAST_OUTPUT_MS))
+    this.child.on('exit', (code, signal) =>
+      setTimeout(() => this.broken(`ended (${signal ?? `exit code ${code}`})`), LAST_OUTPUT_MS),
+    )
     this.child.stdin!.on('error', () => undefined) // its end is reported
     this.child.stdout!.setEncoding('utf8').on('data', (part: string) => this.read(part))
-    this.child.stderr!.setEncoding('utf8').on('data', (part: string) => (this.output = (this.output + part).slice(-OUTPUT_CHARS)))
+    this.child
+      .stderr!.setEncoding('utf8')
+      .on('data', (part: string) => (this.output = (this.output + part).slice(-OUTPUT_CHARS)))
   }
 
   /** number of requests without an answer */
@@ -101,7 +114,13 @@ class Copy {
     const id = ++this.requests
     const { op, withinMs } = request
     const limitMs = this.hasAnswered ? withinMs + HANGS_AFTER_MS : Math.max(withinMs + HANGS_AFTER_MS, STARTS_WITHIN_MS)
-    const hangs = setTimeout(() => this.broken(`has not answered ${this.hasAnswered ? 'a' : 'its first'} request for ${limitMs / 1000} s, although withinMs was ${withinMs}`), limitMs)
+    const hangs = setTimeout(
+      () =>
+        this.broken(
+          `has not answered ${this.hasAnswered ? 'a' : 'its first'} request for ${limitMs / 1000} s, although withinMs was ${withinMs}`,
+        ),
+      limitMs,
+    )
     this.waiting.set(id, { op, answered, hangs })
     this.child.stdin!.write(`${JSON.stringify({ id, ...request })}\n`)
   }

@@ -1,6 +1,7 @@
 /**
- * The client of one group. `execute` carries out one operation against the cluster: the plan's policies (`policies/`) decide about
- * retries and limits, `sendToCluster` makes one attempt and follows redirects to the leader, and `sendToNode` makes one HTTP exchange.
+ * The client of one group. `execute` carries out one operation against the cluster: the plan's policies (`policies/`)
+ * decide about retries and limits, `sendToCluster` makes one attempt and follows redirects to the leader, and
+ * `sendToNode` makes one HTTP exchange.
  */
 import { Agent } from 'node:http'
 import type { ClientSettings } from '@shared/plan/client'
@@ -19,7 +20,10 @@ import { attemptText, TextConnections } from './text-attempt'
 export interface Client {
   /** Never rejects. Each attempt, with its redirects, settles within readTimeout of its first byte. */
   execute(request: ClientRequest): Promise<Settled>
-  /** over all nodes: requests that wait for a connection, the total that had to wait, and the most connections to one node since the last call */
+  /**
+   * over all nodes: requests that wait for a connection, the total that had to wait, and the most connections to one
+   * node since the last call
+   */
   connections(): { waiting: number; waited: number; inUseMax: number }
   /** Sets the maximum number of connections to each node; null if unlimited. */
   limit(pool: number | null): void
@@ -41,7 +45,14 @@ const REDIRECTS_MAX = 3
  * @param random uniform in [0, 1), for the jitter of retries
  * @param programs make the requests, if the api leaves that to a client program
  */
-export function createClient(nodes: readonly ClientNode[], settings: ClientSettings, now: () => number, random: () => number, api: ServiceApi = faultlineApi, programs?: ClientPrograms): Client {
+export function createClient(
+  nodes: readonly ClientNode[],
+  settings: ClientSettings,
+  now: () => number,
+  random: () => number,
+  api: ServiceApi = faultlineApi,
+  programs?: ClientPrograms,
+): Client {
   const { connectTimeoutMs, readTimeoutMs, pool } = settings
   const agent = new Agent({ keepAlive: true })
   const connections = new TextConnections()
@@ -55,7 +66,10 @@ export function createClient(nodes: readonly ClientNode[], settings: ClientSetti
   let changedRetries: number | null = null
 
   /** Makes one attempt: asks the presumed leader and follows an answer that names another one. */
-  async function sendToCluster(request: ClientRequest, { sender = 0, skip = 0, isLocal = false, deadlineNs: latestNs = Infinity, signal }: AttemptOptions = {}): Promise<Settled> {
+  async function sendToCluster(
+    request: ClientRequest,
+    { sender = 0, skip = 0, isLocal = false, deadlineNs: latestNs = Infinity, signal }: AttemptOptions = {},
+  ): Promise<Settled> {
     const exchange = api.exchangeOf(request, isLocal, signal)
     const belief = beliefs[sender]!
     let target = (belief.current() + skip) % nodes.length
@@ -78,7 +92,9 @@ export function createClient(nodes: readonly ClientNode[], settings: ClientSetti
     return { ...api.verdictOf(request.op, last), begunNs, startNs, settledNs: last.endNs, node, attempts }
   }
 
-  /** Waits for a connection if necessary. The wait counts towards connectTimeout; if it takes longer, nothing is sent. */
+  /**
+   * Waits for a connection if necessary. The wait counts towards connectTimeout; if it takes longer, nothing is sent.
+   */
   async function sendToNode(target: number, exchange: Exchange, deadlineNs: number): Promise<Attempt> {
     const begunNs = now()
     const limits: AttemptLimits = { connectByNs: begunNs + connectTimeoutMs * 1e6, readTimeoutMs, deadlineNs }
@@ -86,20 +102,41 @@ export function createClient(nodes: readonly ClientNode[], settings: ClientSetti
     const pool = pools[target]!
     const isFree = pool.tryAcquire()
     if (!isFree && !(await pool.acquire(Math.max(0, (limitNs - begunNs) / 1e6)))) {
-      return { kind: 'lost', isSent: false, isTimedOut: true, error: HELD_BACK.pool, begunNs, startNs: begunNs, endNs: limitNs }
+      return {
+        kind: 'lost',
+        isSent: false,
+        isTimedOut: true,
+        error: HELD_BACK.pool,
+        begunNs,
+        startNs: begunNs,
+        endNs: limitNs,
+      }
     }
     try {
       const made = await exchangeWith(nodes[target]!, exchange, limits)
-      // The wait for a connection is caused by the service, not by the generator, so the request counts as sent before it.
+      // The wait for a connection is caused by the service, not by the generator, so the request counts as sent before
+      // it.
       return isFree ? made : { ...made, begunNs }
     } finally {
       pool.release()
     }
   }
 
-  function exchangeWith({ id, port, host = '127.0.0.1' }: ClientNode, exchange: Exchange, limits: AttemptLimits): Promise<Attempt> {
-    if (exchange.program) return programs!.attempt({ ...exchange.program, node: id, address: `${host}:${port}` }, limits, now, exchange.signal)
-    return exchange.text ? attemptText(connections, { host, port }, exchange.text, limits, now) : attempt(agent, { host, port }, exchange, limits, now, pace)
+  function exchangeWith(
+    { id, port, host = '127.0.0.1' }: ClientNode,
+    exchange: Exchange,
+    limits: AttemptLimits,
+  ): Promise<Attempt> {
+    if (exchange.program)
+      return programs!.attempt(
+        { ...exchange.program, node: id, address: `${host}:${port}` },
+        limits,
+        now,
+        exchange.signal,
+      )
+    return exchange.text
+      ? attemptText(connections, { host, port }, exchange.text, limits, now)
+      : attempt(agent, { host, port }, exchange, limits, now, pace)
   }
 
   /** @returns the node to ask next within this attempt; null if the attempt ends here */
@@ -111,7 +148,14 @@ export function createClient(nodes: readonly ClientNode[], settings: ClientSetti
     return null
   }
 
-  const execute = withPolicies(settings, { nodes: nodes.length, send: sendToCluster, now, random, hasSessions: api.hasSessions, changedRetries: () => changedRetries })
+  const execute = withPolicies(settings, {
+    nodes: nodes.length,
+    send: sendToCluster,
+    now,
+    random,
+    hasSessions: api.hasSessions,
+    changedRetries: () => changedRetries,
+  })
   return {
     execute: (request) => execute(request, { sender: operations++ % beliefs.length }),
     connections: () => ({
@@ -132,8 +176,8 @@ export function createClient(nodes: readonly ClientNode[], settings: ClientSetti
 }
 
 /**
- * The node that a client asks first. It is the presumed leader, which all operations of a group share. If every node serves, it is the node
- * that this client is connected to. Nodes are given by their index.
+ * The node that a client asks first. It is the presumed leader, which all operations of a group share. If every node
+ * serves, it is the node that this client is connected to. Nodes are given by their index.
  */
 export interface LeaderBelief {
   /** @returns the node to ask first */
@@ -178,12 +222,17 @@ export function createLeaderBelief(ids: readonly string[], first = 0, step: 1 | 
 /** Returns a belief that only `follow` changes: answers of nodes don't matter to clients that know the leader. */
 function createKnownLeader(ids: readonly string[]): LeaderBelief & { follow(leader: string): void } {
   let index = 0
-  return { current: () => index, named: () => null, failed: () => undefined, follow: (leader) => void (index = Math.max(0, ids.indexOf(leader))) }
+  return {
+    current: () => index,
+    named: () => null,
+    failed: () => undefined,
+    follow: (leader) => void (index = Math.max(0, ids.indexOf(leader))),
+  }
 }
 
 /**
- * Returns two clients for each voter, which take turns with the operations. When their node fails, one of them goes on to the next node and
- * one to the previous, so that the load stays spread.
+ * Returns two clients for each voter, which take turns with the operations. When their node fails, one of them goes on
+ * to the next node and one to the previous, so that the load stays spread.
  */
 function spreadOver(nodes: readonly ClientNode[]): LeaderBelief[] {
   const ids = nodes.map(({ id }) => id)
@@ -194,8 +243,8 @@ function spreadOver(nodes: readonly ClientNode[]): LeaderBelief[] {
 const REDIRECTS_PER_TURN = 4
 
 /**
- * Spreads redirected requests over several turns of the event loop. When a paused leader resumes, it redirects hundreds of requests at
- * once. Sending them all together would block the loop and delay requests that fall due meanwhile.
+ * Spreads redirected requests over several turns of the event loop. When a paused leader resumes, it redirects hundreds
+ * of requests at once. Sending them all together would block the loop and delay requests that fall due meanwhile.
  */
 export class RedirectQueue {
   private readonly queue: (() => void)[] = []

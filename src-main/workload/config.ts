@@ -5,7 +5,10 @@ import { shortestValueBytesOf } from './schedule'
 /** @throws Error that says what is wrong */
 export function readConfig(env: NodeJS.ProcessEnv): WorkloadConfig {
   const text = env[WORKLOAD_CONFIG_ENV]
-  if (!text) throw new Error(`${WORKLOAD_CONFIG_ENV} is not set. The load generator is started by the engine, which passes the configuration as JSON`)
+  if (!text)
+    throw new Error(
+      `${WORKLOAD_CONFIG_ENV} is not set. The load generator is started by the engine, which passes the configuration as JSON`,
+    )
   const config = JSON.parse(text) as WorkloadConfig
   const wrong = problemIn(config)
   if (wrong) throw new Error(`${WORKLOAD_CONFIG_ENV}: ${wrong}`)
@@ -31,7 +34,8 @@ function problemInGroup({ load, nodes }: GroupConfig, durationMs: number): strin
   const weights = [put, get, deletes, cas, append]
   const isMix = weights.every((weight) => weight >= 0) && weights.some((weight) => weight > 0)
   if (!isMix) return 'load.mix must have a weight above 0'
-  if (!(load.client.connectTimeoutMs > 0 && load.client.readTimeoutMs > 0)) return 'load.client must have timeouts above 0'
+  if (!(load.client.connectTimeoutMs > 0 && load.client.readTimeoutMs > 0))
+    return 'load.client must have timeouts above 0'
   const shortest = shortestValueBytesOf(load, durationMs)
   if (load.valueSizeBytes < shortest && put + cas + append > 0) {
     return `load.valueSizeBytes is ${load.valueSizeBytes}: it must be at least ${shortest}, to hold key, client, sequence and checksum`

@@ -1,4 +1,7 @@
-/** A described system, as a client uses it. Patterns are matched against `STATUS BODY` for HTTP, else against the text that arrived. */
+/**
+ * A described system, as a client uses it. Patterns are matched against `STATUS BODY` for HTTP, else against the text
+ * that arrived.
+ */
 import type { ClientRequests } from '@shared/system/description'
 import { hasNodeFailed, lostVerdict, type ServiceApi, unansweredOutcome } from './api'
 import type { Attempt, Exchange } from './attempt'
@@ -6,7 +9,8 @@ import type { ClientRequest, Verdict } from './outcome'
 
 const ERROR_CHARS = 40
 
-const textOf = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string => (status === 0 ? body : `${status} ${body}`)
+const textOf = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
+  status === 0 ? body : `${status} ${body}`
 
 export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): ServiceApi {
   const patternOf = (pattern: string | null): RegExp | null => (pattern === null ? null : new RegExp(pattern, 's'))
@@ -14,12 +18,31 @@ export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'k
 
   function exchangeOf({ op, key, value }: ClientRequest, _isLocal: boolean, signal?: AbortSignal): Exchange {
     const { ask } = op === 'get' ? read! : write
-    const filled = (text: string, change: (part: string) => string = String): string => text.replaceAll('${key}', () => change(key)).replaceAll('${value}', () => change(value ?? ''))
-    if (ask.kind === 'text') return { method: '', path: '', headers: {}, body: null, text: { send: filled(ask.send), isWhole: (text) => [away, ...(op === 'get' ? [found, absent] : [stored])].some((pattern) => pattern?.test(text)) }, signal }
+    const filled = (text: string, change: (part: string) => string = String): string =>
+      text.replaceAll('${key}', () => change(key)).replaceAll('${value}', () => change(value ?? ''))
+    if (ask.kind === 'text')
+      return {
+        method: '',
+        path: '',
+        headers: {},
+        body: null,
+        text: {
+          send: filled(ask.send),
+          isWhole: (text) =>
+            [away, ...(op === 'get' ? [found, absent] : [stored])].some((pattern) => pattern?.test(text)),
+        },
+        signal,
+      }
     const { method, path, headers, body } = ask
     const content = filled(body)
     const length = content === '' && method === 'GET' ? {} : { 'content-length': Buffer.byteLength(content) }
-    return { method, path: filled(path, encodeURIComponent), headers: { ...headers, ...length }, body: content === '' ? null : content, signal }
+    return {
+      method,
+      path: filled(path, encodeURIComponent),
+      headers: { ...headers, ...length },
+      body: content === '' ? null : content,
+      signal,
+    }
   }
 
   function verdictOf(op: ClientRequest['op'], attempt: Attempt): Verdict {
@@ -33,6 +56,7 @@ export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'k
     return { outcome: 'ok', isTimedOut: false, ...(op === 'get' && { result: answer[1] ?? '' }) }
   }
 
-  const redirectOf = (last: Attempt): 'elsewhere' | null => ((last.kind === 'lost' ? hasNodeFailed(last) : away?.test(textOf(last))) ? 'elsewhere' : null)
+  const redirectOf = (last: Attempt): 'elsewhere' | null =>
+    (last.kind === 'lost' ? hasNodeFailed(last) : away?.test(textOf(last))) ? 'elsewhere' : null
   return { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: false }
 }

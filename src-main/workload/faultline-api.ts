@@ -9,10 +9,15 @@ import type { ClientRequest, Verdict } from './outcome'
 
 export const faultlineApi: ServiceApi = { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: true }
 
-function exchangeOf({ op, key, value, expect, client, seq, trace }: ClientRequest, isLocal: boolean, signal?: AbortSignal): Exchange {
+function exchangeOf(
+  { op, key, value, expect, client, seq, trace }: ClientRequest,
+  isLocal: boolean,
+  signal?: AbortSignal,
+): Exchange {
   const path = `/kv/${encodeURIComponent(key)}`
   const tracing = trace === undefined ? {} : { [TRACEPARENT]: traceparentOf(trace) }
-  if (op === 'get') return { method: 'GET', path: isLocal ? `${path}?consistency=local` : path, headers: tracing, body: null, signal }
+  if (op === 'get')
+    return { method: 'GET', path: isLocal ? `${path}?consistency=local` : path, headers: tracing, body: null, signal }
   const session = { 'Faultline-Client': client, 'Faultline-Seq': seq, ...tracing }
   if (op === 'delete') return { method: 'DELETE', path, headers: session, body: null }
   const isCas = op === 'cas'
@@ -39,12 +44,20 @@ function verdictOf(op: OperationKind, attempt: Attempt): Verdict {
 }
 
 /** @returns null if the body lacks a field that answers to this operation must have */
-function readAnswer(op: OperationKind, body: string): Pick<Verdict, 'result' | 'swapped' | 'index' | 'prior' | 'stalenessMs'> | null {
+function readAnswer(
+  op: OperationKind,
+  body: string,
+): Pick<Verdict, 'result' | 'swapped' | 'index' | 'prior' | 'stalenessMs'> | null {
   const { index, value, prior, swapped, staleness_ms: stalenessMs } = fieldsOf(body)
   if (!Number.isSafeInteger(index)) return null
   const answer = { index: index as number }
   if (op === 'get' && !isStringOrNull(value)) return null
-  if (op === 'get') return { ...answer, result: value as string | null, ...((typeof stalenessMs === 'number' || stalenessMs === null) && { stalenessMs }) }
+  if (op === 'get')
+    return {
+      ...answer,
+      result: value as string | null,
+      ...((typeof stalenessMs === 'number' || stalenessMs === null) && { stalenessMs }),
+    }
   if (!isStringOrNull(prior)) return null
   if (op !== 'cas') return { ...answer, prior }
   return typeof swapped === 'boolean' ? { ...answer, prior, swapped } : null

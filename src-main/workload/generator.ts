@@ -1,6 +1,6 @@
 /**
- * The open loop of one client group. It passes each request to the client at its intended start, whatever happened to earlier requests. A request
- * that can't be passed on is counted as not sent: it is too late, or the queues are full.
+ * The open loop of one client group. It passes each request to the client at its intended start, whatever happened to
+ * earlier requests. A request that can't be passed on is counted as not sent: it is too late, or the queues are full.
  */
 import { longestOperationMs, withRetries } from '@shared/plan/client'
 import { highestRatePerS, type LoadChange } from '@shared/run/load-change'
@@ -15,7 +15,10 @@ import { checkValue } from './value'
 
 /** Requests that are later than this are not sent. Otherwise an overload would also distort the time after it. */
 const LATE_NS_MAX = 500e6
-/** Requests sent in one turn of the event loop. Answers are read between turns, even if the rate is too high for the machine. */
+/**
+ * Requests sent in one turn of the event loop. Answers are read between turns, even if the rate is too high for the
+ * machine.
+ */
 const SENT_PER_TURN = 8
 /** Total characters of all unsettled values. */
 const PENDING_CHARS_MAX = 256 * 2 ** 20
@@ -25,7 +28,10 @@ export interface Totals {
   notSent: number
 }
 
-/** @returns the maximum number of requests in flight: twice the rate times the longest time a client waits, including retries */
+/**
+ * @returns the maximum number of requests in flight: twice the rate times the longest time a client waits, including
+ *   retries
+ */
 export function inFlightMax({ ratePerS, client }: Pick<GroupConfig['load'], 'ratePerS' | 'client'>): number {
   const patienceMs = client.retry ? longestOperationMs(client, 0) : client.readTimeoutMs
   return Math.max(1000, Math.ceil((2 * ratePerS * patienceMs) / 1000))
@@ -78,7 +84,7 @@ export class Generator {
   sendDue(): void {
     const nowNs = this.now()
     this.queueDue(nowNs)
-    for (let sent = 0; sent < SENT_PER_TURN && this.due.length > 0; ) {
+    for (let sent = 0; sent < SENT_PER_TURN && this.due.length > 0;) {
       const request = this.due.shift()!
       if (nowNs - request.intendedNs > LATE_NS_MAX) {
         this.forget(request)
@@ -129,7 +135,16 @@ export class Generator {
   reading(): GroupReading {
     const { intended } = this.totals
     const { client, counts } = this
-    return { name: this.group.load.name, inFlight: this.pending.size, pool: this.pool(), retries: this.retries(), ...client.connections(), intended, ...counts, ...client.pace.moved }
+    return {
+      name: this.group.load.name,
+      inFlight: this.pending.size,
+      pool: this.pool(),
+      retries: this.retries(),
+      ...client.connections(),
+      intended,
+      ...counts,
+      ...client.pace.moved,
+    }
   }
 
   /** @returns the number of requests in flight that were intended earlier than this long ago */
@@ -151,7 +166,8 @@ export class Generator {
       const request = this.schedule.take(atNs)
       this.count(request)
       this.intervals.intended(atNs)
-      const hasRoom = this.pending.size < this.inFlightMax && this.pendingChars < PENDING_CHARS_MAX && !this.outbox.isFull()
+      const hasRoom =
+        this.pending.size < this.inFlightMax && this.pendingChars < PENDING_CHARS_MAX && !this.outbox.isFull()
       if (hasRoom && nowNs - atNs <= LATE_NS_MAX) {
         this.due.push(request)
         this.pending.add(request)
@@ -202,7 +218,8 @@ export class Generator {
 function sessionFateOf(op: ScheduledRequest['op'], { outcome, error }: Settled): SessionFate {
   if (op === 'get') return 'kept'
   if (outcome === 'ok') return 'executed'
-  // 409: the node knows another sequence number of this client. 413: an append that was too long may have been applied and remembered.
+  // 409: the node knows another sequence number of this client. 413: an append that was too long may have been applied
+  // and remembered.
   return outcome === 'unknown' || error === '409' || error === '413' ? 'lost' : 'kept'
 }
 
@@ -212,7 +229,8 @@ function recordOf(
   session: ClientSession,
   settled: Settled,
 ): OperationRecord {
-  const { outcome, startNs, settledNs, isTimedOut, node, attempts, result, swapped, index, prior, error, degraded } = settled
+  const { outcome, startNs, settledNs, isTimedOut, node, attempts, result, swapped, index, prior, error, degraded } =
+    settled
   return {
     client: session.id,
     key,
@@ -270,8 +288,8 @@ function valueAfter({ op, value = '', result = null, prior = null, swapped }: Op
 }
 
 /**
- * A client id with its next sequence number. A node remembers each client's last write and answers a repeated number from memory. An id is
- * therefore reused only if it is certain what the node remembers.
+ * A client id with its next sequence number. A node remembers each client's last write and answers a repeated number
+ * from memory. An id is therefore reused only if it is certain what the node remembers.
  */
 export interface ClientSession {
   readonly id: string

@@ -1,4 +1,7 @@
-/** All client groups of a load. They share a clock, an outbox and the per-second counts; each group has its own open loop. */
+/**
+ * All client groups of a load. They share a clock, an outbox and the per-second counts; each group has its own open
+ * loop.
+ */
 import type { LoadChange } from '@shared/run/load-change'
 import { seededRandom, shuffled } from '@shared/stats/random'
 import type { ServiceApi } from './api'
@@ -42,9 +45,26 @@ export class ClientGroups {
     this.goodWithinMs = config.goodWithinMs
     const api = apiOf(config)
     const generatorOf = (group: WorkloadConfig['groups'][number]): Generator => {
-      const nodes = config.system === 'etcd' ? shuffled(group.nodes, seededRandom(seed, `members/${group.load.name}`)) : group.nodes
-      const client = createClient(nodes, group.load.client, now, seededRandom(seed, `retries/${group.load.name}`), api, programs.get(group.load.name))
-      return new Generator(seed, durationMs, group, client, this.intervals, outbox, now, traceIds(traces, seed, group.load.name))
+      const nodes =
+        config.system === 'etcd' ? shuffled(group.nodes, seededRandom(seed, `members/${group.load.name}`)) : group.nodes
+      const client = createClient(
+        nodes,
+        group.load.client,
+        now,
+        seededRandom(seed, `retries/${group.load.name}`),
+        api,
+        programs.get(group.load.name),
+      )
+      return new Generator(
+        seed,
+        durationMs,
+        group,
+        client,
+        this.intervals,
+        outbox,
+        now,
+        traceIds(traces, seed, group.load.name),
+      )
     }
     this.generators = new Map(groups.map((group) => [group.load.name, generatorOf(group)]))
   }
@@ -52,7 +72,8 @@ export class ClientGroups {
   /**
    * Sends a few due requests of each group.
    *
-   * @returns when to call this again, ns since the start of the load: a past time while requests wait, null if there are no more
+   * @returns when to call this again, ns since the start of the load: a past time while requests wait, null if there
+   *   are no more
    */
   sendDue(): number | null {
     let nextNs: number | null = null
@@ -99,13 +120,24 @@ export class ClientGroups {
     const atNs = this.now()
     const oldestNs = this.each().flatMap((generator) => generator.oldestNs() ?? [])
     const oldestMs = oldestNs.length === 0 ? null : Math.max(0, (atNs - Math.min(...oldestNs)) / 1e6)
-    const waitingFor = (ms: number | null): number => (ms === null ? 0 : sum(this.each().map((generator) => generator.waitingFor(ms))))
-    return { atNs, oldestMs, inFlight: sum(groups.map(({ inFlight }) => inFlight)), overdue: waitingFor(OVERDUE_MS), late: waitingFor(this.goodWithinMs), groups }
+    const waitingFor = (ms: number | null): number =>
+      ms === null ? 0 : sum(this.each().map((generator) => generator.waitingFor(ms)))
+    return {
+      atNs,
+      oldestMs,
+      inFlight: sum(groups.map(({ inFlight }) => inFlight)),
+      overdue: waitingFor(OVERDUE_MS),
+      late: waitingFor(this.goodWithinMs),
+      groups,
+    }
   }
 
   totals(): Totals {
     const all = this.each().map(({ totals }) => totals)
-    return all.reduce((sum, { intended, notSent }) => ({ intended: sum.intended + intended, notSent: sum.notSent + notSent }))
+    return all.reduce((sum, { intended, notSent }) => ({
+      intended: sum.intended + intended,
+      notSent: sum.notSent + notSent,
+    }))
   }
 
   close(): void {
@@ -117,13 +149,18 @@ export class ClientGroups {
   }
 }
 
-/** Creates trace ids: the run's half, then a half drawn from the seed, so that the same seed samples the same requests. */
+/**
+ * Creates trace ids: the run's half, then a half drawn from the seed, so that the same seed samples the same requests.
+ */
 const WORD = 2 ** 32
 
 /** @param runHalf 16 hex digits; undefined if tracing is off */
 export function traceIds(runHalf: string | undefined, seed: number, group: string): () => string | undefined {
   if (runHalf === undefined) return () => undefined
   const random = seededRandom(seed, `traces/${group}`)
-  const word = (): string => Math.floor(random() * WORD).toString(16).padStart(8, '0')
+  const word = (): string =>
+    Math.floor(random() * WORD)
+      .toString(16)
+      .padStart(8, '0')
   return () => `${runHalf}${word()}${word()}`
 }

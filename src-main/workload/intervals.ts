@@ -1,4 +1,7 @@
-/** Counts and mergeable latency histograms for each second of the load. A request belongs to the second of its intended start. */
+/**
+ * Counts and mergeable latency histograms for each second of the load. A request belongs to the second of its intended
+ * start.
+ */
 import type { Histogram } from 'hdr-histogram-js'
 import { encodeIntoCompressedBase64 } from 'hdr-histogram-js/dist/encoding.js'
 import { build } from 'hdr-histogram-js/dist/HistogramBuilder.js'
@@ -45,7 +48,9 @@ export class LoadIntervals {
     if (responseNs !== null) recordUs(second.response, responseNs)
   }
 
-  /** @returns the seconds that end by `untilNs` and have nothing pending, in order; each only once, including empty ones */
+  /**
+   * @returns the seconds that end by `untilNs` and have nothing pending, in order; each only once, including empty ones
+   */
   takeComplete(untilNs: number): LoadInterval[] {
     this.openUntil(Math.floor(untilNs / 1e9))
     const full: LoadInterval[] = []

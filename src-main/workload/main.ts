@@ -1,4 +1,7 @@
-/** Entry point of the load generator. It reads its configuration from the environment and talks to the engine over the IPC channel. */
+/**
+ * Entry point of the load generator. It reads its configuration from the environment and talks to the engine over the
+ * IPC channel.
+ */
 import type { WorkloadCommand, WorkloadReport } from './protocol'
 import { ClientPrograms } from './client-programs'
 import { readConfig } from './config'
@@ -24,7 +27,12 @@ async function run(): Promise<void> {
   const outbox = new Outbox(report, () => {
     const { user, system } = process.cpuUsage()
     const reading = groups?.reading() ?? { atNs: 0, inFlight: 0, overdue: 0, late: 0, oldestMs: null, groups: [] }
-    return { ...reading, loopLagMsMax: loopLag.takeMsMax(), cpuMs: (user + system) / 1000, rssBytes: process.memoryUsage.rss() }
+    return {
+      ...reading,
+      loopLagMsMax: loopLag.takeMsMax(),
+      cpuMs: (user + system) / 1000,
+      rssBytes: process.memoryUsage.rss(),
+    }
   })
   let onWake = (): void => undefined
   const timer = await createTimer(() => onWake())
@@ -35,7 +43,8 @@ async function run(): Promise<void> {
     clearImmediate(nextTurn)
     const nextNs = groups?.sendDue() ?? null
     const dueNs = nextNs === null ? null : loadStartNs + BigInt(nextNs)
-    // Timer messages are handled before answers are read. While requests are late, they would leave no time for that, so `setImmediate` is used.
+    // Timer messages are handled before answers are read. While requests are late, they would leave no time for that,
+    // so `setImmediate` is used.
     const isLate = dueNs !== null && dueNs <= process.hrtime.bigint()
     if (isLate) nextTurn = setImmediate(sendDue)
     timer.wakeAt(isLate ? null : dueNs)
@@ -85,7 +94,9 @@ async function run(): Promise<void> {
   const reported = report({ type: 'ready', timerLagsMs: lagsMs })
   // Only now, because their start can take all processors for seconds.
   const { described } = config
-  if (described?.kind === 'program') for (const { load } of config.groups) programs.set(load.name, new ClientPrograms(described, (what) => void die(what)))
+  if (described?.kind === 'program')
+    for (const { load } of config.groups)
+      programs.set(load.name, new ClientPrograms(described, (what) => void die(what)))
   await reported
 }
 

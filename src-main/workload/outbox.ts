@@ -1,6 +1,6 @@
 /**
- * The queue of reports to the engine. One message is sent at a time. If the engine is slow, records collect here up to a limit. Beyond it the
- * generator stops sending requests and counts them as not sent; no record is dropped.
+ * The queue of reports to the engine. One message is sent at a time. If the engine is slow, records collect here up to
+ * a limit. Beyond it the generator stops sending requests and counts them as not sent; no record is dropped.
  */
 import type { LoadInterval } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'

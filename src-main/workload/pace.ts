@@ -1,6 +1,6 @@
 /**
- * Simulates clients that are slow themselves: they send and read only a limited number of bytes per second. The network is not slowed. The
- * connection stays busy for longer, and the node waits for the rest of a value.
+ * Simulates clients that are slow themselves: they send and read only a limited number of bytes per second. The network
+ * is not slowed. The connection stays busy for longer, and the node waits for the rest of a value.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -24,7 +24,12 @@ export class Pace {
   async send(request: ClientRequest, body: string | null): Promise<void> {
     if (body === null || this.limitFor('up') === null) return void request.end(body ?? undefined)
     const bytes = Buffer.from(body)
-    const sent = await this.transfer('up', bytes.length, () => request.destroyed, (from, to) => request.write(bytes.subarray(from, to)))
+    const sent = await this.transfer(
+      'up',
+      bytes.length,
+      () => request.destroyed,
+      (from, to) => request.write(bytes.subarray(from, to)),
+    )
     if (!request.destroyed) request.end(sent < bytes.length ? bytes.subarray(sent) : undefined)
   }
 
@@ -36,10 +41,22 @@ export class Pace {
     response.resume()
   }
 
-  /** Transfers in pieces while a limit applies. When the limit ends, the rest continues at full speed. @returns bytes transferred */
-  private async transfer(way: 'up' | 'down', bytes: number, isOver: () => boolean, piece?: (from: number, to: number) => void): Promise<number> {
+  /**
+   * Transfers in pieces while a limit applies. When the limit ends, the rest continues at full speed.
+   * @returns bytes transferred
+   */
+  private async transfer(
+    way: 'up' | 'down',
+    bytes: number,
+    isOver: () => boolean,
+    piece?: (from: number, to: number) => void,
+  ): Promise<number> {
     let moved = 0
-    for (let bytesPerS = this.limitFor(way); bytesPerS !== null && moved < bytes && !isOver(); bytesPerS = this.limitFor(way)) {
+    for (
+      let bytesPerS = this.limitFor(way);
+      bytesPerS !== null && moved < bytes && !isOver();
+      bytesPerS = this.limitFor(way)
+    ) {
       const to = Math.min(bytes, moved + Math.max(1, Math.round((bytesPerS * STEP_MS) / 1_000)))
       piece?.(moved, to)
       await this.waitFor(to - moved, bytesPerS)

@@ -1,4 +1,6 @@
-/** The protocol between the engine and the load generator: the start configuration, and the messages on the IPC channel. */
+/**
+ * The protocol between the engine and the load generator: the start configuration, and the messages on the IPC channel.
+ */
 import type { LoadSettings, PlanSystem } from '@shared/plan/plan'
 import type { RaftSettings } from '@shared/raft'
 import type { LoadInterval } from '@shared/run/event'
@@ -13,7 +15,10 @@ export interface GroupConfig {
   load: LoadSettings
   /** prefix of the group's client ids; empty if it is the only group */
   clientPrefix: string
-  /** the group's own port for each node, in the order in which the nodes are tried; `host`: by default 127.0.0.1; `hasVote`: when the load starts, by default true */
+  /**
+   * the group's own port for each node, in the order in which the nodes are tried; `host`: by default 127.0.0.1;
+   * `hasVote`: when the load starts, by default true
+   */
   nodes: { id: string; port: number; host?: string; hasVote?: boolean }[]
 }
 

@@ -1,4 +1,6 @@
-/** Decides what is requested, and when. The n-th request of a seed is always the same, however fast or slow the run is. */
+/**
+ * Decides what is requested, and when. The n-th request of a seed is always the same, however fast or slow the run is.
+ */
 import type { LoadSettings } from '@shared/plan/plan'
 import type { LoadChange } from '@shared/run/load-change'
 import type { OperationKind } from '@shared/run/operation'
@@ -75,10 +77,13 @@ export class RequestSchedule {
 
   private curve(): RateCurve {
     const { ratePerS } = this.load
-    const { change, sinceNs } = [...this.changes.values()].findLast(({ change: { kind } }) => ['rate', 'times', 'ramp'].includes(kind)) ?? {}
-    const steady = change?.kind === 'rate' ? change.ratePerS : change?.kind === 'times' ? change.factor * ratePerS : null
+    const { change, sinceNs } =
+      [...this.changes.values()].findLast(({ change: { kind } }) => ['rate', 'times', 'ramp'].includes(kind)) ?? {}
+    const steady =
+      change?.kind === 'rate' ? change.ratePerS : change?.kind === 'times' ? change.factor * ratePerS : null
     if (steady !== null) return { startNs: sinceNs!, fromPerS: steady, toPerS: steady, overNs: 0 }
-    if (change?.kind === 'ramp') return { startNs: sinceNs!, fromPerS: ratePerS, toPerS: change.toPerS, overNs: change.overMs * 1e6 }
+    if (change?.kind === 'ramp')
+      return { startNs: sinceNs!, fromPerS: ratePerS, toPerS: change.toPerS, overNs: change.overMs * 1e6 }
     return { startNs: 0, fromPerS: ratePerS, toPerS: ratePerS, overNs: 0 }
   }
 }
@@ -93,7 +98,10 @@ const RATE_CHANGE_FACTOR = 1_000
 
 /** @returns the smallest valid `valueSizeBytes` of a load */
 export function shortestValueBytesOf(load: LoadSettings, durationMs: number): number {
-  return load.keyPrefix.length + shortestValueBytes(load.keys, load.name, Math.ceil((RATE_CHANGE_FACTOR * load.ratePerS * durationMs) / 1000) + 100)
+  return (
+    load.keyPrefix.length +
+    shortestValueBytes(load.keys, load.name, Math.ceil((RATE_CHANGE_FACTOR * load.ratePerS * durationMs) / 1000) + 100)
+  )
 }
 
 function opDrawer(mix: LoadSettings['mix'], random: () => number): () => OperationKind {

@@ -1,6 +1,17 @@
-/** One exchange of text over TCP with one node, and its exact result: the counterpart of `attempt.ts` for systems that don't speak HTTP. */
+/**
+ * One exchange of text over TCP with one node, and its exact result: the counterpart of `attempt.ts` for systems that
+ * don't speak HTTP.
+ */
 import { connect, type Socket } from 'node:net'
-import { type Address, ANSWER_CHARS_MAX, type Attempt, type AttemptLimits, codeOf, Course, type TextExchange } from './attempt'
+import {
+  type Address,
+  ANSWER_CHARS_MAX,
+  type Attempt,
+  type AttemptLimits,
+  codeOf,
+  Course,
+  type TextExchange,
+} from './attempt'
 
 /** The open connections of a client group. Each carries one exchange at a time. */
 export class TextConnections {
@@ -15,7 +26,11 @@ export class TextConnections {
     const name = nameOf(to)
     const others = this.idle.get(name) ?? []
     this.idle.set(name, [...others, socket])
-    const forget = (): void => void this.idle.set(name, (this.idle.get(name) ?? []).filter((one) => one !== socket))
+    const forget = (): void =>
+      void this.idle.set(
+        name,
+        (this.idle.get(name) ?? []).filter((one) => one !== socket),
+      )
     socket.removeAllListeners('data').removeAllListeners('close').removeAllListeners('error')
     socket.on('error', () => socket.destroy()).on('close', forget)
   }
@@ -27,7 +42,13 @@ export class TextConnections {
 
 const nameOf = ({ host, port }: Address): string => `${host}:${port}`
 
-export function attemptText(connections: TextConnections, to: Address, { send, isWhole }: TextExchange, limits: AttemptLimits, now: () => number): Promise<Attempt> {
+export function attemptText(
+  connections: TextConnections,
+  to: Address,
+  { send, isWhole }: TextExchange,
+  limits: AttemptLimits,
+  now: () => number,
+): Promise<Attempt> {
   return new Promise((resolve) => {
     let text = ''
     const open = connections.take(to)

@@ -1,6 +1,6 @@
 /**
- * The timer thread: sleeps until the given time and then wakes the sender. `setTimeout` is inaccurate by milliseconds, and a busy loop would
- * occupy a core that the nodes need.
+ * The timer thread: sleeps until the given time and then wakes the sender. `setTimeout` is inaccurate by milliseconds,
+ * and a busy loop would occupy a core that the nodes need.
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import { NEVER, type TimerData } from './timer-state'

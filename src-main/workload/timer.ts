@@ -4,7 +4,9 @@ import { Worker } from 'node:worker_threads'
 import { NEVER, type TimerData } from './timer-state'
 
 export interface Timer {
-  /** Calls back once, soon after this time on CLOCK_MONOTONIC. Each call replaces the previous time; null cancels it. */
+  /**
+   * Calls back once, soon after this time on CLOCK_MONOTONIC. Each call replaces the previous time; null cancels it.
+   */
   wakeAt(dueNs: bigint | null): void
 }
 

@@ -19,10 +19,29 @@ const palette = usePalette()
 const canvas = ref<InstanceType<typeof VChart>>()
 
 const COLOURS: Record<SeriesLook, keyof Palette> = {
-  ...{ ok: 'ok', late: 'max', fail: 'fail', unknown: 'unknown', availability: 'availability', p50: 'p50', p99: 'p99', max: 'max' },
-  ...{ recent: 'p50', overdue: 'fail', 'run-a': 'p50', 'run-b': 'fail', 'run-c': 'leader', 'run-d': 'unknown', 'run-e': 'resource', 'run-f': 'traffic' },
+  ...{
+    ok: 'ok',
+    late: 'max',
+    fail: 'fail',
+    unknown: 'unknown',
+    availability: 'availability',
+    p50: 'p50',
+    p99: 'p99',
+    max: 'max',
+  },
+  ...{
+    recent: 'p50',
+    overdue: 'fail',
+    'run-a': 'p50',
+    'run-b': 'fail',
+    'run-c': 'leader',
+    'run-d': 'unknown',
+    'run-e': 'resource',
+    'run-f': 'traffic',
+  },
 }
-const isDashed = ({ look }: Series): boolean => look === 'max' || look === 'run-d' || look === 'run-e' || look === 'run-f'
+const isDashed = ({ look }: Series): boolean =>
+  look === 'max' || look === 'run-d' || look === 'run-e' || look === 'run-f'
 
 /** Without x labels, because the stack draws one time axis for all rows. */
 function axes(): Record<string, unknown> {
@@ -40,7 +59,15 @@ function axes(): Record<string, unknown> {
     },
     yAxis: {
       ...{ type: kind === 'log' ? 'log' : 'value', min, max, splitLine },
-      axisLabel: { customValues: [...ticks], formatter: label, color: textSoft, fontSize: 11, fontFamily: font, margin: 6, hideOverlap: true },
+      axisLabel: {
+        customValues: [...ticks],
+        formatter: label,
+        color: textSoft,
+        fontSize: 11,
+        fontFamily: font,
+        margin: 6,
+        hideOverlap: true,
+      },
       axisTick: { show: false, customValues: [...ticks] },
       axisLine: { show: false },
       minorTick: { show: false },
@@ -56,7 +83,11 @@ function lineOf(series: Series, order: number): Record<string, unknown> {
     ...{ id: series.look, type: 'line', step: 'end', data: series.points, z: 2 + order },
     ...{ showSymbol: false, symbol: 'none', connectNulls: false, clip: true, silent: true, animation: false },
     emphasis: { disabled: true },
-    lineStyle: { color, width: isArea ? 0 : 1.25, type: isDashed(series) ? (series.look === 'max' ? [2, 2] : [5, 2]) : 'solid' },
+    lineStyle: {
+      color,
+      width: isArea ? 0 : 1.25,
+      type: isDashed(series) ? (series.look === 'max' ? [2, 2] : [5, 2]) : 'solid',
+    },
     itemStyle: { color },
     ...(isArea ? { areaStyle: { color, opacity: 1 } } : {}),
   }
@@ -72,7 +103,12 @@ watch(() => [props.chart, timeAxis.fromMs, timeAxis.toMs, timeAxis.plotPx, palet
 
 const summary = (): string => {
   const { title, series } = props.chart
-  return t('result.chartSummary', { title, points: series.at(-1)!.points.length, from: timeLabel(timeAxis.fromMs), to: timeLabel(timeAxis.toMs) })
+  return t('result.chartSummary', {
+    title,
+    points: series.at(-1)!.points.length,
+    from: timeLabel(timeAxis.fromMs),
+    to: timeLabel(timeAxis.toMs),
+  })
 }
 </script>
 
@@ -84,7 +120,16 @@ const summary = (): string => {
       <ul v-if="chart.series.length > 1" class="legend flexible wrap">
         <li v-for="one in chart.series" :key="one.look" class="in-row gap-1">
           <svg width="10" height="10" aria-hidden="true">
-            <line v-if="isDashed(one)" x1="0" x2="10" y1="5" y2="5" :stroke="palette[COLOURS[one.look]]" stroke-width="2" stroke-dasharray="2 2" />
+            <line
+              v-if="isDashed(one)"
+              x1="0"
+              x2="10"
+              y1="5"
+              y2="5"
+              :stroke="palette[COLOURS[one.look]]"
+              stroke-width="2"
+              stroke-dasharray="2 2"
+            />
             <rect v-else y="1" width="10" height="8" rx="1" :fill="palette[COLOURS[one.look]]" />
           </svg>
           {{ one.name }}

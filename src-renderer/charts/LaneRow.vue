@@ -26,8 +26,12 @@ const TEXT_PAD_PX = 10
 const TEXT_HEIGHT_PX = 15
 const marginPx = computed(() => (props.heightPx < 18 ? 1.5 : 3))
 
-const shown = computed(() => props.lane.spans.filter(visible).map((span) => ({ ...span, ...place(span), text: fitting(span) })))
-const planned = computed(() => (props.lane.outlines ?? []).filter(visible).map((outline) => ({ ...outline, ...place(outline) })))
+const shown = computed(() =>
+  props.lane.spans.filter(visible).map((span) => ({ ...span, ...place(span), text: fitting(span) })),
+)
+const planned = computed(() =>
+  (props.lane.outlines ?? []).filter(visible).map((outline) => ({ ...outline, ...place(outline) })),
+)
 
 /** Returns the attributes of an element that can be selected. The time stack must not treat the press as a drag. */
 function picking(key: string, title: string): Record<string, unknown> {
@@ -63,7 +67,8 @@ function place({ fromMs, toMs }: { fromMs: number; toMs: number }): { x: number;
 function fitting(span: LaneSpan): string {
   if (props.heightPx < TEXT_HEIGHT_PX) return ''
   const { width } = place(span)
-  const fits = (text: string): boolean => text.length * TEXT_PX_PER_LETTER + TEXT_PAD_PX + (span.family ? GLYPH_PX : 0) <= width
+  const fits = (text: string): boolean =>
+    text.length * TEXT_PX_PER_LETTER + TEXT_PAD_PX + (span.family ? GLYPH_PX : 0) <= width
   return [span.label, span.shortLabel ?? ''].find((text) => text !== '' && fits(text)) ?? ''
 }
 </script>
@@ -101,8 +106,15 @@ function fitting(span: LaneSpan): string {
         <title>{{ span.title }}</title>
         <rect class="body" :x="span.x" :y="marginPx" :width="span.width" :height="heightPx - 2 * marginPx" rx="2" />
         <rect class="hatch" :x="span.x" :y="marginPx" :width="span.width" :height="heightPx - 2 * marginPx" rx="2" />
-        <use v-if="span.family && span.width > GLYPH_PX + 4 && heightPx >= TEXT_HEIGHT_PX" class="glyph" :href="`#glyph-${span.family}`" :transform="`translate(${span.x + 4} ${heightPx / 2 - 5}) scale(0.85)`" />
-        <text v-if="span.text" :x="span.x + 5 + (span.family ? GLYPH_PX : 0)" :y="heightPx / 2 + 4">{{ span.text }}</text>
+        <use
+          v-if="span.family && span.width > GLYPH_PX + 4 && heightPx >= TEXT_HEIGHT_PX"
+          class="glyph"
+          :href="`#glyph-${span.family}`"
+          :transform="`translate(${span.x + 4} ${heightPx / 2 - 5}) scale(0.85)`"
+        />
+        <text v-if="span.text" :x="span.x + 5 + (span.family ? GLYPH_PX : 0)" :y="heightPx / 2 + 4">
+          {{ span.text }}
+        </text>
       </g>
     </svg>
   </div>

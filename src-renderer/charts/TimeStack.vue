@@ -11,7 +11,12 @@ const props = defineProps<{
   /** reacts to pointer and keyboard; the text is the name of the cursor for screen readers */
   interactive?: string
 }>()
-const emit = defineEmits<{ hover: [ms: number | null]; pin: [ms: number]; move: [ms: number]; zoom: [fromMs: number, toMs: number] }>()
+const emit = defineEmits<{
+  hover: [ms: number | null]
+  pin: [ms: number]
+  move: [ms: number]
+  zoom: [fromMs: number, toMs: number]
+}>()
 
 const DRAG_PX_MIN = 6
 const root = ref<HTMLElement>()
@@ -69,8 +74,15 @@ function release(): void {
 /** The time axis is the control for people without a pointer. */
 const slider = computed(() => {
   const atMs = props.cursorMs ?? props.fromMs
-  const value = { 'aria-valuemin': props.fromMs, 'aria-valuemax': props.toMs, 'aria-valuenow': atMs, 'aria-valuetext': timeLabel(atMs) }
-  return props.interactive ? { role: 'slider', tabindex: 0, 'aria-label': props.interactive, ...value } : { 'aria-hidden': true }
+  const value = {
+    'aria-valuemin': props.fromMs,
+    'aria-valuemax': props.toMs,
+    'aria-valuenow': atMs,
+    'aria-valuetext': timeLabel(atMs),
+  }
+  return props.interactive
+    ? { role: 'slider', tabindex: 0, 'aria-label': props.interactive, ...value }
+    : { 'aria-hidden': true }
 })
 
 /** Steps from one end of the axis to the other. */
@@ -112,7 +124,9 @@ function pressKey(event: KeyboardEvent): void {
   >
     <slot v-if="plotPx > 0" />
     <div class="axis" v-bind="slider" @keydown="interactive && pressKey($event)">
-      <span v-for="tick in ticks" :key="tick" class="tick" :style="{ left: `${x(tick)}px` }">{{ timeLabel(tick) }}</span>
+      <span v-for="tick in ticks" :key="tick" class="tick" :style="{ left: `${x(tick)}px` }">{{
+        timeLabel(tick)
+      }}</span>
     </div>
     <div v-if="cursorPx !== null" class="cursor" :style="{ left: `${cursorPx}px` }" />
     <div

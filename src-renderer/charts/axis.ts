@@ -1,4 +1,6 @@
-/** The time axis that the rows of a `TimeStack` share, and an axis for moments that are microseconds or seconds apart. */
+/**
+ * The time axis that the rows of a `TimeStack` share, and an axis for moments that are microseconds or seconds apart.
+ */
 import { inject, onBeforeUnmount, onMounted, ref, type InjectionKey, type Ref } from 'vue'
 
 /** Space left of each plot for title, legend and axis labels, and right of it. */
@@ -23,7 +25,9 @@ export function useTimeAxis(): TimeAxis {
 }
 
 /** Returns the current size of an element. */
-export function useSizePx(element: Readonly<Ref<HTMLElement | null | undefined>>): Ref<{ width: number; height: number }> {
+export function useSizePx(
+  element: Readonly<Ref<HTMLElement | null | undefined>>,
+): Ref<{ width: number; height: number }> {
   const size = ref({ width: 0, height: 0 })
   const observer = new ResizeObserver(([entry]) => {
     if (entry) size.value = { width: Math.floor(entry.contentRect.width), height: Math.floor(entry.contentRect.height) }
@@ -37,8 +41,8 @@ export function useSizePx(element: Readonly<Ref<HTMLElement | null | undefined>>
 const WIDER_PER_DECADE = 0.6
 
 /**
- * Returns an axis for moments that are microseconds or seconds apart. It keeps their order, and a long gap is only a little wider than
- * a short one.
+ * Returns an axis for moments that are microseconds or seconds apart. It keeps their order, and a long gap is only a
+ * little wider than a short one.
  *
  * @param momentsMs ascending, without duplicates
  * @returns `at` converts ms to a share of the width from 0 to 1; moments outside are at the edges

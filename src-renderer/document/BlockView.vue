@@ -27,7 +27,13 @@ defineProps<{ block: Block }>()
     <pre tabindex="0">{{ block.text }}</pre>
   </div>
   <dl v-else-if="block.kind === 'figures'" class="figures" :class="{ even: block.figures.length % 2 === 0 }">
-    <KeyFigure v-for="figure in block.figures" :key="figure.name" :name="figure.name" :value="plain(textOf(figure.value, figure.quantity))" :note="figure.note" />
+    <KeyFigure
+      v-for="figure in block.figures"
+      :key="figure.name"
+      :name="figure.name"
+      :value="plain(textOf(figure.value, figure.quantity))"
+      :note="figure.note"
+    />
   </dl>
   <dl v-else-if="block.kind === 'facts'" class="facts">
     <template v-for="fact in block.facts" :key="fact.name">
@@ -46,7 +52,9 @@ defineProps<{ block: Block }>()
   <TableView v-else-if="block.kind === 'table'" :table="block" />
   <DisclosureBox v-else :id="block.id" class="details">
     <template #summary>
-      <span v-for="(text, i) in block.summary" :key="i" class="column grow cut-off" :title="plain(text)"><TextView :text="text" /></span>
+      <span v-for="(text, i) in block.summary" :key="i" class="column grow cut-off" :title="plain(text)"
+        ><TextView :text="text"
+      /></span>
     </template>
     <div class="in-column gap-3"><BlockView v-for="(inner, i) in block.blocks" :key="i" :block="inner" /></div>
   </DisclosureBox>

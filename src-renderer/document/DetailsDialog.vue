@@ -1,6 +1,14 @@
 <!-- Shows details of a document, such as those of a fault, above the document. -->
 <script setup lang="ts">
-import { DialogClose, DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
+import {
+  DialogClose,
+  DialogContent,
+  DialogDescription,
+  DialogOverlay,
+  DialogPortal,
+  DialogRoot,
+  DialogTitle,
+} from 'reka-ui'
 import { type Details, plain } from '@shared/result/document'
 import { t } from '../i18n'
 import BlockView from './BlockView.vue'
@@ -24,7 +32,9 @@ function close(event?: Event): void {
           <DialogDescription class="soft">{{ details.summary.slice(1).map(plain).join(' · ') }}</DialogDescription>
           <DialogClose class="action to-end">{{ t('app.help.close') }}</DialogClose>
         </header>
-        <div class="body in-column gap-4" tabindex="0"><BlockView v-for="(block, i) in details.blocks" :key="i" :block="block" /></div>
+        <div class="body in-column gap-4" tabindex="0">
+          <BlockView v-for="(block, i) in details.blocks" :key="i" :block="block" />
+        </div>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

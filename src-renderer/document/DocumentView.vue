@@ -15,7 +15,9 @@ import TextView from './TextView.vue'
 
 const props = defineProps<{ document: Document }>()
 
-const first = computed(() => props.document.parts.filter(({ question }) => question === null).flatMap(({ sections }) => sections))
+const first = computed(() =>
+  props.document.parts.filter(({ question }) => question === null).flatMap(({ sections }) => sections),
+)
 const questions = computed(() => props.document.parts.filter(({ question }) => question !== null))
 const sectionIds = computed(() => questions.value.flatMap(({ sections }) => sections.map(({ id }) => id)))
 const areAllOpen = computed(() => sectionIds.value.every((id) => expanded.ids.has(id)))
@@ -27,13 +29,19 @@ function placeOf(block: Block): Place {
   if (block.kind === 'verdict' || (block.kind === 'text' && block.look === 'warning')) return 'top'
   return block.kind === 'figures' || (block.kind === 'text' && block.look === undefined) ? 'right' : 'left'
 }
-const placed = (place: Place): Block[] => first.value.flatMap(({ blocks, isBelow }) => blocks.filter((block) => (isBelow ? 'bottom' : placeOf(block)) === place))
+const placed = (place: Place): Block[] =>
+  first.value.flatMap(({ blocks, isBelow }) =>
+    blocks.filter((block) => (isBelow ? 'bottom' : placeOf(block)) === place),
+  )
 
 const opened = ref<Details | null>(null)
 
 provide(LINKS, {
   fault: (id) => {
-    opened.value = blocksOf(props.document).find((block): block is Details => block.kind === 'details' && block.id === faultDetailsId(id)) ?? null
+    opened.value =
+      blocksOf(props.document).find(
+        (block): block is Details => block.kind === 'details' && block.id === faultDetailsId(id),
+      ) ?? null
   },
   run: (id) => void result.open(id),
   moment: (atMs) => {
@@ -49,7 +57,9 @@ provide(LINKS, {
       <header class="head in-line gap-3 rigid">
         <h1 class="cut-off">{{ document.title }}</h1>
         <div class="about">
-          <p class="flexible gap-3 rigid soft small"><span v-for="(fact, i) in document.facts" :key="i"><TextView :text="fact" /></span></p>
+          <p class="flexible gap-3 rigid soft small">
+            <span v-for="(fact, i) in document.facts" :key="i"><TextView :text="fact" /></span>
+          </p>
           <div class="labels"><slot name="labels" /></div>
         </div>
         <div class="actions flexible gap-2 rigid to-end"><slot name="actions" /></div>
@@ -57,7 +67,7 @@ provide(LINKS, {
       <slot />
       <BlockView v-for="(block, i) in placed('top')" :key="i" :block="block" />
       <div class="columns flexible gap-6 rigid">
-        <div v-for="place in (['left', 'right'] as const)" :key="place" class="in-column gap-2 grow" :class="place">
+        <div v-for="place in ['left', 'right'] as const" :key="place" class="in-column gap-2 grow" :class="place">
           <BlockView v-for="(block, i) in placed(place)" :key="i" :block="block" />
         </div>
       </div>

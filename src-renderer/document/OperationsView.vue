@@ -26,7 +26,10 @@ const heightPx = computed(() => HEAD_PX + laidOut.value.lanes.length * LANE_PX)
 const endPx = computed(() => Math.max(GUTTER_PX + 1, size.value.width - RIGHT_PX))
 const x = (ms: number): number => GUTTER_PX + axis.value.at(ms) * (endPx.value - OPEN_PX - GUTTER_PX)
 
-/** Returns the place in the longest order, from 1. An operation without an answer may never have happened, so it needs none. */
+/**
+ * Returns the place in the longest order, from 1. An operation without an answer may never have happened, so it needs
+ * none.
+ */
 const placeOf = (position: number): number | 'none' | 'open' => {
   const index = props.violation.longest_order.indexOf(position)
   if (index >= 0) return index + 1
@@ -42,7 +45,14 @@ const lanes = computed(() =>
     bars: bars.map(({ position, from, to, label }) => {
       const left = x(momentsMs.value[from]!)
       const right = to === null ? endPx.value : x(momentsMs.value[to]!)
-      return { position, label, place: placeOf(position), isOpen: to === null, left, width: Math.max(BAR_PX_MIN, right - left) }
+      return {
+        position,
+        label,
+        place: placeOf(position),
+        isOpen: to === null,
+        left,
+        width: Math.max(BAR_PX_MIN, right - left),
+      }
     }),
   })),
 )
@@ -72,7 +82,13 @@ const moment = (ns: number): string => seconds(ns / 1e6, 4)
 
 <template>
   <div ref="root">
-    <svg v-if="size.width > 0" :width="size.width" :height="heightPx + 18" role="img" :aria-label="t('result.operations', { key: violation.key })">
+    <svg
+      v-if="size.width > 0"
+      :width="size.width"
+      :height="heightPx + 18"
+      role="img"
+      :aria-label="t('result.operations', { key: violation.key })"
+    >
       <g v-for="fault in activeFaults" :key="fault.id" :class="['band', `family-${fault.family}`]">
         <rect :x="fault.left" y="0" :width="fault.width" :height="heightPx" />
         <text v-if="fault.width >= NAME_PX" :x="fault.left + 5" y="12">{{ fault.id }}</text>
@@ -83,7 +99,12 @@ const moment = (ns: number): string => seconds(ns / 1e6, 4)
       </g>
       <template v-for="(lane, i) in lanes" :key="i">
         <text class="client" x="0" :y="lane.y + LANE_PX / 2 + 4">{{ lane.client }}</text>
-        <g v-for="bar in lane.bars" :key="bar.position" :class="['bar', { misfit: bar.place === 'none', open: bar.isOpen }]" :data-place="bar.place">
+        <g
+          v-for="bar in lane.bars"
+          :key="bar.position"
+          :class="['bar', { misfit: bar.place === 'none', open: bar.isOpen }]"
+          :data-place="bar.place"
+        >
           <title>{{ bar.label }}</title>
           <rect :x="bar.left" :y="lane.y + 4" :width="bar.width" :height="LANE_PX - 8" rx="3" />
           <text :x="bar.left + bar.width / 2" :y="lane.y + LANE_PX / 2 + 4">{{ markOf(bar.place) }}</text>

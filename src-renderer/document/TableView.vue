@@ -15,19 +15,24 @@ const ROWS_PER_STEP = 100
 const AHEAD_PX = 1_000
 
 const isLong = computed(() => props.table.rows.length >= LONG)
-const rows = computed(() => props.table.rows.map((row) => row.map((cell, i) => textOf(cell, props.table.columns[i]?.quantity))))
+const rows = computed(() =>
+  props.table.rows.map((row) => row.map((cell, i) => textOf(cell, props.table.columns[i]?.quantity))),
+)
 const searched = computed(() => (isLong.value ? rows.value.map((row) => row.map(plain).join(' ').toLowerCase()) : []))
 const filter = ref('')
 const found = computed(() => {
   const words = filter.value.toLowerCase().split(/\s+/).filter(Boolean)
-  return words.length === 0 ? rows.value : rows.value.filter((_, i) => words.every((word) => searched.value[i]!.includes(word)))
+  return words.length === 0
+    ? rows.value
+    : rows.value.filter((_, i) => words.every((word) => searched.value[i]!.includes(word)))
 })
 const drawnMax = ref(ROWS_PER_STEP)
 watch([filter, () => props.table], () => (drawnMax.value = ROWS_PER_STEP))
 
 function drawMore(event: Event): void {
   const { scrollTop, clientHeight, scrollHeight } = event.target as HTMLElement
-  if (scrollTop + clientHeight > scrollHeight - AHEAD_PX && drawnMax.value < found.value.length) drawnMax.value += ROWS_PER_STEP
+  if (scrollTop + clientHeight > scrollHeight - AHEAD_PX && drawnMax.value < found.value.length)
+    drawnMax.value += ROWS_PER_STEP
 }
 </script>
 
@@ -40,16 +45,30 @@ function drawMore(event: Event): void {
         <span class="soft small" role="status">{{ t('result.rows', { found: found.length, all: rows.length }) }}</span>
       </template>
     </div>
-    <div class="scroll" tabindex="0" role="group" :aria-label="table.title ?? table.columns.map(({ name }) => name).join(', ')" @scroll.passive="drawMore">
+    <div
+      class="scroll"
+      tabindex="0"
+      role="group"
+      :aria-label="table.title ?? table.columns.map(({ name }) => name).join(', ')"
+      @scroll.passive="drawMore"
+    >
       <table class="table">
         <thead>
           <tr>
-            <th v-for="column in table.columns" :key="column.name" :class="{ number: column.quantity }">{{ column.name }}</th>
+            <th v-for="column in table.columns" :key="column.name" :class="{ number: column.quantity }">
+              {{ column.name }}
+            </th>
           </tr>
         </thead>
         <tbody>
           <tr v-for="(row, i) in found.slice(0, drawnMax)" :key="i">
-            <td v-for="(text, j) in row" :key="j" :class="{ number: table.columns[j]!.quantity, short: plain(text).length <= SHORT }"><TextView :text="text" /></td>
+            <td
+              v-for="(text, j) in row"
+              :key="j"
+              :class="{ number: table.columns[j]!.quantity, short: plain(text).length <= SHORT }"
+            >
+              <TextView :text="text" />
+            </td>
           </tr>
         </tbody>
       </table>

@@ -33,7 +33,9 @@ const lines = computed(() => {
 const LANES_PX = 220
 const LANE_PX_MIN = 13
 const LANE_PX_MAX = 22
-const lanePx = computed(() => Math.min(LANE_PX_MAX, Math.max(LANE_PX_MIN, Math.floor(LANES_PX / props.chart.lanes.length))))
+const lanePx = computed(() =>
+  Math.min(LANE_PX_MAX, Math.max(LANE_PX_MIN, Math.floor(LANES_PX / props.chart.lanes.length))),
+)
 const isDivided = (i: number): boolean => i > 1 && props.chart.lanes[i]!.group !== props.chart.lanes[i - 1]!.group
 
 /** A link elsewhere points at a time: shows all rows, and moves the focus to the time axis. */
@@ -50,16 +52,39 @@ watch(
 
 <template>
   <div ref="root" class="timeline in-column grow">
-    <div class="bar in-row gap-2 rigid" :style="{ height: `${Math.max(24, 4 + 18 * (1 + (chart.others?.length ?? 0)))}px` }">
+    <div
+      class="bar in-row gap-2 rigid"
+      :style="{ height: `${Math.max(24, 4 + 18 * (1 + (chart.others?.length ?? 0)))}px` }"
+    >
       <div v-if="lines.length > 0" class="grow">
         <dl v-for="(values, i) in lines" :key="i" class="readout flexible gap-4 grow small">
-          <div v-if="chart.others" class="flexible gap-1"><dt class="visually-hidden soft">{{ t('runs.run') }}</dt><dd>{{ letterOf(i) }}</dd></div>
-          <div v-for="{ name, value } in values" :key="name" class="flexible gap-1"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></div>
+          <div v-if="chart.others" class="flexible gap-1">
+            <dt class="visually-hidden soft">{{ t('runs.run') }}</dt>
+            <dd>{{ letterOf(i) }}</dd>
+          </div>
+          <div v-for="{ name, value } in values" :key="name" class="flexible gap-1">
+            <dt class="soft">{{ name }}</dt>
+            <dd>{{ value }}</dd>
+          </div>
         </dl>
       </div>
       <p v-else class="readout soft flexible gap-4 grow small">{{ t('result.cursorHint') }}</p>
-      <button v-if="timeView.isZoomed || timeView.pinnedMs !== null" type="button" class="action quiet inline" @click="timeView.reset()">{{ t('result.wholeRun') }}</button>
-      <button type="button" class="action quiet inline" :aria-expanded="isExplained" @click="isExplained = !isExplained">{{ t('result.explain') }}</button>
+      <button
+        v-if="timeView.isZoomed || timeView.pinnedMs !== null"
+        type="button"
+        class="action quiet inline"
+        @click="timeView.reset()"
+      >
+        {{ t('result.wholeRun') }}
+      </button>
+      <button
+        type="button"
+        class="action quiet inline"
+        :aria-expanded="isExplained"
+        @click="isExplained = !isExplained"
+      >
+        {{ t('result.explain') }}
+      </button>
     </div>
     <p v-if="isExplained" class="soft small">{{ chart.caption }}</p>
     <TimeStack

@@ -29,7 +29,9 @@ export function readout(timeline: Timeline, atMs: number): { name: string; value
     { name: words.latencies.p50, value: duration(at(bins.p50)) },
     { name: words.latencies.p99, value: duration(at(bins.p99)) },
     { name: words.latencies.max, value: duration(at(bins.max)) },
-    ...(leadership.length === 0 ? [] : [{ name: say.lanes.leader, value: led === undefined ? say.noLeader : leaderIn(timeline, led) }]),
+    ...(leadership.length === 0
+      ? []
+      : [{ name: say.lanes.leader, value: led === undefined ? say.noLeader : leaderIn(timeline, led) }]),
     ...(active.length === 0 ? [] : [{ name: say.lanes.faults, value: active.map(({ id }) => id).join(', ') }]),
   ]
 }

@@ -33,15 +33,26 @@ const FAULTS_MAX = 4
 
 const commands = computed((): Command[] => [
   ...(live.isRunning ? [{ name: t('live.stop'), kind: t('app.palette.action'), run: () => void live.stop() }] : []),
-  ...navigationItems.map(({ screen }) => ({ name: t(`app.nav.${screen}`), also: screen, kind: t('app.palette.screen'), run: () => navigation.go(screen) })),
-  ...(live.canStart ? [{ name: t('live.playground'), kind: t('app.palette.action'), run: () => void startPlayground() }] : []),
+  ...navigationItems.map(({ screen }) => ({
+    name: t(`app.nav.${screen}`),
+    also: screen,
+    kind: t('app.palette.screen'),
+    run: () => navigation.go(screen),
+  })),
+  ...(live.canStart
+    ? [{ name: t('live.playground'), kind: t('app.palette.action'), run: () => void startPlayground() }]
+    : []),
   { name: t('plans.create'), kind: t('app.palette.action'), run: () => (planner.openNew(), navigation.go('plans')) },
   ...library.plans.map(({ id, name, title }) => ({
     name: title ?? name,
     kind: t('app.palette.own'),
     run: () => void planner.open(id).then((isOpen) => isOpen && navigation.go('plans')),
   })),
-  ...examples.plans.map(({ title, text }) => ({ name: title, kind: t('app.palette.plan'), run: () => edit(title, text) })),
+  ...examples.plans.map(({ title, text }) => ({
+    name: title,
+    kind: t('app.palette.plan'),
+    run: () => edit(title, text),
+  })),
   ...scenarios.scenarios.map(({ id, title }) => ({
     name: title,
     kind: t('app.palette.scenario'),
@@ -50,7 +61,13 @@ const commands = computed((): Command[] => [
       navigation.go('scenarios')
     },
   })),
-  ...runs.runs.slice(0, RUNS_MAX).map(({ run, title, started }) => ({ name: `${title}, ${localTime(started)}`, kind: t('app.palette.run'), run: () => void result.open(run) })),
+  ...runs.runs
+    .slice(0, RUNS_MAX)
+    .map(({ run, title, started }) => ({
+      name: `${title}, ${localTime(started)}`,
+      kind: t('app.palette.run'),
+      run: () => void result.open(run),
+    })),
 ])
 
 /** Adds a fault to the open plan, or to a new one. */
@@ -74,14 +91,17 @@ function edit(title: string, text: string): void {
 
 async function startPlayground(): Promise<void> {
   const read = valueOf(await call('settings:read', {}))
-  if (read && (await live.start({ playground: { nodes: read.settings.playgroundNodes, system: 'faultline' } }))) navigation.go('live')
+  if (read && (await live.start({ playground: { nodes: read.settings.playgroundNodes, system: 'faultline' } })))
+    navigation.go('live')
 }
 
 const search = ref('')
 const chosen = ref(0)
 const found = computed(() => {
   const words = search.value.toLowerCase().split(/\s+/).filter(Boolean)
-  const named = commands.value.filter(({ name, kind, also = '' }) => words.every((word) => `${inBoth(name)} ${kind} ${also}`.toLowerCase().includes(word)))
+  const named = commands.value.filter(({ name, kind, also = '' }) =>
+    words.every((word) => `${inBoth(name)} ${kind} ${also}`.toLowerCase().includes(word)),
+  )
   const faults = words.length === 0 ? [] : faultCommands(search.value)
   return [...named.slice(0, SHOWN_MAX - faults.length), ...faults]
 })
@@ -113,9 +133,28 @@ function pressKey(event: KeyboardEvent): void {
       <DialogContent class="dialog palette">
         <DialogTitle class="visually-hidden">{{ t('app.palette.title') }}</DialogTitle>
         <DialogDescription class="visually-hidden">{{ t('app.palette.search') }}</DialogDescription>
-        <input v-model="search" type="search" role="combobox" aria-expanded="true" aria-controls="commands" :aria-activedescendant="found.length > 0 ? `command-${chosen}` : undefined" :placeholder="t('app.palette.search')" :aria-label="t('app.palette.search')" @keydown="pressKey" />
+        <input
+          v-model="search"
+          type="search"
+          role="combobox"
+          aria-expanded="true"
+          aria-controls="commands"
+          :aria-activedescendant="found.length > 0 ? `command-${chosen}` : undefined"
+          :placeholder="t('app.palette.search')"
+          :aria-label="t('app.palette.search')"
+          @keydown="pressKey"
+        />
         <ul id="commands" role="listbox" :aria-label="t('app.palette.title')">
-          <li v-for="(command, i) in found" :id="`command-${i}`" :key="`${command.kind} ${command.name}`" class="flexible gap-4" role="option" :aria-selected="i === chosen" @click="perform(command)" @pointermove="chosen = i">
+          <li
+            v-for="(command, i) in found"
+            :id="`command-${i}`"
+            :key="`${command.kind} ${command.name}`"
+            class="flexible gap-4"
+            role="option"
+            :aria-selected="i === chosen"
+            @click="perform(command)"
+            @pointermove="chosen = i"
+          >
             <span>{{ command.name }}</span><span class="one-line soft small">{{ command.kind }}</span>
           </li>
         </ul>

@@ -17,7 +17,12 @@ function close(event: Event): void {
   <DialogRoot v-model:open="isOpen">
     <DialogPortal>
       <DialogOverlay class="overlay" />
-      <DialogContent class="dialog" :role="isQuestion ? 'alertdialog' : 'dialog'" @escape-key-down="close" @interact-outside="isQuestion && $event.preventDefault()">
+      <DialogContent
+        class="dialog"
+        :role="isQuestion ? 'alertdialog' : 'dialog'"
+        @escape-key-down="close"
+        @interact-outside="isQuestion && $event.preventDefault()"
+      >
         <DialogTitle as="h1">{{ title }}</DialogTitle>
         <DialogDescription :class="text ? 'soft' : 'visually-hidden'">{{ text ?? hint }}</DialogDescription>
         <slot />

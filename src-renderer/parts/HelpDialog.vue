@@ -19,11 +19,15 @@ const KEYS = [
   <DialogBox v-model:open="isOpen" :title="t('app.help.title')" :hint="t('app.help.help')">
     <dl class="facts gap-2">
       <template v-for="entry in KEYS" :key="entry.text">
-        <dt class="flexible gap-1"><kbd v-for="key in entry.keys" :key="key">{{ key }}</kbd></dt>
+        <dt class="flexible gap-1">
+          <kbd v-for="key in entry.keys" :key="key">{{ key }}</kbd>
+        </dt>
         <dd>{{ entry.text }}</dd>
       </template>
     </dl>
-    <template #buttons><button type="button" class="action" @click="isOpen = false">{{ t('app.help.close') }}</button></template>
+    <template #buttons
+      ><button type="button" class="action" @click="isOpen = false">{{ t('app.help.close') }}</button></template
+    >
   </DialogBox>
 </template>
 

@@ -14,7 +14,12 @@ const note = ref('')
 const tagText = ref('')
 const failure = shallowRef<Failure | null>(null)
 
-const tags = computed(() => tagText.value.split(',').map((tag) => tag.trim()).filter(Boolean))
+const tags = computed(() =>
+  tagText.value
+    .split(',')
+    .map((tag) => tag.trim())
+    .filter(Boolean),
+)
 const otherTags = computed(() => runs.tags.filter((tag) => !tags.value.includes(tag)).slice(0, KNOWN_MAX))
 
 watch(
@@ -33,7 +38,9 @@ function add(tag: string): void {
 async function save(): Promise<void> {
   if (!runs.edited) return
   const labels = runLabels.safeParse({ note: note.value, tags: tags.value })
-  failure.value = labels.success ? await runs.label(runs.edited.run, labels.data) : { code: 'usage', message: labels.error.issues[0]!.message, remedy: null }
+  failure.value = labels.success
+    ? await runs.label(runs.edited.run, labels.data)
+    : { code: 'usage', message: labels.error.issues[0]!.message, remedy: null }
   if (!failure.value) runs.edited = null
 }
 
@@ -41,13 +48,33 @@ const close = (): void => void (runs.edited = null)
 </script>
 
 <template>
-  <DialogBox v-if="runs.edited" :open="true" :title="t('runs.labels')" :text="`${runs.edited.title}, ${localTime(runs.edited.started)}`" @update:open="close()">
+  <DialogBox
+    v-if="runs.edited"
+    :open="true"
+    :title="t('runs.labels')"
+    :text="`${runs.edited.title}, ${localTime(runs.edited.started)}`"
+    @update:open="close()"
+  >
     <FailureNotice v-if="failure" :failure="failure" />
     <form id="labels" class="in-column gap-3" @submit.prevent="save()">
-      <label class="in-column gap-1 soft">{{ t('runs.note') }}<textarea v-model="note" class="field" rows="4" maxlength="2000" @keydown.ctrl.enter="save()" /></label>
-      <label class="in-column gap-1 soft">{{ t('runs.tags') }}<input v-model="tagText" class="field" type="text" :placeholder="t('runs.tagsHint')" /></label>
+      <label class="in-column gap-1 soft"
+        >{{ t('runs.note')
+        }}<textarea v-model="note" class="field" rows="4" maxlength="2000" @keydown.ctrl.enter="save()" />
+      </label>
+      <label class="in-column gap-1 soft"
+        >{{ t('runs.tags') }}<input v-model="tagText" class="field" type="text" :placeholder="t('runs.tagsHint')"
+      /></label>
       <p v-if="otherTags.length > 0" class="flexible wrap gap-1">
-        <button v-for="tag in otherTags" :key="tag" type="button" class="choice soft" :aria-label="t('runs.addTag', { tag })" @click="add(tag)">+ {{ tag }}</button>
+        <button
+          v-for="tag in otherTags"
+          :key="tag"
+          type="button"
+          class="choice soft"
+          :aria-label="t('runs.addTag', { tag })"
+          @click="add(tag)"
+        >
+          + {{ tag }}
+        </button>
       </p>
     </form>
     <template #buttons>

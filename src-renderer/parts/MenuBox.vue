@@ -10,7 +10,15 @@ export interface MenuItem {
 </script>
 
 <script setup lang="ts">
-import { DropdownMenuContent, DropdownMenuItem, DropdownMenuLabel, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger } from 'reka-ui'
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuLabel,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuTrigger,
+} from 'reka-ui'
 
 defineProps<{ items: readonly MenuItem[]; title?: string; align?: 'start' | 'end' }>()
 /** `closeAutoFocus`: the button gets the focus back unless this event is canceled */
@@ -22,11 +30,19 @@ const isOpen = defineModel<boolean>('open')
   <DropdownMenuRoot v-model:open="isOpen">
     <DropdownMenuTrigger as-child><slot /></DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="menu" :align="align" :side-offset="4" :collision-padding="8" @close-auto-focus="emit('closeAutoFocus', $event)">
+      <DropdownMenuContent
+        class="menu"
+        :align="align"
+        :side-offset="4"
+        :collision-padding="8"
+        @close-auto-focus="emit('closeAutoFocus', $event)"
+      >
         <DropdownMenuLabel v-if="title" class="label">{{ title }}</DropdownMenuLabel>
         <template v-for="item in items" :key="item.text">
           <DropdownMenuSeparator v-if="item.isApart" class="separator" />
-          <DropdownMenuItem class="item" :disabled="item.isDisabled" @select="item.run()">{{ item.text }}</DropdownMenuItem>
+          <DropdownMenuItem class="item" :disabled="item.isDisabled" @select="item.run()">{{
+            item.text
+          }}</DropdownMenuItem>
         </template>
       </DropdownMenuContent>
     </DropdownMenuPortal>

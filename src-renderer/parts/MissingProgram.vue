@@ -9,5 +9,7 @@ const missing = computed(() => systems.entryOf(props.system)?.missing ?? null)
 </script>
 
 <template>
-  <p v-if="missing" class="caution" role="status">{{ translated(missing.message) }} {{ translated(missing.remedy ?? '') }}</p>
+  <p v-if="missing" class="caution" role="status">
+    {{ translated(missing.message) }} {{ translated(missing.remedy ?? '') }}
+  </p>
 </template>

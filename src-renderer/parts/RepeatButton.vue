@@ -13,7 +13,11 @@ const props = defineProps<{ text: string; durationMs: number; disabled: boolean 
 const emit = defineEmits<{ started: [] }>()
 const count = ref<number | ''>(10)
 /** null = the field has no valid number */
-const runs = computed(() => (Number.isInteger(count.value) && Number(count.value) >= 2 && Number(count.value) <= REPEATS_MAX ? Number(count.value) : null))
+const runs = computed(() =>
+  Number.isInteger(count.value) && Number(count.value) >= 2 && Number(count.value) <= REPEATS_MAX
+    ? Number(count.value)
+    : null,
+)
 
 async function start(): Promise<void> {
   if (runs.value === null || !(await live.start({ text: props.text, repeat: runs.value }))) return
@@ -24,9 +28,20 @@ async function start(): Promise<void> {
 
 <template>
   <span class="repeat" :title="t('repeat.hint')">
-    <span class="soft small">{{ runs === null ? `2–${REPEATS_MAX}` : t('repeat.estimate', { time: duration(runsMs(durationMs, runs)) }) }}</span>
-    <input v-model.number="count" type="number" min="2" :max="REPEATS_MAX" :aria-label="t('repeat.count')" :aria-invalid="runs === null" />
-    <button type="button" class="action" :disabled="disabled || runs === null" @click="start">{{ t('repeat.run', { n: runs ?? '…' }) }}</button>
+    <span class="soft small">{{
+      runs === null ? `2–${REPEATS_MAX}` : t('repeat.estimate', { time: duration(runsMs(durationMs, runs)) })
+    }}</span>
+    <input
+      v-model.number="count"
+      type="number"
+      min="2"
+      :max="REPEATS_MAX"
+      :aria-label="t('repeat.count')"
+      :aria-invalid="runs === null"
+    />
+    <button type="button" class="action" :disabled="disabled || runs === null" @click="start">
+      {{ t('repeat.run', { n: runs ?? '…' }) }}
+    </button>
   </span>
 </template>
 

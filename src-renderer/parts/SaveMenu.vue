@@ -14,6 +14,8 @@ const nameOf = (format: F): string => (format === 'film' ? filmWords.film : repo
 
 <template>
   <MenuBox align="end" :items="formats.map((format) => ({ text: nameOf(format), run: () => emit('save', format) }))">
-    <button type="button" class="action" :disabled="notice.isSaving || engine.isGone">{{ t(notice.isSaving ? 'result.saving' : 'result.save') }}</button>
+    <button type="button" class="action" :disabled="notice.isSaving || engine.isGone">
+      {{ t(notice.isSaving ? 'result.saving' : 'result.save') }}
+    </button>
   </MenuBox>
 </template>

@@ -7,7 +7,8 @@ import { engine } from '../stores/engine'
 import { live } from '../stores/live'
 import { highlightedScreen, navigationItems, navigation } from '../stores/navigation'
 
-const isActive = (screen: string): boolean => (live.isRunning && screen === (live.isDrill ? 'drills' : 'live')) || (comparison.isMeasuring && screen === 'compare')
+const isActive = (screen: string): boolean =>
+  (live.isRunning && screen === (live.isDrill ? 'drills' : 'live')) || (comparison.isMeasuring && screen === 'compare')
 
 const current = computed(() => highlightedScreen(navigation.screen))
 </script>
@@ -15,7 +16,10 @@ const current = computed(() => highlightedScreen(navigation.screen))
 <template>
   <nav class="in-column" :aria-label="t('app.nav.label')">
     <p class="brand in-row gap-2">
-      <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true"><path d="M2 13h5l2-8 2.5 4.5" /><path d="M12 12.5 13 15l1.5-5H18" /></svg>
+      <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
+        <path d="M2 13h5l2-8 2.5 4.5" />
+        <path d="M12 12.5 13 15l1.5-5H18" />
+      </svg>
       {{ t('app.name') }}
     </p>
     <button

@@ -10,7 +10,9 @@ const props = defineProps<{ system: string }>()
 const emit = defineEmits<{ choose: [system: string] }>()
 
 const FILE = 'file…'
-const file = computed(() => (isFileReference(props.system) ? (systems.entryOf(props.system)?.name ?? props.system) : null))
+const file = computed(() =>
+  isFileReference(props.system) ? (systems.entryOf(props.system)?.name ?? props.system) : null,
+)
 
 async function change(event: Event): Promise<void> {
   const select = event.target as HTMLSelectElement

@@ -9,11 +9,19 @@ const isOpen = computed({ get: () => systems.asked !== null, set: (open) => open
 </script>
 
 <template>
-  <DialogBox v-model:open="isOpen" :title="t('systems.trust.title', { name: systems.asked?.entry.name ?? '' })" :text="t('systems.trust.text', { file: systems.asked?.entry.file ?? '' })">
+  <DialogBox
+    v-model:open="isOpen"
+    :title="t('systems.trust.title', { name: systems.asked?.entry.name ?? '' })"
+    :text="t('systems.trust.text', { file: systems.asked?.entry.file ?? '' })"
+  >
     <pre>{{ systems.asked?.entry.commands.join('\n') }}</pre>
     <template #buttons>
-      <button type="button" class="action" @click="systems.asked?.answer(false)">{{ t('systems.trust.cancel') }}</button>
-      <button type="button" class="action primary" @click="systems.asked?.answer(true)">{{ t('systems.trust.run') }}</button>
+      <button type="button" class="action" @click="systems.asked?.answer(false)">
+        {{ t('systems.trust.cancel') }}
+      </button>
+      <button type="button" class="action primary" @click="systems.asked?.answer(true)">
+        {{ t('systems.trust.run') }}
+      </button>
     </template>
   </DialogBox>
 </template>

@@ -19,7 +19,9 @@ defineEmits<{ reload: [] }>()
     </dl>
     <p class="soft">{{ t('app.unreadable.remedy', { n: files.length }) }}</p>
     <template #actions>
-      <button type="button" class="action" :disabled="isLoading" @click="$emit('reload')">{{ t('app.unreadable.reload') }}</button>
+      <button type="button" class="action" :disabled="isLoading" @click="$emit('reload')">
+        {{ t('app.unreadable.reload') }}
+      </button>
     </template>
   </NoticeBar>
 </template>

@@ -1,4 +1,7 @@
-/** The comparison of configurations: the plan that is being set up, its simulated forecast, and the progress of measuring. */
+/**
+ * The comparison of configurations: the plan that is being set up, its simulated forecast, and the progress of
+ * measuring.
+ */
 import { computed, ref, shallowRef } from 'vue'
 import type { ComparisonForecast, ComparisonSummary, Failure } from '@shared/api/contract'
 import type { DocumentFormat } from '@shared/result/formats'
@@ -25,7 +28,8 @@ export const comparison = createStore('comparison', () => {
   const isStopping = ref(false)
   const isMeasuring = computed(() => progress.value !== null && progress.value.step !== 'ended')
 
-  const save = (format: DocumentFormat): Promise<void> => saveFile(() => call('comparison:save', { comparison: shown.value!.result.comparison, format }))
+  const save = (format: DocumentFormat): Promise<void> =>
+    saveFile(() => call('comparison:save', { comparison: shown.value!.result.comparison, format }))
 
   let timer: ReturnType<typeof setTimeout> | undefined
   let newest = 0
@@ -78,5 +82,23 @@ export const comparison = createStore('comparison', () => {
     })
   }
 
-  return { setup, forecast, isForecasting, forecastFailure, progress, shown, stored, isMeasuring, isStopping, foresee, start, resume, open, list, watchProgress, save, stop }
+  return {
+    setup,
+    forecast,
+    isForecasting,
+    forecastFailure,
+    progress,
+    shown,
+    stored,
+    isMeasuring,
+    isStopping,
+    foresee,
+    start,
+    resume,
+    open,
+    list,
+    watchProgress,
+    save,
+    stop,
+  }
 })

@@ -1,10 +1,17 @@
-/** The plan of a comparison that is set up as a table: a row for each configuration, a column for each value that differs. */
+/**
+ * The plan of a comparison that is set up as a table: a row for each configuration, a column for each value that
+ * differs.
+ */
 import type { Description } from '@shared/system/description'
 import { fieldOf } from '@shared/system/settings'
 import { asYaml } from '@shared/plan/edit'
 
 /** How a value is edited: a range of times, a time in ms with the slider's limits and steps, or one of a few words. */
-export type Control = { kind: 'range' } | { kind: 'time'; min: number; max: number; step: number } | { kind: 'choice'; options: readonly string[] } | { kind: 'text' }
+export type Control =
+  | { kind: 'range' }
+  | { kind: 'time'; min: number; max: number; step: number }
+  | { kind: 'choice'; options: readonly string[] }
+  | { kind: 'text' }
 
 /** The values that the window offers by name. Any other one can be added by its path. */
 export const OFFERED: Readonly<Record<string, { initial: string; control: Control }>> = {
@@ -54,14 +61,31 @@ const DIFFERENCE_MS = 500
 
 /** The paths of the settings that a description has, with their defaults. */
 export const settingsOf = ({ settings }: Description): Map<string, string> =>
-  new Map(Object.entries(settings).map(([name, setting]) => [SETTINGS + name, fieldOf(name, setting).format(setting.initial)]))
+  new Map(
+    Object.entries(settings).map(([name, setting]) => [
+      SETTINGS + name,
+      fieldOf(name, setting).format(setting.initial),
+    ]),
+  )
 
 /** How a comparison of a described system begins: with two values of its first setting. */
 export function describedSetup(system: string, description: Description): Setup {
   const [first] = settingsOf(description)
   const setting = Object.entries(description.settings)[0]
-  const other = !setting ? '' : typeof setting[1].initial === 'number' ? fieldOf(...setting).format(2 * setting[1].initial || 1) : String(setting[1].options[1] ?? !setting[1].initial)
-  return { paths: [first?.[0] ?? ''], rows: [[first?.[1] ?? ''], [other]], system, nodes: 0, latencyMs: 0, trials: FEW_TRIALS, differenceMs: DIFFERENCE_MS }
+  const other = !setting
+    ? ''
+    : typeof setting[1].initial === 'number'
+      ? fieldOf(...setting).format(2 * setting[1].initial || 1)
+      : String(setting[1].options[1] ?? !setting[1].initial)
+  return {
+    paths: [first?.[0] ?? ''],
+    rows: [[first?.[1] ?? ''], [other]],
+    system,
+    nodes: 0,
+    latencyMs: 0,
+    trials: FEW_TRIALS,
+    differenceMs: DIFFERENCE_MS,
+  }
 }
 
 /** Returns the times in a value, such as 150 and 300 for `[150ms, 300ms]`. */
@@ -99,7 +123,8 @@ export function addRow({ paths, rows }: Setup): void {
 /** @param initial for values that the window doesn't offer by name */
 export function addColumn(setup: Setup, path: string, initial = ''): void {
   setup.paths.push(path)
-  for (const [row, values] of setup.rows.entries()) setValue(setup, row, values.length, OFFERED[path]?.initial ?? initial)
+  for (const [row, values] of setup.rows.entries())
+    setValue(setup, row, values.length, OFFERED[path]?.initial ?? initial)
 }
 
 /** Removes a column, and the rows that only differed in it. */
@@ -111,15 +136,24 @@ export function removeColumn(setup: Setup, column: number): void {
 
 /** Returns a row for each possible combination of the values in the table. Two columns give a grid. */
 export function combinations({ paths, rows }: Setup): string[][] {
-  const all = paths.reduce<string[][]>((before, _, column) => {
-    const values = [...new Set(rows.map((row) => row[column]!))]
-    return before.flatMap((row) => values.map((value) => [...row, value]))
-  }, [[]])
+  const all = paths.reduce<string[][]>(
+    (before, _, column) => {
+      const values = [...new Set(rows.map((row) => row[column]!))]
+      return before.flatMap((row) => values.map((value) => [...row, value]))
+    },
+    [[]],
+  )
   return all.filter((values) => isHeartbeatPossible(paths, values))
 }
 
-export function comparisonPlan({ paths, rows, system, nodes, latencyMs, trials, differenceMs }: Setup, title: string): string {
-  const maps = rows.map((values) => `    - { ${paths.flatMap((path, column) => (path === '' || values[column] === '' ? [] : [`${JSON.stringify(path)}: ${values[column]}`])).join(', ')} }`)
+export function comparisonPlan(
+  { paths, rows, system, nodes, latencyMs, trials, differenceMs }: Setup,
+  title: string,
+): string {
+  const maps = rows.map(
+    (values) =>
+      `    - { ${paths.flatMap((path, column) => (path === '' || values[column] === '' ? [] : [`${JSON.stringify(path)}: ${values[column]}`])).join(', ')} }`,
+  )
   return `faultline: 1
 title: ${JSON.stringify(title)}
 cluster: { system: ${asYaml(system)},${nodes === 0 ? '' : ` nodes: ${nodes},`} network: { latency: ${latencyMs}ms } }

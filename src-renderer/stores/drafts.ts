@@ -27,7 +27,11 @@ export const forgetDraft = (key: string): void => store(stored().filter((draft) 
 
 /** Keeps the unsaved changes of a plan that was renamed. */
 export function moveDraft(from: string, to: string): void {
-  store(stored().filter(({ key }) => key !== to).map((draft) => (draft.key === from ? { ...draft, key: to } : draft)))
+  store(
+    stored()
+      .filter(({ key }) => key !== to)
+      .map((draft) => (draft.key === from ? { ...draft, key: to } : draft)),
+  )
 }
 
 /** Removes a draft, and returns it so that `storeDraft` can restore it. */

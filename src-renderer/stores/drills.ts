@@ -1,4 +1,7 @@
-/** Drills: the list with one's own attempts, and the moves of the trainee while one is on. Its state comes with the live frames. */
+/**
+ * Drills: the list with one's own attempts, and the moves of the trainee while one is on. Its state comes with the live
+ * frames.
+ */
 import { computed, ref, shallowRef } from 'vue'
 import type { ResponseOf } from '@shared/api/contract'
 import type { DrillBrief, DrillSource } from '@shared/api/drills'
@@ -74,7 +77,8 @@ export const drills = createStore('drills', () => {
   }
 
   /** Plays the drill of a result again. One that isn't in the list was made from a plan or a run. */
-  const again = (drill: string, run: string): Promise<void> => start(drills.value.some(({ id }) => id === drill) ? { drill } : { run })
+  const again = (drill: string, run: string): Promise<void> =>
+    start(drills.value.some(({ id }) => id === drill) ? { drill } : { run })
 
   /** Returns the next drill in the list that was never played, or else the next one. */
   function after(id: string): DrillBrief | null {
@@ -84,11 +88,13 @@ export const drills = createStore('drills', () => {
   }
 
   /** Returns what the move shows; null = nothing, or it failed. */
-  const move = async (next: DrillMove): Promise<ResponseOf<'drill:move'> | null> => valueOf(await call('drill:move', next))
+  const move = async (next: DrillMove): Promise<ResponseOf<'drill:move'> | null> =>
+    valueOf(await call('drill:move', next))
 
   async function record(): Promise<void> {
     const now = hypothesis.value
-    if (now && !isRecorded.value && (await move({ kind: 'hypothesis', hypothesis: now }))) recorded.value = JSON.stringify(now)
+    if (now && !isRecorded.value && (await move({ kind: 'hypothesis', hypothesis: now })))
+      recorded.value = JSON.stringify(now)
   }
 
   async function finish(): Promise<void> {
@@ -117,5 +123,10 @@ export const drills = createStore('drills', () => {
 /** Returns null until the trainee has chosen what is wrong. */
 function hypothesisOf({ causes, text }: Answer): Hypothesis | null {
   if (causes[0]!.cause === '') return null
-  return { causes: causes.flatMap(({ cause, nodes }) => (cause === '' || cause === 'nothing' ? [] : [{ cause, nodes: nodes.toSorted() }])), text: text.trim() }
+  return {
+    causes: causes.flatMap(({ cause, nodes }) =>
+      cause === '' || cause === 'nothing' ? [] : [{ cause, nodes: nodes.toSorted() }],
+    ),
+    text: text.trim(),
+  }
 }

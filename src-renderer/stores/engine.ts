@@ -36,7 +36,9 @@ export const engine = createStore('engine', () => {
 
 /** Sends a request. It never throws: a failure is a value. */
 export const call = <C extends PageChannel>(channel: C, request: RequestOf<C>): Promise<Result<ResponseOf<C>>> =>
-  window.faultline.call(channel, request).catch((error: unknown) => ({ ok: false, error: { code: 'window', message: String(error), remedy: null } }))
+  window.faultline
+    .call(channel, request)
+    .catch((error: unknown) => ({ ok: false, error: { code: 'window', message: String(error), remedy: null } }))
 
 export interface Loadable<C extends PageChannel> {
   /** the last response; null before the first one */
@@ -47,8 +49,9 @@ export interface Loadable<C extends PageChannel> {
 }
 
 /**
- * Returns a value that can be loaded repeatedly. The previous value remains until the new one arrives. A request that is repeated before its
- * response arrives is sent once more afterwards, however often it was repeated. So quick clicks can't make others wait.
+ * Returns a value that can be loaded repeatedly. The previous value remains until the new one arrives. A request that
+ * is repeated before its response arrives is sent once more afterwards, however often it was repeated. So quick clicks
+ * can't make others wait.
  */
 export function loadable<C extends PageChannel>(channel: C): Loadable<C> {
   const value = shallowRef<ResponseOf<C> | null>(null) as ShallowRef<ResponseOf<C> | null>

@@ -38,7 +38,8 @@ export const library = createStore('library', () => {
   const hasDraft = (id: string): boolean => drafts.value.some(({ key }) => key === id)
 
   /** Returns the text of a plan as it was saved; null = it can't be read, and the notice says why. */
-  const textOf = async ({ id }: OwnPlan): Promise<string | null> => valueOf(await call('library:read', { id }))?.text ?? null
+  const textOf = async ({ id }: OwnPlan): Promise<string | null> =>
+    valueOf(await call('library:read', { id }))?.text ?? null
 
   async function duplicate(plan: OwnPlan): Promise<void> {
     const text = await textOf(plan)
@@ -90,5 +91,23 @@ export const library = createStore('library', () => {
     }
   }
 
-  return { files, plans, recent, unsaved, isEmpty, failure, deleted, load, hasDraft, textOf, duplicate, rename, remove, discard, restore, openFile, importFiles }
+  return {
+    files,
+    plans,
+    recent,
+    unsaved,
+    isEmpty,
+    failure,
+    deleted,
+    load,
+    hasDraft,
+    textOf,
+    duplicate,
+    rename,
+    remove,
+    discard,
+    restore,
+    openFile,
+    importFiles,
+  }
 })

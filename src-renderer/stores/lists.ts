@@ -7,7 +7,13 @@ import { createStore } from './store'
 
 export const examples = createStore('examples', () => {
   const { value, failure, isLoading, load } = loadable('plans:list')
-  const plans = computed(() => (value.value?.plans ?? []).map((plan) => ({ ...plan, title: shipped(plan.title), hypothesis: plan.hypothesis && shipped(plan.hypothesis) })))
+  const plans = computed(() =>
+    (value.value?.plans ?? []).map((plan) => ({
+      ...plan,
+      title: shipped(plan.title),
+      hypothesis: plan.hypothesis && shipped(plan.hypothesis),
+    })),
+  )
   const unreadable = computed(() => value.value?.unreadable ?? [])
   const sample = computed(() => plans.value[0] ?? null)
   /** the plan that Ctrl+Enter runs; null = the sample */
@@ -27,7 +33,10 @@ export const scenarios = createStore('scenarios', () => {
 })
 
 /** Returns whether the last run of a configuration had the expected verdict; null without a complete and valid run. */
-export function isAsExpected({ last, wanted }: Pick<ScenarioEntry['configurations'][number], 'last' | 'wanted'>): boolean | null {
+export function isAsExpected({
+  last,
+  wanted,
+}: Pick<ScenarioEntry['configurations'][number], 'last' | 'wanted'>): boolean | null {
   if (!last || last.end !== 'COMPLETED' || last.verdict === null || last.valid === false) return null
   return last.verdict === wanted
 }

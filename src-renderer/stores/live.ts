@@ -1,6 +1,6 @@
 /**
- * The run in progress. The engine sends five frames per second. Screens get a new frame at most four times per second, or at once
- * if something important changed.
+ * The run in progress. The engine sends five frames per second. Screens get a new frame at most four times per second,
+ * or at once if something important changed.
  */
 import { computed, markRaw, ref, shallowRef, triggerRef } from 'vue'
 import type { RequestOf } from '@shared/api/contract'
@@ -45,7 +45,13 @@ export const live = createStore('live', () => {
   const isRunning = computed(() => run.value !== null)
   /** ids of the faults that were injected by hand */
   const manual = ref<string[]>([])
-  const canInject = computed(() => isRunning.value && !isDrill.value && stopRequestedAtMs.value === null && ['warmup', 'baseline', 'faults', 'recovery'].includes(frame.value?.phase ?? ''))
+  const canInject = computed(
+    () =>
+      isRunning.value &&
+      !isDrill.value &&
+      stopRequestedAtMs.value === null &&
+      ['warmup', 'baseline', 'faults', 'recovery'].includes(frame.value?.phase ?? ''),
+  )
   const canStart = computed(() => !isRunning.value && !isStarting.value && !engine.isGone && doctor.isReady !== false)
   const isStopping = computed(() => stopRequestedAtMs.value !== null && isRunning.value)
   /** age of the last frame if it is stale; otherwise null */
@@ -92,7 +98,9 @@ export const live = createStore('live', () => {
     const request = typeof what === 'string' ? { plan: what } : what
     isDrill.value = 'source' in request
     const whole = 'text' in request ? { ...request, text: systems.withWholePaths(request.text) } : request
-    const started = valueOf(await systems.trusted(() => ('source' in whole ? call('drill:start', whole) : call('run:start', whole))))
+    const started = valueOf(
+      await systems.trusted(() => ('source' in whole ? call('drill:start', whole) : call('run:start', whole))),
+    )
     isStarting.value = false
     if (started && latest?.run !== started.run) run.value = started.run // a frame may arrive before the response
     return started !== null
@@ -121,7 +129,8 @@ export const live = createStore('live', () => {
     const result = await call('run:current', {})
     isChecking = false
     checkedAtMs = performance.now()
-    if (!result.ok || result.value.run !== null || !isRunning.value || checkedAtMs - lastFrameAtMs.value < SILENCE_MS) return
+    if (!result.ok || result.value.run !== null || !isRunning.value || checkedAtMs - lastFrameAtMs.value < SILENCE_MS)
+      return
     isLost.value = true
     abandon()
   }
@@ -149,8 +158,28 @@ export const live = createStore('live', () => {
   }
 
   return {
-    frame, history, run, isDrill, nowMs, canStart, isStarting, isRunning, isStopping, isLost, staleForMs, stopRequestedAtMs, cleanup,
-    hasUnreadableFrame, manual, canInject, inject, endFault, start, stop, abandon, watchFrames,
+    frame,
+    history,
+    run,
+    isDrill,
+    nowMs,
+    canStart,
+    isStarting,
+    isRunning,
+    isStopping,
+    isLost,
+    staleForMs,
+    stopRequestedAtMs,
+    cleanup,
+    hasUnreadableFrame,
+    manual,
+    canInject,
+    inject,
+    endFault,
+    start,
+    stop,
+    abandon,
+    watchFrames,
   }
 })
 

@@ -8,7 +8,10 @@ const BINS_MAX = WINDOW_MS / BIN_MS + 20
 const SPANS_MAX = 500
 const STEPS_MAX = 40
 const LOG_MAX = 500
-/** Nodes without a quorum log the same lines several times per second. A line is left out if it is among this many newest ones. */
+/**
+ * Nodes without a quorum log the same lines several times per second. A line is left out if it is among this many
+ * newest ones.
+ */
 const REPEAT_AFTER_LINES = 30
 
 export interface Step {
@@ -62,7 +65,8 @@ export class LiveHistory {
   #addLog(added: LiveFrame['log']): void {
     const log = [...this.log]
     for (const line of added) {
-      if (!log.slice(-REPEAT_AFTER_LINES).some(({ text }) => text === line.text)) log.push({ ...line, key: this.#logKey++ })
+      if (!log.slice(-REPEAT_AFTER_LINES).some(({ text }) => text === line.text))
+        log.push({ ...line, key: this.#logKey++ })
     }
     if (log.length > this.log.length) this.log = log.slice(-LOG_MAX)
   }
@@ -82,6 +86,16 @@ export class LiveHistory {
 
 type Bin = LiveFrame['bins'][number]
 
-/** Returns [atMs, sum of the columns × scale] of each bin since `fromMs`. An absent latency is NaN, which charts draw as a gap. */
-export const pointsOf = (bins: readonly Bin[], columns: readonly (keyof Bin)[], fromMs: number, scale = 1): [number, number][] =>
-  bins.filter(({ atMs }) => atMs >= fromMs).map((bin) => [bin.atMs, columns.reduce((sum, name) => sum + (bin[name] ?? Number.NaN), 0) * scale])
+/**
+ * Returns [atMs, sum of the columns × scale] of each bin since `fromMs`. An absent latency is NaN, which charts draw as
+ * a gap.
+ */
+export const pointsOf = (
+  bins: readonly Bin[],
+  columns: readonly (keyof Bin)[],
+  fromMs: number,
+  scale = 1,
+): [number, number][] =>
+  bins
+    .filter(({ atMs }) => atMs >= fromMs)
+    .map((bin) => [bin.atMs, columns.reduce((sum, name) => sum + (bin[name] ?? Number.NaN), 0) * scale])

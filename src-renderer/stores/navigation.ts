@@ -4,10 +4,11 @@ import { notice } from './notice'
 import { createStore } from './store'
 
 /**
- * All screens, in the order of the navigation. The component of `home` is `HomeScreen.vue` in a folder of `screens`. Its name is
- * `app.nav.home` in `src-shared/languages/en/window/app.ts`.
+ * All screens, in the order of the navigation. The component of `home` is `HomeScreen.vue` in a folder of `screens`.
+ * Its name is `app.nav.home` in `src-shared/languages/en/window/app.ts`.
  *
- * `icon` is an SVG path in a box of 20 by 20. Screens without an icon are not in the navigation, which highlights `parent` instead.
+ * `icon` is an SVG path in a box of 20 by 20. Screens without an icon are not in the navigation, which highlights
+ * `parent` instead.
  */
 const screens = {
   home: { icon: 'M3 9.5 10 3l7 6.5V17h-5v-4H8v4H3z' },

@@ -1,4 +1,7 @@
-/** What the window says about the user's last request: why it failed, or where a file was saved. Every screen has it at the top. */
+/**
+ * What the window says about the user's last request: why it failed, or where a file was saved. Every screen has it at
+ * the top.
+ */
 import { shallowReactive } from 'vue'
 import type { Failure, Result } from '@shared/api/contract'
 import { t } from '../i18n'
@@ -18,7 +21,10 @@ export function valueOf<T>(result: Result<T>): T | null {
 }
 
 /** Saves a report or a drill in a file that the user chooses. @param send asks the shell to save it */
-export async function saveFile(send: () => Promise<Result<{ path: string | null }>>, text: 'result.saved' | 'drills.sealed' = 'result.saved'): Promise<void> {
+export async function saveFile(
+  send: () => Promise<Result<{ path: string | null }>>,
+  text: 'result.saved' | 'drills.sealed' = 'result.saved',
+): Promise<void> {
   if (notice.isSaving) return
   notice.isSaving = true
   const path = valueOf(await send())?.path

@@ -1,4 +1,7 @@
-/** The text editor for plans: YAML with problems, one-click fixes, completion and help. The plan's own checks provide all of them. */
+/**
+ * The text editor for plans: YAML with problems, one-click fixes, completion and help. The plan's own checks provide
+ * all of them.
+ */
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import { history } from '@codemirror/commands'
 import { yaml } from '@codemirror/lang-yaml'
@@ -24,7 +27,10 @@ export function planEditor(): Extension {
     basicSetup,
     history({ minDepth: UNDO_STEPS }),
     yaml(),
-    linter((view) => diagnosticsOf(view.state.doc.toString()), { delay: CHECK_AFTER_MS, needsRefresh: () => latest.systems !== handedIn() }),
+    linter((view) => diagnosticsOf(view.state.doc.toString()), {
+      delay: CHECK_AFTER_MS,
+      needsRefresh: () => latest.systems !== handedIn(),
+    }),
     lintGutter(),
     autocompletion({ override: [complete] }),
     hoverTooltip((view, position) => {
@@ -57,7 +63,10 @@ function diagnosticsOf(text: string): Diagnostic[] {
       to: from + word.length,
       severity: problem.severity,
       message: translated(problem.message),
-      actions: fixesOf(text, problem).map(({ value, edit }) => ({ name: t('plans.use', { value: translated(value) }), apply: (view) => view.dispatch({ changes: edit, userEvent: 'input.fix' }) })),
+      actions: fixesOf(text, problem).map(({ value, edit }) => ({
+        name: t('plans.use', { value: translated(value) }),
+        apply: (view) => view.dispatch({ changes: edit, userEvent: 'input.fix' }),
+      })),
     }
   })
 }
@@ -65,7 +74,10 @@ function diagnosticsOf(text: string): Diagnostic[] {
 function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
   const found = completionsAt(state.doc.toString(), pos)
   if (!found || (found.from === pos && !explicit)) return null
-  return { from: found.from, options: found.options.map(({ label, help, insert }) => ({ label, detail: translated(help), apply: insert })) }
+  return {
+    from: found.from,
+    options: found.options.map(({ label, help, insert }) => ({ label, detail: translated(help), apply: insert })),
+  }
 }
 
 function tooltip(text: string): HTMLElement {
@@ -89,10 +101,20 @@ const theme = EditorView.theme({
   '.cm-cursor': { borderLeftColor: 'var(--text)' },
   '.cm-gutters': { backgroundColor: 'var(--panel)', color: 'var(--text-soft)', border: '0' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--raised)' },
-  '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--selected)' },
-  '.cm-tooltip': { backgroundColor: 'var(--raised)', color: 'var(--text)', border: '1px solid var(--line-strong)', borderRadius: '4px' },
+  '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
+    backgroundColor: 'var(--selected)',
+  },
+  '.cm-tooltip': {
+    backgroundColor: 'var(--raised)',
+    color: 'var(--text)',
+    border: '1px solid var(--line-strong)',
+    borderRadius: '4px',
+  },
   '.cm-tooltip .plan-help': { maxWidth: '420px', padding: '4px 8px' },
-  '.cm-tooltip-autocomplete > ul > li[aria-selected]': { backgroundColor: 'var(--accent-fill)', color: 'var(--on-accent)' },
+  '.cm-tooltip-autocomplete > ul > li[aria-selected]': {
+    backgroundColor: 'var(--accent-fill)',
+    color: 'var(--on-accent)',
+  },
   '.cm-completionDetail': { marginLeft: '12px', fontStyle: 'normal', opacity: '0.8' },
   '.cm-panels': { backgroundColor: 'var(--raised)', color: 'var(--text)' },
 })

@@ -1,6 +1,7 @@
 /**
- * The plan that is open in the planner. Its text is the only document: lanes and forms change the text, and the editor's history undoes
- * every change. Unsaved text is kept as a draft, so that it survives another plan, a restart or a crash.
+ * The plan that is open in the planner. Its text is the only document: lanes and forms change the text, and the
+ * editor's history undoes every change. Unsaved text is kept as a draft, so that it survives another plan, a restart or
+ * a crash.
  */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands'
 import { EditorState, type Transaction } from '@codemirror/state'
@@ -33,7 +34,9 @@ const withLf = (text: string): string => text.replace(/\r\n?/g, '\n')
 function inOwnLanguage(plan: string): string {
   return ['title', 'hypothesis'].reduce((text, path) => {
     const written = (valueAt(text, path) ?? '').replace(/^"(.*)"$/, '$1')
-    return shipped(written) === written ? text : applyEdits(text, [(now) => setValue(now, path, asYaml(shipped(written)))])
+    return shipped(written) === written
+      ? text
+      : applyEdits(text, [(now) => setValue(now, path, asYaml(shipped(written)))])
   }, plan)
 }
 
@@ -91,7 +94,8 @@ export const planner = createStore('planner', () => {
   /** Keeps a fault selected when it gets another name. */
   function followRename(before: Plan['timeline'], after: Plan['timeline']): void {
     const index = before.findIndex(({ id }) => id === selected.value)
-    if (index >= 0 && before.length === after.length && !after.some(({ id }) => id === selected.value)) selected.value = after[index]!.id
+    if (index >= 0 && before.length === after.length && !after.some(({ id }) => id === selected.value))
+      selected.value = after[index]!.id
   }
 
   /** the transaction that led to `state`, for the editor */
@@ -120,7 +124,9 @@ export const planner = createStore('planner', () => {
     failure.value = null
     valid.value = null
     const isBasedOnFile = saved !== null && saved.version === draft.version
-    state.value = markRaw(EditorState.create({ doc: isBasedOnFile ? savedText.value : draft.text, extensions: planEditor() }))
+    state.value = markRaw(
+      EditorState.create({ doc: isBasedOnFile ? savedText.value : draft.text, extensions: planEditor() }),
+    )
     check()
     change(draft.text)
   }
@@ -133,7 +139,15 @@ export const planner = createStore('planner', () => {
   }
 
   function showSaved(plan: OwnPlanText): void {
-    show(allDrafts().find((draft) => draft.key === plan.id) ?? { key: plan.id, name: plan.name, text: withLf(plan.text), version: plan.version }, plan)
+    show(
+      allDrafts().find((draft) => draft.key === plan.id) ?? {
+        key: plan.id,
+        name: plan.name,
+        text: withLf(plan.text),
+        version: plan.version,
+      },
+      plan,
+    )
   }
 
   /** Opens a text as a new plan, which is a draft until it is saved. */
@@ -167,7 +181,10 @@ export const planner = createStore('planner', () => {
     example.value = null
   }
 
-  /** Opens a text in a dialog, which isn't kept. @returns a function that closes it, so that Plans shows the former plan again */
+  /**
+   * Opens a text in a dialog, which isn't kept.
+   * @returns a function that closes it, so that Plans shows the former plan again
+   */
   function openInDialog(title: string, shown: string): () => void {
     const former = localStorage.getItem(OPEN)
     openCopy(title, shown)
@@ -216,8 +233,14 @@ export const planner = createStore('planner', () => {
     let from = 0
     while (from < now.length && now[from] === next[from]) from++
     let after = 0
-    while (after < now.length - from && after < next.length - from && now.at(-1 - after) === next.at(-1 - after)) after++
-    dispatch(state.value.update({ changes: { from, to: now.length - after, insert: next.slice(from, next.length - after) }, userEvent: 'input.form' }))
+    while (after < now.length - from && after < next.length - from && now.at(-1 - after) === next.at(-1 - after))
+      after++
+    dispatch(
+      state.value.update({
+        changes: { from, to: now.length - after, insert: next.slice(from, next.length - after) },
+        userEvent: 'input.form',
+      }),
+    )
     check()
   }
 
@@ -237,7 +260,10 @@ export const planner = createStore('planner', () => {
     return true
   }
 
-  /** Returns the paths of the expectations about a fault, the last one first, so that each can be removed. The last valid plan may have others. */
+  /**
+   * Returns the paths of the expectations about a fault, the last one first, so that each can be removed. The last
+   * valid plan may have others.
+   */
   function expectationsAbout(id: string): string[] {
     const paths: string[] = []
     for (let i = 0; valueAt(text.value, `expect[${i}]`) !== null; i++) {
@@ -255,7 +281,8 @@ export const planner = createStore('planner', () => {
   }
 
   /** Removes an entry of the timeline, and the expectations that would lack their fault. */
-  const removeFault = (path: string, id: string): boolean => edit(...[path, ...expectationsAbout(id)].map((one) => (now: string) => removeValue(now, one)))
+  const removeFault = (path: string, id: string): boolean =>
+    edit(...[path, ...expectationsAbout(id)].map((one) => (now: string) => removeValue(now, one)))
 
   const step = (command: typeof undo) => (): void => {
     if (state.value && command({ state: state.value, dispatch })) check()
@@ -277,7 +304,9 @@ export const planner = createStore('planner', () => {
     const written = text.value
     const content = written.replaceAll('\n', lineEnd.value)
     const { value: now } = file
-    const result = now ? await call('library:save', { id: now.id, text: content, version: overwrite ? null : now.version }) : await call('library:create', { name: name.value, text: content })
+    const result = now
+      ? await call('library:save', { id: now.id, text: content, version: overwrite ? null : now.version })
+      : await call('library:create', { name: name.value, text: content })
     failure.value = result.ok ? null : result.error
     if (!result.ok) return false
     forgetDraft(key.value)
@@ -298,12 +327,21 @@ export const planner = createStore('planner', () => {
   }
 
   function keepDraft(): void {
-    const own: Draft = { key: key.value, name: name.value, text: text.value, ...(file.value && { version: file.value.version }) }
+    const own: Draft = {
+      key: key.value,
+      name: name.value,
+      text: text.value,
+      ...(file.value && { version: file.value.version }),
+    }
     try {
       if (isChanged.value) storeDraft(own)
       else forgetDraft(own.key)
     } catch {
-      failure.value = { code: 'storage', message: 'There is no space left for unsaved plans.', remedy: 'Save this plan, or discard unsaved plans in the list.' }
+      failure.value = {
+        code: 'storage',
+        message: 'There is no space left for unsaved plans.',
+        remedy: 'Save this plan, or discard unsaved plans in the list.',
+      }
     }
   }
 
@@ -316,8 +354,49 @@ export const planner = createStore('planner', () => {
   }
 
   return {
-    ...{ file, name, state, last, text, checkedText, outline, problems, errors, valid, isValid, isOpen, isNew, isExample, isChanged, canUndo, canRedo, failure, selected },
+    ...{
+      file,
+      name,
+      state,
+      last,
+      text,
+      checkedText,
+      outline,
+      problems,
+      errors,
+      valid,
+      isValid,
+      isOpen,
+      isNew,
+      isExample,
+      isChanged,
+      canUndo,
+      canRedo,
+      failure,
+      selected,
+    },
     checkAgain,
-    ...{ dispatch, open, openCopy, openExample, openNew, openInDialog, openDraft, reopen, showSaved, reload, detach, change, edit, expectationsAbout, addFault, removeFault, undo: step(undo), redo: step(redo), save, close },
+    ...{
+      dispatch,
+      open,
+      openCopy,
+      openExample,
+      openNew,
+      openInDialog,
+      openDraft,
+      reopen,
+      showSaved,
+      reload,
+      detach,
+      change,
+      edit,
+      expectationsAbout,
+      addFault,
+      removeFault,
+      undo: step(undo),
+      redo: step(redo),
+      save,
+      close,
+    },
   }
 })

@@ -7,7 +7,8 @@ import { createStore } from './store'
 
 export const repeat = createStore('repeat', () => {
   const { value: model, failure, isLoading, load } = loadable('repeat:result')
-  const save = (format: RepeatFormat): Promise<void> => saveFile(() => call('repeat:save', { repeat: model.value!.result.repeat, format }))
+  const save = (format: RepeatFormat): Promise<void> =>
+    saveFile(() => call('repeat:save', { repeat: model.value!.result.repeat, format }))
 
   /** Shows the result on its screen. */
   async function open(repeat: string): Promise<void> {

@@ -9,7 +9,8 @@ import { createStore } from './store'
 
 export const result = createStore('result', () => {
   const { value: model, failure, isLoading, load } = loadable('run:result')
-  const save = (format: ReportFormat): Promise<void> => saveFile(() => call('report:save', { run: model.value!.report.run, format }))
+  const save = (format: ReportFormat): Promise<void> =>
+    saveFile(() => call('report:save', { run: model.value!.report.run, format }))
 
   /** Shows the result of a run on the Result screen, or that of a repeat on its own. */
   async function open(run: string): Promise<void> {

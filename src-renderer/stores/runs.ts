@@ -22,7 +22,9 @@ export const runs = createStore('runs', () => {
 
   const selectedIds = ref<ReadonlySet<string>>(new Set())
   /** oldest first, also those that the filter hides: two runs may be found by two searches */
-  const allSelected = computed(() => runs.value.filter(({ run }) => selectedIds.value.has(run)).toSorted((a, b) => a.started.localeCompare(b.started)))
+  const allSelected = computed(() =>
+    runs.value.filter(({ run }) => selectedIds.value.has(run)).toSorted((a, b) => a.started.localeCompare(b.started)),
+  )
   /** those that the list shows; only they can be deleted */
   const selected = computed(() => allSelected.value.filter((run) => shown.value.includes(run)))
 

@@ -18,7 +18,10 @@ export const systems = createStore('systems', () => {
   const keyOf = (reference: string): string => `${planId() ?? ''}\n${reference}`
   const isLoading = new Set<string>()
 
-  /** Returns what is known of a system; null while its description is being read, and for systems that no file describes. */
+  /**
+   * Returns what is known of a system; null while its description is being read, and for systems that no file
+   * describes.
+   */
   function entryOf(reference: string): SystemEntry | null {
     if (!isFileReference(reference)) return shipped.value.find((entry) => entry.reference === reference) ?? null
     const entry = files.value.get(keyOf(reference)) ?? null
@@ -60,9 +63,13 @@ export const systems = createStore('systems', () => {
   }
 
   /** Returns a plan with whole paths of its descriptions, so that it means the same without its folder. */
-  const withWholePaths = (text: string): string => withReferences(text, (reference) => entryOf(reference)?.file ?? reference)
+  const withWholePaths = (text: string): string =>
+    withReferences(text, (reference) => entryOf(reference)?.file ?? reference)
 
-  /** Sends a request that runs a system. If nobody has accepted the commands of its description yet, this shows them, and asks. */
+  /**
+   * Sends a request that runs a system. If nobody has accepted the commands of its description yet, this shows them,
+   * and asks.
+   */
   async function trusted<T>(send: () => Promise<Result<T>>): Promise<Result<T>> {
     const result = await send()
     if (result.ok || result.error.code !== 'untrusted' || result.error.file === undefined) return result

@@ -32,6 +32,10 @@ export function usePalette(): Readonly<ShallowRef<Palette>> {
 
 function read(): Palette {
   const style = getComputedStyle(document.documentElement)
-  const plain = (token: string): string => style.getPropertyValue(token).trim().replace(/^light-dark\((.+), ?(.+)\)$/, dark.matches ? '$2' : '$1')
+  const plain = (token: string): string =>
+    style
+      .getPropertyValue(token)
+      .trim()
+      .replace(/^light-dark\((.+), ?(.+)\)$/, dark.matches ? '$2' : '$1')
   return Object.fromEntries(Object.entries(TOKENS).map(([name, token]) => [name, plain(token)])) as Palette
 }

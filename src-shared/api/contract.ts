@@ -1,6 +1,6 @@
 /**
- * The messages between page, shell and the processes behind it. Each channel is described here once: who handles it, its request and its
- * response. The shell validates requests of the page, and responses of the processes.
+ * The messages between page, shell and the processes behind it. Each channel is described here once: who handles it,
+ * its request and its response. The shell validates requests of the page, and responses of the processes.
  */
 import { z } from 'zod'
 import { FaultlineError, messageOf } from '../failure'
@@ -35,11 +35,18 @@ export function failureOf(error: unknown): Failure {
   return { code, message, remedy, ...(file !== undefined && { file }) }
 }
 
-const runId = z.string().min(1).max(64).regex(/^[\w-]+$/)
+const runId = z
+  .string()
+  .min(1)
+  .max(64)
+  .regex(/^[\w-]+$/)
 
 /** Accepts an object of another module's type. It comes from our own engine, so only its outline is validated. */
 const ours = <T extends object>(...keys: (keyof T & string)[]) =>
-  z.custom<T>((value) => typeof value === 'object' && value !== null && keys.every((key) => key in value), `an object with ${keys.join(', ')} is expected`)
+  z.custom<T>(
+    (value) => typeof value === 'object' && value !== null && keys.every((key) => key in value),
+    `an object with ${keys.join(', ')} is expected`,
+  )
 
 const runSummary = ours<RunSummary>('run', 'title')
 const reportModel = ours<ReportModel>('report', 'timeline')
@@ -47,7 +54,16 @@ const reportModel = ours<ReportModel>('report', 'timeline')
 /** What people write about a run. Tags are words or short phrases without commas. */
 export const runLabels = z.object({
   note: z.string().trim().max(2_000),
-  tags: z.array(z.string().trim().min(1).max(40, 'A tag can have at most 40 characters.').regex(/^[^,]+$/)).max(20, 'A run can have at most 20 tags.'),
+  tags: z
+    .array(
+      z
+        .string()
+        .trim()
+        .min(1)
+        .max(40, 'A tag can have at most 40 characters.')
+        .regex(/^[^,]+$/),
+    )
+    .max(20, 'A run can have at most 20 tags.'),
 })
 
 /** A file that is missing from a list because it can't be read. */
@@ -179,62 +195,136 @@ export const contract = {
     request: z.object({}),
     response: z.object({
       plans: z.array(
-        z.object({ id: z.string(), title: z.string(), hypothesis: z.string().nullable(), durationMs: z.number(), text: z.string() }),
+        z.object({
+          id: z.string(),
+          title: z.string(),
+          hypothesis: z.string().nullable(),
+          durationMs: z.number(),
+          text: z.string(),
+        }),
       ),
       unreadable: z.array(unreadableFile),
     }),
   },
   /** incidents with a bad and a good configuration, and their last verdicts */
-  'scenarios:list': { by: 'files', request: z.object({}), response: z.object({ scenarios: z.array(scenario), unreadable: z.array(unreadableFile) }) },
+  'scenarios:list': {
+    by: 'files',
+    request: z.object({}),
+    response: z.object({ scenarios: z.array(scenario), unreadable: z.array(unreadableFile) }),
+  },
   ...planChannels,
   ...drillChannels,
   ...systemChannels,
   ...settingsChannels,
-  /** starts a plan by its id from `plans:list` or `scenarios:list`, a plan by its text, or a playground; frames follow on `live`. `repeat`: how many runs, each with its own seed */
+  /**
+   * starts a plan by its id from `plans:list` or `scenarios:list`, a plan by its text, or a playground; frames follow
+   * on `live`. `repeat`: how many runs, each with its own seed
+   */
   'run:start': {
     by: 'engine',
-    request: z.union([z.object({ plan: z.string().max(128) }), z.object({ text: z.string().max(1024 * 1024), repeat: z.number().int().min(1).max(REPEATS_MAX).optional() }), z.object({ playground: z.object({ nodes: z.number().int().min(1).max(9), /** as in a plan */ system: z.string().min(1).max(4_096) }) })]),
+    request: z.union([
+      z.object({ plan: z.string().max(128) }),
+      z.object({ text: z.string().max(1024 * 1024), repeat: z.number().int().min(1).max(REPEATS_MAX).optional() }),
+      z.object({
+        playground: z.object({
+          nodes: z.number().int().min(1).max(9),
+          /** as in a plan */ system: z.string().min(1).max(4_096),
+        }),
+      }),
+    ]),
     response: z.object({ run: z.string() }),
   },
   /** injects a fault into the current run; values are written as in a plan */
   'run:inject': {
     by: 'engine',
-    request: z.object({ fault: z.string().max(40), target: z.string().max(100), values: z.record(z.string().max(40), z.string().max(100)) }),
+    request: z.object({
+      fault: z.string().max(40),
+      target: z.string().max(100),
+      values: z.record(z.string().max(40), z.string().max(100)),
+    }),
     response: z.object({ id: z.string() }),
   },
   /** ends a fault that was injected by hand */
   'run:end-fault': { by: 'engine', request: z.object({ id: z.string().max(100) }), response: z.void() },
   /** stops the run, cleans up, and responds when all faults are undone */
-  'run:stop': { by: 'engine', request: z.object({}), response: z.object({ cleanup: z.object({ done: z.number(), of: z.number() }) }) },
+  'run:stop': {
+    by: 'engine',
+    request: z.object({}),
+    response: z.object({ cleanup: z.object({ done: z.number(), of: z.number() }) }),
+  },
   /** what is in progress, for a window that was reloaded or is about to close */
-  'run:current': { by: 'engine', request: z.object({}), response: z.object({ run: z.string().nullable(), isComparing: z.boolean() }) },
+  'run:current': {
+    by: 'engine',
+    request: z.object({}),
+    response: z.object({ run: z.string().nullable(), isComparing: z.boolean() }),
+  },
   /** how much of the disk the data folder uses, with the copies of the database from before an update */
   'runs:space': {
     by: 'files',
     request: z.object({}),
-    response: z.object({ usedBytes: z.number(), freeBytes: z.number(), copies: z.array(z.object({ path: z.string(), bytes: z.number() })) }),
+    response: z.object({
+      usedBytes: z.number(),
+      freeBytes: z.number(),
+      copies: z.array(z.object({ path: z.string(), bytes: z.number() })),
+    }),
   },
   'runs:list': { by: 'files', request: z.object({}), response: z.array(runSummary) },
   /** replaces the note and the tags of a run */
   'run:label': { by: 'files', request: z.object({ run: runId, ...runLabels.shape }), response: runLabels },
-  /** deletes runs with their records and report files, or only the records; shrinks the database. The first deletion rewrites one of an earlier version, which can have many gigabytes */
-  'runs:delete': { by: 'files', withinMs: 30 * 60_000, request: z.object({ runs: z.array(runId).max(10_000), keepResults: z.boolean() }), response: z.object({ freedBytes: z.number() }) },
+  /**
+   * deletes runs with their records and report files, or only the records; shrinks the database. The first deletion
+   * rewrites one of an earlier version, which can have many gigabytes
+   */
+  'runs:delete': {
+    by: 'files',
+    withinMs: 30 * 60_000,
+    request: z.object({ runs: z.array(runId).max(10_000), keepResults: z.boolean() }),
+    response: z.object({ freedBytes: z.number() }),
+  },
   /** reads the configurations of a plan's `compare` section and simulates them, in about 0.2 s each */
   'comparison:forecast': { by: 'files', request: z.object({ text: planText }), response: forecast },
   /** starts to measure a plan's configurations; frames follow on `comparison` */
-  'comparison:start': { by: 'engine', request: z.object({ text: planText, trials }), response: z.object({ comparison: runId }) },
+  'comparison:start': {
+    by: 'engine',
+    request: z.object({ text: planText, trials }),
+    response: z.object({ comparison: runId }),
+  },
   /** measures the trials that an interrupted comparison lacks */
-  'comparison:continue': { by: 'engine', request: z.object({ comparison: runId }), response: z.object({ comparison: runId }) },
+  'comparison:continue': {
+    by: 'engine',
+    request: z.object({ comparison: runId }),
+    response: z.object({ comparison: runId }),
+  },
   /** stops the comparison in progress and keeps its trials; responds when everything is cleaned up */
   'comparison:stop': { by: 'engine', request: z.object({}), response: z.void() },
   'comparisons:list': { by: 'files', request: z.object({}), response: z.array(comparisonSummary) },
-  'comparison:result': { by: 'files', request: z.object({ comparison: runId }), response: ours<{ result: Comparison; trials: Trial[] }>('result', 'trials') },
-  'repeat:result': { by: 'files', request: z.object({ repeat: runId }), response: ours<RepeatModel>('result', 'tracks') },
+  'comparison:result': {
+    by: 'files',
+    request: z.object({ comparison: runId }),
+    response: ours<{ result: Comparison; trials: Trial[] }>('result', 'trials'),
+  },
+  'repeat:result': {
+    by: 'files',
+    request: z.object({ repeat: runId }),
+    response: ours<RepeatModel>('result', 'tracks'),
+  },
   /** compares two of them, or one with a run; null = none of these is a repeat */
-  'repeats:compare': { by: 'files', request: z.object({ runs: z.array(runId) }), response: ours<{ title: string; document: Document }>('title', 'document').nullable() },
+  'repeats:compare': {
+    by: 'files',
+    request: z.object({ runs: z.array(runId) }),
+    response: ours<{ title: string; document: Document }>('title', 'document').nullable(),
+  },
   'run:result': { by: 'files', request: z.object({ run: runId }), response: reportModel },
-  /** judges an old run by today's rules; returns the result with what differs, or null if nothing has changed. This can take a minute, and runs are judged one after the other */
-  'run:judge-again': { by: 'files', withinMs: 10 * 60_000, request: z.object({ run: runId }), response: reportModel.nullable() },
+  /**
+   * judges an old run by today's rules; returns the result with what differs, or null if nothing has changed. This can
+   * take a minute, and runs are judged one after the other
+   */
+  'run:judge-again': {
+    by: 'files',
+    withinMs: 10 * 60_000,
+    request: z.object({ run: runId }),
+    response: reportModel.nullable(),
+  },
   /** writes the report to a file chosen in a dialog; null = the dialog was canceled */
   'report:save': {
     by: 'shell',
@@ -242,13 +332,30 @@ export const contract = {
     response: savedFile,
   },
   /** the same for two runs side by side */
-  'runs:save-comparison': { by: 'shell', request: z.object({ runs: z.array(runId).min(2).max(COMPARED_MAX), format: z.enum(documentFormatNames) }), response: savedFile },
+  'runs:save-comparison': {
+    by: 'shell',
+    request: z.object({ runs: z.array(runId).min(2).max(COMPARED_MAX), format: z.enum(documentFormatNames) }),
+    response: savedFile,
+  },
   /** the same for a repeat */
-  'repeat:save': { by: 'shell', request: z.object({ repeat: runId, format: z.enum(repeatFormatNames) }), response: savedFile },
+  'repeat:save': {
+    by: 'shell',
+    request: z.object({ repeat: runId, format: z.enum(repeatFormatNames) }),
+    response: savedFile,
+  },
   /** the same for a comparison of configurations */
-  'comparison:save': { by: 'shell', request: z.object({ comparison: runId, format: z.enum(documentFormatNames) }), response: savedFile },
+  'comparison:save': {
+    by: 'shell',
+    request: z.object({ comparison: runId, format: z.enum(documentFormatNames) }),
+    response: savedFile,
+  },
   /** stops the run in progress, cleans up, responds (null = there was no run), then exits */
-  'engine:shutdown': { by: 'both', isPrivate: true, request: z.object({}), response: z.object({ cleanup: z.object({ done: z.number(), of: z.number() }).nullable() }) },
+  'engine:shutdown': {
+    by: 'both',
+    isPrivate: true,
+    request: z.object({}),
+    response: z.object({ cleanup: z.object({ done: z.number(), of: z.number() }).nullable() }),
+  },
 } as const satisfies Record<string, Message>
 
 type Contract = typeof contract
@@ -259,8 +366,13 @@ export type ResponseOf<C extends Channel> = z.infer<Contract[C]['response']>
 export type PageChannel = { [C in Channel]: Contract[C] extends { isPrivate: true } ? never : C }[Channel]
 
 type HandledBy<P> = { [C in Channel]: Contract[C]['by'] extends P ? C : never }[Channel]
-/** What a process has to provide: a function for each channel that it handles. It throws a `FaultlineError` for an expected failure. */
-export type Handlers<P extends Message['by']> = { [C in HandledBy<P | 'both'>]: (request: RequestOf<C>) => ResponseOf<C> | Promise<ResponseOf<C>> }
+/**
+ * What a process has to provide: a function for each channel that it handles. It throws a `FaultlineError` for an
+ * expected failure.
+ */
+export type Handlers<P extends Message['by']> = {
+  [C in HandledBy<P | 'both'>]: (request: RequestOf<C>) => ResponseOf<C> | Promise<ResponseOf<C>>
+}
 
 /** What the shell sends to a process behind it. Each request gets one response. */
 export interface ProcessRequest {
@@ -270,7 +382,8 @@ export interface ProcessRequest {
 }
 
 /** What a process sends to the shell. When the connection ends, it cleans up and exits. */
-export type ProcessMessage = { id: number; result: Result<unknown> } | { live: LiveFrame } | { comparison: ComparisonProgress }
+export type ProcessMessage =
+  { id: number; result: Result<unknown> } | { live: LiveFrame } | { comparison: ComparisonProgress }
 
 /** The API that the preload script provides as `window.faultline`. Subscriptions return a function that ends them. */
 export interface Bridge {

@@ -1,6 +1,6 @@
 /**
- * The data of the Live screen, sent five times a second. The size of a frame depends on the number of nodes and faults, not on the
- * request rate. The renderer rejects frames of another version.
+ * The data of the Live screen, sent five times a second. The size of a frame depends on the number of nodes and faults,
+ * not on the request rate. The renderer rejects frames of another version.
  */
 import { z } from 'zod'
 import { faultFamilies } from '../plan/faults/fault'
@@ -9,7 +9,17 @@ import { liveDrill } from './drills'
 
 export const LIVE_VERSION = 6
 
-const nodeState = z.enum(['leader', 'follower', 'candidate', 'learner', 'running', 'starting', 'paused', 'down', 'stale-leader'])
+const nodeState = z.enum([
+  'leader',
+  'follower',
+  'candidate',
+  'learner',
+  'running',
+  'starting',
+  'paused',
+  'down',
+  'stale-leader',
+])
 const phase = z.enum(['preflight', 'warmup', 'baseline', 'faults', 'recovery', 'cleanup'])
 
 export const liveFrame = z.object({
@@ -65,7 +75,10 @@ export const liveFrame = z.object({
     ok: z.number(),
     fail: z.number(),
     unknown: z.number(),
-    /** ratio of requests that were good for the first objective, or ok without one. Requests in flight for too long count too */
+    /**
+     * ratio of requests that were good for the first objective, or ok without one. Requests in flight for too long
+     * count too
+     */
     availability: z.number().nullable(),
     /** latencies in ms over the last `latencyOverMs`; null = too few requests */
     p50: z.number().nullable(),
@@ -127,10 +140,21 @@ export const liveFrame = z.object({
     }),
   ),
   /** the last alerts, oldest first; `resolvedMs` is null while one is firing */
-  alerts: z.array(z.object({ slo: z.string(), rule: z.string(), severity: z.enum(['page', 'ticket']), objective: z.number().optional(), firedMs: z.number(), resolvedMs: z.number().nullable() })),
+  alerts: z.array(
+    z.object({
+      slo: z.string(),
+      rule: z.string(),
+      severity: z.enum(['page', 'ticket']),
+      objective: z.number().optional(),
+      firedMs: z.number(),
+      resolvedMs: z.number().nullable(),
+    }),
+  ),
   /** new log lines since the last frame, at most 20 */
   log: z.array(z.object({ atMs: z.number(), source: z.string(), text: z.string() })),
-  /** null = not a drill. In a drill, the frame shows only what an operator can see: no faults, phases or changed links */
+  /**
+   * null = not a drill. In a drill, the frame shows only what an operator can see: no faults, phases or changed links
+   */
   drill: liveDrill.nullable(),
   /** absent unless the run is one of a repeat: the runs that have ended, and the time until all have */
   repeat: z

@@ -14,16 +14,36 @@ export const settings = z.object({
 })
 export type Settings = z.infer<typeof settings>
 
-export const DEFAULT_SETTINGS: Settings = { theme: 'system', language: null, dataFolder: null, toxiproxy: null, playgroundNodes: 3 }
+export const DEFAULT_SETTINGS: Settings = {
+  theme: 'system',
+  language: null,
+  dataFolder: null,
+  toxiproxy: null,
+  playgroundNodes: 3,
+}
 
-/** `active`: the values that this start of Faultline uses. Languages and paths that were changed since apply after a restart. */
-const shown = z.object({ settings, active: z.object({ language: z.string().nullable(), dataFolder: z.string(), toxiproxy: z.string().nullable() }) })
+/**
+ * `active`: the values that this start of Faultline uses. Languages and paths that were changed since apply after a
+ * restart.
+ */
+const shown = z.object({
+  settings,
+  active: z.object({ language: z.string().nullable(), dataFolder: z.string(), toxiproxy: z.string().nullable() }),
+})
 
 export const settingsChannels = {
   'settings:read': { by: 'shell', request: z.object({}), response: shown },
-  'settings:change': { by: 'shell', request: settings.pick({ theme: true, language: true, playgroundNodes: true }).partial(), response: shown },
+  'settings:change': {
+    by: 'shell',
+    request: settings.pick({ theme: true, language: true, playgroundNodes: true }).partial(),
+    response: shown,
+  },
   /** starts the app again, in the language of the settings */
   'settings:restart': { by: 'shell', request: z.object({}), response: z.object({}) },
   /** lets the user choose a path in a dialog; `reset` returns to the default */
-  'settings:choose': { by: 'shell', request: z.object({ path: z.enum(['dataFolder', 'toxiproxy']), reset: z.boolean() }), response: shown },
+  'settings:choose': {
+    by: 'shell',
+    request: z.object({ path: z.enum(['dataFolder', 'toxiproxy']), reset: z.boolean() }),
+    response: shown,
+  },
 } as const

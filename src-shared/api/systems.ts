@@ -14,7 +14,9 @@ export const systemEntry = z.object({
   /** name of the system; null = the description can't be used */
   name: z.string().nullable(),
   /** for the plan's checks; it comes from our own engine, so only its outline is validated */
-  found: z.custom<FoundSystem>((value) => typeof value === 'object' && value !== null && ('description' in value || 'problem' in value)),
+  found: z.custom<FoundSystem>(
+    (value) => typeof value === 'object' && value !== null && ('description' in value || 'problem' in value),
+  ),
   /** what it runs on this computer, a line for each process */
   commands: z.array(z.string()),
   /** whether a person has accepted these commands, or the description ships */
@@ -30,7 +32,9 @@ export const systemChannels = {
   /** the descriptions that ship */
   'systems:list': { by: 'files', request: z.object({}), response: z.array(systemEntry) },
   'system:find': { by: 'files', request: z.object({ reference, plan }), response: systemEntry },
-  /** accepts the commands of a description. Fails with the code 'untrusted' if the file has changed since this version */
+  /**
+   * accepts the commands of a description. Fails with the code 'untrusted' if the file has changed since this version
+   */
   'system:trust': { by: 'files', request: z.object({ file: reference, version: z.string() }), response: z.void() },
   /** asks for a description in a dialog and returns its path; null = the dialog was canceled */
   'system:choose': { by: 'shell', request: z.object({}), response: z.object({ path: z.string().nullable() }) },

@@ -1,4 +1,7 @@
-/** What the film of a run needs: the states of nodes and links on the time axis of the result. The page has everything else. */
+/**
+ * What the film of a run needs: the states of nodes and links on the time axis of the result. The page has everything
+ * else.
+ */
 import { filmWords, words } from '../languages'
 import { faultKinds } from '../plan/faults'
 import type { FaultFamily } from '../plan/faults/fault'
@@ -30,20 +33,39 @@ export interface Film extends Pick<Timeline, 'fromMs' | 'toMs' | 'nodes' | 'lead
 }
 
 /** @param events times of the events that the film lists */
-export function filmOf({ timeline, faults }: Pick<ReportModel, 'timeline' | 'faults'>, events: readonly number[]): Film {
+export function filmOf(
+  { timeline, faults }: Pick<ReportModel, 'timeline' | 'faults'>,
+  events: readonly number[],
+): Film {
   const { fromMs, toMs, nodes, leadership, bins } = timeline
   const ids = nodes.map(({ id }) => id)
   return {
     ...{ fromMs, toMs, nodes, leadership },
     bins: { widthMs: bins.widthMs, availability: bins.availability, max: bins.max },
-    faults: timeline.faults.flatMap((fault) => (fault.effective ? [acting(fault, fault.effective, faults.find(({ id }) => id === fault.id), ids)] : [])),
+    faults: timeline.faults.flatMap((fault) =>
+      fault.effective
+        ? [
+            acting(
+              fault,
+              fault.effective,
+              faults.find(({ id }) => id === fault.id),
+              ids,
+            ),
+          ]
+        : [],
+    ),
     events: [...new Set(events)].filter((ms) => ms >= fromMs && ms <= toMs).toSorted((a, b) => a - b),
     stateNames: words.timeline.states,
     words: filmWords,
   }
 }
 
-function acting({ id, fault, family, targets }: Timeline['faults'][number], [fromMs, toMs]: [number, number], record: FaultRecord | undefined, ids: readonly string[]): FilmFault {
+function acting(
+  { id, fault, family, targets }: Timeline['faults'][number],
+  [fromMs, toMs]: [number, number],
+  record: FaultRecord | undefined,
+  ids: readonly string[],
+): FilmFault {
   const called = record === undefined ? [] : linksOfCalls(record, ids)
   const all = called.length > 0 ? called : targets.filter((target) => target.includes('->'))
   const links = all.filter((link) => !link.startsWith('client->'))
@@ -52,13 +74,27 @@ function acting({ id, fault, family, targets }: Timeline['faults'][number], [fro
   const delay = record?.parameters.find(({ name }) => name === 'latency' || name === 'spike')?.value
   const effect = isCut ? 'cut' : delay === undefined ? 'touched' : 'slow'
   const nodes = all.length > 0 ? reached : targets.filter((target) => ids.includes(target))
-  return { id, text: [delay === undefined ? fault : `${fault} ${delay}`, targets.join(', ')].filter(Boolean).join(' · '), family, fromMs, toMs, nodes, links, effect, delayMs: delay === undefined ? 0 : msOf(delay) }
+  return {
+    id,
+    text: [delay === undefined ? fault : `${fault} ${delay}`, targets.join(', ')].filter(Boolean).join(' · '),
+    family,
+    fromMs,
+    toMs,
+    nodes,
+    links,
+    effect,
+    delayMs: delay === undefined ? 0 : msOf(delay),
+  }
 }
 
 /** Reads a duration as the result shows it: `80ms`, `1.5s`. */
 const msOf = (duration: string): number => parseFloat(duration) * (duration.endsWith('ms') ? 1 : 1_000)
 
-/** Returns the links that a fault acted on, as its calls to the proxies name them: `n1->n2` is a link between nodes, `client->n2` the path of clients to a node. Sorted, each once. @param nodes ids of all nodes */
+/**
+ * Returns the links that a fault acted on, as its calls to the proxies name them: `n1->n2` is a link between nodes,
+ * `client->n2` the path of clients to a node. Sorted, each once.
+ * @param nodes ids of all nodes
+ */
 export function linksOfCalls({ calls }: Pick<FaultRecord, 'calls'>, nodes: readonly string[]): string[] {
   const named = calls.flatMap((call) => {
     const [, from, to] = /\/proxies\/(\w+)-(\w+)/.exec(call) ?? []

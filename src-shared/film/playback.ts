@@ -1,9 +1,13 @@
-/** Moves through a film: keys, speeds, steps from event to event, and links to a moment. The players in the window and in a file share them. */
+/**
+ * Moves through a film: keys, speeds, steps from event to event, and links to a moment. The players in the window and
+ * in a file share them.
+ */
 
 export const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10] as const
 
 /** Returns the next speed in a direction, or the same one at the end of the list. */
-export const speedFrom = (speed: number, direction: 1 | -1): number => speeds[speeds.findIndex((one) => one === speed) + direction] ?? speed
+export const speedFrom = (speed: number, direction: 1 | -1): number =>
+  speeds[speeds.findIndex((one) => one === speed) + direction] ?? speed
 
 /** What a player can be told by a key. */
 export interface FilmMoves {
@@ -25,17 +29,31 @@ const keys: Readonly<Record<string, (moves: FilmMoves) => void>> = {
 }
 
 /** Returns what a key does; null = nothing, or a focused control uses the key itself. */
-export function moveOf({ key, target, ctrlKey, metaKey, altKey }: Pick<KeyboardEvent, 'key' | 'target' | 'ctrlKey' | 'metaKey' | 'altKey'>): ((moves: FilmMoves) => void) | null {
+export function moveOf({
+  key,
+  target,
+  ctrlKey,
+  metaKey,
+  altKey,
+}: Pick<KeyboardEvent, 'key' | 'target' | 'ctrlKey' | 'metaKey' | 'altKey'>): ((moves: FilmMoves) => void) | null {
   const focused = target as { matches?(selectors: string): boolean } | null
-  const isTaken = focused?.matches?.('input:not([type=range]), textarea, select') || (key === ' ' && focused?.matches?.('button, a, summary, input'))
+  const isTaken =
+    focused?.matches?.('input:not([type=range]), textarea, select') ||
+    (key === ' ' && focused?.matches?.('button, a, summary, input'))
   return isTaken || ctrlKey || metaKey || altKey || !Object.hasOwn(keys, key) ? null : keys[key]!
 }
 
 /** Returns when faults begin, in ascending order. */
-export const faultStarts = (faults: readonly { fromMs: number }[]): number[] => [...new Set(faults.map(({ fromMs }) => fromMs))].toSorted((a, b) => a - b)
+export const faultStarts = (faults: readonly { fromMs: number }[]): number[] =>
+  [...new Set(faults.map(({ fromMs }) => fromMs))].toSorted((a, b) => a - b)
 
 /** Returns the next time in a direction; at the last one, the end of the film. @param times in ascending order */
-export function stepFrom(times: readonly number[], atMs: number, direction: 1 | -1, { fromMs, toMs }: { fromMs: number; toMs: number }): number {
+export function stepFrom(
+  times: readonly number[],
+  atMs: number,
+  direction: 1 | -1,
+  { fromMs, toMs }: { fromMs: number; toMs: number },
+): number {
   // A moment in a link has whole milliseconds, so a step must be longer than their rounding.
   if (direction === 1) return times.find((ms) => ms > atMs + 1) ?? toMs
   return times.findLast((ms) => ms < atMs - 1) ?? fromMs

@@ -23,18 +23,26 @@ export function stateAt(film: Film, timeMs: number): ClusterState {
   const covers = ({ fromMs, toMs }: { fromMs: number; toMs: number }): boolean => fromMs <= atMs && atMs < toMs
   const faults = film.faults.filter(covers)
   const spans = film.nodes.map(({ id, spans }) => ({ id, span: spans.find(covers) }))
-  const nodes = spans.map(({ id, span }) => ({ id, state: span?.state ?? 'down', faults: faults.filter((fault) => fault.nodes.includes(id)) }))
+  const nodes = spans.map(({ id, span }) => ({
+    id,
+    state: span?.state ?? 'down',
+    faults: faults.filter((fault) => fault.nodes.includes(id)),
+  }))
   const leadership = film.leadership.find(covers)
   const leading = leadership?.state === 'led' ? spans.find(({ span }) => span?.state === 'leader') : undefined
   const ids = nodes.map(({ id }) => id)
   const onLink = (link: string): FilmFault | null =>
-    faults.filter(({ links }) => links.includes(link)).toSorted((a, b) => STRENGTH.indexOf(b.effect) - STRENGTH.indexOf(a.effect))[0] ?? null
+    faults
+      .filter(({ links }) => links.includes(link))
+      .toSorted((a, b) => STRENGTH.indexOf(b.effect) - STRENGTH.indexOf(a.effect))[0] ?? null
   const bin = Math.floor((atMs - film.fromMs) / film.bins.widthMs)
   return {
     ...{ nodes, faults },
     leader: leading ? { node: leading.id, term: leading.span?.label ?? '' } : null,
     leaderlessMs: leadership?.state === 'none' ? atMs - leadership.fromMs : 0,
-    links: ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to, fault: onLink(`${from}->${to}`) }))),
+    links: ids.flatMap((from) =>
+      ids.filter((to) => to !== from).map((to) => ({ from, to, fault: onLink(`${from}->${to}`) })),
+    ),
     availability: film.bins.availability[bin] ?? null,
     maxMs: film.bins.max[bin] ?? null,
   }

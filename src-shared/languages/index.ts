@@ -4,4 +4,12 @@ import { language } from './language'
 
 export const texts = all[language]
 
-export const { results: words, configurations: configurationWords, debriefs: drillWords, events: eventWords, film: filmWords, gates: gateWords, repeats: repeatWords } = texts
+export const {
+  results: words,
+  configurations: configurationWords,
+  debriefs: drillWords,
+  events: eventWords,
+  film: filmWords,
+  gates: gateWords,
+  repeats: repeatWords,
+} = texts

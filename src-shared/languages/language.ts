@@ -13,14 +13,22 @@ export function languageOf(tag: string): Language | null {
 }
 
 // oxlint-disable-next-line no-restricted-globals -- the only shared code that depends on where it runs
-export const language: Language = typeof document === 'undefined' ? ofProcess(process.argv, process.env) : (languageOf(document.documentElement.lang) ?? 'en')
+export const language: Language =
+  typeof document === 'undefined'
+    ? ofProcess(process.argv, process.env)
+    : (languageOf(document.documentElement.lang) ?? 'en')
 
 /** For dates, numbers and lists. British English has the day before the month, and no comma before "and". */
 export const locale = language === 'en' ? 'en-GB' : language
 
-/** `--lang` comes first, then FAULTLINE_LANG, then the system's language. Scripts, which use `--json`, get English unless they name a language. */
+/**
+ * `--lang` comes first, then FAULTLINE_LANG, then the system's language. Scripts, which use `--json`, get English
+ * unless they name a language.
+ */
 export function ofProcess(argv: readonly string[], env: Readonly<Record<string, string | undefined>>): Language {
-  const named = argv.flatMap((word, i) => (word === '--lang' ? [argv[i + 1] ?? ''] : word.startsWith('--lang=') ? [word.slice(7)] : [])).at(-1)
+  const named = argv
+    .flatMap((word, i) => (word === '--lang' ? [argv[i + 1] ?? ''] : word.startsWith('--lang=') ? [word.slice(7)] : []))
+    .at(-1)
   if (named !== undefined) return languageOf(named) ?? 'en'
   if (argv.includes('--json')) return 'en'
   const system = env['LC_ALL'] || env['LC_MESSAGES'] || env['LANG'] || Intl.DateTimeFormat().resolvedOptions().locale

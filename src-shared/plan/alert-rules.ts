@@ -20,10 +20,12 @@ export const defaultRules: readonly AlertRule[] = [
   { burn: 1, longMs: 360_000, shortMs: 30_000, severity: 'ticket' },
 ]
 
-export const rulesFor = (slo: Slo, plan: Pick<Plan, 'alerts'>): readonly AlertRule[] => slo.alerts ?? plan.alerts ?? defaultRules
+export const rulesFor = (slo: Slo, plan: Pick<Plan, 'alerts'>): readonly AlertRule[] =>
+  slo.alerts ?? plan.alerts ?? defaultRules
 
 /** Returns a rule's name, e.g. `14.4x over 5s`. */
-export const ruleName = ({ burn, longMs }: Pick<AlertRule, 'burn' | 'longMs'>): string => `${formatFactor(burn)} over ${formatDuration(longMs)}`
+export const ruleName = ({ burn, longMs }: Pick<AlertRule, 'burn' | 'longMs'>): string =>
+  `${formatFactor(burn)} over ${formatDuration(longMs)}`
 
 /** Reads such a name, which is all that records keep of a rule. Null = it is none. */
 export function ruleNamed(name: string): Pick<AlertRule, 'burn' | 'longMs'> | null {
@@ -53,12 +55,18 @@ export interface Blind {
 export function whyBlind(rule: AlertRule, { objective }: Slo, plan: Pick<Plan, 'phases' | 'loads'>): Blind | null {
   if (!isReachable(rule, objective)) {
     const most = formatFactor(Number((1 / (1 - objective)).toPrecision(3)))
-    return { why: `at an objective of ${formatPercentage(objective)} the burn rate can't exceed ${most}, even if every request fails`, isCertain: true }
+    return {
+      why: `at an objective of ${formatPercentage(objective)} the burn rate can't exceed ${most}, even if every request fails`,
+      isCertain: true,
+    }
   }
   const { baselineMs, faultsMs, recoveryMs } = plan.phases
   const watchedMs = baselineMs + faultsMs + recoveryMs
   if (rule.longMs > watchedMs) {
-    return { why: `its window of ${formatDuration(rule.longMs)} is longer than the ${formatDuration(watchedMs)} that the run lasts after the warm-up`, isCertain: true }
+    return {
+      why: `its window of ${formatDuration(rule.longMs)} is longer than the ${formatDuration(watchedMs)} that the run lasts after the warm-up`,
+      isCertain: true,
+    }
   }
   const expected = (totalRatePerS(plan) * rule.shortMs) / 1000
   if (expected >= ALERT_EVENTS_MIN) return null
@@ -81,7 +89,13 @@ export function sightOf(plan: Plan): RuleSight[] {
     rulesFor(slo, plan).map((rule) => {
       const blind = whyBlind(rule, slo, plan)
       const sees = blind === null ? shortestOutageMs(rule, slo.objective) : null
-      return { slo: slo.name, rule: ruleName(rule), severity: rule.severity, sees_outage_ms: sees, blind: blind?.why ?? null }
+      return {
+        slo: slo.name,
+        rule: ruleName(rule),
+        severity: rule.severity,
+        sees_outage_ms: sees,
+        blind: blind?.why ?? null,
+      }
     }),
   )
 }

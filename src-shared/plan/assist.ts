@@ -1,6 +1,6 @@
 /**
- * Completion and help for an editor. Both come from the code that reads plans: it records which keys and values it looks for at each
- * path, so there is no second description of the format.
+ * Completion and help for an editor. Both come from the code that reads plans: it records which keys and values it
+ * looks for at each path, so there is no second description of the format.
  */
 import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
 import { faultKinds } from './faults'
@@ -46,13 +46,29 @@ function keysAt(path: string, source: Source, isWritten: boolean): Completion[] 
   if (!map) return []
   return map.known
     .filter((key) => !map.present.includes(key))
-    .map((key) => ({ label: key, help: helpOf(joinPath(path, key), source) ?? '', insert: isWritten ? key : `${key}: ` }))
+    .map((key) => ({
+      label: key,
+      help: helpOf(joinPath(path, key), source) ?? '',
+      insert: isWritten ? key : `${key}: `,
+    }))
 }
 
 function valuesAt(path: string, { document, source, plan }: NonNullable<ReturnType<typeof outlineOf>>): Completion[] {
-  const words = (all: readonly string[], help = ''): Completion[] => all.map((word) => ({ label: word, help, insert: word }))
-  if (/^(timeline|monkey\.faults)\[\d+\]\.fault$/.test(path)) return faultKinds.map(({ kind, help }) => ({ label: kind, help, insert: kind }))
-  if (path.endsWith('.target')) return words(['leader', 'follower', 'any', 'all', 'minority', 'majority', ...(plan?.cluster.nodes.map(({ id }) => id) ?? []), ...(path.startsWith('monkey') ? [] : earlierIds(path, document).map((id) => `same as ${id}`))])
+  const words = (all: readonly string[], help = ''): Completion[] =>
+    all.map((word) => ({ label: word, help, insert: word }))
+  if (/^(timeline|monkey\.faults)\[\d+\]\.fault$/.test(path))
+    return faultKinds.map(({ kind, help }) => ({ label: kind, help, insert: kind }))
+  if (path.endsWith('.target'))
+    return words([
+      'leader',
+      'follower',
+      'any',
+      'all',
+      'minority',
+      'majority',
+      ...(plan?.cluster.nodes.map(({ id }) => id) ?? []),
+      ...(path.startsWith('monkey') ? [] : earlierIds(path, document).map((id) => `same as ${id}`)),
+    ])
   if (/^expect\[\d+\]\.fault$/.test(path)) return words(timelineIds(document))
   const field = source.values.get(path)
   if (!field) return []
@@ -63,12 +79,15 @@ function valuesAt(path: string, { document, source, plan }: NonNullable<ReturnTy
 }
 
 /** Returns the ids of the entries before this one. */
-const earlierIds = (path: string, document: Document): string[] => timelineIds(document).slice(0, Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0))
+const earlierIds = (path: string, document: Document): string[] =>
+  timelineIds(document).slice(0, Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0))
 
 /** Also of entries with errors. */
 function timelineIds(document: Document): string[] {
   const timeline = document.get('timeline')
-  return isSeq(timeline) ? timeline.items.flatMap((entry) => (isMap(entry) && entry.has('id') ? [String(entry.get('id'))] : [])) : []
+  return isSeq(timeline)
+    ? timeline.items.flatMap((entry) => (isMap(entry) && entry.has('id') ? [String(entry.get('id'))] : []))
+    : []
 }
 
 export interface Help {
@@ -84,7 +103,9 @@ export function helpAt(text: string, offset: number): Help | null {
   const path = outline && pathAt(outline.document, offset)
   if (!outline || path === null) return null
   const word = wordAt(text, offset)
-  const fault = path.endsWith('.fault') ? faultKinds.find(({ kind }) => kind === text.slice(word.from, word.to)) : undefined
+  const fault = path.endsWith('.fault')
+    ? faultKinds.find(({ kind }) => kind === text.slice(word.from, word.to))
+    : undefined
   const help = fault ? [fault.help, fault.caution].filter(Boolean).join('. ') : helpOf(path, outline.source)
   return help === null ? null : { ...word, path, text: help }
 }

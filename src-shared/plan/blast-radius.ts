@@ -1,6 +1,6 @@
 /**
- * Computes how many voters a plan can take out at once in the worst case. For faults that overlap, it tries every possible
- * assignment of roles. If there are too many, it adds up what each fault takes out alone, which is never less.
+ * Computes how many voters a plan can take out at once in the worst case. For faults that overlap, it tries every
+ * possible assignment of roles. If there are too many, it adds up what each fault takes out alone, which is never less.
  */
 import { faultOf } from './faults'
 import { cutLinks, linksBetween } from './faults/shapes'
@@ -27,7 +27,12 @@ export interface WorstMoment {
   ids: string[]
 }
 
-export function checkBlastRadius(plan: Plan, faults: readonly FaultSpec[], entryPaths: EntryPaths, source: Source): void {
+export function checkBlastRadius(
+  plan: Plan,
+  faults: readonly FaultSpec[],
+  entryPaths: EntryPaths,
+  source: Source,
+): void {
   if (['blastRadius', 'cluster.nodes', 'phases'].some((path) => source.isBroken(path))) return
   const voters = votersOf(plan.cluster.nodes).length
   const { blastRadius } = plan
@@ -42,7 +47,9 @@ export function checkBlastRadius(plan: Plan, faults: readonly FaultSpec[], entry
   if (source.isBroken('timeline') || source.isBroken('monkey')) return
   const worst = worstMoments(plan, faults).find((moment) => moment.out > blastRadius.nodes)
   if (!worst) return
-  const suggestion = isQuorumLost(worst, plan) ? `blastRadius: { nodes: ${worst.out}, allowQuorumLoss: true }` : `blastRadius: { nodes: ${worst.out} }`
+  const suggestion = isQuorumLost(worst, plan)
+    ? `blastRadius: { nodes: ${worst.out}, allowQuorumLoss: true }`
+    : `blastRadius: { nodes: ${worst.out} }`
   source.error(`${entryPaths.get(worst.entry)!}.target`, excess(worst, plan), suggestion)
 }
 
@@ -52,16 +59,22 @@ const NAMES_MAX = 10
 /** Says how many nodes are out at a moment and how many the plan allows. */
 export function excess(worst: WorstMoment, plan: Plan): string {
   const { length } = worst.ids
-  const names = length > NAMES_MAX ? `${worst.ids.slice(0, NAMES_MAX).join(', ')} and ${length - NAMES_MAX} more` : worst.ids.join(', ')
+  const names =
+    length > NAMES_MAX
+      ? `${worst.ids.slice(0, NAMES_MAX).join(', ')} and ${length - NAMES_MAX} more`
+      : worst.ids.join(', ')
   const together = `${names} ${length > 1 ? 'together take' : 'takes'}`
   const quorum = isQuorumLost(worst, plan) ? `, and ${lossOf(plan)}` : ''
   return `${together} out up to ${worst.out} of ${countedOf(plan.cluster.nodes).length} ${kindOf(plan)} at once; blastRadius allows ${plan.blastRadius.nodes}${quorum}`
 }
 
-const isQuorumLost = (worst: WorstMoment, plan: Plan): boolean => worst.out > largestMinority(votersOf(plan.cluster.nodes).length)
-const kindOf = ({ cluster: { system, nodes } }: Plan): string => (system === 'described' || votersOf(nodes).length === nodes.length ? 'nodes' : 'voters')
+const isQuorumLost = (worst: WorstMoment, plan: Plan): boolean =>
+  worst.out > largestMinority(votersOf(plan.cluster.nodes).length)
+const kindOf = ({ cluster: { system, nodes } }: Plan): string =>
+  system === 'described' || votersOf(nodes).length === nodes.length ? 'nodes' : 'voters'
 /** It isn't known whether a described system needs a quorum. */
-const lossOf = ({ cluster: { system } }: Plan): string => (system === 'described' ? 'most nodes are down' : 'no quorum is left')
+const lossOf = ({ cluster: { system } }: Plan): string =>
+  system === 'described' ? 'most nodes are down' : 'no quorum is left'
 
 /**
  * Returns how many voters are out in the worst case, for each moment at which a fault begins that can take nodes out.
@@ -101,7 +114,10 @@ interface Harm {
   number: number
 }
 
-/** Returns a function for the number of voters that active faults take out together. It computes each combination of harms once. */
+/**
+ * Returns a function for the number of voters that active faults take out together. It computes each combination of
+ * harms once.
+ */
 function worstCases(cluster: Members, faults: readonly FaultSpec[]): (active: readonly FaultSpec[]) => number {
   const { counted } = cluster
   const harms = new Map<string, Harm>()
@@ -123,19 +139,34 @@ function worstCases(cluster: Members, faults: readonly FaultSpec[]): (active: re
 
   function newHarm(spec: FaultSpec): Harm {
     const draws = possibleDraws(spec, cluster)
-    return { draws, alone: largest(draws.map((draw) => nodesOut([draw], counted).length)), isDrawnFurther: faultOf(spec.fault).shape(spec.values) !== 'around', root: sharedRoot(spec), number: harms.size }
+    return {
+      draws,
+      alone: largest(draws.map((draw) => nodesOut([draw], counted).length)),
+      isDrawnFurther: faultOf(spec.fault).shape(spec.values) !== 'around',
+      root: sharedRoot(spec),
+      number: harms.size,
+    }
   }
 
   function worstOut(active: readonly Harm[]): number {
     const ways = active.reduce((product, { draws }) => product * Math.max(1, draws.length), 1)
-    if (ways > Math.min(COMBINATIONS_MAX, combinationsLeft) || (active.length > 1 && active.some(({ isDrawnFurther }) => isDrawnFurther))) {
-      return Math.min(counted.length, active.reduce((total, { alone }) => total + alone, 0))
+    if (
+      ways > Math.min(COMBINATIONS_MAX, combinationsLeft) ||
+      (active.length > 1 && active.some(({ isDrawnFurther }) => isDrawnFurther))
+    ) {
+      return Math.min(
+        counted.length,
+        active.reduce((total, { alone }) => total + alone, 0),
+      )
     }
     combinationsLeft -= ways
     let worst = 0
     const choose = (chosen: DrawnFault[]): void => {
       const next = active[chosen.length]
-      const twin = chosen.find(({ drawn }, index) => drawn.nodes.length > 0 && next !== undefined && next.root !== null && active[index]!.root === next.root)
+      const twin = chosen.find(
+        ({ drawn }, index) =>
+          drawn.nodes.length > 0 && next !== undefined && next.root !== null && active[index]!.root === next.root,
+      )
       const draws = next?.draws.filter(({ drawn }) => !twin || drawn.nodes.join() === twin.drawn.nodes.join())
       if (draws === undefined) worst = Math.max(worst, nodesOut(chosen, counted).length)
       else for (const draw of draws) choose([...chosen, draw])
@@ -166,16 +197,27 @@ function possibleDraws(spec: FaultSpec, cluster: Members): DrawnFault[] {
   }
   if (target.kind === 'links') return [{ fault: spec, drawn: { nodes: [], links: target.links } }]
   if (target.kind === 'groups' || target.kind === 'none') return []
-  return possibleNodes(target, cluster).map((nodes) => ({ fault: spec, drawn: { nodes, links: linksAround(spec, nodes, [...new Set([...ids, ...counted])]) } }))
+  return possibleNodes(target, cluster).map((nodes) => ({
+    fault: spec,
+    drawn: { nodes, links: linksAround(spec, nodes, [...new Set([...ids, ...counted])]) },
+  }))
 }
 
 /** Returns every way in which different voters can have these roles. */
 function castings([role, ...others]: readonly string[], voters: readonly string[]): Record<string, string>[] {
   if (role === undefined) return [{}]
-  return voters.flatMap((id) => castings(others, voters.filter((other) => other !== id)).map((cast) => ({ ...cast, [role]: id })))
+  return voters.flatMap((id) =>
+    castings(
+      others,
+      voters.filter((other) => other !== id),
+    ).map((cast) => ({ ...cast, [role]: id })),
+  )
 }
 
-function possibleNodes(target: Exclude<Target, { kind: 'same' | 'link' | 'links' | 'groups' | 'none' }>, { ids, voters }: Members): string[][] {
+function possibleNodes(
+  target: Exclude<Target, { kind: 'same' | 'link' | 'links' | 'groups' | 'none' }>,
+  { ids, voters }: Members,
+): string[][] {
   switch (target.kind) {
     case 'leader':
     case 'follower':
@@ -204,7 +246,10 @@ function possibleSets(parts: readonly TargetPart[], leaders: readonly string[]):
       const matching = [...leading.filter((id) => id === leader), ...others.filter((id) => id !== leader)]
       return take === null ? [matching] : subsets(matching, Math.min(take, matching.length))
     })
-    const ways = choices.reduce<string[][]>((chosen, next) => chosen.flatMap((ids) => next.map((more) => [...ids, ...more])), [[]])
+    const ways = choices.reduce<string[][]>(
+      (chosen, next) => chosen.flatMap((ids) => next.map((more) => [...ids, ...more])),
+      [[]],
+    )
     for (const ids of ways) found.set(ids.join(), ids)
   }
   return [...found.values()]

@@ -16,7 +16,11 @@ export function checkCapacity(plan: Plan, entryPaths: EntryPaths, source: Source
     if (ratePerS <= capacityPerS) continue
     const path = entry === null ? (plan.loads.length === 1 ? 'load.rate' : 'load') : entryPaths.get(entry)!
     const limit = formatRate(capacityPerS)
-    source.warn(path, `${formatRate(Math.round(ratePerS))} is more than this machine sustains: above about ${limit} the run will probably be INVALID`, entry === null ? limit : null)
+    source.warn(
+      path,
+      `${formatRate(Math.round(ratePerS))} is more than this machine sustains: above about ${limit} the run will probably be INVALID`,
+      entry === null ? limit : null,
+    )
   }
 }
 
@@ -24,9 +28,16 @@ export function checkCapacity(plan: Plan, entryPaths: EntryPaths, source: Source
 function peaks(plan: Plan): Map<string | null, number> {
   const highest = new Map<string | null, number>([[null, totalRatePerS(plan)]])
   for (const { spec, calls } of inOrder(plan, plan.seed)) {
-    const changes = new Map(calls.filter(({ method }) => method === 'LOAD').map(({ path, body }) => [path, (body as { change: LoadChange }).change]))
+    const changes = new Map(
+      calls
+        .filter(({ method }) => method === 'LOAD')
+        .map(({ path, body }) => [path, (body as { change: LoadChange }).change]),
+    )
     if (changes.size === 0) continue
-    const ratePerS = plan.loads.reduce((sum, load) => sum + highestRatePerS(load.ratePerS, changes.get(load.name) ?? null), 0)
+    const ratePerS = plan.loads.reduce(
+      (sum, load) => sum + highestRatePerS(load.ratePerS, changes.get(load.name) ?? null),
+      0,
+    )
     if (ratePerS > totalRatePerS(plan)) highest.set(spec.entry, Math.max(ratePerS, highest.get(spec.entry) ?? 0))
   }
   return highest

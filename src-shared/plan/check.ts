@@ -1,6 +1,6 @@
 /**
- * Checks that the parts of a plan fit together. A rule is skipped if one of the parts it compares already has an error, so that
- * one mistake is reported once.
+ * Checks that the parts of a plan fit together. A rule is skipped if one of the parts it compares already has an error,
+ * so that one mistake is reported once.
  */
 import { descriptionFor, type Systems } from '../system/in-plan'
 import { ruleName, whyBlind } from './alert-rules'
@@ -17,7 +17,15 @@ import { checkMembers } from './member-changes'
 import { nearestWord } from './nearest'
 import { votersOf } from './outage'
 import { checkOverlaps, clashes, clashMessage } from './overlap'
-import { faultDurationMs, faultTimes, longestElectionTimeoutMs, phaseTimes, planDurationMs, RECOVERY_MARGIN_MS, recoveryHoldMs } from './phases'
+import {
+  faultDurationMs,
+  faultTimes,
+  longestElectionTimeoutMs,
+  phaseTimes,
+  planDurationMs,
+  RECOVERY_MARGIN_MS,
+  recoveryHoldMs,
+} from './phases'
 import type { AlertRule, Plan, Slo } from './plan'
 import { checkRunLength } from './run-length'
 import { checkSame } from './same'
@@ -25,7 +33,12 @@ import type { EntryPaths, Source } from './source'
 import { FAULTS_MAX, MONKEY, unfold } from './unfold'
 import { formatDuration } from './units'
 
-export function checkPlan(plan: Plan, entryPaths: EntryPaths, source: Source, { capacityPerS, systems }: { capacityPerS: number; systems: Systems }): void {
+export function checkPlan(
+  plan: Plan,
+  entryPaths: EntryPaths,
+  source: Source,
+  { capacityPerS, systems }: { capacityPerS: number; systems: Systems },
+): void {
   checkTimers(plan, source)
   checkStrategies(plan, source)
   checkClient(plan, source)
@@ -47,13 +60,29 @@ export function checkPlan(plan: Plan, entryPaths: EntryPaths, source: Source, { 
 }
 
 function checkSystem({ cluster, loads, timeline, monkey }: Plan, entryPaths: EntryPaths, source: Source): void {
-  if (cluster.system !== 'described' && loads.some(({ client }) => client.followLeader)) source.error('load.client.followLeader', cluster.system === 'etcd' ? 'every member of etcd serves clients' : "clients of Faultline's own nodes always follow the leader", null)
-  const entries = [...timeline.map(({ id, fault }) => ({ fault, path: `${entryPaths.get(id)!}.fault` })), ...(monkey?.faults ?? []).map(({ fault }) => ({ fault, path: MONKEY }))]
+  if (cluster.system !== 'described' && loads.some(({ client }) => client.followLeader))
+    source.error(
+      'load.client.followLeader',
+      cluster.system === 'etcd'
+        ? 'every member of etcd serves clients'
+        : "clients of Faultline's own nodes always follow the leader",
+      null,
+    )
+  const entries = [
+    ...timeline.map(({ id, fault }) => ({ fault, path: `${entryPaths.get(id)!}.fault` })),
+    ...(monkey?.faults ?? []).map(({ fault }) => ({ fault, path: MONKEY })),
+  ]
   for (const { fault, path } of entries) {
     const { onlyOn } = faultOf(fault)
     if (onlyOn === null || onlyOn === cluster.system) continue
-    if (onlyOn === 'described') source.error(path, `${fault} is for a system that a file describes, and the cluster runs another one`, 'add-node')
-    else source.error(path, `${fault} is an operation of ${onlyOn}, and the cluster runs another system`, `cluster.system: ${onlyOn}`)
+    if (onlyOn === 'described')
+      source.error(path, `${fault} is for a system that a file describes, and the cluster runs another one`, 'add-node')
+    else
+      source.error(
+        path,
+        `${fault} is an operation of ${onlyOn}, and the cluster runs another system`,
+        `cluster.system: ${onlyOn}`,
+      )
   }
 }
 
@@ -71,15 +100,25 @@ function checkTimers(plan: Plan, source: Source): void {
     )
   }
   if (shortest === electionTimeoutMs[1] && votersOf(plan.cluster.nodes).length > 1) {
-    source.warn('cluster.raft.electionTimeout', 'all nodes have the same election timeout, so votes will split', `[${formatDuration(shortest)}, ${formatDuration(2 * shortest)}]`)
+    source.warn(
+      'cluster.raft.electionTimeout',
+      'all nodes have the same election timeout, so votes will split',
+      `[${formatDuration(shortest)}, ${formatDuration(2 * shortest)}]`,
+    )
   }
   const delayMs = longestRoundTripMs(plan, votersOf(plan.cluster.nodes))
   const where = plan.zones.length > 0 ? 'zones' : 'cluster.network.latency'
   if (delayMs >= shortest && !['cluster.network', 'cluster.nodes', 'zones'].some((path) => source.isBroken(path))) {
-    source.warn(where, `a round trip takes up to ${formatDuration(delayMs)}, longer than the shortest election timeout (${formatDuration(shortest)}): expect elections without a fault`)
+    source.warn(
+      where,
+      `a round trip takes up to ${formatDuration(delayMs)}, longer than the shortest election timeout (${formatDuration(shortest)}): expect elections without a fault`,
+    )
   }
   if (requestTimeoutMs <= longestMs) {
-    source.warn('cluster.raft.requestTimeout', 'requestTimeout is not longer than the longest election timeout, so requests fail during an election')
+    source.warn(
+      'cluster.raft.requestTimeout',
+      'requestTimeout is not longer than the longest election timeout, so requests fail during an election',
+    )
   }
 }
 
@@ -88,7 +127,11 @@ function checkStrategies(plan: Plan, source: Source): void {
   if (source.isBroken('cluster.raft')) return
   const { heartbeatMs, electionTimeoutMs, timers, reads, checkQuorum, preVote } = plan.cluster.raft
   if (reads === 'lease' && !checkQuorum) {
-    source.error('cluster.raft.reads', 'lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum', 'linearizable')
+    source.error(
+      'cluster.raft.reads',
+      'lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum',
+      'linearizable',
+    )
   }
   if (timers.kind === 'adaptive' && timers.ceilingMs < 2 * timers.floorMs) {
     const path = 'cluster.raft.timers.adaptive.ceiling'
@@ -101,23 +144,38 @@ function checkStrategies(plan: Plan, source: Source): void {
   if (timers.kind !== 'backoff') return
   const path = 'cluster.raft.timers.backoff.maxProbe'
   if (timers.maxProbeMs < heartbeatMs) {
-    source.error(path, `maxProbe ${formatDuration(timers.maxProbeMs)} is shorter than the heartbeat interval, ${formatDuration(heartbeatMs)}`, formatDuration(10 * heartbeatMs))
+    source.error(
+      path,
+      `maxProbe ${formatDuration(timers.maxProbeMs)} is shorter than the heartbeat interval, ${formatDuration(heartbeatMs)}`,
+      formatDuration(10 * heartbeatMs),
+    )
   } else if (!preVote && timers.maxProbeMs > electionTimeoutMs[0] / 2) {
-    source.warn(path, `without preVote, the interval is limited to half the shortest election timeout (${formatDuration(electionTimeoutMs[0] / 2)}), so this value has no effect`)
+    source.warn(
+      path,
+      `without preVote, the interval is limited to half the shortest election timeout (${formatDuration(electionTimeoutMs[0] / 2)}), so this value has no effect`,
+    )
   }
 }
 
-/** The effect of a fault is measured by comparing the nodes' reports before and during it, so they must be frequent enough. */
+/**
+ * The effect of a fault is measured by comparing the nodes' reports before and during it, so they must be frequent
+ * enough.
+ */
 const REPORT_EVERY_MS_MAX = 1_000
 
 function checkObserve({ observe, timeline, monkey }: Plan, source: Source): void {
   if (observe.everyMs <= REPORT_EVERY_MS_MAX || (timeline.length === 0 && !monkey)) return
   const most = formatDuration(REPORT_EVERY_MS_MAX)
-  source.error('observe.every', `reports every ${formatDuration(observe.everyMs)} are too rare to measure the effect of faults: use at most ${most}`, most)
+  source.error(
+    'observe.every',
+    `reports every ${formatDuration(observe.everyMs)} are too rare to measure the effect of faults: use at most ${most}`,
+    most,
+  )
 }
 
 function checkClient(plan: Plan, source: Source): void {
-  if (plan.cluster.system !== 'faultline' || source.isBroken('load') || source.isBroken('cluster.raft.requestTimeout')) return
+  if (plan.cluster.system !== 'faultline' || source.isBroken('load') || source.isBroken('cluster.raft.requestTimeout'))
+    return
   const readTimeoutMs = Math.min(...plan.loads.map(({ client }) => client.readTimeoutMs))
   const { requestTimeoutMs } = plan.cluster.raft
   if (readTimeoutMs > requestTimeoutMs) return
@@ -154,7 +212,10 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
     const name = count > 1 ? `the last of ${count} ${entry.id}` : entry.id
     const begins = spreadMs > 0 ? 'begins as late as' : 'begins at'
     if (lastAtMs >= lengthMs) {
-      source.error(`${path}.${count > 1 ? 'repeat' : 'at'}`, `${name} ${begins} ${formatDuration(lastAtMs)}, and the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`)
+      source.error(
+        `${path}.${count > 1 ? 'repeat' : 'at'}`,
+        `${name} ${begins} ${formatDuration(lastAtMs)}, and the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`,
+      )
       continue
     }
     if (entry.forMs === 'end') continue // it lasts until the run ends, so there is no recovery
@@ -167,7 +228,11 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
       continue
     }
     if (entry.when?.withinMs != null && entry.when.withinMs > lengthMs) {
-      source.error(`${path}.within`, `the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`, formatDuration(lengthMs))
+      source.error(
+        `${path}.within`,
+        `the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`,
+        formatDuration(lengthMs),
+      )
       continue
     }
     const untilMs = phase.fromMs + (entry.forMs === null || entry.when ? lengthMs : lastAtMs + entry.forMs)
@@ -181,20 +246,35 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
   }
 }
 
-/** Warns about faults that end before they have their full effect. For example, the end of a fault releases delayed traffic. */
+/**
+ * Warns about faults that end before they have their full effect. For example, the end of a fault releases delayed
+ * traffic.
+ */
 function checkDurations(plan: Plan, entryPaths: EntryPaths, source: Source): void {
   if (source.isBroken('phases')) return
   for (const entry of plan.timeline) {
     const [neededMs, lastsMs] = [faultOf(entry.fault).fullAfterMs(entry.values), faultDurationMs(entry, plan)]
     if (neededMs <= lastsMs) continue
-    source.warn(`${entryPaths.get(entry.id)!}.for`, `${entry.id} needs ${formatDuration(neededMs)} for its full effect, but lasts only ${formatDuration(lastsMs)}`, formatDuration(2 * neededMs))
+    source.warn(
+      `${entryPaths.get(entry.id)!}.for`,
+      `${entry.id} needs ${formatDuration(neededMs)} for its full effect, but lasts only ${formatDuration(lastsMs)}`,
+      formatDuration(2 * neededMs),
+    )
   }
 }
 
-/** Checks faults that overlap. When they begin may depend on the seed, so `problemsWithSeed` repeats this for another seed. */
+/**
+ * Checks faults that overlap. When they begin may depend on the seed, so `problemsWithSeed` repeats this for another
+ * seed.
+ */
 function checkTogether(plan: Plan, entryPaths: EntryPaths, source: Source): void {
   const faults = unfold(plan, plan.seed)
-  if (plan.monkey && !source.isBroken('phases') && !source.isBroken('monkey') && !faults.some(({ entry }) => entry === MONKEY)) {
+  if (
+    plan.monkey &&
+    !source.isBroken('phases') &&
+    !source.isBroken('monkey') &&
+    !faults.some(({ entry }) => entry === MONKEY)
+  ) {
     source.error('monkey', `the phase ${plan.monkey.phase} is too short for a gap and a fault`)
   }
   if (faults.length > FAULTS_MAX) {
@@ -208,9 +288,12 @@ function checkTogether(plan: Plan, entryPaths: EntryPaths, source: Source): void
 
 /** Reports ids that equal the name of another fault's toxic. Toxics are named after the id of their fault. */
 function checkNames(plan: Plan, entryPaths: EntryPaths, source: Source): void {
-  const faults = new Map(plan.timeline.flatMap(({ id }) => Object.values(clientToxics(id)).map((toxic) => [toxic, id] as const)))
+  const faults = new Map(
+    plan.timeline.flatMap(({ id }) => Object.values(clientToxics(id)).map((toxic) => [toxic, id] as const)),
+  )
   for (const { id } of plan.timeline) {
-    if (faults.has(id)) source.error(`${entryPaths.get(id)!}.id`, `"${id}" is the name of a toxic of "${faults.get(id)}"`)
+    if (faults.has(id))
+      source.error(`${entryPaths.get(id)!}.id`, `"${id}" is the name of a toxic of "${faults.get(id)}"`)
   }
 }
 
@@ -223,32 +306,51 @@ function checkJudging(plan: Plan, source: Source): void {
     names.add(slo.name)
   })
   plan.expect.forEach((expectation, index) => {
-    if ((expectation.metric.startsWith('recovery') || expectation.metric === 'caught_up') && plan.timeline.length === 0 && !plan.monkey && !['timeline', 'cluster.nodes'].some((path) => source.isBroken(path))) {
+    if (
+      (expectation.metric.startsWith('recovery') || expectation.metric === 'caught_up') &&
+      plan.timeline.length === 0 &&
+      !plan.monkey &&
+      !['timeline', 'cluster.nodes'].some((path) => source.isBroken(path))
+    ) {
       source.error(`expect[${index}].metric`, 'there is no fault to recover from, because the timeline is empty')
     }
     if (expectation.slo !== null && !names.has(expectation.slo)) {
-      source.error(`expect[${index}].slo`, `there is no objective "${expectation.slo}"`, nearestWord(expectation.slo, [...names]))
+      source.error(
+        `expect[${index}].slo`,
+        `there is no objective "${expectation.slo}"`,
+        nearestWord(expectation.slo, [...names]),
+      )
     }
     if (expectation.phase !== null && !source.isBroken('phases') && plan.phases[`${expectation.phase}Ms`] === 0) {
       source.error(`expect[${index}].phase`, `the phase ${expectation.phase} has no length`)
     }
   })
   if (!['phases', 'timeline'].some((path) => source.isBroken(path))) checkScopes(plan, source)
-  if (plan.expect.length === 0 && !source.hasErrors()) source.warn('expect', 'the plan has no expectations, so the verdict will be INCONCLUSIVE')
+  if (plan.expect.length === 0 && !source.hasErrors())
+    source.warn('expect', 'the plan has no expectations, so the verdict will be INCONCLUSIVE')
 }
 
-/** Warns about ratios and percentiles of a fault that also cover the time after it, because every good request there improves them. */
+/**
+ * Warns about ratios and percentiles of a fault that also cover the time after it, because every good request there
+ * improves them.
+ */
 function checkScopes(plan: Plan, source: Source): void {
   const faults = unfold(plan, plan.seed).map((spec) => ({ entry: spec.entry, ...faultTimes(spec, plan) }))
   plan.expect.forEach(({ metric, fault, during }, index) => {
     if (fault === null || during !== null || !metrics[metric].isDiluted) return
-    const afterMs = faults.filter(({ entry }) => entry === fault).map(({ atMs, untilMs }) => {
-      const next = faults.map((other) => other.atMs).filter((ms) => ms > atMs)
-      return Math.min(planDurationMs(plan), ...next) - untilMs
-    })
+    const afterMs = faults
+      .filter(({ entry }) => entry === fault)
+      .map(({ atMs, untilMs }) => {
+        const next = faults.map((other) => other.atMs).filter((ms) => ms > atMs)
+        return Math.min(planDurationMs(plan), ...next) - untilMs
+      })
     const longestMs = Math.max(0, ...afterMs)
     if (longestMs === 0) return
-    source.warn(`expect[${index}].fault`, `${metric} of ${fault} also covers up to ${formatDuration(longestMs)} after the fault, in which good requests hide its effect: use during: fault for the fault alone`, 'during: fault')
+    source.warn(
+      `expect[${index}].fault`,
+      `${metric} of ${fault} also covers up to ${formatDuration(longestMs)} after the fault, in which good requests hide its effect: use during: fault for the fault alone`,
+      'during: fault',
+    )
   })
 }
 

@@ -1,4 +1,7 @@
-/** Client settings: timeouts, connection pool and resilience policies. `sections/fields.ts` says what each setting means. */
+/**
+ * Client settings: timeouts, connection pool and resilience policies. `sections/fields.ts` says what each setting
+ * means.
+ */
 import type { ValuesOf } from './field'
 import { RETRY_DEFAULTS } from './retries'
 import type { policyFields } from './sections/fields'
@@ -33,16 +36,31 @@ export function backoffMs({ backoff, waitMs, maxWaitMs }: RetrySettings, retry: 
   return Math.min(maxWaitMs, backoff === 'fixed' ? waitMs : waitMs * 2 ** (retry - 1))
 }
 
-/** Returns the longest time from the first byte sent, or the connection attempt, to the end of an operation with all its retries. */
+/**
+ * Returns the longest time from the first byte sent, or the connection attempt, to the end of an operation with all its
+ * retries.
+ */
 export function longestOperationMs(client: ClientSettings, nodes: number): number {
   const { connectTimeoutMs, readTimeoutMs, retry, fallback } = client
   const tryMs = connectTimeoutMs + readTimeoutMs
-  const retries = Array.from({ length: retry?.times ?? 0 }, (_, i) => backoffMs(retry!, i + 1) + longestWaitMs(client) + tryMs)
+  const retries = Array.from(
+    { length: retry?.times ?? 0 },
+    (_, i) => backoffMs(retry!, i + 1) + longestWaitMs(client) + tryMs,
+  )
   return retries.reduce((sum, ms) => sum + ms, tryMs) + (fallback ? nodes * 2 * connectTimeoutMs : 0)
 }
 
-/** Returns the longest time that an attempt waits before anything is sent: for each policy, then for a connection of the pool. */
-export function longestWaitMs({ connectTimeoutMs, readTimeoutMs, breaker, bulkhead, rateLimit }: ClientSettings): number {
+/**
+ * Returns the longest time that an attempt waits before anything is sent: for each policy, then for a connection of the
+ * pool.
+ */
+export function longestWaitMs({
+  connectTimeoutMs,
+  readTimeoutMs,
+  breaker,
+  bulkhead,
+  rateLimit,
+}: ClientSettings): number {
   const forTheProbe = breaker ? 2 * connectTimeoutMs + readTimeoutMs : 0
   return connectTimeoutMs + (bulkhead ? connectTimeoutMs : 0) + (rateLimit?.waitMs ?? 0) + forTheProbe
 }

@@ -1,6 +1,7 @@
 /**
- * Reads `compare`: which configurations of the cluster to compare, and how precisely. A configuration is the plan with a few other
- * values. They come from `vary`, which lists the values of one or several paths, or whole configurations, or else from the plan's variants.
+ * Reads `compare`: which configurations of the cluster to compare, and how precisely. A configuration is the plan with
+ * a few other values. They come from `vary`, which lists the values of one or several paths, or whole configurations,
+ * or else from the plan's variants.
  */
 import { isScalar, isSeq, type Node, Scalar } from 'yaml'
 import { described, duration, integer, type ValuesOf } from './field'
@@ -39,18 +40,36 @@ export interface ComparisonSection extends Omit<PlanComparison, 'configurations'
 /** Returns null if the plan compares nothing, or after reporting a problem. */
 export function readComparison(plan: PlanMap, variants: readonly Variant[]): ComparisonSection | null {
   const { source } = plan
-  if (!plan.has('compare')) return variants.length < 2 ? null : { varied: null, trials: fields.trials.initial, differenceMs: fields.difference.initial }
+  if (!plan.has('compare'))
+    return variants.length < 2
+      ? null
+      : { varied: null, trials: fields.trials.initial, differenceMs: fields.difference.initial }
   const section = plan.map('compare', { known: ['vary', 'trials', 'difference'] })
   const varied = readVaried(section)
   if (varied === null && variants.length < 2 && !source.isBroken('compare') && !source.isBroken('variants')) {
-    source.error('compare', 'there is nothing to compare: list the values of a path under vary, or define two variants', 'vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] }', plan.keyNode('compare'))
+    source.error(
+      'compare',
+      'there is nothing to compare: list the values of a path under vary, or define two variants',
+      'vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] }',
+      plan.keyNode('compare'),
+    )
   }
   if (varied !== null && !source.isBroken('compare') && (varied.length < 2 || varied.length > CONFIGURATIONS_MAX)) {
-    source.error(section.at('vary'), `vary gives ${varied.length === 1 ? 'one configuration' : `${varied.length} configurations`}: use 2 to ${CONFIGURATIONS_MAX}`, null, section.keyNode('vary'))
+    source.error(
+      section.at('vary'),
+      `vary gives ${varied.length === 1 ? 'one configuration' : `${varied.length} configurations`}: use 2 to ${CONFIGURATIONS_MAX}`,
+      null,
+      section.keyNode('vary'),
+    )
   }
   const read = { varied, ...section.values(fields) }
   const fewest = fewestTrials((varied ?? variants).length)
-  if (read.trials < fewest) source.warn(section.at('trials'), `no difference can be proven with fewer than ${fewest} trials of each configuration`, String(fewest))
+  if (read.trials < fewest)
+    source.warn(
+      section.at('trials'),
+      `no difference can be proven with fewer than ${fewest} trials of each configuration`,
+      String(fewest),
+    )
   return source.isBroken('compare') ? null : read
 }
 
@@ -59,39 +78,61 @@ const clusterOf = ({ cluster, zones }: Plan): string => JSON.stringify([cluster,
 const whole = (plan: Plan): string => JSON.stringify({ ...plan, title: '' })
 
 /** Returns an earlier configuration with the same values; null if there is none. */
-export function sameConfiguration(configurations: readonly Configuration[], index: number, meaning = clusterOf): Configuration | null {
+export function sameConfiguration(
+  configurations: readonly Configuration[],
+  index: number,
+  meaning = clusterOf,
+): Configuration | null {
   const own = meaning(configurations[index]!.plan)
   return configurations.slice(0, index).find(({ plan }) => meaning(plan) === own) ?? null
 }
 
 /**
- * Returns a warning for each configuration that repeats an earlier one, also if its values are written in another way. Without a section
- * `compare`, variants are for runs, which use the whole plan.
+ * Returns a warning for each configuration that repeats an earlier one, also if its values are written in another way.
+ * Without a section `compare`, variants are for runs, which use the whole plan.
  *
  * @param written the configurations as written, in the same order
  */
-export function repeatedConfigurations(plan: PlanMap, configurations: readonly Configuration[], written: readonly Variant[]): Problem[] {
+export function repeatedConfigurations(
+  plan: PlanMap,
+  configurations: readonly Configuration[],
+  written: readonly Variant[],
+): Problem[] {
   const isCompared = plan.has('compare')
   return configurations.flatMap(({ name }, i): Problem[] => {
     const same = sameConfiguration(configurations, i, isCompared ? clusterOf : whole)
     const node = written[i]?.settings[0]?.value ?? plan.keyNode(isCompared ? 'compare' : 'variants')
     if (!same || !node) return []
     const message = `"${name}" has the same ${isCompared ? 'cluster settings' : 'values'} as "${same.name}", so any difference between them is chance`
-    return [{ severity: 'warning', path: isCompared ? 'compare' : 'variants', ...plan.source.positionOf(node), message, suggestion: null }]
+    return [
+      {
+        severity: 'warning',
+        path: isCompared ? 'compare' : 'variants',
+        ...plan.source.positionOf(node),
+        message,
+        suggestion: null,
+      },
+    ]
   })
 }
 
 /** Returns the smallest number of trials with which the comparison can prove a difference. */
-export const fewestTrials = (configurations: number): number => fewestValues(Math.max(1, (configurations * (configurations - 1)) / 2))
+export const fewestTrials = (configurations: number): number =>
+  fewestValues(Math.max(1, (configurations * (configurations - 1)) / 2))
 
 /** Says what so few trials can't prove; null = there are enough for differences that only most trials show. */
 export function limitsOf(configurations: number, trials: number): string | null {
   const fewest = fewestTrials(configurations)
   if (trials < fewest) return `No difference can be proven with fewer than ${fewest} trials of each configuration.`
-  return trials <= fewest + 1 ? `With ${trials} trials of each, only a difference that shows in nearly every trial can be proven.` : null
+  return trials <= fewest + 1
+    ? `With ${trials} trials of each, only a difference that shows in nearly every trial can be proven.`
+    : null
 }
 
-/** A map of paths to lists of values gives every combination. A list of maps gives exactly these configurations. Returns null without `vary`. */
+/**
+ * A map of paths to lists of values gives every combination. A list of maps gives exactly these configurations. Returns
+ * null without `vary`.
+ */
 function readVaried(section: PlanMap): Variant[] | null {
   if (isSeq(section.node('vary'))) {
     const maps = section.items('vary').flatMap(({ path, node }) => openAnyMap(section.source, path, node) ?? [])
@@ -108,7 +149,12 @@ function usedSettings(values: PlanMap): Setting[] {
     if (isUsed(path)) continue
     const isPartOfCluster = CLUSTER_KEYS.includes(path.split('.')[0]!)
     // at the path that it names, so that the other values are checked too
-    values.source.error(path, `${path} has no effect here: trials use only the cluster and its zones`, isPartOfCluster ? `cluster.${path}` : null, key)
+    values.source.error(
+      path,
+      `${path} has no effect here: trials use only the cluster and its zones`,
+      isPartOfCluster ? `cluster.${path}` : null,
+      key,
+    )
   }
   return settings
 }
@@ -118,7 +164,12 @@ function alternatives(setting: Setting, values: PlanMap): Setting[] {
   const { source } = values
   const path = values.at(setting.path)
   if (!isSeq(setting.value)) {
-    source.error(path, `${described(setting.value)} where a list of values was expected`, `[${writtenText(setting.value) ?? '…'}]`, setting.value)
+    source.error(
+      path,
+      `${described(setting.value)} where a list of values was expected`,
+      `[${writtenText(setting.value) ?? '…'}]`,
+      setting.value,
+    )
     return []
   }
   return openList(source, path, setting.value).map(({ node }) => ({ ...setting, value: node ?? new Scalar(null) }))
@@ -129,7 +180,11 @@ export const isUsed = (path: string): boolean => /^(cluster|zones)\b/.test(path)
 
 /** Returns every combination of the alternatives. The last path varies fastest. */
 const combinations = (paths: readonly Setting[][]): Setting[][] =>
-  paths.reduce<Setting[][]>((all, values) => all.slice(0, CONFIGURATIONS_MAX + 1).flatMap((before) => values.map((value) => [...before, value])), [[]])
+  paths.reduce<Setting[][]>(
+    (all, values) =>
+      all.slice(0, CONFIGURATIONS_MAX + 1).flatMap((before) => values.map((value) => [...before, value])),
+    [[]],
+  )
 
 /** Gives each configuration a unique name that lists its values. */
 function named(configurations: readonly Setting[][]): Variant[] {
@@ -144,10 +199,16 @@ function named(configurations: readonly Setting[][]): Variant[] {
 
 const NAME_LENGTH_MAX = 60
 
-/** "150–300 ms" for election timeouts and "etcd" for systems, otherwise the end of the path and the value: "preVote false". */
+/**
+ * "150–300 ms" for election timeouts and "etcd" for systems, otherwise the end of the path and the value: "preVote
+ * false".
+ */
 function valueName({ path, value }: Setting): string {
   const ends = isSeq(value) ? value.items.map((item) => parseDuration(writtenText(item as Node) ?? '')) : []
-  const range = ends.length === 2 && ends.every((end) => end.ok) ? `${ends.map((end) => (end.ok ? end.value : 0)).join('–')} ms` : null
+  const range =
+    ends.length === 2 && ends.every((end) => end.ok)
+      ? `${ends.map((end) => (end.ok ? end.value : 0)).join('–')} ms`
+      : null
   if (range !== null && path === 'cluster.raft.electionTimeout') return range
   const text = range ?? writtenText(isScalar(value) ? value : null) ?? JSON.stringify(value)
   if (path === 'cluster.system') return text
@@ -157,12 +218,14 @@ function valueName({ path, value }: Setting): string {
 const HEARTBEAT = 'cluster.raft.heartbeat'
 
 /**
- * Returns the heartbeat interval that a configuration needs because it shortens the election timeout and keeps the plan's heartbeat. So
- * timeouts can be compared without a second list.
+ * Returns the heartbeat interval that a configuration needs because it shortens the election timeout and keeps the
+ * plan's heartbeat. So timeouts can be compared without a second list.
  */
 export function heartbeatFor({ settings }: Variant, problems: readonly Problem[]): Setting | null {
   const timeout = settings.find(({ path }) => path === 'cluster.raft.electionTimeout')
-  const tooLong = problems.find(({ path, severity, suggestion }) => path === HEARTBEAT && severity === 'error' && suggestion !== null)
+  const tooLong = problems.find(
+    ({ path, severity, suggestion }) => path === HEARTBEAT && severity === 'error' && suggestion !== null,
+  )
   if (!timeout || !tooLong || settings.some(({ path }) => path === HEARTBEAT)) return null
   const value = new Scalar(tooLong.suggestion)
   value.range = timeout.value.range ?? null

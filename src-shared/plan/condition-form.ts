@@ -1,4 +1,7 @@
-/** A condition in parts, as a form shows it: the metric, the relation, the number with its unit, and how long it has to hold. */
+/**
+ * A condition in parts, as a form shows it: the metric, the relation, the number with its unit, and how long it has to
+ * hold.
+ */
 import { measuredOf, splitCondition } from './condition'
 import { liveMetricNames, liveMetrics, metricNames, metrics, type MetricUnit, startEvents } from './metrics'
 import type { Relation, LiveMetric, Metric } from './plan'
@@ -12,12 +15,18 @@ export interface ConditionParts {
   duration: string
 }
 
-export const relationsOf = (metric: string): readonly Relation[] => (unitOf(metric) === 'word' ? ['==', '!='] : ['<', '<=', '>', '>=', '==', '!='])
-export const wordsOf = (metric: string): readonly string[] => (metric in metrics ? (metrics[metric as Metric].words ?? []) : [])
+export const relationsOf = (metric: string): readonly Relation[] =>
+  unitOf(metric) === 'word' ? ['==', '!='] : ['<', '<=', '>', '>=', '==', '!=']
+export const wordsOf = (metric: string): readonly string[] =>
+  metric in metrics ? (metrics[metric as Metric].words ?? []) : []
 export const isEvent = (metric: string): boolean => Object.hasOwn(startEvents, metric)
 
 /** What an expectation, a guard and the `when` of a fault can be about. */
-export const subjects = { expect: metricNames, guard: liveMetricNames, when: [...Object.keys(startEvents), ...liveMetricNames] }
+export const subjects = {
+  expect: metricNames,
+  guard: liveMetricNames,
+  when: [...Object.keys(startEvents), ...liveMetricNames],
+}
 export type Subject = keyof typeof subjects
 
 const EXAMPLES: Record<MetricUnit, string> = { ratio: '95%', duration: '2s', count: '1', rate: '100/s', word: '' }
@@ -31,7 +40,16 @@ function unitOf(metric: string): MetricUnit | null {
 export function exampleOf(metric: string, subject: Subject): ConditionParts {
   const unit = unitOf(metric)
   const isLow = subject !== 'expect' && metric === 'availability'
-  const relation = unit === null ? '' : unit === 'word' ? '==' : subject === 'expect' ? measuredOf(metric as Metric).usual : isLow ? '<' : '>'
+  const relation =
+    unit === null
+      ? ''
+      : unit === 'word'
+        ? '=='
+        : subject === 'expect'
+          ? measuredOf(metric as Metric).usual
+          : isLow
+            ? '<'
+            : '>'
   return { metric, relation, value: unit === null ? '' : (wordsOf(metric)[0] ?? EXAMPLES[unit]), duration: '' }
 }
 
@@ -41,7 +59,12 @@ export function partsOf(text: string, metric: string | null): ConditionParts {
   if (metric === null && event) return { metric: event[1]!, relation: '', value: '', duration: event[2] ?? '' }
   const live = metric === null ? splitCondition(text) : null
   const [, relation = '', value = ''] = /^\s*([<>=!]*)\s*(.*?)\s*$/.exec(live?.condition ?? text) ?? []
-  return { metric: metric ?? live?.metric ?? '', relation: relation || (unitOf(metric ?? '') === 'word' ? '==' : ''), value, duration: live?.duration ?? '' }
+  return {
+    metric: metric ?? live?.metric ?? '',
+    relation: relation || (unitOf(metric ?? '') === 'word' ? '==' : ''),
+    value,
+    duration: live?.duration ?? '',
+  }
 }
 
 /** The opposite of `partsOf`. */

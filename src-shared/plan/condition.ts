@@ -4,21 +4,41 @@
  */
 import type { Reading } from './field'
 import { anyOf, choicesOf, eachChoice, nearestWord } from './nearest'
-import { type LiveMetric, liveMetricNames, liveMetrics, type Metric, metrics, type MetricUnit, startEvents } from './metrics'
+import {
+  type LiveMetric,
+  liveMetricNames,
+  liveMetrics,
+  type Metric,
+  metrics,
+  type MetricUnit,
+  startEvents,
+} from './metrics'
 import type { Relation, StartCondition } from './plan'
 import { numbersIn, parseDuration, parsePercentage, parseRate } from './units'
 
 const relations: readonly Relation[] = ['<=', '>=', '==', '!=', '<', '>']
 
 /** Common mistakes and the right operator. */
-const operatorSlips: Record<string, Relation> = { '=': '==', '=<': '<=', '=>': '>=', '===': '==', '<>': '!=', '≤': '<=', '≥': '>=', '≠': '!=' }
+const operatorSlips: Record<string, Relation> = {
+  '=': '==',
+  '=<': '<=',
+  '=>': '>=',
+  '===': '==',
+  '<>': '!=',
+  '≤': '<=',
+  '≥': '>=',
+  '≠': '!=',
+}
 
 export interface Condition {
   relation: Relation
   value: number | string
 }
 
-/** Returns whether every value from `least` to `most` meets a condition (true), or none of them does (false); null = it depends on the value. */
+/**
+ * Returns whether every value from `least` to `most` meets a condition (true), or none of them does (false); null = it
+ * depends on the value.
+ */
 export function isMet({ relation, value: limit }: Condition, least: number | string, most = least): boolean | null {
   const [isBelow, isAbove, isEqual] = [most < limit, least > limit, least === limit && most === limit]
   switch (relation) {
@@ -60,10 +80,15 @@ export function measuredOf(metric: Metric): Measured {
 export function parseCondition(text: string, measured: Measured): Reading<Condition> {
   const read = readCondition(text, measured)
   if (read.ok) return read
-  const suggested = choicesOf(read.suggestion).map((suggestion) => ({ suggestion, reading: readCondition(suggestion.replaceAll('"', ''), measured) }))
+  const suggested = choicesOf(read.suggestion).map((suggestion) => ({
+    suggestion,
+    reading: readCondition(suggestion.replaceAll('"', ''), measured),
+  }))
   const valid = suggested.filter(({ reading }) => reading.ok)
   const first = suggested[0]?.reading
-  return valid.length === 0 && first && !first.ok ? first : { ...read, suggestion: anyOf(valid.map(({ suggestion }) => suggestion)) }
+  return valid.length === 0 && first && !first.ok
+    ? first
+    : { ...read, suggestion: anyOf(valid.map(({ suggestion }) => suggestion)) }
 }
 
 /** Returns the condition of an expectation in a result; null = this version does not accept it. */
@@ -79,21 +104,34 @@ function readCondition(text: string, { name, unit, usual, isSigned, words = [] }
   const relation = relations.find((candidate) => candidate === operator)
   if (relation === undefined) {
     if (operator === '' && unit === 'word') return word('==', rest, words)
-    const meant = Object.hasOwn(operatorSlips, operator) ? operatorSlips[operator]! : operator === '' && rest !== '' ? usual : null
+    const meant = Object.hasOwn(operatorSlips, operator)
+      ? operatorSlips[operator]!
+      : operator === '' && rest !== ''
+        ? usual
+        : null
     const value = meant === null ? null : valueOf(rest, unit)
     return {
       ok: false,
       message: `"${text}" does not begin with one of < <= > >= == !=`,
-      suggestion: value?.ok ? `"${meant} ${rest}"` : meant === null ? null : eachChoice(value?.suggestion ?? rest, (one) => `"${meant} ${one}"`),
+      suggestion: value?.ok
+        ? `"${meant} ${rest}"`
+        : meant === null
+          ? null
+          : eachChoice(value?.suggestion ?? rest, (one) => `"${meant} ${one}"`),
     }
   }
   if (unit === 'word') return word(relation, rest, words)
   const value = valueOf(rest, unit)
   if (!value.ok) return { ...value, suggestion: eachChoice(value.suggestion, (one) => `"${relation} ${one}"`) }
   if (unit === 'ratio' && (value.value < 0 || value.value > 1)) {
-    return { ok: false, message: `"${text}": ${name} lies between 0% and 100%`, suggestion: `"${relation} ${value.value < 0 ? 0 : 100}%"` }
+    return {
+      ok: false,
+      message: `"${text}": ${name} lies between 0% and 100%`,
+      suggestion: `"${relation} ${value.value < 0 ? 0 : 100}%"`,
+    }
   }
-  if (value.value < 0 && !isSigned) return { ok: false, message: `"${text}": ${name} is never negative`, suggestion: `"${relation} ${rest.slice(1)}"` }
+  if (value.value < 0 && !isSigned)
+    return { ok: false, message: `"${text}": ${name} is never negative`, suggestion: `"${relation} ${rest.slice(1)}"` }
   return { ok: true, value: { relation, value: value.value } }
 }
 
@@ -111,13 +149,23 @@ function valueOf(text: string, unit: MetricUnit): Reading<number> {
     const read = parsePercentage(text)
     if (read.ok || !/^0?\.\d+$|^[01]$/.test(text)) return read
     const percent = `${Number((Number(text) * 100).toPrecision(12))}%`
-    return { ok: false, message: `"${text}" has no unit: a ratio is written as a percentage, like ${percent}`, suggestion: percent }
+    return {
+      ok: false,
+      message: `"${text}" has no unit: a ratio is written as a percentage, like ${percent}`,
+      suggestion: percent,
+    }
   }
   if (unit === 'duration') return parseDuration(text, Number(text) < FEW ? 's' : 'ms')
   if (unit === 'rate') return parseRate(text)
   if (/^-?\d+$/.test(text)) return { ok: true, value: Number(text) }
-  const numbers = numbersIn(text).map(Number).filter((number) => Number.isInteger(number))
-  return { ok: false, message: `"${text}" is not a count (a whole number without unit)`, suggestion: anyOf(numbers.map(String)) }
+  const numbers = numbersIn(text)
+    .map(Number)
+    .filter((number) => Number.isInteger(number))
+  return {
+    ok: false,
+    message: `"${text}" is not a count (a whole number without unit)`,
+    suggestion: anyOf(numbers.map(String)),
+  }
 }
 
 function word(relation: Relation, text: string, words: readonly string[]): Reading<Condition> {
@@ -135,8 +183,21 @@ type StartEvent = keyof typeof startEvents
 
 /** Other names → live metric. */
 const alsoCalled: Record<string, LiveMetric> = {
-  p50: 'latency.p50', p99: 'latency.p99', latency: 'latency.p99', uptime: 'availability', throughput: 'rate', pending: 'queue', queue_size: 'queue', waiting: 'pool_queue', pool: 'pool_queue',
-  lag: 'commit_lag', inflight: 'in_flight', 'in-flight': 'in_flight', looplag: 'loop_lag', event_loop: 'loop_lag', down: 'nodes_down',
+  p50: 'latency.p50',
+  p99: 'latency.p99',
+  latency: 'latency.p99',
+  uptime: 'availability',
+  throughput: 'rate',
+  pending: 'queue',
+  queue_size: 'queue',
+  waiting: 'pool_queue',
+  pool: 'pool_queue',
+  lag: 'commit_lag',
+  inflight: 'in_flight',
+  'in-flight': 'in_flight',
+  looplag: 'loop_lag',
+  event_loop: 'loop_lag',
+  down: 'nodes_down',
 }
 
 export interface LiveCondition {
@@ -153,19 +214,35 @@ const EXAMPLE = '"availability < 20% for 20s"'
 /** Reads `METRIC OP VALUE [for DURATION]`. */
 export function parseLiveCondition(text: string): Reading<LiveCondition> {
   const parts = splitCondition(text)
-  if (!parts) return { ok: false, message: `"${text}" is not of the form METRIC OP VALUE [for DURATION]`, suggestion: EXAMPLE }
+  if (!parts)
+    return { ok: false, message: `"${text}" is not of the form METRIC OP VALUE [for DURATION]`, suggestion: EXAMPLE }
   const metric = liveMetricNames.find((name) => name === parts.metric)
   if (metric === undefined) {
     const lower = parts.metric.toLowerCase()
     const meant = Object.hasOwn(alsoCalled, lower) ? alsoCalled[lower]! : nearestWord(lower, liveMetricNames)
-    return { ok: false, message: `there is no metric "${parts.metric}" during a run (metrics are ${liveMetricNames.join(', ')})`, suggestion: meant }
+    return {
+      ok: false,
+      message: `there is no metric "${parts.metric}" during a run (metrics are ${liveMetricNames.join(', ')})`,
+      suggestion: meant,
+    }
   }
   const measured: Measured = { name: metric, unit: liveMetrics[metric].unit, usual: '>', isSigned: false }
   const condition = parseCondition(parts.condition, measured)
-  if (!condition.ok) return { ...condition, suggestion: eachChoice(condition.suggestion, (one) => `"${metric} ${one.replaceAll('"', '')}${parts.duration === null ? '' : ` for ${parts.duration}`}"`) }
+  if (!condition.ok)
+    return {
+      ...condition,
+      suggestion: eachChoice(
+        condition.suggestion,
+        (one) => `"${metric} ${one.replaceAll('"', '')}${parts.duration === null ? '' : ` for ${parts.duration}`}"`,
+      ),
+    }
   const held = heldFor(parts.duration)
-  if (!held.ok) return { ...held, suggestion: eachChoice(held.suggestion, (one) => `"${metric} ${parts.condition} for ${one}"`) }
-  return { ok: true, value: { metric, relation: condition.value.relation, value: Number(condition.value.value), forMs: held.value } }
+  if (!held.ok)
+    return { ...held, suggestion: eachChoice(held.suggestion, (one) => `"${metric} ${parts.condition} for ${one}"`) }
+  return {
+    ok: true,
+    value: { metric, relation: condition.value.relation, value: Number(condition.value.value), forMs: held.value },
+  }
 }
 
 /** Reads the `when` of a fault: `leader elected`, `leader lost for 2s`, or a condition on a metric. */
@@ -175,12 +252,23 @@ export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs
     const read = parseLiveCondition(text)
     if (read.ok) return { ok: true, value: { text, kind: 'metric', ...read.value } }
     const isEvent = /lead|elect/i.test(text) && !/[<>=]/.test(text)
-    return isEvent ? { ok: false, message: `"${text}" is not one of ${Object.keys(startEvents).join(', ')}`, suggestion: '"leader elected"' } : read
+    return isEvent
+      ? {
+          ok: false,
+          message: `"${text}" is not one of ${Object.keys(startEvents).join(', ')}`,
+          suggestion: '"leader elected"',
+        }
+      : read
   }
   const words = match[1]!.toLowerCase().replace(/\s+/, ' ')
   const kinds = Object.keys(startEvents) as StartEvent[]
   const kind = kinds.find((candidate) => candidate === words)
-  if (kind === undefined) return { ok: false, message: `"${words}" is not one of ${kinds.join(', ')}`, suggestion: `"${nearestWord(words, kinds) ?? kinds[0]!}"` }
+  if (kind === undefined)
+    return {
+      ok: false,
+      message: `"${words}" is not one of ${kinds.join(', ')}`,
+      suggestion: `"${nearestWord(words, kinds) ?? kinds[0]!}"`,
+    }
   const held = heldFor(match[2] ?? null)
   if (!held.ok) return { ...held, suggestion: eachChoice(held.suggestion, (one) => `"${kind} for ${one}"`) }
   return { ok: true, value: { text, kind, forMs: held.value } }
@@ -189,5 +277,7 @@ export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs
 function heldFor(written: string | null): Reading<number> {
   if (written === null) return { ok: true, value: 0 }
   const read = parseDuration(written, 's')
-  return !read.ok || read.value >= 0 ? read : { ok: false, message: 'the duration of a condition can\'t be negative', suggestion: '0s' }
+  return !read.ok || read.value >= 0
+    ? read
+    : { ok: false, message: "the duration of a condition can't be negative", suggestion: '0s' }
 }

@@ -1,4 +1,7 @@
-/** Checks whether a plan can run on a system that a file describes. Without the description, only what is true of all of them is checked. */
+/**
+ * Checks whether a plan can run on a system that a file describes. Without the description, only what is true of all of
+ * them is checked.
+ */
 import { type Description, textFor } from '../system/description'
 import { inOrder } from './expand'
 import { planDurationMs } from './phases'
@@ -9,7 +12,16 @@ import type { EntryPaths, Source } from './source'
 import { MONKEY } from './unfold'
 
 /** Metrics of the cluster's inside that no described system reports. */
-const unreported: readonly (Metric | LiveMetric)[] = ['leaderless.longest', 'leaderless.total', 'caught_up', 'leaderless', 'commit_lag', 'fsync', 'loop_lag', 'queue']
+const unreported: readonly (Metric | LiveMetric)[] = [
+  'leaderless.longest',
+  'leaderless.total',
+  'caught_up',
+  'leaderless',
+  'commit_lag',
+  'fsync',
+  'loop_lag',
+  'queue',
+]
 
 /** Whether a call acts from outside the nodes. */
 function isOutside({ method, body }: Call): boolean {
@@ -17,32 +29,58 @@ function isOutside({ method, body }: Call): boolean {
 }
 
 /** @param description null = it isn't at hand, or has errors */
-export function checkDescribed(plan: Plan, entryPaths: EntryPaths, source: Source, description: Description | null): void {
+export function checkDescribed(
+  plan: Plan,
+  entryPaths: EntryPaths,
+  source: Source,
+  description: Description | null,
+): void {
   const { nodes } = plan.cluster
   if (nodes.some(({ learner }) => learner)) source.error('cluster.nodes', 'a described system has no learners')
-  if (plan.loads.some(({ mix }) => mix.delete + mix.cas + mix.append > 0)) source.error('load.mix', 'clients of a described system only put and get', '{ put: 50, get: 50 }')
+  if (plan.loads.some(({ mix }) => mix.delete + mix.cas + mix.append > 0))
+    source.error('load.mix', 'clients of a described system only put and get', '{ put: 50, get: 50 }')
   if (plan.traces) source.error('traces', "requests can be traced only in Faultline's own nodes")
   plan.expect.forEach(({ metric }, index) => {
-    if (unreported.includes(metric)) source.error(`expect[${index}].metric`, `${metric} is not reported by this system`, 'unavailability.longest')
+    if (unreported.includes(metric))
+      source.error(`expect[${index}].metric`, `${metric} is not reported by this system`, 'unavailability.longest')
   })
   plan.guards.forEach(({ metric }, index) => {
-    if (unreported.includes(metric)) source.error(`guards[${index}].when`, `${metric} is not reported by this system`, 'availability')
+    if (unreported.includes(metric))
+      source.error(`guards[${index}].when`, `${metric} is not reported by this system`, 'availability')
   })
   warnOfHiddenLosses(plan, source)
   for (const { id, when } of plan.timeline) {
-    if (when !== null && (when.kind !== 'metric' || unreported.includes(when.metric))) source.error(`${entryPaths.get(id)!}.when`, 'this condition is not reported by this system', 'availability < 50%')
+    if (when !== null && (when.kind !== 'metric' || unreported.includes(when.metric)))
+      source.error(`${entryPaths.get(id)!}.when`, 'this condition is not reported by this system', 'availability < 50%')
   }
   if (description) checkWith(description, plan, entryPaths, source)
   if (source.hasErrors()) return // the timeline can't be expanded reliably
   const reported = new Set<string>()
-  for (const { spec, drawn: { links }, calls, undo } of inOrder(plan, plan.seed)) {
+  for (const {
+    spec,
+    drawn: { links },
+    calls,
+    undo,
+  } of inOrder(plan, plan.seed)) {
     const path = entryPaths.get(spec.entry) ?? MONKEY
     const at = (key: string): string => (path === MONKEY ? path : `${path}.${key}`)
     if (reported.has(spec.entry)) continue
-    const refuses = calls.some(({ method, body }) => method === 'PATCH' && (body as { enabled?: boolean }).enabled === false)
+    const refuses = calls.some(
+      ({ method, body }) => method === 'PATCH' && (body as { enabled?: boolean }).enabled === false,
+    )
     const isOneWay = links.some(({ from, to }) => !links.some((other) => other.from === to && other.to === from))
-    if (![...calls, ...undo].every(isOutside)) source.error(at('fault'), `${spec.fault} needs Faultline's own nodes, and the cluster runs a described system`, 'crash | pause | partition | latency')
-    else if (refuses && isOneWay) source.error(at('mode'), 'connections are used in both directions, so a single direction can be stalled or dropped, but not refused', 'drop')
+    if (![...calls, ...undo].every(isOutside))
+      source.error(
+        at('fault'),
+        `${spec.fault} needs Faultline's own nodes, and the cluster runs a described system`,
+        'crash | pause | partition | latency',
+      )
+    else if (refuses && isOneWay)
+      source.error(
+        at('mode'),
+        'connections are used in both directions, so a single direction can be stalled or dropped, but not refused',
+        'drop',
+      )
     else continue
     reported.add(spec.entry)
   }
@@ -50,29 +88,64 @@ export function checkDescribed(plan: Plan, entryPaths: EntryPaths, source: Sourc
 
 /** Each key is read back once, after the load, so a later write of the same key hides that an earlier one was lost. */
 function warnOfHiddenLosses(plan: Plan, source: Source): void {
-  if (!plan.expect.some(({ metric }) => metric === 'lost_writes') || source.isBroken('load') || source.isBroken('phases')) return
+  if (
+    !plan.expect.some(({ metric }) => metric === 'lost_writes') ||
+    source.isBroken('load') ||
+    source.isBroken('phases')
+  )
+    return
   const seconds = planDurationMs(plan) / 1_000
   plan.loads.forEach(({ ratePerS, mix: { put, get }, keys }, index) => {
     const writes = Math.ceil((seconds * ratePerS * put) / (put + get))
     const path = plan.loads.length === 1 ? 'load.keys' : `load[${index}].keys`
-    if (writes > 2 * keys) source.warn(path, `about ${writes} writes go to ${keys} keys, and a later write hides that an earlier one was lost: use as many keys as writes`, String(Math.ceil(writes / 1_000) * 1_000))
+    if (writes > 2 * keys)
+      source.warn(
+        path,
+        `about ${writes} writes go to ${keys} keys, and a later write hides that an earlier one was lost: use as many keys as writes`,
+        String(Math.ceil(writes / 1_000) * 1_000),
+      )
   })
 }
 
 /** Checks what only the description tells: its nodes, whether one of them leads, and whether clients can read. */
-function checkWith(description: Description, { cluster, loads, timeline, expect, guards }: Plan, entryPaths: EntryPaths, source: Source): void {
+function checkWith(
+  description: Description,
+  { cluster, loads, timeline, expect, guards }: Plan,
+  entryPaths: EntryPaths,
+  source: Source,
+): void {
   const { name, nodes, support, run, client, status } = description
   const ids = cluster.nodes.map(({ id }) => id)
   const idle = ids.filter((id) => Object.values(run).every((by) => textFor(by, id) === null))
-  const absent = nodes.filter((id) => !ids.includes(id) && (client.node === id || JSON.stringify(description).includes(`\${${id}.`)))
-  const remedy = nodes.every((id, index) => support.includes(id) || id === `n${index + 1}`) ? String(nodes.length - support.length) : null
+  const absent = nodes.filter(
+    (id) => !ids.includes(id) && (client.node === id || JSON.stringify(description).includes(`\${${id}.`)),
+  )
+  const remedy = nodes.every((id, index) => support.includes(id) || id === `n${index + 1}`)
+    ? String(nodes.length - support.length)
+    : null
   if (source.isBroken('cluster.nodes')) return
-  if (idle.length > 0) source.error('cluster.nodes', `${name} has no command for ${idle.join(', ')}: leave out nodes to use ${nodes.join(', ')}`, remedy)
-  else if (absent.length > 0) source.error('cluster.nodes', `${name} needs ${absent.join(', ')}, which this cluster doesn't have: leave out nodes to use ${nodes.join(', ')}`, remedy)
-  if (client.kind === 'requests' && client.read === null && loads.some(({ mix }) => mix.get > 0)) source.error('load.mix', `clients of ${name} can only write, because its description has no read`, '{ put: 100, get: 0 }')
+  if (idle.length > 0)
+    source.error(
+      'cluster.nodes',
+      `${name} has no command for ${idle.join(', ')}: leave out nodes to use ${nodes.join(', ')}`,
+      remedy,
+    )
+  else if (absent.length > 0)
+    source.error(
+      'cluster.nodes',
+      `${name} needs ${absent.join(', ')}, which this cluster doesn't have: leave out nodes to use ${nodes.join(', ')}`,
+      remedy,
+    )
+  if (client.kind === 'requests' && client.read === null && loads.some(({ mix }) => mix.get > 0))
+    source.error(
+      'load.mix',
+      `clients of ${name} can only write, because its description has no read`,
+      '{ put: 100, get: 0 }',
+    )
   if (status !== null) return
   for (const { id, target } of timeline) {
-    if (isByRole(target)) source.error(`${entryPaths.get(id)!}.target`, `"${target.text}": no node of ${name} leads`, `any | ${ids[0]}`)
+    if (isByRole(target))
+      source.error(`${entryPaths.get(id)!}.target`, `"${target.text}": no node of ${name} leads`, `any | ${ids[0]}`)
   }
   const noElections = `no node of ${name} leads, so there are no elections`
   expect.forEach(({ metric }, index) => {

@@ -1,4 +1,7 @@
-/** Finds the values in which plans differ. Paths are written as in `variants`, e.g. `cluster.raft.preVote` or `timeline[0].for`. */
+/**
+ * Finds the values in which plans differ. Paths are written as in `variants`, e.g. `cluster.raft.preVote` or
+ * `timeline[0].for`.
+ */
 import { parseDocument, stringify } from 'yaml'
 import { outlineOf, parsePlan } from './parse'
 
@@ -17,7 +20,10 @@ const CHECKED_MAX = 20
 
 type Steps = readonly (string | number)[]
 
-/** Returns the values that are not the same in all plans, in the order of the plans. A default that only some of them spell out is no difference. */
+/**
+ * Returns the values that are not the same in all plans, in the order of the plans. A default that only some of them
+ * spell out is no difference.
+ */
 export function planDifferences(texts: readonly string[]): PlanDifference[] {
   const plans = texts.map(valuesOf)
   const [first, ...others] = plans
@@ -25,13 +31,18 @@ export function planDifferences(texts: readonly string[]): PlanDifference[] {
   const found = new Map<string, Steps>()
   for (const other of others) {
     const differing = pathsThatDiffer(first, other, []).filter((steps) => !found.has(pathOf(steps)))
-    const matters = (steps: Steps, i: number): boolean => i >= CHECKED_MAX || before === null || meaningOf(withValue(first, steps, valueAt(other, steps))) !== before
+    const matters = (steps: Steps, i: number): boolean =>
+      i >= CHECKED_MAX || before === null || meaningOf(withValue(first, steps, valueAt(other, steps))) !== before
     for (const steps of differing.filter(matters)) found.set(pathOf(steps), steps)
   }
   const defaults = found.size === 0 ? null : outlineOf(texts[0]!)?.source.values
   return [...found].map(([path, steps]) => {
     const help = path.includes('[') ? undefined : defaults?.get(path) // a default of an item applies only if there is such an item
-    return { path, values: plans.map((plan) => textOf(valueAt(plan, steps))), initial: help?.initial == null ? null : help.format(help.initial as never) }
+    return {
+      path,
+      values: plans.map((plan) => textOf(valueAt(plan, steps))),
+      initial: help?.initial == null ? null : help.format(help.initial as never),
+    }
   })
 }
 
@@ -51,18 +62,23 @@ function pathsThatDiffer(a: unknown, b: unknown, steps: Steps): Steps[] {
   if (JSON.stringify(a) === JSON.stringify(b)) return []
   const isListOfMaps = (value: unknown): value is unknown[] => Array.isArray(value) && value.some(isMap)
   if (isListOfMaps(a) && isListOfMaps(b)) {
-    return Array.from({ length: Math.max(a.length, b.length) }, (_, i) => pathsThatDiffer(a[i], b[i], [...steps, i])).flat()
+    return Array.from({ length: Math.max(a.length, b.length) }, (_, i) =>
+      pathsThatDiffer(a[i], b[i], [...steps, i]),
+    ).flat()
   }
   if (typeof steps.at(-1) === 'string') {
     if (a === undefined && isMap(b)) return pathsThatDiffer({}, b, steps) // names the values, not only their section
     if (b === undefined && isMap(a)) return pathsThatDiffer(a, {}, steps)
   }
   if (!isMap(a) || !isMap(b)) return [steps]
-  const names = [...new Set([...Object.keys(a), ...Object.keys(b)])].filter((name) => steps.length > 0 || !(IGNORED.has(name) || name.startsWith('x-')))
+  const names = [...new Set([...Object.keys(a), ...Object.keys(b)])].filter(
+    (name) => steps.length > 0 || !(IGNORED.has(name) || name.startsWith('x-')),
+  )
   return names.flatMap((name) => pathsThatDiffer(a[name], b[name], [...steps, name]))
 }
 
-const isMap = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value)
+const isMap = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the plan with all its defaults as text, to compare it; null = this version does not accept it. */
 function meaningOf(values: unknown): string | null {
@@ -78,15 +94,25 @@ function withValue(values: unknown, [step, ...rest]: Steps, value: unknown): unk
     items[step] = withValue(items[step], rest, value)
     return items.filter((item) => item !== undefined)
   }
-  return { ...(values as object), [step]: withValue((values as Record<string, unknown> | undefined)?.[step], rest, value) }
+  return {
+    ...(values as object),
+    [step]: withValue((values as Record<string, unknown> | undefined)?.[step], rest, value),
+  }
 }
 
-const valueAt = (values: unknown, steps: Steps): unknown => steps.reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], values)
+const valueAt = (values: unknown, steps: Steps): unknown =>
+  steps.reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], values)
 
 /** Returns a value as it is written in plans, on one line. */
 function textOf(value: unknown): string | null {
   if (value === undefined) return null
-  return typeof value === 'object' ? stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim() : String(value)
+  return typeof value === 'object'
+    ? stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim()
+    : String(value)
 }
 
-const pathOf = (steps: Steps): string => steps.reduce<string>((path, step) => (typeof step === 'number' ? `${path}[${step}]` : path === '' ? step : `${path}.${step}`), '')
+const pathOf = (steps: Steps): string =>
+  steps.reduce<string>(
+    (path, step) => (typeof step === 'number' ? `${path}[${step}]` : path === '' ? step : `${path}.${step}`),
+    '',
+  )

@@ -1,6 +1,7 @@
 /**
- * Selects the nodes and links that a fault acts on when it begins. Random draws use symbolic names (`leader`, `follower#2`, `n3`),
- * which are then mapped to the nodes that have these roles. So a dry run equals the run once the recorded roles are filled in.
+ * Selects the nodes and links that a fault acts on when it begins. Random draws use symbolic names (`leader`,
+ * `follower#2`, `n3`), which are then mapped to the nodes that have these roles. So a dry run equals the run once the
+ * recorded roles are filled in.
  */
 import { drawIndex } from '../stats/random'
 import { faultOf } from './faults'
@@ -12,9 +13,19 @@ import { settled } from './same'
 import type { DrawnTarget, RoleView } from './schedule'
 
 /** Returns the roles for a dry run: voters have symbolic names, and learners keep their ids. */
-export function symbolicView(ids: readonly string[], learners: readonly string[] = [], support: readonly string[] = []): RoleView {
+export function symbolicView(
+  ids: readonly string[],
+  learners: readonly string[] = [],
+  support: readonly string[] = [],
+): RoleView {
   const followers = ids.filter((id) => !learners.includes(id)).slice(1)
-  return { ids: [...ids], leader: 'leader', followers: followers.map((_, index) => symbolicFollower(index)), learners: [...learners], support }
+  return {
+    ids: [...ids],
+    leader: 'leader',
+    followers: followers.map((_, index) => symbolicFollower(index)),
+    learners: [...learners],
+    support,
+  }
 }
 
 /** Replaces the ids of voters by symbolic names, so that a draw doesn't depend on which node leads. */
@@ -32,7 +43,9 @@ export const targetStream = (id: string): string => `target/${id}`
 export function drawTarget(spec: FaultSpec, view: RoleView, random: () => number): DrawnTarget {
   if (spec.target.kind === 'same') return drawSame(spec, spec.target, view, random)
   const drawn = drawSymbolic(spec, symbolicOf(view), random)
-  const inValues = Object.values(spec.values).filter((value): value is string => typeof value === 'string' && placeOf(value) >= 0)
+  const inValues = Object.values(spec.values).filter(
+    (value): value is string => typeof value === 'string' && placeOf(value) >= 0,
+  )
   const { names, refusal } = castOf(spec.target, drawn.ranks, view, inValues)
   const roles: Record<string, string> = {}
   const called = (name: string): string => {
@@ -52,8 +65,16 @@ export function drawTarget(spec: FaultSpec, view: RoleView, random: () => number
   }
 }
 
-/** The nodes of an earlier fault are `same#1`, `same#2` …, and all others `other#1` …, in order of ids, while a dry run doesn't know them. */
-function drawSame(spec: FaultSpec, { text, entry }: Extract<Target, { kind: 'same' }>, { ids: members, support = [], earlier, ...view }: RoleView, random: () => number): DrawnTarget {
+/**
+ * The nodes of an earlier fault are `same#1`, `same#2` …, and all others `other#1` …, in order of ids, while a dry run
+ * doesn't know them.
+ */
+function drawSame(
+  spec: FaultSpec,
+  { text, entry }: Extract<Target, { kind: 'same' }>,
+  { ids: members, support = [], earlier, ...view }: RoleView,
+  random: () => number,
+): DrawnTarget {
   const ids = [...members, ...support]
   const hit = earlier?.[entry] ?? []
   const nothing = { nodes: [], links: [], clients: [], groups: [], roles: {} }
@@ -61,14 +82,22 @@ function drawSame(spec: FaultSpec, { text, entry }: Extract<Target, { kind: 'sam
   const isOpen = isSymbolic(view) && !hit.every((node) => ids.includes(node))
   const names = new Map(hit.map((node, index) => [`same#${index + 1}`, node]))
   const nodes = isOpen ? [...names.keys()] : [...hit]
-  const others = isOpen ? ids.slice(hit.length).map((_, index) => `other#${index + 1}`) : ids.filter((id) => !hit.includes(id))
+  const others = isOpen
+    ? ids.slice(hit.length).map((_, index) => `other#${index + 1}`)
+    : ids.filter((id) => !hit.includes(id))
   others.forEach((node, index) => names.set(`other#${index + 1}`, node))
   const fault = faultOf(spec.fault)
   const touched = fault.touches(spec.values)
   const links = touched === 'links' ? cutLinks(fault.shape(spec.values), { nodes, others }, random) : []
   const used = [...nodes, ...links.flatMap(({ from, to }) => [from, to])]
   const roles = isOpen ? used.map((name) => [name, name]) : [...names].filter(([, node]) => used.includes(node))
-  return { ...nothing, nodes, links, clients: touched === 'clients' ? nodes : [], roles: Object.fromEntries(roles) as Record<string, string> }
+  return {
+    ...nothing,
+    nodes,
+    links,
+    clients: touched === 'clients' ? nodes : [],
+    roles: Object.fromEntries(roles) as Record<string, string>,
+  }
 }
 
 interface SymbolicDraw extends Omit<DrawnTarget, 'roles' | 'refusal'> {
@@ -95,8 +124,15 @@ function drawSymbolic(spec: FaultSpec, symbolic: RoleView, random: () => number)
 
 type NodeTarget = Exclude<Target, { kind: 'same' | 'link' | 'links' | 'groups' | 'none' }>
 
-/** Returns the nodes drawn for each part (`ranks`) and all nodes in the order of the calls (`among`), by role if the target is one. */
-function drawNodes(target: NodeTarget, symbolic: RoleView, random: () => number): { ranks: string[][]; among: string[] } {
+/**
+ * Returns the nodes drawn for each part (`ranks`) and all nodes in the order of the calls (`among`), by role if the
+ * target is one.
+ */
+function drawNodes(
+  target: NodeTarget,
+  symbolic: RoleView,
+  random: () => number,
+): { ranks: string[][]; among: string[] } {
   const { ids } = symbolic
   const byRole = byRoleOf(symbolic)
   switch (target.kind) {
@@ -135,16 +171,26 @@ function drawn(candidates: readonly string[], take: number, random: () => number
   return Array.from({ length: Math.min(take, left.length) }, () => left.splice(drawIndex(random, left.length), 1)[0]!)
 }
 
-/** Returns the candidates for a part of an expression. Which followers match a role is known only when the fault begins, so all are candidates. */
+/**
+ * Returns the candidates for a part of an expression. Which followers match a role is known only when the fault begins,
+ * so all are candidates.
+ */
 function candidatesOf({ leading, others }: TargetPart, isByRole: boolean, symbolic: RoleView): string[] {
   if (!isByRole) return [...others]
   const learners = symbolic.learners ?? []
   const hasFollowers = others.some((id) => !learners.includes(id))
-  return [...(leading.length > 0 ? [symbolic.leader] : []), ...(hasFollowers ? symbolic.followers : []), ...learners.filter((id) => others.includes(id))]
+  return [
+    ...(leading.length > 0 ? [symbolic.leader] : []),
+    ...(hasFollowers ? symbolic.followers : []),
+    ...learners.filter((id) => others.includes(id)),
+  ]
 }
 
 /** Adds spare and support nodes, which are no members. */
-const withNamed = (ids: readonly string[], named: readonly string[]): string[] => [...ids, ...named.filter((id) => !ids.includes(id))]
+const withNamed = (ids: readonly string[], named: readonly string[]): string[] => [
+  ...ids,
+  ...named.filter((id) => !ids.includes(id)),
+]
 
 /** Returns all nodes: the leader, the followers, the learners. */
 const byRoleOf = (view: RoleView): string[] => [view.leader, ...view.followers, ...(view.learners ?? [])]
@@ -153,14 +199,19 @@ const byRoleOf = (view: RoleView): string[] => [view.leader, ...view.followers, 
 function drawMinority(view: RoleView, random: () => number): Set<string> {
   const minority = new Set([view.leader])
   const left = [...view.followers]
-  while (minority.size < largestMinority(1 + view.followers.length)) minority.add(left.splice(drawIndex(random, left.length), 1)[0]!)
+  while (minority.size < largestMinority(1 + view.followers.length))
+    minority.add(left.splice(drawIndex(random, left.length), 1)[0]!)
   return minority
 }
 
-function drawLinks(target: Extract<Target, { kind: 'link' }>, symbolic: RoleView): Pick<DrawnTarget, 'nodes' | 'links'> {
+function drawLinks(
+  target: Extract<Target, { kind: 'link' }>,
+  symbolic: RoleView,
+): Pick<DrawnTarget, 'nodes' | 'links'> {
   const { from, to, both } = target
   const around = withNamed(isRole(from) || isRole(to) ? byRoleOf(symbolic) : symbolic.ids, symbolic.support ?? [])
-  const ends = (side: string, other: string): readonly string[] => (side === '*' ? around.filter((node) => node !== other) : [side])
+  const ends = (side: string, other: string): readonly string[] =>
+    side === '*' ? around.filter((node) => node !== other) : [side]
   return { nodes: [from, to].filter((side) => side !== '*'), links: linksBetween(ends(from, to), ends(to, from), both) }
 }
 
@@ -177,18 +228,33 @@ interface Cast {
  * @param ranks the names drawn for each part of the target
  * @param inValues numbered followers that parameters of the fault name
  */
-function castOf(target: Target, ranks: readonly (readonly string[])[], view: RoleView, inValues: readonly string[]): Cast {
-  const inTarget = target.kind === 'numbered' ? [target.text] : target.kind === 'link' ? [target.from, target.to].filter((end) => placeOf(end) >= 0) : []
+function castOf(
+  target: Target,
+  ranks: readonly (readonly string[])[],
+  view: RoleView,
+  inValues: readonly string[],
+): Cast {
+  const inTarget =
+    target.kind === 'numbered'
+      ? [target.text]
+      : target.kind === 'link'
+        ? [target.from, target.to].filter((end) => placeOf(end) >= 0)
+        : []
   const numbered = [...inTarget, ...inValues]
   const isDown = (id: string): boolean => view.down?.includes(id) ?? false
   // Numbers count the running followers first, so that they mean the same whichever node was stopped before.
-  const players = numbered.length === 0 ? [...view.followers] : view.followers.toSorted((a, b) => Number(isDown(a)) - Number(isDown(b)))
+  const players =
+    numbered.length === 0
+      ? [...view.followers]
+      : view.followers.toSorted((a, b) => Number(isDown(a)) - Number(isDown(b)))
   const settled = new Set<number>()
   let refusal: string | null = null
   const settle = (name: string, matches: (id: string) => boolean): void => {
     const at = placeOf(name)
     if (at < 0) return
-    const free = players.map((_, step) => (at + step) % players.length).filter((index) => !settled.has(index) && matches(players[index]!))
+    const free = players
+      .map((_, step) => (at + step) % players.length)
+      .filter((index) => !settled.has(index) && matches(players[index]!))
     const next = free.find((index) => !isDown(players[index]!)) ?? free[0]
     if (next === undefined) refusal = `"${target.text}": not enough nodes match while ${view.leader} leads`
     // A skipped node gets the symbolic name of the node that takes its place.
@@ -199,14 +265,24 @@ function castOf(target: Target, ranks: readonly (readonly string[])[], view: Rol
   if (target.kind === 'set' && target.isByRole && !isSymbolic(view)) {
     for (const [index, { take, leading, others }] of target.parts.entries()) {
       // An expression doesn't include nodes that were added during the run.
-      if (leading.length > 0 && view.ids.includes(view.leader) && !leading.includes(view.leader)) refusal = `"${target.text}" matches no node while ${view.leader} leads`
+      if (leading.length > 0 && view.ids.includes(view.leader) && !leading.includes(view.leader))
+        refusal = `"${target.text}" matches no node while ${view.leader} leads`
       if (take !== null) for (const name of ranks[index]!) settle(name, (id) => others.includes(id))
     }
   }
   const asked = target.kind === 'set' ? target.parts.map(({ take }) => take ?? 0) : []
-  const isShort = numbered.some((name) => placeOf(name) >= players.length) || ranks.some((names, index) => names.length < (asked[index] ?? 1))
-  if (isShort || (ranks.length > 0 && ranks.flat().length === 0)) refusal ??= `"${target.text}": the cluster has too few members left`
-  return { names: new Map([['leader', view.leader], ...players.map((node, index): [string, string] => [symbolicFollower(index), node])]), refusal }
+  const isShort =
+    numbered.some((name) => placeOf(name) >= players.length) ||
+    ranks.some((names, index) => names.length < (asked[index] ?? 1))
+  if (isShort || (ranks.length > 0 && ranks.flat().length === 0))
+    refusal ??= `"${target.text}": the cluster has too few members left`
+  return {
+    names: new Map([
+      ['leader', view.leader],
+      ...players.map((node, index): [string, string] => [symbolicFollower(index), node]),
+    ]),
+    refusal,
+  }
 }
 
 /** Whether this is a dry run. No node can have the id `leader`. */

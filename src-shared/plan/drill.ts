@@ -1,6 +1,7 @@
 /**
- * Turns any plan into a drill: the first fault comes at a time that the trainee can't know, lasts until somebody acts or time is up, and
- * may be as bad as it gets. The actions of a trainee are faults of the catalogue too, so they are recorded, measured and can be repeated.
+ * Turns any plan into a drill: the first fault comes at a time that the trainee can't know, lasts until somebody acts
+ * or time is up, and may be as bad as it gets. The actions of a trainee are faults of the catalogue too, so they are
+ * recorded, measured and can be repeated.
  */
 import { seededRandom } from '../stats/random'
 import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue } from './edit'
@@ -27,21 +28,44 @@ const CLOSING_MS = 180_000
  * @param healthyMs shorter for a reference run, which nobody watches
  * @returns null for a plan with errors
  */
-export function drillPlan(text: string, seed: number, healthyMs = healthyMsOf(seed)): { text: string; plan: Plan } | null {
+export function drillPlan(
+  text: string,
+  seed: number,
+  healthyMs = healthyMsOf(seed),
+): { text: string; plan: Plan } | null {
   const written = parsePlan(text).plan
   if (!written) return null
-  const phases = { warmup: 1_000, baseline: healthyMs, faults: written.drill ? written.phases.faultsMs : Math.max(INCIDENT_MS, written.phases.faultsMs), recovery: CLOSING_MS }
+  const phases = {
+    warmup: 1_000,
+    baseline: healthyMs,
+    faults: written.drill ? written.phases.faultsMs : Math.max(INCIDENT_MS, written.phases.faultsMs),
+    recovery: CLOSING_MS,
+  }
   const actions = written.timeline.flatMap(({ id }, i) => (id.startsWith(ACTION_ID) ? [i] : [])).toReversed()
   const common = applyEdits(text, [
     ...actions.map((i) => (now: string) => removeValue(now, `timeline[${i}]`)), // those of the trainee in a recorded drill
     (now) => setValue(now, 'title', asYaml(drillTitle(drillSectionOf(written).service))), // the plan's own title tells what happens
     (now) => setValue(now, 'seed', String(seed)),
-    ...Object.entries(phases).map(([phase, ms]) => (now: string) => setValue(now, `phases.${phase}`, formatDuration(ms))),
-    (now) => setValue(now, 'blastRadius', `{ nodes: ${written.cluster.nodes.filter(({ learner, spare }) => !learner && !spare).length}, allowQuorumLoss: true }`),
+    ...Object.entries(phases).map(
+      ([phase, ms]) =>
+        (now: string) =>
+          setValue(now, `phases.${phase}`, formatDuration(ms)),
+    ),
+    (now) =>
+      setValue(
+        now,
+        'blastRadius',
+        `{ nodes: ${written.cluster.nodes.filter(({ learner, spare }) => !learner && !spare).length}, allowQuorumLoss: true }`,
+      ),
     ...['hypothesis', 'guards', 'expect', 'variants', 'compare'].map((key) => (now: string) => removeValue(now, key)),
   ])
   // A fault that ends by itself leaves nothing to do, unless the author of a drill wants it so.
-  const lasting = written.drill ? common : written.timeline.reduce((now, { repeat, when }, i) => (repeat || when ? now : edited(now, removeValue(now, `timeline[${i}].for`))), common)
+  const lasting = written.drill
+    ? common
+    : written.timeline.reduce(
+        (now, { repeat, when }, i) => (repeat || when ? now : edited(now, removeValue(now, `timeline[${i}].for`))),
+        common,
+      )
   for (const candidate of [lasting, common]) {
     const { plan } = parsePlan(candidate)
     if (plan) return { text: candidate, plan }
@@ -58,7 +82,8 @@ export function withWholeIncident(text: string): string {
 /** The title of a drill's runs, which tells nothing. */
 export const drillTitle = (service: string): string => `Drill: ${service}`
 
-const healthyMsOf = (seed: number): number => HEALTHY_MS + Math.round(seededRandom(seed, 'drill/onset')() * ONSET_SPREAD_MS)
+const healthyMsOf = (seed: number): number =>
+  HEALTHY_MS + Math.round(seededRandom(seed, 'drill/onset')() * ONSET_SPREAD_MS)
 
 const edited = (text: string, result: EditResult): string => ('refused' in result ? text : applyEdit(text, result.edit))
 
@@ -70,14 +95,27 @@ export function onsetMsOf(plan: Plan): number | null {
   return hidden.length === 0 ? null : faults.fromMs + Math.min(...hidden.map(({ atMs }) => atMs))
 }
 
-/** The faults that the trainee has to find. Those of earlier phases, such as narrow lines, belong to the healthy service. */
+/**
+ * The faults that the trainee has to find. Those of earlier phases, such as narrow lines, belong to the healthy
+ * service.
+ */
 export const hiddenFaults = ({ timeline }: Plan): TimelineEntry[] => timeline.filter(({ phase }) => phase === 'faults')
 
 /** Returns what a trainee is told of a plan that is not written as a drill. */
 export function drillSectionOf({ drill, cluster }: Plan): DrillSection {
   if (drill) return drill
   const brief = `A key-value store with ${cluster.nodes.length} nodes. Its clients read and write all the time.`
-  return { service: 'Key-value store', level: 1, brief, messages: [], hints: [], cause: null, remedy: null, lesson: null, steps: [] }
+  return {
+    service: 'Key-value store',
+    level: 1,
+    brief,
+    messages: [],
+    hints: [],
+    cause: null,
+    remedy: null,
+    lesson: null,
+    steps: [],
+  }
 }
 
 /** `shed-load` reduces the request rate to this. */
@@ -88,24 +126,46 @@ interface Action {
   on: 'node' | 'clients' | 'cluster'
   /** it stays in effect until the operator ends it */
   lasts: boolean
-  /** Returns the action as faults of the catalogue. @param node the one that it needs, for a transfer the new leader; '' = none, or any */
+  /**
+   * Returns the action as faults of the catalogue.
+   * @param node the one that it needs, for a transfer the new leader; '' = none, or any
+   */
   faults(node: string): ManualFault[]
 }
 
 /** What an operator can do. */
 export const drillActions = {
-  transfer: { on: 'node', lasts: false, faults: (node): ManualFault[] => [{ fault: 'transfer', target: 'leader', values: node === '' ? {} : { to: node } }] },
+  transfer: {
+    on: 'node',
+    lasts: false,
+    faults: (node): ManualFault[] => [{ fault: 'transfer', target: 'leader', values: node === '' ? {} : { to: node } }],
+  },
   restart: { on: 'node', lasts: false, faults: (node) => [{ fault: 'restart', target: node, values: { down: '0s' } }] },
   isolate: {
     on: 'node',
     lasts: true,
-    faults: (node): ManualFault[] => [{ fault: 'partition', target: node, values: { mode: 'refuse', path: 'client' } }, { fault: 'partition', target: node, values: { mode: 'drop' } }],
+    faults: (node): ManualFault[] => [
+      { fault: 'partition', target: node, values: { mode: 'refuse', path: 'client' } },
+      { fault: 'partition', target: node, values: { mode: 'drop' } },
+    ],
   },
   remove: { on: 'node', lasts: false, faults: (node) => [{ fault: 'remove-node', target: node, values: {} }] },
   add: { on: 'node', lasts: false, faults: (node) => [{ fault: 'add-node', target: node, values: {} }] },
-  'shed-load': { on: 'clients', lasts: true, faults: () => [{ fault: 'spike', target: 'all', values: { rate: `${SHED_FACTOR}x` } }] },
-  'stop-retries': { on: 'clients', lasts: true, faults: () => [{ fault: 'retries', target: 'all', values: { times: '0' } }] },
-  'longer-timeouts': { on: 'cluster', lasts: false, faults: () => [{ fault: 'timeouts', target: 'all', values: { times: '3x' } }] },
+  'shed-load': {
+    on: 'clients',
+    lasts: true,
+    faults: () => [{ fault: 'spike', target: 'all', values: { rate: `${SHED_FACTOR}x` } }],
+  },
+  'stop-retries': {
+    on: 'clients',
+    lasts: true,
+    faults: () => [{ fault: 'retries', target: 'all', values: { times: '0' } }],
+  },
+  'longer-timeouts': {
+    on: 'cluster',
+    lasts: false,
+    faults: () => [{ fault: 'timeouts', target: 'all', values: { times: '3x' } }],
+  },
 } satisfies Record<string, Action>
 
 export type DrillAction = keyof typeof drillActions

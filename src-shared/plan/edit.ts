@@ -1,9 +1,9 @@
 /**
- * Changes a plan's text as a person would: only the characters of the changed value, so that comments, order and style stay. Each
- * function returns the smallest edit, which an editor applies and can undo.
+ * Changes a plan's text as a person would: only the characters of the changed value, so that comments, order and style
+ * stay. Each function returns the smallest edit, which an editor applies and can undo.
  *
- * Paths are those of problems and variants: `cluster.raft.heartbeat`, `timeline[0].for`. Values are written as in a plan: `5s`,
- * `[200ms, 400ms]`, `"n1<->n2"`. Keys with dots are quoted: `variants.bad["cluster.raft.preVote"]`.
+ * Paths are those of problems and variants: `cluster.raft.heartbeat`, `timeline[0].for`. Values are written as in a
+ * plan: `5s`, `[200ms, 400ms]`, `"n1<->n2"`. Keys with dots are quoted: `variants.bad["cluster.raft.preVote"]`.
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml'
 import { readYaml } from './yaml'
@@ -43,12 +43,17 @@ export function valueAt(text: string, path: string): string | null {
   return text.slice(found.node.range![0], endOf(text, found.node))
 }
 
-/** Returns typed text as a YAML value: as it is, or in quotes if it is a condition, or if YAML would read it as something else or as an error. */
+/**
+ * Returns typed text as a YAML value: as it is, or in quotes if it is a condition, or if YAML would read it as
+ * something else or as an error.
+ */
 export function asYaml(typed: string): string {
   if (/^([<>]|[=!]=)/.test(typed)) return JSON.stringify(typed)
   const { contents, errors } = parseDocument(`[${typed}\n]`)
   const [value, ...others] = isSeq(contents) ? contents.items : []
-  const isPlain = isScalar(value) ? value.tag === undefined && value.anchor === undefined && value.comment === undefined : isSeq(value) || (isMap(value) && typed.startsWith('{'))
+  const isPlain = isScalar(value)
+    ? value.tag === undefined && value.anchor === undefined && value.comment === undefined
+    : isSeq(value) || (isMap(value) && typed.startsWith('{'))
   return errors.length === 0 && others.length === 0 && isPlain ? typed : JSON.stringify(typed)
 }
 
@@ -69,7 +74,8 @@ export function setValue(text: string, path: string, value: string): EditResult 
 export function setBelow(text: string, key: string, value: string, above: string): EditResult {
   const [start, written] = [startOf(text, above), valueAt(text, above)]
   const isOnOwnLine = new RegExp(`^${above}\\s*:`, 'm').test(text)
-  if (start === null || written === null || !isOnOwnLine || valueAt(text, key) !== null) return setValue(text, key, value)
+  if (start === null || written === null || !isOnOwnLine || valueAt(text, key) !== null)
+    return setValue(text, key, value)
   const at = lineEnd(text, start + written.length)
   return { edit: { from: at, to: at, insert: `\n${key}: ${value}` } }
 }
@@ -99,7 +105,13 @@ export function addItem(text: string, path: string, item: string): EditResult {
     if (!own) return setValue(text, path, `\n  - ${item}`)
     const start = (own.key as Node).range![0]
     const colon = endOf(text, own.key as Node) + 1
-    return { edit: { from: colon, to: node ? Math.max(colon, endOf(text, node)) : colon, insert: `\n${indentAt(text, start)}  - ${item}` } }
+    return {
+      edit: {
+        from: colon,
+        to: node ? Math.max(colon, endOf(text, node)) : colon,
+        insert: `\n${indentAt(text, start)}  - ${item}`,
+      },
+    }
   }
   const last = node.items.at(-1) as Node
   if (node.flow) return { edit: { from: endOf(text, last), to: endOf(text, last), insert: `, ${item}` } }
@@ -108,7 +120,10 @@ export function addItem(text: string, path: string, item: string): EditResult {
 }
 
 /** Returns the keys and indexes of a path. A key in quotes may have dots. */
-export const pathSteps = (path: string): string[] => [...path.matchAll(/\[(\d+)\]|"([^"]*)"|'([^']*)'|[^.[\]"']+/g)].map(([whole, index, double, single]) => index ?? double ?? single ?? whole)
+export const pathSteps = (path: string): string[] =>
+  [...path.matchAll(/\[(\d+)\]|"([^"]*)"|'([^']*)'|[^.[\]"']+/g)].map(
+    ([whole, index, double, single]) => index ?? double ?? single ?? whole,
+  )
 
 interface Place {
   /** the innermost map or list of the path that exists; null = the plan is empty */
@@ -123,16 +138,21 @@ interface Place {
 
 function locate(text: string, path: string): Place | { refused: string } {
   const document = readYaml(text)
-  if (document === null || document.errors.length > 0) return { refused: 'The text is not valid YAML. Correct it first.' }
+  if (document === null || document.errors.length > 0)
+    return { refused: 'The text is not valid YAML. Correct it first.' }
   const root = document.contents
   const steps = pathSteps(path)
   if (steps.length === 0) return { refused: `${path} is not a path in a plan.` }
-  if (root === null || (isScalar(root) && root.value === null)) return { parent: null, key: steps[0]!, node: null, missing: steps.slice(1) }
+  if (root === null || (isScalar(root) && root.value === null))
+    return { parent: null, key: steps[0]!, node: null, missing: steps.slice(1) }
   let parent: unknown = root
   for (const [index, key] of steps.entries()) {
-    if (isAlias(parent)) return { refused: `${path} comes from the anchor &${parent.source}. Change it there, in the text.` }
+    if (isAlias(parent))
+      return { refused: `${path} comes from the anchor &${parent.source}. Change it there, in the text.` }
     if (!isMap(parent) && !isSeq(parent)) return { refused: `${steps.slice(0, index).join('.')} is not a map.` }
-    const value = isSeq(parent) ? parent.items[Number(key)] : (parent.items.find((pair) => keyOf(pair) === key)?.value as unknown)
+    const value = isSeq(parent)
+      ? parent.items[Number(key)]
+      : (parent.items.find((pair) => keyOf(pair) === key)?.value as unknown)
     const isLast = index === steps.length - 1
     if (isLast || value === undefined || value === null || isEmpty(value)) {
       const isThere = value !== undefined && value !== null
@@ -175,7 +195,9 @@ function pairAdded(text: string, map: YAMLMap, pair: string): TextEdit {
     return { from: at, to: at, insert: pair.slice(name.length + 1) }
   }
   const last = map.items.at(-1)
-  const end = last ? endOf(text, ((last.value as Node | null)?.range ? last.value : last.key) as Node) : map.range![0] + 1
+  const end = last
+    ? endOf(text, ((last.value as Node | null)?.range ? last.value : last.key) as Node)
+    : map.range![0] + 1
   if (map.flow) return { from: end, to: end, insert: last ? `, ${pair}` : ` ${pair} ` }
   const at = lineEnd(text, end)
   return { from: at, to: at, insert: `\n${indentAt(text, (map.items[0]!.key as Node).range![0])}${pair}` }

@@ -1,4 +1,7 @@
-/** Checks whether a plan can run on etcd. Faults inside Faultline's own nodes can't, and the nearest one that can is suggested. */
+/**
+ * Checks whether a plan can run on etcd. Faults inside Faultline's own nodes can't, and the nearest one that can is
+ * suggested.
+ */
 import { inOrder } from './expand'
 import type { FaultKind } from './faults'
 import type { FaultSpec, Plan } from './plan'
@@ -31,8 +34,14 @@ export const runsOnEtcd = (fault: string): boolean => !(fault in nearest)
 
 export function checkEtcd(plan: Plan, entryPaths: EntryPaths, source: Source): void {
   const { nodes } = plan.cluster
-  if (nodes.some(({ learner }) => learner)) source.error('cluster.nodes', 'etcd starts without learners', 'spare: true, and a fault add-node with learner: true')
-  if (nodes.some(({ priority }) => priority !== nodes[0]!.priority)) source.error('cluster.nodes', 'members of etcd have no priorities')
+  if (nodes.some(({ learner }) => learner))
+    source.error(
+      'cluster.nodes',
+      'etcd starts without learners',
+      'spare: true, and a fault add-node with learner: true',
+    )
+  if (nodes.some(({ priority }) => priority !== nodes[0]!.priority))
+    source.error('cluster.nodes', 'members of etcd have no priorities')
   if (plan.loads.some(({ mix }) => mix.append > 0)) source.error('load.mix', 'etcd has no append', 'cas')
   if (plan.traces) source.error('traces', "requests can be traced only in Faultline's own nodes")
   if (source.hasErrors()) return // the timeline can't be expanded reliably
@@ -46,13 +55,29 @@ export function checkEtcd(plan: Plan, entryPaths: EntryPaths, source: Source): v
   }
 }
 
-function problemOf({ fault }: FaultSpec, { links }: DrawnTarget, calls: readonly Call[]): { key: string; message: string; suggestion: string | null } | null {
-  const isInNode = ({ method, body }: Call): boolean => method === 'NODE' || (method === 'START' && body !== null && 'voters' in (body as object))
+function problemOf(
+  { fault }: FaultSpec,
+  { links }: DrawnTarget,
+  calls: readonly Call[],
+): { key: string; message: string; suggestion: string | null } | null {
+  const isInNode = ({ method, body }: Call): boolean =>
+    method === 'NODE' || (method === 'START' && body !== null && 'voters' in (body as object))
   if (calls.some(isInNode)) {
-    return { key: 'fault', message: `${fault} acts inside Faultline's own nodes, and the cluster runs etcd`, suggestion: nearest[fault as FaultKind] ?? null }
+    return {
+      key: 'fault',
+      message: `${fault} acts inside Faultline's own nodes, and the cluster runs etcd`,
+      suggestion: nearest[fault as FaultKind] ?? null,
+    }
   }
-  const refuses = calls.some(({ method, body }) => method === 'PATCH' && (body as { enabled?: boolean }).enabled === false)
+  const refuses = calls.some(
+    ({ method, body }) => method === 'PATCH' && (body as { enabled?: boolean }).enabled === false,
+  )
   const isOneWay = links.some(({ from, to }) => !links.some((other) => other.from === to && other.to === from))
   if (!refuses || !isOneWay) return null
-  return { key: 'mode', message: 'etcd uses each connection in both directions, so a single direction can be stalled or dropped, but not refused', suggestion: 'drop' }
+  return {
+    key: 'mode',
+    message:
+      'etcd uses each connection in both directions, so a single direction can be stalled or dropped, but not refused',
+    suggestion: 'drop',
+  }
 }

@@ -10,8 +10,8 @@ import { formatDuration } from './units'
 const SHORTEST_MS = 1_000
 
 /**
- * Returns the plan with only the faults that were active between two times. Repeated and random faults become single ones, with the
- * times that the seed gave them.
+ * Returns the plan with only the faults that were active between two times. Repeated and random faults become single
+ * ones, with the times that the seed gave them.
  *
  * @param fromMs since load start
  */
@@ -23,10 +23,17 @@ export function planOfInterval(text: string, fromMs: number, toMs: number): stri
     .filter(({ atMs, untilMs }) => atMs < toMs && untilMs > fromMs)
   const ids = new Set(faults.map(({ spec }) => spec.id))
   const edits: ((now: string) => EditResult)[] = [
-    ...plan.expect.flatMap((expectation, i) => (expectation.fault !== null && !ids.has(expectation.fault) ? [(now: string) => removeValue(now, `expect[${i}]`)] : [])).toReversed(),
+    ...plan.expect
+      .flatMap((expectation, i) =>
+        expectation.fault !== null && !ids.has(expectation.fault)
+          ? [(now: string) => removeValue(now, `expect[${i}]`)]
+          : [],
+      )
+      .toReversed(),
     (now) => removeValue(now, 'monkey'),
     (now) => removeValue(now, 'timeline'),
-    (now) => setValue(now, 'phases.faults', formatDuration(Math.max(SHORTEST_MS, Math.ceil((toMs - fromMs) / 100) * 100))),
+    (now) =>
+      setValue(now, 'phases.faults', formatDuration(Math.max(SHORTEST_MS, Math.ceil((toMs - fromMs) / 100) * 100))),
     ...faults.map(({ spec, atMs, untilMs }) => (now: string) => {
       const startMs = Math.round(Math.max(0, atMs - fromMs))
       return addItem(now, 'timeline', entryText(spec, startMs, Math.round(Math.min(untilMs, toMs) - fromMs) - startMs))

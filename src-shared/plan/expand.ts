@@ -10,7 +10,15 @@ import { supportOf } from './outage'
 import { membersAfter, membersAtStart, type Members } from './members'
 import { faultDurationMs, faultTimes, planDurationMs } from './phases'
 import type { FaultSpec, Plan } from './plan'
-import { type Call, type DrawnTarget, isOnNode, isOnProxy, type RoleView, type Schedule, type ScheduledFault } from './schedule'
+import {
+  type Call,
+  type DrawnTarget,
+  isOnNode,
+  isOnProxy,
+  type RoleView,
+  type Schedule,
+  type ScheduledFault,
+} from './schedule'
 import { peerLinks } from './base-network'
 import { unfold } from './unfold'
 
@@ -19,7 +27,14 @@ export function expand(plan: Plan, seed: number): Schedule {
   return {
     seed,
     duration_ms: planDurationMs(plan),
-    schedule: inOrder(plan, seed).map(({ spec, drawn, calls, undo }) => ({ id: spec.id, fault: spec.fault, ...momentOf(spec, plan), target: targetText(spec, drawn), calls, undo })),
+    schedule: inOrder(plan, seed).map(({ spec, drawn, calls, undo }) => ({
+      id: spec.id,
+      fault: spec.fault,
+      ...momentOf(spec, plan),
+      target: targetText(spec, drawn),
+      calls,
+      undo,
+    })),
     cleanup: cleanupSteps(plan),
   }
 }
@@ -30,7 +45,9 @@ export interface Prepared {
   undo: Call[]
 }
 
-/** Returns all faults in order of time, then of the plan, each prepared for the members that the cluster has by then. */
+/**
+ * Returns all faults in order of time, then of the plan, each prepared for the members that the cluster has by then.
+ */
 export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec; members: Members })[] {
   const { nodes } = plan.cluster
   let members = membersAtStart(nodes)
@@ -47,10 +64,22 @@ export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec
     })
 }
 
-/** Draws the target of a fault and returns its calls. A run does this with the actual roles, a dry run with symbolic ones. */
+/**
+ * Draws the target of a fault and returns its calls. A run does this with the actual roles, a dry run with symbolic
+ * ones.
+ */
 export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: RoleView): Prepared {
   const drawn = drawTarget(spec, view, seededRandom(seed, targetStream(spec.id)))
-  const scene = { id: spec.id, values: spec.values, drawn, nodes: plan.cluster.nodes, clientGroups: groupNames(plan), durationMs: faultDurationMs(spec, plan), seed, system: plan.cluster.system }
+  const scene = {
+    id: spec.id,
+    values: spec.values,
+    drawn,
+    nodes: plan.cluster.nodes,
+    clientGroups: groupNames(plan),
+    durationMs: faultDurationMs(spec, plan),
+    seed,
+    system: plan.cluster.system,
+  }
   const { calls, undo } = faultOf(spec.fault).calls(scene)
   return { drawn, calls: callsOn(plan, calls), undo: callsOn(plan, undo) }
 }
@@ -78,20 +107,24 @@ function namesPut({ method, body }: Call, actual: (name: string) => string): unk
     return { ...order, harm: { ...order.harm, to: order.harm.to.map(actual) } }
   }
   if ((method !== 'ADMIN' && method !== 'START') || typeof body !== 'object' || body === null) return body
-  const put = (value: unknown): unknown => (Array.isArray(value) ? value.map(put) : typeof value === 'string' ? actual(value) : value)
+  const put = (value: unknown): unknown =>
+    Array.isArray(value) ? value.map(put) : typeof value === 'string' ? actual(value) : value
   const names = ['to', 'add', 'remove', 'voters']
   return Object.fromEntries(Object.entries(body).map(([key, value]) => [key, names.includes(key) ? put(value) : value]))
 }
 
 function momentOf(spec: FaultSpec, plan: Plan): Pick<ScheduledFault, 'at_ms' | 'until_ms' | 'when' | 'for_ms'> {
-  if (spec.when !== null) return { at_ms: null, until_ms: null, when: spec.when.text, for_ms: faultDurationMs(spec, plan) }
+  if (spec.when !== null)
+    return { at_ms: null, until_ms: null, when: spec.when.text, for_ms: faultDurationMs(spec, plan) }
   const { atMs, untilMs } = faultTimes(spec, plan)
   return { at_ms: atMs, until_ms: untilMs }
 }
 
 /** Returns the nodes that were drawn, or the target as written if it has no nodes. */
 function targetText(spec: FaultSpec, drawn: DrawnTarget): string {
-  return spec.target.kind === 'link' || spec.target.kind === 'links' || drawn.nodes.length === 0 ? spec.target.text : drawn.nodes.join(', ')
+  return spec.target.kind === 'link' || spec.target.kind === 'links' || drawn.nodes.length === 0
+    ? spec.target.text
+    : drawn.nodes.join(', ')
 }
 
 function cleanupSteps(plan: Plan): string[] {

@@ -1,15 +1,32 @@
 /**
- * The kinds of values in a plan. A field reads and formats a value and knows its limits, its default and a line of help.
+ * The kinds of values in a plan. A field reads and formats a value and knows its limits, its default and a line of
+ * help.
  * The reader of plans, help texts, forms and docs all use the same fields.
  */
 import { isScalar, isSeq, type Node } from 'yaml'
 import { anyOf, choicesOf, nearestWord } from './nearest'
 import { writtenText } from './source'
-import { formatDuration, formatFactor, formatPercentage, formatRate, formatSize, formatThroughput, numbersIn, parseDuration, parseFactor, parsePercentage, parseRate, parseSize, parseThroughput, type Quantity } from './units'
+import {
+  formatDuration,
+  formatFactor,
+  formatPercentage,
+  formatRate,
+  formatSize,
+  formatThroughput,
+  numbersIn,
+  parseDuration,
+  parseFactor,
+  parsePercentage,
+  parseRate,
+  parseSize,
+  parseThroughput,
+  type Quantity,
+} from './units'
 
 export type Reading<T> = { ok: true; value: T } | { ok: false; message: string; suggestion: string | null }
 
-type Kind = 'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice'
+type Kind =
+  'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice'
 
 export interface Field<T, K extends Kind = Kind> {
   kind: K
@@ -44,12 +61,20 @@ export interface Bounds {
 }
 
 /**
- * A duration in ms. Only whole milliseconds are valid unless `fractional` is set, because timers and Toxiproxy use them.
+ * A duration in ms. Only whole milliseconds are valid unless `fractional` is set, because timers and Toxiproxy use
+ * them.
  * `usual` is the unit to suggest if none is given.
  */
 export function duration(of: Bounds & { fractional?: boolean; usual?: 'ms' | 's' }): Field<number, 'duration'> {
-  return quantity('duration', of, (written) => parseDuration(written, of.usual), formatDuration, (ms) =>
-    of.fractional || Number.isInteger(ms) ? null : { why: 'only whole milliseconds can be set', nearest: Math.round(ms) },
+  return quantity(
+    'duration',
+    of,
+    (written) => parseDuration(written, of.usual),
+    formatDuration,
+    (ms) =>
+      of.fractional || Number.isInteger(ms)
+        ? null
+        : { why: 'only whole milliseconds can be set', nearest: Math.round(ms) },
   )
 }
 
@@ -63,7 +88,10 @@ export function size(of: Bounds): Field<number, 'size'> {
 export function throughput(of: Bounds & { whole: number }): Field<number> {
   return quantity('throughput', of, parseThroughput, formatThroughput, (bytesPerS) => {
     if (bytesPerS % of.whole === 0) return null
-    return { why: `only multiples of ${formatThroughput(of.whole)} can be set`, nearest: Math.round(bytesPerS / of.whole) * of.whole }
+    return {
+      why: `only multiples of ${formatThroughput(of.whole)} can be set`,
+      nearest: Math.round(bytesPerS / of.whole) * of.whole,
+    }
   })
 }
 
@@ -82,12 +110,23 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       const written = unit !== '' && text.endsWith(unit) ? text.slice(0, -unit.length).trimEnd() : text
       const value = isScalar(node) ? node.value : null
       const [, sign = '', amount = '', multiple = ''] = /^(-?)([\d.,'’_\s]*\d)\s*([kM]?)$/.exec(written) ?? []
-      const numbers = numbersIn(amount).map(Number).filter((number) => Number.isInteger(number))
-      if (numbers.length > 1) return { ok: false, message: `${described(node)}: the ${amount.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`, suggestion: anyOf(numbers.map((number) => `${sign}${number}`).filter(isAccepted)) }
+      const numbers = numbersIn(amount)
+        .map(Number)
+        .filter((number) => Number.isInteger(number))
+      if (numbers.length > 1)
+        return {
+          ok: false,
+          message: `${described(node)}: the ${amount.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`,
+          suggestion: anyOf(numbers.map((number) => `${sign}${number}`).filter(isAccepted)),
+        }
       if (typeof value === 'number' && Number.isInteger(value)) return bounded(value, of, String)
       if (/^-?\d+$/.test(written)) return bounded(Number(written), of, String)
       const meant = numbers.map((number) => `${sign}${number * ({ k: 1e3, M: 1e6 }[multiple] ?? 1)}`)
-      return { ok: false, message: `${described(node)} is not a whole number`, suggestion: anyOf(meant.filter(isAccepted)) }
+      return {
+        ok: false,
+        message: `${described(node)} is not a whole number`,
+        suggestion: anyOf(meant.filter(isAccepted)),
+      }
     },
   }
 
@@ -105,13 +144,27 @@ export function flag(of: { help: string; initial?: boolean }): Field<boolean> {
       const value = isScalar(node) ? node.value : null
       if (typeof value === 'boolean') return { ok: true, value }
       const word = writtenText(node)?.toLowerCase() ?? ''
-      const meant = ['yes', 'on', 'true', '1'].includes(word) ? 'true' : ['no', 'off', 'false', '0'].includes(word) ? 'false' : null
-      return { ok: false, message: `${described(node)} is neither true nor false`, suggestion: meant ?? nearestWord(word, ['true', 'false']) }
+      const meant = ['yes', 'on', 'true', '1'].includes(word)
+        ? 'true'
+        : ['no', 'off', 'false', '0'].includes(word)
+          ? 'false'
+          : null
+      return {
+        ok: false,
+        message: `${described(node)} is neither true nor false`,
+        suggestion: meant ?? nearestWord(word, ['true', 'false']),
+      }
     },
   }
 }
 
-export function text(of: { help: string; initial?: string; maxLength: number; pattern?: RegExp; like?: string }): Field<string> {
+export function text(of: {
+  help: string
+  initial?: string
+  maxLength: number
+  pattern?: RegExp
+  like?: string
+}): Field<string> {
   const { maxLength, pattern, like, ...rest } = of
   return {
     ...rest,
@@ -121,8 +174,10 @@ export function text(of: { help: string; initial?: string; maxLength: number; pa
       const value = writtenText(node)
       if (value === null) return { ok: false, message: `${described(node)} is not a text`, suggestion: null }
       if (value.trim() === '') return { ok: false, message: 'the text is empty', suggestion: null }
-      if (value.length > maxLength) return { ok: false, message: `longer than ${maxLength} characters`, suggestion: null }
-      if (pattern && !pattern.test(value)) return { ok: false, message: `"${value}" is not ${like ?? `of the form ${pattern.source}`}`, suggestion: null }
+      if (value.length > maxLength)
+        return { ok: false, message: `longer than ${maxLength} characters`, suggestion: null }
+      if (pattern && !pattern.test(value))
+        return { ok: false, message: `"${value}" is not ${like ?? `of the form ${pattern.source}`}`, suggestion: null }
       return { ok: true, value }
     },
   }
@@ -149,7 +204,10 @@ export function choice<const W extends string>(of: {
       const lower = word?.toLowerCase() ?? ''
       const synonym = of.synonyms && Object.hasOwn(of.synonyms, lower) ? of.synonyms[lower]! : null
       const suggestion = synonym ?? (of.options.length === 1 ? of.options[0]! : nearestWord(lower, of.options))
-      const options = suggestion !== null && of.options.length > OPTIONS_LISTED_MAX ? 'the words that are possible here' : of.options.join(', ')
+      const options =
+        suggestion !== null && of.options.length > OPTIONS_LISTED_MAX
+          ? 'the words that are possible here'
+          : of.options.join(', ')
       return { ok: false, message: `${described(node)} is not one of ${options}`, suggestion }
     },
   }
@@ -167,7 +225,9 @@ export function orNever<K extends Kind>(field: Field<number, K>): Field<number |
       if (word === 'never') return { ok: true, value: null }
       const reading = field.read(node)
       if (reading.ok || word === null) return reading
-      return meant.includes(word.toLowerCase()) || nearestWord(word, ['never']) !== null ? { ...reading, suggestion: 'never' } : reading
+      return meant.includes(word.toLowerCase()) || nearestWord(word, ['never']) !== null
+        ? { ...reading, suggestion: 'never' }
+        : reading
     },
   }
 }
@@ -215,7 +275,13 @@ function quantity<K extends Kind>(
 
   function checked(written: string, value: number): Reading<number> {
     const refined = refine(value)
-    return refined ? { ok: false, message: `"${written}": ${refined.why}`, suggestion: format(Math.min(max, Math.max(min, refined.nearest))) } : bounded(value, of, format)
+    return refined
+      ? {
+          ok: false,
+          message: `"${written}": ${refined.why}`,
+          suggestion: format(Math.min(max, Math.max(min, refined.nearest))),
+        }
+      : bounded(value, of, format)
   }
 
   function readAgain(reading: string): Reading<number> {
@@ -224,8 +290,14 @@ function quantity<K extends Kind>(
   }
 }
 
-export function bounded(value: number, { min, max }: Pick<Bounds, 'min' | 'max'>, format: (value: number) => string): Reading<number> {
-  if (value < min) return { ok: false, message: `${format(value)} is less than ${format(min)}`, suggestion: format(min) }
-  if (value > max) return { ok: false, message: `${format(value)} is more than ${format(max)}`, suggestion: format(max) }
+export function bounded(
+  value: number,
+  { min, max }: Pick<Bounds, 'min' | 'max'>,
+  format: (value: number) => string,
+): Reading<number> {
+  if (value < min)
+    return { ok: false, message: `${format(value)} is less than ${format(min)}`, suggestion: format(min) }
+  if (value > max)
+    return { ok: false, message: `${format(value)} is more than ${format(max)}`, suggestion: format(max) }
   return { ok: true, value }
 }

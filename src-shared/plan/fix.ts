@@ -18,11 +18,23 @@ export function fixesOf(text: string, problem: Problem): { value: string; edit: 
   })
 }
 
-/** Returns null if a person has to decide: there is no suggestion, it offers several values, or it concerns a variant. */
-export function fixOf(text: string, { line, column, path, message, suggestion, replacement }: Problem): TextEdit | null {
-  if (suggestion === null || choicesOf(suggestion).length > 1 || COMPOSED.test(path) || message.startsWith('variant ')) return null
+/**
+ * Returns null if a person has to decide: there is no suggestion, it offers several values, or it concerns a variant.
+ */
+export function fixOf(
+  text: string,
+  { line, column, path, message, suggestion, replacement }: Problem,
+): TextEdit | null {
+  if (suggestion === null || choicesOf(suggestion).length > 1 || COMPOSED.test(path) || message.startsWith('variant '))
+    return null
   const from = offsetOf(text, line, column)
-  if (replacement) return { from, to: from + (replacement.length === 'line' ? /^.*/.exec(text.slice(from))![0].trimEnd().length : replacement.length), insert: replacement.text }
+  if (replacement)
+    return {
+      from,
+      to:
+        from + (replacement.length === 'line' ? /^.*/.exec(text.slice(from))![0].trimEnd().length : replacement.length),
+      insert: replacement.text,
+    }
   const key = path.split('.').at(-1)!
   if (message.startsWith('unknown key')) return { from, to: from + key.length, insert: suggestion }
   const setting = /^([\w.]+): (.+)$/s.exec(suggestion)

@@ -29,9 +29,16 @@ export interface Opened<T> {
 }
 
 /** @param read reads the values, and reports their problems to the source of the map */
-export function readFormat<T>(written: string, { key, version, what, insteadOfPlan, keys, bytesMax }: Format, read: (root: PlanMap) => T): Opened<T> {
+export function readFormat<T>(
+  written: string,
+  { key, version, what, insteadOfPlan, keys, bytesMax }: Format,
+  read: (root: PlanMap) => T,
+): Opened<T> {
   const ownText = written.replace(/^\uFEFF/, '')
-  const refused = (problems: readonly Problem[]): Opened<T> => ({ value: null, problems: inOrder(causesOf(ownText, problems, true) ?? problems) })
+  const refused = (problems: readonly Problem[]): Opened<T> => ({
+    value: null,
+    problems: inOrder(causesOf(ownText, problems, true) ?? problems),
+  })
   const atStart = (message: string): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
   if (ownText.length > bytesMax) return atStart(`${what} is at most ${bytesMax / 1024} KiB of text`)
   const document = readYaml(ownText)
@@ -51,7 +58,12 @@ export function readFormat<T>(written: string, { key, version, what, insteadOfPl
   function isOther(root: PlanMap, contents: Node): boolean {
     if (root.has(key)) {
       if (writtenText(root.node(key)) === String(version)) return false
-      source.refuse(key, `${described(root.node(key))} is not a known version of ${what}: only ${version} is`, String(version), root.node(key))
+      source.refuse(
+        key,
+        `${described(root.node(key))} is not a known version of ${what}: only ${version} is`,
+        String(version),
+        root.node(key),
+      )
       return true
     }
     const isPlan = isMap(contents) && contents.has('faultline')
@@ -63,5 +75,6 @@ export function readFormat<T>(written: string, { key, version, what, insteadOfPl
 
 /** Reports a missing key, unless it is there with a misspelt name. */
 export function missing(map: PlanMap, key: string, what: string, example: string): void {
-  if (!map.source.problems.some(({ message, suggestion }) => suggestion === key && message.startsWith('unknown key'))) map.source.error(map.at(key), `${key} is missing: ${what}`, example)
+  if (!map.source.problems.some(({ message, suggestion }) => suggestion === key && message.startsWith('unknown key')))
+    map.source.error(map.at(key), `${key} is missing: ${what}`, example)
 }

@@ -1,9 +1,10 @@
 /**
  * Where the traffic of a peer link travels in each system.
  *
- * In Faultline's own clusters the sender of a link opens its connection, which carries nothing else. Other systems use connections in both
- * directions. In etcd, a message from n1 to n2 mostly travels on a connection that n2 has opened, in the direction of the answers. So a fault on
- * the link n1 → n2 also needs a toxic on the proxy `n2-n1`, on its downstream.
+ * In Faultline's own clusters the sender of a link opens its connection, which carries nothing else. Other systems use
+ * connections in both directions. In etcd, a message from n1 to n2 mostly travels on a connection that n2 has opened,
+ * in the direction of the answers. So a fault on the link n1 → n2 also needs a toxic on the proxy `n2-n1`, on its
+ * downstream.
  */
 import { clientToxics } from './faults/proxy-calls'
 import { groupNames } from './loads'
@@ -18,9 +19,19 @@ export function callsOn(plan: Pick<Plan, 'cluster' | 'loads'>, calls: readonly C
     const [root = '', proxies = '', proxy = '', kind, toxic] = call.path.split('/')
     const [from = '', to = ''] = proxy.split('-')
     if (!isOnProxy(call) || kind !== 'toxics' || groups.includes(from)) return [call]
-    const path = [root, proxies, `${to}-${from}`, kind, ...(toxic === undefined ? [] : [clientToxics(toxic).down])].join('/')
+    const path = [
+      root,
+      proxies,
+      `${to}-${from}`,
+      kind,
+      ...(toxic === undefined ? [] : [clientToxics(toxic).down]),
+    ].join('/')
     const body = call.body as { name?: string; stream?: string } | null
-    const mirrored = body && { ...body, ...(body.name === undefined ? {} : { name: clientToxics(body.name).down }), ...(body.stream === undefined ? {} : { stream: 'downstream' }) }
+    const mirrored = body && {
+      ...body,
+      ...(body.name === undefined ? {} : { name: clientToxics(body.name).down }),
+      ...(body.stream === undefined ? {} : { stream: 'downstream' }),
+    }
     return [call, { ...call, path, body: mirrored }]
   })
 }

@@ -18,7 +18,9 @@ export function checkLiveConditions(plan: Plan, entryPaths: EntryPaths, source: 
   for (const { id, when, phase } of plan.timeline) {
     if (when === null) continue
     const { fromMs, toMs } = phaseTimes(plan).find((times) => times.phase === phase)!
-    const wrong = whyTooLong(when.forMs, when.withinMs ?? toMs - fromMs, 'the wait for it') ?? (when.kind === 'metric' ? problemOf(when, plan) : null)
+    const wrong =
+      whyTooLong(when.forMs, when.withinMs ?? toMs - fromMs, 'the wait for it') ??
+      (when.kind === 'metric' ? problemOf(when, plan) : null)
     if (wrong !== null) source.warn(`${entryPaths.get(id)!}.when`, `this condition ${wrong}`)
   }
 }
@@ -39,11 +41,19 @@ function problemOf(condition: LiveCondition, plan: Plan): string | null {
   if (isAlways === null) return null
   if (isAlways) return `triggers at once: ${metric} is always ${condition.relation} ${textOf(metric, condition.value)}`
   const isBelow = condition.value <= 0 && condition.relation !== '>'
-  const limit = most === 0 ? `always ${textOf(metric, 0)}` : isBelow ? `never below ${textOf(metric, 0)}` : `never above ${textOf(metric, most)}`
+  const limit =
+    most === 0
+      ? `always ${textOf(metric, 0)}`
+      : isBelow
+        ? `never below ${textOf(metric, 0)}`
+        : `never above ${textOf(metric, most)}`
   return `can't trigger: ${metric} is ${limit}${why === undefined || isBelow ? '' : `, because ${why}`}`
 }
 
-/** Returns the highest value that a metric can have in this run, and the reason if it isn't obvious. The lowest one is always 0. */
+/**
+ * Returns the highest value that a metric can have in this run, and the reason if it isn't obvious. The lowest one is
+ * always 0.
+ */
 function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: string } {
   const { cluster, loads, timeline, monkey } = plan
   const longestMs = longestSettlingMs(plan)
@@ -54,14 +64,20 @@ function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: string
     case 'latency.p99':
       return { most: longestMs, why: 'clients give up then' }
     case 'overdue':
-      return longestMs > 1_000 ? { most: Infinity } : { most: 0, why: `clients give up after ${formatDuration(longestMs)}` }
+      return longestMs > 1_000
+        ? { most: Infinity }
+        : { most: 0, why: `clients give up after ${formatDuration(longestMs)}` }
     case 'pool_queue': {
-      const hasPool = loads.some(({ client }) => client.pool !== null) || [...timeline, ...(monkey?.faults ?? [])].some(({ fault }) => fault === 'pool')
+      const hasPool =
+        loads.some(({ client }) => client.pool !== null) ||
+        [...timeline, ...(monkey?.faults ?? [])].some(({ fault }) => fault === 'pool')
       return hasPool ? { most: Infinity } : { most: 0, why: 'no client group has a pool' }
     }
     case 'loop_lag':
       // etcd only reports whether its heartbeats were late.
-      return cluster.system === 'etcd' ? { most: 2 * cluster.raft.heartbeatMs, why: 'etcd only reports that heartbeats were late' } : { most: Infinity }
+      return cluster.system === 'etcd'
+        ? { most: 2 * cluster.raft.heartbeatMs, why: 'etcd only reports that heartbeats were late' }
+        : { most: Infinity }
     case 'leaderless':
       return { most: planDurationMs(plan), why: 'the run ends then' }
     case 'nodes_down':
@@ -73,5 +89,11 @@ function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: string
 
 function textOf(metric: LiveMetric, value: number): string {
   const { unit } = liveMetrics[metric]
-  return unit === 'duration' ? formatDuration(value) : unit === 'ratio' ? formatPercentage(value) : unit === 'rate' ? formatRate(value) : String(value)
+  return unit === 'duration'
+    ? formatDuration(value)
+    : unit === 'ratio'
+      ? formatPercentage(value)
+      : unit === 'rate'
+        ? formatRate(value)
+        : String(value)
 }

@@ -9,11 +9,19 @@ export const groupNames = ({ loads }: Loads): string[] => loads.map(({ name }) =
 export const totalRatePerS = ({ loads }: Loads): number => loads.reduce((sum, { ratePerS }) => sum + ratePerS, 0)
 
 /** Returns the longest time from the first byte sent, or the connection attempt, to the deadline, over all groups. */
-export const longestDeadlineMs = (plan: Clients): number => Math.max(...patientClients(plan).map((client) => longestOperationMs(client, plan.cluster.nodes.length)))
+export const longestDeadlineMs = (plan: Clients): number =>
+  Math.max(...patientClients(plan).map((client) => longestOperationMs(client, plan.cluster.nodes.length)))
 
-/** Returns the longest time from the intended start to the end of a request, including the wait for a connection of the pool. */
+/**
+ * Returns the longest time from the intended start to the end of a request, including the wait for a connection of the
+ * pool.
+ */
 export const longestSettlingMs = (plan: Clients): number =>
-  Math.max(...patientClients(plan).map((client) => longestWaitMs(client) + longestOperationMs(client, plan.cluster.nodes.length)))
+  Math.max(
+    ...patientClients(plan).map(
+      (client) => longestWaitMs(client) + longestOperationMs(client, plan.cluster.nodes.length),
+    ),
+  )
 
 type Clients = Pick<Plan, 'loads' | 'cluster' | 'timeline'>
 

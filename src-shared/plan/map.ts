@@ -23,7 +23,12 @@ export class PlanMap {
   readonly #values: ReadonlyMap<string, Node | null>
   readonly #keyNodes: ReadonlyMap<string, Node>
 
-  constructor(source: Source, path: string, values: ReadonlyMap<string, Node | null> = new Map(), keyNodes: ReadonlyMap<string, Node> = new Map()) {
+  constructor(
+    source: Source,
+    path: string,
+    values: ReadonlyMap<string, Node | null> = new Map(),
+    keyNodes: ReadonlyMap<string, Node> = new Map(),
+  ) {
     this.source = source
     this.path = path
     this.#values = values
@@ -56,7 +61,8 @@ export class PlanMap {
   read<T>(key: string, field: Field<T>): T | undefined {
     this.source.values.set(this.at(key), field)
     if (!this.has(key)) {
-      if (field.initial === undefined) this.source.error(this.at(key), `${key} is missing: ${field.help}`, example(key, field))
+      if (field.initial === undefined)
+        this.source.error(this.at(key), `${key} is missing: ${field.help}`, example(key, field))
       return field.initial
     }
     const node = this.node(key)
@@ -73,7 +79,12 @@ export class PlanMap {
   #warnOfCutText(key: string, node: Node | null): void {
     if (!isScalar(node) || node.type !== 'PLAIN' || !node.comment || /^[\s#!-]/.test(node.comment)) return
     const whole = JSON.stringify(`${writtenText(node)} #${node.comment.trimEnd()}`)
-    this.source.warn(this.at(key), `the text ends before #${node.comment}, because YAML takes # for the start of a comment`, whole, { replacement: { length: 'line', text: whole } })
+    this.source.warn(
+      this.at(key),
+      `the text ends before #${node.comment}, because YAML takes # for the start of a comment`,
+      whole,
+      { replacement: { length: 'line', text: whole } },
+    )
   }
 
   /** As `read`, but returns the default after reporting a problem. */
@@ -88,13 +99,19 @@ export class PlanMap {
     return this.has(key) ? (this.read(key, field) ?? null) : null
   }
 
-  /** Reads a value for each field, with its unit at the end of its name. Returns null after reporting that one without a default is missing or wrong. */
+  /**
+   * Reads a value for each field, with its unit at the end of its name. Returns null after reporting that one without a
+   * default is missing or wrong.
+   */
   values<F extends FieldsWithDefaults>(fields: F): ValuesOf<F>
   values<F extends Fields>(fields: F): ValuesOf<F> | null
   values(fields: Fields): unknown {
     const values = Object.entries(fields).map(([key, field]) => {
       const value = this.read(key, field)
-      return [key + (UNITS[field.kind as keyof typeof UNITS] ?? ''), value === undefined ? field.initial : value] as const
+      return [
+        key + (UNITS[field.kind as keyof typeof UNITS] ?? ''),
+        value === undefined ? field.initial : value,
+      ] as const
     })
     return values.some(([, value]) => value === undefined) ? null : Object.fromEntries(values)
   }
@@ -164,7 +181,15 @@ export function openMap(source: Source, path: string, node: Node | null, keys: K
       values.set(key, value)
       keyNodes.set(key, keyNode!)
     } else {
-      source.error(at, `unknown key "${key}"`, knownFor(key, keys.known.filter((known) => !written.has(known))) ?? knownFor(key, keys.known), keyNode)
+      source.error(
+        at,
+        `unknown key "${key}"`,
+        knownFor(
+          key,
+          keys.known.filter((known) => !written.has(known)),
+        ) ?? knownFor(key, keys.known),
+        keyNode,
+      )
     }
   }
   if (pairs.length > KEYS_MAX) source.error(path, `more than ${KEYS_MAX} keys in one map`, null, node)
@@ -178,13 +203,14 @@ export function openAnyMap(source: Source, path: string, node: Node | null): Pla
 }
 
 /** The first keys, in brackets; nothing where the plan chooses them. */
-const listed = (known: readonly string[]): string => (known.length === 0 ? '' : ` (${known.slice(0, 6).join(', ')}${known.length > 6 ? ', …' : ''})`)
+const listed = (known: readonly string[]): string =>
+  known.length === 0 ? '' : ` (${known.slice(0, 6).join(', ')}${known.length > 6 ? ', …' : ''})`
 
 const isMergeKey = (pair: Pair): boolean => isScalar(pair.key) && pair.key.type === 'PLAIN' && pair.key.value === '<<'
 
 /**
- * Returns the pairs that `<<` merges into a map, as YAML 1.1 defines it: those of one map or of several. The map's own keys take
- * precedence, then earlier maps. Each map is merged once, which limits the work and ends cycles.
+ * Returns the pairs that `<<` merges into a map, as YAML 1.1 defines it: those of one map or of several. The map's own
+ * keys take precedence, then earlier maps. Each map is merged once, which limits the work and ends cycles.
  *
  * @param path where to report values that can't be merged; null = don't report
  */
@@ -194,7 +220,13 @@ function mergedPairs(source: Source, path: string | null, map: YAMLMap, seen = n
     const maps = isSeq(target) ? target.items.map((item) => source.resolve(item)) : [target]
     return maps.flatMap((merged) => {
       if (!isMap(merged)) {
-        if (path !== null) source.error(path, `<< merges the keys of a map, but this is ${described(merged)}`, '<<: *name', merged ?? (value as Node | null))
+        if (path !== null)
+          source.error(
+            path,
+            `<< merges the keys of a map, but this is ${described(merged)}`,
+            '<<: *name',
+            merged ?? (value as Node | null),
+          )
         return []
       }
       if (seen.has(merged)) return []
@@ -204,7 +236,10 @@ function mergedPairs(source: Source, path: string | null, map: YAMLMap, seen = n
   })
 }
 
-/** Returns the values of a map by key without checking them, including merged ones. It is empty if the node is not a map. */
+/**
+ * Returns the values of a map by key without checking them, including merged ones. It is empty if the node is not a
+ * map.
+ */
 export function valuesIn(source: Source, node: Node | null): Map<string, Node | null> {
   const values = new Map<string, Node | null>()
   if (!isMap(node)) return values
@@ -215,7 +250,10 @@ export function valuesIn(source: Source, node: Node | null): Map<string, Node | 
   return values
 }
 
-/** Words that other tools use, and the keys of a plan with that meaning. The first one that is known at the place is suggested. */
+/**
+ * Words that other tools use, and the keys of a plan with that meaning. The first one that is known at the place is
+ * suggested.
+ */
 const keysElsewhere: Record<string, readonly string[]> = {
   duration: ['for', 'phases'],
   length: ['for'],
@@ -257,7 +295,9 @@ const keysElsewhere: Record<string, readonly string[]> = {
 
 function knownFor(key: string, known: readonly string[]): string | null {
   const word = key.toLowerCase().replace(/[-_]/g, '')
-  const meant = Object.hasOwn(keysElsewhere, word) ? keysElsewhere[word]!.find((candidate) => known.includes(candidate)) : undefined
+  const meant = Object.hasOwn(keysElsewhere, word)
+    ? keysElsewhere[word]!.find((candidate) => known.includes(candidate))
+    : undefined
   return meant ?? nearestWord(key, known)
 }
 

@@ -1,4 +1,7 @@
-/** The metrics of a plan. `src-main/analysis/judge/expectations.ts` measures those of expectations, `src-main/engine/run/conditions.ts` those of a run in progress. */
+/**
+ * The metrics of a plan. `src-main/analysis/judge/expectations.ts` measures those of expectations,
+ * `src-main/engine/run/conditions.ts` those of a run in progress.
+ */
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'rate' | 'word'
 
@@ -16,26 +19,110 @@ interface MetricMeaning {
 }
 
 const all = {
-  availability: { unit: 'ratio', help: 'ratio of good requests to all', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'availability.slices': { unit: 'ratio', help: 'ratio of seconds in which enough requests were good for the objective', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'availability.uptime': { unit: 'ratio', help: 'ratio of time in which the last request of a user was good', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'latency.p50': { unit: 'duration', help: 'median response time', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'latency.p90': { unit: 'duration', help: 'response time of 90 % of the requests or less', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'latency.p95': { unit: 'duration', help: 'response time of 95 % of the requests or less', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'latency.p99': { unit: 'duration', help: 'response time of 99 % of the requests or less', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  'latency.p999': { unit: 'duration', help: 'response time of 99.9 % of the requests or less; needs 1,000 requests', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
+  availability: {
+    unit: 'ratio',
+    help: 'ratio of good requests to all',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'availability.slices': {
+    unit: 'ratio',
+    help: 'ratio of seconds in which enough requests were good for the objective',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'availability.uptime': {
+    unit: 'ratio',
+    help: 'ratio of time in which the last request of a user was good',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'latency.p50': {
+    unit: 'duration',
+    help: 'median response time',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'latency.p90': {
+    unit: 'duration',
+    help: 'response time of 90 % of the requests or less',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'latency.p95': {
+    unit: 'duration',
+    help: 'response time of 95 % of the requests or less',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'latency.p99': {
+    unit: 'duration',
+    help: 'response time of 99 % of the requests or less',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  'latency.p999': {
+    unit: 'duration',
+    help: 'response time of 99.9 % of the requests or less; needs 1,000 requests',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
   'latency.max': { unit: 'duration', help: 'longest response time', narrowedBy: ['fault', 'phase', 'op', 'group'] },
-  recovery: { unit: 'duration', help: 'time from the effect of a fault until requests succeed again for good', narrowedBy: ['fault'] },
-  'recovery.from_heal': { unit: 'duration', help: 'time from the end of a fault until requests succeed again for good', narrowedBy: ['fault'] },
-  caught_up: { unit: 'duration', help: 'time from the return of a node until it has applied everything that was committed by then', narrowedBy: ['fault'] },
-  'unavailability.longest': { unit: 'duration', help: 'longest time without a good request', narrowedBy: ['fault', 'phase', 'op', 'group'] },
-  'leaderless.longest': { unit: 'duration', help: 'longest time without a leader acknowledged by a quorum', narrowedBy: ['fault', 'phase'] },
-  'leaderless.total': { unit: 'duration', help: 'total time without a leader acknowledged by a quorum', narrowedBy: ['fault', 'phase'] },
-  elections: { unit: 'count', help: 'terms in which a node campaigned, including split votes', narrowedBy: ['fault', 'phase'] },
-  goodput: { unit: 'rate', help: 'good requests per second', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
-  attempts: { unit: 'count', help: 'requests sent to nodes per operation, including retries', narrowedBy: ['fault', 'phase', 'op', 'group'], isDiluted: true },
+  recovery: {
+    unit: 'duration',
+    help: 'time from the effect of a fault until requests succeed again for good',
+    narrowedBy: ['fault'],
+  },
+  'recovery.from_heal': {
+    unit: 'duration',
+    help: 'time from the end of a fault until requests succeed again for good',
+    narrowedBy: ['fault'],
+  },
+  caught_up: {
+    unit: 'duration',
+    help: 'time from the return of a node until it has applied everything that was committed by then',
+    narrowedBy: ['fault'],
+  },
+  'unavailability.longest': {
+    unit: 'duration',
+    help: 'longest time without a good request',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+  },
+  'leaderless.longest': {
+    unit: 'duration',
+    help: 'longest time without a leader acknowledged by a quorum',
+    narrowedBy: ['fault', 'phase'],
+  },
+  'leaderless.total': {
+    unit: 'duration',
+    help: 'total time without a leader acknowledged by a quorum',
+    narrowedBy: ['fault', 'phase'],
+  },
+  elections: {
+    unit: 'count',
+    help: 'terms in which a node campaigned, including split votes',
+    narrowedBy: ['fault', 'phase'],
+  },
+  goodput: {
+    unit: 'rate',
+    help: 'good requests per second',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
+  attempts: {
+    unit: 'count',
+    help: 'requests sent to nodes per operation, including retries',
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+    isDiluted: true,
+  },
   lost_writes: { unit: 'count', help: 'acknowledged writes that were lost', narrowedBy: [], isProof: true },
-  linearizable: { unit: 'word', help: 'whether the history is linearizable: ok, violated or unknown', narrowedBy: [], isProof: true, words: ['ok', 'violated', 'unknown'] },
+  linearizable: {
+    unit: 'word',
+    help: 'whether the history is linearizable: ok, violated or unknown',
+    narrowedBy: [],
+    isProof: true,
+    words: ['ok', 'violated', 'unknown'],
+  },
   slo: { unit: 'word', help: 'whether an objective was met or missed', narrowedBy: [], words: ['met', 'missed'] },
 } satisfies Record<string, MetricMeaning>
 export type Metric = keyof typeof all
@@ -45,8 +132,8 @@ export const metrics: Record<Metric, MetricMeaning> = all
 export const metricNames = Object.keys(metrics) as Metric[]
 
 /**
- * Metrics that are available during a run, for guards and a fault's `when`. Rates and ratios cover the last second, latencies the time
- * that `LATENCY_WINDOW` defines. All others are current values.
+ * Metrics that are available during a run, for guards and a fault's `when`. Rates and ratios cover the last second,
+ * latencies the time that `LATENCY_WINDOW` defines. All others are current values.
  */
 export const liveMetrics = {
   availability: { unit: 'ratio', help: 'good requests of the last second, by the first objective' },

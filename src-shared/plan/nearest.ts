@@ -3,7 +3,8 @@
 const OR = ' | '
 
 /** Joins values into one suggestion. A person has to choose one of them. */
-export const anyOf = (choices: readonly string[]): string | null => (choices.length === 0 ? null : [...new Set(choices)].join(OR))
+export const anyOf = (choices: readonly string[]): string | null =>
+  choices.length === 0 ? null : [...new Set(choices)].join(OR)
 
 /** Returns the values that a suggestion offers. `mode: stall | drop` offers `mode: stall` and `mode: drop`. */
 export function choicesOf(suggestion: string | null): string[] {
@@ -14,12 +15,13 @@ export function choicesOf(suggestion: string | null): string[] {
 }
 
 /** Changes each value that a suggestion offers. */
-export const eachChoice = (suggestion: string | null, change: (choice: string) => string): string | null => anyOf(choicesOf(suggestion).map(change))
+export const eachChoice = (suggestion: string | null, change: (choice: string) => string): string | null =>
+  anyOf(choicesOf(suggestion).map(change))
 
 /**
- * Returns the word with the smallest edit distance to a wrong one, or null if none is near enough. The distance is at most a
- * third of the wrong word's length, but 1 is always allowed, and 2 from four letters on. Of equally near words, one that only
- * has more letters comes first: `sed` is meant as `seed`, not as `set`.
+ * Returns the word with the smallest edit distance to a wrong one, or null if none is near enough. The distance is at
+ * most a third of the wrong word's length, but 1 is always allowed, and 2 from four letters on. Of equally near words,
+ * one that only has more letters comes first: `sed` is meant as `seed`, not as `set`.
  */
 export function nearestWord(wrong: string, words: readonly string[]): string | null {
   const word = wrong.slice(0, LONGEST_WORD).toLowerCase()
@@ -28,7 +30,9 @@ export function nearestWord(wrong: string, words: readonly string[]): string | n
   let bestDistance = reach + 1
   for (const candidate of words) {
     const distance = editDistance(word, candidate.toLowerCase())
-    const isNearer = distance < bestDistance || (distance === bestDistance && best !== null && lacksLetters(word, candidate) && !lacksLetters(word, best))
+    const isNearer =
+      distance < bestDistance ||
+      (distance === bestDistance && best !== null && lacksLetters(word, candidate) && !lacksLetters(word, best))
     if (isNearer && distance < candidate.length) {
       best = candidate
       bestDistance = distance

@@ -19,4 +19,8 @@ expect: # these decide whether the hypothesis held
 `)
 
 /** The text that a new plan begins with in the window, where faults and what to expect of them are chosen next. */
-export const emptyPlan = (): string => applyEdits(NEW_PLAN, ['timeline[0]', 'expect[0]', 'hypothesis'].map((path) => (text: string) => removeValue(text, path)))
+export const emptyPlan = (): string =>
+  applyEdits(
+    NEW_PLAN,
+    ['timeline[0]', 'expect[0]', 'hypothesis'].map((path) => (text: string) => removeValue(text, path)),
+  )

@@ -1,6 +1,8 @@
 /**
- * Parses targets that are expressions: `followers`, `n1 or n2`, `leader and not n3`, `2 of followers`, `1 of (followers and zone(b))`.
- * Which nodes match may depend on the leader, but their number must not, because a dry run lists as many nodes as the run.
+ * Parses targets that are expressions: `followers`, `n1 or n2`, `leader and not n3`, `2 of followers`,
+ * `1 of (followers and zone(b))`.
+ * Which nodes match may depend on the leader, but their number must not, because a dry run lists as many nodes as the
+ * run.
  */
 import type { Reading } from './field'
 import { nearestNode, nearestWord } from './nearest'
@@ -8,7 +10,20 @@ import { learnersOf, membersOf, votersOf } from './outage'
 import type { PlanNode, Target, TargetPart } from './plan'
 
 /** Words that have a meaning in expressions, so no node can have them as its id. */
-export const setWords = ['leader', 'follower', 'followers', 'any', 'all', 'voters', 'learners', 'zone', 'and', 'or', 'not', 'of'] as const
+export const setWords = [
+  'leader',
+  'follower',
+  'followers',
+  'any',
+  'all',
+  'voters',
+  'learners',
+  'zone',
+  'and',
+  'or',
+  'not',
+  'of',
+] as const
 
 type NodeSet = Extract<Target, { kind: 'set' }>
 
@@ -54,12 +69,18 @@ interface Wrong {
 function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly string[]): Wrong | null {
   const isVoter = (id: string): boolean => voters.includes(id)
   const byRole = parts.filter((part) => isByRole(part, voters))
-  if (parts.some(({ leading, others }) => leading.length + others.length === 0)) return { message: `"${text}" matches no node`, suggestion: null }
+  if (parts.some(({ leading, others }) => leading.length + others.length === 0))
+    return { message: `"${text}" matches no node`, suggestion: null }
   if (byRole.length > 0 && parts.some((part) => !byRole.includes(part) && part.others.some(isVoter))) {
-    return { message: `"${text}" combines roles with nodes that may have these roles when the fault begins`, suggestion: null }
+    return {
+      message: `"${text}" combines roles with nodes that may have these roles when the fault begins`,
+      suggestion: null,
+    }
   }
   for (const [index, part] of parts.entries()) {
-    const twice = parts.slice(0, index).some((other) => meets(other.leading, part.leading) || meets(other.others, part.others))
+    const twice = parts
+      .slice(0, index)
+      .some((other) => meets(other.leading, part.leading) || meets(other.others, part.others))
     if (twice) return { message: `"${text}" may name the same node twice`, suggestion: null }
   }
   for (const part of byRole) {
@@ -67,14 +88,24 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
     const isLeaderOnly = followers.length === 0 && (part.leading.length === voters.length || learners.length === 0)
     const isAllFollowers = part.leading.length === 0 && followers.length === voters.length
     if (part.take === null && !isLeaderOnly && !isAllFollowers) {
-      return { message: `the number of nodes in "${text}" depends on the leader: write how many you want`, suggestion: part.leading.length === 0 ? `1 of (${text})` : null }
+      return {
+        message: `the number of nodes in "${text}" depends on the leader: write how many you want`,
+        suggestion: part.leading.length === 0 ? `1 of (${text})` : null,
+      }
     }
-    if (part.take !== null && part.leading.length > 0) return { message: `"${text}" may or may not include the leader: name the leader separately`, suggestion: `leader or ${part.take} of followers` }
+    if (part.take !== null && part.leading.length > 0)
+      return {
+        message: `"${text}" may or may not include the leader: name the leader separately`,
+        suggestion: `leader or ${part.take} of followers`,
+      }
   }
   for (const part of parts) {
     const followers = part.others.filter(isVoter)
-    const most = byRole.includes(part) ? Math.min(followers.length, voters.length - 1) + part.others.length - followers.length : part.others.length
-    if (part.take !== null && (part.take < 1 || part.take > most)) return { message: `"${text}": at most ${most} nodes match`, suggestion: null }
+    const most = byRole.includes(part)
+      ? Math.min(followers.length, voters.length - 1) + part.others.length - followers.length
+      : part.others.length
+    if (part.take !== null && (part.take < 1 || part.take > most))
+      return { message: `"${text}": at most ${most} nodes match`, suggestion: null }
   }
   return null
 }
@@ -82,13 +113,23 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
 const meets = (a: readonly string[], b: readonly string[]): boolean => a.some((id) => b.includes(id))
 
 function merged(parts: readonly TargetPart[], nodes: readonly PlanNode[]): TargetPart {
-  return combined(nodes, null, (id, leads) => parts.some(({ leading, others }) => (leads ? leading : others).includes(id)))
+  return combined(nodes, null, (id, leads) =>
+    parts.some(({ leading, others }) => (leads ? leading : others).includes(id)),
+  )
 }
 
 /** Tests each node twice: as the leader, if it can lead, and as a node that doesn't lead. */
-function combined(nodes: readonly PlanNode[], take: number | null, matches: (id: string, leads: boolean) => boolean): TargetPart {
+function combined(
+  nodes: readonly PlanNode[],
+  take: number | null,
+  matches: (id: string, leads: boolean) => boolean,
+): TargetPart {
   const voters = votersOf(nodes)
-  return { take, leading: voters.filter((id) => matches(id, true)), others: nodes.map(({ id }) => id).filter((id) => matches(id, false)) }
+  return {
+    take,
+    leading: voters.filter((id) => matches(id, true)),
+    others: nodes.map(({ id }) => id).filter((id) => matches(id, false)),
+  }
 }
 
 /** Precedence from lowest to highest: `or` and commas, `and`, then `not` and `N of`. */
@@ -172,11 +213,15 @@ class Parser {
   private zone(): TargetPart[] {
     const zones = [...new Set(this.nodes.flatMap(({ zone }) => zone ?? []))]
     const [open, name = '', close] = this.tokens.slice(this.at, this.at + 3)
-    if (open !== '(' || close !== ')') return this.fails(`"${this.text}": a zone is written zone(a)`, zones[0] ? `zone(${zones[0]})` : null)
+    if (open !== '(' || close !== ')')
+      return this.fails(`"${this.text}": a zone is written zone(a)`, zones[0] ? `zone(${zones[0]})` : null)
     this.at += 3
     if (!zones.includes(name)) {
       const near = nearestWord(name, zones)
-      return this.fails(`there is no zone "${name}" (${zones.length === 0 ? 'no node has a zone' : `zones are ${zones.join(', ')}`})`, near && `zone(${near})`)
+      return this.fails(
+        `there is no zone "${name}" (${zones.length === 0 ? 'no node has a zone' : `zones are ${zones.join(', ')}`})`,
+        near && `zone(${near})`,
+      )
     }
     return [this.where((id) => this.nodes.some((node) => node.id === id && node.zone === name))]
   }
@@ -212,4 +257,5 @@ class Parser {
   }
 }
 
-const is = ({ leading, others }: TargetPart, id: string, leads: boolean): boolean => (leads ? leading : others).includes(id)
+const is = ({ leading, others }: TargetPart, id: string, leads: boolean): boolean =>
+  (leads ? leading : others).includes(id)

@@ -10,26 +10,30 @@ export interface DrawnFault {
 }
 
 /** Returns the ids of the nodes that are members from the start, in order. */
-export const membersOf = (nodes: readonly PlanNode[]): string[] => nodes.filter((node) => !node.spare && !node.support).map((node) => node.id)
+export const membersOf = (nodes: readonly PlanNode[]): string[] =>
+  nodes.filter((node) => !node.spare && !node.support).map((node) => node.id)
 
 /** Returns the ids of the members that count towards a quorum, in order. */
-export const votersOf = (nodes: readonly PlanNode[]): string[] => nodes.filter((node) => !node.learner && !node.spare && !node.support).map((node) => node.id)
+export const votersOf = (nodes: readonly PlanNode[]): string[] =>
+  nodes.filter((node) => !node.learner && !node.spare && !node.support).map((node) => node.id)
 
 /** Returns the ids of the members that don't count towards a quorum. */
-export const learnersOf = (nodes: readonly PlanNode[]): string[] => nodes.filter((node) => node.learner && !node.spare && !node.support).map((node) => node.id)
+export const learnersOf = (nodes: readonly PlanNode[]): string[] =>
+  nodes.filter((node) => node.learner && !node.spare && !node.support).map((node) => node.id)
 
 /** Returns the ids of the nodes that the blast radius counts: the voters, and the support nodes. */
 export const countedOf = (nodes: readonly PlanNode[]): string[] => [...votersOf(nodes), ...supportOf(nodes)]
 
 /** Returns the ids of the nodes with a task of their own, such as a load balancer. */
-export const supportOf = (nodes: readonly PlanNode[]): string[] => nodes.filter(({ support }) => support).map(({ id }) => id)
+export const supportOf = (nodes: readonly PlanNode[]): string[] =>
+  nodes.filter(({ support }) => support).map(({ id }) => id)
 
 /** Returns ⌊(n−1)/2⌋, the number of voters that can be out while the others still form a quorum. */
 export const largestMinority = (nodes: number): number => Math.floor((nodes - 1) / 2)
 
 /**
- * Returns the voters that are out, in order: those that are crashed or paused and, with a partition, those outside the largest
- * group in which all members reach each other directly in both directions. Raft doesn't relay messages.
+ * Returns the voters that are out, in order: those that are crashed or paused and, with a partition, those outside the
+ * largest group in which all members reach each other directly in both directions. Raft doesn't relay messages.
  * Among groups of equal size, the one with the first nodes remains.
  * If a fault takes nodes out in turns, the result assumes the worst case for them.
  *
@@ -48,8 +52,11 @@ export function nodesOut(active: readonly DrawnFault[], ids: readonly string[]):
     if (takesOut === 'links') for (const link of drawn.links) cut.add(`${link.from} ${link.to}`)
   }
   const alive = ids.filter((id) => !down.has(id))
-  const left = new Set(cut.size === 0 ? alive : largestGroup(alive, (a, b) => !cut.has(`${a} ${b}`) && !cut.has(`${b} ${a}`)))
-  for (const { nodes, atOnce } of inTurns) for (const node of nodes.filter((id) => left.has(id)).slice(0, atOnce)) left.delete(node)
+  const left = new Set(
+    cut.size === 0 ? alive : largestGroup(alive, (a, b) => !cut.has(`${a} ${b}`) && !cut.has(`${b} ${a}`)),
+  )
+  for (const { nodes, atOnce } of inTurns)
+    for (const node of nodes.filter((id) => left.has(id)).slice(0, atOnce)) left.delete(node)
   return ids.filter((id) => !left.has(id))
 }
 
@@ -60,7 +67,10 @@ function largestGroup(ids: readonly string[], joined: (a: string, b: string) => 
     if (group.length > best.length) best = group
     candidates.forEach((next, index) => {
       if (group.length + candidates.length - index <= best.length) return
-      grow([...group, next], candidates.slice(index + 1).filter((other) => joined(next, other)))
+      grow(
+        [...group, next],
+        candidates.slice(index + 1).filter((other) => joined(next, other)),
+      )
     })
   }
   grow([], ids)

@@ -1,4 +1,7 @@
-/** Finds faults that act on the same node or link at the same time. A process can't be killed twice, and a proxy can't be closed twice. */
+/**
+ * Finds faults that act on the same node or link at the same time. A process can't be killed twice, and a proxy can't
+ * be closed twice.
+ */
 import { faultOf } from './faults'
 import { faultTimes } from './phases'
 import type { FaultSpec, Plan, Target } from './plan'
@@ -7,7 +10,10 @@ import { areTwins, settled } from './same'
 import type { EntryPaths, Source } from './source'
 
 /** Returns pairs of faults that clash. For each pair of timeline entries it returns only the first clash. */
-export function clashes(plan: Pick<Plan, 'phases'>, faults: readonly FaultSpec[]): { later: FaultSpec; earlier: FaultSpec; clash: 'certain' | 'possible' }[] {
+export function clashes(
+  plan: Pick<Plan, 'phases'>,
+  faults: readonly FaultSpec[],
+): { later: FaultSpec; earlier: FaultSpec; clash: 'certain' | 'possible' }[] {
   const found = new Map<string, { later: FaultSpec; earlier: FaultSpec; clash: 'certain' | 'possible' }>()
   const times = faults.map((fault) => faultTimes(fault, plan))
   faults.forEach((later, index) => {
@@ -21,7 +27,8 @@ export function clashes(plan: Pick<Plan, 'phases'>, faults: readonly FaultSpec[]
   return [...found.values()]
 }
 
-export const clashMessage = (later: FaultSpec, earlier: FaultSpec): string => `${later.id} and ${earlier.id} act on the same ${thing(later)} at the same time`
+export const clashMessage = (later: FaultSpec, earlier: FaultSpec): string =>
+  `${later.id} and ${earlier.id} act on the same ${thing(later)} at the same time`
 
 export function checkOverlaps(plan: Plan, faults: readonly FaultSpec[], entryPaths: EntryPaths, source: Source): void {
   if (source.isBroken('phases')) return
@@ -29,7 +36,11 @@ export function checkOverlaps(plan: Plan, faults: readonly FaultSpec[], entryPat
     const path = `${entryPaths.get(later.entry)!}.target`
     if (source.isBroken(path)) continue
     if (clash === 'certain') source.error(path, clashMessage(later, earlier))
-    else source.warn(path, `${later.id} may select the same ${thing(later)} as ${earlier.id}, and could then not be injected`)
+    else
+      source.warn(
+        path,
+        `${later.id} may select the same ${thing(later)} as ${earlier.id}, and could then not be injected`,
+      )
   }
 }
 
@@ -45,7 +56,9 @@ function clashOf(a: FaultSpec, b: FaultSpec): 'certain' | 'possible' | null {
   return one && two && !one.some((proxy) => two.includes(proxy)) ? null : 'certain'
 }
 
-/** The targets `leader`, `follower` and `follower#2` always skip nodes that are down. Other targets may not be able to. */
+/**
+ * The targets `leader`, `follower` and `follower#2` always skip nodes that are down. Other targets may not be able to.
+ */
 function nodesClash(a: FaultSpec, b: FaultSpec): 'certain' | 'possible' | null {
   if (areTwins(a, b)) return 'certain'
   const [one, two] = [a.target, b.target]
@@ -65,7 +78,10 @@ function namedNodes(written: Target): string[] | null {
   return isNamed ? target.parts.flatMap(({ others }) => others) : null
 }
 
-/** Returns the proxies that a fault acts on, or null if they depend on roles or random draws, or if the target has a `*`. */
+/**
+ * Returns the proxies that a fault acts on, or null if they depend on roles or random draws, or if the target has a
+ * `*`.
+ */
 function namedProxies(spec: FaultSpec): string[] | null {
   const { target } = spec
   if (spec.values.path === 'client') return namedNodes(target)

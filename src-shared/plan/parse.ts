@@ -1,11 +1,19 @@
 /**
- * Reads a plan's text. Never throws, whatever the text: everything that is wrong with it becomes a problem with a line, a column
- * and, where there is one, the nearest right word.
+ * Reads a plan's text. Never throws, whatever the text: everything that is wrong with it becomes a problem with a line,
+ * a column and, where there is one, the nearest right word.
  */
 import { type Document, LineCounter } from 'yaml'
 import { descriptionFor, handedIn, type Systems } from '../system/in-plan'
 import { checkPlan } from './check'
-import { type Configuration, heartbeatFor, isUsed, type PlanComparison, readComparison, repeatedConfigurations, settingsByPath } from './comparison'
+import {
+  type Configuration,
+  heartbeatFor,
+  isUsed,
+  type PlanComparison,
+  readComparison,
+  repeatedConfigurations,
+  settingsByPath,
+} from './comparison'
 import { described, integer, text } from './field'
 import { openMap, type PlanMap } from './map'
 import { votersOf } from './outage'
@@ -32,14 +40,38 @@ const PROBLEMS_MAX = 100
 const VERSION = 1
 
 const keys = {
-  known: ['faultline', 'title', 'hypothesis', 'seed', 'cluster', 'zones', 'blastRadius', 'load', 'phases', 'timeline', 'monkey', 'slos', 'alerts', 'expect', 'guards', 'observe', 'traces', 'variants', 'compare', 'drill'],
+  known: [
+    'faultline',
+    'title',
+    'hypothesis',
+    'seed',
+    'cluster',
+    'zones',
+    'blastRadius',
+    'load',
+    'phases',
+    'timeline',
+    'monkey',
+    'slos',
+    'alerts',
+    'expect',
+    'guards',
+    'observe',
+    'traces',
+    'variants',
+    'compare',
+    'drill',
+  ],
   ignored: /^x-/, // holds anchors, as in Compose files
 }
 
 const fields = {
   title: text({ help: 'what the plan is about, e.g. title: Leader crash under load', maxLength: 200 }),
   hypothesis: text({ help: 'what is expected to happen', maxLength: 2000 }),
-  seed: { ...integer({ help: 'makes every random choice of the run repeatable', min: 0, max: Number.MAX_SAFE_INTEGER }), initial: 42 },
+  seed: {
+    ...integer({ help: 'makes every random choice of the run repeatable', min: 0, max: Number.MAX_SAFE_INTEGER }),
+    initial: 42,
+  },
 }
 
 export interface ParsedPlan {
@@ -70,7 +102,8 @@ export interface PlanVariant {
 
 /**
  * @param capacityPerS highest total request rate that this machine sustains; a plan that exceeds it gets a warning
- * @param systems finds the description that the plan names; without one, the system's settings are read as they are written
+ * @param systems finds the description that the plan names; without one, the system's settings are read as they are
+ *   written
  */
 export function parsePlan(text: string, capacityPerS = Infinity, systems: Systems = handedIn()): ParsedPlan {
   const given = { capacityPerS, systems }
@@ -79,7 +112,8 @@ export function parsePlan(text: string, capacityPerS = Infinity, systems: System
   if (tooMuch) return failed([tooMuch])
   const lines = linesOf(planText)
   const document = readYaml(planText)
-  if (document === null) return failed([problemAt(1, 1, `this is nested more than ${DEPTH_MAX} levels deep, so it is not a plan`)])
+  if (document === null)
+    return failed([problemAt(1, 1, `this is nested more than ${DEPTH_MAX} levels deep, so it is not a plan`)])
   const refused = (problems: readonly Problem[]): ParsedPlan => failed(causesOf(planText, problems) ?? problems)
   const syntax = syntaxProblems(document, lines)
   if (syntax.length > 0) return refused(syntax)
@@ -92,14 +126,31 @@ export function parsePlan(text: string, capacityPerS = Infinity, systems: System
   const variants = written.map((variant) => readVariant(variant, document, source, given))
   const section = readComparison(root, written)
   const varied = section?.varied?.map((variant) => readConfiguration(variant, document, source, systems))
-  const own = source.problems.filter(({ path, severity }) => !((root.has('compare') || root.has('drill')) && path === 'expect' && severity === 'warning')) // comparisons and drills need no expectations
-  const problems = distinct([...own, ...[...variants, ...(varied ?? [])].flatMap((variant) => variant.problems)]).slice(0, PROBLEMS_MAX)
+  const own = source.problems.filter(
+    ({ path, severity }) =>
+      !((root.has('compare') || root.has('drill')) && path === 'expect' && severity === 'warning'),
+  ) // comparisons and drills need no expectations
+  const problems = distinct([...own, ...[...variants, ...(varied ?? [])].flatMap((variant) => variant.problems)]).slice(
+    0,
+    PROBLEMS_MAX,
+  )
   if (problems.some(({ severity }) => severity === 'error')) return refused(problems)
   const results = variants.flatMap(({ result }) => result ?? [])
-  const configurations = varied?.flatMap(({ result }) => result ?? []) ?? results.map(({ name, plan: changed }, i) => ({ name, plan: changed, settings: settingsByPath(written[i]!.settings) }))
+  const configurations =
+    varied?.flatMap(({ result }) => result ?? []) ??
+    results.map(({ name, plan: changed }, i) => ({
+      name,
+      plan: changed,
+      settings: settingsByPath(written[i]!.settings),
+    }))
   const comparison = section && { configurations, trials: section.trials, differenceMs: section.differenceMs }
   const repeated = comparison ? repeatedConfigurations(root, configurations, section.varied ?? written) : []
-  return { plan, variants: results, ...(comparison ? { comparison } : {}), problems: inOrder([...problems, ...repeated]) }
+  return {
+    plan,
+    variants: results,
+    ...(comparison ? { comparison } : {}),
+    problems: inOrder([...problems, ...repeated]),
+  }
 }
 
 /**
@@ -107,7 +158,10 @@ export function parsePlan(text: string, capacityPerS = Infinity, systems: System
  *
  * @returns null if the text is no YAML map at all
  */
-export function outlineOf(text: string, systems: Systems = handedIn()): { document: Document; source: Source; plan: Plan | null } | null {
+export function outlineOf(
+  text: string,
+  systems: Systems = handedIn(),
+): { document: Document; source: Source; plan: Plan | null } | null {
   if (refusalOfSize(text)) return null
   const document = readYaml(text)
   if (document?.contents == null) return null
@@ -119,37 +173,79 @@ export function outlineOf(text: string, systems: Systems = handedIn()): { docume
 const failed = (problems: readonly Problem[]): ParsedPlan => ({ plan: null, variants: [], problems: inOrder(problems) })
 
 /** Several configurations with the same wrong value have the same problem. */
-const distinct = (problems: readonly Problem[]): Problem[] => [...new Map(problems.map((problem) => [`${problem.line}:${problem.column}:${problem.message}`, problem])).values()]
+const distinct = (problems: readonly Problem[]): Problem[] => [
+  ...new Map(problems.map((problem) => [`${problem.line}:${problem.column}:${problem.message}`, problem])).values(),
+]
 
-/** Reads the cluster of the plan again with the values of a configuration. Problems of the plan's other parts don't matter to trials. */
-function readConfiguration(variant: Variant, written: Document, source: Source, systems: Systems): { result: Configuration | null; problems: Problem[] } {
+/**
+ * Reads the cluster of the plan again with the values of a configuration. Problems of the plan's other parts don't
+ * matter to trials.
+ */
+function readConfiguration(
+  variant: Variant,
+  written: Document,
+  source: Source,
+  systems: Systems,
+): { result: Configuration | null; problems: Problem[] } {
   const { plan, changed } = readWith(variant, written.clone(), source, { capacityPerS: Infinity, systems })
-  if (plan && votersOf(plan.cluster.nodes).length < 3) changed.error('cluster.nodes', 'a comparison needs at least 3 voters: otherwise no majority survives the crash of the leader', '3')
+  if (plan && votersOf(plan.cluster.nodes).length < 3)
+    changed.error(
+      'cluster.nodes',
+      'a comparison needs at least 3 voters: otherwise no majority survives the crash of the leader',
+      '3',
+    )
   const description = plan && descriptionFor(plan, systems)
-  if (description?.status === null) changed.error('cluster.system', `a comparison crashes the leader, and no node of ${description.name} leads`)
+  if (description?.status === null)
+    changed.error('cluster.system', `a comparison crashes the leader, and no node of ${description.name} leads`)
   const isOwn = ({ path }: Problem): boolean => variant.settings.some((setting) => setting.path === path)
-  const found = changed.problems.filter((problem) => (problem.severity === 'error' ? isUsed(problem.path) : isOwn(problem)) && !source.has(problem))
+  const found = changed.problems.filter(
+    (problem) => (problem.severity === 'error' ? isUsed(problem.path) : isOwn(problem)) && !source.has(problem),
+  )
   const heartbeat = heartbeatFor(variant, found)
-  if (heartbeat) return readConfiguration({ ...variant, settings: [...variant.settings, heartbeat] }, written, source, systems)
+  if (heartbeat)
+    return readConfiguration({ ...variant, settings: [...variant.settings, heartbeat] }, written, source, systems)
   const result = plan && { name: variant.name, settings: settingsByPath(variant.settings), plan }
-  return { result, problems: found.map((problem) => ({ ...problemOfVariant(problem, variant, source), message: problem.message })) }
+  return {
+    result,
+    problems: found.map((problem) => ({ ...problemOfVariant(problem, variant, source), message: problem.message })),
+  }
 }
 
 /** Reads the plan again with a variant's values. `problems` are those that the plan as written doesn't have. */
-function readVariant(variant: Variant, written: Document, source: Source, given: Given): { result: PlanVariant | null; problems: Problem[] } {
+function readVariant(
+  variant: Variant,
+  written: Document,
+  source: Source,
+  given: Given,
+): { result: PlanVariant | null; problems: Problem[] } {
   const document = written.clone()
   document.delete('variants')
   document.delete('compare')
   const { plan, changed } = readWith(variant, document, source, given)
-  const problems = changed.problems.filter((problem) => !source.has(problem)).map((problem) => problemOfVariant(problem, variant, source))
+  const problems = changed.problems
+    .filter((problem) => !source.has(problem))
+    .map((problem) => problemOfVariant(problem, variant, source))
   if (!plan || source.hasErrors() || changed.hasErrors()) return { result: null, problems }
   const title = variantTitle(plan.title, variant.name)
   document.set('title', title)
-  return { result: { name: variant.name, paths: variant.settings.map(({ path }) => path), plan: { ...plan, title }, text: document.toString({ lineWidth: 0 }) }, problems }
+  return {
+    result: {
+      name: variant.name,
+      paths: variant.settings.map(({ path }) => path),
+      plan: { ...plan, title },
+      text: document.toString({ lineWidth: 0 }),
+    },
+    problems,
+  }
 }
 
 /** @param document a copy of the plan's, which gets the variant's values */
-function readWith({ settings }: Variant, document: Document, source: Source, given: Given): { plan: Plan | null; changed: Source } {
+function readWith(
+  { settings }: Variant,
+  document: Document,
+  source: Source,
+  given: Given,
+): { plan: Plan | null; changed: Source } {
   applySettings(document, settings, source)
   const changed = source.forCopy(document)
   const root = openPlan(changed, document)
@@ -197,7 +293,10 @@ function readPlan(map: PlanMap, given: Given): Plan {
     traces: readTraces(map),
     drill: readDrill(map, parts),
   }
-  const entryPaths = new Map([...timeline.entries.map(({ path, spec }): [string, string] => [spec.id, path]), [MONKEY, MONKEY]])
+  const entryPaths = new Map([
+    ...timeline.entries.map(({ path, spec }): [string, string] => [spec.id, path]),
+    [MONKEY, MONKEY],
+  ])
   checkPlan(plan, entryPaths, map.source, given)
   return plan
 }
@@ -210,7 +309,12 @@ function readVersion(map: PlanMap): boolean {
   }
   const node = map.node('faultline')
   if (writtenText(node) === String(VERSION)) return true
-  map.source.refuse('faultline', `${described(node)} is not a known version of the plan format: only ${VERSION} is`, String(VERSION), node)
+  map.source.refuse(
+    'faultline',
+    `${described(node)} is not a known version of the plan format: only ${VERSION} is`,
+    String(VERSION),
+    node,
+  )
   return false
 }
 

@@ -24,28 +24,42 @@ export function phaseTimes(plan: Pick<Plan, 'phases'>): PhaseTimes[] {
 /** Returns how long load lasts, in ms. */
 export const planDurationMs = (plan: Pick<Plan, 'phases'>): number => phaseTimes(plan).at(-1)!.toMs
 
-/** A run starts its cluster before the plan, and cleans up and judges after it. Measured on an idle computer with two cores. */
+/**
+ * A run starts its cluster before the plan, and cleans up and judges after it. Measured on an idle computer with two
+ * cores.
+ */
 const AROUND_MS = 3_000
 
 /** Estimates how long several runs take, one after the other. @param durationMs of the plan */
 export const runsMs = (durationMs: number, runs: number): number => runs * (durationMs + AROUND_MS)
 
-/** Returns when a fault is planned to begin and end, in ms since load start; with `when`, the phase it has to begin in. */
-export function faultTimes(spec: Pick<FaultSpec, 'phase' | 'atMs' | 'forMs' | 'when'>, plan: Pick<Plan, 'phases'>): { atMs: number; untilMs: number } {
+/**
+ * Returns when a fault is planned to begin and end, in ms since load start; with `when`, the phase it has to begin in.
+ */
+export function faultTimes(
+  spec: Pick<FaultSpec, 'phase' | 'atMs' | 'forMs' | 'when'>,
+  plan: Pick<Plan, 'phases'>,
+): { atMs: number; untilMs: number } {
   const phase = phaseTimes(plan).find((times) => times.phase === spec.phase)!
   const atMs = phase.fromMs + spec.atMs
   if (spec.forMs === 'end') return { atMs, untilMs: planDurationMs(plan) }
   return { atMs, untilMs: spec.forMs === null || spec.when !== null ? phase.toMs : atMs + spec.forMs }
 }
 
-/** Returns how long a fault is planned to last, in ms. A fault that waits for a condition may be shorter, as it ends with its phase. */
+/**
+ * Returns how long a fault is planned to last, in ms. A fault that waits for a condition may be shorter, as it ends
+ * with its phase.
+ */
 export function faultDurationMs(spec: FaultSpec, plan: Pick<Plan, 'phases'>): number {
   const { atMs, untilMs } = faultTimes(spec, plan)
   return typeof spec.forMs === 'number' ? spec.forMs : untilMs - atMs
 }
 
 /** Returns the longest election timeout of any node, in ms. Adaptive timers can rise to their ceiling. */
-export function longestElectionTimeoutMs({ electionTimeoutMs, timers }: Pick<RaftSettings, 'electionTimeoutMs' | 'timers'>): number {
+export function longestElectionTimeoutMs({
+  electionTimeoutMs,
+  timers,
+}: Pick<RaftSettings, 'electionTimeoutMs' | 'timers'>): number {
   return timers.kind === 'adaptive' ? Math.max(electionTimeoutMs[1], timers.ceilingMs) : electionTimeoutMs[1]
 }
 

@@ -1,12 +1,23 @@
 /**
- * The types of a parsed plan. All defaults are filled in, and names of numbers end in their unit. Where a type follows from fields, these
- * say in `sections/fields.ts` what each value means.
+ * The types of a parsed plan. All defaults are filled in, and names of numbers end in their unit. Where a type follows
+ * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
 import type { ClientSettings } from './client'
 import type { ValuesOf } from './field'
 import type { LiveMetric, Metric } from './metrics'
-import type { alertFields, drillFields, goodFields, loadFields, messageFields, mixFields, nodeFields, planPhases, scopeFields, sloFields } from './sections/fields'
+import type {
+  alertFields,
+  drillFields,
+  goodFields,
+  loadFields,
+  messageFields,
+  mixFields,
+  nodeFields,
+  planPhases,
+  scopeFields,
+  sloFields,
+} from './sections/fields'
 
 export type { Problem } from './source'
 export type { LiveMetric, Metric }
@@ -26,7 +37,12 @@ export type Target = { text: string } & (
   /** an expression; `isByRole`: the nodes that match depend on the leader */
   | { kind: 'set'; isByRole: boolean; parts: TargetPart[] }
   /** the nodes of an earlier entry; `root`: the first one in a chain of such targets, `of`: its target */
-  | { kind: 'same'; entry: string; root: string; of: Exclude<Target, { kind: 'same' | 'link' | 'links' | 'groups' | 'none' }> }
+  | {
+      kind: 'same'
+      entry: string
+      root: string
+      of: Exclude<Target, { kind: 'same' | 'link' | 'links' | 'groups' | 'none' }>
+    }
   /** client groups, for faults that change the load */
   | { kind: 'groups'; groups: string[] }
   /** for faults that act on the whole cluster */
@@ -44,8 +60,8 @@ export interface TargetPart {
 }
 
 /**
- * The condition that a fault waits for instead of a time. The fault begins once, as soon as the condition has held for `forMs` in
- * its phase. If that doesn't happen in time, the fault never starts.
+ * The condition that a fault waits for instead of a time. The fault begins once, as soon as the condition has held for
+ * `forMs` in its phase. If that doesn't happen in time, the fault never starts.
  */
 export type StartCondition = {
   /** as written */

@@ -1,6 +1,6 @@
 /**
- * The playground: a cluster under load without planned faults. A person injects faults by hand, and the plan of the run then contains
- * them, so that it can be repeated.
+ * The playground: a cluster under load without planned faults. A person injects faults by hand, and the plan of the run
+ * then contains them, so that it can be repeated.
  */
 import { addItem, applyEdit, applyEdits, asYaml, setValue } from './edit'
 import { parsePlan } from './parse'
@@ -16,7 +16,10 @@ export const PLAYGROUND_TITLE = 'Playground'
 /** @param system as in a plan. A system that a file describes has its own number of nodes. */
 export function playgroundPlan({ nodes, system }: { nodes: number; system: string }): string {
   const isKnown = SYSTEMS.some((name) => name === system)
-  const cluster = [...(system === 'faultline' ? [] : [`system: ${asYaml(system)}`]), ...(isKnown ? [`nodes: ${nodes}`] : [])]
+  const cluster = [
+    ...(system === 'faultline' ? [] : [`system: ${asYaml(system)}`]),
+    ...(isKnown ? [`nodes: ${nodes}`] : []),
+  ]
   return `# Faults that are injected by hand are added to this plan.
 faultline: 1
 title: ${PLAYGROUND_TITLE}
@@ -40,17 +43,30 @@ export interface ManualFault {
 }
 
 /**
- * Describes the nodes of a fault by their roles at that moment, because another node may lead when the plan is repeated. The note says which
- * nodes they were. Nodes without a vote keep their names.
+ * Describes the nodes of a fault by their roles at that moment, because another node may lead when the plan is
+ * repeated. The note says which nodes they were. Nodes without a vote keep their names.
  */
 export function byRole({ fault, target, values }: ManualFault, { leader, followers, down }: RoleView): ManualFault {
   const running = followers.toSorted((a, b) => Number(down?.includes(a) ?? false) - Number(down?.includes(b) ?? false))
-  const roleOf = (id: string): string => (id === leader ? 'leader' : running.includes(id) ? symbolicFollower(running.indexOf(id)) : id)
-  const withRoles = (text: string): string => text.split(/(<->|->)/).map(roleOf).join('')
+  const roleOf = (id: string): string =>
+    id === leader ? 'leader' : running.includes(id) ? symbolicFollower(running.indexOf(id)) : id
+  const withRoles = (text: string): string =>
+    text
+      .split(/(<->|->)/)
+      .map(roleOf)
+      .join('')
   const changed = Object.entries(values).filter(([, value]) => withRoles(value) !== value)
   const was = [target === 'leader' ? leader : target, ...changed.map(([name, value]) => `${name} ${value}`)].join(' ')
-  const note = withRoles(target) === target && changed.length === 0 ? {} : { note: `${was}${was === leader ? '' : ` while ${leader} led`}` }
-  return { fault, target: withRoles(target), values: { ...values, ...Object.fromEntries(changed.map(([name, value]) => [name, withRoles(value)])) }, ...note }
+  const note =
+    withRoles(target) === target && changed.length === 0
+      ? {}
+      : { note: `${was}${was === leader ? '' : ` while ${leader} led`}` }
+  return {
+    fault,
+    target: withRoles(target),
+    values: { ...values, ...Object.fromEntries(changed.map(([name, value]) => [name, withRoles(value)])) },
+    ...note,
+  }
 }
 
 /**
@@ -59,7 +75,13 @@ export function byRole({ fault, target, values }: ManualFault, { leader, followe
  * @param atMs since load start
  * @param forMs null = until the phase ends; 'end' = until the run ends
  */
-export function withFault(text: string, { fault, target, values, note }: ManualFault, id: string, atMs: number, forMs: number | 'end' | null): { text: string; plan: Plan; entry: TimelineEntry } | { refused: string } {
+export function withFault(
+  text: string,
+  { fault, target, values, note }: ManualFault,
+  id: string,
+  atMs: number,
+  forMs: number | 'end' | null,
+): { text: string; plan: Plan; entry: TimelineEntry } | { refused: string } {
   const { plan, problems } = parsePlan(text)
   if (!plan) return { refused: problems[0]?.message ?? 'The plan is not valid.' }
   const phase = phaseTimes(plan).findLast(({ fromMs }) => fromMs <= atMs) ?? phaseTimes(plan)[0]!
@@ -67,7 +89,9 @@ export function withFault(text: string, { fault, target, values, note }: ManualF
     `id: ${id}`,
     ...(phase.phase === 'faults' ? [] : [`phase: ${phase.phase}`]),
     `at: ${formatDuration(Math.max(0, Math.round(atMs - phase.fromMs)))}`,
-    ...(forMs === null ? [] : [forMs === 'end' ? 'until: end' : `for: ${formatDuration(Math.max(100, Math.round(forMs)))}`]),
+    ...(forMs === null
+      ? []
+      : [forMs === 'end' ? 'until: end' : `for: ${formatDuration(Math.max(100, Math.round(forMs)))}`]),
     `fault: ${asYaml(fault)}`,
     ...(target === '' ? [] : [`target: ${asYaml(target)}`]),
     ...Object.entries(values).map(([name, value]) => `${name}: ${asYaml(value)}`),
@@ -77,14 +101,37 @@ export function withFault(text: string, { fault, target, values, note }: ManualF
   const next = applyEdit(text, added.edit)
   const parsed = parsePlan(next)
   const entry = parsed.plan?.timeline.find((one) => one.id === id)
-  return parsed.plan && entry ? { text: next, plan: parsed.plan, entry } : { refused: parsed.problems.find(({ severity }) => severity === 'error')?.message ?? `${fault} can't be injected.` }
+  return parsed.plan && entry
+    ? { text: next, plan: parsed.plan, entry }
+    : {
+        refused: parsed.problems.find(({ severity }) => severity === 'error')?.message ?? `${fault} can't be injected.`,
+      }
 }
 
-/** Shortens the phases of a run that a person ended: the phase at that time ends then, and recovery is as short as a plan allows. */
+/**
+ * Shortens the phases of a run that a person ended: the phase at that time ends then, and recovery is as short as a
+ * plan allows.
+ */
 export function endedAt(text: string, atMs: number): string {
   const { plan } = parsePlan(text)
   if (!plan) return text
-  const shortest: Record<PlanPhase, number> = { warmup: 0, baseline: 1_000, faults: 1_000, recovery: recoveryHoldMs(plan.cluster.raft.electionTimeoutMs[1]) + RECOVERY_MARGIN_MS }
+  const shortest: Record<PlanPhase, number> = {
+    warmup: 0,
+    baseline: 1_000,
+    faults: 1_000,
+    recovery: recoveryHoldMs(plan.cluster.raft.electionTimeoutMs[1]) + RECOVERY_MARGIN_MS,
+  }
   const unfinished = phaseTimes(plan).filter(({ toMs }) => toMs > atMs)
-  return applyEdits(text, unfinished.map(({ phase, fromMs }) => (now) => setValue(now, `phases.${phase}`, formatDuration(Math.max(shortest[phase], Math.ceil((atMs - fromMs) / 100) * 100)))))
+  return applyEdits(
+    text,
+    unfinished.map(
+      ({ phase, fromMs }) =>
+        (now) =>
+          setValue(
+            now,
+            `phases.${phase}`,
+            formatDuration(Math.max(shortest[phase], Math.ceil((atMs - fromMs) / 100) * 100)),
+          ),
+    ),
+  )
 }

@@ -1,4 +1,6 @@
-/** What a plan will do: its faults as bars on the time axis, and the facts that a person should know before starting it. */
+/**
+ * What a plan will do: its faults as bars on the time axis, and the facts that a person should know before starting it.
+ */
 import { type RuleSight, sightOf } from './alert-rules'
 import { worstMoments } from './blast-radius'
 import { expand, inOrder } from './expand'
@@ -30,7 +32,10 @@ export interface FaultBar {
   toMs: number
   /** its condition; it may begin at any time in the interval */
   when: string | null
-  /** whether the start and the end are single values that can be dragged; false for repetitions, conditions and open ends */
+  /**
+   * whether the start and the end are single values that can be dragged; false for repetitions, conditions and open
+   * ends
+   */
   canMove: boolean
   canResize: boolean
   /** it has no duration of its own and ends with its phase */
@@ -84,12 +89,20 @@ export interface PlanPreview {
 
 export function previewOf(plan: Plan): PlanPreview {
   const voters = votersOf(plan.cluster.nodes).length
-  const worst = worstMoments(plan).reduce<ReturnType<typeof worstMoments>[number] | null>((most, one) => (one.out > (most?.out ?? 0) ? one : most), null)
+  const worst = worstMoments(plan).reduce<ReturnType<typeof worstMoments>[number] | null>(
+    (most, one) => (one.out > (most?.out ?? 0) ? one : most),
+    null,
+  )
   return {
     durationMs: planDurationMs(plan),
     phases: phaseTimes(plan),
     bars: faultBars(plan),
-    worst: worst && { out: worst.out, atMs: worst.atMs, ids: worst.ids, isQuorumLost: worst.out > largestMinority(voters) },
+    worst: worst && {
+      out: worst.out,
+      atMs: worst.atMs,
+      ids: worst.ids,
+      isQuorumLost: worst.out > largestMinority(voters),
+    },
     voters,
     alerts: sightOf(plan),
     schedule: expand(plan, plan.seed),

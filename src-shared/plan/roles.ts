@@ -1,4 +1,7 @@
-/** The names of roles in targets and dry runs: `leader`, and `follower#2` for the second follower. Each stands for one node at the moment of a fault. */
+/**
+ * The names of roles in targets and dry runs: `leader`, and `follower#2` for the second follower. Each stands for one
+ * node at the moment of a fault.
+ */
 
 /** @param index counts from 0, the number in the name from 1 */
 export const symbolicFollower = (index: number): string => `follower#${index + 1}`

@@ -1,8 +1,8 @@
 /**
  * Warns of runs that are too long to be judged on a computer with 8 GB, where Node allows a heap of at least 2 GiB.
  *
- * The judge keeps the times of all requests, and all that was recorded about those of one key at a time. The sizes below are rounded up
- * from runs that `test/bench/judge.mjs` judged within that heap.
+ * The judge keeps the times of all requests, and all that was recorded about those of one key at a time. The sizes
+ * below are rounded up from runs that `test/bench/judge.mjs` judged within that heap.
  */
 import { totalRatePerS } from './loads'
 import { planDurationMs } from './phases'

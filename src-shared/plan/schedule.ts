@@ -1,4 +1,6 @@
-/** The schedule of a plan, as the dry run shows it. A run makes exactly these calls, with real nodes in place of roles. */
+/**
+ * The schedule of a plan, as the dry run shows it. A run makes exactly these calls, with real nodes in place of roles.
+ */
 import type { FaultSpec, PlanPhase } from './plan'
 import { formatDuration } from './units'
 
@@ -8,14 +10,17 @@ export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'L
 
 /**
  * One call of the schedule.
- * - `GET`, `POST`, `PATCH`, `DELETE` use Toxiproxy's HTTP API (`POST /proxies/n1-n2/toxics`). If several delays meet on a link,
+ * - `GET`, `POST`, `PATCH`, `DELETE` use Toxiproxy's HTTP API (`POST /proxies/n1-n2/toxics`). If several delays meet on
+ *   a link,
  *   the engine makes further calls so that they add up (`ActiveToxics`).
  * - `SIGNAL` sends a signal to the node's process; the body is its name.
  * - `STOP` shuts the node down, and `START` starts it. Both do nothing if the node is already in that state.
- *   With the body `{ id, voters }`, `START` replaces the members that the node knows by these voters. With `{ timeouts }`, it
+ *   With the body `{ id, voters }`, `START` replaces the members that the node knows by these voters. With
+ *   `{ timeouts }`, it
  *   multiplies the planned election timeout by that number, also for later starts.
  * - `AWAIT` waits until the node is in a state of `awaitedStates`, or until the fault ends.
- * - `NODE` activates a failpoint in the node's process; the body is `{ id, harm }` (`src-shared/run/failpoint.ts`). `harm` null ends it.
+ * - `NODE` activates a failpoint in the node's process; the body is `{ id, harm }` (`src-shared/run/failpoint.ts`).
+ *   `harm` null ends it.
  * - `ADMIN` calls the node's admin API; the body is `{ verb, … }` with the verb `transfer`, `snapshot` or `members`.
  * - `BURN` starts a process that uses CPU time beside the node; the body is `{ id, share, cores }`. `share` 0 ends it.
  * - `LOAD` changes the load of the client group in the path; the body is `{ id, change }`. `change` null ends it.
@@ -77,7 +82,9 @@ export interface RoleView {
   followers: string[]
   /** nodes without a vote; always ids */
   learners?: readonly string[]
-  /** support nodes; always ids. They have links with the other nodes, but only a target that names them includes them */
+  /**
+   * support nodes; always ids. They have links with the other nodes, but only a target that names them includes them
+   */
   support?: readonly string[]
   /** nodes that a crash or pause holds down now; the target `follower` skips them */
   down?: readonly string[]
@@ -121,7 +128,10 @@ function momentText({ at_ms, until_ms, when, for_ms }: ScheduledFault): string {
 
 /** Formats a call as one line with its waiting times: `at 2s: POST /proxies/n1-n2/toxics {…}`. */
 export function callText({ method, path, body, after_ms, gap_ms }: Call): string {
-  const waits = [after_ms === undefined ? '' : `at ${formatDuration(after_ms)}: `, gap_ms === undefined ? '' : `${formatDuration(gap_ms)} later: `]
+  const waits = [
+    after_ms === undefined ? '' : `at ${formatDuration(after_ms)}: `,
+    gap_ms === undefined ? '' : `${formatDuration(gap_ms)} later: `,
+  ]
   const what = body === null || body === undefined ? '' : ` ${JSON.stringify(body)}`
   return `${waits.join('')}${method} ${path}${what}`
 }

@@ -5,7 +5,8 @@ import type { Metric, PlanPhase } from './plan'
 import { planPhases } from './sections/fields'
 
 /** `with-after`: also the time after the fault, until the next one */
-export type Scope = { kind: 'run' } | { kind: 'phase'; phase: PlanPhase } | { kind: 'fault' | 'with-after'; fault: string }
+export type Scope =
+  { kind: 'run' } | { kind: 'phase'; phase: PlanPhase } | { kind: 'fault' | 'with-after'; fault: string }
 
 /** Returns every time that a metric can be limited to. */
 export function scopesOf(metric: string, faults: readonly string[]): Scope[] {
@@ -13,8 +14,19 @@ export function scopesOf(metric: string, faults: readonly string[]): Scope[] {
   const hasPhases = hasDuring(metric)
   return [
     { kind: 'run' },
-    ...(narrowedBy.includes('fault') ? faults.flatMap((fault): Scope[] => (hasPhases ? [{ kind: 'fault', fault }, { kind: 'with-after', fault }] : [{ kind: 'fault', fault }])) : []),
-    ...(hasPhases ? planPhases.filter((phase) => phase !== 'warmup').map((phase): Scope => ({ kind: 'phase', phase })) : []),
+    ...(narrowedBy.includes('fault')
+      ? faults.flatMap((fault): Scope[] =>
+          hasPhases
+            ? [
+                { kind: 'fault', fault },
+                { kind: 'with-after', fault },
+              ]
+            : [{ kind: 'fault', fault }],
+        )
+      : []),
+    ...(hasPhases
+      ? planPhases.filter((phase) => phase !== 'warmup').map((phase): Scope => ({ kind: 'phase', phase }))
+      : []),
   ]
 }
 
@@ -26,35 +38,55 @@ export function scopeAt(text: string, path: string): Scope {
   return phase === null ? { kind: 'run' } : { kind: 'phase', phase: phase as PlanPhase }
 }
 
-/** Whether a metric of a fault can be limited to the time in which it is in force. Others, such as `recovery`, have their own time. */
+/**
+ * Whether a metric of a fault can be limited to the time in which it is in force. Others, such as `recovery`, have
+ * their own time.
+ */
 const hasDuring = (metric: string | null): boolean => metrics[metric as Metric]?.narrowedBy.includes('phase') ?? false
 
 /** Returns the edits that limit an expectation to a time. */
 export function setScope(path: string, scope: Scope): ((text: string) => EditResult)[] {
-  const set = (key: string, value: string | null) => (text: string): EditResult => (value === null ? removeValue(text, `${path}.${key}`) : setValue(text, `${path}.${key}`, value))
+  const set =
+    (key: string, value: string | null) =>
+    (text: string): EditResult =>
+      value === null ? removeValue(text, `${path}.${key}`) : setValue(text, `${path}.${key}`, value)
   return [
     set('phase', scope.kind === 'phase' ? scope.phase : null),
     set('fault', 'fault' in scope ? scope.fault : null),
-    (text) => set('during', scope.kind === 'fault' && hasDuring(valueAt(text, `${path}.metric`)) ? 'fault' : null)(text),
+    (text) =>
+      set('during', scope.kind === 'fault' && hasDuring(valueAt(text, `${path}.metric`)) ? 'fault' : null)(text),
   ]
 }
 
 /**
- * Returns the edits that give an expectation another metric, without the limits that this metric can't have. A metric of single faults, such as
- * `recovery`, is limited to `fault`.
+ * Returns the edits that give an expectation another metric, without the limits that this metric can't have. A metric
+ * of single faults, such as `recovery`, is limited to `fault`.
  */
-export function setMetric(text: string, path: string, metric: string, fault: string | null): ((now: string) => EditResult)[] {
+export function setMetric(
+  text: string,
+  path: string,
+  metric: string,
+  fault: string | null,
+): ((now: string) => EditResult)[] {
   const { narrowedBy } = metrics[metric as Metric]
   const before = scopeAt(text, path)
   const about = 'fault' in before ? before.fault : isOfFaults(metric) ? fault : null
   const isPossible = before.kind === 'phase' ? narrowedBy.includes('phase') : before.kind === 'run'
-  const scope: Scope = about !== null && narrowedBy.includes('fault') ? { kind: 'fault', fault: about } : isPossible ? before : { kind: 'run' }
+  const scope: Scope =
+    about !== null && narrowedBy.includes('fault')
+      ? { kind: 'fault', fault: about }
+      : isPossible
+        ? before
+        : { kind: 'run' }
   return [
     (now) => setValue(now, `${path}.metric`, metric),
-    ...(['op', 'group'] as const).filter((key) => !narrowedBy.includes(key)).map((key) => (now: string) => removeValue(now, `${path}.${key}`)),
+    ...(['op', 'group'] as const)
+      .filter((key) => !narrowedBy.includes(key))
+      .map((key) => (now: string) => removeValue(now, `${path}.${key}`)),
     ...setScope(path, scope),
   ]
 }
 
 /** Whether a metric exists only for faults, and is the worst of all of them unless one is named. */
-const isOfFaults = (metric: string): boolean => metrics[metric as Metric].narrowedBy.includes('fault') && !metrics[metric as Metric].narrowedBy.includes('phase')
+const isOfFaults = (metric: string): boolean =>
+  metrics[metric as Metric].narrowedBy.includes('fault') && !metrics[metric as Metric].narrowedBy.includes('phase')

@@ -1,5 +1,6 @@
 /**
- * Sets values of a plan by their paths, as `--set cluster.nodes=3` does, and explains placeholders such as `${NODES}` that nobody filled in.
+ * Sets values of a plan by their paths, as `--set cluster.nodes=3` does, and explains placeholders such as `${NODES}`
+ * that nobody filled in.
  */
 import { parseDocument, Scalar } from 'yaml'
 import type { Systems } from '../system/in-plan'
@@ -19,7 +20,8 @@ export interface Refusal {
 /**
  * Sets one value after the other.
  *
- * @param settings as on the command line: `cluster.nodes=3`, `timeline[0].for=5s`, `variants.bad["cluster.raft.preVote"]=false`
+ * @param settings as on the command line: `cluster.nodes=3`, `timeline[0].for=5s`,
+ *   `variants.bad["cluster.raft.preVote"]=false`
  */
 export function setValues(text: string, settings: readonly string[]): { text: string } | Refusal {
   let now = masked(text)
@@ -27,14 +29,19 @@ export function setValues(text: string, settings: readonly string[]): { text: st
     const [, path = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
     if (path === '') return { refused: `--set ${setting} has no path and value`, suggestion: '--set cluster.nodes=3' }
     const changed = withValue(now, path.trim(), asYaml(value.trim()))
-    if (typeof changed !== 'string') return { refused: `--set ${setting}: ${changed.refused}`, suggestion: nearestPath(path, now) }
-    if (isUnknown(path, changed)) return { refused: `--set ${setting}: there is no ${path} in a plan`, suggestion: nearestPath(path, now) }
+    if (typeof changed !== 'string')
+      return { refused: `--set ${setting}: ${changed.refused}`, suggestion: nearestPath(path, now) }
+    if (isUnknown(path, changed))
+      return { refused: `--set ${setting}: there is no ${path} in a plan`, suggestion: nearestPath(path, now) }
     now = changed
   }
   return { text: unmasked(now) }
 }
 
-/** Changes only the characters of the value. Where anchors share values, only this place changes, which needs the text to be written anew. */
+/**
+ * Changes only the characters of the value. Where anchors share values, only this place changes, which needs the text
+ * to be written anew.
+ */
 function withValue(text: string, path: string, value: string): string | { refused: string } {
   const outline = outlineOf(text)
   if (!outline || outline.source.aliases.length === 0) {
@@ -43,8 +50,15 @@ function withValue(text: string, path: string, value: string): string | { refuse
   }
   const { document, source } = outline
   const before = source.problems.length
-  const steps = pathSteps(path).map((part) => ({ part: path.includes(`[${part}]`) ? Number(part) : part, offset: path.indexOf(part) }))
-  applySettings(document, [{ path, steps, value: parseDocument(value).contents ?? new Scalar(null), key: new Scalar(path) }], source)
+  const steps = pathSteps(path).map((part) => ({
+    part: path.includes(`[${part}]`) ? Number(part) : part,
+    offset: path.indexOf(part),
+  }))
+  applySettings(
+    document,
+    [{ path, steps, value: parseDocument(value).contents ?? new Scalar(null), key: new Scalar(path) }],
+    source,
+  )
   const problem = source.problems[before]
   return problem ? { refused: problem.message } : document.toString({ lineWidth: 0 })
 }
@@ -56,15 +70,25 @@ export function parseTemplate(text: string, capacityPerS?: number, systems?: Sys
   if (places.length === 0) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
     const before = text.slice(0, index).split('\n')
-    return problemAt(before.length, before.at(-1)!.length + 1, `${placeholder} is a placeholder, and Faultline doesn't fill in variables`, 'envsubst < FILE | faultline run -, or --set PATH=VALUE')
+    return problemAt(
+      before.length,
+      before.at(-1)!.length + 1,
+      `${placeholder} is a placeholder, and Faultline doesn't fill in variables`,
+      'envsubst < FILE | faultline run -, or --set PATH=VALUE',
+    )
   })
-  const others = parsePlan(masked(text), capacityPerS, systems).problems.filter(({ line, column }) => problems.every((one) => one.line !== line || one.column !== column))
+  const others = parsePlan(masked(text), capacityPerS, systems).problems.filter(({ line, column }) =>
+    problems.every((one) => one.line !== line || one.column !== column),
+  )
   return { ...parsed, problems: inOrder([...problems, ...others]) }
 }
 
 const PLACEHOLDER = /\$\{(\w+)\}/g
 
-/** YAML reads `${X}` as the start of a map in some places. These private characters replace its signs one by one, so that positions stay. */
+/**
+ * YAML reads `${X}` as the start of a map in some places. These private characters replace its signs one by one, so
+ * that positions stay.
+ */
 const masked = (text: string): string => text.replace(PLACEHOLDER, '\uE000\uE001$1\uE002')
 const unmasked = (text: string): string => text.replace(/\uE000\uE001(\w+)\uE002/g, '${$1}')
 
@@ -88,9 +112,19 @@ function nearestPath(path: string, text: string): string | null {
   if (!source) return null
   const known = pathsIn(source)
   const end = path.split('.').at(-1)!
-  return known.find((one) => one.endsWith(`.${path}`)) ?? nearestWord(path, known) ?? known.find((one) => one.endsWith(`.${end}`)) ?? null
+  return (
+    known.find((one) => one.endsWith(`.${path}`)) ??
+    nearestWord(path, known) ??
+    known.find((one) => one.endsWith(`.${end}`)) ??
+    null
+  )
 }
 
 function pathsIn({ maps, values }: Source): string[] {
-  return [...new Set([...[...maps].flatMap(([path, { known }]) => known.map((key) => joinPath(path, key))), ...values.keys()])]
+  return [
+    ...new Set([
+      ...[...maps].flatMap(([path, { known }]) => known.map((key) => joinPath(path, key))),
+      ...values.keys(),
+    ]),
+  ]
 }

@@ -1,5 +1,6 @@
 /**
- * Collects the problems of a plan. It knows the position of each path in the text, so that every problem has a line and a column.
+ * Collects the problems of a plan. It knows the position of each path in the text, so that every problem has a line and
+ * a column.
  */
 import { isAlias, isScalar, visit, type Alias, type Document, type LineCounter, type Node } from 'yaml'
 
@@ -27,7 +28,10 @@ export interface Problem {
   message: string
   /** what to write instead, e.g. the nearest right word; several values are separated by ` | ` */
   suggestion: string | null
-  /** the characters at the position that `text` replaces, or all up to the end of the line; absent = the suggestion replaces the key or the value */
+  /**
+   * the characters at the position that `text` replaces, or all up to the end of the line; absent = the suggestion
+   * replaces the key or the value
+   */
   replacement?: { length: number | 'line'; text: string }
 }
 
@@ -76,7 +80,10 @@ export class Source {
     return this.#anchored.get(node) ?? null
   }
 
-  /** Adds an error at a node. Without one, e.g. when a value is missing, it is placed at the nearest part of the path that exists. */
+  /**
+   * Adds an error at a node. Without one, e.g. when a value is missing, it is placed at the nearest part of the path
+   * that exists.
+   */
   error(path: string, message: string, suggestion: string | null = null, node: Node | null = null): void {
     this.#add('error', path, message, suggestion, node)
   }
@@ -112,16 +119,32 @@ export class Source {
 
   /** Whether the same problem was found at the same place. */
   has({ line, column, message }: Problem): boolean {
-    return this.problems.some((problem) => problem.line === line && problem.column === column && problem.message === message)
+    return this.problems.some(
+      (problem) => problem.line === line && problem.column === column && problem.message === message,
+    )
   }
 
   hasErrors(): boolean {
     return this.problems.some((problem) => problem.severity === 'error')
   }
 
-  #add(severity: Problem['severity'], path: string, message: string, suggestion: string | null, node: Node | null, more: Pick<Problem, 'replacement'> = {}): void {
+  #add(
+    severity: Problem['severity'],
+    path: string,
+    message: string,
+    suggestion: string | null,
+    node: Node | null,
+    more: Pick<Problem, 'replacement'> = {},
+  ): void {
     if (this.problems.length >= PROBLEMS_MAX) return
-    const problem: Problem = { severity, ...this.#positionAt(node?.range?.[0] ?? this.#nearestPlace(path)), path, message, suggestion, ...more }
+    const problem: Problem = {
+      severity,
+      ...this.#positionAt(node?.range?.[0] ?? this.#nearestPlace(path)),
+      path,
+      message,
+      suggestion,
+      ...more,
+    }
     // The value of an anchor is read once for each place that uses it, and reported only once.
     if (!this.has(problem)) this.problems.push(problem)
   }

@@ -23,28 +23,51 @@ export function groupTarget(text: string, groups: readonly string[]): Extract<Ta
 }
 
 /** Parses a target for a cluster with these nodes. @param named the targets of the timeline, for `same as …` */
-export function parseTarget(text: string, nodes: readonly PlanNode[], named: NamedTargets = new Map()): Reading<Target> {
+export function parseTarget(
+  text: string,
+  nodes: readonly PlanNode[],
+  named: NamedTargets = new Map(),
+): Reading<Target> {
   if (SAME_AS.test(text)) return sameTarget(text, named, (written) => parseTarget(written, nodes))
   const ids = nodes.map(({ id }) => id)
   const link = /^\s*([^\s<>-]+)\s*(<->|->)\s*([^\s<>-]+)\s*$/.exec(text)
-  if (link) return /\(/.test(text) ? parseZoneLinks(text, link[1]!, link[3]!, link[2] === '<->', nodes) : parseLink(text, link[1]!, link[3]!, link[2] === '<->', nodes)
+  if (link)
+    return /\(/.test(text)
+      ? parseZoneLinks(text, link[1]!, link[3]!, link[2] === '<->', nodes)
+      : parseLink(text, link[1]!, link[3]!, link[2] === '<->', nodes)
   const role = roleTargets.find((candidate) => candidate === text)
   if (role !== undefined) return fitting(text, role, votersOf(nodes).length)
-  if (placeOf(text) >= 0) return missingFollower(text, nodes) ?? { ok: true, value: { text, kind: 'numbered', place: placeOf(text) } }
+  if (placeOf(text) >= 0)
+    return missingFollower(text, nodes) ?? { ok: true, value: { text, kind: 'numbered', place: placeOf(text) } }
   if (ids.includes(text)) return { ok: true, value: { text, kind: 'node', node: text } }
   const numbered = /^nodes?[\s#_-]*(\d+)$/i.exec(text)
-  if (numbered && ids.includes(`n${numbered[1]}`)) return { ok: false, message: `there is no node "${text}" (${listed(ids)})`, suggestion: `n${numbered[1]}` }
+  if (numbered && ids.includes(`n${numbered[1]}`))
+    return { ok: false, message: `there is no node "${text}" (${listed(ids)})`, suggestion: `n${numbered[1]}` }
   if (/[<>]|--/.test(text)) {
-    return { ok: false, message: `"${text}" is not a link: write n1->n2, n1<->n2, leader->*, *->leader or zone(a)->zone(b)`, suggestion: null }
+    return {
+      ok: false,
+      message: `"${text}" is not a link: write n1->n2, n1<->n2, leader->*, *->leader or zone(a)->zone(b)`,
+      suggestion: null,
+    }
   }
   if (/^[\w-]+$/.test(text) && !setWords.some((word) => word === text)) {
-    return { ok: false, message: `there is no node "${text}" (${listed(ids)})`, suggestion: nearestNode(text, [...ids, ...roleTargets, 'followers', 'voters', 'learners']) }
+    return {
+      ok: false,
+      message: `there is no node "${text}" (${listed(ids)})`,
+      suggestion: nearestNode(text, [...ids, ...roleTargets, 'followers', 'voters', 'learners']),
+    }
   }
   return parseNodeSet(text, nodes)
 }
 
 /** Parses links whose ends are zones, nodes, or `*` for all other nodes. */
-function parseZoneLinks(text: string, from: string, to: string, both: boolean, nodes: readonly PlanNode[]): Reading<Target> {
+function parseZoneLinks(
+  text: string,
+  from: string,
+  to: string,
+  both: boolean,
+  nodes: readonly PlanNode[],
+): Reading<Target> {
   const members = membersOf(nodes)
   const ends: string[][] = []
   for (const end of [from, to]) {
@@ -52,11 +75,17 @@ function parseZoneLinks(text: string, from: string, to: string, both: boolean, n
     if (read && !read.ok) return read
     const set = read?.value
     if (set?.kind === 'set' && (set.isByRole || set.parts.some(({ take }) => take !== null))) {
-      return { ok: false, message: `"${text}": links of a zone end in zones, nodes or *, because ${end} may be in the zone`, suggestion: null }
+      return {
+        ok: false,
+        message: `"${text}": links of a zone end in zones, nodes or *, because ${end} may be in the zone`,
+        suggestion: null,
+      }
     }
     ends.push(set?.kind === 'set' ? set.parts[0]!.others : members)
   }
-  const [sources, sinks] = [ends[0]!, ends[1]!].map((end, index, all) => (index === 0 ? from : to) === '*' ? end.filter((id) => !all[1 - index]!.includes(id)) : end)
+  const [sources, sinks] = [ends[0]!, ends[1]!].map((end, index, all) =>
+    (index === 0 ? from : to) === '*' ? end.filter((id) => !all[1 - index]!.includes(id)) : end,
+  )
   const links = linksBetween(sources!, sinks!, both)
   if (links.length === 0) return { ok: false, message: `"${text}": there is no such link`, suggestion: null }
   const apart = new Map(links.map((one) => [`${one.from} ${one.to}`, one]))
@@ -64,9 +93,14 @@ function parseZoneLinks(text: string, from: string, to: string, both: boolean, n
 }
 
 function fitting(text: string, kind: RoleTarget, voters: number): Reading<Target> {
-  if (kind === 'follower' && voters < 2) return { ok: false, message: 'a cluster of one voter has no follower', suggestion: 'leader' }
+  if (kind === 'follower' && voters < 2)
+    return { ok: false, message: 'a cluster of one voter has no follower', suggestion: 'leader' }
   if ((kind === 'minority' || kind === 'majority') && largestMinority(voters) === 0) {
-    return { ok: false, message: `a cluster of ${voters} has no ${kind}: a minority needs at least 3 voters`, suggestion: 'leader' }
+    return {
+      ok: false,
+      message: `a cluster of ${voters} has no ${kind}: a minority needs at least 3 voters`,
+      suggestion: 'leader',
+    }
   }
   return { ok: true, value: { text, kind } }
 }
@@ -74,7 +108,13 @@ function fitting(text: string, kind: RoleTarget, voters: number): Reading<Target
 /** Returns an error if the cluster has fewer followers than this number. */
 function missingFollower(name: string, nodes: readonly PlanNode[]): Extract<Reading<Target>, { ok: false }> | null {
   const followers = votersOf(nodes).length - 1
-  return placeOf(name) < followers ? null : { ok: false, message: `there is no "${name}": the cluster has ${followers === 1 ? 'one follower' : `${followers} followers`}`, suggestion: followers === 0 ? 'leader' : `follower#${followers}` }
+  return placeOf(name) < followers
+    ? null
+    : {
+        ok: false,
+        message: `there is no "${name}": the cluster has ${followers === 1 ? 'one follower' : `${followers} followers`}`,
+        suggestion: followers === 0 ? 'leader' : `follower#${followers}`,
+      }
 }
 
 function parseLink(text: string, from: string, to: string, both: boolean, nodes: readonly PlanNode[]): Reading<Target> {
@@ -91,14 +131,24 @@ function parseLink(text: string, from: string, to: string, both: boolean, nodes:
       }
     }
   }
-  if (from === to) return { ok: false, message: `"${text}" is a link from ${from === '*' ? 'all nodes to all nodes' : 'a node to itself'}`, suggestion: null }
+  if (from === to)
+    return {
+      ok: false,
+      message: `"${text}" is a link from ${from === '*' ? 'all nodes to all nodes' : 'a node to itself'}`,
+      suggestion: null,
+    }
   // leader->n2 doesn't exist while n2 leads. A fault that may be impossible is an error.
   if (isRole(from) !== isRole(to) && from !== '*' && to !== '*') {
     const role = isRole(from) ? from : to
-    return { ok: false, message: `"${text}": ${role === 'leader' ? 'the leader' : role} may be that node: use * or another role as the other end`, suggestion: role === from ? `${role}->*` : `*->${role}` }
+    return {
+      ok: false,
+      message: `"${text}": ${role === 'leader' ? 'the leader' : role} may be that node: use * or another role as the other end`,
+      suggestion: role === from ? `${role}->*` : `*->${role}`,
+    }
   }
   if (ids.length < 2) return { ok: false, message: 'a cluster of one node has no links', suggestion: null }
   return { ok: true, value: { text, kind: 'link', from, to, both } }
 }
 
-const listed = (ids: readonly string[]): string => (ids.length > 6 ? `nodes are ${ids[0]} to ${ids.at(-1)}` : `nodes are ${ids.join(', ')}`)
+const listed = (ids: readonly string[]): string =>
+  ids.length > 6 ? `nodes are ${ids[0]} to ${ids.at(-1)}` : `nodes are ${ids.join(', ')}`

@@ -1,4 +1,7 @@
-/** Adds and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end after it. */
+/**
+ * Adds and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end
+ * after it.
+ */
 import { addItem, type EditResult, setValue } from './edit'
 import type { CatalogueFault } from './faults/catalogue'
 import { outlineOf } from './parse'
@@ -24,14 +27,23 @@ export interface NewFault {
 }
 
 /** Returns the id of the new fault, and the edits that add it to the phase `faults`. */
-export function newFault(text: string, { fault: { fault, example }, atMs, target }: NewFault): { id: string; edits: Edit[] } {
+export function newFault(
+  text: string,
+  { fault: { fault, example }, atMs, target }: NewFault,
+): { id: string; edits: Edit[] } {
   const plan = outlineOf(text)?.plan ?? null
   let number = 1
   while (text.includes(`${fault}-${number}`)) number++
   const id = `${fault}-${number}`
   const at = formatDuration(atMs === undefined || !plan ? afterLastMs(plan) : Math.max(0, atMs - startOfFaults(plan)))
   const item = example.replace(`id: ${fault}-1, at: 2s`, `id: ${id}, at: ${at}`)
-  return { id, edits: [(now) => addItem(now, 'timeline', target ? item.replace('target: leader', `target: ${target}`) : item), withRoom] }
+  return {
+    id,
+    edits: [
+      (now) => addItem(now, 'timeline', target ? item.replace('target: leader', `target: ${target}`) : item),
+      withRoom,
+    ],
+  }
 }
 
 const startOfFaults = (plan: Plan): number => phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs
@@ -42,11 +54,20 @@ function afterLastMs(plan: Plan | null): number {
 }
 
 /** Returns the edits that let a bar begin and end at these times, in ms since load start. */
-export function movedFault(bar: FaultBar, fromMs: number, toMs: number, phase: { fromMs: number; toMs: number }): Edit[] {
+export function movedFault(
+  bar: FaultBar,
+  fromMs: number,
+  toMs: number,
+  phase: { fromMs: number; toMs: number },
+): Edit[] {
   const lengthMs = (bar.isOpenEnded ? phase.toMs : fromMs + bar.toMs - bar.fromMs) - fromMs
   return [
-    ...(fromMs === bar.fromMs ? [] : [(now: string) => setValue(now, `${bar.path}.at`, formatDuration(fromMs - phase.fromMs))]),
-    ...(toMs - fromMs === lengthMs || !bar.canResize ? [] : [(now: string) => setValue(now, `${bar.path}.for`, formatDuration(toMs - fromMs))]),
+    ...(fromMs === bar.fromMs
+      ? []
+      : [(now: string) => setValue(now, `${bar.path}.at`, formatDuration(fromMs - phase.fromMs))]),
+    ...(toMs - fromMs === lengthMs || !bar.canResize
+      ? []
+      : [(now: string) => setValue(now, `${bar.path}.for`, formatDuration(toMs - fromMs))]),
     withRoom,
   ]
 }
@@ -54,11 +75,15 @@ export function movedFault(bar: FaultBar, fromMs: number, toMs: number, phase: {
 /** Lengthens each phase up to the end of its last fault, in whole seconds. */
 export function withRoom(text: string): EditResult {
   const plan = outlineOf(text)?.plan
-  const short = plan && phaseTimes(plan).flatMap(({ phase, fromMs, toMs }) => {
-    const neededMs = Math.max(0, ...plan.timeline.filter((entry) => entry.phase === phase).map(endMs))
-    return neededMs > toMs - fromMs ? [{ phase, neededMs: Math.ceil(neededMs / S) * S }] : []
-  })[0]
-  return short ? setValue(text, `phases.${short.phase}`, formatDuration(short.neededMs)) : { edit: { from: 0, to: 0, insert: '' } }
+  const short =
+    plan &&
+    phaseTimes(plan).flatMap(({ phase, fromMs, toMs }) => {
+      const neededMs = Math.max(0, ...plan.timeline.filter((entry) => entry.phase === phase).map(endMs))
+      return neededMs > toMs - fromMs ? [{ phase, neededMs: Math.ceil(neededMs / S) * S }] : []
+    })[0]
+  return short
+    ? setValue(text, `phases.${short.phase}`, formatDuration(short.neededMs))
+    : { edit: { from: 0, to: 0, insert: '' } }
 }
 
 /** Returns the latest end of an entry with its repetitions, in ms since the start of its phase. */

@@ -1,5 +1,6 @@
 /**
- * Expands a plan's timeline into single faults: entries that repeat become several, and the monkey's faults are drawn from the seed.
+ * Expands a plan's timeline into single faults: entries that repeat become several, and the monkey's faults are drawn
+ * from the seed.
  * This decides when every fault begins, except for faults that wait for a condition.
  */
 import { drawIndex, seededRandom } from '../stats/random'
@@ -40,15 +41,29 @@ function drawMonkey({ phase, gapMs, faults }: Monkey, plan: Pick<Plan, 'phases'>
     const lastsMs = between(forMs, random)
     freeMs = atMs + lastsMs
     if (freeMs > toMs - fromMs) break
-    drawn.push({ id: `${MONKEY}-${drawn.length + 1}`, entry: MONKEY, phase, atMs, forMs: lastsMs, when: null, fault, values, target })
+    drawn.push({
+      id: `${MONKEY}-${drawn.length + 1}`,
+      entry: MONKEY,
+      phase,
+      atMs,
+      forMs: lastsMs,
+      when: null,
+      fault,
+      values,
+      target,
+    })
   }
   return drawn
 }
 
 function weighted(faults: readonly MonkeyFault[], random: () => number): MonkeyFault {
-  let left = drawIndex(random, faults.reduce((sum, { weight }) => sum + weight, 0))
+  let left = drawIndex(
+    random,
+    faults.reduce((sum, { weight }) => sum + weight, 0),
+  )
   return faults.find(({ weight }) => (left -= weight) < 0)!
 }
 
 /** Draws a whole number of milliseconds, both ends included. */
-const between = ([least, most]: readonly [number, number], random: () => number): number => least + drawIndex(random, most - least + 1)
+const between = ([least, most]: readonly [number, number], random: () => number): number =>
+  least + drawIndex(random, most - least + 1)

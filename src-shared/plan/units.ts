@@ -1,9 +1,9 @@
 /**
- * Reads and formats quantities with their units: durations, sizes, rates, percentages. A number without a unit is an error with
- * a suggestion. Formatted text reads as the same number.
+ * Reads and formats quantities with their units: durations, sizes, rates, percentages. A number without a unit is an
+ * error with a suggestion. Formatted text reads as the same number.
  *
- * A point before three digits separates decimals in some countries and thousands in others. In durations, percentages and factors it is
- * read as a decimal point. Rates and sizes with one are refused, because both readings are likely.
+ * A point before three digits separates decimals in some countries and thousands in others. In durations, percentages
+ * and factors it is read as a decimal point. Rates and sizes with one are refused, because both readings are likely.
  */
 import { anyOf } from './nearest'
 
@@ -28,8 +28,25 @@ const durations: Scale = {
   name: 'a duration',
   units: { µs: [1, -3], ms: [1, 0], s: [1, 3], m: [60, 3], h: [3600, 3] },
   aliases: {
-    us: 'µs', μs: 'µs', usec: 'µs', msec: 'ms', msecs: 'ms', millis: 'ms', millisecond: 'ms', milliseconds: 'ms',
-    sec: 's', secs: 's', second: 's', seconds: 's', min: 'm', mins: 'm', minute: 'm', minutes: 'm', hour: 'h', hours: 'h', hr: 'h',
+    us: 'µs',
+    μs: 'µs',
+    usec: 'µs',
+    msec: 'ms',
+    msecs: 'ms',
+    millis: 'ms',
+    millisecond: 'ms',
+    milliseconds: 'ms',
+    sec: 's',
+    secs: 's',
+    second: 's',
+    seconds: 's',
+    min: 'm',
+    mins: 'm',
+    minute: 'm',
+    minutes: 'm',
+    hour: 'h',
+    hours: 'h',
+    hr: 'h',
   },
   usual: 'ms',
   hasPoint: true,
@@ -46,7 +63,16 @@ const sizes: Scale = {
 const rates: Scale = {
   name: 'a rate',
   units: { '/s': [1, 0], '/min': [1 / 60, 0] },
-  aliases: { '/sec': '/s', '/second': '/s', 'per second': '/s', ps: '/s', rps: '/s', '/m': '/min', '/minute': '/min', 'per minute': '/min' },
+  aliases: {
+    '/sec': '/s',
+    '/second': '/s',
+    'per second': '/s',
+    ps: '/s',
+    rps: '/s',
+    '/m': '/min',
+    '/minute': '/min',
+    'per minute': '/min',
+  },
   usual: '/s',
 }
 
@@ -107,7 +133,9 @@ export function formatSize(bytes: number): string {
 /** Uses events per second if that is a short number, else per minute: 200 → `200/s`, 1/6 → `10/min`. */
 export function formatRate(perS: number): string {
   const perMinute = tidy(perS * 60)
-  return Number.isInteger(tidy(perS * 1000)) || !Number.isInteger(perMinute) ? `${count(perS)}/s` : `${count(perMinute)}/min`
+  return Number.isInteger(tidy(perS * 1000)) || !Number.isInteger(perMinute)
+    ? `${count(perS)}/s`
+    : `${count(perMinute)}/min`
 }
 
 export function formatThroughput(bytesPerS: number): string {
@@ -124,12 +152,25 @@ function parse(text: string, scale: Scale): Quantity {
   const parts = partsOf(amounts, scale)
   if (parts === null) return refusal(text, scale, null)
   if (parts.length === 1 && parts[0]!.unit === '') return withoutUnit(text, sign, parts[0]!.numbers, scale)
-  const readings = parts.reduce<string[]>((before, { numbers, unit }) => before.flatMap((start) => numbers.map((number) => `${start}${(scale.hasPoint ? plain : count)(Number(number))}${unit}`)), [sign])
+  const readings = parts.reduce<string[]>(
+    (before, { numbers, unit }) =>
+      before.flatMap((start) =>
+        numbers.map((number) => `${start}${(scale.hasPoint ? plain : count)(Number(number))}${unit}`),
+      ),
+    [sign],
+  )
   const isAmbiguous = readings.length > 1 && !(scale.hasPoint && parts.every(({ isPlain }) => isPlain))
-  if (isAmbiguous) return { ok: false, message: `"${text}": the ${amounts.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`, suggestion: anyOf(readings) }
+  if (isAmbiguous)
+    return {
+      ok: false,
+      message: `"${text}": the ${amounts.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`,
+      suggestion: anyOf(readings),
+    }
   if (!parts.every(({ isExact }) => isExact)) return refusal(text, scale, readings[0]!)
   const value = tidySum(parts.map(({ numbers, unit }) => scaled(numbers.at(-1)!, scale.units[unit]!)))
-  return Number.isFinite(value) ? { ok: true, value: sign === '' || value === 0 ? value : -value } : refusal(text, scale, null)
+  return Number.isFinite(value)
+    ? { ok: true, value: sign === '' || value === 0 ? value : -value }
+    : refusal(text, scale, null)
 }
 
 interface Part {
@@ -158,7 +199,9 @@ function partsOf(text: string, scale: Scale): Part[] | null {
     rest = rest.slice(all.length)
   }
   const sizes = parts.map(({ unit }) => (unit === '' ? 0 : scaled('1', scale.units[unit]!)))
-  const isSeries = parts.length === 1 || (scale.isAdded && sizes.every((size, index) => size > 0 && (index === 0 || size < sizes[index - 1]!)))
+  const isSeries =
+    parts.length === 1 ||
+    (scale.isAdded && sizes.every((size, index) => size > 0 && (index === 0 || size < sizes[index - 1]!)))
   return parts.length > 0 && isSeries ? parts : null
 }
 
@@ -171,7 +214,8 @@ function unitCalled(written: string, scale: Scale): string | null {
 }
 
 /**
- * Returns what a written number can mean, in plain digits: `1,5` is 1.5, `1 000` is 1000, and both `1.000` and `1,000` are 1000 or 1.
+ * Returns what a written number can mean, in plain digits: `1,5` is 1.5, `1 000` is 1000, and both `1.000` and `1,000`
+ * are 1000 or 1.
  * The reading with a decimal point is the last.
  */
 export function numbersIn(written: string): string[] {
@@ -179,7 +223,8 @@ export function numbersIn(written: string): string[] {
   const digits = (text: string): string => text.replace(/\D/g, '')
   const readings = /^\d+$/.test(written) || groups.test(written) ? [digits(written)] : []
   const [, whole = '', point, decimals = ''] = /^(.*)([.,])(\d+)$/.exec(written) ?? []
-  if (point !== undefined && !whole.includes(point) && (/^\d+$/.test(whole) || groups.test(whole))) readings.push(`${digits(whole)}.${decimals}`)
+  if (point !== undefined && !whole.includes(point) && (/^\d+$/.test(whole) || groups.test(whole)))
+    readings.push(`${digits(whole)}.${decimals}`)
   return readings
 }
 
@@ -193,17 +238,29 @@ function withoutUnit(text: string, sign: string, numbers: readonly string[], sca
     if (scale === percentages && Number(number) <= 1) return [`${sign}${plain(shift(Number(number), 2))}%`, usual]
     return scale.usual === 's' && Number(number) >= MANY ? [`${sign}${number}ms`, usual] : [usual]
   })
-  return { ok: false, message: `"${text}" has no unit: ${scale.name} is written like ${readings[0]}`, suggestion: anyOf(readings) }
+  return {
+    ok: false,
+    message: `"${text}" has no unit: ${scale.name} is written like ${readings[0]}`,
+    suggestion: anyOf(readings),
+  }
 }
 
 function refusal(text: string, scale: Scale, suggestion: string | null): Quantity {
   const units = Object.keys(scale.units).join(', ')
-  return { ok: false, message: `"${text}" is not ${scale.name} (a number and one of ${units}, e.g. 5${scale.usual})`, suggestion }
+  return {
+    ok: false,
+    message: `"${text}" is not ${scale.name} (a number and one of ${units}, e.g. 5${scale.usual})`,
+    suggestion,
+  }
 }
 
-const tidySum = (values: readonly number[]): number => (values.length === 1 ? values[0]! : tidy(values.reduce((sum, value) => sum + value, 0)))
+const tidySum = (values: readonly number[]): number =>
+  values.length === 1 ? values[0]! : tidy(values.reduce((sum, value) => sum + value, 0))
 
-/** Applies powers of ten by moving the decimal point in the text, so that 99.9% becomes exactly 0.999 and not a rounded product. */
+/**
+ * Applies powers of ten by moving the decimal point in the text, so that 99.9% becomes exactly 0.999 and not a rounded
+ * product.
+ */
 function scaled(digits: string, [factor, exponent]: readonly [number, number]): number {
   const value = Number(`${digits}e${exponent}`)
   return factor === 1 ? value : tidy(value * factor)

@@ -1,8 +1,22 @@
 /**
  * `variants`: named sets of plan values, so that two configurations share one plan and what differs is written once.
- * A value is put into the plan's document as if a person had edited the text; the result is then read and checked like any plan.
+ * A value is put into the plan's document as if a person had edited the text; the result is then read and checked like
+ * any plan.
  */
-import { type Document, isAlias, isCollection, isMap, isScalar, isSeq, type Node, Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml'
+import {
+  type Document,
+  isAlias,
+  isCollection,
+  isMap,
+  isScalar,
+  isSeq,
+  type Node,
+  Pair,
+  Scalar,
+  visit,
+  YAMLMap,
+  YAMLSeq,
+} from 'yaml'
 import { type PlanMap, valuesIn } from './map'
 import type { Problem } from './plan'
 import { type Source, writtenText } from './source'
@@ -41,7 +55,12 @@ export function readVariants(plan: PlanMap): Variant[] {
   if (all.keys.length > VARIANTS_MAX) source.error(all.path, `a plan has at most ${VARIANTS_MAX} variants`)
   return all.keys.slice(0, VARIANTS_MAX).flatMap((name): Variant[] => {
     if (!NAME.test(name)) {
-      source.error(all.at(name), `"${name}" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores`, null, all.keyNode(name))
+      source.error(
+        all.at(name),
+        `"${name}" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores`,
+        null,
+        all.keyNode(name),
+      )
       return []
     }
     const values = all.openMap(name)
@@ -55,7 +74,7 @@ export function readSettings(values: PlanMap): Setting[] {
     const key = values.keyNode(path)!
     const steps = stepsOf(path, key)
     if (steps === null || steps[0]!.part === 'variants') {
-      const message = steps === null ? `"${path}" is not a path in a plan` : 'a variant can\'t change the variants'
+      const message = steps === null ? `"${path}" is not a path in a plan` : "a variant can't change the variants"
       values.source.error(values.at(path), message, steps === null ? 'cluster.raft.preVote' : null, key)
       return []
     }
@@ -64,7 +83,8 @@ export function readSettings(values: PlanMap): Setting[] {
 }
 
 /**
- * Puts values into a document. Their nodes keep their positions in the text, so that a problem with a value points to where it was written.
+ * Puts values into a document. Their nodes keep their positions in the text, so that a problem with a value points to
+ * where it was written.
  *
  * @param document a copy of the plan's document; it is changed
  * @param source of the plan's own document; a path that leads nowhere is reported there
@@ -78,7 +98,10 @@ export function applySettings(document: Document, settings: readonly Setting[], 
   }
 }
 
-/** An id such as 99999999999999999999 or 1e999 is a number in YAML. It would change when the document is written as text again. */
+/**
+ * An id such as 99999999999999999999 or 1e999 is a number in YAML. It would change when the document is written as text
+ * again.
+ */
 function keepDigits(scalar: Scalar): void {
   const { value, source = '' } = scalar
   if (typeof value !== 'number' || Number.isSafeInteger(value)) return
@@ -99,12 +122,21 @@ export function variantTitle(title: string, name: string): string {
 export function problemOfVariant(problem: Problem, { name, settings }: Variant, source: Source): Problem {
   const message = `variant ${name}: ${problem.message}`
   const offset = source.offsetOf(problem)
-  const isInside = settings.some(({ key, value }) => [key, value].some(({ range }) => range && offset >= range[0] && offset <= range[1]))
-  const nearest = settings.toSorted((a, b) => sharedLength(b.path, problem.path) - sharedLength(a.path, problem.path))[0]
+  const isInside = settings.some(({ key, value }) =>
+    [key, value].some(({ range }) => range && offset >= range[0] && offset <= range[1]),
+  )
+  const nearest = settings.toSorted(
+    (a, b) => sharedLength(b.path, problem.path) - sharedLength(a.path, problem.path),
+  )[0]
   if (isInside || !nearest) return { ...problem, message }
   const { suggestion, path } = problem
   const isSetting = suggestion === null || /^[\w.]+: /.test(suggestion)
-  return { ...problem, ...source.positionOf(nearest.value), message, suggestion: isSetting ? suggestion : `${path}: ${suggestion}` }
+  return {
+    ...problem,
+    ...source.positionOf(nearest.value),
+    message,
+    suggestion: isSetting ? suggestion : `${path}: ${suggestion}`,
+  }
 }
 
 /** @returns null where the text is not a path */
@@ -112,7 +144,10 @@ function stepsOf(path: string, key: Node): Step[] | null {
   if (path.length > PATH_LENGTH_MAX || !/^[^.[\]]+(\.[^.[\]]+|\[\d{1,3}\])*$/.test(path)) return null
   const isQuoted = isScalar(key) && key.type?.startsWith('QUOTE')
   const start = (key.range?.[0] ?? 0) + (isQuoted ? 1 : 0)
-  return [...path.matchAll(/\[(\d+)\]|[^.[\]]+/g)].map((match) => ({ part: match[1] === undefined ? match[0] : Number(match[1]), offset: start + match.index }))
+  return [...path.matchAll(/\[(\d+)\]|[^.[\]]+/g)].map((match) => ({
+    part: match[1] === undefined ? match[0] : Number(match[1]),
+    offset: start + match.index,
+  }))
 }
 
 /** @returns why the path leads nowhere, or null when the value is in place */
@@ -122,7 +157,8 @@ function putValue(root: Node, { path, steps, value }: Setting, source: Source): 
     const soFar = path.slice(0, step.offset - steps[0]!.offset).replace(/[.[]$/, '')
     if (typeof step.part === 'number') {
       if (!isSeq(parent)) return `${soFar} is not a list`
-      if (step.part > parent.items.length) return `${soFar} has ${parent.items.length} items: the next one to add is ${soFar}[${parent.items.length}]`
+      if (step.part > parent.items.length)
+        return `${soFar} has ${parent.items.length} items: the next one to add is ${soFar}[${parent.items.length}]`
     } else if (!isMap(parent)) return `${soFar} is not a map: set ${soFar} as a whole`
     const next = steps[index + 1]
     const part: Node = next === undefined ? withoutAnchors(value) : ownPart(parent, step, next, source, value)
@@ -132,7 +168,10 @@ function putValue(root: Node, { path, steps, value }: Setting, source: Source): 
   return null
 }
 
-/** The part of a collection that the path goes through. What an alias or `<<` brings is copied, so that only this place changes. */
+/**
+ * The part of a collection that the path goes through. What an alias or `<<` brings is copied, so that only this place
+ * changes.
+ */
 function ownPart(parent: YAMLMap | YAMLSeq, step: Step, next: Step, source: Source, value: Node): Node {
   const own = isSeq(parent) ? parent.items[Number(step.part)] : pairOf(parent, step)?.value
   if (isCollection(own)) return own
@@ -159,7 +198,8 @@ function setPart(parent: YAMLMap | YAMLSeq, step: Step, node: Node): void {
   parent.items.push(new Pair<unknown, unknown>(key, node))
 }
 
-const pairOf = (map: YAMLMap, { part }: Step): Pair | undefined => map.items.find(({ key }) => writtenText(key as Node | null) === part)
+const pairOf = (map: YAMLMap, { part }: Step): Pair | undefined =>
+  map.items.find(({ key }) => writtenText(key as Node | null) === part)
 
 function withoutAnchors(node: Node): Node {
   const copy = node.clone() as Node

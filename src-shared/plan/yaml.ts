@@ -1,5 +1,15 @@
 /** Parses the YAML of a plan, also if it was typed or copied in a way that only a person understands. */
-import { type Document, isCollection, isPair, isScalar, type Node, parseDocument, type Scalar, visit, type YAMLMap } from 'yaml'
+import {
+  type Document,
+  isCollection,
+  isPair,
+  isScalar,
+  type Node,
+  parseDocument,
+  type Scalar,
+  visit,
+  type YAMLMap,
+} from 'yaml'
 
 /** No part of a plan is nested more than ten levels deep. */
 export const DEPTH_MAX = 50
@@ -7,7 +17,8 @@ export const DEPTH_MAX = 50
 let last: { text: string; document: Document | null } = { text: '', document: parseDocument('') }
 
 /**
- * Parses a text once, because checks, forms and edits read the same text one after the other. Callers must not change the document.
+ * Parses a text once, because checks, forms and edits read the same text one after the other. Callers must not change
+ * the document.
  *
  * @returns null if the text is nested more than `DEPTH_MAX` levels deep
  */
@@ -20,7 +31,8 @@ function parse(text: string): Document | null {
   try {
     // `openMap` finds repeated keys. The library would compare each key with all others.
     const document = parseDocument(withoutFence(text), { prettyErrors: false, uniqueKeys: false, version: '1.2' })
-    const isTooDeep = document.errors.some(({ message }) => message.includes('call stack')) || depthOf(document) > DEPTH_MAX
+    const isTooDeep =
+      document.errors.some(({ message }) => message.includes('call stack')) || depthOf(document) > DEPTH_MAX
     if (isTooDeep) return null
     visit(document, { Map: (_key, map) => joinNumbers(map, text), Scalar: (_key, scalar) => unquote(scalar) })
     return document
@@ -56,13 +68,23 @@ function depthOf(document: Document): number {
 /** No number has more characters. This limits the work for generated text. */
 const NUMBER_LENGTH_MAX = 40
 
-/** Joins what YAML takes for a number and a key: `{ rate: 1,000/s }` is the rate `1,000/s`, not the rate 1 and a key `000/s`. */
+/**
+ * Joins what YAML takes for a number and a key: `{ rate: 1,000/s }` is the rate `1,000/s`, not the rate 1 and a key
+ * `000/s`.
+ */
 function joinNumbers(map: YAMLMap, text: string): void {
   if (!map.flow) return
   for (let index = 1; index < map.items.length; index++) {
     const [before, { key, value }] = [map.items[index - 1]!.value, map.items[index]!]
     const isEmpty = value === null || (isScalar(value) && value.value === null && value.source === undefined)
-    if (!isEmpty || !isPlain(before) || !isPlain(key) || !/^\d/.test(key.source ?? '') || !/\d$/.test(before.source ?? '')) continue
+    if (
+      !isEmpty ||
+      !isPlain(before) ||
+      !isPlain(key) ||
+      !/^\d/.test(key.source ?? '') ||
+      !/\d$/.test(before.source ?? '')
+    )
+      continue
     if (key.range![0] !== before.range![1] + 1 || key.range![1] - before.range![0] > NUMBER_LENGTH_MAX) continue
     before.range = [before.range![0], key.range![1], key.range![2]]
     before.source = text.slice(before.range[0], before.range[1])

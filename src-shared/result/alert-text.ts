@@ -1,4 +1,7 @@
-/** Says in words what an alert reports. Pager, log, timeline and reports use the same ones; records and JSON have the name of its rule. */
+/**
+ * Says in words what an alert reports. Pager, log, timeline and reports use the same ones; records and JSON have the
+ * name of its rule.
+ */
 import { words } from '../languages'
 import { ruleNamed } from '../plan/alert-rules'
 import { duration, PERCENT } from './numbers'
@@ -17,7 +20,9 @@ export function alertText({ rule, objective }: Alert): string {
   const window = duration(named.longMs)
   if (objective === undefined) return words.alerts.burns(named.burn, window)
   const bad = named.burn * (1 - objective)
-  return bad === 0 ? words.alerts.firesAtOnce : words.alerts.fires(`${Number((bad * 100).toPrecision(3))}${PERCENT}`, window)
+  return bad === 0
+    ? words.alerts.firesAtOnce
+    : words.alerts.fires(`${Number((bad * 100).toPrecision(3))}${PERCENT}`, window)
 }
 
 /** The same after the name of the SLO. */

@@ -1,5 +1,6 @@
 /**
- * The charts of a time axis: scales with readable ticks, and series as points. The window draws them on a canvas, reports as SVG.
+ * The charts of a time axis: scales with readable ticks, and series as points. The window draws them on a canvas,
+ * reports as SVG.
  *
  * Every axis has a unit, rates start at zero, and latencies have a logarithmic axis.
  */
@@ -16,7 +17,18 @@ export const comparedLooks = ['run-a', 'run-b', 'run-c', 'run-d', 'run-e', 'run-
 /** More runs can't be told apart. */
 export const COMPARED_MAX = comparedLooks.length
 
-export type SeriesLook = 'ok' | 'late' | 'fail' | 'unknown' | 'availability' | 'p50' | 'p99' | 'max' | 'recent' | 'overdue' | (typeof comparedLooks)[number]
+export type SeriesLook =
+  | 'ok'
+  | 'late'
+  | 'fail'
+  | 'unknown'
+  | 'availability'
+  | 'p50'
+  | 'p99'
+  | 'max'
+  | 'recent'
+  | 'overdue'
+  | (typeof comparedLooks)[number]
 
 export interface Series {
   look: SeriesLook
@@ -65,15 +77,29 @@ export function requestsChart({ ok, good, withFail, withUnknown }: Rates): Chart
     series: [
       { look: 'unknown', name: say.outcomes.unknown, kind: 'area', points: whereAbove(withUnknown, withFail) },
       { look: 'fail', name: say.outcomes.fail, kind: 'area', points: whereAbove(withFail, ok) },
-      ...(good ? [{ look: 'late', name: good.others, kind: 'area', points: whereAbove(ok, good.points) } as const] : []),
+      ...(good
+        ? [{ look: 'late', name: good.others, kind: 'area', points: whereAbove(ok, good.points) } as const]
+        : []),
       { look: 'ok', name: say.outcomes.ok, kind: 'area', points: good?.points ?? ok },
     ],
   }
 }
 
 export function availabilityChart(points: Points, caption: string): Chart {
-  const axis: ValueAxis = { kind: 'linear', min: 0, max: 1, ticks: [0, 0.5, 1], label: (value) => `${Math.round(value * 100)}${PERCENT}` }
-  return { id: 'availability', title: say.availability, caption, axis, series: [{ look: 'availability', name: say.availability, kind: 'line', points }] }
+  const axis: ValueAxis = {
+    kind: 'linear',
+    min: 0,
+    max: 1,
+    ticks: [0, 0.5, 1],
+    label: (value) => `${Math.round(value * 100)}${PERCENT}`,
+  }
+  return {
+    id: 'availability',
+    title: say.availability,
+    caption,
+    axis,
+    series: [{ look: 'availability', name: say.availability, kind: 'line', points }],
+  }
 }
 
 export function latencyChart(points: { p50: Points; p99: Points; max: Points }, caption: string): Chart {
@@ -82,7 +108,12 @@ export function latencyChart(points: { p50: Points; p99: Points; max: Points }, 
     title: say.latency,
     caption,
     axis: latencyAxis([...points.p50, ...points.p99, ...points.max]),
-    series: (['max', 'p50', 'p99'] as const).map((look) => ({ look, name: words.latencies[look], kind: 'line', points: aboveZero(points[look]) })),
+    series: (['max', 'p50', 'p99'] as const).map((look) => ({
+      look,
+      name: words.latencies[look],
+      kind: 'line',
+      points: aboveZero(points[look]),
+    })),
   }
 }
 
@@ -106,8 +137,12 @@ export function rateAxis(points: Points): ValueAxis {
 export function logScale(values: readonly number[], wanted = 7): { min: number; max: number; ticks: number[] } {
   if (values.length === 0) return { min: 1, max: 100, ticks: [1, 10, 100] }
   const marks: number[] = []
-  for (let power = -3; power <= 7; power++) for (const factor of [1, 2, 5]) marks.push(Number((factor * 10 ** power).toPrecision(1)))
-  const low = Math.max(0, marks.findLastIndex((mark) => mark <= lowest(values)))
+  for (let power = -3; power <= 7; power++)
+    for (const factor of [1, 2, 5]) marks.push(Number((factor * 10 ** power).toPrecision(1)))
+  const low = Math.max(
+    0,
+    marks.findLastIndex((mark) => mark <= lowest(values)),
+  )
   const found = marks.findIndex((mark) => mark >= highest(values))
   const inside = marks.slice(low, Math.max(found < 0 ? marks.length - 1 : found, low + 1) + 1)
   const decades = inside.filter((mark) => /^(1|0\.0*1)0*$/.test(String(mark)))
@@ -115,7 +150,9 @@ export function logScale(values: readonly number[], wanted = 7): { min: number; 
   return { min: inside[0]!, max: inside.at(-1)!, ticks }
 }
 
-const TIME_STEPS_MS = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000, 3_600_000]
+const TIME_STEPS_MS = [
+  100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 1_800_000, 3_600_000,
+]
 const TIME_TICKS_MAX = 60
 
 /** Returns times in ms that are multiples of one step and at least `gapPx` apart. */
@@ -123,7 +160,8 @@ export function timeTicks(fromMs: number, toMs: number, widthPx: number, gapPx =
   const wanted = Math.max(1, Math.min(TIME_TICKS_MAX, Math.floor(widthPx / gapPx)))
   const step = TIME_STEPS_MS.find((ms) => (toMs - fromMs) / ms <= wanted) ?? TIME_STEPS_MS.at(-1)!
   const ticks: number[] = []
-  for (let at = Math.ceil(fromMs / step) * step; at <= toMs && ticks.length <= TIME_TICKS_MAX; at += step) ticks.push(at === 0 ? 0 : at)
+  for (let at = Math.ceil(fromMs / step) * step; at <= toMs && ticks.length <= TIME_TICKS_MAX; at += step)
+    ticks.push(at === 0 ? 0 : at)
   return ticks
 }
 
@@ -131,20 +169,22 @@ export function timeTicks(fromMs: number, toMs: number, widthPx: number, gapPx =
 export function timeLabel(ms: number): string {
   const sign = ms < 0 ? '−' : ''
   const size = Math.abs(ms)
-  if (size >= 120_000) return `${sign}${Math.floor(size / 60_000)}:${String(Math.floor((size % 60_000) / 1_000)).padStart(2, '0')}`
+  if (size >= 120_000)
+    return `${sign}${Math.floor(size / 60_000)}:${String(Math.floor((size % 60_000) / 1_000)).padStart(2, '0')}`
   return `${sign}${Number((size / 1_000).toFixed(2))} s`
 }
 
 const valuesOf = (points: Points): number[] => points.map(([, value]) => value).filter(Number.isFinite)
-const highest = (values: readonly number[], atLeast = -Infinity): number => values.reduce((most, value) => Math.max(most, value), atLeast)
+const highest = (values: readonly number[], atLeast = -Infinity): number =>
+  values.reduce((most, value) => Math.max(most, value), atLeast)
 const lowest = (values: readonly number[]): number => values.reduce((least, value) => Math.min(least, value), Infinity)
 
 /** A logarithmic axis has no zero: other values become gaps. */
 const aboveZero = (points: Points): Points => points.map(([at, value]) => [at, value > 0 ? value : Number.NaN] as const)
 
 /**
- * Leaves a gap where both sums are equal, because the colour behind would show as a thin edge. A value applies until the next point, so
- * that point stays.
+ * Leaves a gap where both sums are equal, because the colour behind would show as a thin edge. A value applies until
+ * the next point, so that point stays.
  */
 function whereAbove(upper: Points, lower: Points): Points {
   const isAbove = (i: number): boolean => i >= 0 && upper[i]![1] > lower[i]![1]

@@ -1,6 +1,6 @@
 /**
- * Describes a run as a document. To add a section, write its function and add it to the list of the question that it answers. Some runs
- * end before their load: what was not measured is null, not 0.
+ * Describes a run as a document. To add a section, write its function and add it to the list of the question that it
+ * answers. Some runs end before their load: what was not measured is null, not 0.
  */
 import { words } from '../languages'
 import { shipped } from '../languages/shipped'
@@ -32,7 +32,14 @@ export function describeRun(model: ReportModel): Document {
   const { report, startedAt } = model
   return {
     title: shipped(report.plan.title),
-    facts: [{ kind: 'time', iso: startedAt }, [`${words.facts.run} `, code(report.run)], [`${words.facts.seed} `, code(String(report.plan.seed))], ...(report.host.system === undefined ? [] : [report.host.system])],
-    parts: partsOf(parts.map(([id, question, sections]) => [id, question, sections.map((describe) => describe(model))])),
+    facts: [
+      { kind: 'time', iso: startedAt },
+      [`${words.facts.run} `, code(report.run)],
+      [`${words.facts.seed} `, code(String(report.plan.seed))],
+      ...(report.host.system === undefined ? [] : [report.host.system]),
+    ],
+    parts: partsOf(
+      parts.map(([id, question, sections]) => [id, question, sections.map((describe) => describe(model))]),
+    ),
   }
 }

@@ -1,8 +1,8 @@
 /**
  * A result as a document: parts, sections and blocks, without any layout.
  *
- * Each output (window, HTML, Markdown, CSV, terminal) knows how to draw a block, and nothing about its meaning. So a new section is
- * written once, and a new format is one file.
+ * Each output (window, HTML, Markdown, CSV, terminal) knows how to draw a block, and nothing about its meaning. So a
+ * new section is written once, and a new format is one file.
  */
 import { NONE, type Quantity, quantities, utcTime } from './numbers'
 import type { Plot } from './plot'
@@ -39,8 +39,14 @@ export interface Column {
 }
 
 /** Returns the columns of a table, with the quantity of each; null = text. */
-export const columnsOf = <Id extends string>(names: Readonly<Record<Id, string>>, quantities: Partial<Record<Id, Quantity | null>>): Column[] =>
-  (Object.entries(quantities) as [Id, Quantity | null][]).map(([id, quantity]) => ({ name: names[id], ...(quantity && { quantity }) }))
+export const columnsOf = <Id extends string>(
+  names: Readonly<Record<Id, string>>,
+  quantities: Partial<Record<Id, Quantity | null>>,
+): Column[] =>
+  (Object.entries(quantities) as [Id, Quantity | null][]).map(([id, quantity]) => ({
+    name: names[id],
+    ...(quantity && { quantity }),
+  }))
 
 export interface Table {
   kind: 'table'
@@ -112,17 +118,44 @@ export interface Document {
 /** A part that may not apply, so that its condition can stand before it: `alerts.length > 0 && note(…)`. */
 type Optional<T> = T | null | false | undefined
 
-export const present = <T extends object>(parts: readonly Optional<T>[]): T[] => parts.filter((part): part is T => Boolean(part))
+export const present = <T extends object>(parts: readonly Optional<T>[]): T[] =>
+  parts.filter((part): part is T => Boolean(part))
 
-export const section = (id: string, title: string, blocks: readonly Optional<Block>[], more: Pick<Section, 'summary' | 'isBelow'> = {}): Section => ({ id, title, ...more, blocks: present(blocks) })
+export const section = (
+  id: string,
+  title: string,
+  blocks: readonly Optional<Block>[],
+  more: Pick<Section, 'summary' | 'isBelow'> = {},
+): Section => ({ id, title, ...more, blocks: present(blocks) })
 /** Leaves out sections without blocks, and parts without sections. */
-export const partsOf = (all: readonly (readonly [id: string, question: string | null, sections: readonly (Section | null)[]])[]): Part[] =>
-  all.map(([id, question, sections]): Part => ({ id, question, sections: present(sections).filter(({ blocks }) => blocks.length > 0) })).filter(({ sections }) => sections.length > 0)
+export const partsOf = (
+  all: readonly (readonly [id: string, question: string | null, sections: readonly (Section | null)[]])[],
+): Part[] =>
+  all
+    .map(([id, question, sections]): Part => ({
+      id,
+      question,
+      sections: present(sections).filter(({ blocks }) => blocks.length > 0),
+    }))
+    .filter(({ sections }) => sections.length > 0)
 
 /** @param columns a name alone is a column of texts */
-export const table = (id: string, columns: readonly (Column | string)[], rows: Table['rows'], title?: string): Table =>
-  ({ kind: 'table', id, ...(title !== undefined && { title }), columns: columns.map((column) => (typeof column === 'string' ? { name: column } : column)), rows })
-export const facts = (all: readonly Optional<readonly [name: string, value: Text]>[]): Block => ({ kind: 'facts', facts: present(all).map(([name, value]) => ({ name, value })) })
+export const table = (
+  id: string,
+  columns: readonly (Column | string)[],
+  rows: Table['rows'],
+  title?: string,
+): Table => ({
+  kind: 'table',
+  id,
+  ...(title !== undefined && { title }),
+  columns: columns.map((column) => (typeof column === 'string' ? { name: column } : column)),
+  rows,
+})
+export const facts = (all: readonly Optional<readonly [name: string, value: Text]>[]): Block => ({
+  kind: 'facts',
+  facts: present(all).map(([name, value]) => ({ name, value })),
+})
 export const paragraph = (text: Text): Block => ({ kind: 'text', text })
 export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text })
 export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })
@@ -132,7 +165,9 @@ export const strong = (text: string): Inline => ({ kind: 'strong', text })
 
 /** Returns the word for an answer with its tone. @param open the word for null */
 export function toned(isGood: boolean | null, good: string, bad: string, open = ''): Inline {
-  return isGood === null ? { kind: 'tone', tone: 'open', text: open } : { kind: 'tone', tone: isGood ? 'good' : 'bad', text: isGood ? good : bad }
+  return isGood === null
+    ? { kind: 'tone', tone: 'open', text: open }
+    : { kind: 'tone', tone: isGood ? 'good' : 'bad', text: isGood ? good : bad }
 }
 
 /** Formats a cell, with a dash for a missing value. */
@@ -159,6 +194,7 @@ export const plain = plainWith(utcTime)
 
 /** Returns the blocks of a document in reading order, including those inside details. */
 export function blocksOf({ parts }: Document): Block[] {
-  const within = (block: Block): Block[] => (block.kind === 'details' ? [block, ...block.blocks.flatMap(within)] : [block])
+  const within = (block: Block): Block[] =>
+    block.kind === 'details' ? [block, ...block.blocks.flatMap(within)] : [block]
   return parts.flatMap(({ sections }) => sections.flatMap(({ blocks }) => blocks.flatMap(within)))
 }

@@ -7,9 +7,14 @@ import type { Plan } from '../plan/plan'
 import type { DrillEntry, Hypothesis } from '../run/drill'
 import { listed } from './grammar'
 
-const { hints, story: { entries } } = drillWords
+const {
+  hints,
+  story: { entries },
+} = drillWords
 
-/** Returns the hints of a drill, from vague to clear. Without hints of its own, they are derived from its first fault. */
+/**
+ * Returns the hints of a drill, from vague to clear. Without hints of its own, they are derived from its first fault.
+ */
 export function hintsFor(plan: Plan): string[] {
   if (plan.drill && plan.drill.hints.length > 0) return plan.drill.hints
   const first = hiddenFaults(plan)[0]
@@ -22,7 +27,10 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
   begun: () => null,
   message: ({ from, text }) => entries.message(shipped(from), shipped(text)),
   declared: () => entries.declared,
-  hypothesis: ({ hypothesis }) => (hypothesis.causes.length === 0 ? entries.nothingWrong : entries.hypothesis(hypothesisText(hypothesis), hypothesis.text)),
+  hypothesis: ({ hypothesis }) =>
+    hypothesis.causes.length === 0
+      ? entries.nothingWrong
+      : entries.hypothesis(hypothesisText(hypothesis), hypothesis.text),
   action: ({ action, node, refused }) => entries.action(drillWords.actions[action], node, refused),
   'action-ended': () => entries.actionEnded,
   look: ({ at, node }) => entries.look(drillWords.looks[at], node),
@@ -33,4 +41,9 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
 /** Returns what the trainee was told or did; null for the frame of the drill. */
 export const entryText = (entry: DrillEntry): string | null => texts[entry.what](entry as never)
 
-const hypothesisText = ({ causes }: Hypothesis): string => causes.map(({ cause, nodes }) => (nodes.length === 0 ? words.diagnosis.causes[cause] : drillWords.on(words.diagnosis.causes[cause], listed(nodes)))).join(', ')
+const hypothesisText = ({ causes }: Hypothesis): string =>
+  causes
+    .map(({ cause, nodes }) =>
+      nodes.length === 0 ? words.diagnosis.causes[cause] : drillWords.on(words.diagnosis.causes[cause], listed(nodes)),
+    )
+    .join(', ')

@@ -41,7 +41,10 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
   guard: (event) => ({ source: say.sources.guard, text: say.guard(event.when, guardValue(event)) }),
   instrument: ({ what }) => lab(translated(what)),
   leak: ({ what }) => lab(translated(what)),
-  cleanup: (event) => ({ source: say.sources.cleanup, text: say.withDetail(say.cleanup(translated(event.what), event.ok), detailOf(event)) }),
+  cleanup: (event) => ({
+    source: say.sources.cleanup,
+    text: say.withDetail(say.cleanup(translated(event.what), event.ok), detailOf(event)),
+  }),
   note: ({ text }) => lab(translated(text)),
   drill: ({ entry }) => drillSentence(entry),
 }
@@ -50,7 +53,8 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
 const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => string | null } = {
   'node-started': ({ node, pid }) => say.started(node, pid),
   'node-ready': ({ node }) => say.ready(node),
-  'node-exited': ({ node, code, signal, expected }) => (signal !== null ? say.killed(node, signal, expected) : say.exited(node, code, expected)),
+  'node-exited': ({ node, code, signal, expected }) =>
+    signal !== null ? say.killed(node, signal, expected) : say.exited(node, code, expected),
   'last-words': ({ node, text }) => say.lastWords(node, translated(text)),
   role: roleSentence,
   campaign: ({ node, term, pre }) => say.campaign(node, term, pre),
@@ -58,7 +62,8 @@ const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => string | null
   truncated: ({ node, fromIndex, toIndex, term }) => say.truncated(node, fromIndex, toIndex, term),
   suspected: ({ node, leader, silentMs }) => say.suspected(node, leader, ms(silentMs)),
   checked: ({ node, leader, isGone }) => say.checked(node, leader, isGone),
-  'timeout-changed': ({ node, fromMs, toMs, reason }) => say.timeoutChanged(node, ms(fromMs), ms(toMs), toMs > fromMs, reason),
+  'timeout-changed': ({ node, fromMs, toMs, reason }) =>
+    say.timeoutChanged(node, ms(fromMs), ms(toMs), toMs > fromMs, reason),
   transfer: ({ node, to, term, stage }) => say.transfer[stage](node, to, term),
   membership: (event) => say.membership[event.stage](event.node, event.index, event, event.outgoing),
   'disk-stalled': ({ node, wasLeader, silentMs }) => say.diskStalled(node, wasLeader, ms(silentMs)),
@@ -80,7 +85,9 @@ function drillSentence(entry: DrillEntry): Sentence {
 
 function alertSentence(alert: Of<'alert'>): string {
   const severity = words.timeline.severity[alert.severity]
-  return alert.state === 'fired' ? words.alerts.fired(severity, alertOf(alert)) : words.alerts.resolved(severity, alert.slo, windowOf(alert))
+  return alert.state === 'fired'
+    ? words.alerts.fired(severity, alertOf(alert))
+    : words.alerts.resolved(severity, alert.slo, windowOf(alert))
 }
 
 function guardValue({ observed, unit = 'ratio' }: Of<'guard'>): string {
@@ -113,7 +120,10 @@ function roleSentence({ node, role, term, leader }: Of<'role'>): string | null {
 function faultSentence(event: Of<'fault'>): string {
   const { id, fault, stage, targets, size } = event
   const what = `${fault} ${id}`
-  const sentence = stage === 'measured' ? say.measured(what, size ? say.size(translated(size.what), sizeText(size), size.n) : say.notMeasured) : say.fault[stage](what, targets)
+  const sentence =
+    stage === 'measured'
+      ? say.measured(what, size ? say.size(translated(size.what), sizeText(size), size.n) : say.notMeasured)
+      : say.fault[stage](what, targets)
   return say.withDetail(sentence, detailOf(event))
 }
 
@@ -126,6 +136,10 @@ const ms = (value: number): string => duration(Math.round(value))
 /** All values are medians. */
 function calibrationSentence({ hops, fsync_ms, timer_lag_ms, missing }: Calibration): string {
   const { hop, fsync, timer, measured, notMeasured, missing: others } = say.calibration
-  const costs = [...hops.map(({ path, added_ms }) => hop(duration(added_ms), path)), ...(fsync_ms ? [fsync(duration(fsync_ms.p50))] : []), ...(timer_lag_ms ? [timer(duration(timer_lag_ms.p50))] : [])]
+  const costs = [
+    ...hops.map(({ path, added_ms }) => hop(duration(added_ms), path)),
+    ...(fsync_ms ? [fsync(duration(fsync_ms.p50))] : []),
+    ...(timer_lag_ms ? [timer(duration(timer_lag_ms.p50))] : []),
+  ]
   return (costs.length > 0 ? measured(costs) : notMeasured) + (missing.length > 0 ? others(missing) : '')
 }

@@ -2,7 +2,8 @@
 import { language, locale } from '../languages/language'
 
 /** English results have a space before the sign, as other units do. */
-export const PERCENT = language === 'en' ? ' %' : new Intl.NumberFormat(locale, { style: 'percent' }).format(0).replace('0', '')
+export const PERCENT =
+  language === 'en' ? ' %' : new Intl.NumberFormat(locale, { style: 'percent' }).format(0).replace('0', '')
 
 /** How one kind of number is shown. Tables and figures name the quantity; CSV files have its unit in their headers. */
 export interface QuantityFormat {
@@ -31,7 +32,10 @@ export const NONE = '–'
 
 type Maybe = number | null | undefined
 
-const orNone = (text: (value: number) => string) => (value: Maybe): string => (value === null || value === undefined || !Number.isFinite(value) ? NONE : text(value))
+const orNone =
+  (text: (value: number) => string) =>
+  (value: Maybe): string =>
+    value === null || value === undefined || !Number.isFinite(value) ? NONE : text(value)
 
 /** 0.42 ms, 31.8 ms, 310 ms, 2.41 s, 12.4 s, 30 s, 2:05 min */
 export const duration = orNone(durationText)
@@ -48,7 +52,8 @@ export const factor = orNone(quantities.factor.text)
 export const megabytes = orNone(quantities.bytes.text)
 
 /** Seconds with a fixed number of decimals, so that the width of a running number doesn't change. */
-export const seconds = (ms: Maybe, decimals = 1): string => orNone((value) => `${signed(value / 1_000, decimals)} s`)(ms)
+export const seconds = (ms: Maybe, decimals = 1): string =>
+  orNone((value) => `${signed(value / 1_000, decimals)} s`)(ms)
 
 /** m:ss */
 export function clock(ms: number): string {
@@ -60,11 +65,14 @@ export function clock(ms: number): string {
 function inUnits(ms: number): string {
   const wholeS = Math.round(Math.abs(ms) / 1_000)
   const parts = { hour: Math.floor(wholeS / 3_600), minute: Math.floor(wholeS / 60) % 60, second: wholeS % 60 }
-  const texts = Object.entries(parts).filter(([, count]) => count > 0).map(([unit, count]) => `${count} ${unitNamed(unit)}`)
+  const texts = Object.entries(parts)
+    .filter(([, count]) => count > 0)
+    .map(([unit, count]) => `${count} ${unitNamed(unit)}`)
   return `${ms < 0 ? '−' : ''}${texts.join(' ')}`
 }
 
-const unitNamed = (unit: string): string => new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'narrow' }).format(2).replace(/[2\s]/g, '')
+const unitNamed = (unit: string): string =>
+  new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'narrow' }).format(2).replace(/[2\s]/g, '')
 
 function durationText(ms: number): string {
   const size = Math.abs(ms)
@@ -99,13 +107,24 @@ function trimmed(value: number, decimals: number): string {
   return String(Number(value.toFixed(decimals))).replace('-', '−')
 }
 
-/** Date and time in the local time zone, which is named, for window and terminal: "23 Nov 2026, 22:38:05 CET". @param iso ISO 8601 */
+/**
+ * Date and time in the local time zone, which is named, for window and terminal: "23 Nov 2026, 22:38:05 CET".
+ * @param iso ISO 8601
+ */
 export const localTime = (iso: string): string => formatted(iso, DATE_AND_TIME)
 
 /** Date and time in UTC, for exported files: "23 Nov 2026, 21:38:05 UTC". @param iso ISO 8601 */
 export const utcTime = (iso: string): string => formatted(iso, UTC)
 
-const DATE_AND_TIME = { day: '2-digit', month: language === 'en' ? 'short' : '2-digit', year: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', timeZoneName: 'short' } as const
+const DATE_AND_TIME = {
+  day: '2-digit',
+  month: language === 'en' ? 'short' : '2-digit',
+  year: 'numeric',
+  hour: '2-digit',
+  minute: '2-digit',
+  second: '2-digit',
+  timeZoneName: 'short',
+} as const
 /** "23 Nov" */
 export const localDay = (iso: string): string => formatOf(DAY).format(Date.parse(iso)) // oxlint-disable-line no-restricted-globals -- converts its argument and reads no clock
 
@@ -124,6 +143,10 @@ function formatted(iso: string, options: Intl.DateTimeFormatOptions): string {
   const atMs = Date.parse(iso) // oxlint-disable-line no-restricted-globals -- converts its argument and reads no clock
   if (Number.isNaN(atMs)) return NONE
   const parts = formatOf(options).formatToParts(atMs)
-  const textOf = (isZone: boolean): string => parts.filter(({ type }) => (type === 'timeZoneName') === isZone).map(({ value }) => value).join('')
+  const textOf = (isZone: boolean): string =>
+    parts
+      .filter(({ type }) => (type === 'timeZoneName') === isZone)
+      .map(({ value }) => value)
+      .join('')
   return `${textOf(false).replace(/\s+/g, ' ').trim()} ${textOf(true)}` // some languages have the zone in the middle
 }

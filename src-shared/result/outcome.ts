@@ -1,4 +1,7 @@
-/** Summarizes a run in one word, one sentence and three figures. Window, terminal, reports and the list of runs use the same ones. */
+/**
+ * Summarizes a run in one word, one sentence and three figures. Window, terminal, reports and the list of runs use the
+ * same ones.
+ */
 import { words } from '../languages'
 import { shipped } from '../languages/shipped'
 import { translated } from '../languages/translated'
@@ -15,8 +18,22 @@ const say = words.outcome
 
 export type Headline = 'INVALID' | 'HELD' | 'NOT HELD' | 'INCONCLUSIVE' | 'CANCELED' | 'PLAYGROUND'
 
-export const headlineSigns: Record<Headline, string> = { INVALID: '!', HELD: '✓', 'NOT HELD': '✕', INCONCLUSIVE: '?', CANCELED: '–', PLAYGROUND: '○' }
-export const headlineTones: Record<Headline, Tone> = { INVALID: 'invalid', HELD: 'good', 'NOT HELD': 'bad', INCONCLUSIVE: 'open', CANCELED: 'open', PLAYGROUND: 'open' }
+export const headlineSigns: Record<Headline, string> = {
+  INVALID: '!',
+  HELD: '✓',
+  'NOT HELD': '✕',
+  INCONCLUSIVE: '?',
+  CANCELED: '–',
+  PLAYGROUND: '○',
+}
+export const headlineTones: Record<Headline, Tone> = {
+  INVALID: 'invalid',
+  HELD: 'good',
+  'NOT HELD': 'bad',
+  INCONCLUSIVE: 'open',
+  CANCELED: 'open',
+  PLAYGROUND: 'open',
+}
 
 /** What the headline of a run depends on, as reports and lists have it. */
 export interface Judged {
@@ -38,7 +55,8 @@ export function headlineOf({ verdict, valid, end, stopped_by, plan, title = plan
 }
 
 /** Windows and lists show its title in their language. */
-export const isPlayground = (title: string | undefined): boolean => title === PLAYGROUND_TITLE || title === shipped(PLAYGROUND_TITLE)
+export const isPlayground = (title: string | undefined): boolean =>
+  title === PLAYGROUND_TITLE || title === shipped(PLAYGROUND_TITLE)
 
 /** Returns the `summary` in `report.json`, which is also the first line on the terminal. */
 export const summaryOf = (report: Report): string => say.summary(words.headlines[headlineOf(report)], reasonOf(report))
@@ -51,7 +69,14 @@ export function reasonOf(report: Report): string {
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */
 export function missedObjectives({ slos = [], expectations }: Report): string[] {
   const missed = slos.filter(({ name, met }) => met === false && !expectations.some(({ slo }) => slo === name))
-  return missed.map(({ name, achieved, objective, budget_used: used }) => say.missedObjective(name, share(achieved), share(objective), used === null ? null : `${count(Math.round(used * 100))}${PERCENT}`))
+  return missed.map(({ name, achieved, objective, budget_used: used }) =>
+    say.missedObjective(
+      name,
+      share(achieved),
+      share(objective),
+      used === null ? null : `${count(Math.round(used * 100))}${PERCENT}`,
+    ),
+  )
 }
 
 function decisionOf(report: Report): string {
@@ -63,12 +88,22 @@ function decisionOf(report: Report): string {
       return say.allMet(all)
     case 'NOT_HELD': {
       const missed = expectations.filter(({ held }) => held === false)
-      return say.missed(all, missed.map((one) => say.missedOne(nameOf(one), observedText(one, report), one.expected)))
+      return say.missed(
+        all,
+        missed.map((one) => say.missedOne(nameOf(one), observedText(one, report), one.expected)),
+      )
     }
     case 'INCONCLUSIVE': {
       if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? say.playground : say.noExpectations
       const open = expectations.filter(({ held }) => held === null).map(nameOf)
-      const why = [...(open.length > 0 ? [say.noValue(open)] : []), ...withoutEffect(faults), ...alreadyBad(faults), ...(end === 'COMPLETED' ? [] : [end === 'ERRORED' && report.stopped_by ? `${say.endedEarly} (${report.stopped_by})` : say.endedEarly])]
+      const why = [
+        ...(open.length > 0 ? [say.noValue(open)] : []),
+        ...withoutEffect(faults),
+        ...alreadyBad(faults),
+        ...(end === 'COMPLETED'
+          ? []
+          : [end === 'ERRORED' && report.stopped_by ? `${say.endedEarly} (${report.stopped_by})` : say.endedEarly]),
+      ]
       return say.inconclusive(met, all, why)
     }
   }
@@ -76,7 +111,13 @@ function decisionOf(report: Report): string {
 
 /** Returns the reasons why a run is invalid, as sentences. */
 export function invalidText({ invalid }: Pick<RunSummary, 'invalid'>): string {
-  return together(invalid.map(translated).map((reason) => (/[。！？]$/.test(reason) ? reason : `${reason.charAt(0).toUpperCase()}${reason.slice(1).replace(/\.$/, '')}.`)))
+  return together(
+    invalid
+      .map(translated)
+      .map((reason) =>
+        /[。！？]$/.test(reason) ? reason : `${reason.charAt(0).toUpperCase()}${reason.slice(1).replace(/\.$/, '')}.`,
+      ),
+  )
 }
 
 /** Many faults often have the same reason, so only a few are listed. */
@@ -86,24 +127,33 @@ const SLOW_MS = 1_000
 
 function withoutEffect(faults: readonly FaultResult[]): string[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
-  const named = found.slice(0, NAMED_MAX).map(({ id, fault, not_shown }) => say.noEffect(id.includes(fault) ? id : `${fault} ${id}`, translated(not_shown!)))
+  const named = found
+    .slice(0, NAMED_MAX)
+    .map(({ id, fault, not_shown }) => say.noEffect(id.includes(fault) ? id : `${fault} ${id}`, translated(not_shown!)))
   return found.length <= NAMED_MAX ? named : [...named, say.noEffectEither(found.length - NAMED_MAX)]
 }
 
 function alreadyBad(faults: readonly FaultResult[]): string[] {
-  return faults.flatMap(({ id, good_before: good }) => (good === undefined ? [] : [say.badBefore(id, share(good))])).slice(0, NAMED_MAX)
+  return faults
+    .flatMap(({ id, good_before: good }) => (good === undefined ? [] : [say.badBefore(id, share(good))]))
+    .slice(0, NAMED_MAX)
 }
 
 /** Returns the name of an expectation, e.g. `recovery of crash-1`. */
 export function nameOf(expectation: Omit<ExpectationResult, 'expected' | 'observed' | 'held'>): string {
   const { metric, fault, during } = expectation
   const time = fault === undefined ? [] : [during === 'fault' ? say.about.during(fault) : say.about.fault(fault)]
-  const parts = (['phase', 'op', 'group', 'slo'] as const).flatMap((key) => (expectation[key] ? [say.about[key](expectation[key])] : []))
+  const parts = (['phase', 'op', 'group', 'slo'] as const).flatMap((key) =>
+    expectation[key] ? [say.about[key](expectation[key])] : [],
+  )
   return say.named(metric, [...time, ...parts])
 }
 
 /** Formats the observed value in its unit. For latencies it adds how many requests had no answer. */
-export function observedText({ metric, fault, observed, held, unanswered = 0 }: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): string {
+export function observedText(
+  { metric, fault, observed, held, unanswered = 0 }: ExpectationResult,
+  report: Pick<Report, 'goodput' | 'faults'>,
+): string {
   if (observed === null) {
     if (metric === 'caught_up') return held === false ? say.notCaughtUp : say.notMeasured
     const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
@@ -130,21 +180,32 @@ export type Recovery =
   /** the fault never took effect, or too little was observed to show an impact */
   | { kind: 'not measured' }
   | { kind: 'no impact' }
-  /** `atLeastMs`: service was back by then, but not for long enough until the observation ended; null = requests failed until its end */
+  /**
+   * `atLeastMs`: service was back by then, but not for long enough until the observation ended; null = requests failed
+   * until its end
+   */
   | { kind: 'not restored'; observedMs: number | null; atLeastMs: number | null }
   | { kind: 'restored'; ms: number }
 
-export function recoveryOf({ effective_ms, onset_ms, restored_ms, censored_at_ms, restored_not_before_ms: earliestMs }: FaultResult, sinceMs = effective_ms): Recovery {
+export function recoveryOf(
+  { effective_ms, onset_ms, restored_ms, censored_at_ms, restored_not_before_ms: earliestMs }: FaultResult,
+  sinceMs = effective_ms,
+): Recovery {
   if (effective_ms === null || sinceMs === null) return { kind: 'not measured' }
   if (onset_ms === null) return { kind: censored_at_ms == null ? 'no impact' : 'not measured' }
   if (restored_ms !== null) return { kind: 'restored', ms: Math.max(0, restored_ms - sinceMs) }
   if (censored_at_ms == null) return { kind: 'not restored', observedMs: null, atLeastMs: null }
   const isBack = earliestMs !== undefined && earliestMs < censored_at_ms
-  return { kind: 'not restored', observedMs: Math.max(0, censored_at_ms - sinceMs), atLeastMs: isBack ? Math.max(0, earliestMs - sinceMs) : null }
+  return {
+    kind: 'not restored',
+    observedMs: Math.max(0, censored_at_ms - sinceMs),
+    atLeastMs: isBack ? Math.max(0, earliestMs - sinceMs) : null,
+  }
 }
 
 /** Formats the time of a recovery that was not confirmed. */
-export const atLeastText = ({ atLeastMs }: { atLeastMs: number | null }): string => (atLeastMs === null ? say.notRestored : say.atLeast(duration(atLeastMs)))
+export const atLeastText = ({ atLeastMs }: { atLeastMs: number | null }): string =>
+  atLeastMs === null ? say.notRestored : say.atLeast(duration(atLeastMs))
 
 /** Formats a recovery time; 0 = requests never failed. */
 export function recoveryText(ms: number, report: Pick<Report, 'goodput'>): string {
@@ -152,8 +213,8 @@ export function recoveryText(ms: number, report: Pick<Report, 'goodput'>): strin
 }
 
 /**
- * Rounds a recovery time up to its precision: the power of ten in ms that is closest below the interval between requests. Nothing is
- * known about the time between two requests.
+ * Rounds a recovery time up to its precision: the power of ten in ms that is closest below the interval between
+ * requests. Nothing is known about the time between two requests.
  */
 export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): number {
   const perS = goodput?.asked_per_s ?? 0
@@ -166,7 +227,12 @@ export function keyFigures(report: Report): Figure[] {
   const { requests, availability, latency_ms: latency } = report
   const good = report.slos?.[0]?.good ?? requests.ok
   return [
-    { name: say.availability, quantity: 'share', value: availability.requests, note: say.goodRequests(count(good), count(requests.total)) },
+    {
+      name: say.availability,
+      quantity: 'share',
+      value: availability.requests,
+      note: say.goodRequests(count(good), count(requests.total)),
+    },
     { name: say.p99, quantity: 'duration', value: latency.p99, note: coverageOf(latency) },
     { name: say.recovery, quantity: 'duration', ...recoveryFigure(report) },
   ]
@@ -175,28 +241,52 @@ export function keyFigures(report: Report): Figure[] {
 /** Says which requests the P99 covers, and how many of them had no answer. */
 function coverageOf({ p99, requests, unanswered }: LatencyMs): string {
   if (requests === undefined || unanswered === undefined) return say.coverageUnknown
-  return p99 === null ? say.tooFew(count(requests)) : say.coverage(count(requests), unanswered === 0 ? null : count(unanswered))
+  return p99 === null
+    ? say.tooFew(count(requests))
+    : say.coverage(count(requests), unanswered === 0 ? null : count(unanswered))
 }
 
-/** When a recovery begins in the headline: with the end of a load fault, because too much load is no time of recovery, else with the effect. */
+/**
+ * When a recovery begins in the headline: with the end of a load fault, because too much load is no time of recovery,
+ * else with the effect.
+ */
 function startOf({ fault, effective_ms, undone_ms }: FaultResult): number | null {
   const isLoad = faultKinds.some(({ kind, family }) => kind === fault && family === 'traffic')
   return isLoad ? (undone_ms ?? effective_ms) : effective_ms
 }
 
 /** Returns the longest recovery as lists and headlines show it. */
-export const headlineRecovery = (report: Pick<Report, 'faults' | 'goodput'>): ReturnType<typeof longestRecovery> => longestRecovery(report, startOf)
+export const headlineRecovery = (report: Pick<Report, 'faults' | 'goodput'>): ReturnType<typeof longestRecovery> =>
+  longestRecovery(report, startOf)
 
-/** Returns the fault with the longest recovery, confirmed or not; null = the plan has no faults. Times have the precision of the run. */
-function longestRecovery(report: Pick<Report, 'faults' | 'goodput'>, since = (fault: FaultResult) => fault.effective_ms): (Recovery & { id: string }) | null {
-  const all = report.faults.map((fault) => ({ id: fault.id, ...withPrecision(recoveryOf(fault, since(fault)), report) }))
-  const lengthOf = (one: Recovery): number => (one.kind === 'restored' ? one.ms : one.kind === 'not restored' ? (one.atLeastMs ?? Infinity) : one.kind === 'no impact' ? -1 : -2)
+/**
+ * Returns the fault with the longest recovery, confirmed or not; null = the plan has no faults. Times have the
+ * precision of the run.
+ */
+function longestRecovery(
+  report: Pick<Report, 'faults' | 'goodput'>,
+  since = (fault: FaultResult) => fault.effective_ms,
+): (Recovery & { id: string }) | null {
+  const all = report.faults.map((fault) => ({
+    id: fault.id,
+    ...withPrecision(recoveryOf(fault, since(fault)), report),
+  }))
+  const lengthOf = (one: Recovery): number =>
+    one.kind === 'restored'
+      ? one.ms
+      : one.kind === 'not restored'
+        ? (one.atLeastMs ?? Infinity)
+        : one.kind === 'no impact'
+          ? -1
+          : -2
   return all.toSorted((a, b) => (lengthOf(a) === lengthOf(b) ? 0 : lengthOf(b) - lengthOf(a)))[0] ?? null
 }
 
 function withPrecision(recovery: Recovery, report: Pick<Report, 'goodput'>): Recovery {
   if (recovery.kind === 'restored') return { ...recovery, ms: atPrecision(recovery.ms, report) }
-  return recovery.kind === 'not restored' && recovery.atLeastMs !== null ? { ...recovery, atLeastMs: atPrecision(recovery.atLeastMs, report) } : recovery
+  return recovery.kind === 'not restored' && recovery.atLeastMs !== null
+    ? { ...recovery, atLeastMs: atPrecision(recovery.atLeastMs, report) }
+    : recovery
 }
 
 function isFromEnd(id: string, { faults }: Report): boolean {
@@ -210,13 +300,26 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
     case undefined:
       return { value: null, note: say.noFaults }
     case 'not restored':
-      return { value: atLeastText(longest), note: longest.observedMs === null ? longest.id : say.observedFor(longest.id, duration(longest.observedMs)) }
+      return {
+        value: atLeastText(longest),
+        note: longest.observedMs === null ? longest.id : say.observedFor(longest.id, duration(longest.observedMs)),
+      }
     case 'restored':
-      return { value: longest.ms, note: isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id) }
+      return {
+        value: longest.ms,
+        note: isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id),
+      }
     case 'no impact':
-      return { value: say.noImpact, note: (report.latency_ms.max ?? 0) >= SLOW_MS ? say.slow(duration(report.latency_ms.max!)) : say.continued }
+      return {
+        value: say.noImpact,
+        note: (report.latency_ms.max ?? 0) >= SLOW_MS ? say.slow(duration(report.latency_ms.max!)) : say.continued,
+      }
     case 'not measured':
-      if (report.faults.some(({ good_before }) => good_before !== undefined)) return { value: say.notMeasured, note: say.badBeforeFault }
-      return { value: say.notMeasured, note: report.faults.some(({ effective_ms }) => effective_ms !== null) ? say.tooFewAfter : say.noFaultEffective }
+      if (report.faults.some(({ good_before }) => good_before !== undefined))
+        return { value: say.notMeasured, note: say.badBeforeFault }
+      return {
+        value: say.notMeasured,
+        note: report.faults.some(({ effective_ms }) => effective_ms !== null) ? say.tooFewAfter : say.noFaultEffective,
+      }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Draws a plot as SVG, for the window and for HTML files. Text and axes take the colour of their surroundings; the other colours are visible
- * on light and dark grounds.
+ * Draws a plot as SVG, for the window and for HTML files. Text and axes take the colour of their surroundings; the
+ * other colours are visible on light and dark grounds.
  */
 import type { Mark, Place, Plot } from './plot'
 
@@ -25,11 +25,15 @@ export function plotSvg(plot: Plot): string {
   const top = TOP + legend.length * LINE + (y.name === '' ? 0 : LINE)
   const height = top + inner + BOTTOM
   const at = ([px, py]: Place): [number, number] => [left + px * (WIDTH - left - 12), top + (1 - py) * inner]
-  const text = (px: number, py: number, anchor: string, words: string, more = ''): string => `<text x="${round(px)}" y="${round(py)}" text-anchor="${anchor}"${more}>${escaped(words)}</text>`
+  const text = (px: number, py: number, anchor: string, words: string, more = ''): string =>
+    `<text x="${round(px)}" y="${round(py)}" text-anchor="${anchor}"${more}>${escaped(words)}</text>`
   const parts = [
     `<svg xmlns="http://www.w3.org/2000/svg" overflow="visible" viewBox="0 0 ${WIDTH} ${round(height)}" role="img" aria-label="${escaped(`${title}. ${summary}`)}" font-family="inherit" font-size="12" fill="currentColor">`,
     ...legend.flatMap((entries, row) =>
-      entries.map(({ name, index, offset }) => `<rect x="${round(left + offset)}" y="${TOP + row * LINE}" width="10" height="10" fill="${colourOf(index)}"/>${text(left + offset + 15, TOP + row * LINE + 9.5, 'start', name)}`),
+      entries.map(
+        ({ name, index, offset }) =>
+          `<rect x="${round(left + offset)}" y="${TOP + row * LINE}" width="10" height="10" fill="${colourOf(index)}"/>${text(left + offset + 15, TOP + row * LINE + 9.5, 'start', name)}`,
+      ),
     ),
     ...(y.name === '' ? [] : [text(left, top - 8, 'start', y.name, ' opacity="0.7"')]),
     ...x.ticks.map(({ at: place, label }) => {
@@ -47,7 +51,11 @@ export function plotSvg(plot: Plot): string {
   return parts.join('\n')
 }
 
-function drawn(mark: Mark, at: (place: Place) => [number, number], text: (x: number, y: number, anchor: string, words: string, more?: string) => string): string {
+function drawn(
+  mark: Mark,
+  at: (place: Place) => [number, number],
+  text: (x: number, y: number, anchor: string, words: string, more?: string) => string,
+): string {
   switch (mark.kind) {
     case 'line':
       return `<path d="M${mark.points.map((point) => at(point).map(round).join(' ')).join('L')}" fill="none" stroke="${colourOf(mark.series)}" stroke-width="2"${mark.isDashed ? ' stroke-dasharray="2 3"' : dashOf(mark.series)}/>`
@@ -60,7 +68,8 @@ function drawn(mark: Mark, at: (place: Place) => [number, number], text: (x: num
       const [left, bottom] = at(mark.from)
       const [right, top] = at(mark.to)
       const place = `x="${round(left)}" y="${round(top)}" width="${round(right - left)}" height="${round(bottom - top)}"`
-      if (mark.kind === 'box') return `<rect ${place} fill="${colourOf(mark.series)}" fill-opacity="0.15" stroke="${colourOf(mark.series)}"/>`
+      if (mark.kind === 'box')
+        return `<rect ${place} fill="${colourOf(mark.series)}" fill-opacity="0.15" stroke="${colourOf(mark.series)}"/>`
       const middle = (left + right) / 2
       const centre = (top + bottom) / 2
       return `<rect ${place} fill="${COLOURS[0]}" fill-opacity="${round(0.08 + 0.5 * mark.strength)}"/>${text(middle, centre, 'middle', mark.text)}${text(middle, centre + 13, 'middle', mark.note, ' opacity="0.7" font-size="10"')}`

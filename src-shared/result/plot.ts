@@ -1,6 +1,6 @@
 /**
- * Charts of a comparison as pure data: axes and marks in a unit square, with the origin at the bottom left. Outputs only scale and colour
- * them.
+ * Charts of a comparison as pure data: axes and marks in a unit square, with the origin at the bottom left. Outputs
+ * only scale and colour them.
  */
 import { configurationWords as say, words } from '../languages'
 import type { Comparison, Trial } from '../run/comparison'
@@ -50,13 +50,15 @@ export interface Curve {
 export function curvesOf({ configurations }: Comparison, trials: readonly Trial[]): Curve[] {
   return configurations.flatMap(({ name }, index) => {
     const own = trials.filter(({ configuration }) => configuration === index)
-    return own.length === 0 ? [] : [{ name, sorted: ascending(own.flatMap(({ firstCommitMs }) => firstCommitMs ?? [])), count: own.length }]
+    return own.length === 0
+      ? []
+      : [{ name, sorted: ascending(own.flatMap(({ firstCommitMs }) => firstCommitMs ?? [])), count: own.length }]
   })
 }
 
 /**
- * Which share of the trials had recovered by which time. The curve of trials without a result ends below 100 %. Curves with the same name
- * have the same colour.
+ * Which share of the trials had recovered by which time. The curve of trials without a result ends below 100 %. Curves
+ * with the same name have the same colour.
  */
 export function recoveredPlot(curves: readonly Curve[]): Plot {
   const x = timeScale(curves)
@@ -70,8 +72,22 @@ export function recoveredPlot(curves: readonly Curve[]): Plot {
       const series = names.indexOf(curve.name)
       const median = medianOf(curve)
       return [
-        { kind: 'line', series, points: steps(curve, x.place, (done) => done), ...(curve.isDashed ? { isDashed: true } : {}) },
-        ...(median === null || curve.isDashed ? [] : [{ kind: 'point', series, at: [x.place(median), 0.5], title: words.labelled(curve.name, duration(median)) } as const]),
+        {
+          kind: 'line',
+          series,
+          points: steps(curve, x.place, (done) => done),
+          ...(curve.isDashed ? { isDashed: true } : {}),
+        },
+        ...(median === null || curve.isDashed
+          ? []
+          : [
+              {
+                kind: 'point',
+                series,
+                at: [x.place(median), 0.5],
+                title: words.labelled(curve.name, duration(median)),
+              } as const,
+            ]),
       ]
     }),
     series: names,
@@ -87,8 +103,16 @@ export function slowestPlot(curves: readonly Curve[]): Plot {
     ...named('slowest'),
     summary: medians(curves),
     x: x.axis,
-    y: { name: say.plots.slowest.y, ticks: Array.from({ length: decades + 1 }, (_, i) => ({ at: 1 - i / decades, label: percent(10 ** -i) })) },
-    marks: curves.map((curve, series): Mark => ({ kind: 'line', series, points: steps(curve, x.place, (done) => height(1 - done)), ...(curve.isDashed ? { isDashed: true } : {}) })),
+    y: {
+      name: say.plots.slowest.y,
+      ticks: Array.from({ length: decades + 1 }, (_, i) => ({ at: 1 - i / decades, label: percent(10 ** -i) })),
+    },
+    marks: curves.map((curve, series): Mark => ({
+      kind: 'line',
+      series,
+      points: steps(curve, x.place, (done) => height(1 - done)),
+      ...(curve.isDashed ? { isDashed: true } : {}),
+    })),
     series: curves.map(({ name }) => name),
   }
 }
@@ -109,9 +133,21 @@ export function trialsPlot(curves: readonly Curve[]): Plot {
       if (q1 == null || q2 == null || q3 == null) return []
       return [
         { kind: 'box', series, from: [x.place(q1), middle - 0.3 * row], to: [x.place(q3), middle + 0.3 * row] },
-        { kind: 'line', series, points: [[x.place(q2), middle - 0.3 * row], [x.place(q2), middle + 0.3 * row]] },
+        {
+          kind: 'line',
+          series,
+          points: [
+            [x.place(q2), middle - 0.3 * row],
+            [x.place(q2), middle + 0.3 * row],
+          ],
+        },
         // Neighbours are drawn at different heights, so that equal times stay visible.
-        ...Array.from(sorted, (ms, i): Mark => ({ kind: 'point', series, at: [x.place(ms), middle + (((i * 7) % 11) / 10 - 0.5) * 0.4 * row], title: words.labelled(name, duration(ms)) })),
+        ...Array.from(sorted, (ms, i): Mark => ({
+          kind: 'point',
+          series,
+          at: [x.place(ms), middle + (((i * 7) % 11) / 10 - 0.5) * 0.4 * row],
+          title: words.labelled(name, duration(ms)),
+        })),
       ]
     }),
     series: [],
@@ -120,19 +156,35 @@ export function trialsPlot(curves: readonly Curve[]): Plot {
 
 /** Recovery after a crash against needless elections: configurations near the bottom left are better in both. */
 export function priceOfSpeedPlot({ configurations }: Comparison): Plot | null {
-  const points = configurations.flatMap(({ name, first_commit_ms: { median }, needless_elections_per_min: needless }, series) => (median === null || needless === null ? [] : [{ name, median, needless, series }]))
+  const points = configurations.flatMap(
+    ({ name, first_commit_ms: { median }, needless_elections_per_min: needless }, series) =>
+      median === null || needless === null ? [] : [{ name, median, needless, series }],
+  )
   if (points.length < 2) return null
   const x = timeScale(points.map(({ name, median }) => ({ name, sorted: [median], count: 1 })))
   const top = Math.max(5, ...points.map(({ needless }) => needless * 1.1))
   const step = [1, 2, 5, 10, 20, 50, 100, 200].find((size) => top / size <= 5) ?? 500
   return {
     ...named('price'),
-    summary: words.separate(points.map(({ name, median, needless }) => words.labelled(name, `${duration(median)}, ${needless.toLocaleString('en')}`))),
+    summary: words.separate(
+      points.map(({ name, median, needless }) =>
+        words.labelled(name, `${duration(median)}, ${needless.toLocaleString('en')}`),
+      ),
+    ),
     x: x.axis,
-    y: { name: say.plots.price.y, ticks: Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => ({ at: (i * step) / top, label: String(i * step) })) },
+    y: {
+      name: say.plots.price.y,
+      ticks: Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => ({
+        at: (i * step) / top,
+        label: String(i * step),
+      })),
+    },
     marks: points.flatMap(({ name, median, needless, series }): Mark[] => {
       const at = [x.place(median), needless / top] as const
-      return [{ kind: 'point', series, at, title: name }, { kind: 'label', at, text: name }]
+      return [
+        { kind: 'point', series, at, title: name },
+        { kind: 'label', at, text: name },
+      ]
     }),
     series: [],
   }
@@ -147,11 +199,16 @@ export interface GridCell {
 }
 
 export const cellsOf = ({ configurations }: Comparison): GridCell[] =>
-  configurations.map(({ name, settings, trials, first_commit_ms: { median } }) => ({ name, settings, trials, medianMs: median }))
+  configurations.map(({ name, settings, trials, first_commit_ms: { median } }) => ({
+    name,
+    settings,
+    trials,
+    medianMs: median,
+  }))
 
 /**
- * The median for the combinations of two varied values. Combinations that were not compared stay empty. Returns null unless exactly two values
- * differ and most of their combinations exist.
+ * The median for the combinations of two varied values. Combinations that were not compared stay empty. Returns null
+ * unless exactly two values differ and most of their combinations exist.
  */
 export function heatmapPlot(cells: readonly GridCell[]): Plot | null {
   const textOf = (value: unknown): string => (Array.isArray(value) ? value.join('–') : String(value))
@@ -160,7 +217,10 @@ export function heatmapPlot(cells: readonly GridCell[]): Plot | null {
     .filter(({ path, values }) => values.length > 1 && cells.every(({ settings }) => path in settings))
   const [rows, columns] = levels
   if (!rows || !columns || levels.length !== 2) return null
-  const placeOf = ({ settings }: GridCell): [number, number] => [rows.values.indexOf(textOf(settings[rows.path])), columns.values.indexOf(textOf(settings[columns.path]))]
+  const placeOf = ({ settings }: GridCell): [number, number] => [
+    rows.values.indexOf(textOf(settings[rows.path])),
+    columns.values.indexOf(textOf(settings[columns.path])),
+  ]
   const places = new Set(cells.map((cell) => placeOf(cell).join()))
   if (places.size < cells.length || 2 * cells.length <= rows.values.length * columns.values.length) return null
   const medians = cells.flatMap(({ medianMs }) => medianMs ?? [])
@@ -169,23 +229,39 @@ export function heatmapPlot(cells: readonly GridCell[]): Plot | null {
   return {
     ...named('grid'),
     summary: words.separate(cells.map(({ name, medianMs }) => words.labelled(name, duration(medianMs)))),
-    x: { name: columns.path, ticks: columns.values.map((label, i) => ({ at: middle(i, columns.values.length), label })) },
+    x: {
+      name: columns.path,
+      ticks: columns.values.map((label, i) => ({ at: middle(i, columns.values.length), label })),
+    },
     y: { name: rows.path, ticks: rows.values.map((label, i) => ({ at: 1 - middle(i, rows.values.length), label })) },
     marks: cells.map((cell): Mark => {
       const { medianMs, trials } = cell
       const [row, column] = placeOf(cell)
       const strength = trials === 0 || most === least ? 0 : medianMs === null ? 1 : (medianMs - least) / (most - least)
-      return { kind: 'cell', from: [column / columns.values.length, 1 - (row + 1) / rows.values.length], to: [(column + 1) / columns.values.length, 1 - row / rows.values.length], strength, text: duration(medianMs), note: `n = ${trials}` }
+      return {
+        kind: 'cell',
+        from: [column / columns.values.length, 1 - (row + 1) / rows.values.length],
+        to: [(column + 1) / columns.values.length, 1 - row / rows.values.length],
+        strength,
+        text: duration(medianMs),
+        note: `n = ${trials}`,
+      }
     }),
     series: [],
   }
 }
 
-const named = (id: 'recovered' | 'slowest' | 'trials' | 'price' | 'grid'): Pick<Plot, 'id' | 'title' | 'caption'> => ({ id, title: say.plots[id].title, caption: say.plots[id].caption })
+const named = (id: 'recovered' | 'slowest' | 'trials' | 'price' | 'grid'): Pick<Plot, 'id' | 'title' | 'caption'> => ({
+  id,
+  title: say.plots[id].title,
+  caption: say.plots[id].caption,
+})
 
-const percent = (ratio: number): string => (ratio === 0 || ratio >= 0.01 ? `${Math.round(ratio * 100)}${PERCENT}` : share(ratio))
+const percent = (ratio: number): string =>
+  ratio === 0 || ratio >= 0.01 ? `${Math.round(ratio * 100)}${PERCENT}` : share(ratio)
 
-const medians = (curves: readonly Curve[]): string => words.separate(curves.map(({ name, sorted, count }) => words.labelled(name, duration(medianOf({ sorted, count })))))
+const medians = (curves: readonly Curve[]): string =>
+  words.separate(curves.map(({ name, sorted, count }) => words.labelled(name, duration(medianOf({ sorted, count })))))
 
 /** Returns null if half of the trials have no result. */
 function medianOf({ sorted, count }: Pick<Curve, 'sorted' | 'count'>): number | null {
@@ -204,6 +280,7 @@ function timeScale(curves: readonly Curve[]): { axis: PlotAxis; place(ms: number
 /** @param height of a share of finished trials */
 function steps({ sorted, count }: Curve, place: (ms: number) => number, height: (done: number) => number): Place[] {
   const points: Place[] = [[0, height(0)]]
-  for (let i = 0; i < sorted.length; i++) points.push([place(sorted[i]!), height(i / count)], [place(sorted[i]!), height((i + 1) / count)])
+  for (let i = 0; i < sorted.length; i++)
+    points.push([place(sorted[i]!), height(i / count)], [place(sorted[i]!), height((i + 1) / count)])
   return [...points, [1, height(sorted.length / count)]]
 }

@@ -1,4 +1,7 @@
-/** Compares two repeats: which plan values differ, and which figures differ by more than chance. A single run counts as a repeat of one. */
+/**
+ * Compares two repeats: which plan values differ, and which figures differ by more than chance. A single run counts as
+ * a repeat of one.
+ */
 import { configurationWords, repeatWords, words } from '../languages'
 import { planDifferences, type PlanDifference } from '../plan/difference'
 import { isDisturbed, type Repeat } from '../run/repeat'
@@ -15,7 +18,10 @@ import { repeatOf } from './repeat-summary'
 const say = repeatWords.comparison
 const ALPHA = 0.05
 
-/** What `compare REPEAT REPEAT --json` prints. Ratios are 0…1, times in ms; null = there is no value, or it was not reached. */
+/**
+ * What `compare REPEAT REPEAT --json` prints. Ratios are 0…1, times in ms; null = there is no value, or it was not
+ * reached.
+ */
 export interface RepeatComparison {
   repeats: [string, string]
   summary: string
@@ -40,33 +46,62 @@ interface FigureComparison {
 
 /** `value`: Infinity = not reached; null = not measured */
 const figures = {
-  availability: { name: words.outcome.availability, text: share, value: ({ availability }: RunFigures) => availability },
+  availability: {
+    name: words.outcome.availability,
+    text: share,
+    value: ({ availability }: RunFigures) => availability,
+  },
   latency_p99_ms: { name: words.outcome.p99, text: duration, value: ({ p99_ms }: RunFigures) => p99_ms },
   recovery_ms: {
     name: words.runs.recovery,
     text: duration,
-    value: ({ recovery, recovery_ms: ms }: RunFigures) => (recovery === 'restored' ? ms : recovery === 'no impact' ? 0 : recovery === 'not restored' ? Infinity : null),
+    value: ({ recovery, recovery_ms: ms }: RunFigures) =>
+      recovery === 'restored' ? ms : recovery === 'no impact' ? 0 : recovery === 'not restored' ? Infinity : null,
   },
 } as const
 
 /** @returns a repeat of one run */
 export function repeatOfOne(model: ReportModel): RepeatModel {
   const { report, startedAt, planText } = model
-  return { result: repeatOf({ repeat: report.run, title: report.plan.title, started: startedAt, end: report.end, seeds: [report.plan.seed] }, [report]), planText, tracks: [trackOf(model)] }
+  return {
+    result: repeatOf(
+      { repeat: report.run, title: report.plan.title, started: startedAt, end: report.end, seeds: [report.plan.seed] },
+      [report],
+    ),
+    planText,
+    tracks: [trackOf(model)],
+  }
 }
 
 export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison {
   const differences = planDifferences([a.planText, b.planText])
   const found = (Object.keys(figures) as (keyof typeof figures)[]).flatMap((metric) => {
     const [of, than] = [a, b].map(({ result }) => valuesOf(result, metric))
-    return of!.length === 0 || than!.length === 0 ? [] : [{ metric, a: finite(median(of!)), b: finite(median(than!)), ...differenceOf(than!, of!) }]
+    return of!.length === 0 || than!.length === 0
+      ? []
+      : [{ metric, a: finite(median(of!)), b: finite(median(than!)), ...differenceOf(than!, of!) }]
   })
   const adjusted = holm(found.map(({ p }) => p))
-  const metrics = found.map(({ metric, a: first, b: second, value, low, high }, i): FigureComparison => ({ metric, a: first, b: second, difference: finite(value), low: finite(low), high: finite(high), p_adjusted: adjusted[i]! }))
-  const changed = metrics.filter(({ p_adjusted: p }) => p < ALPHA).map(({ metric, a: first, b: second }) => say.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)))
+  const metrics = found.map(({ metric, a: first, b: second, value, low, high }, i): FigureComparison => ({
+    metric,
+    a: first,
+    b: second,
+    difference: finite(value),
+    low: finite(low),
+    high: finite(high),
+    p_adjusted: adjusted[i]!,
+  }))
+  const changed = metrics
+    .filter(({ p_adjusted: p }) => p < ALPHA)
+    .map(({ metric, a: first, b: second }) =>
+      say.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)),
+    )
   return {
     repeats: [a.result.repeat, b.result.repeat],
-    summary: words.labelled(whatDiffers(differences, a.result.plan.seed !== b.result.plan.seed), changed.length === 0 ? say.unchanged : words.clauses(changed)),
+    summary: words.labelled(
+      whatDiffers(differences, a.result.plan.seed !== b.result.plan.seed),
+      changed.length === 0 ? say.unchanged : words.clauses(changed),
+    ),
     differences,
     held: [a.result.held, b.result.held],
     of: [a.result.of, b.result.of],
@@ -75,10 +110,13 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
 }
 
 function valuesOf({ runs }: Repeat, metric: keyof typeof figures): number[] {
-  return runs.filter((run) => run.counts && !isDisturbed(run)).flatMap((run) => figures[metric].value(run.figures) ?? [])
+  return runs
+    .filter((run) => run.counts && !isDisturbed(run))
+    .flatMap((run) => figures[metric].value(run.figures) ?? [])
 }
 
-const textOf = (metric: keyof typeof figures, value: number | null): string => (value === null ? repeatWords.notReached : figures[metric].text(value))
+const textOf = (metric: keyof typeof figures, value: number | null): string =>
+  value === null ? repeatWords.notReached : figures[metric].text(value)
 
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
   const { summary, differences, metrics, held, of } = compareRepeats(a, b)
@@ -89,12 +127,18 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
     textOf(metric, from),
     textOf(metric, to),
     by === null ? null : figures[metric].text(by),
-    low === null || high === null ? null : configurationWords.between(figures[metric].text(low), figures[metric].text(high)),
+    low === null || high === null
+      ? null
+      : configurationWords.between(figures[metric].text(low), figures[metric].text(high)),
     pText(p_adjusted),
   ])
   const fewest = fewestValues(metrics.length)
   const comparison = section('comparison', words.comparison.title, [
-    table('metrics', [name, ...letters, difference, range, p], [[say.held, ...held.map((count, i) => repeatWords.heldIn(count, of[i]!)), null, null, null], ...rows]),
+    table(
+      'metrics',
+      [name, ...letters, difference, range, p],
+      [[say.held, ...held.map((count, i) => repeatWords.heldIn(count, of[i]!)), null, null, null], ...rows],
+    ),
     differences.length > 0 && differencesTable(differences, letters),
     note(say.method),
     Math.min(...of) < fewest && warning(say.tooFew(fewest)),

@@ -1,7 +1,17 @@
 /** Summarizes the reports of a repeat in one result. */
 import { repeatWords as say } from '../languages'
 import { type Condition, conditionOf } from '../plan/condition'
-import { attemptOf, countedOf, isDisturbed, type Repeat, type RepeatedExpectation, type RepeatedRun, type RepeatRecord, tallyOf, verdictOf } from '../run/repeat'
+import {
+  attemptOf,
+  countedOf,
+  isDisturbed,
+  type Repeat,
+  type RepeatedExpectation,
+  type RepeatedRun,
+  type RepeatRecord,
+  tallyOf,
+  verdictOf,
+} from '../run/repeat'
 import type { ExpectationResult, Report } from '../run/report'
 import { ascending, finite, median } from '../stats/quantiles'
 import { medianInterval } from '../stats/ranks'
@@ -23,7 +33,10 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
   return {
     repeat,
     title,
-    summary: say.summary(tally, expectations.filter(({ missed }) => missed > 0).map((one) => say.missed(nameOf(one), one.missed))),
+    summary: say.summary(
+      tally,
+      expectations.filter(({ missed }) => missed > 0).map((one) => say.missed(nameOf(one), one.missed)),
+    ),
     started,
     end: end ?? 'CANCELED',
     verdict: verdictOf(tally),
@@ -38,40 +51,61 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
 
 function runOf(report: Report, counts: boolean): RepeatedRun {
   const { run, end, stopped_by, verdict, valid, plan, expectations } = report
-  return { run, end, stopped_by, verdict, valid, seed: plan.seed, counts, summary: report.summary ?? summaryOf(report), figures: figuresOf({ report }), observed: expectations.map(({ observed }) => observed) }
+  return {
+    run,
+    end,
+    stopped_by,
+    verdict,
+    valid,
+    seed: plan.seed,
+    counts,
+    summary: report.summary ?? summaryOf(report),
+    figures: figuresOf({ report }),
+    observed: expectations.map(({ observed }) => observed),
+  }
 }
 
 const ORDER = ['NOT HELD', 'INCONCLUSIVE', 'INVALID', 'HELD']
 const placeOf = (run: RepeatedRun): number => (run.counts ? ORDER.indexOf(headlineOf(run)) : ORDER.length)
 
 function expectationsOf(reports: readonly Report[]): RepeatedExpectation[] {
-  return (reports[0]?.expectations ?? []).map(({ observed: _o, held: _h, unanswered: _u, failed: _f, ...expectation }, i) => {
-    const results = reports.map((report) => ({ ...report.expectations[i]!, report }))
-    const numbers = results.flatMap(({ observed, held, metric, report }) => {
-      if (observed === null) return held === null ? [] : [Infinity] // only a lower bound, which was enough to decide
-      return typeof observed === 'string' ? [] : [metric.startsWith('recovery') ? atPrecision(observed, report) : observed]
-    })
-    const interval = medianInterval(numbers)
-    return {
-      ...expectation,
-      held: results.filter(({ held }) => held === true).length,
-      missed: results.filter(({ held }) => held === false).length,
-      of: results.length,
-      median: finite(median(numbers)),
-      low: finite(interval?.low ?? null),
-      high: finite(interval?.high ?? null),
-      worst: numbers.length > 0 ? worstOf(numbers, expectation) : (results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]?.observed ?? null),
-      censored: numbers.filter((value) => value === Infinity).length,
-      values: [...ascending(numbers)].map(finite),
-    }
-  })
+  return (reports[0]?.expectations ?? []).map(
+    ({ observed: _o, held: _h, unanswered: _u, failed: _f, ...expectation }, i) => {
+      const results = reports.map((report) => ({ ...report.expectations[i]!, report }))
+      const numbers = results.flatMap(({ observed, held, metric, report }) => {
+        if (observed === null) return held === null ? [] : [Infinity] // only a lower bound, which was enough to decide
+        return typeof observed === 'string'
+          ? []
+          : [metric.startsWith('recovery') ? atPrecision(observed, report) : observed]
+      })
+      const interval = medianInterval(numbers)
+      return {
+        ...expectation,
+        held: results.filter(({ held }) => held === true).length,
+        missed: results.filter(({ held }) => held === false).length,
+        of: results.length,
+        median: finite(median(numbers)),
+        low: finite(interval?.low ?? null),
+        high: finite(interval?.high ?? null),
+        worst:
+          numbers.length > 0
+            ? worstOf(numbers, expectation)
+            : (results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]?.observed ?? null),
+        censored: numbers.filter((value) => value === Infinity).length,
+        values: [...ascending(numbers)].map(finite),
+      }
+    },
+  )
 }
 
 /** Sorts words: missed, without a decision, met. */
 const rankOf = ({ held }: Pick<ExpectationResult, 'held'>): number => [false, null, true].indexOf(held)
 
 /** Returns the value that is farthest on the wrong side. */
-function worstOf(numbers: readonly number[], { metric, expected }: Pick<ExpectationResult, 'metric' | 'expected'>): number | null {
+function worstOf(
+  numbers: readonly number[],
+  { metric, expected }: Pick<ExpectationResult, 'metric' | 'expected'>,
+): number | null {
   const sorted = ascending(numbers)
   const condition = conditionOf({ metric, expected })
   switch (condition?.relation) {
@@ -91,7 +125,8 @@ function worstOf(numbers: readonly number[], { metric, expected }: Pick<Expectat
   }
 }
 
-const distance = (value: number, { value: wanted }: Condition): number => Math.min(Number.MAX_VALUE, Math.abs(value - Number(wanted)))
+const distance = (value: number, { value: wanted }: Condition): number =>
+  Math.min(Number.MAX_VALUE, Math.abs(value - Number(wanted)))
 
 const ALPHA = 0.05
 

@@ -1,4 +1,7 @@
-/** Describes the result of a repeat as a document: how often the hypothesis held, the spread of each expectation, and every run. */
+/**
+ * Describes the result of a repeat as a document: how often the hypothesis held, the spread of each expectation, and
+ * every run.
+ */
 import { configurationWords, repeatWords as say, words } from '../languages'
 import { translated } from '../languages/translated'
 import { metrics, type MetricUnit } from '../plan/metrics'
@@ -6,7 +9,21 @@ import type { Metric } from '../plan/plan'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../run/repeat'
 import type { ReportModel } from '../run/report'
 import { timeLabel, timeTicks } from './chart'
-import { type Block, type Cell, code, type Column, type Document, list, note, partsOf, section, table, type Table, type Tone, warning } from './document'
+import {
+  type Block,
+  type Cell,
+  code,
+  type Column,
+  type Document,
+  list,
+  note,
+  partsOf,
+  section,
+  table,
+  type Table,
+  type Tone,
+  warning,
+} from './document'
 import { duration, PERCENT, type Quantity, share } from './numbers'
 import { headlineOf, headlineSigns, headlineTones, nameOf, observedText } from './outcome'
 import type { Mark, Place, Plot } from './plot'
@@ -50,13 +67,29 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
     title,
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
     parts: partsOf([
-      ['summary', null, [
-        section('answer', sections.answer, [verdict(result), end !== 'COMPLETED' && warning(end === 'ERRORED' ? say.failed : say.stopped)]),
-        section('expectations', sections.expectations, [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)], { isBelow: true }),
-        section('runs', sections.runs, [runTable(runs), chart && { kind: 'plot', plot: chart }], { isBelow: true }),
-      ]],
+      [
+        'summary',
+        null,
+        [
+          section('answer', sections.answer, [
+            verdict(result),
+            end !== 'COMPLETED' && warning(end === 'ERRORED' ? say.failed : say.stopped),
+          ]),
+          section(
+            'expectations',
+            sections.expectations,
+            [expectations.length > 0 && expectationTable(result), ...certainty(result).map(note)],
+            { isBelow: true },
+          ),
+          section('runs', sections.runs, [runTable(runs), chart && { kind: 'plot', plot: chart }], { isBelow: true }),
+        ],
+      ],
       ['sure', questions.sure, [section('method', sections.method, [list(say.method)])]],
-      ['records', questions.records, [section('values', sections.values, [expectations.length > 0 && valueTable(result)])]],
+      [
+        'records',
+        questions.records,
+        [section('values', sections.values, [expectations.length > 0 && valueTable(result)])],
+      ],
       ['repeat', questions.repeat, [section('plan', sections.plan, [code(planText)])]],
     ]),
   }
@@ -79,7 +112,13 @@ function verdict(result: Repeat): Block {
 function certainty({ share: interval, held, not_held: notHeld, expectations }: Repeat): string[] {
   const few = expectations.some(({ median, low, censored }) => (median !== null || censored > 0) && low === null)
   return [
-    ...(interval === null ? [] : [notHeld === 0 ? say.unseen(held, percent(Math.ceil, 1 - interval.low)) : say.share(percent(Math.floor, interval.low), percent(Math.ceil, interval.high))]),
+    ...(interval === null
+      ? []
+      : [
+          notHeld === 0
+            ? say.unseen(held, percent(Math.ceil, 1 - interval.low))
+            : say.share(percent(Math.floor, interval.low), percent(Math.ceil, interval.high)),
+        ]),
     ...(few ? [say.fewRuns] : []),
   ]
 }
@@ -92,15 +131,30 @@ function percent(round: (value: number) => number, ratio: number): string {
 
 function expectationTable({ expectations }: Repeat): Table {
   const { expectation, expected, held, median, range, worst } = say.columns
-  return table('expectations', [expectation, expected, held, median, range, worst], expectations.map((one): Cell[] => {
-    const tone: Tone = one.missed > 0 ? 'bad' : one.held === one.of ? 'good' : 'open'
-    return [nameOf(one), one.expected, { kind: 'tone', tone, text: say.heldIn(one.held, one.of) }, valueText(one, one.median), rangeText(one), valueText(one, one.worst)]
-  }))
+  return table(
+    'expectations',
+    [expectation, expected, held, median, range, worst],
+    expectations.map((one): Cell[] => {
+      const tone: Tone = one.missed > 0 ? 'bad' : one.held === one.of ? 'good' : 'open'
+      return [
+        nameOf(one),
+        one.expected,
+        { kind: 'tone', tone, text: say.heldIn(one.held, one.of) },
+        valueText(one, one.median),
+        rangeText(one),
+        valueText(one, one.worst),
+      ]
+    }),
+  )
 }
 
 /** Returns an expectation with its spread as a sentence. */
 export function spreadText(one: RepeatedExpectation): string {
-  const spread = [[say.columns.median, valueText(one, one.median)], [say.columns.range, rangeText(one)], [say.columns.worst, valueText(one, one.worst)]].flatMap(([name, text]) => (text ? `${name!.toLowerCase()} ${text}` : []))
+  const spread = [
+    [say.columns.median, valueText(one, one.median)],
+    [say.columns.range, rangeText(one)],
+    [say.columns.worst, valueText(one, one.worst)],
+  ].flatMap(([name, text]) => (text ? `${name!.toLowerCase()} ${text}` : []))
   return `${nameOf(one)}: ${say.expected(one.expected, say.heldIn(one.held, one.of))}${spread.map((text) => `, ${text}`).join('')}.`
 }
 
@@ -118,16 +172,44 @@ function rangeText(one: RepeatedExpectation): string | null {
 
 function runTable(runs: readonly RepeatedRun[]): Table {
   const { verdict: outcome, run: name, seed: seedName, reason: why } = say.runColumns
-  const figureColumns = (['availability', 'p99', 'recovery'] as const).map((id) => ({ name: runColumns[id].name, quantity: runColumns[id].quantity }))
-  return table('runs', [outcome, name, seedName, ...figureColumns, why], runs.map((run): Cell[] => {
-    const headline = headlineOf(run)
-    const { run: id, seed, figures, counts, summary } = run
-    const reason = headline === 'HELD' ? null : counts ? translated(summary.replace(/^[A-Z ]+: /, '')) : headline === 'CANCELED' ? say.stoppedRun : say.replaced
-    return [{ kind: 'tone', tone: headlineTones[headline], text: words.headlines[headline] }, { kind: 'run', id }, String(seed), figures.availability, figures.p99_ms, recoveryCell(figures), reason]
+  const figureColumns = (['availability', 'p99', 'recovery'] as const).map((id) => ({
+    name: runColumns[id].name,
+    quantity: runColumns[id].quantity,
   }))
+  return table(
+    'runs',
+    [outcome, name, seedName, ...figureColumns, why],
+    runs.map((run): Cell[] => {
+      const headline = headlineOf(run)
+      const { run: id, seed, figures, counts, summary } = run
+      const reason =
+        headline === 'HELD'
+          ? null
+          : counts
+            ? translated(summary.replace(/^[A-Z ]+: /, ''))
+            : headline === 'CANCELED'
+              ? say.stoppedRun
+              : say.replaced
+      return [
+        { kind: 'tone', tone: headlineTones[headline], text: words.headlines[headline] },
+        { kind: 'run', id },
+        String(seed),
+        figures.availability,
+        figures.p99_ms,
+        recoveryCell(figures),
+        reason,
+      ]
+    }),
+  )
 }
 
-const quantityOf: Record<MetricUnit, Quantity | undefined> = { ratio: 'share', duration: 'duration', count: 'factor', rate: 'rate', word: undefined }
+const quantityOf: Record<MetricUnit, Quantity | undefined> = {
+  ratio: 'share',
+  duration: 'duration',
+  count: 'factor',
+  rate: 'rate',
+  word: undefined,
+}
 
 /** Every measured value as a number, for spreadsheets. */
 function valueTable({ runs, expectations }: Repeat): Table {
@@ -135,7 +217,11 @@ function valueTable({ runs, expectations }: Repeat): Table {
     const quantity = quantityOf[metrics[one.metric as Metric].unit]
     return { name: nameOf(one), ...(quantity && { quantity }) }
   })
-  return table('values', [say.runColumns.run, say.runColumns.seed, ...columns], runs.map(({ run, seed, observed }): Cell[] => [{ kind: 'run', id: run }, String(seed), ...observed]))
+  return table(
+    'values',
+    [say.runColumns.run, say.runColumns.seed, ...columns],
+    runs.map(({ run, seed, observed }): Cell[] => [{ kind: 'run', id: run }, String(seed), ...observed]),
+  )
 }
 
 /** More rows would be too low to read. Those that held come last. */
@@ -147,26 +233,41 @@ const LOOK = { held: 2, other: 1, fault: 7 }
 function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null {
   const counted = runs.flatMap((run) => {
     const track = tracks.find((one) => one.run === run.run)
-    return run.counts && track && track.availability.length > 0 ? [{ ...run, track, name: say.chart.row(headlineSigns[headlineOf(run)], run.seed) }] : []
+    return run.counts && track && track.availability.length > 0
+      ? [{ ...run, track, name: say.chart.row(headlineSigns[headlineOf(run)], run.seed) }]
+      : []
   })
   const drawn = counted.slice(0, ROWS_MAX)
   if (drawn.length === 0) return null
   const endMs = Math.max(...drawn.map(({ track }) => track.toMs))
   const row = 1 / drawn.length
-  const lowest = ({ availability }: RepeatTrack): number => Math.min(...availability.flatMap(([, value]) => value ?? []))
+  const lowest = ({ availability }: RepeatTrack): number =>
+    Math.min(...availability.flatMap(([, value]) => value ?? []))
   return {
     id: 'runs',
     title: say.chart.title,
     caption: say.chart.caption(duration(drawn[0]!.track.windowMs), counted.length - drawn.length),
     summary: words.separate(drawn.map(({ name, track }) => say.chart.lowest(name, share(lowest(track))))),
-    x: { name: say.chart.time, ticks: timeTicks(0, endMs, 600).map((ms) => ({ at: ms / endMs, label: timeLabel(ms) })) },
+    x: {
+      name: say.chart.time,
+      ticks: timeTicks(0, endMs, 600).map((ms) => ({ at: ms / endMs, label: timeLabel(ms) })),
+    },
     y: { name: '', ticks: drawn.map(({ name }, i) => ({ at: 1 - (i + 0.5) * row, label: name })) },
     marks: drawn.flatMap(({ track, verdict: found, valid }, i): Mark[] => {
       const bottom = 1 - (i + 0.9) * row
       const heightOf = (value: number): number => bottom + 0.8 * row * value
       return [
-        ...track.faults.map(([fromMs, toMs]): Mark => ({ kind: 'box', series: LOOK.fault, from: [fromMs / endMs, bottom], to: [toMs / endMs, heightOf(1)] })),
-        ...linesOf(track).map((line): Mark => ({ kind: 'line', series: valid && found === 'HELD' ? LOOK.held : LOOK.other, points: line.map(([atMs, value]): Place => [atMs / endMs, heightOf(value)]) })),
+        ...track.faults.map(([fromMs, toMs]): Mark => ({
+          kind: 'box',
+          series: LOOK.fault,
+          from: [fromMs / endMs, bottom],
+          to: [toMs / endMs, heightOf(1)],
+        })),
+        ...linesOf(track).map((line): Mark => ({
+          kind: 'line',
+          series: valid && found === 'HELD' ? LOOK.held : LOOK.other,
+          points: line.map(([atMs, value]): Place => [atMs / endMs, heightOf(value)]),
+        })),
       ]
     }),
     series: [],

@@ -1,11 +1,22 @@
-/** The list of runs: its columns, and how it is searched, filtered and sorted. Window and terminal use the same ones. */
+/**
+ * The list of runs: its columns, and how it is searched, filtered and sorted. Window and terminal use the same ones.
+ */
 import { words } from '../languages'
 import { inBoth, shipped } from '../languages/shipped'
 import { type Debrief, isVisibleToUsers } from '../run/drill'
 import type { ReportModel, RunFigures, RunSummary, Verdict } from '../run/report'
 import { type Cell, plain, textOf, type Tone } from './document'
 import { localTime, type Quantity } from './numbers'
-import { atLeastText, type Headline, headlineOf, headlineRecovery, headlineSigns, headlineTones, isPlayground, type Judged } from './outcome'
+import {
+  atLeastText,
+  type Headline,
+  headlineOf,
+  headlineRecovery,
+  headlineSigns,
+  headlineTones,
+  isPlayground,
+  type Judged,
+} from './outcome'
 
 const say = words.runs
 
@@ -16,7 +27,8 @@ export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill
     availability: report.availability.requests,
     p99_ms: report.latency_ms.p99,
     recovery: longest?.kind ?? 'no faults',
-    recovery_ms: longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
+    recovery_ms:
+      longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
     faults: [...new Set(report.faults.map(({ fault }) => fault))],
     drill: drill ? { drill: drill.drill, points: drill.total, declared_ms: declaredAfterMs(drill) } : null,
   }
@@ -45,8 +57,13 @@ export interface Outcome {
 }
 
 /** Returns the score of a drill, else the headline; null = the run isn't judged yet. */
-export function outcomeOf({ verdict, figures, ...run }: Omit<Judged, 'verdict'> & { verdict: Verdict | null; figures?: RunFigures | null }): Outcome | null {
-  if (figures?.drill) return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
+export function outcomeOf({
+  verdict,
+  figures,
+  ...run
+}: Omit<Judged, 'verdict'> & { verdict: Verdict | null; figures?: RunFigures | null }): Outcome | null {
+  if (figures?.drill)
+    return { kind: 'DRILL', text: say.points(figures.drill.points), sign: '', tone: scoreTone(figures.drill.points) }
   if (verdict === null) return null
   const kind = headlineOf({ verdict, ...run })
   return { kind, text: words.headlines[kind], sign: headlineSigns[kind], tone: headlineTones[kind] }
@@ -62,7 +79,11 @@ export function scoreTone(points: number | null): Tone {
 export function detailOf({ title, differs = [], figures, verdict, ...run }: RunSummary): string {
   const isCanceled = verdict === 'NOT_HELD' && headlineOf({ verdict, title, ...run }) === 'CANCELED'
   const injected = isPlayground(title) ? (figures?.faults ?? []) : []
-  return words.clauses([...(isCanceled ? [say.notHeldUntilThen] : []), ...injected, ...differs.map(({ name, value }) => `${name} ${value ?? words.comparison.absent}`)])
+  return words.clauses([
+    ...(isCanceled ? [say.notHeldUntilThen] : []),
+    ...injected,
+    ...differs.map(({ name, value }) => `${name} ${value ?? words.comparison.absent}`),
+  ])
 }
 
 export interface RunColumn {
@@ -85,13 +106,23 @@ export const runColumns = {
   title: { name: say.plan, value: ({ title }) => shipped(title) },
   started: { name: say.started, value: ({ started }) => localTime(started), order: ({ started }) => started },
   duration: { name: say.duration, quantity: 'duration', value: ({ duration_ms }) => duration_ms },
-  availability: { name: words.outcome.availability, quantity: 'share', value: ({ figures }) => figures?.availability ?? null },
+  availability: {
+    name: words.outcome.availability,
+    quantity: 'share',
+    value: ({ figures }) => figures?.availability ?? null,
+  },
   p99: { name: words.outcome.p99, quantity: 'duration', value: ({ figures }) => figures?.p99_ms ?? null },
-  recovery: { name: say.recovery, quantity: 'duration', value: ({ figures }) => recoveryCell(figures), order: ({ figures }) => recoveryOrder(figures) },
+  recovery: {
+    name: say.recovery,
+    quantity: 'duration',
+    value: ({ figures }) => recoveryCell(figures),
+    order: ({ figures }) => recoveryOrder(figures),
+  },
 } as const satisfies Record<string, RunColumn>
 
 /** Drills are in the order of their scores. */
-const orderOf = (outcome: Outcome | null, { figures }: RunSummary): number | null => (outcome === null ? null : ORDER.indexOf(outcome.kind) + (figures?.drill?.points ?? 0) / 101)
+const orderOf = (outcome: Outcome | null, { figures }: RunSummary): number | null =>
+  outcome === null ? null : ORDER.indexOf(outcome.kind) + (figures?.drill?.points ?? 0) / 101
 
 export type RunColumnId = keyof typeof runColumns
 
@@ -140,7 +171,17 @@ export function filterRuns(runs: readonly RunSummary[], { search, verdict, tag, 
     if (tag !== null && !run.tags.includes(tag)) return false
     if (verdict !== null && outcomeOf(run)?.kind !== verdict) return false
     if (wanted.length === 0) return true
-    const text = [inBoth(run.title), run.run, ...(run.repeat?.runs.map((one) => one.run) ?? []), run.note, ...run.tags, ...(run.figures?.faults ?? []), detailOf(run)].join('\n').toLowerCase()
+    const text = [
+      inBoth(run.title),
+      run.run,
+      ...(run.repeat?.runs.map((one) => one.run) ?? []),
+      run.note,
+      ...run.tags,
+      ...(run.figures?.faults ?? []),
+      detailOf(run),
+    ]
+      .join('\n')
+      .toLowerCase()
     return wanted.every((word) => text.includes(word))
   })
 }
@@ -155,6 +196,11 @@ export function sortRuns(runs: readonly RunSummary[], { column, isDescending }: 
   const { order, value }: RunColumn = runColumns[column]
   const keyed = runs.map((run) => ({ run, key: order ? order(run) : (value(run) as number | string | null) }))
   const sign = isDescending ? -1 : 1
-  const compare = (a: number | string, b: number | string): number => (typeof a === 'string' ? a.localeCompare(String(b)) : a === b ? 0 : a < Number(b) ? -1 : 1)
-  return keyed.toSorted(({ key: a }, { key: b }) => (a === null || b === null ? Number(a === null) - Number(b === null) : sign * compare(a, b))).map(({ run }) => run)
+  const compare = (a: number | string, b: number | string): number =>
+    typeof a === 'string' ? a.localeCompare(String(b)) : a === b ? 0 : a < Number(b) ? -1 : 1
+  return keyed
+    .toSorted(({ key: a }, { key: b }) =>
+      a === null || b === null ? Number(a === null) - Number(b === null) : sign * compare(a, b),
+    )
+    .map(({ run }) => run)
 }

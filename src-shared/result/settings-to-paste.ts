@@ -1,6 +1,7 @@
 /**
- * Translates measured election timeouts into the settings of other systems. Option names, limits and defaults come from the source code of
- * these systems, or from their documentation. A text can be pasted as it is, so what a file has already is not in it.
+ * Translates measured election timeouts into the settings of other systems. Option names, limits and defaults come from
+ * the source code of these systems, or from their documentation. A text can be pasted as it is, so what a file has
+ * already is not in it.
  */
 import type { RaftSettings } from '../raft'
 import type { SettingsToPaste } from '../run/comparison'
@@ -8,11 +9,25 @@ import type { SettingsToPaste } from '../run/comparison'
 type Timers = Pick<RaftSettings, 'heartbeatMs' | 'electionTimeoutMs'>
 
 /** Returns the settings for systems that use Raft or something similar, closest first. */
-export function settingsToPaste({ heartbeatMs, electionTimeoutMs: [shortestMs, longestMs] }: Timers): SettingsToPaste[] {
-  return [etcd(heartbeatMs, shortestMs, longestMs), ...hashicorp(shortestMs), cockroach(shortestMs), ...tikv(shortestMs), kafka(shortestMs), mongo(shortestMs), sentinel(longestMs)]
+export function settingsToPaste({
+  heartbeatMs,
+  electionTimeoutMs: [shortestMs, longestMs],
+}: Timers): SettingsToPaste[] {
+  return [
+    etcd(heartbeatMs, shortestMs, longestMs),
+    ...hashicorp(shortestMs),
+    cockroach(shortestMs),
+    ...tikv(shortestMs),
+    kafka(shortestMs),
+    mongo(shortestMs),
+    sentinel(longestMs),
+  ]
 }
 
-/** etcd does not start with a longer election timeout, or with fewer heartbeats in it (`Validate` in server/embed/config.go). */
+/**
+ * etcd does not start with a longer election timeout, or with fewer heartbeats in it (`Validate` in
+ * server/embed/config.go).
+ */
 const ETCD_TIMEOUT_MAX_MS = 50_000
 const ETCD_HEARTBEATS_MIN = 5
 
@@ -28,20 +43,35 @@ function etcd(heartbeatMs: number, shortestMs: number, longestMs: number): Setti
     ...(timeoutMs < shortestMs ? ['etcd accepts no election timeout above 50 s.'] : []),
     'Use the same values on all members.',
   ]
-  return { system: 'etcd', since: '3.0', text: `--heartbeat-interval=${intervalMs} --election-timeout=${timeoutMs}`, limits: sentences.join(' ') }
+  return {
+    system: 'etcd',
+    since: '3.0',
+    text: `--heartbeat-interval=${intervalMs} --election-timeout=${timeoutMs}`,
+    limits: sentences.join(' '),
+  }
 }
 
 /**
- * Consul and Vault multiply the timeouts of hashicorp/raft (heartbeat 1 s, election 1 s, lease 0.5 s) by 1 to 10. Contact with the leader
- * does not reset the timer, so a node may campaign only after three times the timeout.
+ * Consul and Vault multiply the timeouts of hashicorp/raft (heartbeat 1 s, election 1 s, lease 0.5 s) by 1 to 10.
+ * Contact with the leader does not reset the timer, so a node may campaign only after three times the timeout.
  */
 function hashicorp(shortestMs: number): SettingsToPaste[] {
   const multiplier = within(1, Math.ceil(shortestMs / 1_000), 10)
   const end = shortestMs < 1_000 ? ' Less is not possible.' : shortestMs > 10_000 ? ' More is not possible.' : ''
   const contact = `A node campaigns ${multiplier} to ${3 * multiplier} s after the last contact with its leader.${end}`
   return [
-    { system: 'Consul', since: '0.7', text: `performance {\n  raft_multiplier = ${multiplier}\n}`, limits: `${contact} If the file has a block performance, add only the inner line.` },
-    { system: 'Vault (integrated storage)', since: '1.4', text: `performance_multiplier = ${multiplier}`, limits: `Add this line to the existing block storage "raft". ${contact}` },
+    {
+      system: 'Consul',
+      since: '0.7',
+      text: `performance {\n  raft_multiplier = ${multiplier}\n}`,
+      limits: `${contact} If the file has a block performance, add only the inner line.`,
+    },
+    {
+      system: 'Vault (integrated storage)',
+      since: '1.4',
+      text: `performance_multiplier = ${multiplier}`,
+      limits: `Add this line to the existing block storage "raft". ${contact}`,
+    },
     {
       system: 'hashicorp/raft',
       since: '1.0',
@@ -62,7 +92,8 @@ const COCKROACH_TICKS_MIN = 4
 
 function cockroach(shortestMs: number): SettingsToPaste {
   const ticks = Math.max(COCKROACH_TICKS_MIN, Math.ceil(shortestMs / COCKROACH_TICK_MS))
-  const least = ticks === COCKROACH_TICKS_MIN ? ' This is the default, and less leaves no time for a late heartbeat.' : ''
+  const least =
+    ticks === COCKROACH_TICKS_MIN ? ' This is the default, and less leaves no time for a late heartbeat.' : ''
   return {
     system: 'CockroachDB',
     since: '23.1',
@@ -74,27 +105,55 @@ function cockroach(shortestMs: number): SettingsToPaste {
 /** TiKV's defaults. A tick is 1 s and a heartbeat takes 2, so 5 ticks leave time for a late one. */
 const TIKV_TICKS = 10
 const TIKV_TICKS_MIN = 5
-/** `raftstore.peer-stale-state-check-interval` is 5 min by default, and TiKV does not start if that is less than two election timeouts. */
+/**
+ * `raftstore.peer-stale-state-check-interval` is 5 min by default, and TiKV does not start if that is less than two
+ * election timeouts.
+ */
 const TIKV_TICKS_MAX = 150
 
 /**
- * A leader of TiKV serves reads from its lease, 9 s by default, without asking the others. So no store may elect a new leader sooner, also
- * while the stores restart one after another: the leases have to be shorter everywhere first. (`validate` in raftstore/src/store/config.rs)
+ * A leader of TiKV serves reads from its lease, 9 s by default, without asking the others. So no store may elect a new
+ * leader sooner, also while the stores restart one after another: the leases have to be shorter everywhere first.
+ * (`validate` in raftstore/src/store/config.rs)
  */
 function tikv(shortestMs: number): SettingsToPaste[] {
   const ticks = within(TIKV_TICKS_MIN, Math.ceil(shortestMs / 1_000), TIKV_TICKS_MAX)
-  const [header, election, lease] = ['[raftstore]', `raft-election-timeout-ticks = ${ticks}`, `raft-store-max-leader-lease = "${ticks - 1}s"`]
+  const [header, election, lease] = [
+    '[raftstore]',
+    `raft-election-timeout-ticks = ${ticks}`,
+    `raft-store-max-leader-lease = "${ticks - 1}s"`,
+  ]
   const place = 'If the file has a section [raftstore], add only the lines below its name.'
   const meaning = `Timeouts are ${ticks} to ${2 * ticks} s.`
   const shared = { since: '5.0' }
-  if (ticks >= TIKV_TICKS) return [{ system: 'TiKV', ...shared, text: [header, election].join('\n'), limits: `${meaning} Use the same value on all stores. ${place}` }]
+  if (ticks >= TIKV_TICKS)
+    return [
+      {
+        system: 'TiKV',
+        ...shared,
+        text: [header, election].join('\n'),
+        limits: `${meaning} Use the same value on all stores. ${place}`,
+      },
+    ]
   return [
-    { system: 'TiKV, step 1 of 2', ...shared, text: [header, lease].join('\n'), limits: `Restart every store with it before step 2. Otherwise old leaders serve stale reads while others are elected. ${place}` },
-    { system: 'TiKV, step 2 of 2', ...shared, text: [header, lease, election].join('\n'), limits: `${meaning} When all stores run with step 1, replace its lines, and restart every store again.` },
+    {
+      system: 'TiKV, step 1 of 2',
+      ...shared,
+      text: [header, lease].join('\n'),
+      limits: `Restart every store with it before step 2. Otherwise old leaders serve stale reads while others are elected. ${place}`,
+    },
+    {
+      system: 'TiKV, step 2 of 2',
+      ...shared,
+      text: [header, lease, election].join('\n'),
+      limits: `${meaning} When all stores run with step 1, replace its lines, and restart every store again.`,
+    },
   ]
 }
 
-/** The leader answers a fetch after up to 500 ms if there is nothing new (`MAX_FETCH_WAIT_MS` in KafkaRaftClient.java). */
+/**
+ * The leader answers a fetch after up to 500 ms if there is nothing new (`MAX_FETCH_WAIT_MS` in KafkaRaftClient.java).
+ */
 const KAFKA_FETCH_WAIT_MS = 500
 
 function kafka(shortestMs: number): SettingsToPaste {
@@ -102,7 +161,10 @@ function kafka(shortestMs: number): SettingsToPaste {
   return {
     system: 'Kafka (KRaft)',
     since: '3.3',
-    text: [`controller.quorum.fetch.timeout.ms=${fetchMs}`, `controller.quorum.election.timeout.ms=${Math.max(1_000, shortestMs)}`].join('\n'),
+    text: [
+      `controller.quorum.fetch.timeout.ms=${fetchMs}`,
+      `controller.quorum.election.timeout.ms=${Math.max(1_000, shortestMs)}`,
+    ].join('\n'),
     limits: `For all controllers. The fetch timeout detects a failed leader, and includes ${KAFKA_FETCH_WAIT_MS} ms for which a fetch may wait.`,
   }
 }
@@ -111,7 +173,11 @@ function mongo(shortestMs: number): SettingsToPaste {
   return {
     system: 'MongoDB',
     since: '3.2',
-    text: ['cfg = rs.conf()', `cfg.settings.electionTimeoutMillis = ${Math.max(4_000, shortestMs)}`, 'rs.reconfig(cfg)'].join('\n'),
+    text: [
+      'cfg = rs.conf()',
+      `cfg.settings.electionTimeoutMillis = ${Math.max(4_000, shortestMs)}`,
+      'rs.reconfig(cfg)',
+    ].join('\n'),
     limits: 'For the shell, on the primary. Two heartbeats, 2 s apart, have to fit into the timeout.',
   }
 }
@@ -122,7 +188,8 @@ function sentinel(longestMs: number): SettingsToPaste {
     system: 'Redis Sentinel',
     since: '2.8',
     text: `sentinel down-after-milliseconds mymaster ${Math.max(1_000, longestMs)}`,
-    limits: 'Replace mymaster with the name in the line sentinel monitor, and add this line below it. Votes and the promotion of a replica add to this time.',
+    limits:
+      'Replace mymaster with the name in the line sentinel monitor, and add this line below it. Votes and the promotion of a replica add to this time.',
   }
 }
 

@@ -15,17 +15,26 @@ type Interval = Pick<Timeline, 'fromMs' | 'toMs'>
 /** Returns null if no load was recorded in one of them. */
 export function sharedTimeline(runs: readonly Timeline[]): TimelineChart | null {
   if (runs.some(({ fromMs, toMs, bins }) => toMs <= fromMs || bins.startMs.length === 0)) return null
-  const interval = { fromMs: Math.min(...runs.map(({ fromMs }) => fromMs)), toMs: Math.max(...runs.map(({ toMs }) => toMs)) }
+  const interval = {
+    fromMs: Math.min(...runs.map(({ fromMs }) => fromMs)),
+    toMs: Math.max(...runs.map(({ toMs }) => toMs)),
+  }
   const [first, ...others] = runs as [Timeline, ...Timeline[]]
   const timeline = { ...first, ...interval }
   const samePhases = others.every((run) => hasSamePhases(run, first))
   return {
     timeline,
     others,
-    lanes: runs.flatMap((run, i) => runLanes(run, letterOf(i), samePhases && i > 0)).map((lane) => (samePhases && lane.group === 'phases' ? { ...lane, title: say.lanes.phases } : lane)),
+    lanes: runs
+      .flatMap((run, i) => runLanes(run, letterOf(i), samePhases && i > 0))
+      .map((lane) => (samePhases && lane.group === 'phases' ? { ...lane, title: say.lanes.phases } : lane)),
     charts: chartsOfAll([timeline, ...others], interval),
     caption: say.caption(duration(first.bins.widthMs), duration(first.availabilityWindowMs)),
-    summary: say.summary(runs.reduce((sum, { faults }) => sum + faults.length, 0), moment(interval.fromMs), moment(interval.toMs)),
+    summary: say.summary(
+      runs.reduce((sum, { faults }) => sum + faults.length, 0),
+      moment(interval.fromMs),
+      moment(interval.toMs),
+    ),
   }
 }
 
@@ -33,7 +42,11 @@ export function sharedTimeline(runs: readonly Timeline[]): TimelineChart | null 
 const SAME_MS = 500
 
 const hasSamePhases = ({ phases: a }: Timeline, { phases: b }: Timeline): boolean =>
-  a.length === b.length && a.every(({ phase, fromMs, toMs }, i) => phase === b[i]!.phase && Math.abs(fromMs - b[i]!.fromMs) < SAME_MS && Math.abs(toMs - b[i]!.toMs) < SAME_MS)
+  a.length === b.length &&
+  a.every(
+    ({ phase, fromMs, toMs }, i) =>
+      phase === b[i]!.phase && Math.abs(fromMs - b[i]!.fromMs) < SAME_MS && Math.abs(toMs - b[i]!.toMs) < SAME_MS,
+  )
 
 /** Returns phases, faults and leader. The state of each node is in the result of the run. */
 function runLanes(timeline: Timeline, name: string, isWithoutPhases: boolean): Lane[] {
@@ -67,7 +80,12 @@ function chartsOfAll(runs: readonly Timeline[], interval: Interval): Chart[] {
   return charts[0]!.map((chart, i): Chart => {
     const { look, title } = comparedSeries(chart.id, runs)
     const all = charts.map((own): Points => own[i]!.series.find((series) => series.look === look)?.points ?? [])
-    return { ...chart, title, axis: axisFor(chart, all.flat()), series: all.map((points, run) => ({ look: comparedLooks[run]!, name: letterOf(run), kind: 'line', points })) }
+    return {
+      ...chart,
+      title,
+      axis: axisFor(chart, all.flat()),
+      series: all.map((points, run) => ({ look: comparedLooks[run]!, name: letterOf(run), kind: 'line', points })),
+    }
   })
 }
 

@@ -1,12 +1,24 @@
 /**
- * Compares runs: the plan values that differ, the key metrics side by side, and everything else that could explain a difference.
+ * Compares runs: the plan values that differ, the key metrics side by side, and everything else that could explain a
+ * difference.
  * One run of each is no statistical proof, and the document says so.
  */
 import { words } from '../languages'
 import { shipped } from '../languages/shipped'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
 import type { Report, ReportModel } from '../run/report'
-import { type Cell, code, type Document, note, section, strong, table, type Table, type Text, warning } from './document'
+import {
+  type Cell,
+  code,
+  type Document,
+  note,
+  section,
+  strong,
+  table,
+  type Table,
+  type Text,
+  warning,
+} from './document'
 import { listed } from './grammar'
 import { count, duration, share } from './numbers'
 import { headlineOf } from './outcome'
@@ -47,12 +59,28 @@ const isNotableTime = (a: number, b: number): boolean => factor(a, b) >= 1.5 && 
 /** in the order in which a summary names them */
 const metrics: Record<MetricName, Metric> = {
   verdict: { value: headlineOf, text: String, isNotable: () => true },
-  linearizable: { value: ({ linearizable }) => words.data.verdicts[linearizable.verdict], text: String, isNotable: () => true },
+  linearizable: {
+    value: ({ linearizable }) => words.data.verdicts[linearizable.verdict],
+    text: String,
+    isNotable: () => true,
+  },
   lost_writes: { value: ({ lost_writes }) => lost_writes ?? null, text: count, isNotable: (a, b) => a !== b },
   elections: { value: ({ elections }) => elections ?? null, text: count, isNotable: (a, b) => Math.abs(a - b) >= 2 },
-  availability: { value: ({ availability }) => availability.requests, text: share, isNotable: (a, b) => Math.abs(a - b) >= 0.001 && factor(1 - a, 1 - b) >= 1.5 },
-  recovery_ms: { value: (report) => recoveryCell(figuresOf({ report })) as Value, text: duration, isNotable: isNotableTime },
-  leaderless_longest_ms: { value: ({ leaderless_ms }) => leaderless_ms?.longest ?? null, text: duration, isNotable: isNotableTime },
+  availability: {
+    value: ({ availability }) => availability.requests,
+    text: share,
+    isNotable: (a, b) => Math.abs(a - b) >= 0.001 && factor(1 - a, 1 - b) >= 1.5,
+  },
+  recovery_ms: {
+    value: (report) => recoveryCell(figuresOf({ report })) as Value,
+    text: duration,
+    isNotable: isNotableTime,
+  },
+  leaderless_longest_ms: {
+    value: ({ leaderless_ms }) => leaderless_ms?.longest ?? null,
+    text: duration,
+    isNotable: isNotableTime,
+  },
   latency_p50_ms: { value: ({ latency_ms }) => latency_ms.p50, text: duration, isNotable: isNotableTime },
   latency_p99_ms: { value: ({ latency_ms }) => latency_ms.p99, text: duration, isNotable: isNotableTime },
   requests: { value: ({ requests }) => requests.total, text: count, isNotable: () => false },
@@ -68,17 +96,25 @@ function textOfValue(name: MetricName, value: Value): string {
 /** A latency stands beside the number of requests without an answer, which count at their time limit. */
 function cellOf(name: MetricName, value: Value, { latency_ms: { unanswered = 0 } }: Report): string {
   const text = textOfValue(name, value)
-  return unanswered > 0 && name.startsWith('latency') ? `${text} (${words.outcome.unanswered(count(unanswered))})` : text
+  return unanswered > 0 && name.startsWith('latency')
+    ? `${text} (${words.outcome.unanswered(count(unanswered))})`
+    : text
 }
 
 /** @param runs 2 to COMPARED_MAX */
 export function compareRuns(runs: readonly ReportModel[]): RunComparison {
   const reports = runs.map(({ report }) => report)
   const differences = planDifferences(runs.map(({ planText }) => planText))
-  const metricsOfAll = metricNames.map((metric) => ({ metric, ...named(reports.map((report) => metrics[metric].value(report))) }))
+  const metricsOfAll = metricNames.map((metric) => ({
+    metric,
+    ...named(reports.map((report) => metrics[metric].value(report))),
+  }))
   return {
     runs: reports.map(({ run }) => run),
-    summary: words.labelled(whatDiffers(differences, new Set(reports.map(({ plan }) => plan.seed)).size > 1), reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : say.notComparable),
+    summary: words.labelled(
+      whatDiffers(differences, new Set(reports.map(({ plan }) => plan.seed)).size > 1),
+      reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : say.notComparable,
+    ),
     differences: differences.map(({ path, values, initial }) => ({ path, ...named(values), default: initial })),
     warnings: warningsOf(runs, differences),
     metrics: metricsOfAll,
@@ -124,7 +160,10 @@ function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDiff
     [say.hostParts.seed, ({ plan }) => plan.seed],
   ]
   const load = differences.filter(({ path }) => /^load\b/.test(path))
-  const others = conditions.map(([name, of]) => ({ name, values: [...new Set(runs.map(({ report }) => String(of(report))))] }))
+  const others = conditions.map(([name, of]) => ({
+    name,
+    values: [...new Set(runs.map(({ report }) => String(of(report))))],
+  }))
   return [
     ...runs.flatMap(({ report }, i) => [
       ...(report.valid ? [] : [say.invalid(letterOf(i))]),
@@ -139,31 +178,68 @@ function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDiff
 export function describeSideBySide(runs: readonly ReportModel[]): Document {
   const { summary, differences, warnings, metrics: compared } = compareRuns(runs)
   const letters = runs.map((_, i) => letterOf(i))
-  const rows = compared.map(({ metric, values }): Cell[] => [say.metrics[metric], ...values.map((value, i) => cellOf(metric, value, runs[i]!.report)), differenceText(metric, values)])
+  const rows = compared.map(({ metric, values }): Cell[] => [
+    say.metrics[metric],
+    ...values.map((value, i) => cellOf(metric, value, runs[i]!.report)),
+    differenceText(metric, values),
+  ])
   const comparison = section('comparison', say.title, [
     ...warnings.map(warning),
-    table('metrics', [say.metric, ...letters, runs.length === 2 ? say.difference : say.largestDifference], rows, say.metricsTitle),
+    table(
+      'metrics',
+      [say.metric, ...letters, runs.length === 2 ? say.difference : say.largestDifference],
+      rows,
+      say.metricsTitle,
+    ),
     differences.length > 0 && differencesTable(differences, letters),
     note(say.oneRunEach),
   ])
-  const facts = runs.map(({ report, startedAt }, i) => comparedFact(letterOf(i), shipped(report.plan.title), startedAt, report.run))
-  return { title: summary, facts, parts: [{ id: 'summary', question: null, sections: [comparison, timelineSection(sharedTimeline(runs.map(({ timeline }) => timeline)))] }] }
+  const facts = runs.map(({ report, startedAt }, i) =>
+    comparedFact(letterOf(i), shipped(report.plan.title), startedAt, report.run),
+  )
+  return {
+    title: summary,
+    facts,
+    parts: [
+      {
+        id: 'summary',
+        question: null,
+        sections: [comparison, timelineSection(sharedTimeline(runs.map(({ timeline }) => timeline)))],
+      },
+    ],
+  }
 }
 
-/** From the first run to the second, with its sign; or between the lowest and the highest of several runs. Null = they have no common unit. */
+/**
+ * From the first run to the second, with its sign; or between the lowest and the highest of several runs. Null = they
+ * have no common unit.
+ */
 function differenceText(metric: MetricName, values: readonly Value[]): string | null {
   if (new Set(values).size === 1) return values[0] === null ? null : say.none
   const numbers = values.filter((value) => typeof value === 'number')
   if (numbers.length < values.length) return null
   const by = numbers.length === 2 ? numbers[1]! - numbers[0]! : Math.max(...numbers) - Math.min(...numbers)
-  const size = metric === 'availability' ? say.points((Math.abs(by) * 100).toFixed(2)) : textOfValue(metric, Math.abs(by))
+  const size =
+    metric === 'availability' ? say.points((Math.abs(by) * 100).toFixed(2)) : textOfValue(metric, Math.abs(by))
   return `${numbers.length > 2 ? '' : by > 0 ? '+' : '−'}${size}`
 }
 
 /** @param letters names of the compared runs or repeats */
-export function differencesTable(differences: readonly { path: string; values: (string | null)[]; default?: string | null }[], letters: readonly string[]): Table {
-  const rows = differences.map(({ path, values, default: initial = null }): Cell[] => [code(path), ...values.map((value) => value ?? (initial === null ? say.absent : say.byDefault(initial)))])
+export function differencesTable(
+  differences: readonly { path: string; values: (string | null)[]; default?: string | null }[],
+  letters: readonly string[],
+): Table {
+  const rows = differences.map(({ path, values, default: initial = null }): Cell[] => [
+    code(path),
+    ...values.map((value) => value ?? (initial === null ? say.absent : say.byDefault(initial))),
+  ])
   return table('differences', [say.planValue, ...letters], rows, say.differencesTitle)
 }
 
-export const comparedFact = (letter: string, title: string, iso: string, id: string): Text => [strong(letter), ` ${title}, `, { kind: 'time', iso }, ', ', code(id)]
+export const comparedFact = (letter: string, title: string, iso: string, id: string): Text => [
+  strong(letter),
+  ` ${title}, `,
+  { kind: 'time', iso },
+  ', ',
+  code(id),
+]

@@ -20,7 +20,9 @@ export type Found = Map<string, { plans: string; differences: PlanDifference[] }
 export function toldApart(runs: readonly RunSummary[], planText: (run: string) => string, found: Found): RunSummary[] {
   const titles = Map.groupBy(runs.filter(mayTell), ({ title }) => title)
   titles.delete(PLAYGROUND_TITLE) // each has a plan of its own, and the list names its faults
-  const differsOf = new Map([...titles].filter(([, own]) => own.length > 1).map(([title, own]) => [title, differencesIn(own, planText, found)]))
+  const differsOf = new Map(
+    [...titles].filter(([, own]) => own.length > 1).map(([title, own]) => [title, differencesIn(own, planText, found)]),
+  )
   return runs.map((run) => {
     const differs = mayTell(run) ? (differsOf.get(run.title)?.(run) ?? []) : []
     return differs.length === 0 ? run : { ...run, differs }
@@ -30,20 +32,32 @@ export function toldApart(runs: readonly RunSummary[], planText: (run: string) =
 /** The values of a drill would tell what fails. A run in progress can be one. */
 const mayTell = ({ end, figures }: RunSummary): boolean => end !== 'RUNNING' && !figures?.drill
 
-function differencesIn(runs: readonly RunSummary[], planText: (run: string) => string, found: Found): (run: RunSummary) => NonNullable<RunSummary['differs']> {
+function differencesIn(
+  runs: readonly RunSummary[],
+  planText: (run: string) => string,
+  found: Found,
+): (run: RunSummary) => NonNullable<RunSummary['differs']> {
   const { title } = runs[0]!
   const newestOf = new Map(runs.toReversed().map(({ sha256, run }) => [sha256, run]))
   const hashes = [...new Set(runs.map(({ sha256 }) => sha256))].slice(0, PLANS_MAX)
   const plans = hashes.join()
   const known = found.get(title)
-  const differences = known?.plans === plans ? known.differences : hashes.length < 2 ? [] : planDifferences(hashes.map((hash) => planText(newestOf.get(hash)!)))
+  const differences =
+    known?.plans === plans
+      ? known.differences
+      : hashes.length < 2
+        ? []
+        : planDifferences(hashes.map((hash) => planText(newestOf.get(hash)!)))
   found.set(title, { plans, differences })
-  const shown = differences.filter(({ values }) => values.every((value) => (value ?? '').length <= CHARACTERS_MAX)).slice(0, VALUES_MAX)
+  const shown = differences
+    .filter(({ values }) => values.every((value) => (value ?? '').length <= CHARACTERS_MAX))
+    .slice(0, VALUES_MAX)
   const names = shortNames(shown.map(({ path }) => path))
   const hasSeeds = new Set(runs.map(({ seed }) => seed)).size > 1
   return ({ sha256, seed }) => {
     const plan = hashes.indexOf(sha256)
-    const values = plan < 0 ? [] : shown.map(({ values, initial }, i) => ({ name: names[i]!, value: values[plan] ?? initial }))
+    const values =
+      plan < 0 ? [] : shown.map(({ values, initial }, i) => ({ name: names[i]!, value: values[plan] ?? initial }))
     return [...(hasSeeds ? [{ name: 'seed', value: String(seed) }] : []), ...values] // the seed is short, and long texts are cut off
   }
 }

@@ -1,5 +1,6 @@
 /**
- * The timeline of a run: lanes of states and charts on one time axis. The window draws it interactively, reports as SVG.
+ * The timeline of a run: lanes of states and charts on one time axis. The window draws it interactively, reports as
+ * SVG.
  */
 import { drillWords, words } from '../languages'
 import { translated } from '../languages/translated'
@@ -69,25 +70,71 @@ export function timelineChart(timeline: Timeline, drill?: Debrief): TimelineChar
 }
 
 export function lanesOf(timeline: Timeline, faultLanesMax = FAULT_LANES_MAX): Lane[] {
-  const lane = (group: Lane['group'], id: string, title: string, spans: readonly LaneSpan[], outlines: readonly LaneOutline[] = []): Lane => ({ id, title, group, spans, outlines })
+  const lane = (
+    group: Lane['group'],
+    id: string,
+    title: string,
+    spans: readonly LaneSpan[],
+    outlines: readonly LaneOutline[] = [],
+  ): Lane => ({ id, title, group, spans, outlines })
   return [
-    lane('phases', 'phases', say.lanes.phases, timeline.phases.map(({ phase, ...span }) => ({ key: phase, ...span, look: 'phase', ...described(say.phases[phase], span) }))),
-    ...faultLanes(timeline.faults, faultLanesMax).map(({ spans, outlines }, i) => lane('faults', `faults-${i}`, i === 0 ? say.lanes.faults : '', spans, outlines)),
-    ...alertLanes(timeline).map((spans, i) => lane('alerts', `alerts-${i}`, i === 0 ? words.objectives.alerts : '', spans)),
-    ...(timeline.leadership.length === 0 ? [] : [lane('leader', 'leader', say.lanes.leader, timeline.leadership.map((span, i) => ({ key: String(i), ...span, look: span.state, ...described(leaderIn(timeline, span), span) })))]),
-    ...timeline.nodes.map(({ id, spans }) => lane('nodes', id, id, spans.map((span, i) => nodeSpan(id, span, String(i))))),
+    lane(
+      'phases',
+      'phases',
+      say.lanes.phases,
+      timeline.phases.map(({ phase, ...span }) => ({
+        key: phase,
+        ...span,
+        look: 'phase',
+        ...described(say.phases[phase], span),
+      })),
+    ),
+    ...faultLanes(timeline.faults, faultLanesMax).map(({ spans, outlines }, i) =>
+      lane('faults', `faults-${i}`, i === 0 ? say.lanes.faults : '', spans, outlines),
+    ),
+    ...alertLanes(timeline).map((spans, i) =>
+      lane('alerts', `alerts-${i}`, i === 0 ? words.objectives.alerts : '', spans),
+    ),
+    ...(timeline.leadership.length === 0
+      ? []
+      : [
+          lane(
+            'leader',
+            'leader',
+            say.lanes.leader,
+            timeline.leadership.map((span, i) => ({
+              key: String(i),
+              ...span,
+              look: span.state,
+              ...described(leaderIn(timeline, span), span),
+            })),
+          ),
+        ]),
+    ...timeline.nodes.map(({ id, spans }) =>
+      lane(
+        'nodes',
+        id,
+        id,
+        spans.map((span, i) => nodeSpan(id, span, String(i))),
+      ),
+    ),
   ]
 }
 
 const interval = ({ fromMs, toMs }: Pick<Span, 'fromMs' | 'toMs'>): string => say.interval(moment(fromMs), moment(toMs))
-const described = (label: string, span: Pick<Span, 'fromMs' | 'toMs'>): { label: string; title: string } => ({ label, title: words.clauses([label, interval(span)]) })
+const described = (label: string, span: Pick<Span, 'fromMs' | 'toMs'>): { label: string; title: string } => ({
+  label,
+  title: words.clauses([label, interval(span)]),
+})
 
 /** States that are recognizable without a text. */
 const UNLABELLED: readonly NodeState[] = ['follower', 'running', 'paused', 'down']
 
 function nodeSpan(node: string, { fromMs, toMs, state, label }: Span<NodeState>, key: string): LaneSpan {
   const name = say.states[state]
-  const title = words.clauses([`${node} ${name}`, label && translated(label), interval({ fromMs, toMs })].filter((text) => text !== undefined))
+  const title = words.clauses(
+    [`${node} ${name}`, label && translated(label), interval({ fromMs, toMs })].filter((text) => text !== undefined),
+  )
   return { key, fromMs, toMs, look: state, label: UNLABELLED.includes(state) ? '' : translated(label ?? name), title }
 }
 
@@ -98,7 +145,10 @@ export function leaderIn(timeline: Timeline, span: Span<'led' | 'none'>): string
   const claims = timeline.nodes.flatMap(({ id, spans }) =>
     spans
       .filter(({ state, fromMs, toMs }) => state === 'leader' && fromMs < span.toMs && toMs > span.fromMs)
-      .map(({ fromMs, label }) => ({ fromMs, name: label === undefined ? id : words.clauses([id, translated(label)]) })),
+      .map(({ fromMs, label }) => ({
+        fromMs,
+        name: label === undefined ? id : words.clauses([id, translated(label)]),
+      })),
   )
   return [...new Set(claims.toSorted((a, b) => a.fromMs - b.fromMs).map(({ name }) => name))].join(' → ')
 }
@@ -112,10 +162,14 @@ export interface FaultLane {
   freeFromMs: number
 }
 
-/** Arranges the faults on as few lanes as possible without overlaps. If there are too many, the last lane holds the rest, without labels. */
+/**
+ * Arranges the faults on as few lanes as possible without overlaps. If there are too many, the last lane holds the
+ * rest, without labels.
+ */
 export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MAX): FaultLane[] {
   const lanes: FaultLane[] = []
-  const startOf = ({ planned, effective }: Timeline['faults'][number]): number => Math.min(planned?.[0] ?? Infinity, effective?.[0] ?? Infinity)
+  const startOf = ({ planned, effective }: Timeline['faults'][number]): number =>
+    Math.min(planned?.[0] ?? Infinity, effective?.[0] ?? Infinity)
   for (const fault of faults.toSorted((a, b) => startOf(a) - startOf(b))) {
     const { id: key, family, planned, effective } = fault
     if (planned === null && effective === null) continue
@@ -129,12 +183,26 @@ export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MA
     if (planned) {
       const [fromMs, toMs] = planned
       const problem = effective === null ? `, ${say.noEffect}` : ''
-      lane.outlines.push({ key, family, fromMs, toMs, title: words.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}${problem}`]) })
+      lane.outlines.push({
+        key,
+        family,
+        fromMs,
+        toMs,
+        title: words.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}${problem}`]),
+      })
     }
     if (effective) {
       const [fromMs, toMs] = effective
       const labels = isCrowded ? { label: '' } : { label: name, shortLabel: key }
-      lane.spans.push({ key, family, fromMs, toMs, look: 'fault', ...labels, title: words.clauses([name, `${say.effective} ${interval({ fromMs, toMs })}`]) })
+      lane.spans.push({
+        key,
+        family,
+        fromMs,
+        toMs,
+        look: 'fault',
+        ...labels,
+        title: words.clauses([name, `${say.effective} ${interval({ fromMs, toMs })}`]),
+      })
     }
   }
   return lanes
@@ -145,7 +213,14 @@ function alertLanes({ alerts = [] }: Timeline): LaneSpan[][] {
   return [...Map.groupBy(alerts, alertOf)].map(([name, fired]) =>
     fired.map(({ fromMs, toMs, severity }, i): LaneSpan => {
       const shortLabel = say.severity[severity]
-      return { key: String(i), fromMs, toMs, look: severity, shortLabel, ...described(words.labelled(shortLabel, name), { fromMs, toMs }) }
+      return {
+        key: String(i),
+        fromMs,
+        toMs,
+        look: severity,
+        shortLabel,
+        ...described(words.labelled(shortLabel, name), { fromMs, toMs }),
+      }
     }),
   )
 }
@@ -169,10 +244,13 @@ function traineeLane({ entries }: Debrief, endMs: number): Lane {
 const COLUMNS_MAX = 300
 
 /**
- * Returns the charts for an interval of the run. Over long intervals, neighbouring bins are joined: counts are added, ratios keep their
- * lowest value and latencies their highest, because a mean of percentiles isn't a percentile.
+ * Returns the charts for an interval of the run. Over long intervals, neighbouring bins are joined: counts are added,
+ * ratios keep their lowest value and latencies their highest, because a mean of percentiles isn't a percentile.
  */
-export function chartsOf({ bins, availabilityWindowMs }: Timeline, { fromMs, toMs }: { fromMs: number; toMs: number }): Chart[] {
+export function chartsOf(
+  { bins, availabilityWindowMs }: Timeline,
+  { fromMs, toMs }: { fromMs: number; toMs: number },
+): Chart[] {
   const perColumn = Math.max(1, Math.ceil((toMs - fromMs) / bins.widthMs / COLUMNS_MAX))
   const { widthMs, startMs } = bins
   const joined = (values: readonly (number | null)[], join: (known: number[]) => number): Points => {
@@ -185,13 +263,22 @@ export function chartsOf({ bins, availabilityWindowMs }: Timeline, { fromMs, toM
     return last === undefined ? [] : [...points, [startMs.at(-1)! + widthMs, last[1]]]
   }
   const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
-  const perSecond = (values: readonly number[]): Points => joined(values, (known) => (sum(known) * 1_000) / (known.length * widthMs))
-  const added = (...columns: (readonly number[])[]): number[] => startMs.map((_, i) => sum(columns.map((column) => column[i]!)))
+  const perSecond = (values: readonly number[]): Points =>
+    joined(values, (known) => (sum(known) * 1_000) / (known.length * widthMs))
+  const added = (...columns: (readonly number[])[]): number[] =>
+    startMs.map((_, i) => sum(columns.map((column) => column[i]!)))
   const highest = (values: readonly (number | null)[]): Points => joined(values, (known) => Math.max(...known))
   const caption = say.slidingWindow(duration(availabilityWindowMs))
   return [
-    requestsChart({ ok: perSecond(bins.ok), withFail: perSecond(added(bins.ok, bins.fail)), withUnknown: perSecond(added(bins.ok, bins.fail, bins.unknown)) }),
-    availabilityChart(joined(bins.availability, (known) => Math.min(...known)), caption),
+    requestsChart({
+      ok: perSecond(bins.ok),
+      withFail: perSecond(added(bins.ok, bins.fail)),
+      withUnknown: perSecond(added(bins.ok, bins.fail, bins.unknown)),
+    }),
+    availabilityChart(
+      joined(bins.availability, (known) => Math.min(...known)),
+      caption,
+    ),
     latencyChart({ p50: highest(bins.p50), p99: highest(bins.p99), max: highest(bins.max) }, caption),
   ]
 }

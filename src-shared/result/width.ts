@@ -3,7 +3,8 @@
 const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF00-\uFF60\uFFE0-\uFFE6]/
 
 /** Returns what each column of a terminal shows. The second column of a wide character is empty. */
-export const columnsOf = (text: string): string[] => Array.from(text).flatMap((character) => (WIDE.test(character) ? [character, ''] : character.split('')))
+export const columnsOf = (text: string): string[] =>
+  Array.from(text).flatMap((character) => (WIDE.test(character) ? [character, ''] : character.split('')))
 
 export const widthOf = (text: string): number => columnsOf(text).length
 
@@ -12,7 +13,8 @@ export const padded = (text: string, width: number): string => text + ' '.repeat
 /** Breaks a text at spaces, and between Chinese characters, but not before a closing mark. */
 export function wrapped(text: string, width: number): string[] {
   const lines = ['']
-  for (const word of text.match(/\s*(?:[\u2E80-\u9FFF\uFF08《「][，。；：、？！）》」”]*|[^\s\u2E80-\u9FFF]+)/g) ?? []) {
+  for (const word of text.match(/\s*(?:[\u2E80-\u9FFF\uFF08《「][，。；：、？！）》」”]*|[^\s\u2E80-\u9FFF]+)/g) ??
+    []) {
     const longer = `${lines.at(-1)}${word.replace(/^\s+/, ' ')}`.trimStart()
     if (widthOf(longer) > width && lines.at(-1) !== '') lines.push(word.trimStart())
     else lines[lines.length - 1] = longer

@@ -1,7 +1,9 @@
 /** The public result of comparing configurations, as in `comparison.json`, and the trials that it is computed from. */
 import type { RunEnd } from './report'
 
-/** One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit. */
+/**
+ * One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit.
+ */
 export interface Trial {
   /** index of the configuration; the control has the index after the last one */
   configuration: number
@@ -19,9 +21,15 @@ export interface Trial {
 export const NOISE = {
   /** mean delay of each message between nodes; the longest is twice that */
   delayMs: 15,
-  /** how long a process is stopped, as a slow disk or a busy host would do: in each round first the leader, then a follower */
+  /**
+   * how long a process is stopped, as a slow disk or a busy host would do: in each round first the leader, then a
+   * follower
+   */
   stallMs: 400,
-  /** A round begins with another leader: a node draws its election timeout once for each leader, so one leader would test one draw. */
+  /**
+   * A round begins with another leader: a node draws its election timeout once for each leader, so one leader would
+   * test one draw.
+   */
   roundMs: 2_000,
 } as const
 
@@ -45,7 +53,10 @@ export interface TrialTimes {
 export interface ConfigurationResult {
   name: string
   settings: Record<string, unknown>
-  /** shortest and longest; absent for described systems. It is absent in comparisons of earlier versions, like the next two */
+  /**
+   * shortest and longest; absent for described systems. It is absent in comparisons of earlier versions, like the next
+   * two
+   */
   election_timeout_ms?: [number, number]
   /** average round trip between the voters that are farthest apart, by the configured delays */
   round_trip_ms?: number
@@ -60,7 +71,9 @@ export interface ConfigurationResult {
   needless_elections_per_min: number | null
 }
 
-/** different: one recovers faster. equivalent: any difference is too small to matter. unclear: more trials are needed. */
+/**
+ * different: one recovers faster. equivalent: any difference is too small to matter. unclear: more trials are needed.
+ */
 export type Answer = 'different' | 'equivalent' | 'unclear'
 
 /** Compares the times to the first committed write. */
@@ -76,7 +89,10 @@ export interface PairResult {
   /** probability that a trial of `a` takes longer than one of `b` */
   effect: number
   answer: Answer
-  /** trials of each configuration that would probably give an answer; null unless a difference shows that is not certain yet */
+  /**
+   * trials of each configuration that would probably give an answer; null unless a difference shows that is not certain
+   * yet
+   */
   trials_needed: number | null
 }
 
@@ -112,7 +128,10 @@ export interface Comparison {
   fsync_p99_ms?: number | null
   configurations: ConfigurationResult[]
   pairs: PairResult[]
-  /** the first configuration against a second cluster with the same settings: any difference is an error of the measurement */
+  /**
+   * the first configuration against a second cluster with the same settings: any difference is an error of the
+   * measurement
+   */
   control: PairResult | null
   recommendation: {
     /** null = no clear winner, or not known yet */
@@ -128,7 +147,9 @@ export interface Comparison {
 export interface ComparisonProgress {
   comparison: string
   step: 'starting' | 'trials' | 'calm' | 'stopping' | 'cleanup' | 'ended'
-  /** trials measured, and planned in all; both include the control. `done` waits while a disturbed block is repeated. */
+  /**
+   * trials measured, and planned in all; both include the control. `done` waits while a disturbed block is repeated.
+   */
   done: number
   of: number
   /** the block that is being repeated, and what disturbed it; null = none */

@@ -1,6 +1,6 @@
 /**
- * The diagnosis of a run. It uses only data that an operator would have, and follows the steps of an incident: alert → symptom →
- * evidence → cause → remedy. All `*Ms` are times since load start.
+ * The diagnosis of a run. It uses only data that an operator would have, and follows the steps of an incident: alert →
+ * symptom → evidence → cause → remedy. All `*Ms` are times since load start.
  */
 
 export const causes = [
@@ -36,7 +36,8 @@ export const causeKinds = {
 
 export type CauseKind = keyof typeof causeKinds
 
-export const kindOf = (cause: Cause): CauseKind => (Object.keys(causeKinds) as CauseKind[]).find((kind) => (causeKinds[kind] as readonly Cause[]).includes(cause))!
+export const kindOf = (cause: Cause): CauseKind =>
+  (Object.keys(causeKinds) as CauseKind[]).find((kind) => (causeKinds[kind] as readonly Cause[]).includes(cause))!
 
 /** A measured value that supports a finding, with its baseline. */
 export interface Evidence {
@@ -59,7 +60,10 @@ export interface Finding {
   links: string[]
   /** further information, e.g. the shape of a partition or the leader */
   detail: string | null
-  /** the nodes that reach a majority without anything affected at that time, so that they could lead well; absent in runs of earlier versions */
+  /**
+   * the nodes that reach a majority without anything affected at that time, so that they could lead well; absent in
+   * runs of earlier versions
+   */
   leaders?: string[]
   /** first and last second with evidence */
   fromMs: number
@@ -97,7 +101,9 @@ export interface Diagnosis {
   incidents: Incident[]
 }
 
-/** An injected fault compared with the diagnosis for its time and place. The diagnosis doesn't know the injected faults. */
+/**
+ * An injected fault compared with the diagnosis for its time and place. The diagnosis doesn't know the injected faults.
+ */
 export interface TruthRow {
   /** id in the plan */
   id: string

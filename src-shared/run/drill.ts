@@ -32,7 +32,10 @@ export const drillMove = z.discriminatedUnion('kind', [
 ])
 export type DrillMove = z.infer<typeof drillMove>
 
-/** Damage in user-seconds: each request that was not good, in a second outside the objective, is one user who waited for a second. */
+/**
+ * Damage in user-seconds: each request that was not good, in a second outside the objective, is one user who waited for
+ * a second.
+ */
 export interface DrillReference {
   /** of the measured drill */
   seed: number
@@ -47,7 +50,14 @@ export interface DrillReference {
 
 /** An entry of a drill's record. */
 export type DrillEntry =
-  | { what: 'begun'; drill: string; service: string; level: number; onsetMs: number | null; reference: DrillReference | null }
+  | {
+      what: 'begun'
+      drill: string
+      service: string
+      level: number
+      onsetMs: number | null
+      reference: DrillReference | null
+    }
   | { what: 'message'; from: string; text: string }
   | { what: 'declared' }
   | { what: 'hypothesis'; hypothesis: Hypothesis }
@@ -105,7 +115,15 @@ export interface Debrief {
   overMs: number
   why: Extract<DrillEntry, { what: 'over' }>['why'] | null
   /** what really happened; empty = nothing that clients could feel */
-  truth: { id: string; fault: string; cause: Cause | null; nodes: string[]; fromMs: number; toMs: number; isFelt: boolean }[]
+  truth: {
+    id: string
+    fault: string
+    cause: Cause | null
+    nodes: string[]
+    fromMs: number
+    toMs: number
+    isFelt: boolean
+  }[]
   signals: Signal[]
   /** everything that the trainee was told and did, oldest first */
   entries: (DrillEntry & { atMs: number })[]
@@ -113,7 +131,10 @@ export interface Debrief {
   parts: PartScore[]
   /** 0…100, or below zero; null = the drill is void */
   total: number | null
-  /** why it is void: the lab failed, or the trainee ended the drill before anything could happen. The truth is then left out */
+  /**
+   * why it is void: the lab failed, or the trainee ended the drill before anything could happen. The truth is then left
+   * out
+   */
   void: { kind: 'lab'; reason: string } | { kind: 'early' } | null
   cause: string | null
   remedy: string | null

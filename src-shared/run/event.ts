@@ -1,5 +1,6 @@
 /**
- * The events and samples of a run, apart from client operations. Nodes, engine and load generator use the same monotonic clock.
+ * The events and samples of a run, apart from client operations. Nodes, engine and load generator use the same
+ * monotonic clock.
  * `atNs` counts from the run's origin, the time at which the engine created the run.
  */
 import { z } from 'zod'
@@ -12,7 +13,10 @@ import type { AlertChange } from './slo'
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'running'
 export type Phase = 'preflight' | 'warmup' | 'baseline' | 'faults' | 'recovery' | 'cleanup'
 
-/** The stages of a fault in order. A fault is requested before it takes effect. `measured` reports its size when it ends. `failed` means that it could not be injected or undone. */
+/**
+ * The stages of a fault in order. A fault is requested before it takes effect. `measured` reports its size when it
+ * ends. `failed` means that it could not be injected or undone.
+ */
 export type FaultStage =
   | 'planned'
   | 'requested'
@@ -69,7 +73,10 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'timeout-changed'; node: string; fromMs: number; toMs: number; reason: string }
   /** this leader transfers leadership */
   | { kind: 'transfer'; node: string; term: number; to: string; stage: 'begun' | 'done' | 'given-up' | 'unknown' }
-  /** a configuration took effect on this node; `forced`: an operator set it. While it is `joint`, the old voters (`outgoing`) also have to agree */
+  /**
+   * a configuration took effect on this node; `forced`: an operator set it. While it is `joint`, the old voters
+   * (`outgoing`) also have to agree
+   */
   | {
       kind: 'membership'
       node: string
@@ -82,7 +89,10 @@ export type RunEvent = { atNs: number } & (
     }
   /** a write to this node's disk did not finish within an election timeout */
   | { kind: 'disk-stalled'; node: string; term: number; silentMs: number; wasLeader: boolean }
-  /** a snapshot up to `index` is durable: a full one, one with the changes since the last, or one installed from the leader */
+  /**
+   * a snapshot up to `index` is durable: a full one, one with the changes since the last, or one installed from the
+   * leader
+   */
   | { kind: 'snapshot'; node: string; index: number; what: 'full' | 'changes' | 'installed' }
   | {
       kind: 'fault'
@@ -92,7 +102,10 @@ export type RunEvent = { atNs: number } & (
       targets: string[]
       /** symbolic name in the schedule (`leader`, `follower#2`) → node, as drawn when the fault began */
       roles?: Record<string, string>
-      /** what the engine does to inject the fault, and to undo it; only in the stage `requested`, and not in runs of older versions */
+      /**
+       * what the engine does to inject the fault, and to undo it; only in the stage `requested`, and not in runs of
+       * older versions
+       */
       calls?: Call[]
       undo?: Call[]
       detail?: string
@@ -103,9 +116,14 @@ export type RunEvent = { atNs: number } & (
   | ({ kind: 'alert' } & AlertChange)
   /** a guard triggered; the unit defaults to a ratio */
   | { kind: 'guard'; when: string; observed: number; unit?: 'ratio' | 'duration' | 'count' | 'rate' }
-  /** a failure of the lab itself, which makes the run invalid: the generator was late, Toxiproxy hung, the host was suspended */
+  /**
+   * a failure of the lab itself, which makes the run invalid: the generator was late, Toxiproxy hung, the host was
+   * suspended
+   */
   | { kind: 'instrument'; what: string }
-  /** traffic between nodes passes no proxy, so faults on links don't affect it; the run is invalid if it has such faults */
+  /**
+   * traffic between nodes passes no proxy, so faults on links don't affect it; the run is invalid if it has such faults
+   */
   | { kind: 'leak'; what: string }
   | { kind: 'cleanup'; what: string; ok: boolean; detail?: string }
   | { kind: 'note'; level: 'info' | 'warning' | 'error'; text: string }
@@ -232,7 +250,9 @@ export interface Hop {
   path: 'client' | 'peer'
   direct_ms: Deciles
   proxied_ms: Deciles
-  /** round-trip time that the proxy adds: median of the differences within pairs, and half its 95 % confidence interval */
+  /**
+   * round-trip time that the proxy adds: median of the differences within pairs, and half its 95 % confidence interval
+   */
   added_ms: number
   added_spread_ms: number | null
 }

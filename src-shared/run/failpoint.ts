@@ -1,6 +1,6 @@
 /**
- * Failpoints: faults that are injected inside a node's process, at its file layer, clocks, event loop or network frames. Each stays
- * active until it is ended, even if the process restarts.
+ * Failpoints: faults that are injected inside a node's process, at its file layer, clocks, event loop or network
+ * frames. Each stays active until it is ended, even if the process restarts.
  */
 import { z } from 'zod'
 
@@ -31,7 +31,14 @@ export const failpoint = z.discriminatedUnion('kind', [
   /** allocates and uses this much memory */
   z.object({ kind: z.literal('memory'), bytes: positive }),
   /** loses, duplicates or reorders frames to these peers with these probabilities, drawn from `seed` */
-  z.object({ kind: z.literal('frames'), to: z.array(z.string()), loss: share, duplicate: share, reorder: share, seed: z.number() }),
+  z.object({
+    kind: z.literal('frames'),
+    to: z.array(z.string()),
+    loss: share,
+    duplicate: share,
+    reorder: share,
+    seed: z.number(),
+  }),
   /** the process waits this long after its start before it serves requests */
   z.object({ kind: z.literal('slow-start'), delayMs: positive }),
 ])

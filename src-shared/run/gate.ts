@@ -1,8 +1,9 @@
 /**
- * A gate decides whether a change may pass: it repeats plans, checks their expectations, and compares the values with a baseline.
+ * A gate decides whether a change may pass: it repeats plans, checks their expectations, and compares the values with a
+ * baseline.
  *
- * The median run decides whether an expectation is met, because single runs miss a limit by chance. A lost write or a history that is not
- * linearizable is never chance, so one such run is enough.
+ * The median run decides whether an expectation is met, because single runs miss a limit by chance. A lost write or a
+ * history that is not linearizable is never chance, so one such run is enough.
  */
 import { conditionOf } from '../plan/condition'
 import { metrics } from '../plan/metrics'
@@ -77,33 +78,59 @@ export function gatePlan(plan: string, result: Repeat, baseline: Baseline | null
   const changes = changesOf(result.expectations, baseline, worseBy)
   const expectations = result.expectations.map(({ values: _, ...one }, i): GatedExpectation => {
     const [change, limit] = [changes[i]!, limitAnswer(one)]
-    return { ...one, answer: worst([limit, ...(change === null ? [] : [answers[change.answer]])]), limit, baseline: change }
+    return {
+      ...one,
+      answer: worst([limit, ...(change === null ? [] : [answers[change.answer]])]),
+      limit,
+      baseline: change,
+    }
   })
   const isComplete = valid && end === 'COMPLETED' && expectations.length > 0
   const problem = isComplete ? null : (result.runs.find((run) => !run.valid || run.end === 'ERRORED')?.summary ?? null)
-  return { plan, repeat, title, end, valid, held, of, problem, answer: worst([isComplete ? 'passed' : 'open', ...expectations.map(({ answer }) => answer)]), expectations }
+  return {
+    plan,
+    repeat,
+    title,
+    end,
+    valid,
+    held,
+    of,
+    problem,
+    answer: worst([isComplete ? 'passed' : 'open', ...expectations.map(({ answer }) => answer)]),
+    expectations,
+  }
 }
 
 const answers = { worse: 'failed', 'not worse': 'passed', unclear: 'open' } as const
 
-export const worst = (found: readonly GateAnswer[]): GateAnswer => (['failed', 'open'] as const).find((answer) => found.includes(answer)) ?? 'passed'
+export const worst = (found: readonly GateAnswer[]): GateAnswer =>
+  (['failed', 'open'] as const).find((answer) => found.includes(answer)) ?? 'passed'
 
 /** Whether more runs could lead to another answer. */
-export const canChange = ({ answer, expectations }: GatedPlan): boolean => answer !== 'passed' && !expectations.some((one) => one.missed > 0 && isProof(one))
+export const canChange = ({ answer, expectations }: GatedPlan): boolean =>
+  answer !== 'passed' && !expectations.some((one) => one.missed > 0 && isProof(one))
 
-const isProof = ({ metric }: Pick<RepeatedExpectation, 'metric'>): boolean => metrics[metric as Metric]?.isProof === true
+const isProof = ({ metric }: Pick<RepeatedExpectation, 'metric'>): boolean =>
+  metrics[metric as Metric]?.isProof === true
 
 function limitAnswer(one: Pick<RepeatedExpectation, 'metric' | 'held' | 'missed' | 'of'>): GateAnswer {
   if (one.missed > 0 && (isProof(one) || 2 * one.missed > one.of)) return 'failed'
   return 2 * one.held > one.of ? 'passed' : 'open'
 }
 
-function changesOf(expectations: readonly RepeatedExpectation[], baseline: Baseline | null, worseBy: number): (Change | null)[] {
+function changesOf(
+  expectations: readonly RepeatedExpectation[],
+  baseline: Baseline | null,
+  worseBy: number,
+): (Change | null)[] {
   const compared = expectations.map((one) => {
     const before = baseline?.expectations.find((other) => identityOf(other) === identityOf(one))
     const sign = signOf(one)
     if (!before || sign === 0 || before.values.length === 0 || one.values.length === 0) return null
-    const [now, then] = [one, before].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [number[], number[]]
+    const [now, then] = [one, before].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [
+      number[],
+      number[],
+    ]
     return { sign, now, then, margin: marginOf(one, sign * median(then)!, worseBy), ...differenceOf(now, then) }
   })
   const found = compared.filter((one) => one !== null)
@@ -112,8 +139,10 @@ function changesOf(expectations: readonly RepeatedExpectation[], baseline: Basel
     if (one === null) return null
     const { sign, now, then, margin, value, low, high } = one
     const p = adjusted[found.indexOf(one)]!
-    const answer = value > margin && p < ALPHA ? 'worse' : notAboveP(now, then, margin) < ALPHA ? 'not worse' : 'unclear'
-    const needed = answer === 'unclear' ? valuesNeeded(now, then, Math.max(margin, Math.abs(value)), found.length) : null
+    const answer =
+      value > margin && p < ALPHA ? 'worse' : notAboveP(now, then, margin) < ALPHA ? 'not worse' : 'unclear'
+    const needed =
+      answer === 'unclear' ? valuesNeeded(now, then, Math.max(margin, Math.abs(value)), found.length) : null
     const ends = [low, high].map((end) => finite(sign * end))
     return {
       median: finite(sign * median(then)!),
@@ -129,7 +158,8 @@ function changesOf(expectations: readonly RepeatedExpectation[], baseline: Basel
 }
 
 /** Expectations are the same if they measure the same. Their limits may differ. */
-const identityOf = ({ metric, fault, during, phase, op, group, slo }: Baseline['expectations'][number]): string => JSON.stringify([metric, fault, during, phase, op, group, slo].map((part) => part ?? null))
+const identityOf = ({ metric, fault, during, phase, op, group, slo }: Baseline['expectations'][number]): string =>
+  JSON.stringify([metric, fault, during, phase, op, group, slo].map((part) => part ?? null))
 
 /** Returns 1 if larger values are worse, −1 if smaller ones are, and 0 if the expectation doesn't say so. */
 function signOf({ metric, expected }: Pick<RepeatedExpectation, 'metric' | 'expected'>): -1 | 0 | 1 {

@@ -35,8 +35,8 @@ export interface DegradedReads {
 }
 
 /**
- * The recommended number of connections: cores × (1 + wait/service), measured in the baseline. With fewer, cores are idle while
- * requests wait. With more, requests only queue for the cores.
+ * The recommended number of connections: cores × (1 + wait/service), measured in the baseline. With fewer, cores are
+ * idle while requests wait. With more, requests only queue for the cores.
  */
 export interface PoolAdvice {
   connections: number

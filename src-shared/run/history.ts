@@ -1,7 +1,7 @@
 /**
- * The public history format (`history.jsonl`) with one operation per line. Runs write it, and `check` reads it. Histories may come from
- * other tools, so all fields are validated, without a schema library because that would be ten times slower. Unknown keys are
- * ignored, so that the format can grow.
+ * The public history format (`history.jsonl`) with one operation per line. Runs write it, and `check` reads it.
+ * Histories may come from other tools, so all fields are validated, without a schema library because that would be ten
+ * times slower. Unknown keys are ignored, so that the format can grow.
  */
 import type { Operation } from './operation'
 
@@ -44,7 +44,11 @@ export function sortByStart(operations: Operation[]): void {
  * @param clock says afterwards what the times count from
  * @returns the error in the first malformed line; null = there is none
  */
-export function readHistory(chunks: Iterable<string>, take: (operation: Operation) => void, clock: Clock = { startNs: null }): HistoryError | null {
+export function readHistory(
+  chunks: Iterable<string>,
+  take: (operation: Operation) => void,
+  clock: Clock = { startNs: null },
+): HistoryError | null {
   for (const { line, text } of recordsIn(chunks)) {
     if (text.trim() === '' || text.startsWith('```')) continue // marks of a Markdown code block
     const parsed = parseOperation(text, clock)
@@ -94,7 +98,8 @@ function parseOperation(text: string, clock: Clock): Operation | string {
 function wrongRequest({ client, key, op, value, expect, outcome }: Fields): string | null {
   if (typeof client !== 'string' || client === '') return must('client', 'a non-empty string', client)
   if (typeof key !== 'string' || key === '') return must('key', 'a non-empty string', key)
-  if (!['get', 'put', 'delete', 'cas', 'append'].includes(op as string)) return must('op', 'get, put, delete, cas or append', op)
+  if (!['get', 'put', 'delete', 'cas', 'append'].includes(op as string))
+    return must('op', 'get, put, delete, cas or append', op)
   if (!['ok', 'fail', 'unknown'].includes(outcome as string)) return must('outcome', 'ok, fail or unknown', outcome)
   if (op === 'get' || op === 'delete') {
     if (value !== undefined) return `a ${op} has no value`
@@ -108,7 +113,8 @@ function wrongRequest({ client, key, op, value, expect, outcome }: Fields): stri
 function wrongTimes({ outcome, intended_ns, start_ns, end_ns }: Fields, { startNs }: Clock): string | null {
   const moment = 'an integer of nanoseconds since load start, 0 … 2^53−1'
   // The first operation of a file may have begun later than others.
-  const isMoment = (value: unknown): value is number => (startNs === null ? isCount(value) : Number.isSafeInteger(value))
+  const isMoment = (value: unknown): value is number =>
+    startNs === null ? isCount(value) : Number.isSafeInteger(value)
   if (!isMoment(start_ns)) return must('start_ns', moment, start_ns)
   if (intended_ns !== undefined && !isMoment(intended_ns)) return must('intended_ns', moment, intended_ns)
   if (outcome === 'unknown') return end_ns === null ? null : must('end_ns', 'null where the outcome is unknown', end_ns)
@@ -175,7 +181,10 @@ interface TextRecord {
 /** A record that is longer than this is passed on unfinished, because it is not one of a history. */
 const RECORD_LENGTH_MAX = 16 * 1024 * 1024
 
-/** Splits text into JSON records: one a line, or the items of an array, which can take several lines. @param chunks pieces of any length, because a file can be longer than the longest string */
+/**
+ * Splits text into JSON records: one a line, or the items of an array, which can take several lines.
+ * @param chunks pieces of any length, because a file can be longer than the longest string
+ */
 function* recordsIn(chunks: Iterable<string>): Generator<TextRecord> {
   let isByLine: boolean | null = null
   let rest: TextRecord = { line: 1, text: '' }
@@ -217,7 +226,10 @@ function* lines({ line, text }: TextRecord, isWhole: boolean): Generator<TextRec
   return { line, text: isWhole ? '' : text.slice(from) }
 }
 
-/** Yields complete objects, and returns what is left. Text between them, other than commas and brackets, belongs to the next one. */
+/**
+ * Yields complete objects, and returns what is left. Text between them, other than commas and brackets, belongs to the
+ * next one.
+ */
 function* items({ line, text }: TextRecord): Generator<TextRecord, TextRecord> {
   const marks = /["{}]/g
   let from = 0

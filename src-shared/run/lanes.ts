@@ -1,6 +1,7 @@
 /**
- * Lays out a linearizability violation as a chart with a lane for each client and a bar for each operation. The axis shows the order
- * of events, not their times, because a stale read may come seconds after writes that took microseconds.
+ * Lays out a linearizability violation as a chart with a lane for each client and a bar for each operation. The axis
+ * shows the order of events, not their times, because a stale read may come seconds after writes that took
+ * microseconds.
  */
 import type { Operation } from './operation'
 
@@ -30,7 +31,9 @@ export interface Lanes {
 
 /** Arranges the operations. A client with concurrent operations has several lanes below each other. */
 export function layOut({ operations, longest_order }: Violation): Lanes {
-  const momentsNs = [...new Set(operations.flatMap(({ start_ns, end_ns }) => (end_ns === null ? [start_ns] : [start_ns, end_ns])))]
+  const momentsNs = [
+    ...new Set(operations.flatMap(({ start_ns, end_ns }) => (end_ns === null ? [start_ns] : [start_ns, end_ns]))),
+  ]
   momentsNs.sort((a, b) => a - b)
   const rank = new Map(momentsNs.map((atNs, index) => [atNs, index]))
   const shorten = shortenerFor(operations)
@@ -96,7 +99,8 @@ function shortenerFor(operations: readonly Operation[]): (value: string | null) 
 export interface Violation {
   key: string
   /**
-   * Operations on the key that no order explains, by ascending start. Operations and `prior` values that don't matter were left out.
+   * Operations on the key that no order explains, by ascending start. Operations and `prior` values that don't matter
+   * were left out.
    * Operations that ended after the violation have no end.
    */
   operations: Operation[]

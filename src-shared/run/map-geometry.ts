@@ -1,4 +1,7 @@
-/** Positions on the cluster map. They depend only on the order of the nodes and the size of the map, so nothing moves during a run. */
+/**
+ * Positions on the cluster map. They depend only on the order of the nodes and the size of the map, so nothing moves
+ * during a run.
+ */
 import type { LiveFrame } from '../api/live'
 
 /** Larger clusters have too many links to draw. `NodeTable` shows them as a matrix. */
@@ -57,7 +60,10 @@ export function placeNodes(ids: readonly string[], size: Size): MapPlaces {
     const at = { x: centre.x + ring.x * Math.cos(angles[i]!), y: centre.y + ring.y * Math.sin(angles[i]!) }
     const outward = i === 0 ? -Math.PI / 4 : angles[i]! // the space above is for the leader's crown
     const badgePx = nodePx + 9
-    return [id, { ...at, badge: { x: at.x + badgePx * Math.cos(outward), y: at.y + badgePx * Math.sin(outward) } }] as const
+    return [
+      id,
+      { ...at, badge: { x: at.x + badgePx * Math.cos(outward), y: at.y + badgePx * Math.sin(outward) } },
+    ] as const
   })
   return { nodePx, nodes: new Map(nodes) }
 }
@@ -89,7 +95,10 @@ export interface LinkPlace {
   mark: Point
 }
 
-export function placeLink(link: Pick<LiveFrame['links'][number], 'from' | 'to' | 'state'>, { nodePx, nodes }: MapPlaces): LinkPlace | null {
+export function placeLink(
+  link: Pick<LiveFrame['links'][number], 'from' | 'to' | 'state'>,
+  { nodePx, nodes }: MapPlaces,
+): LinkPlace | null {
   const [from, to] = [nodes.get(link.from), nodes.get(link.to)]
   if (!from || !to) return null
   const length = Math.hypot(to.x - from.x, to.y - from.y)
@@ -103,7 +112,13 @@ export function placeLink(link: Pick<LiveFrame['links'][number], 'from' | 'to' |
   const [left, right] = [at(endPx - ARROW_PX, OFFSET_PX - 3), at(endPx - ARROW_PX, OFFSET_PX + 3)]
   return {
     key: `${link.from}-${link.to}`,
-    lines: link.state === 'ok' ? [[at(startPx), at(endPx)]] : [[at(startPx), at(markPx - GAP_PX)], [at(markPx + GAP_PX), at(endPx)]],
+    lines:
+      link.state === 'ok'
+        ? [[at(startPx), at(endPx)]]
+        : [
+            [at(startPx), at(markPx - GAP_PX)],
+            [at(markPx + GAP_PX), at(endPx)],
+          ],
     arrow: [tip, left, right].map((point) => `${point.x.toFixed(1)},${point.y.toFixed(1)}`).join(' '),
     mark: at(markPx),
   }

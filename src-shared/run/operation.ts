@@ -3,8 +3,8 @@
 export type OperationKind = 'get' | 'put' | 'delete' | 'cas' | 'append'
 
 /**
- * ok: it succeeded. fail: it certainly had no effect. unknown: it may have taken effect, or may still do so at any time, so it
- * has no end (`end_ns` null).
+ * ok: it succeeded. fail: it certainly had no effect. unknown: it may have taken effect, or may still do so at any
+ * time, so it has no end (`end_ns` null).
  */
 export type Outcome = 'ok' | 'fail' | 'unknown'
 
@@ -29,7 +29,10 @@ export interface Operation {
   intended_ns?: number
   start_ns: number
   end_ns: number | null
-  /** failed get only: possibly stale data from any node, because no leader responded. The linearizability check ignores it */
+  /**
+   * failed get only: possibly stale data from any node, because no leader responded. The linearizability check ignores
+   * it
+   */
   degraded?: DegradedRead
 }
 
@@ -63,7 +66,12 @@ export interface OperationRecord extends Operation {
   trace?: string
 }
 
-/** The operations of each key, in order of their start. A map in memory fits, and so does a store that reads them each time. */
-export type OperationsByKey<O extends Operation> = Pick<ReadonlyMap<string, readonly O[]>, 'get'> & Iterable<readonly [string, readonly O[]]>
+/**
+ * The operations of each key, in order of their start. A map in memory fits, and so does a store that reads them each
+ * time.
+ */
+export type OperationsByKey<O extends Operation> = Pick<ReadonlyMap<string, readonly O[]>, 'get'> &
+  Iterable<readonly [string, readonly O[]]>
 
-export const groupedByKey = <O extends Operation>(operations: Iterable<O>): Map<string, O[]> => Map.groupBy(operations, ({ key }) => key)
+export const groupedByKey = <O extends Operation>(operations: Iterable<O>): Map<string, O[]> =>
+  Map.groupBy(operations, ({ key }) => key)

@@ -9,9 +9,15 @@ import type { RunFigures, RunSummary } from './report'
  * @param runs newest first, like the result
  * @param isLive whether the engine of a repeat without an end is still running
  */
-export function withRepeats(runs: readonly RunSummary[], repeats: readonly RepeatRecord[], isLive: (repeat: string) => boolean): RunSummary[] {
+export function withRepeats(
+  runs: readonly RunSummary[],
+  repeats: readonly RepeatRecord[],
+  isLive: (repeat: string) => boolean,
+): RunSummary[] {
   const owners = new Map(repeats.flatMap((repeat) => repeat.attempts.map(({ run }) => [run, repeat] as const)))
-  const entries = [...Map.groupBy(runs, ({ run }) => owners.get(run))].flatMap(([repeat, own]) => (repeat ? [entryOf(repeat, own.toReversed(), isLive)] : own))
+  const entries = [...Map.groupBy(runs, ({ run }) => owners.get(run))].flatMap(([repeat, own]) =>
+    repeat ? [entryOf(repeat, own.toReversed(), isLive)] : own,
+  )
   return entries.toSorted((a, b) => b.started.localeCompare(a.started))
 }
 
@@ -45,8 +51,18 @@ function entryOf(repeat: RepeatRecord, runs: RunSummary[], isLive: (repeat: stri
 function typicalFigures(all: readonly RunFigures[]): RunFigures | null {
   if (all.length === 0) return null
   const valuesOf = (name: 'availability' | 'p99_ms'): number[] => all.flatMap((one) => one[name] ?? [])
-  const lengthOf = ({ recovery, recovery_ms }: RunFigures): number => (recovery === 'not restored' ? (recovery_ms ?? Infinity) : (recovery_ms ?? 0))
-  const measured = all.filter(({ recovery }) => recovery !== 'not measured' && recovery !== 'no faults').toSorted((a, b) => (lengthOf(a) === lengthOf(b) ? 0 : lengthOf(a) - lengthOf(b)))
+  const lengthOf = ({ recovery, recovery_ms }: RunFigures): number =>
+    recovery === 'not restored' ? (recovery_ms ?? Infinity) : (recovery_ms ?? 0)
+  const measured = all
+    .filter(({ recovery }) => recovery !== 'not measured' && recovery !== 'no faults')
+    .toSorted((a, b) => (lengthOf(a) === lengthOf(b) ? 0 : lengthOf(a) - lengthOf(b)))
   const { recovery, recovery_ms } = measured[measured.length >> 1] ?? all[0]!
-  return { availability: median(valuesOf('availability')), p99_ms: median(valuesOf('p99_ms')), recovery, recovery_ms, faults: [...new Set(all.flatMap(({ faults }) => faults))], drill: null }
+  return {
+    availability: median(valuesOf('availability')),
+    p99_ms: median(valuesOf('p99_ms')),
+    recovery,
+    recovery_ms,
+    faults: [...new Set(all.flatMap(({ faults }) => faults))],
+    drill: null,
+  }
 }

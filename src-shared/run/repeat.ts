@@ -1,6 +1,6 @@
 /**
- * A repeat: the same plan run several times with one seed after another. Each seed is a trial. Its runs are ordinary runs, and this file
- * decides which of them count.
+ * A repeat: the same plan run several times with one seed after another. Each seed is a trial. Its runs are ordinary
+ * runs, and this file decides which of them count.
  */
 import type { ExpectationResult, Report, RunEnd, RunFigures, RunLabels, Tally, Verdict } from './report'
 
@@ -33,22 +33,39 @@ export interface RepeatRecord extends RunLabels {
   attempts: Attempt[]
 }
 
-export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid }: Report): Attempt => ({ run, seed: plan.seed, end, stoppedBy: stopped_by, verdict, valid })
+export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid }: Report): Attempt => ({
+  run,
+  seed: plan.seed,
+  end,
+  stoppedBy: stopped_by,
+  verdict,
+  valid,
+})
 
 /** A disturbed run is repeated once. */
 const ATTEMPTS_MAX = 2
 
-/** A run says nothing if something else on the computer disturbed it, or if it failed. A verdict never makes a run start again. */
-export const isDisturbed = ({ end, valid, verdict }: Omit<Attempt, 'run' | 'seed' | 'stoppedBy'>): boolean => end === 'ERRORED' || valid !== true || verdict === null
+/**
+ * A run says nothing if something else on the computer disturbed it, or if it failed. A verdict never makes a run start
+ * again.
+ */
+export const isDisturbed = ({ end, valid, verdict }: Omit<Attempt, 'run' | 'seed' | 'stoppedBy'>): boolean =>
+  end === 'ERRORED' || valid !== true || verdict === null
 
-/** Returns the run that counts for a seed: the first undisturbed one, or the second disturbed one. Null = the seed has to run (again). */
+/**
+ * Returns the run that counts for a seed: the first undisturbed one, or the second disturbed one. Null = the seed has
+ * to run (again).
+ */
 export function countedOf(seed: number, attempts: readonly Attempt[]): Attempt | null {
-  const ended = attempts.filter((one) => one.seed === seed && one.end !== 'RUNNING' && !(one.end === 'CANCELED' && one.stoppedBy === 'person'))
+  const ended = attempts.filter(
+    (one) => one.seed === seed && one.end !== 'RUNNING' && !(one.end === 'CANCELED' && one.stoppedBy === 'person'),
+  )
   return ended.find((one) => !isDisturbed(one)) ?? ended[ATTEMPTS_MAX - 1] ?? null
 }
 
 export function tallyOf(counted: readonly Pick<Attempt, 'end' | 'valid' | 'verdict'>[], planned: number): Tally {
-  const count = (verdict: Verdict): number => counted.filter((one) => !isDisturbed(one) && one.verdict === verdict).length
+  const count = (verdict: Verdict): number =>
+    counted.filter((one) => !isDisturbed(one) && one.verdict === verdict).length
   return { held: count('HELD'), not_held: count('NOT_HELD'), of: counted.length, planned }
 }
 
@@ -71,10 +88,13 @@ export interface RepeatedRun extends Pick<Report, 'run' | 'end' | 'stopped_by' |
 }
 
 /**
- * An expectation over all runs that count and are valid. Values are as in `report.json`; null = there is none, or most runs ended before it
- * was reached.
+ * An expectation over all runs that count and are valid. Values are as in `report.json`; null = there is none, or most
+ * runs ended before it was reached.
  */
-export interface RepeatedExpectation extends Pick<ExpectationResult, 'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'expected'> {
+export interface RepeatedExpectation extends Pick<
+  ExpectationResult,
+  'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'expected'
+> {
   held: number
   missed: number
   of: number

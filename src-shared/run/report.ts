@@ -19,7 +19,10 @@ export interface Host {
   cores: number
   node: string
   toxiproxy: string
-  /** the system under test with its version, such as `etcd 3.6.17`; absent in older runs, which had Faultline's own nodes */
+  /**
+   * the system under test with its version, such as `etcd 3.6.17`; absent in older runs, which had Faultline's own
+   * nodes
+   */
   system?: string
   raft: string
 }
@@ -58,9 +61,15 @@ export interface FaultResult {
   recovered_ms: number | null
   /** end of the observation, if neither a recovery nor the absence of an impact was confirmed until then */
   censored_at_ms: number | null
-  /** only if no recovery was confirmed: the earliest time at which service may have been restored; absent in reports of earlier versions */
+  /**
+   * only if no recovery was confirmed: the earliest time at which service may have been restored; absent in reports of
+   * earlier versions
+   */
   restored_not_before_ms?: number
-  /** when the first node suspected its leader, and when the new leader's first write was acknowledged; absent in reports of earlier versions */
+  /**
+   * when the first node suspected its leader, and when the new leader's first write was acknowledged; absent in reports
+   * of earlier versions
+   */
   suspected_ms?: number | null
   committed_ms?: number | null
   /** first page before the next fault took effect; absent if the plan has no alerts */
@@ -69,20 +78,31 @@ export interface FaultResult {
   size?: FaultSize
   /** why the fault has no confirmed effect, which makes the verdict inconclusive; absent if it has one */
   not_shown?: string
-  /** only if the service was already bad before the fault, which therefore has no recovery: the ratio of good requests then, 0…1 */
+  /**
+   * only if the service was already bad before the fault, which therefore has no recovery: the ratio of good requests
+   * then, 0…1
+   */
   good_before?: number
 }
 
 /** `requests`, `availability` and `latency_ms` of one client group. */
 export type GroupResult = { name: string } & Pick<Report, 'requests' | 'availability' | 'latency_ms'>
 
-/** The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load start. */
+/**
+ * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
+ * start.
+ */
 export interface Report {
   faultline: 1
   run: string
-  /** the outcome in one sentence, which begins with INVALID for an invalid run; absent in reports of earlier versions */
+  /**
+   * the outcome in one sentence, which begins with INVALID for an invalid run; absent in reports of earlier versions
+   */
   summary?: string
-  /** when the run began, and when its load did, which is 0 for all `*_ms`; ISO 8601 in UTC. Absent in reports of earlier versions; null: load never started */
+  /**
+   * when the run began, and when its load did, which is 0 for all `*_ms`; ISO 8601 in UTC. Absent in reports of earlier
+   * versions; null: load never started
+   */
   started?: string
   load_start?: string | null
   end: RunEnd
@@ -95,7 +115,10 @@ export interface Report {
   expectations: ExpectationResult[]
   requests: { total: number; ok: number; fail: number; unknown: number }
   availability: { requests: number | null; slices: number | null; uptime?: number | null }
-  /** the plan's objectives, and alerts in the order in which they fired; absent in reports of earlier versions, like the optional keys below */
+  /**
+   * the plan's objectives, and alerts in the order in which they fired; absent in reports of earlier versions, like the
+   * optional keys below
+   */
   slos?: SloResult[]
   alerts?: AlertResult[]
   /** objectives with bad requests but no alert, and why none of their rules fired */
@@ -106,7 +129,9 @@ export interface Report {
   onsets_ms?: number[]
   /** time without a good request, although there were requests */
   unavailability_ms?: TotalAndLongest
-  /** time with two nodes that claimed to lead: in different terms (a stale leader), or in the same term (a split brain) */
+  /**
+   * time with two nodes that claimed to lead: in different terms (a stale leader), or in the same term (a split brain)
+   */
   stale_leader_ms?: TotalAndLongest
   split_brain_ms?: TotalAndLongest
   latency_ms: LatencyMs
@@ -119,7 +144,14 @@ export interface Report {
   leaderless_nominal_ms?: { total: number; longest: number }
   elections?: number
   lost_writes?: number
-  linearizable: { verdict: LinearizableVerdict; operations: number; keys?: number; keys_by_index?: number; seconds?: number; reason?: string }
+  linearizable: {
+    verdict: LinearizableVerdict
+    operations: number
+    keys?: number
+    keys_by_index?: number
+    seconds?: number
+    reason?: string
+  }
   fidelity: Fidelity
   /** absent if load never started, and in runs of earlier versions */
   calibration?: Calibration
@@ -135,7 +167,21 @@ export interface Report {
   records_deleted?: string
 }
 
-export type JudgedAgain = Pick<Report, 'summary' | 'end' | 'verdict' | 'valid' | 'invalid' | 'expectations' | 'requests' | 'availability' | 'latency_ms' | 'slos' | 'faults' | 'goodput'>
+export type JudgedAgain = Pick<
+  Report,
+  | 'summary'
+  | 'end'
+  | 'verdict'
+  | 'valid'
+  | 'invalid'
+  | 'expectations'
+  | 'requests'
+  | 'availability'
+  | 'latency_ms'
+  | 'slos'
+  | 'faults'
+  | 'goodput'
+>
 
 /** An interval with one state, in ms since load start. */
 export interface Span<S extends string = string> {
@@ -145,7 +191,10 @@ export interface Span<S extends string = string> {
   label?: string
 }
 
-/** running: the system has no leader. down: no process. paused: stopped by a signal. stale-leader: claims to lead in an older term than the newest. */
+/**
+ * running: the system has no leader. down: no process. paused: stopped by a signal. stale-leader: claims to lead in an
+ * older term than the newest.
+ */
 export type NodeState = 'leader' | 'follower' | 'candidate' | 'learner' | 'running' | 'paused' | 'down' | 'stale-leader'
 
 /** The timeline of a run, in ms since load start. The arrays in `bins` have one element per bin. */
@@ -173,7 +222,10 @@ export interface Timeline {
     ok: number[]
     fail: number[]
     unknown: number[]
-    /** the next four cover a sliding window of `availabilityWindowMs` that ends with the bin; null = no requests. Availability is a ratio, 0…1 */
+    /**
+     * the next four cover a sliding window of `availabilityWindowMs` that ends with the bin; null = no requests.
+     * Availability is a ratio, 0…1
+     */
     availability: (number | null)[]
     p50: (number | null)[]
     p99: (number | null)[]
@@ -272,9 +324,15 @@ export interface RunSummary extends RunLabels {
   figures: RunFigures | null
   /** as in the report */
   records_deleted?: string
-  /** plan values and seed that tell it apart from other runs with the same title; null = the plan doesn't have the value, and no default applies */
+  /**
+   * plan values and seed that tell it apart from other runs with the same title; null = the plan doesn't have the
+   * value, and no default applies
+   */
   differs?: { name: string; value: string | null }[]
-  /** only for a repeat, whose id is in `run` and whose figures are medians: its result, and its runs with the oldest first */
+  /**
+   * only for a repeat, whose id is in `run` and whose figures are medians: its result, and its runs with the oldest
+   * first
+   */
   repeat?: Tally & { runs: RunSummary[] }
 }
 
@@ -283,7 +341,10 @@ export interface RunFigures {
   /** ratio of good requests, 0…1 */
   availability: number | null
   p99_ms: number | null
-  /** the longest recovery; if it was not confirmed, `recovery_ms` is how long it took at least, or null if requests failed until the end */
+  /**
+   * the longest recovery; if it was not confirmed, `recovery_ms` is how long it took at least, or null if requests
+   * failed until the end
+   */
   recovery: 'restored' | 'not restored' | 'no impact' | 'not measured' | 'no faults'
   recovery_ms: number | null
   /** kinds of the injected faults, such as crash */

@@ -9,7 +9,10 @@ export interface SloResult {
   good: number
   /** good / valid; null = no requests */
   achieved: number | null
-  /** used ratio of the error budget, which is (1 − objective) × valid; above 1 = exceeded; null = no budget (objective 100 %) or no requests */
+  /**
+   * used ratio of the error budget, which is (1 − objective) × valid; above 1 = exceeded; null = no budget (objective
+   * 100 %) or no requests
+   */
   budget_used: number | null
   /** the window with the lowest ratio of good requests; null = no requests */
   worst_window: { from_ms: number; length_ms: number; achieved: number } | null

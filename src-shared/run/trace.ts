@@ -3,7 +3,8 @@ import type { OperationKind, OperationRecord } from './operation'
 
 /**
  * A step of the log entries `first`…`last` of one term on one node.
- * - leader: `proposed` to the Raft core, `sent` to a follower, `stored` by it (as the leader learned), `committed` by a quorum
+ * - leader: `proposed` to the Raft core, `sent` to a follower, `stored` by it (as the leader learned), `committed` by a
+ *   quorum
  * - follower: `arrived`
  * - both: `durable`
  *
@@ -47,7 +48,13 @@ export interface TraceRecord {
   /** why it was kept; `sampled`: by the sample rate, or because an external client requested it */
   kept: TraceReason
   /** null = the request came from an external client */
-  client: Pick<OperationRecord, 'op' | 'key' | 'outcome' | 'attempts' | 'error'> & { intendedNs: number; startNs: number; settledNs: number } | null
+  client:
+    | (Pick<OperationRecord, 'op' | 'key' | 'outcome' | 'attempts' | 'error'> & {
+        intendedNs: number
+        startNs: number
+        settledNs: number
+      })
+    | null
   requests: (NodeRequest & { node: string })[]
   moments: (LogMoment & { node: string })[]
 }
@@ -71,7 +78,10 @@ export const clientSpanOf = (trace: string): string => trace.slice(16)
 /** Returns the header for a request that is traced. */
 export const traceparentOf = (trace: string): string => `00-${trace}-${clientSpanOf(trace)}-01`
 
-/** Parses the header. Returns null if it is missing, malformed (§3.2.2 requires to ignore it then), or if the sender doesn't trace the request. */
+/**
+ * Parses the header. Returns null if it is missing, malformed (§3.2.2 requires to ignore it then), or if the sender
+ * doesn't trace the request.
+ */
 export function sampledParent(header: string | undefined): TraceParent | null {
   const [, version, trace = '', parent = '', flags = '', more] = FORM.exec(header ?? '') ?? []
   if (version === undefined || version === 'ff' || (version === '00' && more !== undefined)) return null

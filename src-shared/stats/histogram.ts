@@ -1,4 +1,7 @@
-/** Merges the histograms of load intervals. Percentiles can't be averaged, so they are computed from the merged histogram. */
+/**
+ * Merges the histograms of load intervals. Percentiles can't be averaged, so they are computed from the merged
+ * histogram.
+ */
 import { decodeFromCompressedBase64 } from 'hdr-histogram-js/dist/encoding.js'
 import { build } from 'hdr-histogram-js/dist/HistogramBuilder.js'
 
@@ -15,7 +18,11 @@ export interface MergedHistogram {
  * @throws if one of them is not a histogram
  */
 export function mergeHistograms(encoded: Iterable<string>): MergedHistogram {
-  const all = build({ lowestDiscernibleValue: 1, highestTrackableValue: 120_000_000, numberOfSignificantValueDigits: 3 })
+  const all = build({
+    lowestDiscernibleValue: 1,
+    highestTrackableValue: 120_000_000,
+    numberOfSignificantValueDigits: 3,
+  })
   for (const text of encoded) if (text !== '') all.add(decodeFromCompressedBase64(text))
   return {
     count: all.totalCount,

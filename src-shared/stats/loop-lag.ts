@@ -1,7 +1,8 @@
 /**
- * Computes the longest stall of an event loop from Node's monitorEventLoopDelay, which needs a fifth of the CPU time of a timer.
- * At each reset, the monitor loses the current interval and the next one, and with them a stall that ends just before the
- * reading. So time that is missing from its intervals counts as a stall too.
+ * Computes the longest stall of an event loop from Node's monitorEventLoopDelay, which needs a fifth of the CPU time of
+ * a timer.
+ * At each reset, the monitor loses the current interval and the next one, and with them a stall that ends just before
+ * the reading. So time that is missing from its intervals counts as a stall too.
  */
 
 /** The monitor's record of the time between its ticks since the last reset, in ns. */

@@ -1,12 +1,14 @@
 /**
  * Quantiles, medians and means with their confidence intervals.
  *
- * Quantiles are exact, by nearest rank (Hyndman & Fan's definition 1): the smallest value that is not exceeded by at least a
- * share q of all values. HdrHistogram uses the same definition, so its figures differ only by the width of a bucket.
+ * Quantiles are exact, by nearest rank (Hyndman & Fan's definition 1): the smallest value that is not exceeded by at
+ * least a share q of all values. HdrHistogram uses the same definition, so its figures differ only by the width of a
+ * bucket.
  */
 
 /** Returns null for an infinite value, which was not reached: JSON has no infinity. */
-export const finite = (value: number | null): number | null => (value === null || !Number.isFinite(value) ? null : value)
+export const finite = (value: number | null): number | null =>
+  value === null || !Number.isFinite(value) ? null : value
 
 /** @returns a copy in ascending order */
 export function ascending(values: Iterable<number>): Float64Array {
@@ -101,8 +103,8 @@ export interface Mean {
 
 /** Two-sided 95 % quantiles of Student's t for 1 … 30 degrees of freedom. */
 const T95 = [
-  12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11, 2.101, 2.093, 2.086,
-  2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045, 2.042,
+  12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11,
+  2.101, 2.093, 2.086, 2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045, 2.042,
 ]
 
 /** Returns null if there is no value. */

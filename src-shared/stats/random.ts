@@ -1,5 +1,6 @@
 /**
- * The only source of randomness in a run. A seed and the name of a stream determine a sequence, independent of other streams.
+ * The only source of randomness in a run. A seed and the name of a stream determine a sequence, independent of other
+ * streams.
  * It uses sfc32 (Chris Doty-Humphrey's "small fast counting" generator, PractRand), seeded with a mix like cyrb128.
  */
 

@@ -1,8 +1,8 @@
 /**
  * Compares samples by the ranks of their values, so that outliers and the shape of the distribution hardly matter.
  *
- * `Infinity` stands for a value that was not reached within the time limit: it ranks last, and two of them are equal. The results equal
- * those of R's `wilcox.test` and `p.adjust`.
+ * `Infinity` stands for a value that was not reached within the time limit: it ranks last, and two of them are equal.
+ * The results equal those of R's `wilcox.test` and `p.adjust`.
  */
 import { ascending } from './quantiles'
 import { firstNumber } from './search'
@@ -16,7 +16,10 @@ export interface Estimate {
 
 const ALPHA = 0.05
 
-/** Returns the median with an interval between two order statistics (binomial with p = ½); null with fewer than six values, for which no such interval exists. */
+/**
+ * Returns the median with an interval between two order statistics (binomial with p = ½); null with fewer than six
+ * values, for which no such interval exists.
+ */
 export function medianInterval(values: readonly number[]): Pick<Estimate, 'low' | 'high'> | null {
   const n = values.length
   let outside = 0
@@ -39,7 +42,10 @@ export interface SampleDifference extends Estimate {
   effect: number
 }
 
-/** Returns the Hodges–Lehmann estimate of the difference with the interval that belongs to the Mann–Whitney test. Both samples need a value. */
+/**
+ * Returns the Hodges–Lehmann estimate of the difference with the interval that belongs to the Mann–Whitney test. Both
+ * samples need a value.
+ */
 export function differenceOf(a: readonly number[], b: readonly number[]): SampleDifference {
   const differences = Float64Array.from(a.flatMap((x) => b.map((y) => minus(x, y)))).sort()
   const pairs = differences.length
@@ -54,16 +60,19 @@ export function differenceOf(a: readonly number[], b: readonly number[]): Sample
 }
 
 /**
- * Tests whether two samples differ by less than `margin`: two one-sided Mann–Whitney tests, of which the weaker one counts
- * (Schuirmann 1987).
+ * Tests whether two samples differ by less than `margin`: two one-sided Mann–Whitney tests, of which the weaker one
+ * counts (Schuirmann 1987).
  */
-export const equivalenceP = (a: readonly number[], b: readonly number[], margin: number): number => Math.max(notAboveP(a, b, margin), notAboveP(b, a, margin))
+export const equivalenceP = (a: readonly number[], b: readonly number[], margin: number): number =>
+  Math.max(notAboveP(a, b, margin), notAboveP(b, a, margin))
 
 /** Tests whether `a` exceeds `b` by less than `margin`, with a one-sided Mann–Whitney test. */
-export const notAboveP = (a: readonly number[], b: readonly number[], margin: number): number => atMost(countAbove(a, b, margin), a, b, margin)
+export const notAboveP = (a: readonly number[], b: readonly number[], margin: number): number =>
+  atMost(countAbove(a, b, margin), a, b, margin)
 
 /**
- * Returns the smallest size of two samples with which the test can find a difference at all: when all values of one exceed all of the other.
+ * Returns the smallest size of two samples with which the test can find a difference at all: when all values of one
+ * exceed all of the other.
  *
  * @param tests number of tests for which the p-values are adjusted
  */
@@ -76,8 +85,8 @@ export function fewestValues(tests = 1): number {
 const POWER = 0.8
 
 /**
- * Returns how many values per sample would probably (80 %) detect a difference of `margin` between samples that spread like these (Noether
- * 1987); null if their spread gives no answer.
+ * Returns how many values per sample would probably (80 %) detect a difference of `margin` between samples that spread
+ * like these (Noether 1987); null if their spread gives no answer.
  *
  * @param tests number of tests for which the p-values are adjusted
  */
@@ -85,7 +94,9 @@ export function valuesNeeded(a: readonly number[], b: readonly number[], margin:
   const [x, y] = [centered(a), centered(b)]
   const pairs = x.length * y.length
   const share = (pairs - countAbove(x, y, margin) + countAbove(x, y, -margin)) / (2 * pairs)
-  const needed = Math.ceil((normalQuantile(1 - ALPHA / 2 / tests) + normalQuantile(POWER)) ** 2 / (6 * (share - 0.5) ** 2))
+  const needed = Math.ceil(
+    (normalQuantile(1 - ALPHA / 2 / tests) + normalQuantile(POWER)) ** 2 / (6 * (share - 0.5) ** 2),
+  )
   return Number.isFinite(needed) ? needed : null
 }
 
@@ -110,7 +121,10 @@ function centered(values: readonly number[]): number[] {
   return values.map((value) => minus(value, middle))
 }
 
-/** Returns U: the number of pairs in which a value of `a` exceeds one of `b` by more than `shift`. Equal pairs count half. */
+/**
+ * Returns U: the number of pairs in which a value of `a` exceeds one of `b` by more than `shift`. Equal pairs count
+ * half.
+ */
 function countAbove(a: readonly number[], b: readonly number[], shift: number): number {
   let u = 0
   for (const x of a) for (const y of b) u += Math.sign(minus(x - shift, y)) / 2 + 0.5
@@ -118,8 +132,8 @@ function countAbove(a: readonly number[], b: readonly number[], shift: number): 
 }
 
 /**
- * Returns P(U ≤ u) if both samples come from one distribution after `a` was moved by `shift`: exact without ties, otherwise the normal
- * approximation with corrections for ties and continuity.
+ * Returns P(U ≤ u) if both samples come from one distribution after `a` was moved by `shift`: exact without ties,
+ * otherwise the normal approximation with corrections for ties and continuity.
  */
 function atMost(u: number, a: readonly number[], b: readonly number[], shift: number): number {
   const [m, n] = [a.length, b.length]

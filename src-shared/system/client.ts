@@ -18,7 +18,10 @@ const LATER = { key: '${key}', value: '${value}' }
 export function requestsOf({ kind, write, read, elsewhere }: ClientRequests, scene: Scene): ClientRequests {
   const filled = (text: string): string => fill(text, scene, scene.places[0]!.id, LATER)
   const optional = (text: string | null): string | null => (text === null ? null : filled(text))
-  const askOf = (ask: Ask): Ask => (ask.kind === 'http' ? { ...ask, path: filled(ask.path), body: filled(ask.body) } : { ...ask, send: filled(ask.send) })
+  const askOf = (ask: Ask): Ask =>
+    ask.kind === 'http'
+      ? { ...ask, path: filled(ask.path), body: filled(ask.body) }
+      : { ...ask, send: filled(ask.send) }
   return {
     kind,
     write: { ask: askOf(write.ask), ok: filled(write.ok) },

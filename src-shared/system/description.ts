@@ -1,6 +1,6 @@
 /**
- * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All defaults are
- * filled in. Texts still have their placeholders (`placeholders.ts`).
+ * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
+ * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
 import type { Setting } from './settings'
 
@@ -44,12 +44,19 @@ export interface ByNode {
 }
 
 /** A value of the description: a text for each node, or one text for several nodes, joined. */
-export type Value = ({ kind: 'by-node' } & ByNode) | { kind: 'joined'; each: string; isWithItself: boolean; separator: string }
+export type Value =
+  ({ kind: 'by-node' } & ByNode) | { kind: 'joined'; each: string; isWithItself: boolean; separator: string }
 
 /** A request and the port that it goes to. */
-export type Ask = { port: string } & ({ kind: 'http'; method: string; path: string; headers: Record<string, string>; body: string } | { kind: 'text'; send: string })
+export type Ask = { port: string } & (
+  | { kind: 'http'; method: string; path: string; headers: Record<string, string>; body: string }
+  | { kind: 'text'; send: string }
+)
 
-/** A regular expression with placeholders. It is matched against `200 BODY` for HTTP, else against the text that arrived. */
+/**
+ * A regular expression with placeholders. It is matched against `200 BODY` for HTTP, else against the text that
+ * arrived.
+ */
 export type Pattern = string
 
 export interface ReadyCheck {
@@ -94,10 +101,15 @@ export interface ClientProgram {
   atOnce: number
 }
 
-export const textFor = ({ own, others }: ByNode, node: string): string | null => (Object.hasOwn(own, node) ? own[node]! : others)
+export const textFor = ({ own, others }: ByNode, node: string): string | null =>
+  Object.hasOwn(own, node) ? own[node]! : others
 
 /** Returns a line for each command that the description runs on this computer, as a person reads them. */
 export function commandsIn({ run, client }: Description): string[] {
-  const lines = Object.entries(run).flatMap(([name, { own, others }]) => [...Object.entries(own), ['', others] as const].flatMap(([node, text]) => (text === null ? [] : [`${[node, name].filter(Boolean).join(' ')}: ${text}`])))
+  const lines = Object.entries(run).flatMap(([name, { own, others }]) =>
+    [...Object.entries(own), ['', others] as const].flatMap(([node, text]) =>
+      text === null ? [] : [`${[node, name].filter(Boolean).join(' ')}: ${text}`],
+    ),
+  )
   return client.kind === 'program' ? [...lines, `client: ${client.command}`] : lines
 }

@@ -1,6 +1,6 @@
 /**
- * A described system as a plan names it: `cluster: { system: ./ours.yaml, settings: { … } }`. Whoever reads the plan's text hands in a way to
- * find the description, so that this code needs no files.
+ * A described system as a plan names it: `cluster: { system: ./ours.yaml, settings: { … } }`. Whoever reads the plan's
+ * text hands in a way to find the description, so that this code needs no files.
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar, visit } from 'yaml'
 import type { PlanMap } from '../plan/map'
@@ -17,8 +17,8 @@ export type FoundSystem = { description: Description } | { problem: string; sugg
 let inWindow: Systems = () => null
 
 /**
- * How descriptions are found if the caller of the parser doesn't say it. In the window, every field, completion and check parses the plan, so
- * the window hands in the descriptions once, and again whenever it has read another one.
+ * How descriptions are found if the caller of the parser doesn't say it. In the window, every field, completion and
+ * check parses the plan, so the window hands in the descriptions once, and again whenever it has read another one.
  */
 export const handedIn = (): Systems => inWindow
 export const handIn = (systems: Systems): void => void (inWindow = systems)
@@ -27,23 +27,28 @@ export const handIn = (systems: Systems): void => void (inWindow = systems)
 export const isFileReference = (reference: string): boolean => /[\\/.]/.test(reference)
 
 /** Returns null if the description can't be looked up, or can't be used. */
-export function descriptionFor({ cluster: { described } }: { cluster: Pick<Plan['cluster'], 'described'> }, systems: Systems): Description | null {
+export function descriptionFor(
+  { cluster: { described } }: { cluster: Pick<Plan['cluster'], 'described'> },
+  systems: Systems,
+): Description | null {
   const found = described && systems(described.reference)
   return found && 'description' in found ? found.description : null
 }
 
 /**
- * Returns the settings of a plan as texts. With the description at hand, every setting has its value in the same form, so that equal
- * configurations have equal texts.
+ * Returns the settings of a plan as texts. With the description at hand, every setting has its value in the same form,
+ * so that equal configurations have equal texts.
  */
 export function readSettings(cluster: PlanMap, found: FoundSystem | null): Record<string, string> {
   if (found && 'description' in found) {
     const { settings } = found.description
     const map = cluster.map('settings', { known: Object.keys(settings) })
-    return Object.fromEntries(Object.entries(settings).map(([name, setting]) => {
-      const field = fieldOf(name, setting)
-      return [name, field.format(map.readOr(name, field))]
-    }))
+    return Object.fromEntries(
+      Object.entries(settings).map(([name, setting]) => {
+        const field = fieldOf(name, setting)
+        return [name, field.format(map.readOr(name, field))]
+      }),
+    )
   }
   if (found) cluster.source.error(cluster.at('system'), found.problem, found.suggestion, cluster.node('system'))
   const map = cluster.openMap('settings')
@@ -51,7 +56,8 @@ export function readSettings(cluster: PlanMap, found: FoundSystem | null): Recor
 }
 
 /**
- * Changes every path of a description in a plan's text, also those in variants and comparisons. The rest of the text stays as it is.
+ * Changes every path of a description in a plan's text, also those in variants and comparisons. The rest of the text
+ * stays as it is.
  *
  * @param change returns the new path
  */
@@ -61,9 +67,22 @@ export function withReferences(text: string, change: (reference: string) => stri
     Pair(_, { key, value }, path) {
       const name = writtenText(key as Node | null)
       const around = path.findLast((one) => !isMap(one)) as Pair | undefined
-      const isSystem = name === 'cluster.system' || (name === 'system' && writtenText((around?.key ?? null) as Node | null) === 'cluster')
-      if (isSystem) found.push(...(isSeq(value) ? value.items : [value]).filter((one): one is Scalar => isScalar(one) && isFileReference(writtenText(one) ?? '')))
+      const isSystem =
+        name === 'cluster.system' ||
+        (name === 'system' && writtenText((around?.key ?? null) as Node | null) === 'cluster')
+      if (isSystem)
+        found.push(
+          ...(isSeq(value) ? value.items : [value]).filter(
+            (one): one is Scalar => isScalar(one) && isFileReference(writtenText(one) ?? ''),
+          ),
+        )
     },
   })
-  return found.toReversed().reduce((now, scalar) => now.slice(0, scalar.range![0]) + JSON.stringify(change(writtenText(scalar)!)) + now.slice(scalar.range![1]), text)
+  return found
+    .toReversed()
+    .reduce(
+      (now, scalar) =>
+        now.slice(0, scalar.range![0]) + JSON.stringify(change(writtenText(scalar)!)) + now.slice(scalar.range![1]),
+      text,
+    )
 }

@@ -17,14 +17,33 @@ const FORMAT: Format = {
   version: 1,
   what: 'a system description',
   insteadOfPlan: 'cluster.system names the description in a plan',
-  keys: ['system', 'name', 'nodes', 'support', 'ports', 'settings', 'programs', 'values', 'env', 'files', 'run', 'readyWithin', 'ready', 'status', 'client'],
+  keys: [
+    'system',
+    'name',
+    'nodes',
+    'support',
+    'ports',
+    'settings',
+    'programs',
+    'values',
+    'env',
+    'files',
+    'run',
+    'readyWithin',
+    'ready',
+    'status',
+    'client',
+  ],
   bytesMax: 256 * 1024,
 }
 
 const fields = {
   name: text({ help: 'the name of the system in reports, e.g. name: Orders service', maxLength: 100 }),
   nodes: { ...integer({ help: 'number of nodes, or their names, e.g. [n1, n2, n3, lb]', min: 1, max: 9 }), initial: 3 },
-  readyWithin: { ...duration({ help: 'how long the system may take to start', min: 1_000, max: 600_000, usual: 's' }), initial: 60_000 },
+  readyWithin: {
+    ...duration({ help: 'how long the system may take to start', min: 1_000, max: 600_000, usual: 's' }),
+    initial: 60_000,
+  },
 }
 
 export interface ParsedDescription {
@@ -50,8 +69,10 @@ function readDescription(root: PlanMap): Description {
   const values = readValues(root, { source, nodes, known: knownNames(base) })
   const names: Names = { source, nodes, known: knownNames({ ...base, values }) }
   const run = readTexts(root, 'run', names)
-  if (!root.has('run')) missing(root, 'run', 'the command of each process of a node', 'run: { server: "./server --port ${http.port}" }')
-  else if (Object.keys(run).length === 0) source.error('run', 'run has no command', 'server: ./server --port ${http.port}')
+  if (!root.has('run'))
+    missing(root, 'run', 'the command of each process of a node', 'run: { server: "./server --port ${http.port}" }')
+  else if (Object.keys(run).length === 0)
+    source.error('run', 'run has no command', 'server: ./server --port ${http.port}')
   const description: Description = {
     system: 1,
     name,
@@ -71,7 +92,11 @@ function readDescription(root: PlanMap): Description {
   }
   for (const file of Object.keys(description.files)) {
     if (/^[\w.-]+$/.test(file) && !/^\.+$/.test(file)) continue
-    source.error(`files.${file}`, `"${file}" is not the name of a file in the node's folder`, file.split('/').at(-1) || null)
+    source.error(
+      `files.${file}`,
+      `"${file}" is not the name of a file in the node's folder`,
+      file.split('/').at(-1) || null,
+    )
   }
   return description
 }
@@ -86,7 +111,8 @@ function readNodes(root: PlanMap, support: readonly string[]): string[] {
 
 function readPorts(root: PlanMap): string[] {
   const ports = root.has('ports') ? readNames(root, 'ports', ['id', 'number', 'dir', 'home', 'key', 'value']) : []
-  if (ports.length === 0 && !root.source.isBroken('ports')) missing(root, 'ports', 'a name for each port that a node listens on', 'ports: [http]')
+  if (ports.length === 0 && !root.source.isBroken('ports'))
+    missing(root, 'ports', 'a name for each port that a node listens on', 'ports: [http]')
   return ports
 }
 
@@ -97,7 +123,13 @@ function readNames(root: PlanMap, key: string, reserved: readonly string[]): str
     const name = writtenText(node) ?? ''
     if (!NAME.test(name)) root.source.error(path, `${described(node)} is not ${NAME_RULE}`, null, node)
     else if (names.includes(name)) root.source.error(path, `"${name}" is given twice`, null, node)
-    else if (reserved.includes(name)) root.source.error(path, key === 'nodes' ? `"${name}" is already a support node` : `"${name}" has a meaning in placeholders`, null, node)
+    else if (reserved.includes(name))
+      root.source.error(
+        path,
+        key === 'nodes' ? `"${name}" is already a support node` : `"${name}" has a meaning in placeholders`,
+        null,
+        node,
+      )
     else names.push(name)
   }
   return names
@@ -105,14 +137,16 @@ function readNames(root: PlanMap, key: string, reserved: readonly string[]): str
 
 function readSettings(root: PlanMap, ports: readonly string[]): Description['settings'] {
   const map = root.openMap('settings')
-  return Object.fromEntries((map?.keys ?? []).flatMap((name) => {
-    const path = map!.at(name)
-    if (!isNewName(name, path, ports, root.source)) return []
-    const setting = settingFrom(map!.node(name), (node) => root.source.resolve(node))
-    if ('kind' in setting) return [[name, setting]]
-    root.source.error(path, setting.problem, setting.suggestion, map!.node(name))
-    return []
-  }))
+  return Object.fromEntries(
+    (map?.keys ?? []).flatMap((name) => {
+      const path = map!.at(name)
+      if (!isNewName(name, path, ports, root.source)) return []
+      const setting = settingFrom(map!.node(name), (node) => root.source.resolve(node))
+      if ('kind' in setting) return [[name, setting]]
+      root.source.error(path, setting.problem, setting.suggestion, map!.node(name))
+      return []
+    }),
+  )
 }
 
 /** Placeholders name ports, settings and values alike, so each name has one meaning. */
@@ -128,11 +162,13 @@ function readPrograms(root: PlanMap): Description['programs'] {
   const map = root.openMap('programs')
   const get = text({ help: 'how to get the program', maxLength: 500 })
   const or = text({ help: 'a program that takes the same arguments', maxLength: 100 })
-  return Object.fromEntries((map?.keys ?? []).map((name) => {
-    if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null }]
-    const program = map!.map(name, { known: ['get', 'or'] })
-    return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or) }]
-  }))
+  return Object.fromEntries(
+    (map?.keys ?? []).map((name) => {
+      if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null }]
+      const program = map!.map(name, { known: ['get', 'or'] })
+      return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or) }]
+    }),
+  )
 }
 
 /** A value can contain the values before it. */
@@ -145,7 +181,9 @@ function readValues(root: PlanMap, names: Names): Description['values'] {
     if (!isNewName(name, path, names.known, root.source)) continue
     const node = map!.node(name)
     const isJoined = isMap(node) && (node.has('all') || node.has('others'))
-    values[name] = isJoined ? readJoined(path, node, { ...names, known }) : { kind: 'by-node', ...readByNode(path, node, { ...names, known }) }
+    values[name] = isJoined
+      ? readJoined(path, node, { ...names, known })
+      : { kind: 'by-node', ...readByNode(path, node, { ...names, known }) }
   }
   return values
 }
@@ -154,7 +192,12 @@ function readJoined(path: string, node: Node, names: Names): Value {
   const map = openMap(names.source, path, node, { known: ['all', 'others', 'join'] })!
   const isWithItself = map.has('all')
   if (isWithItself && map.has('others')) names.source.error(map.at('others'), 'all and others exclude each other')
-  return { kind: 'joined', each: readText(map.at(isWithItself ? 'all' : 'others'), map.node(isWithItself ? 'all' : 'others'), names), isWithItself, separator: map.has('join') ? (writtenText(map.node('join')) ?? '') : ',' }
+  return {
+    kind: 'joined',
+    each: readText(map.at(isWithItself ? 'all' : 'others'), map.node(isWithItself ? 'all' : 'others'), names),
+    isWithItself,
+    separator: map.has('join') ? (writtenText(map.node('join')) ?? '') : ',',
+  }
 }
 
 function readTexts(root: PlanMap, key: string, names: Names): Record<string, ByNode> {
@@ -167,5 +210,8 @@ function readByNode(path: string, node: Node | null, names: Names): ByNode {
   if (!isMap(node)) return { own: {}, others: readText(path, node, names) }
   const map = openMap(names.source, path, node, { known: [...names.nodes, 'else'] })!
   const own = map.keys.filter((id) => id !== 'else').map((id) => [id, readText(map.at(id), map.node(id), names)])
-  return { own: Object.fromEntries(own), others: map.has('else') ? readText(map.at('else'), map.node('else'), names) : null }
+  return {
+    own: Object.fromEntries(own),
+    others: map.has('else') ? readText(map.at('else'), map.node('else'), names) : null,
+  }
 }

@@ -42,13 +42,24 @@ export function knownNames({ ports, settings, values }: Pick<Description, 'ports
  * @param request names that have a meaning only in a client's request: key and value
  * @param change applied to each value that is filled in
  */
-export function fill(text: string, scene: Scene, node: string, request: Record<string, string> = {}, change: (value: string) => string = (value) => value): string {
-  return text.replace(PLACEHOLDER, (_, name: string) => change(Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node)))
+export function fill(
+  text: string,
+  scene: Scene,
+  node: string,
+  request: Record<string, string> = {},
+  change: (value: string) => string = (value) => value,
+): string {
+  return text.replace(PLACEHOLDER, (_, name: string) =>
+    change(Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node)),
+  )
 }
 
 /** Returns a pattern whose placeholders match literally. */
 export function patternFor(pattern: string, scene: Scene, node: string, request?: Record<string, string>): RegExp {
-  return new RegExp(fill(pattern, scene, node, request, (value) => value.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')), 's')
+  return new RegExp(
+    fill(pattern, scene, node, request, (value) => value.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')),
+    's',
+  )
 }
 
 /** Returns a node's text, or null if it has none. */
@@ -61,8 +72,8 @@ export function textOf(by: ByNode, scene: Scene, node: string): string | null {
 export const wordsOf = (text: string): string[] => text.match(/(?:"[^"]*"|'[^']*'|\$\{[^}]*\}|[^\s"'])+/g) ?? []
 
 /**
- * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds an argument. A word
- * without quotes that is empty afterwards is left out.
+ * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
+ * an argument. A word without quotes that is empty afterwards is left out.
  */
 export function commandOf(text: string, scene: Scene, node: string): string[] {
   return wordsOf(text).flatMap((word) => {
@@ -90,7 +101,11 @@ function valueOf(name: string, scene: Scene, node: string): string {
   }
   const value = description.values[head]
   if (value?.kind === 'by-node') return textOf(value, scene, node) ?? ''
-  if (value) return places.filter(({ id }) => value.isWithItself || id !== node).map(({ id }) => fill(value.each, scene, id)).join(value.separator)
+  if (value)
+    return places
+      .filter(({ id }) => value.isWithItself || id !== node)
+      .map(({ id }) => fill(value.each, scene, id))
+      .join(value.separator)
   switch (name) {
     case 'id':
       return node

@@ -1,5 +1,6 @@
 /**
- * The protocol of client programs. A program reads one request a line from standard input, and answers each with a line on standard output.
+ * The protocol of client programs. A program reads one request a line from standard input, and answers each with a line
+ * on standard output.
  * Both are JSON. `resources/handbook/systems.md` explains it to those who write one.
  */
 import { nearestWord } from '../plan/nearest'
@@ -20,7 +21,8 @@ export interface ProgramRequest {
 }
 
 /** `fail`: the request certainly had no effect. `unknown`: it may have had one. */
-export type ProgramAnswer = { outcome: 'ok'; value: string | null } | { outcome: 'fail' | 'unknown'; error: string | null }
+export type ProgramAnswer =
+  { outcome: 'ok'; value: string | null } | { outcome: 'fail' | 'unknown'; error: string | null }
 
 const OUTCOMES = ['ok', 'fail', 'unknown'] as const
 const SHOWN_CHARS = 200
@@ -30,14 +32,26 @@ const SHOWN_CHARS = 200
  *
  * @param waiting the requests without an answer, by id. With only one, the answer needs no id
  */
-export function readAnswer(line: string, waiting: ReadonlyMap<number, Pick<ProgramRequest, 'op'>>): { id: number; answer: ProgramAnswer } | { problem: string } {
+export function readAnswer(
+  line: string,
+  waiting: ReadonlyMap<number, Pick<ProgramRequest, 'op'>>,
+): { id: number; answer: ProgramAnswer } | { problem: string } {
   const shown = line.length > SHOWN_CHARS ? `${line.slice(0, SHOWN_CHARS)}…` : line
   const written = objectIn(line)
   const wrong = (why: string): { problem: string } => ({ problem: `wrote ${shown}, ${why}` })
-  if (!written) return wrong('which is not an answer in JSON. Standard output is only for answers: write everything else to standard error')
+  if (!written)
+    return wrong(
+      'which is not an answer in JSON. Standard output is only for answers: write everything else to standard error',
+    )
   const { outcome: word, value, error } = written
-  const id = written['id'] === undefined ? (waiting.size === 1 ? [...waiting.keys()][0] : undefined) : Number(written['id'])
-  if (id === undefined) return wrong(waiting.size === 0 ? 'but there was no request' : 'which has no id. With several requests at once, an answer repeats the id of its request')
+  const id =
+    written['id'] === undefined ? (waiting.size === 1 ? [...waiting.keys()][0] : undefined) : Number(written['id'])
+  if (id === undefined)
+    return wrong(
+      waiting.size === 0
+        ? 'but there was no request'
+        : 'which has no id. With several requests at once, an answer repeats the id of its request',
+    )
   const request = waiting.get(id)
   if (!request) return wrong(`but no request with the id ${JSON.stringify(written['id'])} waits for an answer`)
   const outcome = OUTCOMES.find((one) => one === word)
@@ -45,8 +59,10 @@ export function readAnswer(line: string, waiting: ReadonlyMap<number, Pick<Progr
     const near = typeof word === 'string' ? nearestWord(word, OUTCOMES) : null
     return wrong(`whose outcome is none of ${OUTCOMES.join(', ')}${near ? `. Did it mean ${near}?` : ''}`)
   }
-  if (outcome !== 'ok') return { id, answer: { outcome, error: error === undefined || error === null ? null : String(error) } }
-  if (request.op === 'read' && typeof value !== 'string' && value !== null) return wrong('but the answer to a read needs a value: the text that was read, or null for an absent key')
+  if (outcome !== 'ok')
+    return { id, answer: { outcome, error: error === undefined || error === null ? null : String(error) } }
+  if (request.op === 'read' && typeof value !== 'string' && value !== null)
+    return wrong('but the answer to a read needs a value: the text that was read, or null for an absent key')
   return { id, answer: { outcome, value: request.op === 'read' ? (value as string | null) : null } }
 }
 

@@ -14,7 +14,10 @@ const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)$/
 export function readReady(root: PlanMap, names: Names, ports: readonly string[]): ReadyCheck[] {
   if (!root.has('ready')) return []
   return root.maps('ready', ['on', ...ASK_KEYS, 'ok']).map((map) => {
-    const on = map.readOptional('on', choice({ help: 'the node to ask; without it, all are asked', options: ['all', ...names.nodes] }))
+    const on = map.readOptional(
+      'on',
+      choice({ help: 'the node to ask; without it, all are asked', options: ['all', ...names.nodes] }),
+    )
     return { node: on === 'all' ? null : on, ask: readAsk(map, names, ports), ok: readPattern(map, 'ok', names) }
   })
 }
@@ -22,50 +25,94 @@ export function readReady(root: PlanMap, names: Names, ports: readonly string[])
 export function readStatus(root: PlanMap, names: Names, ports: readonly string[]): Status | null {
   if (!root.has('status')) return null
   const map = root.map('status', { known: [...ASK_KEYS, 'leader', 'follower', 'term'] })
-  const status = { ask: readAsk(map, names, ports), leader: readPattern(map, 'leader', names), follower: readPattern(map, 'follower', names), term: map.has('term') ? readPattern(map, 'term', names) : null }
+  const status = {
+    ask: readAsk(map, names, ports),
+    leader: readPattern(map, 'leader', names),
+    follower: readPattern(map, 'follower', names),
+    term: map.has('term') ? readPattern(map, 'term', names) : null,
+  }
   if (status.term !== null) needsGroup(map, 'term', status.term, 'the number of the term')
   return status
 }
 
 const programFields = {
-  copies: { ...integer({ help: 'how many copies of the program run for each client group', min: 1, max: 64 }), initial: 8 },
+  copies: {
+    ...integer({ help: 'how many copies of the program run for each client group', min: 1, max: 64 }),
+    initial: 8,
+  },
   atOnce: { ...integer({ help: 'requests that one copy works on at the same time', min: 1, max: 10_000 }), initial: 1 },
 }
 
 export function readClient(root: PlanMap, names: Names, ports: readonly string[]): Client {
-  if (!root.has('client')) missing(root, 'client', 'how a client writes and reads', 'client: { write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" } }')
-  const client = root.map('client', { known: ['node', 'port', 'write', 'read', 'elsewhere', 'program', 'copies', 'atOnce'] })
+  if (!root.has('client'))
+    missing(
+      root,
+      'client',
+      'how a client writes and reads',
+      'client: { write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" } }',
+    )
+  const client = root.map('client', {
+    known: ['node', 'port', 'write', 'read', 'elsewhere', 'program', 'copies', 'atOnce'],
+  })
   const node = client.readOptional('node', choice({ help: 'the only node that clients use', options: names.nodes }))
   const port = client.has('port') ? readPort(client, ports) : (ports[0] ?? '')
   const isProgram = client.has('program')
   for (const key of isProgram ? ['write', 'read', 'elsewhere'] : ['copies', 'atOnce']) {
-    if (client.has(key)) names.source.error(client.at(key), isProgram ? 'a client program makes the requests itself' : `${key} is for a client program`, isProgram ? null : 'program')
+    if (client.has(key))
+      names.source.error(
+        client.at(key),
+        isProgram ? 'a client program makes the requests itself' : `${key} is for a client program`,
+        isProgram ? null : 'program',
+      )
   }
   if (!isProgram) {
     const requests = readRequests(root, client, names, ports, port)
     return { node, port: requests.write.ask.port, ...requests }
   }
   const command = readText(client.at('program'), client.node('program'), names)
-  if (command.trim() === '') names.source.error(client.at('program'), 'the command of the client program is missing', 'python3 ${home}/client.py', client.node('program'))
+  if (command.trim() === '')
+    names.source.error(
+      client.at('program'),
+      'the command of the client program is missing',
+      'python3 ${home}/client.py',
+      client.node('program'),
+    )
   return { node, port, kind: 'program', command, ...client.values(programFields) }
 }
 
 /** @param port the one that clients use */
-function readRequests(root: PlanMap, client: PlanMap, names: Names, ports: readonly string[], port: string): ClientRequests {
+function readRequests(
+  root: PlanMap,
+  client: PlanMap,
+  names: Names,
+  ports: readonly string[],
+  port: string,
+): ClientRequests {
   const ofRequest: Names = { ...names, known: [...names.known, 'key', 'value'] }
   const request = (key: 'write' | 'read', more: string[]): { map: PlanMap; ask: Ask; ok: Pattern } => {
     const map = client.map(key, { known: [...ASK_KEYS, 'ok', ...more] })
     return { map, ask: readAsk(map, ofRequest, ports, port), ok: readPattern(map, 'ok', ofRequest) }
   }
-  if (root.has('client') && !client.has('write')) missing(client, 'write', 'the request that writes a value', 'write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" }')
+  if (root.has('client') && !client.has('write'))
+    missing(
+      client,
+      'write',
+      'the request that writes a value',
+      'write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" }',
+    )
   const write = client.has('write') ? request('write', []) : { ask: { port, kind: 'text' as const, send: '' }, ok: '' }
   const read = client.has('read') ? request('read', ['absent']) : null
   if (read) needsGroup(read.map, 'ok', read.ok, 'the value that was read')
-  if (read && !names.source.isBroken(read.map.path) && !textOf(read.ask).includes('${key}')) names.source.error(read.map.path, 'the request has no ${key}, so it always reads the same value', '${key}')
+  if (read && !names.source.isBroken(read.map.path) && !textOf(read.ask).includes('${key}'))
+    names.source.error(read.map.path, 'the request has no ${key}, so it always reads the same value', '${key}')
   return {
     kind: 'requests',
     write: { ask: write.ask, ok: write.ok },
-    read: read && { ask: read.ask, ok: read.ok, absent: read.map.has('absent') ? readPattern(read.map, 'absent', ofRequest) : null },
+    read: read && {
+      ask: read.ask,
+      ok: read.ok,
+      absent: read.map.has('absent') ? readPattern(read.map, 'absent', ofRequest) : null,
+    },
     elsewhere: client.has('elsewhere') ? readPattern(client, 'elsewhere', names) : null,
   }
 }
@@ -81,26 +128,48 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
   const { source } = names
   const port = map.has('port') ? readPort(map, ports) : first
   if (map.has('http') === map.has('send')) {
-    source.error(map.path, map.has('http') ? 'http and send exclude each other' : 'the request is missing: http, or send for text over TCP', 'http: GET /health')
+    source.error(
+      map.path,
+      map.has('http') ? 'http and send exclude each other' : 'the request is missing: http, or send for text over TCP',
+      'http: GET /health',
+    )
     return { port, kind: 'text', send: '' }
   }
   if (map.has('send')) {
     const send = readText(map.at('send'), map.node('send'), names)
     // In single quotes, YAML keeps the backslash.
-    if (/\\[rn]/.test(send)) source.error(map.at('send'), 'the line end is written in single quotes or none, so it is sent as a backslash and a letter', JSON.stringify(send.replaceAll('\\r', '\r').replaceAll('\\n', '\n')), map.node('send'))
-    for (const key of ['headers', 'body']) if (map.has(key)) source.error(map.at(key), `${key} is for http requests`, 'send, with the whole text')
+    if (/\\[rn]/.test(send))
+      source.error(
+        map.at('send'),
+        'the line end is written in single quotes or none, so it is sent as a backslash and a letter',
+        JSON.stringify(send.replaceAll('\\r', '\r').replaceAll('\\n', '\n')),
+        map.node('send'),
+      )
+    for (const key of ['headers', 'body'])
+      if (map.has(key)) source.error(map.at(key), `${key} is for http requests`, 'send, with the whole text')
     return { port, kind: 'text', send }
   }
   const written = readText(map.at('http'), map.node('http'), names)
   const [, method, path] = METHODS.exec(written) ?? []
-  if (method === undefined && !source.isBroken(map.at('http'))) source.error(map.at('http'), `${described(map.node('http'))} is not a method and a path`, written.startsWith('/') ? `GET ${written}` : 'GET /health', map.node('http'))
+  if (method === undefined && !source.isBroken(map.at('http')))
+    source.error(
+      map.at('http'),
+      `${described(map.node('http'))} is not a method and a path`,
+      written.startsWith('/') ? `GET ${written}` : 'GET /health',
+      map.node('http'),
+    )
   const headers = map.openMap('headers')
   return {
     port,
     kind: 'http',
     method: method ?? 'GET',
     path: path ?? '/',
-    headers: Object.fromEntries((headers?.keys ?? []).map((name) => [name, headers!.read(name, text({ help: 'value of the header', maxLength: 1_000 })) ?? ''])),
+    headers: Object.fromEntries(
+      (headers?.keys ?? []).map((name) => [
+        name,
+        headers!.read(name, text({ help: 'value of the header', maxLength: 1_000 })) ?? '',
+      ]),
+    ),
     body: map.has('body') ? readText(map.at('body'), map.node('body'), names) : '',
   }
 }
@@ -122,10 +191,17 @@ function readPattern(map: PlanMap, key: string, names: Names): Pattern {
 /** A value that is read needs a place in the pattern. */
 function needsGroup(map: PlanMap, key: string, pattern: Pattern, what: string): void {
   if (map.source.isBroken(map.at(key)) || pattern === '') return
-  if (new RegExp(`${withoutNames(pattern)}|`, 's').exec('')!.length < 2) map.source.error(map.at(key), `the pattern has no group in brackets for ${what}`, key === 'term' ? '"term":(\\d+)' : '"^200 (.*)$"', map.node(key))
+  if (new RegExp(`${withoutNames(pattern)}|`, 's').exec('')!.length < 2)
+    map.source.error(
+      map.at(key),
+      `the pattern has no group in brackets for ${what}`,
+      key === 'term' ? '"term":(\\d+)' : '"^200 (.*)$"',
+      map.node(key),
+    )
 }
 
-const withoutNames = (pattern: Pattern): string => namesIn(pattern).reduce((text, name) => text.replace(`\${${name}}`, 'x'), pattern)
+const withoutNames = (pattern: Pattern): string =>
+  namesIn(pattern).reduce((text, name) => text.replace(`\${${name}}`, 'x'), pattern)
 
 function problemOf(pattern: Pattern): string | null {
   try {

@@ -1,6 +1,7 @@
 /**
- * The settings of a described system. The default gives type and unit: `downAfter: 5s` takes durations. There are no free texts: a plan
- * can only choose among values that the description allows, so it can't put anything else into a command.
+ * The settings of a described system. The default gives type and unit: `downAfter: 5s` takes durations. There are no
+ * free texts: a plan can only choose among values that the description allows, so it can't put anything else into a
+ * command.
  */
 import { isScalar, isSeq, type Node } from 'yaml'
 import { choice, described, duration, type Field, flag, integer, size } from '../plan/field'
@@ -22,10 +23,14 @@ const DAY_MS = 86_400_000
 const TERABYTE = 2 ** 40
 
 /** Reads the default of a setting. A list has the words to choose from, the default first. */
-export function settingFrom(node: Node | null, resolve: (node: unknown) => Node | null): Setting | { problem: string; suggestion: string | null } {
+export function settingFrom(
+  node: Node | null,
+  resolve: (node: unknown) => Node | null,
+): Setting | { problem: string; suggestion: string | null } {
   if (isSeq(node)) {
     const options = node.items.map((item) => writtenText(resolve(item)))
-    if (options.length < 2 || options.some((option) => option === null)) return { problem: 'a list of choices has at least two words', suggestion: '[async, sync]' }
+    if (options.length < 2 || options.some((option) => option === null))
+      return { problem: 'a list of choices has at least two words', suggestion: '[async, sync]' }
     return { kind: 'choice', initial: options[0]!, options: options as string[] }
   }
   const written = writtenText(node)
@@ -35,11 +40,17 @@ export function settingFrom(node: Node | null, resolve: (node: unknown) => Node 
   const [time, bytes] = [parseDuration(written), parseSize(written)]
   if (time.ok) return { kind: 'duration', initial: time.value, options: [] }
   if (bytes.ok) return { kind: 'size', initial: bytes.value, options: [] }
-  return { problem: `${described(node)} is neither a duration, a size, a whole number, true nor false`, suggestion: `[${written}, OTHER], to choose from these words` }
+  return {
+    problem: `${described(node)} is neither a duration, a size, a whole number, true nor false`,
+    suggestion: `[${written}, OTHER], to choose from these words`,
+  }
 }
 
 /** Returns the field that reads a plan's value for a setting. */
-export function fieldOf(name: string, { kind, initial, options }: Setting): Field<SettingValue> & { initial: SettingValue } {
+export function fieldOf(
+  name: string,
+  { kind, initial, options }: Setting,
+): Field<SettingValue> & { initial: SettingValue } {
   const help = `the setting ${name} of the system`
   const field = {
     duration: () => withUsualUnits(duration({ help, min: 0, max: DAY_MS }), initial as number, ['ms']),
@@ -54,7 +65,10 @@ export function fieldOf(name: string, { kind, initial, options }: Setting): Fiel
 /** A reading that is so many times larger or smaller than the default isn't meant. */
 const FAR = 100
 
-/** Suggests the default's unit for a number without one: with the default 5s, `1` can only mean `1s`, but `100` can mean `100ms` or `100s`. */
+/**
+ * Suggests the default's unit for a number without one: with the default 5s, `1` can only mean `1s`, but `100` can mean
+ * `100ms` or `100s`.
+ */
 function withUsualUnits(field: Field<number>, initial: number, units: readonly string[]): Field<number> {
   return {
     ...field,
@@ -62,7 +76,9 @@ function withUsualUnits(field: Field<number>, initial: number, units: readonly s
       const written = writtenText(node)?.trim() ?? ''
       const reading = field.read(node)
       if (reading.ok || !/^\d+(\.\d+)?$/.test(written)) return reading
-      const readings = [...new Set([...units, field.format(initial).replace(/^[\d.]+/, '')])].map((unit) => `${written}${unit}`)
+      const readings = [...new Set([...units, field.format(initial).replace(/^[\d.]+/, '')])].map(
+        (unit) => `${written}${unit}`,
+      )
       const likely = readings.filter((text) => {
         const parsed = field.kind === 'size' ? parseSize(text) : parseDuration(text)
         return parsed.ok && parsed.value < FAR * initial && parsed.value * FAR > initial

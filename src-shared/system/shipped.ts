@@ -1,3 +1,9 @@
 /** Names of the descriptions in `resources/systems`, so that a plan can be checked without the file system. */
-export const SHIPPED_SYSTEMS = ['api-behind-haproxy', 'http-service', 'nats-jetstream', 'postgresql-patroni', 'valkey-sentinel'] as const
+export const SHIPPED_SYSTEMS = [
+  'api-behind-haproxy',
+  'http-service',
+  'nats-jetstream',
+  'postgresql-patroni',
+  'valkey-sentinel',
+] as const
 export type ShippedSystem = (typeof SHIPPED_SYSTEMS)[number]

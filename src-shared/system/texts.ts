@@ -16,7 +16,12 @@ export interface Names {
 export function readText(path: string, node: Node | null, names: Names): string {
   const written = writtenText(node)
   if (written === null) {
-    names.source.error(path, `${described(node)} where a text was expected`, isScalar(node) || node === null ? '""' : 'quote the text: ${…} in braces needs quotes', node)
+    names.source.error(
+      path,
+      `${described(node)} where a text was expected`,
+      isScalar(node) || node === null ? '""' : 'quote the text: ${…} in braces needs quotes',
+      node,
+    )
     return ''
   }
   for (const name of namesIn(written)) {
@@ -25,7 +30,12 @@ export function readText(path: string, node: Node | null, names: Names): string 
     const [prefix, word] = isOfNode ? [`${head}.`, rest.join('.')] : ['', name]
     if (names.known.includes(word)) continue
     const near = nearestWord(word, names.known)
-    names.source.error(path, `\${${name}} has no value: there is no such port, setting or value`, near && `\${${prefix}${near}}`, node)
+    names.source.error(
+      path,
+      `\${${name}} has no value: there is no such port, setting or value`,
+      near && `\${${prefix}${near}}`,
+      node,
+    )
   }
   return written
 }

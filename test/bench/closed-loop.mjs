@@ -9,7 +9,8 @@ const KEYS = 1_000
 const TRACED_EVERY = 100
 
 /**
- * @param {{ leaderPort: () => Promise<number>, clients: number, warmUpMs: number, measureMs: number, valueBytes: number, isTraced: boolean }} load
+ * @param {{ leaderPort: () => Promise<number>, clients: number, warmUpMs: number, measureMs: number, valueBytes:
+ *   number, isTraced: boolean }} load
  * @returns {Promise<{ latenciesMs: Float64Array, failed: number, cpuShare: number }>} what was sent and answered within
  *   the measured time, ascending; cpuShare: what this process used of one core meanwhile
  */
@@ -23,7 +24,9 @@ export async function closedLoop({ leaderPort, clients, warmUpMs, measureMs, val
     if (status === 200) latenciesMs.push(nowMs - sentMs)
     else failed++
   }
-  const running = Array.from({ length: clients }, (_, i) => client(leaderPort, requests(i, valueBytes, isTraced), untilMs, onAnswer))
+  const running = Array.from({ length: clients }, (_, i) =>
+    client(leaderPort, requests(i, valueBytes, isTraced), untilMs, onAnswer),
+  )
   await new Promise((resolve) => setTimeout(resolve, warmUpMs))
   const before = process.cpuUsage()
   await Promise.all(running)
@@ -31,7 +34,10 @@ export async function closedLoop({ leaderPort, clients, warmUpMs, measureMs, val
   return { latenciesMs: Float64Array.from(latenciesMs).sort(), failed, cpuShare: (user + system) / 1_000 / measureMs }
 }
 
-/** @returns {Promise<void>} resolves when the time is over and the last answer is there; rejects when a connection breaks */
+/**
+ * @returns {Promise<void>} resolves when the time is over and the last answer is there; rejects when a connection
+ *   breaks
+ */
 async function client(leaderPort, requests, untilMs, onAnswer) {
   while (performance.now() < untilMs) await writeWhileLeading(await leaderPort(), requests, untilMs, onAnswer)
 }
@@ -78,7 +84,10 @@ function requests(client, valueBytes, isTraced) {
   const value = 'x'.repeat(valueBytes)
   const built = Array.from({ length: KEYS }, (_, i) => {
     const key = `k${(client * 37 + i * 7) % KEYS}`
-    const trace = isTraced && i % TRACED_EVERY === 0 ? `traceparent: 00-${hex(client + 1, 16)}${hex(i + 1, 16)}-${hex(i + 1, 16)}-01\r\n` : ''
+    const trace =
+      isTraced && i % TRACED_EVERY === 0
+        ? `traceparent: 00-${hex(client + 1, 16)}${hex(i + 1, 16)}-${hex(i + 1, 16)}-01\r\n`
+        : ''
     return `PUT /kv/${key} HTTP/1.1\r\nhost: 127.0.0.1\r\n${trace}content-length: ${valueBytes}\r\n\r\n${value}`
   })
   let sent = 0

@@ -1,7 +1,8 @@
 /**
  * Writes a history that a real register could have answered, as `history.jsonl`, to measure `faultline check` with:
  *
- *   node test/bench/history.mjs [--operations 100000] [--keys 100] [--value 128] [--unknown 0.005] [--seed 1] [--no-index] > FILE
+ *   node test/bench/history.mjs [--operations 100000] [--keys 100] [--value 128] [--unknown 0.005] [--seed 1]
+ *   [--no-index] > FILE
  *
  * Every operation takes effect at one moment between its call and its return; half of the unknown ones never do. Half
  * are reads; of the writes seven in ten are puts, and a delete, a cas and an append take one each.
@@ -46,8 +47,20 @@ const asked = Array.from({ length: count }, (_, i) => {
   const startNs = i * GAP_NS + Math.floor(random() * GAP_NS)
   const endNs = startNs + 1_000 + Math.floor(random() * TAKES_NS_MAX)
   const isUnknown = random() < unknownShare
-  const effectNs = isUnknown ? (random() < 0.5 ? Infinity : startNs + random() * 2e9) : startNs + random() * (endNs - startNs)
-  return { i, startNs, endNs, isUnknown, effectNs, op: random() < 0.5 ? 'get' : pick(WRITES), key: `key-${Math.floor(random() * keys)}` }
+  const effectNs = isUnknown
+    ? random() < 0.5
+      ? Infinity
+      : startNs + random() * 2e9
+    : startNs + random() * (endNs - startNs)
+  return {
+    i,
+    startNs,
+    endNs,
+    isUnknown,
+    effectNs,
+    op: random() < 0.5 ? 'get' : pick(WRITES),
+    key: `key-${Math.floor(random() * keys)}`,
+  }
 })
 
 const store = new Map()

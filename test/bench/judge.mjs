@@ -1,7 +1,8 @@
 /**
  * Measures time and memory of the judge for long runs: `node test/bench/judge.mjs [MINUTES…]`, with Node 24.
  *
- * Writes runs with 500 requests per second into a database, and judges each one in a process of its own, in the same way as the engine.
+ * Writes runs with 500 requests per second into a database, and judges each one in a process of its own, in the same
+ * way as the engine.
  * The requests are synthetic. Everything else repeats the records of a real run.
  */
 import { execFileSync } from 'node:child_process'
@@ -37,7 +38,16 @@ async function measure(minutes) {
   const data = mkdtempSync(join(tmpdir(), 'faultline-judge-bench-'))
   try {
     await writeRun(built.dir, data, minutes)
-    process.stdout.write(execFileSync(process.execPath, [`--max-old-space-size=${HEAP_MIB}`, fileURLToPath(import.meta.url), '--judge', data, built.dir, String(minutes)]))
+    process.stdout.write(
+      execFileSync(process.execPath, [
+        `--max-old-space-size=${HEAP_MIB}`,
+        fileURLToPath(import.meta.url),
+        '--judge',
+        data,
+        built.dir,
+        String(minutes),
+      ]),
+    )
   } finally {
     rmSync(data, { recursive: true, force: true })
     built.remove()
@@ -55,39 +65,81 @@ async function writeRun(folder, data, minutes) {
   const [run, endNs] = ['long', minutes * 60e9]
   const { loadStartNs } = real.closing
   store.createRun({ ...real.header, run, planText: planOf(minutes) })
-  store.append(run, 'events', real.events.filter(({ kind }) => !['load-end', 'phase'].includes(kind)))
+  store.append(
+    run,
+    'events',
+    real.events.filter(({ kind }) => !['load-end', 'phase'].includes(kind)),
+  )
   const pieceNs = real.operations.at(-1).start_ns
   for (let fromNs = 0; fromNs < endNs; fromNs += pieceNs) {
-    const later = (records) => records.filter(({ atNs }) => atNs >= loadStartNs && atNs < loadStartNs + pieceNs).map((record) => ({ ...record, atNs: record.atNs + fromNs }))
+    const later = (records) =>
+      records
+        .filter(({ atNs }) => atNs >= loadStartNs && atNs < loadStartNs + pieceNs)
+        .map((record) => ({ ...record, atNs: record.atNs + fromNs }))
     store.append(run, 'acks', later(real.acks))
     store.append(run, 'labSamples', later(real.labSamples))
     store.append(run, 'probes', later(real.probes))
-    store.append(run, 'nodeSamples', later(real.nodeSamples).map((sample) => ({ ...sample, links: sample.links.map((link) => ({ ...link, lastReceivedNs: link.lastReceivedNs && link.lastReceivedNs + fromNs })) })))
+    store.append(
+      run,
+      'nodeSamples',
+      later(real.nodeSamples).map((sample) => ({
+        ...sample,
+        links: sample.links.map((link) => ({
+          ...link,
+          lastReceivedNs: link.lastReceivedNs && link.lastReceivedNs + fromNs,
+        })),
+      })),
+    )
   }
   const next = client()
-  for (let i = 0; i < minutes * 60 * RATE_PER_S; i += 10_000) store.append(run, 'operations', Array.from({ length: 10_000 }, (_, j) => next(i + j)))
+  for (let i = 0; i < minutes * 60 * RATE_PER_S; i += 10_000)
+    store.append(
+      run,
+      'operations',
+      Array.from({ length: 10_000 }, (_, j) => next(i + j)),
+    )
   store.closeRun(run, { ...real.closing, endedNs: loadStartNs + endNs + 1e9 })
   store.close()
 }
 
-/** Returns a function that makes request i: reads and writes in turns, on 100 keys, with values of 128 bytes. Some writes time out. */
+/**
+ * Returns a function that makes request i: reads and writes in turns, on 100 keys, with values of 128 bytes. Some
+ * writes time out.
+ */
 function client() {
   const values = new Map()
   return (i) => {
     const [at, key, before] = [i * (1e9 / RATE_PER_S), `k${(i >> 1) % 100}`, values.get(`k${(i >> 1) % 100}`) ?? null]
-    const request = { client: `client/${i % 20}`, key, intended_ns: at, start_ns: at + 1e5, end_ns: at + 2e6, settled_ns: at + 2e6, censored: false, checked: true, node: 'n1', attempts: 1 }
+    const request = {
+      client: `client/${i % 20}`,
+      key,
+      intended_ns: at,
+      start_ns: at + 1e5,
+      end_ns: at + 2e6,
+      settled_ns: at + 2e6,
+      censored: false,
+      checked: true,
+      node: 'n1',
+      attempts: 1,
+    }
     if (i % 2 === 1) return { ...request, op: 'get', outcome: 'ok', result: before, index: i + 1 }
     const value = `${key} ${i}`.padEnd(128, 'x')
-    if (i % 10_000 === 0) return { ...request, op: 'put', value, outcome: 'unknown', end_ns: null, settled_ns: at + 3e9, censored: true }
+    if (i % 10_000 === 0)
+      return { ...request, op: 'put', value, outcome: 'unknown', end_ns: null, settled_ns: at + 3e9, censored: true }
     values.set(key, value)
     return { ...request, op: 'put', value, outcome: 'ok', prior: before, index: i + 1 }
   }
 }
 
 async function judge(data, folder, minutes) {
-  const [{ judgeInWorker }, { parsePlan }] = await Promise.all(['thread', 'plan'].map((name) => import(join(folder, `${name}.js`))))
+  const [{ judgeInWorker }, { parsePlan }] = await Promise.all(
+    ['thread', 'plan'].map((name) => import(join(folder, `${name}.js`))),
+  )
   const startMs = performance.now()
-  const { report } = await judgeInWorker({ database: join(data, 'faultline.db'), run: 'long' }, parsePlan(planOf(Number(minutes))).plan)
+  const { report } = await judgeInWorker(
+    { database: join(data, 'faultline.db'), run: 'long' },
+    parsePlan(planOf(Number(minutes))).plan,
+  )
   const wallS = (performance.now() - startMs) / 1_000
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
   const { verdict, linearizable } = report

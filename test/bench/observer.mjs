@@ -1,8 +1,9 @@
 /**
  * Measures the overhead of monitoring: `node test/bench/observer.mjs [--minutes 4] [--fresh] [--write]`.
- * CPU time: one long run for each report interval, whose processes switch monitoring on and off every six seconds. Each period is
- * compared with those before and after it. Latency: short runs with and without monitoring, in random order, all with the same
- * arrivals. It stops after the given minutes and continues when called again; --write updates the handbook with the results so far.
+ * CPU time: one long run for each report interval, whose processes switch monitoring on and off every six seconds. Each
+ * period is compared with those before and after it. Latency: short runs with and without monitoring, in random order,
+ * all with the same arrivals. It stops after the given minutes and continues when called again; --write updates the
+ * handbook with the results so far.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg } from 'node:os'
@@ -13,7 +14,11 @@ import { buildLabs, TURN_MS } from './observer/builds.mjs'
 import { perform } from './observer/perform.mjs'
 
 const { values: given } = parseArgs({
-  options: { minutes: { type: 'string', default: '60' }, fresh: { type: 'boolean', default: false }, write: { type: 'boolean', default: false } },
+  options: {
+    minutes: { type: 'string', default: '60' },
+    fresh: { type: 'boolean', default: false },
+    write: { type: 'boolean', default: false },
+  },
 })
 
 /** how often each node reports */
@@ -71,7 +76,10 @@ if (given.write) writeFileSync(PAGE, replaced(readFileSync(PAGE, 'utf8'), text))
 async function opened() {
   if (given.fresh || !existsSync(KEPT)) {
     mkdirSync(dirname(KEPT), { recursive: true })
-    writeFileSync(KEPT, JSON.stringify({ builds: await buildLabs(), costs: { '1s': [], '100ms': [] }, away: [], p99: [], loads: [] }))
+    writeFileSync(
+      KEPT,
+      JSON.stringify({ builds: await buildLabs(), costs: { '1s': [], '100ms': [] }, away: [], p99: [], loads: [] }),
+    )
   }
   return JSON.parse(readFileSync(KEPT, 'utf8'))
 }
@@ -84,25 +92,38 @@ function keep() {
 
 /** @returns % of a core that monitoring took in each period, compared with the mean of the periods before and after */
 async function costs(every, runMs) {
-  const { seen: turns } = await perform(state.builds.blinking, plan(every, COST_RATE_PER_S, Math.round(runMs) - WARMUP_MS - 1_000), async (cpuMs) => {
-    const turnOf = () => Math.floor(Number(process.hrtime.bigint()) / 1e6 / TURN_MS)
-    const loadEndsMs = performance.now() + runMs - TURN_MS
-    const readings = []
-    while (performance.now() < loadEndsMs) {
-      const turn = turnOf() + 1
-      while (turnOf() < turn) await new Promise((resolve) => setTimeout(resolve, TURN_MS - ((Number(process.hrtime.bigint()) / 1e6) % TURN_MS)))
-      readings.push({ turn, atMs: performance.now(), cpuMs: cpuMs() })
-    }
-    return readings.slice(1).map(({ atMs, cpuMs: toMs }, i) => ({ looks: readings[i].turn % 2 === 0, share: (100 * (toMs - readings[i].cpuMs)) / (atMs - readings[i].atMs) }))
-  })
+  const { seen: turns } = await perform(
+    state.builds.blinking,
+    plan(every, COST_RATE_PER_S, Math.round(runMs) - WARMUP_MS - 1_000),
+    async (cpuMs) => {
+      const turnOf = () => Math.floor(Number(process.hrtime.bigint()) / 1e6 / TURN_MS)
+      const loadEndsMs = performance.now() + runMs - TURN_MS
+      const readings = []
+      while (performance.now() < loadEndsMs) {
+        const turn = turnOf() + 1
+        while (turnOf() < turn)
+          await new Promise((resolve) =>
+            setTimeout(resolve, TURN_MS - ((Number(process.hrtime.bigint()) / 1e6) % TURN_MS)),
+          )
+        readings.push({ turn, atMs: performance.now(), cpuMs: cpuMs() })
+      }
+      return readings.slice(1).map(({ atMs, cpuMs: toMs }, i) => ({
+        looks: readings[i].turn % 2 === 0,
+        share: (100 * (toMs - readings[i].cpuMs)) / (atMs - readings[i].atMs),
+      }))
+    },
+  )
   state.away.push(...turns.filter(({ looks }) => !looks).map(({ share }) => share))
-  const found = turns.flatMap(({ looks, share }, i) => (looks && i > 0 && i < turns.length - 1 ? [share - (turns[i - 1].share + turns[i + 1].share) / 2] : []))
+  const found = turns.flatMap(({ looks, share }, i) =>
+    looks && i > 0 && i < turns.length - 1 ? [share - (turns[i - 1].share + turns[i + 1].share) / 2] : [],
+  )
   say(`reports every ${every}: monitoring takes ${spread(middle(found), 1)} % of a core`)
   return found
 }
 
 function page() {
-  const cost = (every) => `${spread(middle(state.costs[every]), 2)} %${every === INTERVALS[0] ? ' of a core' : ''} with reports every ${every}`
+  const cost = (every) =>
+    `${spread(middle(state.costs[every]), 2)} %${every === INTERVALS[0] ? ' of a core' : ''} with reports every ${every}`
   const ratio = middle(state.p99.map(({ seeing, blind }) => seeing.p99 / blind.p99))
   const blind = middle(state.p99.map((pair) => pair.blind.p99))
   return [

@@ -1,7 +1,7 @@
 /**
  * How long a full snapshot holds up a node's event loop: `node test/bench/snapshot-stall.mjs [KEYS]`, with Node 24.
- * Fills a state machine and applies writes in every turn of the loop: without a snapshot, while one is saved, and while one
- * is read. Prints the time of the capture itself and the longest turns, as medians. It asserts nothing.
+ * Fills a state machine and applies writes in every turn of the loop: without a snapshot, while one is saved, and while
+ * one is read. Prints the time of the capture itself and the longest turns, as medians. It asserts nothing.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -21,10 +21,18 @@ const built = await buildEntries({
 const dir = await mkdtemp(join(tmpdir(), 'faultline-stall-'))
 try {
   const load = (name) => import(join(built.dir, `${name}.js`))
-  const [{ StateMachine }, { encodeCommand }, { SnapshotStore }] = await Promise.all(['machine', 'command', 'store'].map(load))
+  const [{ StateMachine }, { encodeCommand }, { SnapshotStore }] = await Promise.all(
+    ['machine', 'command', 'store'].map(load),
+  )
   const machine = new StateMachine()
   const put = (number) => {
-    const data = encodeCommand({ op: 'put', key: `key ${number}`, value: Buffer.alloc(64, 'x'), expect: null, session: null })
+    const data = encodeCommand({
+      op: 'put',
+      key: `key ${number}`,
+      value: Buffer.alloc(64, 'x'),
+      expect: null,
+      session: null,
+    })
     machine.apply({ index: machine.applied + 1, term: 1, type: 'command', data })
   }
   for (let i = 0; i < KEYS; i++) put(i)
@@ -34,7 +42,7 @@ try {
     const working = { isDone: false }
     const done = work().finally(() => (working.isDone = true))
     let longestMs = 0
-    for (let beforeMs = performance.now(); !working.isDone; ) {
+    for (let beforeMs = performance.now(); !working.isDone;) {
       for (let i = 0; i < WRITES_PER_TURN; i++) put(Math.floor(Math.random() * KEYS))
       await nextTurn()
       const nowMs = performance.now()
@@ -54,12 +62,27 @@ try {
       const startedMs = performance.now()
       const capture = machine.capture('full')
       captureMs = performance.now() - startedMs
-      return store.save(capture, { index: capture.index, term: 1, membership: { voters: ['n1'], outgoing: [], learners: [] } })
+      return store.save(capture, {
+        index: capture.index,
+        term: 1,
+        membership: { voters: ['n1'], outgoing: [], learners: [] },
+      })
     })
     const readingMs = await longestTurn(() => SnapshotStore.open(dir))
-    rounds.push({ capture_ms: captureMs, longest_turn_saving_ms: savingMs, longest_turn_reading_ms: readingMs, longest_turn_idle_ms: idleMs })
+    rounds.push({
+      capture_ms: captureMs,
+      longest_turn_saving_ms: savingMs,
+      longest_turn_reading_ms: readingMs,
+      longest_turn_idle_ms: idleMs,
+    })
   }
-  const median = (name) => Number(rounds.map((round) => round[name]).toSorted((a, b) => a - b)[ROUNDS >> 1].toFixed(1))
+  const median = (name) =>
+    Number(
+      rounds
+        .map((round) => round[name])
+        .toSorted((a, b) => a - b)
+        [ROUNDS >> 1].toFixed(1),
+    )
   const medians = Object.fromEntries(Object.keys(rounds[0]).map((name) => [name, median(name)]))
   process.stdout.write(`${JSON.stringify({ keys: KEYS, ...medians })}\n`)
 } finally {

@@ -50,7 +50,9 @@ try {
 async function up() {
   const cli = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url))
   const plan = isTraced ? ['--plan', fileURLToPath(new URL('traced.yaml', import.meta.url))] : []
-  const child = spawn(process.execPath, [cli, 'up', '--direct', '--nodes', '3', ...plan], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [cli, 'up', '--direct', '--nodes', '3', ...plan], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   const ended = new Promise((resolve) => child.once('exit', resolve))
   const stop = () => {
     child.kill('SIGTERM')
@@ -102,9 +104,18 @@ function medians(rounds) {
 }
 
 function print(results) {
-  const setting = { nodes: 3, value_bytes: VALUE_BYTES, rounds: ROUNDS, measure_ms: MEASURE_MS, node: process.version, cores: cpus().length }
+  const setting = {
+    nodes: 3,
+    value_bytes: VALUE_BYTES,
+    rounds: ROUNDS,
+    measure_ms: MEASURE_MS,
+    node: process.version,
+    cores: cpus().length,
+  }
   if (isJson) return say(JSON.stringify({ ...setting, results }))
-  say(`three nodes, fsync on, ${VALUE_BYTES}-byte values, closed loop; medians of ${ROUNDS} rounds on ${setting.cores} cores, Node ${process.version}`)
+  say(
+    `three nodes, fsync on, ${VALUE_BYTES}-byte values, closed loop; medians of ${ROUNDS} rounds on ${setting.cores} cores, Node ${process.version}`,
+  )
   for (const { clients, writes_per_s, p50_ms, p99_ms, failed, load_cpu_share } of results) {
     const latency = `p50 ${p50_ms} ms   p99 ${p99_ms} ms`
     const load = `(failed ${failed}, the load took ${Math.round(load_cpu_share * 100)} % of a core)`

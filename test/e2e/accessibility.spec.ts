@@ -1,9 +1,13 @@
-/** Accessibility and layout of every screen without a run. The tests that start runs check the screens that show them. */
+/**
+ * Accessibility and layout of every screen without a run. The tests that start runs check the screens that show them.
+ */
 import { expectAccessible } from './axe'
 import { expectToFit } from './layout'
 import { expect, testInSharedWindow as test } from './lab'
 
-test('axe finds nothing serious on any screen, nor in the help, and every screen fits, dark or light', async ({ lab }) => {
+test('axe finds nothing serious on any screen, nor in the help, and every screen fits, dark or light', async ({
+  lab,
+}) => {
   const { page } = lab
   const screens = page.getByRole('navigation', { name: 'Screens' })
   const names = await screens.locator('[aria-keyshortcuts^="Control+"]').allInnerTexts()

@@ -20,9 +20,14 @@ export async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
     const rules = colorScheme === 'light' ? {} : { runOnly: ['color-contrast'] } // no other rule depends on the theme
-    const { violations } = await page.evaluate((which) => window.axe.run({ resultTypes: ['violations'], ...which }), rules)
+    const { violations } = await page.evaluate(
+      (which) => window.axe.run({ resultTypes: ['violations'], ...which }),
+      rules,
+    )
     const grave = violations.filter(({ impact }) => GRAVE.includes(String(impact)))
-    const found = grave.flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary}`))
+    const found = grave.flatMap(({ id, nodes }) =>
+      nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary}`),
+    )
     expect(found, `${colorScheme}: ${found.length} found`).toEqual([])
   }
 }

@@ -14,10 +14,11 @@ const SCREENS = ['Home', 'Plans', 'Live', 'Runs', 'Compare', 'Scenarios', 'Drill
 test('browsing through all screens does not disturb a run', async ({ lab: { page } }) => {
   const started = await page.evaluate((text) => window.faultline.call('run:start', { text }), PLAN)
   expect(started.ok).toBe(true)
-  const isRunning = () => page.evaluate(async () => {
-    const current = await window.faultline.call('run:current', {})
-    return current.ok && current.value.run !== null
-  })
+  const isRunning = () =>
+    page.evaluate(async () => {
+      const current = await window.faultline.call('run:current', {})
+      return current.ok && current.value.run !== null
+    })
   let rounds = 0
   for (; await isRunning(); rounds++) {
     for (const screen of SCREENS) {

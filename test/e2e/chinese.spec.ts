@@ -13,7 +13,10 @@ import { expectToFit, resize } from './layout'
 
 test.describe.configure({ mode: 'default' }) // one after another, so that one window is enough
 
-/** Returns the English sentences that a page shows: names of settings, faults and metrics are the same in every language. */
+/**
+ * Returns the English sentences that a page shows: names of settings, faults and metrics are the same in every
+ * language.
+ */
 const englishOn = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const found: string[] = []
@@ -21,7 +24,13 @@ const englishOn = (page: Page): Promise<string[]> =>
     while (walker.nextNode()) {
       const text = walker.currentNode.textContent!.trim()
       const box = walker.currentNode.parentElement!
-      if (/[a-z]{2,} [a-z]{2,} [a-z]{2,}/i.test(text) && !/\p{Script=Han}/u.test(text) && !box.closest('pre, code, .cm-editor, .mono, script, style') && box.checkVisibility()) found.push(text)
+      if (
+        /[a-z]{2,} [a-z]{2,} [a-z]{2,}/i.test(text) &&
+        !/\p{Script=Han}/u.test(text) &&
+        !box.closest('pre, code, .cm-editor, .mono, script, style') &&
+        box.checkVisibility()
+      )
+        found.push(text)
     }
     return [...new Set(found)]
   })
@@ -86,7 +95,10 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
   await page.getByRole('button', { name: '运行 2 次' }).click()
   await expect(page.getByText(/^(\d\/2 次成立|结果无效)$/).first()).toBeVisible({ timeout: 400_000 }) // disturbed runs are repeated
   await shows('repeat')
-  await page.getByRole('button', { name: /^\d{8}-\d{6}-\w{4}$/ }).first().click()
+  await page
+    .getByRole('button', { name: /^\d{8}-\d{6}-\w{4}$/ })
+    .first()
+    .click()
   await expect(page.getByRole('heading', { name: '购物车服务' })).toBeVisible()
   await page.getByRole('button', { name: '全部展开' }).click()
   await shows('run-of-repeat')
@@ -95,7 +107,12 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
   const store = openStore(join(data, 'faultline.db'))
   for (const which of ['good', 'bad'] as const) {
     const { text } = plans[which]
-    store.createRun({ ...header(which), title: '半坏的交换机', planText: text, planSha256: createHash('sha256').update(text).digest('hex') })
+    store.createRun({
+      ...header(which),
+      title: '半坏的交换机',
+      planText: text,
+      planSha256: createHash('sha256').update(text).digest('hex'),
+    })
     store.closeRun(which, closing)
     store.saveModel(which, { ...model, planText: text, report: { ...model.report, run: which } })
   }

@@ -1,4 +1,6 @@
-/** Drills in a real window: what a trainee does, what the debrief says of it, and that nothing tells the truth before. */
+/**
+ * Drills in a real window: what a trainee does, what the debrief says of it, and that nothing tells the truth before.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -35,13 +37,19 @@ drill:
 `
 
 /** The leader stays in office, so the service doesn't recover by itself. */
-const slowDisk: Truth = { timeline: '{ id: wombat-1, at: 0s, fault: fsync-slow, target: leader, delay: 400ms }', service: 'Session store' }
+const slowDisk: Truth = {
+  timeline: '{ id: wombat-1, at: 0s, fault: fsync-slow, target: leader, delay: 400ms }',
+  service: 'Session store',
+}
 const crash: Truth = { timeline: '{ id: wombat-1, at: 0s, fault: crash, target: leader }', service: 'Shopping carts' }
 const calm: Truth = { timeline: '', service: 'Price list' }
 
 /** Plays an own plan from the list of plans. */
 async function playOwn(page: Page, truth: Truth): Promise<void> {
-  const created = await page.evaluate(([name, text]) => window.faultline.call('library:create', { name, text }), [truth.service, planOf(truth)] as const)
+  const created = await page.evaluate(([name, text]) => window.faultline.call('library:create', { name, text }), [
+    truth.service,
+    planOf(truth),
+  ] as const)
   expect(created.ok).toBe(true)
   await page.keyboard.press('Control+1')
   await page.keyboard.press('Control+2')
@@ -56,7 +64,8 @@ async function playSealed({ app, page }: Lab, truth: Truth): Promise<void> {
   const path = join(folder, 'drill.drill')
   await writeFile(path, sealed(planOf(truth)))
   await app.evaluate(({ dialog }, file) => {
-    dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths: [file] })) as typeof dialog.showOpenDialog
+    dialog.showOpenDialog = (() =>
+      Promise.resolve({ canceled: false, filePaths: [file] })) as typeof dialog.showOpenDialog
   }, path)
   await page.keyboard.press('Control+7')
   await page.getByRole('button', { name: 'Open a sealed drill…' }).click()
@@ -66,7 +75,8 @@ async function playSealed({ app, page }: Lab, truth: Truth): Promise<void> {
   await expect(page.locator('.strip[data-state="SERVING"]')).toBeVisible()
 }
 
-const suspect = (page: Page, what: string): Promise<unknown> => page.getByLabel('What is wrong?').last().selectOption(what)
+const suspect = (page: Page, what: string): Promise<unknown> =>
+  page.getByLabel('What is wrong?').last().selectOption(what)
 
 /** Ends the drill, and returns its result when the debrief is shown. */
 async function finish(page: Page): Promise<ReportModel> {
@@ -75,12 +85,20 @@ async function finish(page: Page): Promise<ReportModel> {
   return newestResult(page)
 }
 
-const earned = ({ drill }: ReportModel, part: string): number | null | undefined => drill?.parts.find((one) => one.part === part)?.earned
+const earned = ({ drill }: ReportModel, part: string): number | null | undefined =>
+  drill?.parts.find((one) => one.part === part)?.earned
 
-/** Looks at everything that a trainee can reach: no screen, file, process, message or memory may tell what fails. Ends on the drill. */
+/**
+ * Looks at everything that a trainee can reach: no screen, file, process, message or memory may tell what fails. Ends
+ * on the drill.
+ */
 async function expectSecret({ page, data }: Lab): Promise<void> {
   const seen: Record<string, string> = {}
-  for (const [tab, contains] of [['Metrics', 'raft_term'], ['Status', '"term"'], ['Log', 'leader']] as const) {
+  for (const [tab, contains] of [
+    ['Metrics', 'raft_term'],
+    ['Status', '"term"'],
+    ['Log', 'leader'],
+  ] as const) {
     await page.getByRole('tab', { name: tab }).click()
     await expect(page.getByRole('tabpanel', { name: tab })).toContainText(contains)
     seen[tab] = await page.getByRole('tabpanel', { name: tab }).innerText()
@@ -100,7 +118,10 @@ async function expectSecret({ page, data }: Lab): Promise<void> {
   seen['frames'] = await page.evaluate(() => (window as unknown as { frames: string[] }).frames.join('\n'))
   const files = readdirSync(data, { recursive: true, encoding: 'utf8' }).filter((name) => !name.startsWith('window'))
   seen['files'] = files.join('\n')
-  seen['logs'] = files.filter((name) => name.endsWith('.log')).map((name) => readFileSync(join(data, name), 'utf8')).join('\n')
+  seen['logs'] = files
+    .filter((name) => name.endsWith('.log'))
+    .map((name) => readFileSync(join(data, name), 'utf8'))
+    .join('\n')
   seen['processes'] = processesOf(data).join('\n')
   for (const [where, text] of Object.entries(seen)) {
     expect.soft(text.length, where).toBeGreaterThan(20)
@@ -110,7 +131,9 @@ async function expectSecret({ page, data }: Lab): Promise<void> {
   expect((await heapOf(page)).match(/(wombat|quokka).{0,40}/gi)).toBeNull()
 }
 
-test('three drills: found and mended though nothing tells what fails, a wrong diagnosis, and a calm one that was declared', async ({ lab }) => {
+test('three drills: found and mended though nothing tells what fails, a wrong diagnosis, and a calm one that was declared', async ({
+  lab,
+}) => {
   const { page } = lab
   const debrief = page.getByRole('article')
   await page.evaluate(() => {
@@ -123,7 +146,9 @@ test('three drills: found and mended though nothing tells what fails, a wrong di
   const leader = await page.locator('[data-map-node].leader').getAttribute('data-map-node')
   const inbox = page.getByRole('list', { name: 'Messages' })
   await expect(inbox).toContainText('Is anything wrong?')
-  await expect(inbox).toContainText(/Pager.*availability: more than 14.4 % of the requests in 5 s failed or took too long/)
+  await expect(inbox).toContainText(
+    /Pager.*availability: more than 14.4 % of the requests in 5 s failed or took too long/,
+  )
   await expectSecret(lab)
   await page.getByRole('button', { name: 'Declare an incident' }).click()
   await suspect(page, 'slow-disk')
@@ -133,7 +158,17 @@ test('three drills: found and mended though nothing tells what fails, a wrong di
   await page.getByRole('menuitem').filter({ hasNotText: leader! }).first().click()
   await expect(page.locator('[data-action="transfer"][data-state="done"]')).toBeVisible()
   await resize(lab, 1280, 720)
-  expect(await cutOff(page, ['.strip button', '.strip dd', '[data-node] > *', '.centre .plot', '[data-action]', '.trainee button', '.trainee select'])).toEqual([])
+  expect(
+    await cutOff(page, [
+      '.strip button',
+      '.strip dd',
+      '[data-node] > *',
+      '.centre .plot',
+      '[data-action]',
+      '.trainee button',
+      '.trainee select',
+    ]),
+  ).toEqual([])
   await shoot(page, 'drill-mended')
   await expect(inbox).toContainText(/Pager.*Resolved at/)
   await expect(page.getByRole('dialog', { name: 'The service has held' })).toBeVisible()

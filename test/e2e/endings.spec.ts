@@ -1,11 +1,23 @@
 /** Runs that are stopped, or whose engine or window ends. Each leaves a readable run and no process. */
 import { join } from 'node:path'
 import { openStore } from '../../src-main/store/store'
-import { answerStop, clusterProcessesOf, closeWindow, enginePid, expect, processesOf, startSample, startSmall, test } from './lab'
+import {
+  answerStop,
+  clusterProcessesOf,
+  closeWindow,
+  enginePid,
+  expect,
+  processesOf,
+  startSample,
+  startSmall,
+  test,
+} from './lab'
 
 test.skip(process.platform !== 'linux', 'counts processes in /proc')
 
-test('Stop ends the sample and undoes everything; a killed engine is named and replaced; closing the window asks, and then cancels the run', async ({ lab: { app, shell, page, data } }) => {
+test('Stop ends the sample and undoes everything; a killed engine is named and replaced; closing the window asks, and then cancels the run', async ({
+  lab: { app, shell, page, data },
+}) => {
   await expect(page.getByRole('button', { name: /^Run the sample \(60 s\)/ })).toBeEnabled()
   await startSample(page)
   await expect(page.locator('[data-node]')).toHaveCount(5)
@@ -57,7 +69,9 @@ test('a signal ends window and run without a question', async ({ lab: { shell, p
   expect(endsOf(data)).toEqual(['CANCELED'])
 })
 
-test('a shell killed mid-run takes its cluster with it, and the run is kept as canceled', async ({ lab: { shell, page, data } }) => {
+test('a shell killed mid-run takes its cluster with it, and the run is kept as canceled', async ({
+  lab: { shell, page, data },
+}) => {
   await startSmall(page)
   shell.kill('SIGKILL')
   await expect.poll(() => processesOf(data)).toEqual([])

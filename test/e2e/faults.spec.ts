@@ -1,4 +1,7 @@
-/** Faults in the window: a run from Home over Live and Result to Runs, the records of its faults, scenarios and the catalogue. */
+/**
+ * Faults in the window: a run from Home over Live and Result to Runs, the records of its faults, scenarios and the
+ * catalogue.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { headlineOf } from '@shared/result/outcome'
@@ -9,14 +12,18 @@ import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 test.skip(process.platform !== 'linux', 'counts processes in /proc')
 
 /** Takes a screenshot in both themes, and checks accessibility. */
-const shots = (page: Page) => async (name: string): Promise<void> => {
-  await shoot(page, `${name}`)
-  await page.emulateMedia({ colorScheme: 'light' })
-  await shoot(page, `${name}-light`)
-  await expectAccessible(page)
-}
+const shots =
+  (page: Page) =>
+  async (name: string): Promise<void> => {
+    await shoot(page, `${name}`)
+    await page.emulateMedia({ colorScheme: 'light' })
+    await shoot(page, `${name}-light`)
+    await expectAccessible(page)
+  }
 
-test('a run goes by clicking from Home over Live and Result to Runs; its faults are seen where they act, and each has its record', async ({ lab: { app, page, data } }) => {
+test('a run goes by clicking from Home over Live and Result to Runs; its faults are seen where they act, and each has its record', async ({
+  lab: { app, page, data },
+}) => {
   const shot = shots(page)
   await shoot(page, 'home')
   await page.getByRole('button', { name: 'Run “A tour of the faults”' }).click()
@@ -45,7 +52,8 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
   const record = page.getByRole('dialog', { name: 'slow-disk' })
   await expect(record).toContainText(/configured 40 ms, measured [\d.]+/)
   const stages = record.locator('[data-table="stages-slow-disk"]')
-  for (const stage of ['planned', 'requested', 'acknowledged', 'effect confirmed', 'undone']) await expect(stages.getByRole('cell', { name: stage, exact: true })).toBeVisible()
+  for (const stage of ['planned', 'requested', 'acknowledged', 'effect confirmed', 'undone'])
+    await expect(stages.getByRole('cell', { name: stage, exact: true })).toBeVisible()
   await expect(record).toContainText('NODE n5')
   await shot('fault-record')
   await page.keyboard.press('Escape')
@@ -56,7 +64,8 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
   await page.locator('[data-table="recovery"]').getByRole('button', { name: 'Details of crash-1' }).click()
   await expect(page.getByRole('dialog', { name: 'crash-1' })).toContainText('SIGNAL')
   const steps = page.locator('[data-table="steps-crash-1"]')
-  for (const step of ['effective', 'new leader elected', 'service restored']) await expect(steps.getByRole('cell', { name: step, exact: true })).toBeVisible()
+  for (const step of ['effective', 'new leader elected', 'service restored'])
+    await expect(steps.getByRole('cell', { name: step, exact: true })).toBeVisible()
   await page.keyboard.press('Escape')
 
   await page.getByRole('button', { name: 'Expand all' }).click()

@@ -9,9 +9,18 @@ const EDITS = Number(process.env.FAULTLINE_FUZZ_EDITS ?? 50)
 const MOVES = ['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'PageUp', 'PageDown', 'Home', 'End']
 const TEXTS = ['5s', ' ', '#', '"', ': ', '{', '}', '\n', 'é', 'nodes: 5', 'fault: pause']
 const DELETIONS = ['Backspace', 'Delete', 'Control+Backspace']
-const ON_BARS = ['ArrowLeft', 'ArrowRight', 'Shift+ArrowRight', 'PageUp', 'Control+ArrowLeft', 'Control+ArrowRight', 'Delete']
+const ON_BARS = [
+  'ArrowLeft',
+  'ArrowRight',
+  'Shift+ArrowRight',
+  'PageUp',
+  'Control+ArrowLeft',
+  'Control+ArrowRight',
+  'Delete',
+]
 
-const textOf = (page: Page): Promise<string> => page.evaluate(() => (JSON.parse(localStorage.getItem('faultline.drafts')!) as { text: string }[]).at(-1)!.text)
+const textOf = (page: Page): Promise<string> =>
+  page.evaluate(() => (JSON.parse(localStorage.getItem('faultline.drafts')!) as { text: string }[]).at(-1)!.text)
 
 test('random edits of text and timeline lose nothing, and survive a restart', async ({ lab: { page, data } }) => {
   const random = seededRandom(1, 'edits in the window')

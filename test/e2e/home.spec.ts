@@ -2,7 +2,9 @@
 import { acquireMeasuring, runtimeFolder } from '../../src-main/janitor/measuring'
 import { expect, testInSharedWindow as test } from './lab'
 
-test('while another run measures, Home names it and does not claim that something is missing', async ({ lab: { page, data } }) => {
+test('while another run measures, Home names it and does not claim that something is missing', async ({
+  lab: { page, data },
+}) => {
   const other = acquireMeasuring({ folder: runtimeFolder({ XDG_RUNTIME_DIR: data }) })
   try {
     await page.reload()
@@ -21,7 +23,11 @@ test('while another run measures, Home names it and does not claim that somethin
 })
 
 test('the window brings its own fonts, which the content policy lets load', async ({ lab: { page } }) => {
-  const loaded = await page.evaluate(() => [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family.replaceAll('"', '')))
+  const loaded = await page.evaluate(() =>
+    [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family.replaceAll('"', '')),
+  )
   expect(loaded).toContain('Inter Variable')
-  expect(await page.evaluate(async () => (await document.fonts.load("13px 'Noto Sans SC Variable'", '选举')).length)).toBeGreaterThan(0)
+  expect(
+    await page.evaluate(async () => (await document.fonts.load("13px 'Noto Sans SC Variable'", '选举')).length),
+  ).toBeGreaterThan(0)
 })

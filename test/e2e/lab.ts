@@ -1,4 +1,7 @@
-/** The fixture of all window tests: a real window with its own data folder, runtime folder and ports, its console errors and its processes. */
+/**
+ * The fixture of all window tests: a real window with its own data folder, runtime folder and ports, its console errors
+ * and its processes.
+ */
 import type { ChildProcess } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
@@ -28,7 +31,10 @@ export interface Lab {
   complaints: string[]
 }
 
-/** All tests know both shared windows, which open at their first use. Playwright would otherwise start a new worker for each change from one kind of test to another. */
+/**
+ * All tests know both shared windows, which open at their first use. Playwright would otherwise start a new worker for
+ * each change from one kind of test to another.
+ */
 const withSharedWindows = base.extend<object, { shared: Lab; chinese: Lab }>({
   // Playwright reads a fixture's dependencies from the pattern; these have none
   // oxlint-disable-next-line no-empty-pattern
@@ -48,7 +54,10 @@ export const test = withSharedWindows.extend<{ lab: Lab }>({
   },
 })
 
-/** For tests that end neither the window nor its engine, and wait for the end of their runs. They share one window, which begins without runs and plans. */
+/**
+ * For tests that end neither the window nor its engine, and wait for the end of their runs. They share one window,
+ * which begins without runs and plans.
+ */
 export const testInSharedWindow = withSharedWindows.extend<{ lab: Lab }>({
   lab: ({ shared }, use) => emptied(shared, use),
 })
@@ -73,7 +82,12 @@ async function withWindow(use: (lab: Lab) => Promise<void>, language = 'en'): Pr
     colorScheme: 'dark',
     timeout: 0, // only the time limit of the test counts: a busy machine may need long
     // with a runtime folder of its own, a run doesn't count as concurrent with those of other tests
-    env: { ...(process.env as Record<string, string>), FAULTLINE_DATA: data, FAULTLINE_LANG: language, XDG_RUNTIME_DIR: data },
+    env: {
+      ...(process.env as Record<string, string>),
+      FAULTLINE_DATA: data,
+      FAULTLINE_LANG: language,
+      XDG_RUNTIME_DIR: data,
+    },
   })
   const shell = app.process()
   const complaints: string[] = []
@@ -109,7 +123,8 @@ async function empty(lab: Lab): Promise<void> {
   for (const { repeat } of store.repeats.list()) store.repeats.delete(repeat)
   for (const { run } of store.listRuns(() => false)) store.deleteRun(run)
   store.close()
-  for (const name of await readdir(data)) if (!KEPT_FILES.test(name)) await rm(join(data, name), { recursive: true, force: true })
+  for (const name of await readdir(data))
+    if (!KEPT_FILES.test(name)) await rm(join(data, name), { recursive: true, force: true })
   await page.evaluate(() =>
     addEventListener('pagehide', () => {
       localStorage.clear() // after the planner has kept its draft
@@ -131,12 +146,21 @@ export { expect }
 export async function saveInto(app: ElectronApplication, folder: string): Promise<void> {
   await app.evaluate(({ dialog }, dir) => {
     dialog.showSaveDialog = ((_window: unknown, { defaultPath }: { defaultPath: string }) =>
-      Promise.resolve({ canceled: false, filePath: `${dir}/${defaultPath.split('/').at(-1)}` })) as typeof dialog.showSaveDialog
+      Promise.resolve({
+        canceled: false,
+        filePath: `${dir}/${defaultPath.split('/').at(-1)}`,
+      })) as typeof dialog.showSaveDialog
   }, folder)
 }
 
-/** Answers the dialog that asks whether to stop the run. @returns a function that counts how often the dialog appeared */
-export async function answerStop(app: ElectronApplication, answer: 'Stop run and close' | 'Keep running'): Promise<() => Promise<number>> {
+/**
+ * Answers the dialog that asks whether to stop the run.
+ * @returns a function that counts how often the dialog appeared
+ */
+export async function answerStop(
+  app: ElectronApplication,
+  answer: 'Stop run and close' | 'Keep running',
+): Promise<() => Promise<number>> {
   const asked = await app.evaluateHandle(({ dialog }, button) => {
     const count = { times: 0 }
     dialog.showMessageBox = ((_window: unknown, { buttons }: { buttons: string[] }) => {
@@ -149,12 +173,17 @@ export async function answerStop(app: ElectronApplication, answer: 'Stop run and
 }
 
 /**
- * Closes the window like a user, even during a run. It kills the shell after `CLOSE_MS_MAX`, or at once if the shell no longer
- * responds because it is already exiting. The engine then cleans up.
+ * Closes the window like a user, even during a run. It kills the shell after `CLOSE_MS_MAX`, or at once if the shell no
+ * longer responds because it is already exiting. The engine then cleans up.
  */
 export async function closeWindow(app: ElectronApplication, shell: ChildProcess): Promise<void> {
   if (shell.exitCode !== null || shell.signalCode !== null) return
-  const closed = answerStop(app, 'Stop run and close').then(() => app.close()).then(() => true, () => false)
+  const closed = answerStop(app, 'Stop run and close')
+    .then(() => app.close())
+    .then(
+      () => true,
+      () => false,
+    )
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<boolean>((resolve) => (timer = setTimeout(() => resolve(false), CLOSE_MS_MAX)))
   if (!(await Promise.race([closed, late]))) shell.kill('SIGKILL')
@@ -182,7 +211,8 @@ function procFile(pid: string, name: string): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8')
   } catch (error) {
-    if (error instanceof Error && 'code' in error && ['ENOENT', 'ESRCH', 'EACCES'].includes(String(error.code))) return ''
+    if (error instanceof Error && 'code' in error && ['ENOENT', 'ESRCH', 'EACCES'].includes(String(error.code)))
+      return ''
     throw error
   }
 }

@@ -12,7 +12,14 @@ export async function resize({ app, page }: Lab, width: number, height: number, 
     },
     { width, height, zoom },
   )
-  await expect.poll(() => page.evaluate(([x, y]) => Math.max(Math.abs(innerWidth - x), Math.abs(innerHeight - y)), [width / zoom, height / zoom] as const)).toBeLessThan(2)
+  await expect
+    .poll(() =>
+      page.evaluate(([x, y]) => Math.max(Math.abs(innerWidth - x), Math.abs(innerHeight - y)), [
+        width / zoom,
+        height / zoom,
+      ] as const),
+    )
+    .toBeLessThan(2)
 }
 
 /** Returns the elements that the window or a surrounding box cuts off, and text that doesn't fit its box. */
@@ -24,12 +31,25 @@ export function cutOff(page: Page, selectors: readonly string[]): Promise<string
       for (let box = element.parentElement; box; box = box.parentElement) {
         if (getComputedStyle(box).overflow !== 'visible') boxes.push(box.getBoundingClientRect())
       }
-      return boxes.every((box) => own.left >= box.left - 1 && own.top >= box.top - 1 && own.right <= box.right + 1 && own.bottom <= box.bottom + 1)
+      return boxes.every(
+        (box) =>
+          own.left >= box.left - 1 &&
+          own.top >= box.top - 1 &&
+          own.right <= box.right + 1 &&
+          own.bottom <= box.bottom + 1,
+      )
     }
     return selectors.flatMap((selector) => {
       const found = [...document.querySelectorAll(selector)]
       if (found.length === 0) return [`no ${selector}`]
-      return found.filter((element) => !isWhole(element) || element.scrollWidth > element.clientWidth + 1 && element instanceof HTMLElement && getComputedStyle(element).display !== 'inline')
+      return found
+        .filter(
+          (element) =>
+            !isWhole(element) ||
+            (element.scrollWidth > element.clientWidth + 1 &&
+              element instanceof HTMLElement &&
+              getComputedStyle(element).display !== 'inline'),
+        )
         .map((element) => `${selector}: ${element.textContent?.trim().slice(0, 60)}`)
     })
   }, selectors)
@@ -37,13 +57,25 @@ export function cutOff(page: Page, selectors: readonly string[]): Promise<string
 
 const patient = expect.configure({ soft: true })
 
-/** Expects in three sizes that the screen need not be scrolled sideways. Screenshots show the usual sizes in both themes. */
+/**
+ * Expects in three sizes that the screen need not be scrolled sideways. Screenshots show the usual sizes in both
+ * themes.
+ */
 export async function expectToFit(lab: Lab, name: string): Promise<void> {
   const { page } = lab
-  for (const [width, height] of [[1024, 700], [1920, 1080], [1280, 800]] as const) {
+  for (const [width, height] of [
+    [1024, 700],
+    [1920, 1080],
+    [1280, 800],
+  ] as const) {
     await resize(lab, width, height)
     // Charts follow the window a little later.
-    await patient.poll(() => page.locator('.screen').evaluate((screen) => screen.scrollWidth - screen.clientWidth), `${name}, ${width}×${height}`).toBe(0)
+    await patient
+      .poll(
+        () => page.locator('.screen').evaluate((screen) => screen.scrollWidth - screen.clientWidth),
+        `${name}, ${width}×${height}`,
+      )
+      .toBe(0)
     if (!isShooting) continue
     for (const colorScheme of width === 1920 ? (['dark'] as const) : (['light', 'dark'] as const)) {
       await page.emulateMedia({ colorScheme })

@@ -11,41 +11,156 @@ type Fault = LiveFrame['faults'][number]
 export function outageFrame(nodes: number, seq: number, isCalm = false): LiveFrame {
   const ids = Array.from({ length: nodes }, (_, i) => `n${i + 1}`)
   const majority = Math.floor(nodes / 2) + 1
-  const isCut = (from: string, to: string): boolean => !isCalm && ids.indexOf(from) < majority !== ids.indexOf(to) < majority
+  const isCut = (from: string, to: string): boolean =>
+    !isCalm && ids.indexOf(from) < majority !== ids.indexOf(to) < majority
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
   const last = ids.at(-1)!
-  const at = (change: Partial<Fault['at']>): Fault['at'] => ({ nodes: [], links: [], clients: [], groups: [], ...change })
-  const fault = (id: string, kind: string, family: Fault['family'], targets: string[], more: Partial<Fault>): Fault => ({
-    id, fault: kind, family, targets, at: at({ nodes: targets }), configured: '', label: '', measured: null, size: null, state: isCalm ? 'planned' : 'active',
-    plannedFromMs: 20_000, plannedToMs: 32_000, effectiveFromMs: isCalm ? null : 20_080, effectiveToMs: null, ...more,
+  const at = (change: Partial<Fault['at']>): Fault['at'] => ({
+    nodes: [],
+    links: [],
+    clients: [],
+    groups: [],
+    ...change,
+  })
+  const fault = (
+    id: string,
+    kind: string,
+    family: Fault['family'],
+    targets: string[],
+    more: Partial<Fault>,
+  ): Fault => ({
+    id,
+    fault: kind,
+    family,
+    targets,
+    at: at({ nodes: targets }),
+    configured: '',
+    label: '',
+    measured: null,
+    size: null,
+    state: isCalm ? 'planned' : 'active',
+    plannedFromMs: 20_000,
+    plannedToMs: 32_000,
+    effectiveFromMs: isCalm ? null : 20_080,
+    effectiveToMs: null,
+    ...more,
   })
   const nowMs = isCalm ? 19_000 : 25_200
   return {
-    v: LIVE_VERSION, run: `run-${seq}`, title: 'A cluster split in two while its disks are slow', system: 'faultline 0.1.0', seq, phase: 'faults', step: '', nowMs, totalMs: 60_000,
-    phases: [{ phase: 'warmup', fromMs: 0, toMs: 5_000 }, { phase: 'baseline', fromMs: 5_000, toMs: 18_000 }, { phase: 'faults', fromMs: 18_000, toMs: 45_000 }, { phase: 'recovery', fromMs: 45_000, toMs: 60_000 }],
+    v: LIVE_VERSION,
+    run: `run-${seq}`,
+    title: 'A cluster split in two while its disks are slow',
+    system: 'faultline 0.1.0',
+    seq,
+    phase: 'faults',
+    step: '',
+    nowMs,
+    totalMs: 60_000,
+    phases: [
+      { phase: 'warmup', fromMs: 0, toMs: 5_000 },
+      { phase: 'baseline', fromMs: 5_000, toMs: 18_000 },
+      { phase: 'faults', fromMs: 18_000, toMs: 45_000 },
+      { phase: 'recovery', fromMs: 45_000, toMs: 60_000 },
+    ],
     ...(isCalm
       ? { state: 'SERVING', reason: '', leader: { node: 'n1', term: 12 } }
-      : { state: 'NOT SERVING', reason: `no quorum: no node reaches more than ${majority - 2} of the ${nodes - 1} others`, leader: null }),
-    stateForMs: 5_100, isLed: true,
+      : {
+          state: 'NOT SERVING',
+          reason: `no quorum: no node reaches more than ${majority - 2} of the ${nodes - 1} others`,
+          leader: null,
+        }),
+    stateForMs: 5_100,
+    isLed: true,
     nodes: ids.map((id, i) => ({
-      id, zone: nodes > 4 ? (i < majority ? 'north' : 'south') : null, term: 12, commit: 18_204, lag: i * 37, pid: 4_000 + i,
-      state: i === 0 ? (isCalm ? 'leader' : 'stale-leader') : isCalm || i < nodes - 2 ? 'follower' : i === nodes - 1 ? 'paused' : 'candidate',
+      id,
+      zone: nodes > 4 ? (i < majority ? 'north' : 'south') : null,
+      term: 12,
+      commit: 18_204,
+      lag: i * 37,
+      pid: 4_000 + i,
+      state:
+        i === 0
+          ? isCalm
+            ? 'leader'
+            : 'stale-leader'
+          : isCalm || i < nodes - 2
+            ? 'follower'
+            : i === nodes - 1
+              ? 'paused'
+              : 'candidate',
     })),
-    links: links.map(({ from, to }) => ({ from, to, state: isCut(from, to) ? 'cut' : !isCalm && from === 'n2' ? 'slow' : 'ok', delayMs: !isCalm && from === 'n2' ? 120 : 0, rttMs: 0.4 })),
+    links: links.map(({ from, to }) => ({
+      from,
+      to,
+      state: isCut(from, to) ? 'cut' : !isCalm && from === 'n2' ? 'slow' : 'ok',
+      delayMs: !isCalm && from === 'n2' ? 120 : 0,
+      rttMs: 0.4,
+    })),
     load: isCalm
-      ? { ok: 1_200, fail: 0, unknown: 0, availability: 1, p50: 1.2, p99: 8.4, max: 12, latencyOverMs: 1_000, inFlight: 3, oldestMs: 2 }
-      : { ok: 0, fail: 12, unknown: 4, availability: 0, p50: 1_000, p99: 1_000, max: 5_100, latencyOverMs: 1_000, inFlight: 5_210, oldestMs: 5_100 },
+      ? {
+          ok: 1_200,
+          fail: 0,
+          unknown: 0,
+          availability: 1,
+          p50: 1.2,
+          p99: 8.4,
+          max: 12,
+          latencyOverMs: 1_000,
+          inFlight: 3,
+          oldestMs: 2,
+        }
+      : {
+          ok: 0,
+          fail: 12,
+          unknown: 4,
+          availability: 0,
+          p50: 1_000,
+          p99: 1_000,
+          max: 5_100,
+          latencyOverMs: 1_000,
+          inFlight: 5_210,
+          oldestMs: 5_100,
+        },
     total: { ok: 22_000, fail: 12, unknown: 4 },
     bins: binsUntil(nowMs),
     faults: [
-      fault('split-network', 'partition', 'network', [...new Set([`n${majority + 1}`, last])], { label: 'stall', at: at({ links: links.filter(({ from, to }) => isCut(from, to)) }), measured: isCalm ? null : 'no answer' }),
-      fault('slow-links', 'latency', 'network', ['n2'], { label: '120ms', at: at({ links: links.filter(({ from }) => from === 'n2') }), size: isCalm ? null : { what: 'delay', asked: 120, seen: 121.4, spread: 0.4, n: 12, unit: 'ms' } }),
-      fault('slow-disk', 'fsync-slow', 'storage', ['n2'], { label: '200ms', size: isCalm ? null : { what: 'fsync', asked: 200, seen: 201.2, spread: 1, n: 9, unit: 'ms' } }),
+      fault('split-network', 'partition', 'network', [...new Set([`n${majority + 1}`, last])], {
+        label: 'stall',
+        at: at({ links: links.filter(({ from, to }) => isCut(from, to)) }),
+        measured: isCalm ? null : 'no answer',
+      }),
+      fault('slow-links', 'latency', 'network', ['n2'], {
+        label: '120ms',
+        at: at({ links: links.filter(({ from }) => from === 'n2') }),
+        size: isCalm ? null : { what: 'delay', asked: 120, seen: 121.4, spread: 0.4, n: 12, unit: 'ms' },
+      }),
+      fault('slow-disk', 'fsync-slow', 'storage', ['n2'], {
+        label: '200ms',
+        size: isCalm ? null : { what: 'fsync', asked: 200, seen: 201.2, spread: 1, n: 9, unit: 'ms' },
+      }),
       fault('frozen', 'pause', 'process', [last], { measured: isCalm ? null : 'no heartbeat' }),
-      fault('wrong-clock', 'clock-step', 'clock', ['n2'], { label: '5s', measured: isCalm ? null : 'clock ahead by 5 s' }),
+      fault('wrong-clock', 'clock-step', 'clock', ['n2'], {
+        label: '5s',
+        measured: isCalm ? null : 'clock ahead by 5 s',
+      }),
     ],
-    alerts: isCalm ? [] : [{ slo: 'availability', rule: '14.4x over 5s', severity: 'page', objective: 0.99, firedMs: 20_900, resolvedMs: null }],
-    log: Array.from({ length: 12 }, (_, i) => ({ atMs: i * 1_500, source: 'n1', text: `became leader of term ${i + 1}` })),
+    alerts: isCalm
+      ? []
+      : [
+          {
+            slo: 'availability',
+            rule: '14.4x over 5s',
+            severity: 'page',
+            objective: 0.99,
+            firedMs: 20_900,
+            resolvedMs: null,
+          },
+        ],
+    log: Array.from({ length: 12 }, (_, i) => ({
+      atMs: i * 1_500,
+      source: 'n1',
+      text: `became leader of term ${i + 1}`,
+    })),
     drill: null,
     ended: null,
   }
@@ -56,7 +171,19 @@ function binsUntil(nowMs: number): LiveFrame['bins'] {
   return Array.from({ length: Math.floor(nowMs / 200) }, (_, i) => {
     const atMs = i * 200
     const waitedMs = atMs - 20_000
-    if (waitedMs < 0) return { atMs, ok: 240, good: 235, fail: 0, unknown: 0, p50: 1.2, p99: 8.4, max: 12, inFlight: 3, overdue: 0 }
-    return { atMs, ok: 0, good: 0, fail: 3, unknown: 0, p50: null, p99: null, max: null, inFlight: Math.round(waitedMs * 1.2), overdue: Math.round(Math.max(0, waitedMs - 1_000) * 1.2) }
+    if (waitedMs < 0)
+      return { atMs, ok: 240, good: 235, fail: 0, unknown: 0, p50: 1.2, p99: 8.4, max: 12, inFlight: 3, overdue: 0 }
+    return {
+      atMs,
+      ok: 0,
+      good: 0,
+      fail: 3,
+      unknown: 0,
+      p50: null,
+      p99: null,
+      max: null,
+      inFlight: Math.round(waitedMs * 1.2),
+      overdue: Math.round(Math.max(0, waitedMs - 1_000) * 1.2),
+    }
   })
 }

@@ -10,7 +10,10 @@ import { outageFrame } from './live-frames'
 
 /** Sends a live frame to the page, like the shell. */
 async function show({ app, page }: Lab, frame: LiveFrame): Promise<void> {
-  await app.evaluate(({ BrowserWindow }, sent) => BrowserWindow.getAllWindows()[0]!.webContents.send('faultline:live', sent), frame)
+  await app.evaluate(
+    ({ BrowserWindow }, sent) => BrowserWindow.getAllWindows()[0]!.webContents.send('faultline:live', sent),
+    frame,
+  )
   await expect(page.locator('.strip')).toHaveAttribute('data-state', frame.state)
   await expect(page.locator('[data-node]')).toHaveCount(frame.nodes.length)
 }
@@ -19,25 +22,46 @@ async function show({ app, page }: Lab, frame: LiveFrame): Promise<void> {
 async function capture({ app, page }: Lab, name: string): Promise<void> {
   if (!isShooting) return
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
-  const png = await app.evaluate(async ({ BrowserWindow }) => (await BrowserWindow.getAllWindows()[0]!.webContents.capturePage()).toPNG().toString('base64'))
+  const png = await app.evaluate(async ({ BrowserWindow }) =>
+    (await BrowserWindow.getAllWindows()[0]!.webContents.capturePage()).toPNG().toString('base64'),
+  )
   mkdirSync(SHOTS, { recursive: true })
   writeFileSync(join(SHOTS, `${name}.png`), png, 'base64')
 }
 
-const ESSENTIAL = ['.strip button', '.strip .state strong', '.strip .reason', '.strip dt', '.strip dd', '[data-node] > *', '[data-fault]', '.right section .plot', '.right .axis']
+const ESSENTIAL = [
+  '.strip button',
+  '.strip .state strong',
+  '.strip .reason',
+  '.strip dt',
+  '.strip dd',
+  '[data-node] > *',
+  '[data-fault]',
+  '.right section .plot',
+  '.right .axis',
+]
 
 test('nothing that matters is cut off at any window size, with three to nine nodes', async ({ lab }) => {
   const { page } = lab
   await page.keyboard.press('Control+3')
   let seq = 0
-  for (const [width, height, zoom] of [[1024, 700, 1], [1280, 800, 1.25], [1280, 800, 1], [1920, 1080, 1]] as const) {
+  for (const [width, height, zoom] of [
+    [1024, 700, 1],
+    [1280, 800, 1.25],
+    [1280, 800, 1],
+    [1920, 1080, 1],
+  ] as const) {
     await resize(lab, width, height, zoom)
     for (const nodes of [3, 5, 7, 9]) {
       await show(lab, outageFrame(nodes, seq++))
       const essential = nodes <= MAP_NODES_MAX ? [...ESSENTIAL, '[data-map-node]'] : ESSENTIAL
       const name = `live-${width}x${height}${zoom === 1 ? '' : '-zoomed'}-${nodes}`
       expect.soft(await cutOff(page, essential), name).toEqual([])
-      const tooLong = await page.locator('.right .gutter').evaluateAll((boxes) => boxes.filter((box) => box.scrollHeight > box.clientHeight + 1).map((box) => box.textContent))
+      const tooLong = await page
+        .locator('.right .gutter')
+        .evaluateAll((boxes) =>
+          boxes.filter((box) => box.scrollHeight > box.clientHeight + 1).map((box) => box.textContent),
+        )
       expect.soft(tooLong, `${name}: captions of charts`).toEqual([])
       if (!isShooting || (nodes !== 5 && nodes !== 9)) continue // one cluster with a map, and one without
       for (const colorScheme of ['light', 'dark'] as const) {
@@ -64,7 +88,11 @@ test('nothing moves when faults begin', async ({ lab }) => {
   const { page } = lab
   const places = (): Promise<string[]> =>
     page.evaluate(() =>
-      [...document.querySelectorAll('[data-map-node] circle:first-child, [data-node], .right section .plot, .strip dt')].map((element) => {
+      [
+        ...document.querySelectorAll(
+          '[data-map-node] circle:first-child, [data-node], .right section .plot, .strip dt',
+        ),
+      ].map((element) => {
         const { x, y, width, height } = element.getBoundingClientRect()
         return [x, y, width, height].map(Math.round).join(' ')
       }),
@@ -85,11 +113,27 @@ test('starting nodes are not shown as down, and a stopped run announces no furth
   const all = (state: 'starting' | 'down'): LiveFrame['nodes'] => calm.nodes.map((node) => ({ ...node, state }))
   await page.keyboard.press('Control+3')
 
-  await show(lab, { ...calm, phase: 'preflight', step: 'waiting for a leader that all nodes know', state: 'STARTING', nowMs: -1, leader: null, bins: [], nodes: all('starting') })
+  await show(lab, {
+    ...calm,
+    phase: 'preflight',
+    step: 'waiting for a leader that all nodes know',
+    state: 'STARTING',
+    nowMs: -1,
+    leader: null,
+    bins: [],
+    nodes: all('starting'),
+  })
   await expect(page.locator('[data-node="n1"]')).toContainText('starting')
   await capture(lab, 'live-preflight')
 
-  const ended = { end: 'CANCELED', stopped_by: 'person', verdict: 'INCONCLUSIVE', valid: true, reason: 'The run did not go on to its end.', cleanup: { done: 7, of: 7 } } as const
+  const ended = {
+    end: 'CANCELED',
+    stopped_by: 'person',
+    verdict: 'INCONCLUSIVE',
+    valid: true,
+    reason: 'The run did not go on to its end.',
+    cleanup: { done: 7, of: 7 },
+  } as const
   await show(lab, { ...calm, run: 'ended', phase: 'cleanup', state: 'ENDED', leader: null, nodes: all('down'), ended })
   await expect(page.locator('[data-node="n1"]')).toContainText('stopped')
   await expect(page.locator('.strip .fault')).toContainText('none left')

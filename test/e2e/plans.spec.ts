@@ -8,7 +8,9 @@ import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 
 /** The editor shows only the lines in view; the draft has all of them. */
 const textOf = (page: Page): Promise<string> =>
-  page.evaluate(() => (JSON.parse(localStorage.getItem('faultline.drafts') ?? '[]') as { text: string }[]).at(-1)?.text ?? '')
+  page.evaluate(
+    () => (JSON.parse(localStorage.getItem('faultline.drafts') ?? '[]') as { text: string }[]).at(-1)?.text ?? '',
+  )
 
 test('a plan is built from an empty profile without typing YAML, and saved', async ({ lab: { page } }) => {
   await page.getByRole('button', { name: 'Plans' }).first().click()
@@ -43,9 +45,14 @@ test('a plan is built from an empty profile without typing YAML, and saved', asy
   const text = await textOf(page)
   for (const part of [
     'title: "Slow leader, then a crash"\nhypothesis: "99 % of the writes succeed: the others are quick"\n',
-    'for: 3s, fault: latency, target: leader, latency: 200ms', 'fault: crash, target: leader', 'is: ">= 99%", op: write', '{ metric: recovery, is: "<= 2s", fault: crash-1 }',
-    'electionTimeout: [200ms, 400ms]', 'rate: 300/s',
-  ]) expect(text).toContain(part)
+    'for: 3s, fault: latency, target: leader, latency: 200ms',
+    'fault: crash, target: leader',
+    'is: ">= 99%", op: write',
+    '{ metric: recovery, is: "<= 2s", fault: crash-1 }',
+    'electionTimeout: [200ms, 400ms]',
+    'rate: 300/s',
+  ])
+    expect(text).toContain(part)
   await page.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(page.getByText('Saved', { exact: true })).toBeVisible()
   await expectAccessible(page)
@@ -69,7 +76,9 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
   throw new Error(`the Tab key doesn't reach ${target}`)
 }
 
-test('a plan is built, run and stopped, and its report saved, with the keyboard alone', async ({ lab: { app, page, data } }) => {
+test('a plan is built, run and stopped, and its report saved, with the keyboard alone', async ({
+  lab: { app, page, data },
+}) => {
   const press = (key: string): Promise<void> => page.keyboard.press(key)
   const type = (text: string): Promise<void> => page.keyboard.type(text)
   await press('Control+2')
@@ -94,7 +103,9 @@ test('a plan is built, run and stopped, and its report saved, with the keyboard 
   await press('Control+A')
   await type('300/s')
   await press('Enter')
-  await expect.poll(() => textOf(page)).toMatch(/electionTimeout: \[200ms, 400ms\][^]*rate: 300\/s[^]*fault: partition[^]*mode: drop/)
+  await expect
+    .poll(() => textOf(page))
+    .toMatch(/electionTimeout: \[200ms, 400ms\][^]*rate: 300\/s[^]*fault: partition[^]*mode: drop/)
 
   await tabTo(page, page.getByRole('textbox', { name: 'Plan as YAML' }))
   await press('Control+Enter')
@@ -137,8 +148,11 @@ test('dragging a bar changes only its time, and undo restores the text to the by
   await expectToFit(lab, 'Planner')
 })
 
-test('a dropped file is saved, renamed, copied, deleted and restored, and unsaved changes survive a restart', async ({ lab: { page, data } }) => {
-  const text = '# from a colleague\nfaultline: 1\ntitle: Imported\ntimeline:\n  - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }\n'
+test('a dropped file is saved, renamed, copied, deleted and restored, and unsaved changes survive a restart', async ({
+  lab: { page, data },
+}) => {
+  const text =
+    '# from a colleague\nfaultline: 1\ntitle: Imported\ntimeline:\n  - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }\n'
   await page.keyboard.press('Control+2')
   const files = await page.evaluateHandle((content) => {
     const transfer = new DataTransfer()
@@ -167,7 +181,10 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await page.getByRole('button', { name: '← Plans' }).click()
   const names = page.locator('tbody .file')
   const more = async (action: string): Promise<void> => {
-    await page.getByRole('button', { name: /^More actions/ }).first().click()
+    await page
+      .getByRole('button', { name: /^More actions/ })
+      .first()
+      .click()
     await page.getByRole('menuitem', { name: action }).click()
   }
   await more('Rename')
@@ -190,7 +207,9 @@ test('a dropped file is saved, renamed, copied, deleted and restored, and unsave
   await expect(page.locator('[data-fault="crash-1"]')).toBeVisible()
 })
 
-test('an error in the text keeps the last valid timeline, blocks the run, and is corrected with a click', async ({ lab: { page } }) => {
+test('an error in the text keeps the last valid timeline, blocks the run, and is corrected with a click', async ({
+  lab: { page },
+}) => {
   await page.keyboard.press('Control+2')
   await page.getByRole('button', { name: 'Leader crash, quick', exact: true }).click()
   const editor = page.getByRole('textbox', { name: 'Plan as YAML' })

@@ -47,12 +47,18 @@ test('what is broken by hand in a playground becomes a plan that repeats it', as
   await page.getByRole('button', { name: 'Run', exact: true }).click()
   await expect(page.getByText('run COMPLETED')).toBeVisible()
   const repeated = await newestResult(page)
-  const planned = ({ timeline }: typeof byHand) => timeline.faults.map(({ id, fault, planned }) => ({ id, fault, planned }))
+  const planned = ({ timeline }: typeof byHand) =>
+    timeline.faults.map(({ id, fault, planned }) => ({ id, fault, planned }))
   expect(planned(repeated)).toEqual(planned(byHand))
-  expect(repeated.timeline.faults.map(({ id, effective }) => [id, effective !== null])).toEqual([['crash-1', true], ['partition-1', true]])
+  expect(repeated.timeline.faults.map(({ id, effective }) => [id, effective !== null])).toEqual([
+    ['crash-1', true],
+    ['partition-1', true],
+  ])
 })
 
-test('a link between real etcd members is cut on the map, with the faults that etcd supports', async ({ lab: { page } }) => {
+test('a link between real etcd members is cut on the map, with the faults that etcd supports', async ({
+  lab: { page },
+}) => {
   test.skip(!(await findEtcd({ make: false })).ok, 'etcd is missing')
   await page.keyboard.press('Control+3')
   await page.getByLabel('System').selectOption('etcd')

@@ -25,7 +25,10 @@ test('a plan runs twice, and the list has one entry for both runs', async ({ lab
   await page.getByRole('button', { name: 'Runs', exact: true }).first().click()
   await expect(page.locator('tr[data-run]')).toHaveCount(1)
   await page.getByRole('button', { name: /^Open “Quiet”/ }).click()
-  await page.getByRole('button', { name: /^\d{8}-\d{6}-\w{4}$/ }).first().click()
+  await page
+    .getByRole('button', { name: /^\d{8}-\d{6}-\w{4}$/ })
+    .first()
+    .click()
   await expect(page.getByRole('heading', { name: 'Quiet' })).toBeVisible()
   await page.getByRole('button', { name: 'All 2 runs' }).click()
   await expect(page.getByText('HELD IN 2 OF 2')).toBeVisible()

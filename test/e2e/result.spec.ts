@@ -16,7 +16,14 @@ import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 const RUN = model.report.run
 /** ms since load start; the leader is down from 17,020 to 22,160 */
 const operation = (client: string, startMs: number, endMs: number | null, rest: Partial<Operation>): Operation =>
-  ({ client, key: 'k7', outcome: endMs === null ? 'unknown' : 'ok', start_ns: startMs * 1e6, end_ns: endMs === null ? null : endMs * 1e6, ...rest }) as Operation
+  ({
+    client,
+    key: 'k7',
+    outcome: endMs === null ? 'unknown' : 'ok',
+    start_ns: startMs * 1e6,
+    end_ns: endMs === null ? null : endMs * 1e6,
+    ...rest,
+  }) as Operation
 
 const violation = {
   key: 'k7',
@@ -33,7 +40,9 @@ const violation = {
 
 const REASON = 'The engine stood still for 312 ms, limit 250 ms.'
 
-test('a saved report is named after plan and run, and the next one does not replace it', async ({ lab: { app, page, data } }) => {
+test('a saved report is named after plan and run, and the next one does not replace it', async ({
+  lab: { app, page, data },
+}) => {
   record(data, model)
   await saveInto(app, data)
   await open(page)
@@ -75,13 +84,16 @@ test('a film plays from its file, and its address names the moment', async ({ la
     const window = new BrowserWindow({ width: 1024, height: 700 })
     await window.loadFile(path, { hash: 't=17.1' })
     const page = <T>(code: string): Promise<T> => window.webContents.executeJavaScript(code) as Promise<T>
-    const press = (key: string) => page(`document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}', bubbles: true })), null`)
+    const press = (key: string) =>
+      page(`document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}', bubbles: true })), null`)
     const now = () => page<string>(`location.hash + ' ' + document.querySelector('[data-part=leader]').textContent`)
     const opened = await now()
     await press('.')
     const next = await now()
     await press(' ')
-    await page(`new Promise((resolve) => { const look = () => document.querySelector('[data-part=clock]').textContent > '17.6' ? resolve(null) : requestAnimationFrame(look); look() })`)
+    await page(
+      `new Promise((resolve) => { const look = () => document.querySelector('[data-part=clock]').textContent > '17.6' ? resolve(null) : requestAnimationFrame(look); look() })`,
+    )
     await press(' ')
     const played = await now()
     window.destroy()
@@ -105,7 +117,10 @@ test('the player of a result moves the cursor of its charts and covers none of t
   await player.getByRole('button', { name: 'Pause' }).click()
   const [article, below] = [await page.locator('article').boundingBox(), await player.boundingBox()]
   expect(article!.y + article!.height).toBeLessThanOrEqual(below!.y)
-  for (const [width, height] of [[1024, 700], [1440, 900]] as const) {
+  for (const [width, height] of [
+    [1024, 700],
+    [1440, 900],
+  ] as const) {
     await resize(lab, width, height)
     await shoot(page, `result-film-${width}`)
   }
@@ -128,7 +143,8 @@ test('the first screen of a bad result has verdict, reason, expectations, figure
   await resize(lab, 1024, 700)
   expect(await cutOff(page, ['article h1', '[data-table="expectations"] tr'])).toEqual([])
   await resize(lab, 1280, 800)
-  for (const part of ['.verdict', '[data-table="expectations"] table', '.figures', '.timeline']) await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
+  for (const part of ['.verdict', '[data-table="expectations"] table', '.figures', '.timeline'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 1 })
   await shoot(page, 'result-invalid')
 })
 
@@ -157,7 +173,9 @@ test('everything else is one line until it is opened, and stays open', async ({ 
   await expectAccessible(page)
 })
 
-test('a moment is shown on the whole timeline and on the cluster map, and a fault opens its details', async ({ lab: { page, data } }) => {
+test('a moment is shown on the whole timeline and on the cluster map, and a fault opens its details', async ({
+  lab: { page, data },
+}) => {
   record(data, model)
   await open(page)
   await page.locator('[data-id="faults"] > summary').click()
@@ -184,7 +202,9 @@ test('a moment is shown on the whole timeline and on the cluster map, and a faul
   await expect(page.locator('.readout')).toContainText('Hover')
 })
 
-test('an old run keeps its reported verdict, and shows what today’s rules make of its records', async ({ lab: { page, data } }) => {
+test('an old run keeps its reported verdict, and shows what today’s rules make of its records', async ({
+  lab: { page, data },
+}) => {
   record(data, model, readFileSync('resources/plans/quick.yaml', 'utf8'))
   await open(page)
   await expect(page.getByText(/^Judged again by today’s rules: .* \(was HELD\)/)).toBeVisible()
@@ -193,7 +213,11 @@ test('an old run keeps its reported verdict, and shows what today’s rules make
 })
 
 test('a thousand events can be filtered', async ({ lab: { page, data } }) => {
-  const log = Array.from({ length: 1_000 }, (_, i) => ({ atMs: i * 50, source: `n${(i % 5) + 1}`, text: `follower in term ${i}` }))
+  const log = Array.from({ length: 1_000 }, (_, i) => ({
+    atMs: i * 50,
+    source: `n${(i % 5) + 1}`,
+    text: `follower in term ${i}`,
+  }))
   record(data, { ...model, timeline: { ...model.timeline, log } })
   await open(page)
   await page.locator('[data-id="events"] > summary').click()
@@ -223,7 +247,8 @@ function drawingOf(pdf: Buffer): string {
   const parts: string[] = []
   for (let at = pdf.indexOf('stream\n'); at >= 0; at = pdf.indexOf('stream\n', at + 1)) {
     const from = at + 'stream\n'.length
-    if (pdf[from] === 0x78) parts.push(inflateSync(pdf.subarray(from), { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1')) // zlib's first byte
+    if (pdf[from] === 0x78)
+      parts.push(inflateSync(pdf.subarray(from), { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1')) // zlib's first byte
   }
   return parts.join('\n')
 }

@@ -15,8 +15,16 @@ import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 const { report } = model
 const plan = (preVote: boolean): string => `${model.planText}  raft: { preVote: ${preVote} }\n`
 const results: Record<string, ReportModel> = {
-  'run-a': { ...model, planText: plan(false), report: { ...report, run: 'run-a', elections: 103, availability: { ...report.availability, requests: 0.519 } } },
-  'run-b': { ...model, planText: plan(true), report: { ...report, run: 'run-b', elections: 0, availability: { ...report.availability, requests: 1 } } },
+  'run-a': {
+    ...model,
+    planText: plan(false),
+    report: { ...report, run: 'run-a', elections: 103, availability: { ...report.availability, requests: 0.519 } },
+  },
+  'run-b': {
+    ...model,
+    planText: plan(true),
+    report: { ...report, run: 'run-b', elections: 0, availability: { ...report.availability, requests: 1 } },
+  },
   'run-c': { ...model, report: { ...report, run: 'run-c', verdict: 'NOT_HELD', faults: [] } },
 }
 
@@ -26,7 +34,10 @@ function record(data: string): void {
   Object.entries(results).forEach(([run, result], i) => {
     store.createRun(header(run, Date.UTC(2026, 0, 1 + i)))
     for (let n = 0; n < 300; n++) store.append(run, 'operations', operations)
-    store.closeRun(run, { ...closing, ...(run === 'run-c' ? { end: 'CANCELED', stoppedBy: 'person' } : { end: 'COMPLETED', stoppedBy: null }) })
+    store.closeRun(run, {
+      ...closing,
+      ...(run === 'run-c' ? { end: 'CANCELED', stoppedBy: 'person' } : { end: 'COMPLETED', stoppedBy: null }),
+    })
     store.saveModel(run, result)
   })
   store.close()
@@ -34,7 +45,8 @@ function record(data: string): void {
   writeFileSync(join(data, 'runs', 'run-c', 'report.json'), '{}')
 }
 
-const runIds = (page: Page): Promise<(string | null)[]> => page.locator('tr[data-run]').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-run')))
+const runIds = (page: Page): Promise<(string | null)[]> =>
+  page.locator('tr[data-run]').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-run')))
 
 test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: { app, page, data } }) => {
   record(data)
@@ -47,7 +59,9 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   expect(await runIds(page)).toEqual(['run-b', 'run-c', 'run-a'])
 
   await row('run-a').hover()
-  await row('run-a').getByRole('button', { name: /^(Add|Edit) note/ }).click()
+  await row('run-a')
+    .getByRole('button', { name: /^(Add|Edit) note/ })
+    .click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Note').fill('before the upgrade')
   await dialog.getByLabel('Tags').fill('nightly, weekly')
@@ -64,7 +78,9 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   for (const run of ['run-b', 'run-a']) await row(run).getByRole('checkbox').check()
   await expectAccessible(page)
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Only preVote differs: 103 → 0 elections, availability 51.90 % → 100 %')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    'Only preVote differs: 103 → 0 elections, availability 51.90 % → 100 %',
+  )
   await expect(page.getByText('no statistical proof')).toBeVisible()
   await expect(page.getByRole('slider')).toHaveCount(1)
   await expectAccessible(page)
@@ -74,7 +90,9 @@ test('runs are searched, sorted, labelled, compared and deleted', async ({ lab: 
   await page.getByRole('menuitem', { name: 'Markdown' }).click()
   const saved = page.getByText(/^Saved: .*-run-a-run-b\.md$/)
   await expect(saved).toBeVisible()
-  expect(readFileSync((await saved.innerText()).replace('Saved: ', ''), 'utf8')).toMatch(/^# Only preVote differs: 103 → 0 elections/)
+  expect(readFileSync((await saved.innerText()).replace('Saved: ', ''), 'utf8')).toMatch(
+    /^# Only preVote differs: 103 → 0 elections/,
+  )
   await page.getByRole('button', { name: 'Back' }).click()
 
   const sizeBefore = statSync(join(data, 'faultline.db')).size

@@ -11,7 +11,9 @@ import { expect, saveInto, testInSharedWindow as test } from './lab'
 
 const RUN = model.report.run
 
-test('every format that the window saves has the same verdict and key figures', async ({ lab: { app, page, data } }) => {
+test('every format that the window saves has the same verdict and key figures', async ({
+  lab: { app, page, data },
+}) => {
   const store = openStore(join(data, 'faultline.db'))
   store.createRun({ ...header(RUN), title: model.report.plan.title })
   store.closeRun(RUN, closing)
@@ -19,25 +21,49 @@ test('every format that the window saves has the same verdict and key figures', 
   store.close()
   await saveInto(app, data)
   for (const format of reportFormatNames) {
-    const saved = await page.evaluate(([run, format]) => window.faultline.call('report:save', { run, format }), [RUN, format] as const)
+    const saved = await page.evaluate(([run, format]) => window.faultline.call('report:save', { run, format }), [
+      RUN,
+      format,
+    ] as const)
     expect(saved).toMatchObject({ ok: true })
     const { path } = (saved as { value: { path: string } }).value
-    expect(readBack[format](readFileSync(path, format === 'pdf' ? 'latin1' : 'utf8')), format).toEqual({ verdict: 'HELD', availability: '99.31 %', p99: '31.8 ms', recovery: '310 ms' })
+    expect(readBack[format](readFileSync(path, format === 'pdf' ? 'latin1' : 'utf8')), format).toEqual({
+      verdict: 'HELD',
+      availability: '99.31 %',
+      p99: '31.8 ms',
+      recovery: '310 ms',
+    })
   }
 })
 
 test('a comparison is saved in every format, with its answer', async ({ lab: { app, page, data } }) => {
-  const { comparison, records } = compared([[100, 200], [300, 500]], { elections: [12, 0] })
+  const { comparison, records } = compared(
+    [
+      [100, 200],
+      [300, 500],
+    ],
+    { elections: [12, 0] },
+  )
   const id = comparison.comparison
   const store = openStore(join(data, 'faultline.db'))
-  store.comparisons.create({ comparison: id, title: comparison.title, planText: '', seed: 1, trials: 30, startedWallMs: 0 })
+  store.comparisons.create({
+    comparison: id,
+    title: comparison.title,
+    planText: '',
+    seed: 1,
+    trials: 30,
+    startedWallMs: 0,
+  })
   for (const trial of records) store.comparisons.addTrial(id, trial, 60)
   store.comparisons.close(id, 'COMPLETED', 60, comparison)
   store.close()
   await saveInto(app, data)
   await page.getByRole('button', { name: 'Compare', exact: true }).click()
   await page.getByRole('button', { name: new RegExp(`^${comparison.title}`) }).click()
-  const [result, earlier] = [page.getByRole('region', { name: 'How was it measured?' }), page.getByRole('region', { name: 'Earlier comparisons' })]
+  const [result, earlier] = [
+    page.getByRole('region', { name: 'How was it measured?' }),
+    page.getByRole('region', { name: 'Earlier comparisons' }),
+  ]
   const [above, below] = [await result.boundingBox(), await earlier.boundingBox()]
   expect(above!.y + above!.height, 'the list of earlier comparisons is below the result').toBeLessThanOrEqual(below!.y)
   for (const format of documentFormatNames) {

@@ -24,7 +24,9 @@ testInOwnWindow('the page can neither leave nor open another window', async ({ l
   await app.evaluate(({ BrowserWindow }) => {
     const tried: { url: string; refused: boolean }[] = []
     Object.assign(globalThis, { tried })
-    BrowserWindow.getAllWindows()[0]?.webContents.on('will-frame-navigate', (event) => tried.push({ url: event.url, refused: event.defaultPrevented }))
+    BrowserWindow.getAllWindows()[0]?.webContents.on('will-frame-navigate', (event) =>
+      tried.push({ url: event.url, refused: event.defaultPrevented }),
+    )
   })
   expect(await page.evaluate((url) => window.open(url) !== null, address)).toBe(false)
   const elsewhere = [address, 'app://elsewhere/index.html']
@@ -37,16 +39,25 @@ testInOwnWindow('the page can neither leave nor open another window', async ({ l
       .poll(() => app.evaluate(() => (globalThis as unknown as { tried: unknown[] }).tried))
       .toContainEqual({ url, refused: true })
   }
-  const windows = await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.webContents.getURL()))
+  const windows = await app.evaluate(({ BrowserWindow }) =>
+    BrowserWindow.getAllWindows().map((window) => window.webContents.getURL()),
+  )
   expect(windows).toEqual(['app://lab/index.html'])
   expect(requests).toEqual([])
   server.close()
 })
 
 test('the protocol serves the page and nothing outside it', async ({ lab: { page, complaints } }) => {
-  const status = (path: string): Promise<number> => page.evaluate((address) => fetch(address).then((answer) => answer.status), path)
+  const status = (path: string): Promise<number> =>
+    page.evaluate((address) => fetch(address).then((answer) => answer.status), path)
   expect(await status('app://lab/index.html')).toBe(200)
-  const refused = ['/../../package.json', '/%2e%2e/%2e%2e/package.json', '/..%2f..%2fpackage.json', '/..%5c..%5cpackage.json', '/assets/']
+  const refused = [
+    '/../../package.json',
+    '/%2e%2e/%2e%2e/package.json',
+    '/..%2f..%2fpackage.json',
+    '/..%5c..%5cpackage.json',
+    '/assets/',
+  ]
   for (const path of refused) expect(await status(`app://lab${path}`), path).toBe(404)
   await expect.poll(() => complaints.length).toBe(refused.length)
   complaints.length = 0 // these refusals were expected
@@ -54,7 +65,10 @@ test('the protocol serves the page and nothing outside it', async ({ lab: { page
 
 test('a call outside the contract is answered with a failure', async ({ lab: { page } }) => {
   const codes = await page.evaluate(async () => {
-    const call = window.faultline.call as (channel: unknown, request: unknown) => Promise<{ ok: boolean; error?: { code: string } }>
+    const call = window.faultline.call as (
+      channel: unknown,
+      request: unknown,
+    ) => Promise<{ ok: boolean; error?: { code: string } }>
     const answers = await Promise.all([
       call('no:such', {}),
       call('__proto__', {}),
@@ -74,7 +88,20 @@ test('no screen breaks the content policy, and a breach would be seen', async ({
     document.addEventListener('securitypolicyviolation', (event) => reports.push(event.violatedDirective))
   })
   const reports = (): Promise<string[]> => page.evaluate(() => (window as unknown as { reports: string[] }).reports)
-  for (const keys of ['Control+2', 'Control+3', 'Control+4', 'Control+5', 'Control+6', 'Control+7', 'Control+8', 'Control+9', 'Control+1', '?', 'Escape']) await page.keyboard.press(keys)
+  for (const keys of [
+    'Control+2',
+    'Control+3',
+    'Control+4',
+    'Control+5',
+    'Control+6',
+    'Control+7',
+    'Control+8',
+    'Control+9',
+    'Control+1',
+    '?',
+    'Escape',
+  ])
+    await page.keyboard.press(keys)
   await expect(page.getByRole('dialog')).toBeHidden()
   expect(await reports()).toEqual([])
   expect(complaints).toEqual([])

@@ -1,4 +1,7 @@
-/** A system that only a file describes: a file that no code knows gets its forms, its map, its result and its comparison. */
+/**
+ * A system that only a file describes: a file that no code knows gets its forms, its map, its result and its
+ * comparison.
+ */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -26,7 +29,8 @@ async function describe({ app, data }: Lab): Promise<void> {
   const file = join(data, 'ledger.yaml')
   writeFileSync(file, DESCRIPTION)
   await app.evaluate(({ dialog }, path) => {
-    dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths: [path] })) as typeof dialog.showOpenDialog
+    dialog.showOpenDialog = (() =>
+      Promise.resolve({ canceled: false, filePaths: [path] })) as typeof dialog.showOpenDialog
   }, file)
 }
 
@@ -47,7 +51,9 @@ test('an unknown description gets its settings as fields of a plan', async ({ la
   await expectToFit(lab, 'planner-system')
 })
 
-test('an unknown description runs once its commands are accepted, breaks by click, and is compared', async ({ lab }) => {
+test('an unknown description runs once its commands are accepted, breaks by click, and is compared', async ({
+  lab,
+}) => {
   const { page } = lab
   await describe(lab)
   await page.keyboard.press('Control+3')

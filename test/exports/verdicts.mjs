@@ -1,5 +1,6 @@
 /**
- * Runs a plan directly, and again as an experiment of the real Chaos Toolkit on a cluster of `faultline up`, and compares the verdicts:
+ * Runs a plan directly, and again as an experiment of the real Chaos Toolkit on a cluster of `faultline up`, and
+ * compares the verdicts:
  * `node test/exports/verdicts.mjs [TIMES]`, a minute each time. One plan holds and one doesn't.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
@@ -33,12 +34,22 @@ expect:
 
 /** @param {string[]} words @returns {any} the JSON that a verb prints */
 function faultline(...words) {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [cli, ...words, '--json'], { env, encoding: 'utf8', maxBuffer: 2 ** 28 })
-  if (status !== 0 && status !== 99 && status !== 98) throw new Error(`faultline ${words.join(' ')} ended with ${status}: ${stderr}`)
+  const { stdout, stderr, status } = spawnSync(process.execPath, [cli, ...words, '--json'], {
+    env,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+  })
+  if (status !== 0 && status !== 99 && status !== 98)
+    throw new Error(`faultline ${words.join(' ')} ended with ${status}: ${stderr}`)
   return JSON.parse(stdout)
 }
 
-/** Returns the verdict on the exported plan. @param {string} chaos the program @param {string} plan @param {string} dir */
+/**
+ * Returns the verdict on the exported plan.
+ * @param {string} chaos the program
+ * @param {string} plan
+ * @param {string} dir
+ */
 async function verdictElsewhere(chaos, plan, dir) {
   const up = spawn(process.execPath, [cli, 'up', '--plan', plan], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const ended = once(up, 'exit')
@@ -48,7 +59,17 @@ async function verdictElsewhere(chaos, plan, dir) {
     faultline('export', plan, '--to', 'chaos-toolkit', '--cluster', path.join(dir, 'cluster.json'), '--out', dir)
     const history = path.join(dir, 'history.jsonl')
     const command = `cd ${dir} && ${chaos} run --rollback-strategy always experiment.yaml`
-    faultline('load', '--plan', plan, '--out', history, '--with', command, '--to', ...JSON.parse(line).nodes.map(({ client }) => client))
+    faultline(
+      'load',
+      '--plan',
+      plan,
+      '--out',
+      history,
+      '--with',
+      command,
+      '--to',
+      ...JSON.parse(line).nodes.map(({ client }) => client),
+    )
     return faultline('judge', '--plan', plan, '--history', history, '--journal', path.join(dir, 'journal.json'))
   } finally {
     up.kill('SIGINT')
@@ -57,7 +78,8 @@ async function verdictElsewhere(chaos, plan, dir) {
 }
 
 /** @param {any} report */
-const textOf = ({ verdict, expectations }) => `${verdict} (${expectations.map(({ metric, observed }) => `${metric} ${typeof observed === 'number' ? Number(observed.toFixed(3)) : observed}`).join(', ')})`
+const textOf = ({ verdict, expectations }) =>
+  `${verdict} (${expectations.map(({ metric, observed }) => `${metric} ${typeof observed === 'number' ? Number(observed.toFixed(3)) : observed}`).join(', ')})`
 
 let equal = 0
 try {
@@ -69,9 +91,14 @@ try {
       const dir = fs.mkdtempSync(path.join(place, 'run-'))
       const plan = path.join(dir, 'plan.yaml')
       fs.writeFileSync(plan, planWith(availability))
-      const [direct, elsewhere] = [faultline('run', plan), await verdictElsewhere(path.join(python, 'bin/chaos'), plan, dir)]
+      const [direct, elsewhere] = [
+        faultline('run', plan),
+        await verdictElsewhere(path.join(python, 'bin/chaos'), plan, dir),
+      ]
       if (direct.verdict === elsewhere.verdict) equal++
-      process.stdout.write(`${time}, availability >= ${availability}\n  directly:      ${textOf(direct)}\n  Chaos Toolkit: ${textOf(elsewhere)}\n`)
+      process.stdout.write(
+        `${time}, availability >= ${availability}\n  directly:      ${textOf(direct)}\n  Chaos Toolkit: ${textOf(elsewhere)}\n`,
+      )
     }
   }
 } finally {

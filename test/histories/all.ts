@@ -8,4 +8,12 @@ import { TEXTBOOK } from './textbook'
 import { UNKNOWN } from './unknown'
 import { WRITES } from './writes'
 
-export const KNOWN_HISTORIES: readonly KnownHistory[] = [...TEXTBOOK, ...READS, ...WRITES, ...CAS, ...APPENDS, ...UNKNOWN, ...KEYS]
+export const KNOWN_HISTORIES: readonly KnownHistory[] = [
+  ...TEXTBOOK,
+  ...READS,
+  ...WRITES,
+  ...CAS,
+  ...APPENDS,
+  ...UNKNOWN,
+  ...KEYS,
+]

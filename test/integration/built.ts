@@ -23,7 +23,10 @@ let builds = 0
  * @param entries name → file, relative to the root of the checkout
  * @param plugins change the sources during the build
  */
-export async function buildEntries(entries: Record<string, string>, plugins: Plugin[] = []): Promise<{ dir: string; remove(): void }> {
+export async function buildEntries(
+  entries: Record<string, string>,
+  plugins: Plugin[] = [],
+): Promise<{ dir: string; remove(): void }> {
   const name = `${Object.keys(entries).join('-')}-${process.pid}-${++builds}`
   const dir = join(root, 'node_modules', '.cache', 'faultline-tests', name) // inside node_modules, so that the built files find their packages
   await build({

@@ -1,6 +1,6 @@
 /**
- * Files for other programs are checked with the code of these programs: all plans that ship, exported to each engine, and the pipeline for
- * GitHub. The first run compiles Chaos Mesh's types, which takes minutes.
+ * Files for other programs are checked with the code of these programs: all plans that ship, exported to each engine,
+ * and the pipeline for GitHub. The first run compiles Chaos Mesh's types, which takes minutes.
  */
 import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -30,12 +30,22 @@ vi.setConfig({ testTimeout: 900_000 })
 
 const place = newFolder()
 
-const systems: Systems = (name) => ({ description: parseDescription(readFileSync(inRoot(`resources/systems/${name}.yaml`), 'utf8')).description! })
+const systems: Systems = (name) => ({
+  description: parseDescription(readFileSync(inRoot(`resources/systems/${name}.yaml`), 'utf8')).description!,
+})
 
 /** Exports all plans that ship and have a counterpart, and returns the paths. */
 function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] {
-  const [plans, scenarios] = ['resources/plans', 'resources/scenarios'].map((folder) => inRoot(folder)) as [string, string]
-  const planFiles = [...readdirSync(plans).map((name) => join(plans, name)), ...readdirSync(scenarios).filter((name) => /^\d/.test(name)).map((name) => join(scenarios, name, 'plan.yaml'))]
+  const [plans, scenarios] = ['resources/plans', 'resources/scenarios'].map((folder) => inRoot(folder)) as [
+    string,
+    string,
+  ]
+  const planFiles = [
+    ...readdirSync(plans).map((name) => join(plans, name)),
+    ...readdirSync(scenarios)
+      .filter((name) => /^\d/.test(name))
+      .map((name) => join(scenarios, name, 'plan.yaml')),
+  ]
   return planFiles.flatMap((planFile) => {
     const { plan } = parsePlan(readFileSync(planFile, 'utf8'), Infinity, systems)
     const { faults, files } = exportPlan(plan!)
@@ -47,21 +57,34 @@ function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] 
 }
 
 /** Runs a command that may have to download something. Without a network, the test is skipped. */
-function prepared(context: TestContext, command: string, words: readonly string[], cwd?: string): SpawnSyncReturns<string> {
+function prepared(
+  context: TestContext,
+  command: string,
+  words: readonly string[],
+  cwd?: string,
+): SpawnSyncReturns<string> {
   if (findOnPath(command) === null && !command.includes('/')) context.skip(`${command} is not installed`)
   const ended = spawnSync(command, words, { cwd, encoding: 'utf8' })
-  if (/dial tcp|no such host|Temporary failure|Could not find a version/.test(ended.stderr)) context.skip('the checking program can’t be downloaded')
+  if (/dial tcp|no such host|Temporary failure|Could not find a version/.test(ended.stderr))
+    context.skip('the checking program can’t be downloaded')
   return ended
 }
 
 it('actionlint accepts the pipeline for GitHub', (context) => {
-  expect(prepared(context, 'go', ['run', ...FAST_BUILD, ACTIONLINT, inRoot('resources/ci/github.yml')])).toMatchObject({ status: 0, stdout: '' })
+  expect(prepared(context, 'go', ['run', ...FAST_BUILD, ACTIONLINT, inRoot('resources/ci/github.yml')])).toMatchObject({
+    status: 0,
+    stdout: '',
+  })
 })
 
 it('Chaos Mesh accepts each exported workflow', (context) => {
   const validator = join(place, 'validator')
-  expect(prepared(context, 'go', ['build', ...FAST_BUILD, '-o', validator, '.'], inRoot('test/exports'))).toMatchObject({ status: 0 })
-  const workflows = exported('workflow.yaml', (plan) => chaosMeshWorkflow(plan, plan.seed, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD'))
+  expect(prepared(context, 'go', ['build', ...FAST_BUILD, '-o', validator, '.'], inRoot('test/exports'))).toMatchObject(
+    { status: 0 },
+  )
+  const workflows = exported('workflow.yaml', (plan) =>
+    chaosMeshWorkflow(plan, plan.seed, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD'),
+  )
   expect(workflows.length).toBeGreaterThan(20)
   expect(spawnSync(validator, workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })
@@ -73,7 +96,9 @@ it('the Chaos Toolkit accepts each exported experiment', (context) => {
     expect(prepared(context, join(python, 'bin', 'pip'), ['install', '--quiet', TOOLKIT])).toMatchObject({ status: 0 })
   }
   const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
-  const experiments = exported('experiment.yaml', (plan) => chaosToolkitExperiment(plan, plan.seed, parseProxyTarget(newProxyTarget(null)).value!, script, 'HELD'))
+  const experiments = exported('experiment.yaml', (plan) =>
+    chaosToolkitExperiment(plan, plan.seed, parseProxyTarget(newProxyTarget(null)).value!, script, 'HELD'),
+  )
   expect(experiments.length).toBeGreaterThan(15)
   const checked = `import os, sys
 from chaoslib.loader import load_experiment
@@ -81,5 +106,7 @@ from chaoslib.experiment import ensure_experiment_is_valid
 for file in sys.argv[1:]:
     os.chdir(os.path.dirname(file))
     ensure_experiment_is_valid(load_experiment(file))`
-  expect(() => execFileSync(join(python, 'bin', 'python3'), ['-c', checked, ...experiments], { stdio: 'pipe' })).not.toThrow()
+  expect(() =>
+    execFileSync(join(python, 'bin', 'python3'), ['-c', checked, ...experiments], { stdio: 'pipe' }),
+  ).not.toThrow()
 })

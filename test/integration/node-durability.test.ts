@@ -34,7 +34,7 @@ describe('a log', () => {
     expect((await cluster.request('n1', 'GET', '/status')).body.commit).toBeGreaterThan(300_000)
   })
 
-  it('that can\'t be written ends the node with 74 at once, and what was acknowledged is there afterwards', async () => {
+  it("that can't be written ends the node with 74 at once, and what was acknowledged is there afterwards", async () => {
     const cluster = await prepared(1)
     cluster.start(['n1'], 64)
     await cluster.leader()
@@ -80,7 +80,11 @@ describe('a log', () => {
     expect((await cluster.request('n1', 'GET', '/kv/a')).body.value).toBe('kept')
     expect(cluster.node('n1').reports).toContainEqual({
       type: 'event',
-      event: expect.objectContaining({ kind: 'note', level: 'warning', text: expect.stringMatching(/\d+ bytes that were never synced/) }),
+      event: expect.objectContaining({
+        kind: 'note',
+        level: 'warning',
+        text: expect.stringMatching(/\d+ bytes that were never synced/),
+      }),
     })
   })
 })
@@ -104,14 +108,19 @@ it('a voter that lost its data stops and says what to do; removed and added agai
     cluster.request(leader, 'POST', '/admin/members', JSON.stringify(body), { authorization: `Bearer ${TOKEN}` })
   const statusOf = async (node: string) => (await cluster.request(node, 'GET', '/status')).body
   expect((await cluster.request(leader, 'PUT', '/kv/a', 'kept')).status).toBe(200)
-  await until(`${id} has it`, async () => (await cluster.request(id, 'GET', '/kv/a?consistency=local')).body.value === 'kept')
+  await until(
+    `${id} has it`,
+    async () => (await cluster.request(id, 'GET', '/kv/a?consistency=local')).body.value === 'kept',
+  )
   cluster.kill(id, 'SIGKILL')
   await cluster.node(id).ended
   await rm(cluster.config(id).dir, { recursive: true })
 
   cluster.start([id])
   expect((await cluster.node(id).ended).code).toBe(65)
-  const message: unknown = expect.stringMatching(/log ends at entry 0, but it had confirmed entries up to \d+.*Remove n\d from the cluster/)
+  const message: unknown = expect.stringMatching(
+    /log ends at entry 0, but it had confirmed entries up to \d+.*Remove n\d from the cluster/,
+  )
   expect(cluster.node(id).reports.at(-1)).toMatchObject({ type: 'fatal', message })
 
   await until(`${id} is removed`, async () => (await change({ remove: id })).status === 200)
@@ -120,5 +129,8 @@ it('a voter that lost its data stops and says what to do; removed and added agai
   await cluster.serves(id)
   await until(`${id} may be added`, async () => (await change({ add: id })).status === 200)
   await until(`${id} votes again`, async () => ((await statusOf(leader)).voters as string[]).length === 3)
-  await until(`${id} has everything`, async () => (await cluster.request(id, 'GET', '/kv/a?consistency=local')).body.value === 'kept')
+  await until(
+    `${id} has everything`,
+    async () => (await cluster.request(id, 'GET', '/kv/a?consistency=local')).body.value === 'kept',
+  )
 })

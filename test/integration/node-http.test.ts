@@ -17,7 +17,10 @@ describe('the largest key and value there may be', () => {
     const tooBig = await cluster.request(leader, 'PUT', `/kv/${key}`, Buffer.concat([value, Buffer.from('v')]))
     expect([tooBig.status, tooBig.body.error]).toEqual([413, expect.stringContaining('1048576 bytes')])
     for (const id of cluster.ids) {
-      await until(`${id} has it`, async () => (await cluster.request(id, 'GET', `/kv/${key}?consistency=local`)).body.value === value.toString())
+      await until(
+        `${id} has it`,
+        async () => (await cluster.request(id, 'GET', `/kv/${key}?consistency=local`)).body.value === value.toString(),
+      )
     }
   })
 })
@@ -28,10 +31,13 @@ describe('the addition of a node that is not running', () => {
     const leader = await cluster.leader()
     const [down, other] = cluster.ids.filter((id) => id !== leader)
     const change = async (body: object) => {
-      const answer = await cluster.request(leader, 'POST', '/admin/members', JSON.stringify(body), { authorization: `Bearer ${TOKEN}` })
+      const answer = await cluster.request(leader, 'POST', '/admin/members', JSON.stringify(body), {
+        authorization: `Bearer ${TOKEN}`,
+      })
       return { status: answer.status, error: answer.body.error }
     }
-    const changed = (body: object) => until(`${JSON.stringify(body)} is accepted`, async () => (await change(body)).status === 200)
+    const changed = (body: object) =>
+      until(`${JSON.stringify(body)} is accepted`, async () => (await change(body)).status === 200)
     await changed({ remove: down })
     cluster.kill(down!, 'SIGKILL')
     await cluster.node(down!).ended
@@ -51,8 +57,12 @@ describe('the HTTP face', () => {
     await cluster.leader()
   })
   afterAll(() => cluster.close())
-  const ask = (method: string, path: string, body?: string | Buffer, headers?: Record<string, string>): Promise<Answer> =>
-    cluster.request('n1', method, path, body, headers)
+  const ask = (
+    method: string,
+    path: string,
+    body?: string | Buffer,
+    headers?: Record<string, string>,
+  ): Promise<Answer> => cluster.request('n1', method, path, body, headers)
 
   it('round-trips every value that is UTF-8, and says what was there before', async () => {
     const values = ['', '\u0000', '\ufeffbom', '"\\\b\n', '漢字 \u{1f980}', '\u2028\u2029', 'e\u0301', '\uffff']
@@ -102,7 +112,8 @@ describe('the HTTP face', () => {
   })
 
   it('404 for unknown paths, 405 with what is allowed for other methods', async () => {
-    for (const path of ['/', '/kv', '/kv/a/b', '/kv/a/append/c', '/statusx', '/kv/a/cas/']) expect((await ask('GET', path)).status, path).toBe(404)
+    for (const path of ['/', '/kv', '/kv/a/b', '/kv/a/append/c', '/statusx', '/kv/a/cas/'])
+      expect((await ask('GET', path)).status, path).toBe(404)
     for (const [method, path, allow] of [
       ['POST', '/kv/a', 'GET, PUT, DELETE'],
       ['GET', '/kv/a/append', 'POST'],
@@ -121,7 +132,9 @@ describe('the HTTP face', () => {
     expect((await ask('PUT', '/kv/big', Buffer.concat([mebibyte, Buffer.from('y')]))).status).toBe(413)
     expect((await ask('PUT', '/kv/big', Buffer.alloc(15 * 1024 * 1024, 'x'))).status).toBe(413)
     expect((await ask('POST', '/kv/big/append', 'y')).status).toBe(413)
-    expect((await ask('POST', '/kv/big/cas', JSON.stringify({ expect: null, value: 'x'.repeat(1024 * 1024 + 1) }))).status).toBe(413)
+    expect(
+      (await ask('POST', '/kv/big/cas', JSON.stringify({ expect: null, value: 'x'.repeat(1024 * 1024 + 1) }))).status,
+    ).toBe(413)
     expect((await ask('GET', '/kv/big')).body.value).toHaveLength(1024 * 1024)
   })
 
@@ -227,9 +240,17 @@ describe('the HTTP face', () => {
     await ask('PUT', '/kv/a', 'x')
     const { text, headers } = await ask('GET', '/metrics')
     expect(headers['content-type']).toContain('text/plain')
-    for (const line of [/^http_request_duration_seconds_bucket\{le="0.0005",op="put",outcome="ok"\} \d+$/m, /^raft_is_leader 1$/m, /^raft_term [1-9]/m,
-      /^raft_elections_total [1-9]/m, /^raft_commit_index [1-9]/m, /^queue_size\{queue="writes"\} 0$/m, /^queue_size\{queue="wal"\} 0$/m, /^wal_fsync_duration_seconds_count [1-9]/m,
-      /^process_cpu_seconds_total 0\.\d+$|^process_cpu_seconds_total [1-9]/m]) {
+    for (const line of [
+      /^http_request_duration_seconds_bucket\{le="0.0005",op="put",outcome="ok"\} \d+$/m,
+      /^raft_is_leader 1$/m,
+      /^raft_term [1-9]/m,
+      /^raft_elections_total [1-9]/m,
+      /^raft_commit_index [1-9]/m,
+      /^queue_size\{queue="writes"\} 0$/m,
+      /^queue_size\{queue="wal"\} 0$/m,
+      /^wal_fsync_duration_seconds_count [1-9]/m,
+      /^process_cpu_seconds_total 0\.\d+$|^process_cpu_seconds_total [1-9]/m,
+    ]) {
       expect(text).toMatch(line)
     }
     expect(text).toContain('le="16.384"')
@@ -237,7 +258,9 @@ describe('the HTTP face', () => {
 })
 
 /** A connection on which a test sends raw bytes, with the prior values from the responses so far. */
-async function rawConnection(port: number): Promise<{ write: (text: string) => void; end: () => void; priors: () => string[] }> {
+async function rawConnection(
+  port: number,
+): Promise<{ write: (text: string) => void; end: () => void; priors: () => string[] }> {
   const socket = connect({ port, host: '127.0.0.1', noDelay: true })
   let text = ''
   socket.setEncoding('utf8').on('data', (chunk: string) => (text += chunk))

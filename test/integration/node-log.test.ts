@@ -12,7 +12,10 @@ type Line = Record<string, unknown>
 
 async function linesOf(cluster: NodeProcesses, id: string): Promise<Line[]> {
   const text = await readFile(cluster.logFile(id), 'utf8')
-  return text.split('\n').slice(0, -1).map((line) => JSON.parse(line) as Line)
+  return text
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line) as Line)
 }
 
 /** a client that is not a peer */
@@ -28,7 +31,9 @@ it('every line is JSON with moment, level, kind of message and node; of a flood 
   await cluster.leader()
   const intruders = 150
   for (let i = 0; i < intruders; i++) await intrude(cluster.config('n1').peerPort)
-  const ofFlood = ({ msg, of, text }: Line): boolean => (msg === 'note' && /connection from an unknown sender/.test(String(text))) || (msg === 'suppressed' && of === 'note')
+  const ofFlood = ({ msg, of, text }: Line): boolean =>
+    (msg === 'note' && /connection from an unknown sender/.test(String(text))) ||
+    (msg === 'suppressed' && of === 'note')
   const suppressed = (lines: Line[]): number => lines.reduce((sum, line) => sum + Number(line.suppressed ?? 0), 0)
   const told = (lines: Line[]): number => lines.filter(({ msg }) => msg === 'note').length
   let flood: Line[] = []
@@ -42,7 +47,12 @@ it('every line is JSON with moment, level, kind of message and node; of a flood 
 
   const lines = await linesOf(cluster, 'n1')
   for (const line of lines) {
-    expect(line).toMatchObject({ level: expect.stringMatching(/^(info|warning|error)$/), msg: expect.stringMatching(/^[a-z-]+$/i), node: 'n1', at_ns: expect.any(Number) })
+    expect(line).toMatchObject({
+      level: expect.stringMatching(/^(info|warning|error)$/),
+      msg: expect.stringMatching(/^[a-z-]+$/i),
+      node: 'n1',
+      at_ns: expect.any(Number),
+    })
     expect(new Date(String(line.ts)).toISOString()).toBe(line.ts)
   }
   const kinds = lines.map(({ msg }) => msg)

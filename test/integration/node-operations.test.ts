@@ -23,7 +23,7 @@ function load(cluster: NodeProcesses, first: string) {
     for (let i = 0; !state.isOver; i++) {
       const [key, value] = [`c${name}-${i}`, `value ${name} ${i}`]
       const headers = { 'faultline-client': `c${name}`, 'faultline-seq': String(i + 1) }
-      for (let isDone = false; !isDone && !state.isOver; ) {
+      for (let isDone = false; !isDone && !state.isOver;) {
         const answer = await cluster.request(target, 'PUT', `/kv/${key}`, value, headers).catch(() => null)
         if (answer?.status === 200) {
           state.acknowledged.set(key, value)
@@ -74,7 +74,10 @@ describe('leadership', () => {
     await stop()
     expect(await cluster.leader()).toBe(to)
     expect(await lost(cluster, to, state.acknowledged)).toEqual([])
-    expect(await admin(cluster, leader, 'transfer', { to: leader })).toMatchObject({ status: 421, body: { leader: to } })
+    expect(await admin(cluster, leader, 'transfer', { to: leader })).toMatchObject({
+      status: 421,
+      body: { leader: to },
+    })
   })
 
   it('stays where it is if the target does not respond, and the answer gives the reason', async () => {
@@ -90,7 +93,10 @@ describe('leadership', () => {
       refusals.add(status)
       return /has not answered/.test(String(body.error))
     })
-    expect([...refusals].every((status) => status === 409 || status === 504), 'unknown while it may still take over').toBe(true)
+    expect(
+      [...refusals].every((status) => status === 409 || status === 504),
+      'unknown while it may still take over',
+    ).toBe(true)
     expect((await cluster.request(leader, 'PUT', '/kv/a', 'still here')).status).toBe(200)
   })
 })
@@ -100,13 +106,23 @@ describe('members', () => {
     const cluster = await prepared(3, { voters: 2, learners: 1 })
     cluster.start(['n3'])
     await cluster.serves('n3')
-    expect(await statusOf(cluster, 'n3')).toMatchObject({ role: 'learner', voters: ['n1', 'n2'], learners: ['n3'], last: 0 })
+    expect(await statusOf(cluster, 'n3')).toMatchObject({
+      role: 'learner',
+      voters: ['n1', 'n2'],
+      learners: ['n3'],
+      last: 0,
+    })
     cluster.start(['n1', 'n2'])
     const leader = await cluster.leader()
     expect(['n1', 'n2']).toContain(leader)
     expect((await cluster.request(leader, 'PUT', '/kv/a', 'x')).status).toBe(200)
-    await until('the learner has it', async () => (await cluster.request('n3', 'GET', '/kv/a?consistency=local')).body.value === 'x')
-    const events = cluster.ids.flatMap((id) => cluster.node(id).reports).flatMap((report) => (report.type === 'event' ? [report.event.kind] : []))
+    await until(
+      'the learner has it',
+      async () => (await cluster.request('n3', 'GET', '/kv/a?consistency=local')).body.value === 'x',
+    )
+    const events = cluster.ids
+      .flatMap((id) => cluster.node(id).reports)
+      .flatMap((report) => (report.type === 'event' ? [report.event.kind] : []))
     expect(events).toContain('role')
     expect(events).not.toContain('membership')
   })
@@ -122,7 +138,10 @@ describe('members', () => {
     expect((await admin(cluster, leader, 'members', { add: 'n4' })).status).toBe(200)
     await until('n4 votes', async () => ((await statusOf(cluster, leader)).voters as string[]).includes('n4'))
     const gone = cluster.ids.find((id) => id !== leader && id !== 'n4')!
-    await until('the next change may begin', async () => (await admin(cluster, leader, 'members', { remove: gone })).status === 200)
+    await until(
+      'the next change may begin',
+      async () => (await admin(cluster, leader, 'members', { remove: gone })).status === 200,
+    )
     await until('it is gone', async () => !((await statusOf(cluster, leader)).voters as string[]).includes(gone))
     const { term } = await statusOf(cluster, leader)
     const before = state.acknowledged.size
@@ -146,7 +165,10 @@ it('removed nodes learn of their removal, even after downtime, and depose no lea
   await cluster.node(away!).ended
   const { term } = await statusOf(cluster, leader)
   for (const id of [away!, present!]) {
-    await until(`${id} is removed`, async () => (await admin(cluster, leader, 'members', { remove: id })).status === 200)
+    await until(
+      `${id} is removed`,
+      async () => (await admin(cluster, leader, 'members', { remove: id })).status === 200,
+    )
   }
   const remaining = [leader, ...others].toSorted()
   const knows = async (id: string) => isSame((await statusOf(cluster, id)).voters as string[], remaining)

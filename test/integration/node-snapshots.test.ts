@@ -9,7 +9,13 @@ const { prepared } = nodeSuite()
 
 const statusOf = async (cluster: NodeProcesses, id: string) => (await cluster.request(id, 'GET', '/status')).body
 
-async function write(cluster: NodeProcesses, leader: string, from: number, to: number, value: (i: number) => string): Promise<void> {
+async function write(
+  cluster: NodeProcesses,
+  leader: string,
+  from: number,
+  to: number,
+  value: (i: number) => string,
+): Promise<void> {
   const lanes = Array.from({ length: 8 }, async (_, lane) => {
     for (let i = from + lane; i <= to; i += 8) {
       const { status } = await cluster.request(leader, 'PUT', `/kv/k${i}`, value(i))
@@ -41,7 +47,8 @@ describe('a node with snapshots', () => {
     expect(after.snapshot).toBeGreaterThanOrEqual(before.snapshot as number)
     expect(after.commit).toBeGreaterThanOrEqual(before.commit as number)
     expect(after.first).toBe((after.snapshot as number) - 9) // the entries that are kept for slow followers are restored
-    for (const i of [0, 59, 60, 239]) expect((await cluster.request('n1', 'GET', `/kv/k${i}`)).body.value).toBe(`value ${i}`)
+    for (const i of [0, 59, 60, 239])
+      expect((await cluster.request('n1', 'GET', `/kv/k${i}`)).body.value).toBe(`value ${i}`)
     expect((await cluster.request('n1', 'POST', '/kv/log/append', 'x', session(1))).body).toEqual(first.body)
     expect((await cluster.request('n1', 'POST', '/kv/log/append', 'y', session(2))).body.prior).toBe('x')
   })
@@ -51,7 +58,8 @@ describe('a node with snapshots', () => {
     cluster.start()
     await cluster.leader()
     const dir = join(cluster.config('n1').dir, 'snapshots')
-    const snapshot = async () => (await cluster.request('n1', 'POST', '/admin/snapshot', '', { authorization: `Bearer ${TOKEN}` })).status
+    const snapshot = async () =>
+      (await cluster.request('n1', 'POST', '/admin/snapshot', '', { authorization: `Bearer ${TOKEN}` })).status
     await write(cluster, 'n1', 1, 10, () => 'old')
     expect(await snapshot()).toBe(200)
     await write(cluster, 'n1', 7, 7, () => 'new')
@@ -63,7 +71,11 @@ describe('a node with snapshots', () => {
     await cluster.killAll()
     cluster.start()
     await cluster.leader()
-    for (const [key, value] of [['k7', 'new'], ['k8', 'newer']]) expect((await cluster.request('n1', 'GET', `/kv/${key}`)).body.value).toBe(value)
+    for (const [key, value] of [
+      ['k7', 'new'],
+      ['k8', 'newer'],
+    ])
+      expect((await cluster.request('n1', 'GET', `/kv/${key}`)).body.value).toBe(value)
   })
 
   it('with a damaged snapshot ends with 65 and names the file', async () => {
@@ -82,6 +94,9 @@ describe('a node with snapshots', () => {
     }
     cluster.start()
     expect((await cluster.node('n1').ended).code).toBe(65)
-    expect(cluster.node('n1').reports.at(-1)).toMatchObject({ type: 'fatal', message: expect.stringMatching(/\.snap: its checksum does not match/) })
+    expect(cluster.node('n1').reports.at(-1)).toMatchObject({
+      type: 'fatal',
+      message: expect.stringMatching(/\.snap: its checksum does not match/),
+    })
   })
 })

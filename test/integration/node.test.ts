@@ -13,7 +13,10 @@ describe('three nodes', () => {
     const term = (await cluster.request(leader, 'GET', '/status')).body.term as number
     const put = await cluster.request(leader, 'PUT', '/kv/a%2Fb', 'one')
     expect(put).toMatchObject({ status: 200, body: { term, prior: null } })
-    expect(await cluster.request(leader, 'PUT', '/kv/a%2Fb', 'two')).toMatchObject({ status: 200, body: { prior: 'one' } })
+    expect(await cluster.request(leader, 'PUT', '/kv/a%2Fb', 'two')).toMatchObject({
+      status: 200,
+      body: { prior: 'one' },
+    })
     expect((await cluster.request(leader, 'GET', '/kv/a%2Fb')).body.value).toBe('two')
     for (const request of ['GET /kv/x', 'PUT /kv/x', 'DELETE /kv/x', 'POST /kv/x/append']) {
       const [method, path] = request.split(' ') as [string, string]
@@ -24,7 +27,14 @@ describe('three nodes', () => {
       return local.body.value === 'two' && typeof local.body.staleness_ms === 'number'
     })
     const status = (await cluster.request(leader, 'GET', '/status')).body
-    expect(status).toMatchObject({ id: leader, role: 'leader', voters: ['n1', 'n2', 'n3'], learners: [], first: 1, snapshot: 0 })
+    expect(status).toMatchObject({
+      id: leader,
+      role: 'leader',
+      voters: ['n1', 'n2', 'n3'],
+      learners: [],
+      first: 1,
+      snapshot: 0,
+    })
     expect(status.last).toBe((put.body.index as number) + 1)
     await until('every link of the leader has a round trip', async () => {
       const { body } = await cluster.request(leader, 'GET', '/status')
@@ -33,19 +43,28 @@ describe('three nodes', () => {
     })
   })
 
-  it('report being ready, their roles, quorum echoes and samples on the run\'s clock', async () => {
+  it("report being ready, their roles, quorum echoes and samples on the run's clock", async () => {
     const cluster = await started(3)
     const leader = await cluster.leader()
     const { reports, child } = cluster.node(leader)
-    await until('a sample of a leader', () => reports.some((report) => report.type === 'sample' && report.sample.role === 'leader'))
+    await until('a sample of a leader', () =>
+      reports.some((report) => report.type === 'sample' && report.sample.role === 'leader'),
+    )
     const [first] = reports
     expect(first).toMatchObject({ type: 'ready', pid: child.pid })
-    expect(reports).toContainEqual({ type: 'event', event: expect.objectContaining({ kind: 'campaign', node: leader, pre: true }) })
-    expect(reports).toContainEqual({ type: 'event', event: expect.objectContaining({ kind: 'role', node: leader, role: 'leader', leader }) })
+    expect(reports).toContainEqual({
+      type: 'event',
+      event: expect.objectContaining({ kind: 'campaign', node: leader, pre: true }),
+    })
+    expect(reports).toContainEqual({
+      type: 'event',
+      event: expect.objectContaining({ kind: 'role', node: leader, role: 'leader', leader }),
+    })
     const acks = reports.flatMap((report) => (report.type === 'ack' ? [report.ack] : []))
     const now = Number(process.hrtime.bigint() - BigInt(cluster.config(leader).originNs))
     expect(acks.length).toBeGreaterThan(0)
-    for (const { sentNs, atNs } of acks) expect(0 < sentNs && sentNs <= atNs && atNs <= now && Number.isInteger(sentNs)).toBe(true)
+    for (const { sentNs, atNs } of acks)
+      expect(0 < sentNs && sentNs <= atNs && atNs <= now && Number.isInteger(sentNs)).toBe(true)
   })
 
   it('keep serving after their leader was killed, and accept it as a follower', async () => {
@@ -73,12 +92,18 @@ describe('a leader without its quorum', () => {
     const leader = await cluster.leader()
     const others = cluster.ids.filter((id) => id !== leader)
     for (const id of others) cluster.kill(id, 'SIGSTOP')
-    const answers = await Promise.all([cluster.request(leader, 'PUT', '/kv/a', 'lost'), cluster.request(leader, 'GET', '/kv/a')])
+    const answers = await Promise.all([
+      cluster.request(leader, 'PUT', '/kv/a', 'lost'),
+      cluster.request(leader, 'GET', '/kv/a'),
+    ])
     expect([504, 421]).toContain(answers[0].status)
     expect([503, 421]).toContain(answers[1].status)
     await until('it steps down', async () => (await cluster.request(leader, 'GET', '/status')).body.role !== 'leader')
     expect(await cluster.request(leader, 'PUT', '/kv/a', 'lost')).toMatchObject({ status: 421, body: { leader: null } })
-    expect(cluster.node(leader).reports).toContainEqual({ type: 'event', event: expect.objectContaining({ kind: 'quorum-lost' }) })
+    expect(cluster.node(leader).reports).toContainEqual({
+      type: 'event',
+      event: expect.objectContaining({ kind: 'quorum-lost' }),
+    })
     for (const id of others) cluster.kill(id, 'SIGCONT')
     const next = await cluster.leader()
     expect((await cluster.request(next, 'PUT', '/kv/a', 'kept')).status).toBe(200)
@@ -116,7 +141,10 @@ describe('a leader without its quorum', () => {
     late.write('PUT /kv/b HTTP/1.1\r\nhost: n\r\ncontent-length: 2\r\n\r\nx')
     const before = (await cluster.request(leader, 'GET', '/status')).body.last as number
     const appended = cluster.request(leader, 'PUT', '/kv/a', 'x')
-    await until('the write is appended', async () => ((await cluster.request(leader, 'GET', '/status')).body.last as number) > before)
+    await until(
+      'the write is appended',
+      async () => ((await cluster.request(leader, 'GET', '/status')).body.last as number) > before,
+    )
     cluster.node(leader).child.send({ type: 'stop' })
     expect((await appended).status).toBe(504)
     late.write('y')
@@ -141,10 +169,13 @@ describe('a process', () => {
     second.config('n1').httpPort = cluster.config('n1').httpPort
     second.start()
     expect((await second.node('n1').ended).code).toBe(69)
-    expect(second.node('n1').reports.at(-1)).toMatchObject({ type: 'fatal', message: expect.stringContaining(`${cluster.config('n1').httpPort}`) })
+    expect(second.node('n1').reports.at(-1)).toMatchObject({
+      type: 'fatal',
+      message: expect.stringContaining(`${cluster.config('n1').httpPort}`),
+    })
   })
 
-  it('with a configuration that can\'t be ends with 78', async () => {
+  it("with a configuration that can't be ends with 78", async () => {
     const cluster = await prepared(1)
     cluster.config('n1').voters = ['n2']
     cluster.start()

@@ -41,8 +41,18 @@ describe('sim', () => {
     const first = await sim(BUILT, ...words)
     expect(first.code, first.stderr).toBe(0)
     const answer = answerOf(first)
-    expect(answer).toMatchObject({ seeds: 3, failed: [], broken_promises: [], hash: expect.stringMatching(/^[0-9a-f]{16}$/) })
-    for (const required of ['60 s of virtual time', '200 client operations', 'crash that lost unsynced data', 'two network faults']) {
+    expect(answer).toMatchObject({
+      seeds: 3,
+      failed: [],
+      broken_promises: [],
+      hash: expect.stringMatching(/^[0-9a-f]{16}$/),
+    })
+    for (const required of [
+      '60 s of virtual time',
+      '200 client operations',
+      'crash that lost unsynced data',
+      'two network faults',
+    ]) {
       expect(answer.coverage[required], required).toBe(3)
     }
     expect(answer.coverage['snapshot installed or membership change finished']).toBeGreaterThan(0) // how many of three seeds is chance
@@ -53,7 +63,10 @@ describe('sim', () => {
 
   it('gives the same totals for a range of seeds and for its parts, and other seeds give another history', async () => {
     const whole = answerOf(await sim(BUILT, '--seeds', '1..3', '--json'))
-    const [left, right] = [answerOf(await sim(BUILT, '--seeds', '1', '--json')), answerOf(await sim(BUILT, '--seeds', '2..3', '--json'))]
+    const [left, right] = [
+      answerOf(await sim(BUILT, '--seeds', '1', '--json')),
+      answerOf(await sim(BUILT, '--seeds', '2..3', '--json')),
+    ]
     expect([left.seeds, right.seeds]).toEqual([1, 2])
     expect(Number(left.steps) + Number(right.steps)).toBe(whole.steps)
     expect(left.hash).not.toBe(right.hash)
@@ -62,7 +75,12 @@ describe('sim', () => {
   it('injects no fault with --faults none', async () => {
     const { code, stdout } = await sim(BUILT, '--seeds', '2', '--faults', 'none', '--nodes', '3', '--json')
     expect(code).toBe(0)
-    expect(answerOf({ stdout }).coverage).toMatchObject({ crash: 0, partition: 0, 'link cut': 0, '200 client operations': 2 })
+    expect(answerOf({ stdout }).coverage).toMatchObject({
+      crash: 0,
+      partition: 0,
+      'link cut': 0,
+      '200 client operations': 2,
+    })
   })
 
   it('Ctrl-C ends it with what the finished seeds have shown', async () => {
@@ -75,7 +93,20 @@ describe('sim', () => {
   })
 
   it('election returns the figures of the given number of crashes, and the same ones each time', async () => {
-    const words = ['election', '--nodes', '5', '--timeout', '150..300', '--broadcast', '15', '--trials', '200', '--seed', '7', '--json']
+    const words = [
+      'election',
+      '--nodes',
+      '5',
+      '--timeout',
+      '150..300',
+      '--broadcast',
+      '15',
+      '--trials',
+      '200',
+      '--seed',
+      '7',
+      '--json',
+    ]
     const first = await sim(BUILT, ...words)
     expect(first.code, first.stderr).toBe(0)
     const { seconds, ...figures } = answerOf(first)
@@ -148,7 +179,9 @@ describe('sim with a mutant of the core', () => {
     const cli = await broken('vote-kept-in-new-term')
     const { code, stdout, stderr } = await sim(cli, '--seeds', '1', '--json')
     expect(code, stderr).toBe(97)
-    expect(answerOf({ stdout }).failed).toMatchObject([{ seed: 1, kind: 'liveness', invariant: 'converges after the heal' }])
+    expect(answerOf({ stdout }).failed).toMatchObject([
+      { seed: 1, kind: 'liveness', invariant: 'converges after the heal' },
+    ])
     const both = await sim(cli, '--seeds', '7..8', '--json')
     expect(both.code).toBe(99)
     const { failed, replay } = answerOf(both)
@@ -159,7 +192,11 @@ describe('sim with a mutant of the core', () => {
   it('ends with 98 and names the coverage goal that was missed when nothing else failed', async () => {
     const edits = [
       { file: 'sim/tally.ts', find: 'SEEDS_MIN = 1000', replace: 'SEEDS_MIN = 1' },
-      { file: 'sim/observed-core.ts', find: "world.coverage.hit('repeat answered from the session')", replace: 'void answer' },
+      {
+        file: 'sim/observed-core.ts',
+        find: "world.coverage.hit('repeat answered from the session')",
+        replace: 'void answer',
+      },
     ]
     const cli = await edited({ id: 'tame', edits })
     const { code, stdout, stderr } = await sim(cli, '--seeds', '1', '--json')

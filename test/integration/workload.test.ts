@@ -59,14 +59,18 @@ describe('the load generator', () => {
 
   it('follows a 421 that names a leader, and sends later requests there', async () => {
     const leader = await started(keyValueServer())
-    const follower = await started(serve((_, response) => reply(response, 421, { error: 'not leader', leader: 'n2', term: 3 })))
+    const follower = await started(
+      serve((_, response) => reply(response, 421, { error: 'not leader', leader: 'n2', term: 3 })),
+    )
     const result = await runLoad({ nodes: nodesOf(follower.port, leader.port) })
     expectNothingLost(result, result.totals)
     expect(result.operations.every(({ outcome, node }) => outcome === 'ok' && node === 'n2')).toBe(true)
     const [first, ...others] = [...result.operations].sort((a, b) => a.start_ns - b.start_ns)
     expect(first!.attempts).toBe(2)
     expect(others.filter(({ attempts }) => attempts === 1).length).toBeGreaterThan(others.length / 2)
-    expect(follower.calls.length + leader.calls.length).toBe(result.operations.reduce((sum, { attempts }) => sum + attempts, 0))
+    expect(follower.calls.length + leader.calls.length).toBe(
+      result.operations.reduce((sum, { attempts }) => sum + attempts, 0),
+    )
   })
 
   it('fails after three redirects', async () => {
@@ -79,12 +83,16 @@ describe('the load generator', () => {
   })
 
   it('ends the attempt at a 421 without a leader, and the next operation tries the next node', async () => {
-    const electing = await started(serve((_, response) => reply(response, 421, { error: 'no leader', leader: null, term: 1 })))
+    const electing = await started(
+      serve((_, response) => reply(response, 421, { error: 'no leader', leader: null, term: 1 })),
+    )
     const leader = await started(keyValueServer())
     const result = await runLoad({ nodes: nodesOf(electing.port, leader.port) })
     expectNothingLost(result, result.totals)
     const failed = result.operations.filter(({ outcome }) => outcome === 'fail')
-    expect(failed.map(({ attempts, error, node }) => [attempts, error, node])).toEqual(failed.map(() => [1, '421', 'n1']))
+    expect(failed.map(({ attempts, error, node }) => [attempts, error, node])).toEqual(
+      failed.map(() => [1, '421', 'n1']),
+    )
     expect(electing.calls.length).toBe(failed.length)
     expect(leader.calls.length).toBeGreaterThan(failed.length)
   })
@@ -114,7 +122,8 @@ describe('the load generator', () => {
     const lost = result.operations.filter(({ outcome }) => outcome !== 'ok')
     expect(lost.length).toBe(closing.calls.length)
     expect(lost.length).toBeGreaterThan(0)
-    for (const op of lost) expect([op.outcome, op.censored, op.node]).toEqual([isWrite(op) ? 'unknown' : 'fail', false, null])
+    for (const op of lost)
+      expect([op.outcome, op.censored, op.node]).toEqual([isWrite(op) ? 'unknown' : 'fail', false, null])
     expectRetired(result.operations)
   })
 
@@ -139,12 +148,16 @@ describe('the load generator', () => {
   it('counts a refused connection as fail, even for writes, since no byte was sent', async () => {
     const result = await runLoad({ nodes: nodesOf(await freePort(), await freePort()), durationMs: 500 })
     expectNothingLost(result, result.totals)
-    expect(new Set(result.operations.map(({ outcome, error }) => `${outcome} ${error}`))).toEqual(new Set(['fail ECONNREFUSED']))
+    expect(new Set(result.operations.map(({ outcome, error }) => `${outcome} ${error}`))).toEqual(
+      new Set(['fail ECONNREFUSED']),
+    )
   })
 
   it('settles a request without a response at its deadline, redirects included, and reports overdue requests', async () => {
     const silent = await started(serve(() => undefined))
-    const follower = await started(serve((_, response) => setTimeout(() => reply(response, 421, { leader: 'n2', term: 1 }), 50)))
+    const follower = await started(
+      serve((_, response) => setTimeout(() => reply(response, 421, { leader: 'n2', term: 1 }), 50)),
+    )
     const load = { client: { connectTimeoutMs: 600, readTimeoutMs: 1500, pool: null } }
     const result = await runLoad({ nodes: nodesOf(follower.port, silent.port), durationMs: 1000, load })
     expectNothingLost(result, result.totals)
@@ -208,18 +221,29 @@ describe('the load generator', () => {
 
   it('runs several groups on one clock, each with its own schedule, clients and nodes', async () => {
     const [web, batch] = [await started(keyValueServer()), await started(keyValueServer())]
-    const loads = [{ ...LOAD, name: 'web' }, { ...LOAD, name: 'batch', ratePerS: 40, arrivals: 'poisson' as const, keyPrefix: 'b' }]
-    const groups = loads.map((own, i) => ({ load: own, clientPrefix: `${own.name}/`, nodes: nodesOf([web, batch][i]!.port) }))
+    const loads = [
+      { ...LOAD, name: 'web' },
+      { ...LOAD, name: 'batch', ratePerS: 40, arrivals: 'poisson' as const, keyPrefix: 'b' },
+    ]
+    const groups = loads.map((own, i) => ({
+      load: own,
+      clientPrefix: `${own.name}/`,
+      nodes: nodesOf([web, batch][i]!.port),
+    }))
     const result = await runLoad({ groups, durationMs: 1500 })
     expectNothingLost(result, result.totals)
     expect(result.totals.notSent).toBe(0)
     for (const own of loads) {
-      const recorded = result.operations.filter(({ client }) => client.startsWith(`${own.name}/`)).map(({ intended_ns, op, key }) => [intended_ns, op, key])
+      const recorded = result.operations
+        .filter(({ client }) => client.startsWith(`${own.name}/`))
+        .map(({ intended_ns, op, key }) => [intended_ns, op, key])
       const planned = [...scheduledRequests(42, own, 1500)].map(({ intendedNs, op, key }) => [intendedNs, op, key])
       expect(recorded.toSorted((a, b) => Number(a[0]) - Number(b[0]))).toEqual(planned)
     }
     expect(batch.calls.length).toBe(result.operations.filter(({ key }) => key.startsWith('b')).length)
-    expect(new Set(result.operations.map(({ value }) => value).filter(Boolean)).size).toBe(result.operations.filter(isWrite).length)
+    expect(new Set(result.operations.map(({ value }) => value).filter(Boolean)).size).toBe(
+      result.operations.filter(isWrite).length,
+    )
   })
 
   it('applies a change at once, confirms it, and returns to the old load when it ends', async () => {
@@ -231,12 +255,21 @@ describe('the load generator', () => {
     await running.until('operations at the new rate', ({ operations }) => operations.length > 700)
     running.send({ type: 'change', order: 3, group: 'client', id: 'spike', change: null })
     await running.until('done', ({ done }) => done !== null)
-    expect(running.changed.map(({ order, failure }) => [order, failure])).toEqual([[1, null], [2, 'there is no client group nobody'], [3, null]])
+    expect(running.changed.map(({ order, failure }) => [order, failure])).toEqual([
+      [1, null],
+      [2, 'there is no client group nobody'],
+      [3, null],
+    ])
     expectNothingLost(running, running.done!)
     expect(running.done!.notSent).toBe(0)
-    const gapsMs = running.operations.map(({ intended_ns }) => intended_ns / 1e6).toSorted((a, b) => a - b).map((at, i, all) => at - (all[i - 1] ?? at - 10))
+    const gapsMs = running.operations
+      .map(({ intended_ns }) => intended_ns / 1e6)
+      .toSorted((a, b) => a - b)
+      .map((at, i, all) => at - (all[i - 1] ?? at - 10))
     // 100/s, then 500/s, then 100/s, evenly spaced; only the gaps at the changes are mixed
-    const shape = gapsMs.map((gap) => (Math.abs(gap - 10) < 1e-3 ? 'slow ' : Math.abs(gap - 2) < 1e-3 ? 'fast ' : 'mixed ')).join('')
+    const shape = gapsMs
+      .map((gap) => (Math.abs(gap - 10) < 1e-3 ? 'slow ' : Math.abs(gap - 2) < 1e-3 ? 'fast ' : 'mixed '))
+      .join('')
     expect(shape).toMatch(/^(slow ){50,}(mixed )?(fast ){500,}(mixed )?(slow )+$/)
   })
 
@@ -245,10 +278,15 @@ describe('the load generator', () => {
     const running = await load({ nodes: nodesOf(server.port), durationMs: 60_000 })
     await running.until('operations', ({ operations }) => operations.length > 20)
     running.send({ type: 'change', order: 1, group: 'client', id: 'spike', change: { kind: 'rate', ratePerS: 20_000 } })
-    await running.until('a batch during the overload', ({ batches }) => batches.some(({ groups }) => groups[0]!.intended > 10_000))
+    await running.until('a batch during the overload', ({ batches }) =>
+      batches.some(({ groups }) => groups[0]!.intended > 10_000),
+    )
     running.send({ type: 'change', order: 2, group: 'client', id: 'spike', change: null })
     await running.until('the end of the change', ({ changed }) => changed.length === 2)
-    await running.until('a second after the overload in which every request is answered', ({ intervals }) => intervals.at(-1)?.ok === LOAD.ratePerS)
+    await running.until(
+      'a second after the overload in which every request is answered',
+      ({ intervals }) => intervals.at(-1)?.ok === LOAD.ratePerS,
+    )
     running.send({ type: 'stop' })
     await running.until('done', ({ done }) => done !== null)
     expectNothingLost(running, running.done!)
@@ -272,11 +310,13 @@ describe('the load generator', () => {
     const held: (() => void)[] = []
     let inUse = 0
     let inUseMax = 0
-    const slow = await started(serve((_, response) => {
-      inUseMax = Math.max(inUseMax, ++inUse)
-      held.push(() => (inUse--, reply(response, 200, { index: 1, prior: null, value: null })))
-      setTimeout(() => held.shift()?.(), 100)
-    }))
+    const slow = await started(
+      serve((_, response) => {
+        inUseMax = Math.max(inUseMax, ++inUse)
+        held.push(() => (inUse--, reply(response, 200, { index: 1, prior: null, value: null })))
+        setTimeout(() => held.shift()?.(), 100)
+      }),
+    )
     // three connections and 100 ms per request: 30 of 100 requests per second
     const client = { connectTimeoutMs: 200, readTimeoutMs: 1000, pool: 3 }
     const result = await runLoad({ nodes: nodesOf(slow.port), durationMs: 2000, load: { client } })
@@ -299,28 +339,52 @@ describe('the load generator', () => {
   it('records one operation, however many requests its policies send for it', async () => {
     let answered = 0
     const healthy = await started(keyValueServer())
-    const flaky = await started(serve((_, response, socket) => (++answered % 3 === 0 ? socket.destroy() : reply(response, 503))))
+    const flaky = await started(
+      serve((_, response, socket) => (++answered % 3 === 0 ? socket.destroy() : reply(response, 503))),
+    )
     const retry = { times: 6, backoff: 'fixed', waitMs: 10, maxWaitMs: 10, jitter: 'full', budget: null } as const
-    const client = { ...LOAD.client, retry, breaker: { failures: 0.9, of: 100, openMs: 50 }, bulkhead: { size: 50, queue: 50 }, fallback: 'local' as const }
+    const client = {
+      ...LOAD.client,
+      retry,
+      breaker: { failures: 0.9, of: 100, openMs: 50 },
+      bulkhead: { size: 50, queue: 50 },
+      fallback: 'local' as const,
+    }
     const result = await runLoad({ nodes: nodesOf(flaky.port, healthy.port), load: { client } })
     expectNothingLost(result, result.totals)
     expect(result.totals.notSent).toBe(0)
     expect(result.operations.every(({ outcome }) => outcome === 'ok')).toBe(true)
     expect(Math.max(...result.operations.map(({ attempts }) => attempts))).toBeGreaterThan(1)
-    expect(flaky.calls.length + healthy.calls.length).toBe(result.operations.reduce((sum, { attempts }) => sum + attempts, 0))
+    expect(flaky.calls.length + healthy.calls.length).toBe(
+      result.operations.reduce((sum, { attempts }) => sum + attempts, 0),
+    )
   })
 
   it('sends values and reads responses at the configured rate, and at full speed afterwards', async () => {
-    const server = await started(serve((_, response) => reply(response, 200, { index: 1, prior: null, value: 'x'.repeat(1000) })))
+    const server = await started(
+      serve((_, response) => reply(response, 200, { index: 1, prior: null, value: 'x'.repeat(1000) })),
+    )
     const valueSizeBytes = 1000
-    const running = await load({ nodes: nodesOf(server.port), durationMs: 3000, load: { valueSizeBytes, mix: { put: 100, get: 0, delete: 0, cas: 0, append: 0 } } })
-    running.send({ type: 'change', order: 1, group: 'client', id: 'slow', change: { kind: 'pace', bytesPerS: 4000, stream: 'both' } })
+    const running = await load({
+      nodes: nodesOf(server.port),
+      durationMs: 3000,
+      load: { valueSizeBytes, mix: { put: 100, get: 0, delete: 0, cas: 0, append: 0 } },
+    })
+    running.send({
+      type: 'change',
+      order: 1,
+      group: 'client',
+      id: 'slow',
+      change: { kind: 'pace', bytesPerS: 4000, stream: 'both' },
+    })
     await running.until('slow answers', ({ operations }) => operations.length > 20)
     running.send({ type: 'change', order: 2, group: 'client', id: 'slow', change: null })
     await running.until('done', ({ done }) => done !== null)
     expectNothingLost(running, running.done!)
     // 1,000 bytes each way at 4,000 bytes/s; a timer is at most 1 ms early
-    const tookMs = running.operations.toSorted((a, b) => a.start_ns - b.start_ns).map(({ start_ns, settled_ns }) => (settled_ns - start_ns) / 1e6)
+    const tookMs = running.operations
+      .toSorted((a, b) => a.start_ns - b.start_ns)
+      .map(({ start_ns, settled_ns }) => (settled_ns - start_ns) / 1e6)
     expect(tookMs[5]).toBeGreaterThan(450)
     expect(Math.min(...tookMs.slice(-20))).toBeLessThan(400)
   })

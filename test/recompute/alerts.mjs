@@ -1,5 +1,6 @@
 /**
- * Burn-rate alerts (SRE workbook ch. 5, with a budget period of one hour; handbook, `slos.md`). Burn rate = bad ratio / (1 − objective).
+ * Burn-rate alerts (SRE workbook ch. 5, with a budget period of one hour; handbook, `slos.md`). Burn rate = bad ratio /
+ * (1 − objective).
  * An alert fires when both windows of a rule burn faster than the rule allows, and ends when one no longer does.
  *
  * - Requests count when they settle. Rules are evaluated at the end of each step of 100 ms.
@@ -26,7 +27,8 @@ function firings(operations, slo, { burn, longMs, shortMs, severity, name }, { f
     const latest = recent.filter(({ atMs }) => atMs >= endMs - shortMs)
     if (latest.length < LEAST_REQUESTS) continue
     const isBurning = [recent, latest].every((requests) => burnRate(requests, slo) > burn)
-    if (isBurning && firing === null) found.push((firing = { slo: slo.name, rule: name, severity, fired_ms: endMs, resolved_ms: null }))
+    if (isBurning && firing === null)
+      found.push((firing = { slo: slo.name, rule: name, severity, fired_ms: endMs, resolved_ms: null }))
     if (!isBurning && firing !== null) {
       firing.resolved_ms = endMs
       firing = null

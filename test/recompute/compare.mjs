@@ -1,8 +1,8 @@
 /** Compares a report with its recomputation, figure by figure. */
 
 /**
- * Permitted differences. The report rounds times to microseconds (so differences of two times can be off by two), rates and means
- * to thousandths, and cores to four digits. Everything else may differ only by floating-point errors.
+ * Permitted differences. The report rounds times to microseconds (so differences of two times can be off by two), rates
+ * and means to thousandths, and cores to four digits. Everything else may differ only by floating-point errors.
  */
 const ROUNDING = [
   [/^pool\./, 0.005], // from rounded cores
@@ -13,8 +13,8 @@ const ROUNDING = [
 ]
 
 /**
- * @returns {{ differences: string[], uncovered: string[], unreported: string[] }} figures that differ, fields of the report that were not
- * recomputed, and recomputed fields that the report lacks
+ * @returns {{ differences: string[], uncovered: string[], unreported: string[] }} figures that differ, fields of the
+ *   report that were not recomputed, and recomputed fields that the report lacks
  */
 export function compare(report, recomputed, path = '') {
   const found = { differences: [], uncovered: [], unreported: [] }
@@ -27,7 +27,8 @@ export function compare(report, recomputed, path = '') {
     else if (isMany(value) && isMany(mine)) {
       const inside = compare(value, mine, here)
       for (const kind of Object.keys(found)) found[kind].push(...inside[kind])
-    } else if (!isSame(value, mine, roundingOf(here))) found.differences.push(`${here}: reported ${value}, recomputed ${mine}`)
+    } else if (!isSame(value, mine, roundingOf(here)))
+      found.differences.push(`${here}: reported ${value}, recomputed ${mine}`)
   }
   return found
 }

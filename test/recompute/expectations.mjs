@@ -1,6 +1,7 @@
 /**
- * The value of each expectation, whether it held, and the verdict. The verdict is NOT_HELD if an expectation was false. Otherwise it is
- * INCONCLUSIVE if one has no value, the run was stopped, the effect of a fault was not observed, or the plan expects nothing. Otherwise HELD.
+ * The value of each expectation, whether it held, and the verdict. The verdict is NOT_HELD if an expectation was false.
+ * Otherwise it is INCONCLUSIVE if one has no value, the run was stopped, the effect of a fault was not observed, or the
+ * plan expects nothing. Otherwise HELD.
  */
 import { effort } from './goodput.mjs'
 import { electionsOf, leaderless } from './leadership.mjs'
@@ -28,7 +29,8 @@ export function expectationsOf(run, window, facts) {
     const observed = observe(run, window, facts, asked)
     const leastMs = observed === null && asked.metric.startsWith('recovery') ? atLeastMs(facts.faults, asked) : null
     const isPast = leastMs !== null && !compare(leastMs, numberOf(limit))
-    const held = observed === null || observed === 'unknown' ? (isPast ? false : null) : compare(observed, numberOf(limit))
+    const held =
+      observed === null || observed === 'unknown' ? (isPast ? false : null) : compare(observed, numberOf(limit))
     return { ...asked, expected: is, observed, held, ...coverageOf(run, window, facts, asked) }
   })
 }
@@ -44,11 +46,14 @@ function coverageOf(run, window, facts, { metric, ...asked }) {
 export function verdictOf({ isStoppedEarly }, expectations, faults) {
   if (expectations.some(({ held }) => held === false)) return 'NOT_HELD'
   const isOpen = expectations.length === 0 || expectations.some(({ held }) => held === null)
-  return isOpen || isStoppedEarly || faults.some(({ effective_ms, size }) => effective_ms === null || size?.isWeaker) ? 'INCONCLUSIVE' : 'HELD'
+  return isOpen || isStoppedEarly || faults.some(({ effective_ms, size }) => effective_ms === null || size?.isWeaker)
+    ? 'INCONCLUSIVE'
+    : 'HELD'
 }
 
 function observe(run, window, facts, { metric, slo: objective, ...asked }) {
-  if (asked.fault !== undefined && facts.faults.some((fault) => isAsked(fault, asked.fault) && fault.size?.isWeaker)) return null
+  if (asked.fault !== undefined && facts.faults.some((fault) => isAsked(fault, asked.fault) && fault.size?.isWeaker))
+    return null
   const span = spanOf(run, window, facts, asked)
   if (span === null) return null
   const operations = askedFor(run, span, asked)
@@ -87,18 +92,24 @@ function observe(run, window, facts, { metric, slo: objective, ...asked }) {
   }
 }
 
-/** Returns the measured time, one phase, the time of a fault, or the time until the next one; null if the fault never took effect. */
+/**
+ * Returns the measured time, one phase, the time of a fault, or the time until the next one; null if the fault never
+ * took effect.
+ */
 function spanOf({ plan }, window, { faults }, { phase, fault, during }) {
   const { fromMs, toMs } = phase === undefined ? window : plan.phases[phase]
   const cause = faults.find(({ id }) => id === fault)
   if (cause === undefined) return { fromMs, toMs: Math.min(toMs, window.toMs) }
-  if (during === 'fault' && cause.effective_ms !== null) return { fromMs: cause.effective_ms, toMs: Math.min(cause.undone_ms ?? Infinity, window.toMs) }
+  if (during === 'fault' && cause.effective_ms !== null)
+    return { fromMs: cause.effective_ms, toMs: Math.min(cause.undone_ms ?? Infinity, window.toMs) }
   return cause.scope ?? null
 }
 
 function askedFor({ plan, operations }, span, { op, group }) {
   const ofGroupOnly = group === undefined ? operations : ofGroup(operations, group, plan)
-  return intendedWithin(ofGroupOnly, span).filter((operation) => op === undefined || (operation.op === 'get') === (op === 'read'))
+  return intendedWithin(ofGroupOnly, span).filter(
+    (operation) => op === undefined || (operation.op === 'get') === (op === 'read'),
+  )
 }
 
 /** Counts from the injection, or from the heal. Without an onset, recovery takes no time. */
@@ -109,15 +120,24 @@ function recoveryMs({ effective_ms, undone_ms, onset_ms, restored_ms, censored_a
 }
 
 /**
- * Returns how long the nodes of a fault needed to have what was committed by their return: the start of their process, else the end of the
- * fault. The indexes are those that the nodes reported.
+ * Returns how long the nodes of a fault needed to have what was committed by their return: the start of their process,
+ * else the end of the fault. The indexes are those that the nodes reported.
  */
 function caughtUpMs({ events, nodeSamples }, { targets, requested_ms, undone_ms }) {
   const each = targets.map((node) => {
-    const lives = events.filter((event) => event.node === node && /^node-(started|exited)$/.test(event.kind) && event.atMs >= requested_ms && event.atMs <= undone_ms)
+    const lives = events.filter(
+      (event) =>
+        event.node === node &&
+        /^node-(started|exited)$/.test(event.kind) &&
+        event.atMs >= requested_ms &&
+        event.atMs <= undone_ms,
+    )
     const backMs = lives.at(-1)?.atMs ?? undone_ms
     const committed = Math.max(...nodeSamples.filter(({ atMs }) => atMs <= backMs).map(({ commit }) => commit))
-    return (nodeSamples.find((sample) => sample.node === node && sample.atMs > backMs && sample.applied >= committed)?.atMs ?? NaN) - backMs
+    return (
+      (nodeSamples.find((sample) => sample.node === node && sample.atMs > backMs && sample.applied >= committed)
+        ?.atMs ?? NaN) - backMs
+    )
   })
   return Math.max(...each)
 }
@@ -132,11 +152,16 @@ function isAsked({ id }, asked) {
   return asked === undefined || id === asked || id.startsWith(`${asked}.`)
 }
 
-/** Returns a lower bound for a recovery that was not observed completely. If it exceeds the limit, the expectation is false. */
+/**
+ * Returns a lower bound for a recovery that was not observed completely. If it exceeds the limit, the expectation is
+ * false.
+ */
 function atLeastMs(faults, { metric, fault }) {
   const open = faults.filter((one) => isAsked(one, fault) && one.onset_ms !== null && one.restored_ms === null)
   if (open.length === 0) return null
-  return Math.max(...open.map((of) => of.earliestMs - (metric === 'recovery.from_heal' ? of.undone_ms : of.effective_ms)))
+  return Math.max(
+    ...open.map((of) => of.earliestMs - (metric === 'recovery.from_heal' ? of.undone_ms : of.effective_ms)),
+  )
 }
 
 function numberOf(text) {

@@ -2,24 +2,51 @@
  * The times of each fault, in ms since load start:
  *
  * - planned, requested
- * - effective: when the kernel, Toxiproxy or the node acknowledged the fault, if its effect was observed later. Undone likewise. If an outage
+ * - effective: when the kernel, Toxiproxy or the node acknowledged the fault, if its effect was observed later. Undone
+ *   likewise. If an outage
  *   began between the request and the acknowledgement, the fault was effective from then on.
  * - onset, restored, recovered: see recovery.mjs
- * - after the effect: suspected (the first node that missed its leader), detected (the first campaign or PreVote round), elected (the first
+ * - after the effect: suspected (the first node that missed its leader), detected (the first campaign or PreVote
+ *   round), elected (the first
  *   new leader), committed (the first write that this leader acknowledged), alert (the first page)
  *
- * Events are attributed to a fault until the next one takes effect. What an operator does while service fails is no new fault, and what an
- * operator does without causing an outage doesn't end the observation of a recovery. Two faults that take effect within one bin share their window.
+ * Events are attributed to a fault until the next one takes effect. What an operator does while service fails is no new
+ * fault, and what an operator does without causing an outage doesn't end the observation of a recovery. Two faults that
+ * take effect within one bin share their window.
  */
 import { newLeaders } from './leadership.mjs'
 import { badBefore, beginsToFail, recoveryOf, yardstick } from './recovery.mjs'
 
 /** What operators do to restore service. While service fails, it is no new fault. */
-const REMEDIES = ['restart', 'rolling-restart', 'transfer', 'snapshot', 'defragment', 'add-node', 'remove-node', 'replace-node', 'timeouts', 'force-members', 'scale']
+const REMEDIES = [
+  'restart',
+  'rolling-restart',
+  'transfer',
+  'snapshot',
+  'defragment',
+  'add-node',
+  'remove-node',
+  'replace-node',
+  'timeouts',
+  'force-members',
+  'scale',
+]
 
-const AFTER_EFFECT = ['onset_ms', 'suspected_ms', 'detected_ms', 'elected_ms', 'committed_ms', 'restored_ms', 'recovered_ms', 'censored_at_ms']
+const AFTER_EFFECT = [
+  'onset_ms',
+  'suspected_ms',
+  'detected_ms',
+  'elected_ms',
+  'committed_ms',
+  'restored_ms',
+  'recovered_ms',
+  'censored_at_ms',
+]
 
-/** Returns the report's faults. Without a `restored_ms`, a fault has the earliest time at which service may have been restored. */
+/**
+ * Returns the report's faults. Without a `restored_ms`, a fault has the earliest time at which service may have been
+ * restored.
+ */
 export function faultsOf(run, window, alerts) {
   const measure = yardstick(run, window)
   const pages = alerts.filter(({ severity }) => severity === 'page').map(({ fired_ms }) => ({ atMs: fired_ms }))
@@ -33,12 +60,20 @@ export function faultsOf(run, window, alerts) {
     const isAction = ({ fault: kind }) => REMEDIES.includes(kind)
     const endOf = (others) => Math.min(window.toMs, ...others.map(({ effective_ms }) => effective_ms))
     const isBaselineBad = measure.baselineRatio < measure.leastBaselineRatio
-    const scope = { fromMs, toMs: endOf(later.filter((one) => !isAction(one) || isBaselineBad || badBefore(measure, one.effective_ms) === null)) }
+    const scope = {
+      fromMs,
+      toMs: endOf(
+        later.filter((one) => !isAction(one) || isBaselineBad || badBefore(measure, one.effective_ms) === null),
+      ),
+    }
     const observedToMs = endOf(later.filter((one) => !isAction(one) || beginsToFail(measure, one.effective_ms)))
     const firstOf = (events) => events.find(({ atMs }) => atMs >= scope.fromMs && atMs < scope.toMs)
     const elected = firstOf(newLeaders(run))
     const goodBefore = REMEDIES.includes(fault.fault) ? null : badBefore(measure, fromMs)
-    const service = goodBefore === null ? recoveryOf(measure, scope, observedToMs) : { onsetMs: null, restoredMs: null, recoveredMs: null, censoredAtMs: fromMs }
+    const service =
+      goodBefore === null
+        ? recoveryOf(measure, scope, observedToMs)
+        : { onsetMs: null, restoredMs: null, recoveredMs: null, censoredAtMs: fromMs }
     return {
       ...fault,
       scope,
@@ -59,7 +94,10 @@ export function faultsOf(run, window, alerts) {
 
 /** Returns when this leader first acknowledged a write. */
 function firstWriteOf({ node, atMs }, operations) {
-  const writes = operations.filter(({ op, outcome, answeredBy, settledMs }) => op !== 'get' && outcome === 'ok' && answeredBy === node && settledMs >= atMs)
+  const writes = operations.filter(
+    ({ op, outcome, answeredBy, settledMs }) =>
+      op !== 'get' && outcome === 'ok' && answeredBy === node && settledMs >= atMs,
+  )
   return writes.length === 0 ? null : Math.min(...writes.map(({ settledMs }) => settledMs))
 }
 

@@ -1,7 +1,8 @@
 /**
  * The conditions for a valid run (handbook, `fidelity.md`):
  *
- * - requests are sent on time: late by at most max(25 ms, 5 % of the first objective's latency limit), except for 1 % of them or those due
+ * - requests are sent on time: late by at most max(25 ms, 5 % of the first objective's latency limit), except for 1 %
+ *   of them or those due
  *   within 250 ms
  * - every request is sent
  * - engine and generator stall for at most 250 ms
@@ -19,7 +20,8 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
   const lagMs = (percentile) => (merged ? merged.getValueAtPercentile(percentile) / 1000 : null)
   const lateShare = Math.min(0.5, Math.max(0.01, 250 / (toMs - fromMs)))
   const underLoad = (name) => labSamples.filter(({ process, atMs }) => process === name && atMs >= 0 && atMs <= toMs)
-  const stallMs = (name) => (underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax)))
+  const stallMs = (name) =>
+    underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax))
   const [engineMs, generatorMs] = [stallMs('engine'), stallMs('generator')]
   const withinMs = plan.slos[0]?.withinMs ?? 0
   return {
@@ -50,10 +52,15 @@ function largestStep(labSamples, endMs) {
 }
 
 export function isValid({ labReasons, events }, { gates }) {
-  return gates.every(({ passed }) => passed) && labReasons.length === 0 && events.every(({ kind }) => kind !== 'instrument')
+  return (
+    gates.every(({ passed }) => passed) && labReasons.length === 0 && events.every(({ kind }) => kind !== 'instrument')
+  )
 }
 
-/** Returns the CPU use of each process between its first and last sample under load, separately for each restart, and its highest memory use. */
+/**
+ * Returns the CPU use of each process between its first and last sample under load, separately for each restart, and
+ * its highest memory use.
+ */
 export function cpu({ labSamples, nodeSamples }, { toMs }) {
   const samples = [...labSamples, ...nodeSamples.map((sample) => ({ ...sample, process: sample.node }))]
   const underLoad = samples.filter(({ atMs }) => atMs >= 0 && atMs <= toMs)

@@ -1,9 +1,9 @@
 /**
- * Goodput and its cost (handbook, `clients.md`): good requests per second and attempts per operation, for the whole run, in the baseline,
- * during each fault, and after it until the next one takes effect.
+ * Goodput and its cost (handbook, `clients.md`): good requests per second and attempts per operation, for the whole
+ * run, in the baseline, during each fault, and after it until the next one takes effect.
  *
- * Pool advice: cores × (1 + wait/service), from the baseline. Service is the CPU time of all nodes per answered request, wait is the rest
- * of a request's time. It needs at least 100 requests.
+ * Pool advice: cores × (1 + wait/service), from the baseline. Service is the CPU time of all nodes per answered
+ * request, wait is the rest of a request's time. It needs at least 100 requests.
  *
  * Degraded reads: no leader answered them, but a node returned its own state.
  */
@@ -13,10 +13,20 @@ import { intendedWithin } from './window.mjs'
 export function goodput(run, asked, window, faults) {
   const stretch = (part, fault, span) => {
     const operations = intendedWithin(asked, span)
-    return { part, fault, from_ms: span.fromMs, to_ms: span.toMs, ...effort(run, operations, span), latency_ms: latency(operations) }
+    return {
+      part,
+      fault,
+      from_ms: span.fromMs,
+      to_ms: span.toMs,
+      ...effort(run, operations, span),
+      latency_ms: latency(operations),
+    }
   }
-  const shown = faults.filter(({ effective_ms }) => effective_ms !== null).sort((a, b) => a.effective_ms - b.effective_ms)
-  const nextAfter = (undoneMs) => Math.min(window.toMs, ...shown.map((fault) => fault.effective_ms).filter((ms) => ms > undoneMs))
+  const shown = faults
+    .filter(({ effective_ms }) => effective_ms !== null)
+    .sort((a, b) => a.effective_ms - b.effective_ms)
+  const nextAfter = (undoneMs) =>
+    Math.min(window.toMs, ...shown.map((fault) => fault.effective_ms).filter((ms) => ms > undoneMs))
   return {
     ...effort(run, intendedWithin(asked, window), window),
     attempts: attemptsOf(asked),
@@ -25,7 +35,9 @@ export function goodput(run, asked, window, faults) {
       ...shown.flatMap((fault) => {
         const undoneMs = Math.min(fault.undone_ms ?? Infinity, window.toMs)
         const during = stretch('during', fault.id, { fromMs: fault.effective_ms, toMs: undoneMs })
-        return undoneMs < window.toMs ? [during, stretch('after', fault.id, { fromMs: undoneMs, toMs: nextAfter(undoneMs) })] : [during]
+        return undoneMs < window.toMs
+          ? [during, stretch('after', fault.id, { fromMs: undoneMs, toMs: nextAfter(undoneMs) })]
+          : [during]
       }),
     ],
   }
@@ -72,5 +84,9 @@ export function degradedReads(asked) {
   const reads = asked.flatMap(({ degraded }) => degraded ?? [])
   if (reads.length === 0) return undefined
   const ages = reads.flatMap(({ staleness_ms }) => staleness_ms ?? []).sort((a, b) => a - b)
-  return { reads: reads.length, share: reads.length / asked.length, staleness_ms: { p50: quantile(ages, 0.5), max: quantile(ages, 1) } }
+  return {
+    reads: reads.length,
+    share: reads.length / asked.length,
+    staleness_ms: { p50: quantile(ages, 0.5), max: quantile(ages, 1) },
+  }
 }

@@ -1,8 +1,10 @@
 /**
  * Time without a leader, stale leaders and elections.
  *
- * - effective: no quorum acknowledges a leader. A leader is acknowledged when a quorum has answered a round of its heartbeats, and between
- *   two such times of one term that are at most the shortest election timeout apart. The end of the records doesn't end the leadership of
+ * - effective: no quorum acknowledges a leader. A leader is acknowledged when a quorum has answered a round of its
+ *   heartbeats, and between
+ *   two such times of one term that are at most the shortest election timeout apart. The end of the records doesn't end
+ *   the leadership of
  *   a leader that was acknowledged within that time.
  * - nominal: no running node claims to lead. A node that is stopped by a signal (fault `pause`) claims nothing.
  * - stale leader: two nodes claim to lead in different terms. Split brain: in the same term.

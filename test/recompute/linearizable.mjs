@@ -1,23 +1,32 @@
 /**
- * Whether the history is linearizable (Herlihy & Wing 1990, who prove that each key can be checked separately): is there an order of the
- * operations in which each takes effect between its start and its end, and returns what the register held?
+ * Whether the history is linearizable (Herlihy & Wing 1990, who prove that each key can be checked separately): is
+ * there an order of the operations in which each takes effect between its start and its end, and returns what the
+ * register held?
  *
- * This is Wing and Gong's search: take any operation that started before every other one ended, apply it, and continue; backtrack if
- * nothing fits. Each configuration (operations taken, value of the register) is visited once. A failed operation had no effect, a read
- * without an answer contains no information, and an unknown write may take effect at any later time, or never.
+ * This is Wing and Gong's search: take any operation that started before every other one ended, apply it, and continue;
+ * backtrack if nothing fits. Each configuration (operations taken, value of the register) is visited once. A failed
+ * operation had no effect, a read without an answer contains no information, and an unknown write may take effect at
+ * any later time, or never.
  */
 export function linearizable(operations) {
   const keys = Object.values(Object.groupBy(operations, ({ key }) => key))
   const isAnswered = operations.some(({ outcome }) => outcome === 'ok') // without an answer, there is nothing to check
-  return { verdict: !isAnswered ? 'unknown' : keys.every(isExplained) ? 'ok' : 'violated', operations: operations.length, keys: keys.length }
+  return {
+    verdict: !isAnswered ? 'unknown' : keys.every(isExplained) ? 'ok' : 'violated',
+    operations: operations.length,
+    keys: keys.length,
+  }
 }
 
 function isExplained(operations) {
   const seen = seenValues(operations)
   const told = operations
     .filter(({ op, outcome }) => outcome === 'ok' || (outcome === 'unknown' && op !== 'get'))
-    // No answer shows its value, and every answer contains the previous value. So it makes no difference whether it took effect.
-    .filter(({ op, outcome, value }) => outcome === 'ok' || op === 'delete' || [...seen].some((text) => text.includes(value)))
+    // No answer shows its value, and every answer contains the previous value. So it makes no difference whether it
+    // took effect.
+    .filter(
+      ({ op, outcome, value }) => outcome === 'ok' || op === 'delete' || [...seen].some((text) => text.includes(value)),
+    )
     .map((operation) => ({ ...operation, endNs: operation.outcome === 'ok' ? operation.end_ns : Infinity }))
     // Tries the order of the log first. Usually it is legal, and the search never backtracks.
     .sort((a, b) => (a.index ?? Infinity) - (b.index ?? Infinity) || a.start_ns - b.start_ns)
@@ -35,7 +44,10 @@ function isExplained(operations) {
 }
 
 function nextStep(told, here, looked) {
-  const firstEndNs = told.reduce((least, { endNs }, at) => (here.taken.has(at) ? least : Math.min(least, endNs)), Infinity)
+  const firstEndNs = told.reduce(
+    (least, { endNs }, at) => (here.taken.has(at) ? least : Math.min(least, endNs)),
+    Infinity,
+  )
   while (here.next < told.length) {
     const at = here.next++
     const operation = told[at]

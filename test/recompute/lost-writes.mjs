@@ -1,7 +1,8 @@
 /**
  * Acknowledged writes that were lost. An operation that began after the acknowledgement proves the loss if
  *
- * - it is a write with the same log index or a lower one, since Raft never uses an index twice unless entries are lost; or
+ * - it is a write with the same log index or a lower one, since Raft never uses an index twice unless entries are lost;
+ *   or
  * - it was answered at the same log index or a higher one, and the key still had its value from before the write.
  *
  * A stale read proves neither, because it is answered at a lower index.
@@ -11,7 +12,9 @@ export function lostWrites(operations) {
   const writes = answers.filter(({ op, swapped }) => op !== 'get' && swapped !== false)
   const lost = writesBeforeReusedIndex(writes)
   const answersOf = Map.groupBy(answers, ({ key }) => key)
-  const leftBehind = new Map(writes.filter(({ op }) => op !== 'delete').map((write) => [valueAfter(write), write.index]))
+  const leftBehind = new Map(
+    writes.filter(({ op }) => op !== 'delete').map((write) => [valueAfter(write), write.index]),
+  )
   for (const write of writes) {
     const isMissing = ({ start_ns, index, result, prior }) =>
       start_ns > write.end_ns && index >= write.index && leftBehind.get(result ?? prior) < write.index
@@ -26,7 +29,8 @@ function writesBeforeReusedIndex(writes) {
   const lost = new Set()
   let leastLaterIndex = Infinity
   for (const write of byEnd) {
-    while (byStart.length > 0 && byStart.at(-1).start_ns > write.end_ns) leastLaterIndex = Math.min(leastLaterIndex, byStart.pop().index)
+    while (byStart.length > 0 && byStart.at(-1).start_ns > write.end_ns)
+      leastLaterIndex = Math.min(leastLaterIndex, byStart.pop().index)
     if (leastLaterIndex <= write.index) lost.add(write)
   }
   return lost

@@ -50,7 +50,10 @@ export function planOf(text) {
   }
 }
 
-/** The windows and burn rates of the default alert rules: Google's, with the budget period scaled from 30 days to one hour. */
+/**
+ * The windows and burn rates of the default alert rules: Google's, with the budget period scaled from 30 days to one
+ * hour.
+ */
 const USUAL_ALERTS = [
   { burn: '14.4x', long: '5s', short: '400ms' },
   { burn: '6x', long: '30s', short: '2500ms' },
@@ -59,12 +62,22 @@ const USUAL_ALERTS = [
 ]
 
 function alertRule({ burn, long, short, severity = 'page' }) {
-  return { name: `${burn} over ${long}`, burn: Number(burn.replace('x', '')), longMs: durationMs(long), shortMs: durationMs(short), severity }
+  return {
+    name: `${burn} over ${long}`,
+    burn: Number(burn.replace('x', '')),
+    longMs: durationMs(long),
+    shortMs: durationMs(short),
+    severity,
+  }
 }
 
 /** Expands a repeating entry: `repeat: 3, every: 10s` gives the faults crash.1, crash.2 and crash.3. */
 function faultsOfEntry({ id, fault, at, phase = 'faults', repeat, every }, phases) {
   const plannedMs = phases[phase].fromMs + durationMs(at)
   if (repeat === undefined) return [{ id, fault, plannedMs }]
-  return Array.from({ length: repeat }, (_, time) => ({ id: `${id}.${time + 1}`, fault, plannedMs: plannedMs + time * durationMs(every) }))
+  return Array.from({ length: repeat }, (_, time) => ({
+    id: `${id}.${time + 1}`,
+    fault,
+    plannedMs: plannedMs + time * durationMs(every),
+  }))
 }

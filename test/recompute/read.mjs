@@ -1,6 +1,6 @@
 /**
- * Reads the records of a run: `history.jsonl` line by line, and the tables of `faultline.db` with SQL. Converts all times to milliseconds
- * since load start.
+ * Reads the records of a run: `history.jsonl` line by line, and the tables of `faultline.db` with SQL. Converts all
+ * times to milliseconds since load start.
  */
 import { createHash } from 'node:crypto'
 import Database from 'better-sqlite3'
@@ -18,11 +18,13 @@ export function readRun(path, run, historyText) {
     const rows = (sql) => database.prepare(sql).all(row.id)
     const sinceLoadMs = (ns) => (ns - row.load_start_ns) / 1e6
     const bodies = (table, columns) =>
-      rows(`SELECT at_ns, ${columns}, body FROM ${table} WHERE run_id = ? ORDER BY at_ns, id`).map(({ at_ns, body, ...rest }) => ({
-        atMs: sinceLoadMs(at_ns),
-        ...rest,
-        ...JSON.parse(body),
-      }))
+      rows(`SELECT at_ns, ${columns}, body FROM ${table} WHERE run_id = ? ORDER BY at_ns, id`).map(
+        ({ at_ns, body, ...rest }) => ({
+          atMs: sinceLoadMs(at_ns),
+          ...rest,
+          ...JSON.parse(body),
+        }),
+      )
     return {
       plan: planOf(row.plan_text),
       planSha256: createHash('sha256').update(row.plan_text).digest('hex'),
@@ -36,10 +38,12 @@ export function readRun(path, run, historyText) {
       events: bodies('event', 'kind'),
       nodeSamples: bodies('node_sample', 'node'),
       labSamples: bodies('lab_sample', 'process'),
-      acks: rows('SELECT node, term, at_ns FROM quorum_ack WHERE run_id = ? ORDER BY at_ns, id').map(({ at_ns, ...ack }) => ({
-        ...ack,
-        atMs: sinceLoadMs(at_ns),
-      })),
+      acks: rows('SELECT node, term, at_ns FROM quorum_ack WHERE run_id = ? ORDER BY at_ns, id').map(
+        ({ at_ns, ...ack }) => ({
+          ...ack,
+          atMs: sinceLoadMs(at_ns),
+        }),
+      ),
       sendLags: rows('SELECT second, send_lag_histogram AS lag FROM load_interval WHERE run_id = ?'),
       operations: operationsOf(historyText, rows(BESIDE_HISTORY), planOf(row.plan_text)),
     }
@@ -49,12 +53,17 @@ export function readRun(path, run, historyText) {
 }
 
 /** Returns what the public history lacks: when a request settled, which node answered, and the number of attempts. */
-const BESIDE_HISTORY = 'SELECT start_ns, settled_ns, node, attempts FROM operation WHERE run_id = ? ORDER BY start_ns, id'
+const BESIDE_HISTORY =
+  'SELECT start_ns, settled_ns, node, attempts FROM operation WHERE run_id = ? ORDER BY start_ns, id'
 
 function operationsOf(historyText, beside, { groups, timeLimitsMs }) {
   const limitMs = (client) => timeLimitsMs[client.includes('/') ? groups.indexOf(client.split('/')[0]) : 0]
-  const lines = historyText.split('\n').filter((line) => line !== '').map((line) => JSON.parse(line))
-  if (lines.length !== beside.length) throw new Error(`history.jsonl has ${lines.length} operations, the database ${beside.length}`)
+  const lines = historyText
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line))
+  if (lines.length !== beside.length)
+    throw new Error(`history.jsonl has ${lines.length} operations, the database ${beside.length}`)
   return lines.map((line, at) => {
     const { start_ns, settled_ns, node, attempts } = beside[at]
     if (line.start_ns !== start_ns) throw new Error(`operation ${at + 1} of history.jsonl is not that of the database`)
@@ -62,7 +71,8 @@ function operationsOf(historyText, beside, { groups, timeLimitsMs }) {
       ...line,
       intendedMs: line.intended_ns / 1e6,
       settledMs: settled_ns / 1e6,
-      // How long a user waited, from the time at which the request was due. Without a successful answer, it is at least the client's time limit.
+      // How long a user waited, from the time at which the request was due. Without a successful answer, it is at least
+      // the client's time limit.
       latencyMs: Math.max((settled_ns - line.intended_ns) / 1e6, line.outcome === 'ok' ? 0 : limitMs(line.client)),
       isSound: isSound(line),
       answeredBy: node,

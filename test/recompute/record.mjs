@@ -1,7 +1,7 @@
 /**
- * Records the runs for this test: runs each plan of `plans/` with the built application and saves its database, compressed, as
- * `runs/<plan>.db.br`. Usage: `node test/recompute/record.mjs [NAME…]`; without names, it records all of them, half a minute each. Repeat
- * this when the records contain new kinds of data.
+ * Records the runs for this test: runs each plan of `plans/` with the built application and saves its database,
+ * compressed, as `runs/<plan>.db.br`. Usage: `node test/recompute/record.mjs [NAME…]`; without names, it records all of
+ * them, half a minute each. Repeat this when the records contain new kinds of data.
  */
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -27,20 +27,28 @@ async function record(name) {
     const compact = compacted(join(data, 'faultline.db'), join(data, 'compact.db'))
     writeFileSync(here(`runs/${name}.db.br`), compact)
     const size = `${(compact.length / 1000).toFixed(0)} KB`
-    process.stdout.write(`${name}: ${report.end}, ${report.verdict}, ${report.valid ? 'valid' : `invalid: ${report.invalid.join('; ')}`}, ${size}\n`)
+    process.stdout.write(
+      `${name}: ${report.end}, ${report.verdict}, ${report.valid ? 'valid' : `invalid: ${report.invalid.join('; ')}`}, ${size}\n`,
+    )
   } finally {
     rmSync(data, { recursive: true, force: true, maxRetries: 5 })
   }
 }
 
-/** Some plans are meant to violate an expectation or to be stopped by a guard. Only a run without a report is a failure. */
+/**
+ * Some plans are meant to violate an expectation or to be stopped by a guard. Only a run without a report is a failure.
+ */
 async function perform(plan, data) {
-  const child = spawn(process.execPath, [CLI, 'run', plan, '--json'], { env: { ...process.env, FAULTLINE_DATA: data }, stdio: ['ignore', 'pipe', 'ignore'] })
+  const child = spawn(process.execPath, [CLI, 'run', plan, '--json'], {
+    env: { ...process.env, FAULTLINE_DATA: data },
+    stdio: ['ignore', 'pipe', 'ignore'],
+  })
   let out = ''
   child.stdout.on('data', (chunk) => (out += chunk))
   const code = await new Promise((resolve) => child.once('close', resolve))
   const report = out.startsWith('{') ? JSON.parse(out) : { error: { message: out } }
-  if (report.error || report.end === 'ERRORED') throw new Error(`${plan} ended with ${code}: ${report.error?.message ?? report.end}`)
+  if (report.error || report.end === 'ERRORED')
+    throw new Error(`${plan} ended with ${code}: ${report.error?.message ?? report.end}`)
   return report
 }
 

@@ -1,20 +1,27 @@
 /**
- * Onset, restored and recovered of a fault. Bins of requests, by the time at which they were due, show that service failed and returned. The
- * requests show when.
+ * Onset, restored and recovered of a fault. Bins of requests, by the time at which they were due, show that service
+ * failed and returned. The requests show when.
  *
  * - A bin is good if its good ratio is ≥ g₀ − max(0.1, 3·MAD). An empty bin is neither good nor bad.
- * - An outage is a run of k consecutive bad requests, by due time, or more. k is the smallest number from 3 on for which n·p^k ≤ 0.001, with n
+ * - An outage is a run of k consecutive bad requests, by due time, or more. k is the smallest number from 3 on for
+ *   which n·p^k ≤ 0.001, with n
  *   requests in the measured time, and p = (bad + 1) / (all + 2) in the baseline.
- * - onset: due time of the first bad request of an outage, or in the first of two consecutive bad bins. The earlier one counts, but not before the
+ * - onset: due time of the first bad request of an outage, or in the first of two consecutive bad bins. The earlier one
+ *   counts, but not before the
  *   fault took effect. An outage counts for the fault in whose scope its last request was due.
- * - Success holds from the first bin after the onset from which no bin is bad or contains a part of an outage, for max(5 s, 3 × election timeout).
- * - restored: of the requests due after the last bad one before that bin, up to its end, both a read and a write had a good answer. If only
+ * - Success holds from the first bin after the onset from which no bin is bad or contains a part of an outage, for
+ *   max(5 s, 3 × election timeout).
+ * - restored: of the requests due after the last bad one before that bin, up to its end, both a read and a write had a
+ *   good answer. If only
  *   one kind was requested, that one is enough.
- * - recovered: the same with slow requests counted as bad, for the first bin during whose hold P99 ≤ max(1.5·P99₀, P99₀ + 5 ms) as well, over
+ * - recovered: the same with slow requests counted as bad, for the first bin during whose hold P99 ≤ max(1.5·P99₀, P99₀
+ *   + 5 ms) as well, over
  *   a sliding window of max(1 s, 300/λ).
- * - There is no recovery if the service was bad before the fault: in the baseline, less than 90 % of the requests were good, and less than the
+ * - There is no recovery if the service was bad before the fault: in the baseline, less than 90 % of the requests were
+ *   good, and less than the
  *   objective; or the last two bins before the effect failed. Requests in flight (those of the last P90) don't count.
- * - If the end of the run or the next fault interrupts a hold, the result is censored there. The same applies without an onset, if less than two
+ * - If the end of the run or the next fault interrupts a hold, the result is censored there. The same applies without
+ *   an onset, if less than two
  *   bins were observed or more than half of the planned requests are missing.
  */
 import { goodRatio, isGood, latenciesMs, quantile } from './requests.mjs'
@@ -50,7 +57,10 @@ export function yardstick({ plan, operations }, window) {
   const outages = outagesOf(requests, window, outageLength(badRatio, intendedWithin(operations, window).length))
   return {
     widthMs,
-    bins: bins.map((bin) => ({ ...bin, isInOutage: outages.some(({ fromMs, toMs }) => toMs >= bin.fromMs && fromMs < bin.toMs) })),
+    bins: bins.map((bin) => ({
+      ...bin,
+      isInOutage: outages.some(({ fromMs, toMs }) => toMs >= bin.fromMs && fromMs < bin.toMs),
+    })),
     requests,
     outages,
     ratePerS: plan.ratePerS,
@@ -75,7 +85,9 @@ function outagesOf(requests, { toMs }, length) {
   const sorted = requests.filter(({ intendedMs }) => intendedMs < toMs).toSorted((a, b) => a.intendedMs - b.intendedMs)
   const good = [-1, ...sorted.keys().filter((at) => sorted[at].isGood), sorted.length]
   const between = good.slice(1).map((end, at) => sorted.slice(good[at] + 1, end))
-  return between.filter((bad) => bad.length >= length).map((bad) => ({ fromMs: bad[0].intendedMs, toMs: bad.at(-1).intendedMs }))
+  return between
+    .filter((bad) => bad.length >= length)
+    .map((bad) => ({ fromMs: bad[0].intendedMs, toMs: bad.at(-1).intendedMs }))
 }
 
 /** Returns when service began to fail, with or without an active fault. Adjacent failing bins are one failure. */
@@ -111,27 +123,49 @@ function startsOf(measure, scope) {
   const { bins, outages } = measure
   const pairs = bins.filter((bin, at) => {
     const next = bins[at + 1]
-    return bin.toMs > scope.fromMs && next !== undefined && next.fromMs < scope.toMs && isBad(measure, bin) && isBad(measure, next)
+    return (
+      bin.toMs > scope.fromMs &&
+      next !== undefined &&
+      next.fromMs < scope.toMs &&
+      isBad(measure, bin) &&
+      isBad(measure, next)
+    )
   })
   const ended = outages.filter(({ toMs }) => toMs >= scope.fromMs && toMs < scope.toMs)
-  return [...pairs.map((bin) => firstBadMs(measure, bin)), ...ended.map(({ fromMs }) => fromMs)].map((ms) => Math.max(ms, scope.fromMs))
+  return [...pairs.map((bin) => firstBadMs(measure, bin)), ...ended.map(({ fromMs }) => fromMs)].map((ms) =>
+    Math.max(ms, scope.fromMs),
+  )
 }
 
 function firstBadMs({ requests }, { fromMs, toMs }) {
-  return Math.min(...requests.filter(({ isGood, intendedMs }) => !isGood && intendedMs >= fromMs && intendedMs < toMs).map(({ intendedMs }) => intendedMs))
+  return Math.min(
+    ...requests
+      .filter(({ isGood, intendedMs }) => !isGood && intendedMs >= fromMs && intendedMs < toMs)
+      .map(({ intendedMs }) => intendedMs),
+  )
 }
 
 /** Returns when both reads and writes had good answers again, if service was back by `fromMs`. Infinity: unknown. */
 function backMs({ requests }, { fromMs, toMs }, isFine = ({ isGood }) => isGood) {
-  const lastBadMs = Math.max(...requests.filter((request) => !isFine(request) && request.intendedMs < fromMs).map(({ intendedMs }) => intendedMs))
-  const after = requests.filter((request) => isFine(request) && request.intendedMs > lastBadMs && request.intendedMs < toMs)
+  const lastBadMs = Math.max(
+    ...requests
+      .filter((request) => !isFine(request) && request.intendedMs < fromMs)
+      .map(({ intendedMs }) => intendedMs),
+  )
+  const after = requests.filter(
+    (request) => isFine(request) && request.intendedMs > lastBadMs && request.intendedMs < toMs,
+  )
   const kinds = Object.values(Object.groupBy(after, ({ isRead }) => (isRead ? 'read' : 'write')))
-  return kinds.length === 0 ? Infinity : Math.max(...kinds.map((kind) => Math.min(...kind.map(({ settledMs }) => settledMs))))
+  return kinds.length === 0
+    ? Infinity
+    : Math.max(...kinds.map((kind) => Math.min(...kind.map(({ settledMs }) => settledMs))))
 }
 
 /** Whether a new outage begins within the hold after `atMs`. */
 export function beginsToFail(measure, atMs) {
-  return badBefore(measure, atMs) === null && startsOf(measure, { fromMs: atMs, toMs: atMs + measure.holdMs }).length > 0
+  return (
+    badBefore(measure, atMs) === null && startsOf(measure, { fromMs: atMs, toMs: atMs + measure.holdMs }).length > 0
+  )
 }
 
 /**
@@ -141,14 +175,23 @@ export function beginsToFail(measure, atMs) {
 export function recoveryOf(measure, window, observedToMs) {
   const scope = { fromMs: window.fromMs, toMs: observedToMs }
   const { bins, holdMs, mostP99Ms, widthMs, ratePerS, requests } = measure
-  // What begins at the end of the scope is the next fault's: the bin there has its failures, and so may the request before it.
+  // What begins at the end of the scope is the next fault's: the bin there has its failures, and so may the request
+  // before it.
   const own = measure.outages.filter((outage) => outage.toMs < scope.toMs || outage.fromMs <= scope.toMs - widthMs)
-  const failed = (bin) => (bin.toMs <= scope.toMs && isBad(measure, bin)) || own.some((outage) => outage.fromMs < bin.toMs && outage.toMs >= bin.fromMs)
+  const failed = (bin) =>
+    (bin.toMs <= scope.toMs && isBad(measure, bin)) ||
+    own.some((outage) => outage.fromMs < bin.toMs && outage.toMs >= bin.fromMs)
   const onsetMs = Math.min(...startsOf(measure, window))
   if (onsetMs === Infinity) {
     const lengthMs = window.toMs - window.fromMs
     const isProven = lengthMs >= 2 * widthMs && intendedWithin(requests, window).length >= (ratePerS * lengthMs) / 2000
-    return { onsetMs: null, restoredMs: null, recoveredMs: null, censoredAtMs: isProven ? null : window.toMs, earliestMs: null }
+    return {
+      onsetMs: null,
+      restoredMs: null,
+      recoveredMs: null,
+      censoredAtMs: isProven ? null : window.toMs,
+      earliestMs: null,
+    }
   }
   const holding = bins.filter((bin, at) => {
     if (bin.fromMs <= onsetMs || bin.fromMs + holdMs > scope.toMs) return false
@@ -159,7 +202,10 @@ export function recoveryOf(measure, window, observedToMs) {
   const isFine = ({ isGood, latencyMs }) => isGood && latencyMs <= mostP99Ms
   // If no hold was long enough, the success since the last failing bin may be the start of one.
   const lastFailed = bins.findLast((bin) => bin.fromMs < scope.toMs && failed(bin))
-  const next = bins.find(({ fromMs }) => fromMs > lastFailed.fromMs && fromMs < scope.toMs) ?? { fromMs: scope.toMs, toMs: scope.toMs }
+  const next = bins.find(({ fromMs }) => fromMs > lastFailed.fromMs && fromMs < scope.toMs) ?? {
+    fromMs: scope.toMs,
+    toMs: scope.toMs,
+  }
   return {
     onsetMs,
     restoredMs,

@@ -1,8 +1,8 @@
 /**
  * Requests, availability and latency.
  *
- * good: ok, with a valid value, and answered within the objective's time (SLI, Google SRE workbook ch. 2). Without an SLO: ok. All requests are
- * valid events.
+ * good: ok, with a valid value, and answered within the objective's time (SLI, Google SRE workbook ch. 2). Without an
+ * SLO: ok. All requests are valid events.
  */
 import { totalAndLongest } from './window.mjs'
 
@@ -18,7 +18,9 @@ export function counted(operations) {
 
 /** Returns the share of good requests; null without requests. */
 export function goodRatio(operations, slo) {
-  return operations.length === 0 ? null : operations.filter((operation) => isGood(operation, slo)).length / operations.length
+  return operations.length === 0
+    ? null
+    : operations.filter((operation) => isGood(operation, slo)).length / operations.length
 }
 
 /** Returns the share of seconds that met the objective, of those with requests. */
@@ -59,8 +61,8 @@ export function ofGroup(operations, name, { groups }) {
 }
 
 /**
- * Returns the longest gap between the due times of consecutive good requests, including the window's edges, and the total of the gaps that
- * contain a bad request.
+ * Returns the longest gap between the due times of consecutive good requests, including the window's edges, and the
+ * total of the gaps that contain a bad request.
  */
 export function unavailability(operations, slo, { fromMs, toMs }) {
   const sorted = operations.toSorted((a, b) => a.intendedMs - b.intendedMs)

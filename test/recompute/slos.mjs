@@ -1,5 +1,6 @@
 /**
- * Objectives over the measured time, each with its own definition of good (handbook, `slos.md`; SRE workbook ch. 2 and 5).
+ * Objectives over the measured time, each with its own definition of good (handbook, `slos.md`; SRE workbook ch. 2 and
+ * 5).
  *
  * - budget used: bad / ((1 − objective) × valid); 1 is the whole budget.
  * - worst window: the one with the smallest share of good requests, of all windows of max(1 s, 20/λ).
@@ -27,6 +28,13 @@ export function sloResults({ plan }, asked, window) {
 
 /** Returns the first of the worst windows. */
 function worstWindow(asked, slo, window, lengthMs) {
-  const windows = windowsOf(lengthMs, window).map((span) => ({ from_ms: span.fromMs, length_ms: lengthMs, achieved: goodRatio(intendedWithin(asked, span), slo) }))
-  return windows.reduce((worst, one) => (one.achieved !== null && one.achieved < (worst?.achieved ?? Infinity) ? one : worst), null)
+  const windows = windowsOf(lengthMs, window).map((span) => ({
+    from_ms: span.fromMs,
+    length_ms: lengthMs,
+    achieved: goodRatio(intendedWithin(asked, span), slo),
+  }))
+  return windows.reduce(
+    (worst, one) => (one.achieved !== null && one.achieved < (worst?.achieved ?? Infinity) ? one : worst),
+    null,
+  )
 }

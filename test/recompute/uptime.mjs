@@ -1,7 +1,7 @@
 /**
- * User-uptime (Hauer et al., Meaningful Availability, NSDI'20): the time in which a user's last request was good, as a share of the time in
- * which the user was active. A user is a client group. Between two requests that are further apart than 99 % of all consecutive ones, the user
- * was inactive. Windowed: the worst of all windows of a length.
+ * User-uptime (Hauer et al., Meaningful Availability, NSDI'20): the time in which a user's last request was good, as a
+ * share of the time in which the user was active. A user is a client group. Between two requests that are further apart
+ * than 99 % of all consecutive ones, the user was inactive. Windowed: the worst of all windows of a length.
  */
 import { isGood, ofGroup, quantile } from './requests.mjs'
 import { windowsOf } from './window.mjs'
@@ -15,8 +15,15 @@ export function userUptime({ plan }, asked) {
 export function uptimeWindows({ plan }, asked, window) {
   const spans = activeSpans(plan, asked)
   const worstOf = (length_ms) => {
-    const windows = windowsOf(length_ms, window).map((span) => ({ length_ms, from_ms: span.fromMs, uptime: shareUp(spans, span) }))
-    return windows.reduce((worst, one) => (one.uptime !== null && one.uptime < (worst?.uptime ?? Infinity) ? one : worst), null)
+    const windows = windowsOf(length_ms, window).map((span) => ({
+      length_ms,
+      from_ms: span.fromMs,
+      uptime: shareUp(spans, span),
+    }))
+    return windows.reduce(
+      (worst, one) => (one.uptime !== null && one.uptime < (worst?.uptime ?? Infinity) ? one : worst),
+      null,
+    )
   }
   return LENGTHS_MS.map(worstOf).filter((worst) => worst !== null)
 }
@@ -25,9 +32,14 @@ export function uptimeWindows({ plan }, asked, window) {
 function activeSpans(plan, asked) {
   const spans = plan.groups.flatMap((name) => {
     const own = ofGroup(asked, name, plan).toSorted((a, b) => a.intendedMs - b.intendedMs)
-    return own.slice(1).map((next, at) => ({ fromMs: own[at].intendedMs, toMs: next.intendedMs, isUp: isGood(own[at], plan.slos[0]) }))
+    return own
+      .slice(1)
+      .map((next, at) => ({ fromMs: own[at].intendedMs, toMs: next.intendedMs, isUp: isGood(own[at], plan.slos[0]) }))
   })
-  const longestActiveMs = quantile(spans.map(lengthMs).sort((a, b) => a - b), 0.99)
+  const longestActiveMs = quantile(
+    spans.map(lengthMs).sort((a, b) => a - b),
+    0.99,
+  )
   return spans.filter((span) => lengthMs(span) <= longestActiveMs)
 }
 

@@ -1,8 +1,8 @@
 export const STEP_MS = 100
 
 /**
- * The measured time. Requests, availability, latency and leaderless time cover baseline, faults and recovery, but not warm-up. A stopped run
- * is observed until its load ended, and for at most one bin after its last request.
+ * The measured time. Requests, availability, latency and leaderless time cover baseline, faults and recovery, but not
+ * warm-up. A stopped run is observed until its load ended, and for at most one bin after its last request.
  */
 export function windowOf({ plan, events, operations }) {
   const loadEnd = events.find(({ kind }) => kind === 'load-end')
@@ -26,7 +26,10 @@ export function intendedWithin(operations, { fromMs, toMs }) {
 /** Returns all windows of a length inside `window`, in steps of 100 ms. */
 export function windowsOf(lengthMs, { fromMs, toMs }) {
   const count = Math.floor((toMs - fromMs - lengthMs) / STEP_MS) + 1
-  return Array.from({ length: Math.max(0, count) }, (_, at) => ({ fromMs: fromMs + at * STEP_MS, toMs: fromMs + at * STEP_MS + lengthMs }))
+  return Array.from({ length: Math.max(0, count) }, (_, at) => ({
+    fromMs: fromMs + at * STEP_MS,
+    toMs: fromMs + at * STEP_MS + lengthMs,
+  }))
 }
 
 /** Returns the gaps between `spans` in a window. The spans can be in any order and overlap. */

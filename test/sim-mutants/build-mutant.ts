@@ -8,7 +8,10 @@ import type { Edit, Mutant } from './mutants'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** @throws if an edit does not apply, because there would be no mutant */
-export async function buildMutant({ id, edits }: Pick<Mutant, 'id' | 'edits'>, outDir: string): Promise<{ hunt: (seedsMax: number, firstSeed?: number) => Promise<Found> }> {
+export async function buildMutant(
+  { id, edits }: Pick<Mutant, 'id' | 'edits'>,
+  outDir: string,
+): Promise<{ hunt: (seedsMax: number, firstSeed?: number) => Promise<Found> }> {
   await build({
     root,
     configFile: false,
@@ -23,7 +26,9 @@ export async function buildMutant({ id, edits }: Pick<Mutant, 'id' | 'edits'>, o
       rolldownOptions: { output: { entryFileNames: `${id}.mjs` } },
     },
   })
-  return (await import(/* @vite-ignore */ pathToFileURL(join(outDir, `${id}.mjs`)).href)) as { hunt: (seedsMax: number, firstSeed?: number) => Promise<Found> }
+  return (await import(/* @vite-ignore */ pathToFileURL(join(outDir, `${id}.mjs`)).href)) as {
+    hunt: (seedsMax: number, firstSeed?: number) => Promise<Found>
+  }
 }
 
 /** Applies the edits while files are loaded. The build fails if one of them does not apply. */
@@ -36,7 +41,8 @@ export function mutate({ id, edits }: Pick<Mutant, 'id' | 'edits'>): Plugin {
       let changed = code
       for (const one of edits) {
         if (!file.endsWith(`/src-main/${one.file}`)) continue
-        if (changed.split(one.find).length !== 2) throw new Error(`mutant ${id}: "${one.find}" is not in ${one.file} exactly once`)
+        if (changed.split(one.find).length !== 2)
+          throw new Error(`mutant ${id}: "${one.find}" is not in ${one.file} exactly once`)
         changed = changed.replace(one.find, () => one.replace)
         open.delete(one)
       }

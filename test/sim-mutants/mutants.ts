@@ -1,7 +1,7 @@
 /**
- * Mistakes, each as a small change to the source: the eleven classic ones in Raft, former bugs of this core and its nodes, and
- * mistakes in log, snapshot store and transport. The simulator must find every one of them. If it misses a mutant, its faults or
- * invariants are too weak.
+ * Mistakes, each as a small change to the source: the eleven classic ones in Raft, former bugs of this core and its
+ * nodes, and mistakes in log, snapshot store and transport. The simulator must find every one of them. If it misses a
+ * mutant, its faults or invariants are too weak.
  */
 
 export interface Edit {
@@ -45,14 +45,26 @@ export const mutants: readonly Mutant[] = [
     id: 'stale-vote-counted',
     mistake: 3,
     what: 'a vote of an earlier term counts in this one',
-    edits: [edit('raft/raft.ts', 'return message.term < core.term ? onLateVote(core, message) : onVoteReply(core, message)', 'return onVoteReply(core, message)')],
+    edits: [
+      edit(
+        'raft/raft.ts',
+        'return message.term < core.term ? onLateVote(core, message) : onVoteReply(core, message)',
+        'return onVoteReply(core, message)',
+      ),
+    ],
     seedsMax: 600,
   },
   {
     id: 'stale-append-reply',
     mistake: 3,
     what: 'an answer to an append of an earlier term counts in this one',
-    edits: [edit('raft/raft.ts', 'return message.term < core.term ? undefined : onAppendReply(core, message)', 'return onAppendReply(core, message)')],
+    edits: [
+      edit(
+        'raft/raft.ts',
+        'return message.term < core.term ? undefined : onAppendReply(core, message)',
+        'return onAppendReply(core, message)',
+      ),
+    ],
     seedsMax: 500,
   },
   {
@@ -73,7 +85,13 @@ export const mutants: readonly Mutant[] = [
     id: 'heartbeat-unchecked',
     mistake: 5,
     what: 'heartbeats skip the check of the entry before',
-    edits: [edit('raft/follower.ts', 'if (core.log.term(prevIndex) !== prevTerm) {', 'if (entries.length > 0 && core.log.term(prevIndex) !== prevTerm) {')],
+    edits: [
+      edit(
+        'raft/follower.ts',
+        'if (core.log.term(prevIndex) !== prevTerm) {',
+        'if (entries.length > 0 && core.log.term(prevIndex) !== prevTerm) {',
+      ),
+    ],
     seedsMax: 50,
   },
   {
@@ -121,7 +139,13 @@ export const mutants: readonly Mutant[] = [
     id: 'ack-before-durable',
     mistake: 10,
     what: 'a follower confirms entries before they are on disk',
-    edits: [edit('raft/follower.ts', 'if (message.entries.length > 0) core.outbox.sendAfterPersist.push(reply)', 'if (message.entries.length > 0) core.outbox.sendNow.push(reply)')],
+    edits: [
+      edit(
+        'raft/follower.ts',
+        'if (message.entries.length > 0) core.outbox.sendAfterPersist.push(reply)',
+        'if (message.entries.length > 0) core.outbox.sendNow.push(reply)',
+      ),
+    ],
     seedsMax: 20,
   },
   {
@@ -179,7 +203,9 @@ export const mutants: readonly Mutant[] = [
     id: 'votes-not-awaited',
     mistake: 'elections',
     what: 'a node does not wait for votes that slow disks delay',
-    edits: [edit('raft/election.ts', '  if (slowestMs <= timeoutsMs[0]) return 0\n', '  if (slowestMs > 0) return 0\n')],
+    edits: [
+      edit('raft/election.ts', '  if (slowestMs <= timeoutsMs[0]) return 0\n', '  if (slowestMs > 0) return 0\n'),
+    ],
     seedsMax: 354,
     firstSeed: 354,
   },
@@ -187,7 +213,13 @@ export const mutants: readonly Mutant[] = [
     id: 'old-slow-write',
     mistake: 'elections',
     what: 'an old slow write delays the suspicion of a silent leader',
-    edits: [edit('raft/core.ts', 'core.electionDeadlineMs = core.nowMs + core.electionTimeoutMs', 'core.electionDeadlineMs = core.nowMs + core.electionTimeoutMs + core.persistence.lastWriteMs')],
+    edits: [
+      edit(
+        'raft/core.ts',
+        'core.electionDeadlineMs = core.nowMs + core.electionTimeoutMs',
+        'core.electionDeadlineMs = core.nowMs + core.electionTimeoutMs + core.persistence.lastWriteMs',
+      ),
+    ],
     seedsMax: 20,
   },
   {
@@ -201,7 +233,14 @@ export const mutants: readonly Mutant[] = [
     id: 'given-up-again',
     mistake: 'elections',
     what: 'the same for a repeated transfer, whose target was told to take over by the earlier one',
-    edits: [edit('raft/transfer.ts', 'const { to, deadlineMs } = state.transfer', 'const { to, deadlineMs, hasSentTimeoutNow } = state.transfer'), edit('raft/transfer.ts', 'state.successors.has(to) ?', 'hasSentTimeoutNow ?')],
+    edits: [
+      edit(
+        'raft/transfer.ts',
+        'const { to, deadlineMs } = state.transfer',
+        'const { to, deadlineMs, hasSentTimeoutNow } = state.transfer',
+      ),
+      edit('raft/transfer.ts', 'state.successors.has(to) ?', 'hasSentTimeoutNow ?'),
+    ],
     seedsMax: 1538,
     firstSeed: 1538,
   },
@@ -211,7 +250,11 @@ export const mutants: readonly Mutant[] = [
     what: 'votes that come too late from distant nodes change nothing, so adaptive timers never elect a leader',
     edits: [
       edit('raft/election.ts', 'if (campaign) voteStorage.lateMs = nowMs - campaign.sinceMs', ''),
-      edit('raft/timers.ts', 'return slowest && slowest.range[0] > configured[0] ? slowest : { range', 'return { range'),
+      edit(
+        'raft/timers.ts',
+        'return slowest && slowest.range[0] > configured[0] ? slowest : { range',
+        'return { range',
+      ),
     ],
     seedsMax: 150,
   },
@@ -221,7 +264,11 @@ export const mutants: readonly Mutant[] = [
     what: 'a leader yields again and again to a preferred node whose disk is slow',
     edits: [
       edit('raft/transfer.ts', '.filter(({ lagMs }) => lagMs < core.timeoutsMs[0])', ''),
-      edit('raft/priority.ts', 'return since > 2 * before ? YIELD_PAUSE_TIMEOUTS : Math.min(YIELD_PAUSE_TIMEOUTS_MAX, 2 * before)', 'return YIELD_PAUSE_TIMEOUTS'),
+      edit(
+        'raft/priority.ts',
+        'return since > 2 * before ? YIELD_PAUSE_TIMEOUTS : Math.min(YIELD_PAUSE_TIMEOUTS_MAX, 2 * before)',
+        'return YIELD_PAUSE_TIMEOUTS',
+      ),
     ],
     seedsMax: 254,
     firstSeed: 254,
@@ -244,7 +291,11 @@ export const mutants: readonly Mutant[] = [
         '  learn(configuration: Configuration): boolean {\n',
         '  committed(commit: LogIndex): Configuration {\n    return this.learned ?? this.#configurations.findLast(({ index }) => index <= commit)!\n  }\n\n  learn(configuration: Configuration): boolean {\n',
       ),
-      edit('raft/membership/effect.ts', 'return members.learned ?? { index: commit, term: log.term(commit) ?? 0, membership: members.at(commit) }', 'return members.committed(commit)'),
+      edit(
+        'raft/membership/effect.ts',
+        'return members.learned ?? { index: commit, term: log.term(commit) ?? 0, membership: members.at(commit) }',
+        'return members.committed(commit)',
+      ),
     ],
     seedsMax: 100,
   },
@@ -253,7 +304,11 @@ export const mutants: readonly Mutant[] = [
     mistake: 'replication',
     what: 'a follower that is silent on a narrow link gets entries again that are in transit',
     edits: [
-      edit('raft/leader.ts', 'follower.isSilent = !isActive(core, follower)', 'if (!isActive(core, follower)) follower.onSilence(core.log.first)'),
+      edit(
+        'raft/leader.ts',
+        'follower.isSilent = !isActive(core, follower)',
+        'if (!isActive(core, follower)) follower.onSilence(core.log.first)',
+      ),
       edit(
         'raft/progress.ts',
         '  /** The leader has committed up to `commit`, or this follower has stored more. */\n',
@@ -280,7 +335,13 @@ export const mutants: readonly Mutant[] = [
     id: 'age-of-the-message',
     mistake: 'requests',
     what: 'the age of a local read counts from the last message, not from what is applied',
-    edits: [edit('node/local-age.ts', 'if (awaited === null || applied < awaited.index || appliedTerm < awaited.term) return', 'if (awaited === null || applied < 0 || appliedTerm < 0) return')],
+    edits: [
+      edit(
+        'node/local-age.ts',
+        'if (awaited === null || applied < awaited.index || appliedTerm < awaited.term) return',
+        'if (awaited === null || applied < 0 || appliedTerm < 0) return',
+      ),
+    ],
     seedsMax: 50,
   },
   {
@@ -294,7 +355,13 @@ export const mutants: readonly Mutant[] = [
     id: 'common-deadline',
     mistake: 'requests',
     what: 'writes that were proposed together end when the oldest does',
-    edits: [edit('node/pending-writes.ts', 'const end = countUntil(proposed.arrivedMs, arrivedUntilMs)', 'const end = proposed.settles.length')],
+    edits: [
+      edit(
+        'node/pending-writes.ts',
+        'const end = countUntil(proposed.arrivedMs, arrivedUntilMs)',
+        'const end = proposed.settles.length',
+      ),
+    ],
     seedsMax: 200,
   },
   {
@@ -315,14 +382,26 @@ export const mutants: readonly Mutant[] = [
     id: 'values-keep-frames',
     mistake: 'log',
     what: 'a small value keeps the whole frame in memory with which it arrived',
-    edits: [edit('node/state/own-memory.ts', 'if (2 * bytes >= value.buffer.byteLength) return value', 'if (bytes >= 0) return value')],
+    edits: [
+      edit(
+        'node/state/own-memory.ts',
+        'if (2 * bytes >= value.buffer.byteLength) return value',
+        'if (bytes >= 0) return value',
+      ),
+    ],
     seedsMax: 20,
   },
   {
     id: 'segment-removed-early',
     mistake: 'log',
     what: 'a segment is removed although no snapshot covers its last entries',
-    edits: [edit('node/storage/wal.ts', 'this.segments[1]!.previousIndex <= index', 'this.segments[1]!.previousIndex <= index + 5')],
+    edits: [
+      edit(
+        'node/storage/wal.ts',
+        'this.segments[1]!.previousIndex <= index',
+        'this.segments[1]!.previousIndex <= index + 5',
+      ),
+    ],
     seedsMax: 100,
   },
   {
@@ -344,7 +423,13 @@ export const mutants: readonly Mutant[] = [
     id: 'chain-under-other-snapshot',
     mistake: 'snapshots',
     what: 'changes since an own snapshot continue the one that the leader sent meanwhile',
-    edits: [edit('node/snapshots/store.ts', "capture.kind === 'changes' ? this.manifest !== base : meta", "capture.kind === 'full' && meta")],
+    edits: [
+      edit(
+        'node/snapshots/store.ts',
+        "capture.kind === 'changes' ? this.manifest !== base : meta",
+        "capture.kind === 'full' && meta",
+      ),
+    ],
     seedsMax: 11858,
     firstSeed: 11858,
   },
@@ -352,7 +437,13 @@ export const mutants: readonly Mutant[] = [
     id: 'replaced-entries-promised',
     mistake: 'log',
     what: 'an older leader is promised entries that a newer one replaced before they were written',
-    edits: [edit('node/driver.ts', "if (message.type !== 'appendReply' || message.term >= leaderTerm) send(message)", 'send(message)')],
+    edits: [
+      edit(
+        'node/driver.ts',
+        "if (message.type !== 'appendReply' || message.term >= leaderTerm) send(message)",
+        'send(message)',
+      ),
+    ],
     seedsMax: 3400,
     firstSeed: 3400,
   },

@@ -6,7 +6,9 @@ const BEGIN = '<!-- mutants: written by UPDATE_TABLE=1 -->\n'
 const END = '<!-- end of mutants -->\n'
 
 export function tableOf(found: readonly (readonly [Mutant, Found])[]): string {
-  const rows = found.map(([{ mistake, what }, { seeds, failure }]) => `| ${mistake} | ${what} | ${seeds} | ${ruleOf(failure)} |`)
+  const rows = found.map(
+    ([{ mistake, what }, { seeds, failure }]) => `| ${mistake} | ${what} | ${seeds} | ${ruleOf(failure)} |`,
+  )
   return ['| mistake | mutant | seeds needed | found by |', '|---|---|---|---|', ...rows, ''].join('\n')
 }
 

@@ -1,4 +1,6 @@
-/** The language of the transcripts: what is no transcript is refused with its line, and nothing but outcomes changes. */
+/**
+ * The language of the transcripts: what is no transcript is refused with its line, and nothing but outcomes changes.
+ */
 import { describe, expect, it } from 'vitest'
 import { play } from './language/commands'
 import { Scene } from './language/scene'

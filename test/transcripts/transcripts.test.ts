@@ -22,7 +22,9 @@ function played(text: string): string {
       try {
         return play(scene, command)
       } catch (error) {
-        throw new Error(`line ${line}, ${command}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
+        throw new Error(`line ${line}, ${command}: ${error instanceof Error ? error.message : String(error)}`, {
+          cause: error,
+        })
       }
     })
     return { ...part, outcome: outcome.length > 0 ? outcome : [NOTHING] }

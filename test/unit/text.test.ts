@@ -5,7 +5,8 @@ import { decodeText } from '@shared/text'
 const TEXT = 'title: Ausfall in Zürich – „Störung“\nhypothesis: 250µs genügen.\n'
 const utf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le')
 const WINDOWS: Record<string, number> = { '–': 0x96, '„': 0x84, '“': 0x93 }
-const windows = (text: string): Buffer => Buffer.from([...text].map((character) => WINDOWS[character] ?? character.charCodeAt(0)))
+const windows = (text: string): Buffer =>
+  Buffer.from([...text].map((character) => WINDOWS[character] ?? character.charCodeAt(0)))
 
 it.each([
   ['UTF-8', Buffer.from(TEXT)],

@@ -1,4 +1,7 @@
-/** Every text that people can see exists in each language. Types ensure this for the catalogue, and these tests for sentences in the code and for texts that ship. */
+/**
+ * Every text that people can see exists in each language. Types ensure this for the catalogue, and these tests for
+ * sentences in the code and for texts that ship.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
@@ -41,15 +44,23 @@ const ENGLISH_TEXTS = [
 ]
 
 /** what is the same in every language: code, markup, options and commands */
-const SAME = /`[^`]*`|<[^>]*>|--\w[\w-]*(?: [A-Z]+)?|\b(?:faultline|sim) [a-z][^，。）]*|\b(?:when|for|e\.g\.): \w+ \w+/g
-const ENGLISH = /(?<![\w./=-])[A-Za-z][a-z]+(?:'[a-z]+)? (?:[a-z]{2,}(?![\w=/-])|‹\d+›)|‹\d+›:? [a-z]{3,}(?![\w=/-])|^[A-Z][a-z]+[:.]( |$)/
+const SAME =
+  /`[^`]*`|<[^>]*>|--\w[\w-]*(?: [A-Z]+)?|\b(?:faultline|sim) [a-z][^，。）]*|\b(?:when|for|e\.g\.): \w+ \w+/g
+const ENGLISH =
+  /(?<![\w./=-])[A-Za-z][a-z]+(?:'[a-z]+)? (?:[a-z]{2,}(?![\w=/-])|‹\d+›)|‹\d+›:? [a-z]{3,}(?![\w=/-])|^[A-Z][a-z]+[:.]( |$)/
 const isEnglish = (text: string): boolean => ENGLISH.test(text.replaceAll(SAME, ''))
 
 const verbs = await allVerbs()
 
 /** Returns the help of verbs as other languages get it: a line for each text. */
 const helpTexts = (): SourceText[] =>
-  verbs.flatMap(({ name, help = '', summary }) => [summary, ...help.replaceAll(/\n {20,}|(?<=\S)\n(?=[a-z])/g, ' ').split('\n')].map((text) => ({ place: `faultline ${name} --help`, text, isPart: false })))
+  verbs.flatMap(({ name, help = '', summary }) =>
+    [summary, ...help.replaceAll(/\n {20,}|(?<=\S)\n(?=[a-z])/g, ' ').split('\n')].map((text) => ({
+      place: `faultline ${name} --help`,
+      text,
+      isPart: false,
+    })),
+  )
 
 const languages = Object.keys(languageNames).filter((language) => language !== 'en')
 
@@ -60,7 +71,13 @@ describe.each(languages)('in languages/%s, sentences in the code', (language) =>
 
   beforeAll(async () => {
     const help = verbs.map((verb) => verb.help ?? '')
-    texts = [...sourceTexts().filter(({ place, text }) => !(place.startsWith('src-main/cli/') && help.some((whole) => whole.split('\n').includes(text)))), ...helpTexts()]
+    texts = [
+      ...sourceTexts().filter(
+        ({ place, text }) =>
+          !(place.startsWith('src-main/cli/') && help.some((whole) => whole.split('\n').includes(text))),
+      ),
+      ...helpTexts(),
+    ]
     vi.resetModules() // other files share the modules in English
     vi.stubEnv('FAULTLINE_LANG', language)
     messages = (await import('@shared/languages')).texts.messages as Record<string, string>
@@ -73,9 +90,18 @@ describe.each(languages)('in languages/%s, sentences in the code', (language) =>
   })
 
   it('have a translation', () => {
-    const shown = texts.filter(({ place, text, isPart }) => !isPart && isEnglish(text) && !ENGLISH_FILES.some((file) => file.test(place)) && !ENGLISH_TEXTS.some((pattern) => pattern.test(text)))
+    const shown = texts.filter(
+      ({ place, text, isPart }) =>
+        !isPart &&
+        isEnglish(text) &&
+        !ENGLISH_FILES.some((file) => file.test(place)) &&
+        !ENGLISH_TEXTS.some((pattern) => pattern.test(text)),
+    )
     expect(shown.length).toBeGreaterThan(1_000)
-    expect(shown.filter(({ text }) => isEnglish(localized(text))).map(({ place, text }) => `${place}: ${text}`), `add them to src-shared/languages/${language}/messages`).toEqual([])
+    expect(
+      shown.filter(({ text }) => isEnglish(localized(text))).map(({ place, text }) => `${place}: ${text}`),
+      `add them to src-shared/languages/${language}/messages`,
+    ).toEqual([])
   })
 
   it('have one after a sign', () => {
@@ -84,15 +110,27 @@ describe.each(languages)('in languages/%s, sentences in the code', (language) =>
   })
 
   it('include the words for faults and metrics', () => {
-    const faults = catalogue().flatMap(({ help, caution, everyday, parameters }) => [help, ...everyday, ...(caution === null ? [] : [caution]), ...parameters.map((parameter) => parameter.help)])
+    const faults = catalogue().flatMap(({ help, caution, everyday, parameters }) => [
+      help,
+      ...everyday,
+      ...(caution === null ? [] : [caution]),
+      ...parameters.map((parameter) => parameter.help),
+    ])
     const all = [...faults, ...[...Object.values(metrics), ...Object.values(liveMetrics)].map(({ help }) => help)]
-    expect(all.filter((text) => !localized(text).includes('✓')), `add them to src-shared/languages/${language}/messages`).toEqual([])
+    expect(
+      all.filter((text) => !localized(text).includes('✓')),
+      `add them to src-shared/languages/${language}/messages`,
+    ).toEqual([])
   })
 
   it('are as the keys of the translations, of which none is left over', () => {
     const parts = new Set(texts.flatMap(({ text }) => partsOf(text.replaceAll(/‹\d+›/g, '{}'))))
-    const isThere = (english: string): boolean => parts.has(english) || parts.has(english.replace(/^\{\} ?| \(\{\}\)$/, '')) // a name before it, or a reason behind it
-    expect(Object.keys(messages).filter((english) => !isThere(english.replaceAll(/(?:\{\d+\})+/g, '{}'))), 'remove them, or correct them to what the code says').toEqual([])
+    const isThere = (english: string): boolean =>
+      parts.has(english) || parts.has(english.replace(/^\{\} ?| \(\{\}\)$/, '')) // a name before it, or a reason behind it
+    expect(
+      Object.keys(messages).filter((english) => !isThere(english.replaceAll(/(?:\{\d+\})+/g, '{}'))),
+      'remove them, or correct them to what the code says',
+    ).toEqual([])
   })
 
   it('that stay in English are still there', () => {
@@ -103,24 +141,68 @@ describe.each(languages)('in languages/%s, sentences in the code', (language) =>
 
 /** Returns the parts of a text that are translated on their own: lines, cells of a table, and sentences. */
 function partsOf(text: string): string[] {
-  const cells = [text, ...text.split('\n')].flatMap((line) => [line, ...line.split(/ {2,}/)]).flatMap((cell) => [cell, cell.replace(/^[^\p{L}\p{N}"“`]\s/u, '')])
+  const cells = [text, ...text.split('\n')]
+    .flatMap((line) => [line, ...line.split(/ {2,}/)])
+    .flatMap((cell) => [cell, cell.replace(/^[^\p{L}\p{N}"“`]\s/u, '')])
   return cells.flatMap((cell) => {
     const sentences = cell.split(/(?<=[.?!])\s+(?=\S)/)
-    return [cell, ...sentences, ...sentences.map((_, i) => sentences.slice(i).join(' ')), ...sentences.map((_, i) => sentences.slice(0, i + 1).join(' '))].map((part) => part.trim())
+    return [
+      cell,
+      ...sentences,
+      ...sentences.map((_, i) => sentences.slice(i).join(' ')),
+      ...sentences.map((_, i) => sentences.slice(0, i + 1).join(' ')),
+    ].map((part) => part.trim())
   })
 }
 
 /** Returns the texts for people in a plan, scenario or drill. */
 function textsOf(file: string): string[] {
-  const { title, hypothesis, drill, incident, unlike, watch = [], operator = [] } = parse(readFileSync(file, 'utf8'), { logLevel: 'silent' }) as Record<string, never> & { watch?: string[]; operator?: string[] }
-  const { service, brief, messages = [], hints = [], cause, remedy, lesson } = (drill ?? {}) as Record<string, string> & { messages?: { from: string; text: string }[]; hints?: string[] }
-  return [title, hypothesis, unlike, ...watch, ...operator, (incident as { what?: string } | undefined)?.what, service, brief, cause, remedy, lesson, ...hints, ...messages.flatMap(({ from, text }) => [from, text])].filter((text): text is string => typeof text === 'string')
+  const {
+    title,
+    hypothesis,
+    drill,
+    incident,
+    unlike,
+    watch = [],
+    operator = [],
+  } = parse(readFileSync(file, 'utf8'), { logLevel: 'silent' }) as Record<string, never> & {
+    watch?: string[]
+    operator?: string[]
+  }
+  const {
+    service,
+    brief,
+    messages = [],
+    hints = [],
+    cause,
+    remedy,
+    lesson,
+  } = (drill ?? {}) as Record<string, string> & { messages?: { from: string; text: string }[]; hints?: string[] }
+  return [
+    title,
+    hypothesis,
+    unlike,
+    ...watch,
+    ...operator,
+    (incident as { what?: string } | undefined)?.what,
+    service,
+    brief,
+    cause,
+    remedy,
+    lesson,
+    ...hints,
+    ...messages.flatMap(({ from, text }) => [from, text]),
+  ].filter((text): text is string => typeof text === 'string')
 }
 
 describe.each(languages)('in languages/%s, the texts of', (language) => {
   it.each(['plans', 'comparisons', 'scenarios', 'drills'])('%s', async (folder) => {
-    const { texts: own } = (await import(`../../src-shared/languages/${language}/index.ts`)) as { texts: typeof english }
-    const files = readdirSync(inRoot('resources', folder), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.yaml'))
+    const { texts: own } = (await import(`../../src-shared/languages/${language}/index.ts`)) as {
+      texts: typeof english
+    }
+    const files = readdirSync(inRoot('resources', folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.yaml'),
+    )
     const texts = files.flatMap((name) => textsOf(join(inRoot('resources', folder), name)))
     expect(texts.length).toBeGreaterThanOrEqual(files.length)
     expect([...new Set(texts)].filter((text) => !Object.hasOwn(own.shipped, text))).toEqual([])

@@ -5,7 +5,15 @@ import { type PlanComparison, sameConfiguration } from '@shared/plan/comparison'
 import { votersOf } from '@shared/plan/outage'
 import { settingsToPaste } from '@shared/result/settings-to-paste'
 import { answerOf } from '@shared/result/configurations'
-import type { Answer, Calm, Comparison, ConfigurationResult, PairResult, Trial, TrialTimes } from '@shared/run/comparison'
+import type {
+  Answer,
+  Calm,
+  Comparison,
+  ConfigurationResult,
+  PairResult,
+  Trial,
+  TrialTimes,
+} from '@shared/run/comparison'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { differenceOf, equivalenceP, fewestValues, holm, medianInterval, valuesNeeded } from '@shared/stats/ranks'
 
@@ -14,10 +22,26 @@ export interface ComparisonRecords {
   calm: readonly Calm[]
 }
 
-type Header = Pick<Comparison, 'comparison' | 'title' | 'started' | 'end' | 'invalid' | 'warnings' | 'seconds' | 'seed' | 'system' | 'limit_ms' | 'fsync_p99_ms'>
+type Header = Pick<
+  Comparison,
+  | 'comparison'
+  | 'title'
+  | 'started'
+  | 'end'
+  | 'invalid'
+  | 'warnings'
+  | 'seconds'
+  | 'seed'
+  | 'system'
+  | 'limit_ms'
+  | 'fsync_p99_ms'
+>
 
 const ALPHA = 0.05
-/** With a larger p-value before its adjustment, no effect is visible. The number of trials that would confirm one is then arbitrary. */
+/**
+ * With a larger p-value before its adjustment, no effect is visible. The number of trials that would confirm one is
+ * then arbitrary.
+ */
 const VISIBLE = 0.1
 /** With fewer trials, their spread is unknown, and so is the number of trials that would decide. */
 const SPREAD_MIN = 3
@@ -26,7 +50,8 @@ const HALF_MIN = 5
 
 export function comparisonOf(header: Header, plan: PlanComparison, { trials, calm }: ComparisonRecords): Comparison {
   const { configurations: planned, differenceMs } = plan
-  const timesOf = (index: number): number[] => trials.filter(({ configuration }) => configuration === index).map(({ firstCommitMs }) => firstCommitMs ?? Infinity)
+  const timesOf = (index: number): number[] =>
+    trials.filter(({ configuration }) => configuration === index).map(({ firstCommitMs }) => firstCommitMs ?? Infinity)
   const samples = planned.map(({ name }, i) => ({ name, times: timesOf(i) })).filter(({ times }) => times.length > 0)
   const configurations = planned.map(({ name, settings, plan: { cluster, zones } }, i): ConfigurationResult => {
     const own = trials.filter(({ configuration }) => configuration === i)
@@ -46,8 +71,14 @@ export function comparisonOf(header: Header, plan: PlanComparison, { trials, cal
   })
   const pairs = pairsOf(samples, differenceMs)
   const control = timesOf(planned.length)
-  const controlPair = control.length === 0 || samples[0] === undefined ? [] : pairsOf([samples[0], { name: `${samples[0].name} (control)`, times: control }], differenceMs)
-  const answer = header.invalid.length > 0 ? { name: null, provisional: false, sentence: say.invalid } : answerOf(configurations, pairs, differenceMs)
+  const controlPair =
+    control.length === 0 || samples[0] === undefined
+      ? []
+      : pairsOf([samples[0], { name: `${samples[0].name} (control)`, times: control }], differenceMs)
+  const answer =
+    header.invalid.length > 0
+      ? { name: null, provisional: false, sentence: say.invalid }
+      : answerOf(configurations, pairs, differenceMs)
   const winner = planned.find((configuration) => configuration.name === answer.name)
   return {
     ...header,
@@ -57,13 +88,18 @@ export function comparisonOf(header: Header, plan: PlanComparison, { trials, cal
     configurations,
     pairs,
     control: controlPair[0] ?? null,
-    recommendation: { ...answer, settings: winner && !winner.plan.cluster.described ? settingsToPaste(winner.plan.cluster.raft) : [] },
+    recommendation: {
+      ...answer,
+      settings: winner && !winner.plan.cluster.described ? settingsToPaste(winner.plan.cluster.raft) : [],
+    },
   }
 }
 
 /** Compares every two samples, in the order given. */
 function pairsOf(samples: readonly { name: string; times: number[] }[], differenceMs: number): PairResult[] {
-  const pairs = samples.flatMap((a, i) => samples.slice(i + 1).map((b) => ({ a, b, ...differenceOf(a.times, b.times) })))
+  const pairs = samples.flatMap((a, i) =>
+    samples.slice(i + 1).map((b) => ({ a, b, ...differenceOf(a.times, b.times) })),
+  )
   const adjusted = holm(pairs.map(({ p }) => p))
   const equivalence = holm(pairs.map(({ a, b }) => equivalenceP(a.times, b.times, differenceMs)))
   return pairs.map(({ a, b, value, low, high, p, effect }, i) => {
@@ -77,7 +113,15 @@ function pairsOf(samples: readonly { name: string; times: number[] }[], differen
       p_adjusted: adjusted[i]!,
       effect: rounded(effect, 3),
       answer,
-      trials_needed: answer === 'unclear' && p < VISIBLE ? trialsNeeded(a.times, b.times, Math.max(differenceMs, Number.isFinite(value) ? Math.abs(value) : 0), pairs.length) : null,
+      trials_needed:
+        answer === 'unclear' && p < VISIBLE
+          ? trialsNeeded(
+              a.times,
+              b.times,
+              Math.max(differenceMs, Number.isFinite(value) ? Math.abs(value) : 0),
+              pairs.length,
+            )
+          : null,
     }
   })
 }
@@ -88,11 +132,13 @@ function trialsNeeded(a: readonly number[], b: readonly number[], marginMs: numb
 }
 
 /**
- * Whether the later trials of every configuration differ from the earlier ones in the same direction, and at least one clearly. Chance does
- * this in one of 20 comparisons at most.
+ * Whether the later trials of every configuration differ from the earlier ones in the same direction, and at least one
+ * clearly. Chance does this in one of 20 comparisons at most.
  */
 function hasDrifted(samples: readonly (readonly number[])[]): boolean {
-  const halves = samples.filter((times) => times.length >= 2 * HALF_MIN).map((times) => differenceOf(times.slice(0, times.length >> 1), times.slice(times.length >> 1)))
+  const halves = samples
+    .filter((times) => times.length >= 2 * HALF_MIN)
+    .map((times) => differenceOf(times.slice(0, times.length >> 1), times.slice(times.length >> 1)))
   const isOneSided = halves.every(({ value }) => value > 0) || halves.every(({ value }) => value < 0)
   return halves.length > 1 && isOneSided && halves.some(({ p }) => p < ALPHA)
 }
@@ -102,7 +148,13 @@ function timesOfTrials(times: readonly (number | null)[]): TrialTimes {
   const sorted = ascending(all)
   const interval = medianInterval(all)
   const at = (q: number): number | null => finite(quantile(sorted, q))
-  return { median: finite(median(all)), low: finite(interval?.low ?? null), high: finite(interval?.high ?? null), p90: at(0.9), max: at(1) }
+  return {
+    median: finite(median(all)),
+    low: finite(interval?.low ?? null),
+    high: finite(interval?.high ?? null),
+    p90: at(0.9),
+    max: at(1),
+  }
 }
 
 /** The median of two trials that never ended is as unknown as the time of one. */

@@ -20,7 +20,8 @@ export class Baseline {
   of(name: string): number | null {
     const reading = this.readings.get(name)
     if (reading === undefined) return null
-    if (reading.median === undefined) reading.median = reading.values.length < SECONDS_MIN ? null : median(reading.values)
+    if (reading.median === undefined)
+      reading.median = reading.values.length < SECONDS_MIN ? null : median(reading.values)
     return reading.median
   }
 
@@ -34,7 +35,11 @@ export class Baseline {
 }
 
 /** Adds the readings of a second to the baseline, except those of nodes and links with a problem. */
-export function learn(baseline: Baseline, { nodes, links, clients }: Second, hasProblem: (about: string) => boolean): void {
+export function learn(
+  baseline: Baseline,
+  { nodes, links, clients }: Second,
+  hasProblem: (about: string) => boolean,
+): void {
   if (hasProblem(MACHINE)) return
   for (const { node, direct, client, reports, cores, loopLagMs, fsyncMsMean } of nodes.values()) {
     if (reports === 0 || hasProblem(node)) continue

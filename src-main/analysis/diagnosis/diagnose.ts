@@ -32,6 +32,12 @@ export function diagnose(observed: Observed): Diagnosis {
     }
     learn(baseline, second, (about) => logs.some((log) => log.isNear(about, index)))
   }
-  const findings = rules.flatMap((rule, place) => findingsOf(rule, logs[place]!.entries().flatMap(([about, signs]) => episodesOf(about, signs)), all))
+  const findings = rules.flatMap((rule, place) =>
+    findingsOf(
+      rule,
+      logs[place]!.entries().flatMap(([about, signs]) => episodesOf(about, signs)),
+      all,
+    ),
+  )
   return { incidents: incidentsOf(findings, symptomsOf(all), observed.alerts, all) }
 }

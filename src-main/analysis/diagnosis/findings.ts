@@ -1,8 +1,9 @@
 /**
  * Combines the signs of a rule into findings.
  *
- * An episode holds the signs about one node or link that follow closely. It is confirmed when three of five seconds agree, or
- * when one sign is proof. Episodes of one cause that begin together become one finding: an isolated node has many silent links.
+ * An episode holds the signs about one node or link that follow closely. It is confirmed when three of five seconds
+ * agree, or when one sign is proof. Episodes of one cause that begin together become one finding: an isolated node has
+ * many silent links.
  */
 import type { Evidence, Finding } from '@shared/run/diagnosis'
 import type { Rule, Sign } from './rule'
@@ -45,7 +46,10 @@ export function episodesOf(about: string, signs: readonly SignAt[]): Episode[] {
 /** Returns whether the signs up to this one confirm the cause. */
 function isConfirmed(signs: readonly SignAt[], { second, sign }: SignAt): boolean {
   const within = sign.isContinuous ? AGREE : AGREE_OF
-  return sign.isProof === true || signs.filter((other) => other.second > second - within && other.second <= second).length >= AGREE
+  return (
+    sign.isProof === true ||
+    signs.filter((other) => other.second > second - within && other.second <= second).length >= AGREE
+  )
 }
 
 /** A confirmed cause explains anomalies for two more seconds, while caches fill and connections return. */
@@ -68,7 +72,10 @@ export class SignLog {
   explains(about: string, second: number): boolean {
     const own = this.signs.get(about) ?? []
     const last = own.at(-1)
-    return last !== undefined && (last.second === second || (last.second >= second - AFTER_S && isConfirmed(own.slice(-AGREE_OF), last)))
+    return (
+      last !== undefined &&
+      (last.second === second || (last.second >= second - AFTER_S && isConfirmed(own.slice(-AGREE_OF), last)))
+    )
   }
 
   /** Returns whether there was a sign in this second or shortly before. */
@@ -92,17 +99,23 @@ export function findingsOf(rule: Rule, episodes: readonly Episode[], all: readon
     if (group) group.push(episode)
     else groups.push([episode])
   }
-  for (const weak of episodes.filter(({ confirmed }) => confirmed === null)) groups.find((group) => group.some((other) => supports(other, weak)))?.push(weak)
+  for (const weak of episodes.filter(({ confirmed }) => confirmed === null))
+    groups.find((group) => group.some((other) => supports(other, weak)))?.push(weak)
   return groups.map((group) => findingOf(rule, group, all))
 }
 
 /**
- * Returns whether a confirmed episode also confirms one with too few signs: two seconds of silence on the other links of an
- * isolated node, for example.
+ * Returns whether a confirmed episode also confirms one with too few signs: two seconds of silence on the other links
+ * of an isolated node, for example.
  */
 function supports(confirmed: Episode, weak: Episode): boolean {
   const overlaps = confirmed.first <= weak.last && weak.first <= confirmed.last
-  return confirmed.confirmed !== null && overlaps && weak.signs.length > 1 && endsOf(confirmed.about).some((end) => endsOf(weak.about).includes(end))
+  return (
+    confirmed.confirmed !== null &&
+    overlaps &&
+    weak.signs.length > 1 &&
+    endsOf(confirmed.about).some((end) => endsOf(weak.about).includes(end))
+  )
 }
 
 const endsOf = (about: string): string[] => (about.includes('->') ? about.split('->') : [])
@@ -131,8 +144,11 @@ function findingOf(rule: Rule, group: readonly Episode[], all: readonly Second[]
 
 /** Returns the strongest evidence: for each node or link that of its clearest second, then the clearest of all. */
 function strongest(group: readonly Episode[], all: readonly Second[]): Evidence[] {
-  const timed = ({ second, sign }: SignAt): Evidence[] => sign.evidence.map((one) => ({ ...one, atMs: all[second]!.atMs }))
-  const best = group.map(({ signs }) => signs.map(timed).reduce((most, one) => (strength(one) > strength(most) ? one : most)))
+  const timed = ({ second, sign }: SignAt): Evidence[] =>
+    sign.evidence.map((one) => ({ ...one, atMs: all[second]!.atMs }))
+  const best = group.map(({ signs }) =>
+    signs.map(timed).reduce((most, one) => (strength(one) > strength(most) ? one : most)),
+  )
   return best
     .toSorted((a, b) => strength(b) - strength(a))
     .flat()

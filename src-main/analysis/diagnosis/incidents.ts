@@ -1,6 +1,6 @@
 /**
- * Groups findings, symptoms and alerts that overlap in time into incidents. Findings are in order of time, and in order of
- * the rules if they begin together, because a cause precedes its effects.
+ * Groups findings, symptoms and alerts that overlap in time into incidents. Findings are in order of time, and in order
+ * of the rules if they begin together, because a cause precedes its effects.
  */
 import type { Cause, Evidence, Finding, Incident, Symptom, SymptomKind } from '@shared/run/diagnosis'
 import { median } from '@shared/stats/quantiles'
@@ -14,7 +14,12 @@ const GAP_MS = 2_000
 type Part = { fromMs: number; toMs: number } & ({ finding: Finding } | { symptom: Symptom })
 
 /** @param all every second of the run */
-export function incidentsOf(findings: readonly Finding[], symptoms: readonly Symptom[], alerts: readonly Alert[], all: readonly Second[]): Incident[] {
+export function incidentsOf(
+  findings: readonly Finding[],
+  symptoms: readonly Symptom[],
+  alerts: readonly Alert[],
+  all: readonly Second[],
+): Incident[] {
   const parts: Part[] = [
     ...withoutAbsorbed(findings).map((finding) => ({ fromMs: finding.fromMs, toMs: finding.toMs, finding })),
     ...symptoms.map((symptom) => ({ fromMs: symptom.fromMs, toMs: symptom.toMs, symptom })),
@@ -34,7 +39,14 @@ export function incidentsOf(findings: readonly Finding[], symptoms: readonly Sym
       toMs,
       alert: alerts.find(({ atMs }) => atMs >= fromMs && atMs <= toMs + GAP_MS) ?? null,
       symptom: worst(own.flatMap((part) => ('symptom' in part ? [part.symptom] : []))),
-      findings: found.map((finding) => ({ ...finding, leaders: leadersDespite(finding, found.filter((other) => other !== finding), all.find(({ atMs }) => atMs > finding.fromMs)!) })),
+      findings: found.map((finding) => ({
+        ...finding,
+        leaders: leadersDespite(
+          finding,
+          found.filter((other) => other !== finding),
+          all.find(({ atMs }) => atMs > finding.fromMs)!,
+        ),
+      })),
     }
   })
 }
@@ -51,13 +63,18 @@ function withoutAbsorbed(findings: readonly Finding[]): Finding[] {
     const { cause, links } = finding
     return !findings.some((later) => {
       if (later.cause === 'machine') return DELAYS.has(cause) && isWithin(finding, later, SLOWS_WITHIN_MS)
-      return later.cause === TURNS_INTO[cause] && links.every((link) => later.links.includes(link)) && isWithin(finding, later, TURNS_WITHIN_MS)
+      return (
+        later.cause === TURNS_INTO[cause] &&
+        links.every((link) => later.links.includes(link)) &&
+        isWithin(finding, later, TURNS_WITHIN_MS)
+      )
     })
   })
 }
 
 /** Returns whether a finding began at most `withinMs` before the later one and didn't outlast it. */
-const isWithin = (finding: Finding, later: Finding, withinMs: number): boolean => finding.fromMs >= later.fromMs - withinMs && finding.toMs <= later.toMs + GAP_MS
+const isWithin = (finding: Finding, later: Finding, withinMs: number): boolean =>
+  finding.fromMs >= later.fromMs - withinMs && finding.toMs <= later.toMs + GAP_MS
 
 /** from the worst on */
 const KINDS = ['unanswered', 'errors', 'slow'] as const
@@ -66,7 +83,10 @@ function worst(symptoms: readonly Symptom[]): Symptom | null {
   return symptoms.toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))[0] ?? null
 }
 
-/** A second has a symptom if a tenth of its requests, and at least three, were bad. The onset of a fault has the same limit. */
+/**
+ * A second has a symptom if a tenth of its requests, and at least three, were bad. The onset of a fault has the same
+ * limit.
+ */
 const BAD_RATIO = 0.1
 const BAD_MIN = 3
 /** Or if its median latency is three times the median of normal seconds, and 10 ms more. */
@@ -94,13 +114,22 @@ export function symptomsOf(all: readonly Second[]): Symptom[] {
   return groups.flatMap((group) => symptomOf(group, all, median(normalMs)))
 }
 
-function kindOf({ judged, bad, good, errors, p50Ms }: Second['clients'], baselineMs: number | null): SymptomKind | null {
-  if (bad >= BAD_MIN && bad >= BAD_RATIO * judged) return good === 0 ? 'unanswered' : errors * 2 >= bad ? 'errors' : 'slow'
-  const isSlow = p50Ms !== null && baselineMs !== null && p50Ms >= SLOW_TIMES * baselineMs && p50Ms >= baselineMs + SLOW_MORE_MS
+function kindOf(
+  { judged, bad, good, errors, p50Ms }: Second['clients'],
+  baselineMs: number | null,
+): SymptomKind | null {
+  if (bad >= BAD_MIN && bad >= BAD_RATIO * judged)
+    return good === 0 ? 'unanswered' : errors * 2 >= bad ? 'errors' : 'slow'
+  const isSlow =
+    p50Ms !== null && baselineMs !== null && p50Ms >= SLOW_TIMES * baselineMs && p50Ms >= baselineMs + SLOW_MORE_MS
   return isSlow ? 'slow' : null
 }
 
-function symptomOf(group: readonly { index: number; kind: SymptomKind }[], all: readonly Second[], baselineMs: number | null): Symptom[] {
+function symptomOf(
+  group: readonly { index: number; kind: SymptomKind }[],
+  all: readonly Second[],
+  baselineMs: number | null,
+): Symptom[] {
   const kinds = group.map(({ kind }) => kind)
   const kind = KINDS.find((one) => kinds.includes(one))!
   const own = group.map(({ index }) => all[index]!)
@@ -110,8 +139,16 @@ function symptomOf(group: readonly { index: number; kind: SymptomKind }[], all: 
   const slowest = own.reduce((most, one) => ((one.clients.p50Ms ?? 0) > (most.clients.p50Ms ?? 0) ? one : most))
   const slowestMs = slowest.clients.p50Ms ?? 0
   const evidence: Evidence[] = []
-  if (badShare(worstSecond) > 0) evidence.push({ what: 'bad requests', value: 100 * badShare(worstSecond), usual: null, unit: '%', atMs: worstSecond.atMs })
-  if (slowestMs > SLOW_TIMES * (baselineMs ?? 0)) evidence.push({ what: 'median response time', value: slowestMs, usual: baselineMs, unit: 'ms', atMs: slowest.atMs })
+  if (badShare(worstSecond) > 0)
+    evidence.push({
+      what: 'bad requests',
+      value: 100 * badShare(worstSecond),
+      usual: null,
+      unit: '%',
+      atMs: worstSecond.atMs,
+    })
+  if (slowestMs > SLOW_TIMES * (baselineMs ?? 0))
+    evidence.push({ what: 'median response time', value: slowestMs, usual: baselineMs, unit: 'ms', atMs: slowest.atMs })
   return [{ kind, fromMs: own[0]!.atMs - SECOND_MS, toMs: own.at(-1)!.atMs, evidence }]
 }
 
@@ -120,16 +157,25 @@ const badShare = ({ clients }: Second): number => (clients.judged === 0 ? 0 : cl
 type Affected = Pick<Finding, 'nodes' | 'links' | 'fromMs' | 'toMs'>
 
 /**
- * Returns the nodes that reach a majority without any affected node or link. A commit needs the disk of the leader, the disks of further
- * nodes up to a majority, and the links between the leader and them. Advice to move or keep the leadership depends on it.
+ * Returns the nodes that reach a majority without any affected node or link. A commit needs the disk of the leader, the
+ * disks of further nodes up to a majority, and the links between the leader and them. Advice to move or keep the
+ * leadership depends on it.
  *
  * @param others findings of the same incident; those that overlap in time count too
  */
-function leadersDespite(finding: Affected, others: readonly Affected[], { quorums }: Pick<Second, 'quorums'>): string[] {
+function leadersDespite(
+  finding: Affected,
+  others: readonly Affected[],
+  { quorums }: Pick<Second, 'quorums'>,
+): string[] {
   const together = [finding, ...others.filter(({ fromMs, toMs }) => fromMs < finding.toMs && finding.fromMs < toMs)]
   const nodes = new Set(together.flatMap((one) => one.nodes))
   const links = new Set(together.flatMap((one) => one.links))
-  const isReached = (leader: string, voter: string): boolean => voter === leader || (!nodes.has(voter) && !links.has(linkName(leader, voter)) && !links.has(linkName(voter, leader)))
-  const canLead = (leader: string): boolean => !nodes.has(leader) && quorums.every((voters) => voters.filter((voter) => isReached(leader, voter)).length * 2 > voters.length)
+  const isReached = (leader: string, voter: string): boolean =>
+    voter === leader ||
+    (!nodes.has(voter) && !links.has(linkName(leader, voter)) && !links.has(linkName(voter, leader)))
+  const canLead = (leader: string): boolean =>
+    !nodes.has(leader) &&
+    quorums.every((voters) => voters.filter((voter) => isReached(leader, voter)).length * 2 > voters.length)
   return [...new Set(quorums.flat())].filter(canLead)
 }

@@ -1,6 +1,6 @@
 /**
- * The input of the diagnosis: what an on-call operator could observe. It has its own types, so that a fault, a plan or a
- * toxic can't get in. Every `atMs` is a time in ms since load start.
+ * The input of the diagnosis: what an on-call operator could observe. It has its own types, so that a fault, a plan or
+ * a toxic can't get in. Every `atMs` is a time in ms since load start.
  */
 
 export interface Observed {

@@ -8,7 +8,9 @@ export interface Rule {
   cause: Cause
   /** true: other anomalies of the same node or link still need a cause of their own */
   explainsNothingElse?: boolean
-  /** Returns the signs of this cause in one second. A finding needs three of five seconds, or one sign that is proof. */
+  /**
+   * Returns the signs of this cause in one second. A finding needs three of five seconds, or one sign that is proof.
+   */
   detect(context: RuleContext): Sign[]
   /**
    * Returns a further description of the affected links.
@@ -58,7 +60,9 @@ export function isHealthy({ direct, reports, loopLagMs }: NodeSecond): boolean {
   return reports > 0 && direct?.answeredMs !== null && loopLagMs < LOOP_LAG_MS
 }
 
-/** Returns the links between healthy nodes without another explanation. An anomaly there is caused by the link itself. */
+/**
+ * Returns the links between healthy nodes without another explanation. An anomaly there is caused by the link itself.
+ */
 export function linksBetweenHealthy({ second, isExplained }: RuleContext): LinkSecond[] {
   const isReliable = (id: string): boolean => {
     const node = second.nodes.get(id)

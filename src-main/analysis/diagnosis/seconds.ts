@@ -1,4 +1,6 @@
-/** Summarises the observations second by second, as the rules need them. A second contains what was known at its end. */
+/**
+ * Summarises the observations second by second, as the rules need them. A second contains what was known at its end.
+ */
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import type { LinkReport, NodeReport, Observed, Probe, Request } from './observed'
 
@@ -6,7 +8,10 @@ export const SECOND_MS = 1_000
 
 export interface NodeSecond {
   node: string
-  /** the worst probe of this second, directly and over the clients' path: one without an answer, else the slowest; null = none */
+  /**
+   * the worst probe of this second, directly and over the clients' path: one without an answer, else the slowest; null
+   * = none
+   */
   direct: Probe | null
   client: Probe | null
   /** CPU use since the previous probe; null = unknown */
@@ -50,7 +55,8 @@ export function seconds(observed: Observed): Second[] {
   const changes = bySecond(observed.members, count)
   const clients = clientSeconds(observed.requests, count)
   const known = new Map<string, Known>()
-  for (const report of observed.reports) if (report.atMs < 0) known.set(report.node, { report, probe: null, lastWords: null })
+  for (const report of observed.reports)
+    if (report.atMs < 0) known.set(report.node, { report, probe: null, lastWords: null })
   let quorums = [observed.voters]
   let members = [...observed.voters, ...observed.learners]
   let changedMs: number | null = null
@@ -60,13 +66,27 @@ export function seconds(observed: Observed): Second[] {
       members = [...new Set([...voters, ...outgoing, ...learners])]
       changedMs = atMs
     }
-    const second: Second = { atMs: (index + 1) * SECOND_MS, nodes: new Map(), links: new Map(), clients: clients[index]!, quorums, members, changedMs }
+    const second: Second = {
+      atMs: (index + 1) * SECOND_MS,
+      nodes: new Map(),
+      links: new Map(),
+      clients: clients[index]!,
+      quorums,
+      members,
+      changedMs,
+    }
     const reporting = new Set([...known.keys(), ...reports[index]!.map(({ node }) => node)])
     for (const node of [...reporting].sort()) {
       const own = reports[index]!.filter((report) => report.node === node)
       const before = known.get(node) ?? null
-      const now = nodeSecond(node, own, probes[index]!.filter((probe) => probe.node === node), before)
-      const lastWords = words[index]!.findLast((one) => one.node === node)?.text ?? (now.isNewBoot ? null : (before?.lastWords ?? null))
+      const now = nodeSecond(
+        node,
+        own,
+        probes[index]!.filter((probe) => probe.node === node),
+        before,
+      )
+      const lastWords =
+        words[index]!.findLast((one) => one.node === node)?.text ?? (now.isNewBoot ? null : (before?.lastWords ?? null))
       second.nodes.set(node, { ...now, lastWords })
       known.set(node, { report: own.at(-1) ?? before!.report, probe: now.direct ?? before?.probe ?? null, lastWords })
       for (const link of linkSeconds(node, own, before?.report ?? null)) {
@@ -92,12 +112,18 @@ function bySecond<T extends { atMs: number }>(all: readonly T[], count: number):
   return found
 }
 
-function nodeSecond(node: string, own: readonly NodeReport[], probes: readonly Probe[], before: Known | null): Omit<NodeSecond, 'lastWords'> {
+function nodeSecond(
+  node: string,
+  own: readonly NodeReport[],
+  probes: readonly Probe[],
+  before: Known | null,
+): Omit<NodeSecond, 'lastWords'> {
   const last = own.at(-1)
   const direct = worst(probes, 'straight')
   const isNewBoot = last !== undefined && before !== null && last.boot !== before.report.boot
   const fsyncs = last === undefined ? 0 : last.fsyncs - (isNewBoot || before === null ? 0 : before.report.fsyncs)
-  const fsyncMsSum = last === undefined ? 0 : last.fsyncMsSum - (isNewBoot || before === null ? 0 : before.report.fsyncMsSum)
+  const fsyncMsSum =
+    last === undefined ? 0 : last.fsyncMsSum - (isNewBoot || before === null ? 0 : before.report.fsyncMsSum)
   return {
     node,
     direct,
@@ -116,7 +142,11 @@ function nodeSecond(node: string, own: readonly NodeReport[], probes: readonly P
 
 function worst(probes: readonly Probe[], way: Probe['way']): Probe | null {
   const own = probes.filter((probe) => probe.way === way)
-  return own.find(({ answeredMs }) => answeredMs === null) ?? own.toSorted((a, b) => b.answeredMs! - a.answeredMs!)[0] ?? null
+  return (
+    own.find(({ answeredMs }) => answeredMs === null) ??
+    own.toSorted((a, b) => b.answeredMs! - a.answeredMs!)[0] ??
+    null
+  )
 }
 
 /** Returns null after a restart, because the counter starts at zero again. */
@@ -185,7 +215,10 @@ interface Settled {
   attempts: number
 }
 
-function answersOf({ latenciesMs, good, errors, attempts }: Settled, overdue: number): Omit<ClientsSecond, 'due' | 'waiting' | 'unsent'> {
+function answersOf(
+  { latenciesMs, good, errors, attempts }: Settled,
+  overdue: number,
+): Omit<ClientsSecond, 'due' | 'waiting' | 'unsent'> {
   const latencies = ascending(latenciesMs)
   return {
     good,
@@ -230,8 +263,19 @@ export const MACHINE = 'machine'
  * @param before its last report before this second
  */
 export function linkSeconds(node: string, own: readonly NodeReport[], before: NodeReport | null): LinkSecond[] {
-  const peers = Map.groupBy(own.flatMap(({ links }) => links), ({ peer }) => peer)
-  return [...peers].flatMap(([peer, links]) => [heardFrom(peer, node, links, before?.links.find((link) => link.peer === peer)), sentTo(node, peer, links)])
+  const peers = Map.groupBy(
+    own.flatMap(({ links }) => links),
+    ({ peer }) => peer,
+  )
+  return [...peers].flatMap(([peer, links]) => [
+    heardFrom(
+      peer,
+      node,
+      links,
+      before?.links.find((link) => link.peer === peer),
+    ),
+    sentTo(node, peer, links),
+  ])
 }
 
 function heardFrom(from: string, to: string, links: readonly LinkReport[], before: LinkReport | undefined): LinkSecond {

@@ -1,8 +1,9 @@
 /**
  * Burn-rate alerts (SRE workbook ch. 5) over a stream of settled requests.
  *
- * The engine feeds the stream during the run, and the judge feeds it from the records. Both get the same alerts, because a
- * request counts in the step of 100 ms in which it settled, and each step is evaluated once, when it is complete.
+ * The engine feeds the stream during the run, and the judge feeds it from the records. Both get the same alerts,
+ * because a request counts in the step of 100 ms in which it settled, and each step is evaluated once, when it is
+ * complete.
  *
  * Requests that were due during warm-up don't count.
  */
@@ -31,7 +32,9 @@ interface WatchedRule {
   isFiring: boolean
   /** highest burn rate over the long window; null = the window was never full */
   peak: number | null
-  /** true: at some step the long window burned too fast, but the short one held too few requests to evaluate the rule */
+  /**
+   * true: at some step the long window burned too fast, but the short one held too few requests to evaluate the rule
+   */
   lackedRequests: boolean
 }
 
@@ -88,8 +91,14 @@ export class AlertWatch {
     return this.objectives.find((one) => one.slo === slo)?.rules ?? []
   }
 
-  /** A rule fires while both windows exceed its burn rate. It keeps its state while the long one isn't full, or too few requests settled in the short one. */
-  private changesOf({ slo, objective, rules, ...settled }: WatchedObjective, step: number): (AlertChange & { atMs: number })[] {
+  /**
+   * A rule fires while both windows exceed its burn rate. It keeps its state while the long one isn't full, or too few
+   * requests settled in the short one.
+   */
+  private changesOf(
+    { slo, objective, rules, ...settled }: WatchedObjective,
+    step: number,
+  ): (AlertChange & { atMs: number })[] {
     return rules.flatMap((watched) => {
       const { rule } = watched
       if (step * ALERT_STEP_MS < rule.longMs) return []
@@ -116,7 +125,8 @@ export class AlertWatch {
   }
 }
 
-const finite = (rate: number | null): number | null => (rate === null || !Number.isFinite(rate) ? null : Number(rate.toPrecision(6)))
+const finite = (rate: number | null): number | null =>
+  rate === null || !Number.isFinite(rate) ? null : Number(rate.toPrecision(6))
 
 type Settled = Pick<WatchedObjective, 'valid' | 'bad'>
 
@@ -152,12 +162,18 @@ export function judgeAlerts(plan: Plan, { requests, horizonMs }: TimedRun): Judg
     if (state === 'fired') alerts.push({ slo, rule, severity, fired_ms: atMs, resolved_ms: null })
     else alerts.findLast((alert) => alert.slo === slo && alert.rule === rule)!.resolved_ms = atMs
   }
-  const silent = new Map(plan.slos.map((slo) => [slo.name, watch.rulesOf(slo.name).map((rule) => whySilent(rule, slo, plan))]))
+  const silent = new Map(
+    plan.slos.map((slo) => [slo.name, watch.rulesOf(slo.name).map((rule) => whySilent(rule, slo, plan))]),
+  )
   return { alerts, silent }
 }
 
 /** Returns the objectives that had bad requests but no alert, with the reasons. */
-export function silentObjectives(slos: readonly SloResult[], alerts: readonly AlertResult[], silent: JudgedAlerts['silent']): NonNullable<Report['no_alert']> {
+export function silentObjectives(
+  slos: readonly SloResult[],
+  alerts: readonly AlertResult[],
+  silent: JudgedAlerts['silent'],
+): NonNullable<Report['no_alert']> {
   const quiet = slos.filter(({ name, valid, good }) => good < valid && !alerts.some(({ slo }) => slo === name))
   return quiet.map(({ name }) => {
     const reasons = silent.get(name) ?? []
@@ -166,15 +182,22 @@ export function silentObjectives(slos: readonly SloResult[], alerts: readonly Al
 }
 
 /** Returns the reason that `plan check` gives, if any, else the reason in this run. */
-function whySilent({ rule, peak, lackedRequests }: Readonly<WatchedRule>, slo: Plan['slos'][number], plan: Plan): string {
+function whySilent(
+  { rule, peak, lackedRequests }: Readonly<WatchedRule>,
+  slo: Plan['slos'][number],
+  plan: Plan,
+): string {
   const name = ruleName(rule)
   const blind = whyBlind(rule, slo, plan)
   if (blind !== null) return `${name} ${blind.isCertain ? "can't fire" : 'can hardly fire'} in this plan: ${blind.why}`
   const window = formatDuration(rule.shortMs)
-  if (lackedRequests) return `${name} could not be evaluated during the outage: fewer than ${ALERT_EVENTS_MIN} requests were settled within ${window}`
-  if (peak === null) return `${name} was never evaluated: the run ended before its window of ${formatDuration(rule.longMs)} was full`
+  if (lackedRequests)
+    return `${name} could not be evaluated during the outage: fewer than ${ALERT_EVENTS_MIN} requests were settled within ${window}`
+  if (peak === null)
+    return `${name} was never evaluated: the run ended before its window of ${formatDuration(rule.longMs)} was full`
   const needed = formatDuration(Math.round(shortestOutageMs(rule, slo.objective)))
-  if (peak > rule.burn) return `${name} did not fire: when its long window burned too fast, the last ${window} no longer did`
+  if (peak > rule.burn)
+    return `${name} did not fire: when its long window burned too fast, the last ${window} no longer did`
   return `${name} needs a full outage of more than ${needed}; its burn rate reached ${formatFactor(Number(peak.toPrecision(2)))}`
 }
 
@@ -185,6 +208,8 @@ function whySilent({ rule, peak, lackedRequests }: Readonly<WatchedRule>, slo: P
  */
 export function pageWithin(alerts: readonly AlertResult[], window: Interval | null): number | null {
   if (window === null) return null
-  const page = alerts.find(({ severity, fired_ms }) => severity === 'page' && fired_ms >= window.fromMs && fired_ms < window.toMs)
+  const page = alerts.find(
+    ({ severity, fired_ms }) => severity === 'page' && fired_ms >= window.fromMs && fired_ms < window.toMs,
+  )
   return page?.fired_ms ?? null
 }

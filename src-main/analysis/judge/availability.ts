@@ -1,4 +1,6 @@
-/** Availability in three ways: the share of good requests, of good seconds, and of the time in which users were served. */
+/**
+ * Availability in three ways: the share of good requests, of good seconds, and of the time in which users were served.
+ */
 import { isOfGroup } from '@shared/plan/loads'
 import type { Plan } from '@shared/plan/plan'
 import type { TotalAndLongest, UptimeWindow } from '@shared/run/slo'
@@ -17,8 +19,8 @@ export function requestAvailability(requests: readonly Request[], good: Good): n
 }
 
 /**
- * Returns good seconds / valid seconds. A second is good when its share of good requests reaches the objective. A second
- * without requests isn't valid. Seconds are counted from the start of each interval.
+ * Returns good seconds / valid seconds. A second is good when its share of good requests reaches the objective. A
+ * second without requests isn't valid. Seconds are counted from the start of each interval.
  *
  * @param intervals disjoint
  * @param objective 0…1; null = 0.99
@@ -96,7 +98,12 @@ export function userUptime(segments: readonly Segment[]): number | null {
 }
 
 /** @param intervals disjoint */
-export function userUptimeIn(intervals: readonly Interval[], requests: readonly Request[], good: Good, plan: Pick<Plan, 'loads'>): number | null {
+export function userUptimeIn(
+  intervals: readonly Interval[],
+  requests: readonly Request[],
+  good: Good,
+  plan: Pick<Plan, 'loads'>,
+): number | null {
   return userUptime(intervals.flatMap((interval) => userSegments(requestsIn(requests, interval), good, plan)))
 }
 
@@ -104,8 +111,8 @@ const STEP_MS = 100
 const WINDOWS_MS = [1_000, 5_000, 10_000, 30_000, 60_000, 300_000]
 
 /**
- * Returns, for each window length, the window with the lowest user-uptime (the paper's minimal cumulative ratio), in steps
- * of 100 ms. Short outages show in short windows only, long ones in all.
+ * Returns, for each window length, the window with the lowest user-uptime (the paper's minimal cumulative ratio), in
+ * steps of 100 ms. Short outages show in short windows only, long ones in all.
  */
 export function uptimeWindows(segments: readonly Segment[], interval: Interval): UptimeWindow[] {
   const steps = Math.floor(lengthMs(interval) / STEP_MS)
@@ -121,6 +128,8 @@ export function uptimeWindows(segments: readonly Segment[], interval: Interval):
   }
   return WINDOWS_MS.flatMap((length): UptimeWindow[] => {
     const worst = lowestWindow(up, active, length / STEP_MS)
-    return worst === null ? [] : [{ length_ms: length, from_ms: interval.fromMs + worst.first * STEP_MS, uptime: worst.ratio }]
+    return worst === null
+      ? []
+      : [{ length_ms: length, from_ms: interval.fromMs + worst.first * STEP_MS, uptime: worst.ratio }]
   })
 }

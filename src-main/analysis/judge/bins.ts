@@ -32,8 +32,15 @@ export function goodRatio(bins: ServiceBins, bin: number): number | null {
   return due === 0 ? null : bins.good[bin]! / due
 }
 
-/** Returns the first of `length` consecutive bins with the lowest ratio of `part` to `whole`, and that ratio; null = `whole` is 0 everywhere. */
-export function lowestWindow(part: ArrayLike<number>, whole: ArrayLike<number>, length: number): { first: number; ratio: number } | null {
+/**
+ * Returns the first of `length` consecutive bins with the lowest ratio of `part` to `whole`, and that ratio; null =
+ * `whole` is 0 everywhere.
+ */
+export function lowestWindow(
+  part: ArrayLike<number>,
+  whole: ArrayLike<number>,
+  length: number,
+): { first: number; ratio: number } | null {
   const [parts, wholes] = [runningTotals(part), runningTotals(whole)]
   let lowest: { first: number; ratio: number } | null = null
   for (let [first, end] = [0, length]; end < wholes.length; first++, end++) {

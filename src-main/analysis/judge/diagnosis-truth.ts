@@ -31,23 +31,41 @@ interface Ranked {
   finding: Finding
 }
 
-/** Returns for each fault the finding about its time and place: the one with the right cause if there is one, else the first. */
+/**
+ * Returns for each fault the finding about its time and place: the one with the right cause if there is one, else the
+ * first.
+ */
 export function compare(truth: readonly Truth[], incidents: readonly Incident[]): TruthRow[] {
-  const ranked = incidents.flatMap(({ findings }) => findings.map((finding, index): Ranked => ({ rank: index + 1, finding })))
+  const ranked = incidents.flatMap(({ findings }) =>
+    findings.map((finding, index): Ranked => ({ rank: index + 1, finding })),
+  )
   return truth.map((fault) => {
-    const near = ranked.filter(({ finding }) => isMeanwhile(finding, fault) && touches(finding, fault)).toSorted((a, b) => a.rank - b.rank)
+    const near = ranked
+      .filter(({ finding }) => isMeanwhile(finding, fault) && touches(finding, fault))
+      .toSorted((a, b) => a.rank - b.rank)
     const best = near.find(({ finding }) => finding.cause === fault.cause) ?? near[0]
-    const said = best && { cause: best.finding.cause, isRight: best.finding.cause === fault.cause, rank: best.rank, afterMs: Math.round(best.finding.foundMs - fault.fromMs) }
+    const said = best && {
+      cause: best.finding.cause,
+      isRight: best.finding.cause === fault.cause,
+      rank: best.rank,
+      afterMs: Math.round(best.finding.foundMs - fault.fromMs),
+    }
     return { ...fault, said: said ?? null }
   })
 }
 
 /** Returns whether the finding overlaps the fault or its aftermath. */
-export function isMeanwhile(finding: Pick<Finding, 'fromMs' | 'toMs'>, { fromMs, toMs }: Pick<Truth, 'fromMs' | 'toMs'>): boolean {
+export function isMeanwhile(
+  finding: Pick<Finding, 'fromMs' | 'toMs'>,
+  { fromMs, toMs }: Pick<Truth, 'fromMs' | 'toMs'>,
+): boolean {
   return finding.fromMs <= toMs + AFTERMATH_MS && finding.toMs >= fromMs
 }
 
-/** Returns whether both concern the same place. One common node is enough, also as the end of a link. Load concerns all nodes. */
+/**
+ * Returns whether both concern the same place. One common node is enough, also as the end of a link. Load concerns all
+ * nodes.
+ */
 function touches(finding: Finding, fault: Truth): boolean {
   const [found, hit] = [placesOf(finding), placesOf(fault)]
   return found.size === 0 || hit.size === 0 || [...found].some((place) => hit.has(place))
@@ -69,14 +87,30 @@ const LOADS: ReadonlySet<string> = new Set(['spike', 'ramp', 'pool', 'hot-key', 
  * @param nodes ids of all nodes
  * @param endMs end of the records
  */
-export function truthOf(results: readonly FaultResult[], records: readonly FaultRecord[], nodes: readonly string[], endMs: number): Truth[] {
+export function truthOf(
+  results: readonly FaultResult[],
+  records: readonly FaultRecord[],
+  nodes: readonly string[],
+  endMs: number,
+): Truth[] {
   return results.flatMap((result): Truth[] => {
     const { id, fault, effective_ms: fromMs, undone_ms: undoneMs, onset_ms: onsetMs } = result
     const record = records.find((one) => one.id === id)
     if (fromMs === null || record === undefined) return []
     const links = linksOfCalls(record, nodes)
     const isFelt = onsetMs !== null
-    return [{ id, fault, cause: causeOf(record, isFelt), nodes: links.length > 0 ? [] : result.targets.filter((target) => nodes.includes(target)), links, fromMs, toMs: undoneMs ?? endMs, isFelt }]
+    return [
+      {
+        id,
+        fault,
+        cause: causeOf(record, isFelt),
+        nodes: links.length > 0 ? [] : result.targets.filter((target) => nodes.includes(target)),
+        links,
+        fromMs,
+        toMs: undoneMs ?? endMs,
+        isFelt,
+      },
+    ]
   })
 }
 
@@ -84,6 +118,7 @@ function causeOf({ fault, parameters }: FaultRecord, isFelt: boolean): Cause | n
   if (LOADS.has(fault)) return isFelt ? 'overload' : null
   if (fault === 'retries') return isFelt ? 'retry-storm' : null
   // Adding a voter by force before it runs is the only membership change that can cost the majority.
-  if (fault === 'add-node') return parameters.some(({ name, value }) => name === 'force' && value === 'true') ? 'membership' : null
+  if (fault === 'add-node')
+    return parameters.some(({ name, value }) => name === 'force' && value === 'true') ? 'membership' : null
   return faultKinds.find(({ kind }) => kind === fault)?.cause ?? null
 }

@@ -1,4 +1,6 @@
-/** Compares the plan's expectations with the measured values and derives the verdict: HELD, NOT_HELD or INCONCLUSIVE. */
+/**
+ * Compares the plan's expectations with the measured values and derives the verdict: HELD, NOT_HELD or INCONCLUSIVE.
+ */
 import { isMet } from '@shared/plan/condition'
 import { metrics } from '@shared/plan/metrics'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
@@ -35,7 +37,9 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
     const { metric, slo, fault, during, phase, op, group } = expectation
     return {
       metric,
-      ...Object.fromEntries(Object.entries({ slo, fault, during, phase, op, group }).filter(([, value]) => value !== null)),
+      ...Object.fromEntries(
+        Object.entries({ slo, fault, during, phase, op, group }).filter(([, value]) => value !== null),
+      ),
       expected: expectation.is,
       // Shown even where "unknown" decides nothing.
       observed: observation.value ?? (metric === 'linearizable' ? findings.linearizable.verdict : null),
@@ -46,8 +50,8 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
 }
 
 /**
- * NOT_HELD: at least one expectation was false. Otherwise INCONCLUSIVE if an expectation has no value, the effect of a fault
- * was not verified, the run did not end as planned, or the plan expects nothing. Otherwise HELD.
+ * NOT_HELD: at least one expectation was false. Otherwise INCONCLUSIVE if an expectation has no value, the effect of a
+ * fault was not verified, the run did not end as planned, or the plan expects nothing. Otherwise HELD.
  */
 export function verdictOf(results: readonly ExpectationResult[], allVerified: boolean, end: RunEnd): Verdict {
   if (results.some(({ held }) => held === false)) return 'NOT_HELD'
@@ -78,7 +82,8 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     availability: (scope) => exactly(requestAvailability(scope.requests, findings.good)),
     'availability.slices': ({ requests, intervals }) =>
       exactly(sliceAvailability(requests, findings.good, intervals, findings.plan.slos[0]?.objective ?? null)),
-    'availability.uptime': ({ requests, intervals }) => exactly(userUptimeIn(intervals, requests, findings.good, findings.plan)),
+    'availability.uptime': ({ requests, intervals }) =>
+      exactly(userUptimeIn(intervals, requests, findings.good, findings.plan)),
     'latency.p50': latencyOf('p50'),
     'latency.p90': latencyOf('p90'),
     'latency.p95': latencyOf('p95'),
@@ -89,11 +94,25 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     'recovery.from_heal': () => recoveryOf(expectation, findings, (fault) => fault.result.undone_ms),
     caught_up: () => slowestOf(expectation, findings, ({ result }) => catchUpOf(result, findings.run)),
     'unavailability.longest': ({ intervals, requests }) =>
-      exactly(largest(intervals.map((interval) => unavailability(requestsIn(requests, interval), findings.good, interval)?.longest ?? null))),
-    'leaderless.longest': ({ intervals }) => exactly(totalAndLongest(intervals.flatMap((interval) => clip(findings.leaderless, interval))).longest),
-    'leaderless.total': ({ intervals }) => exactly(totalAndLongest(intervals.flatMap((interval) => clip(findings.leaderless, interval))).total),
-    elections: ({ intervals }) => exactly(hasLeaders(findings.run.events) ? sum(intervals.map((interval) => countElections(findings.run.events, interval))) : null),
-    goodput: ({ intervals, requests }) => exactly(effortOf(requests, findings.good, sum(intervals.map(lengthMs))).good_per_s),
+      exactly(
+        largest(
+          intervals.map(
+            (interval) => unavailability(requestsIn(requests, interval), findings.good, interval)?.longest ?? null,
+          ),
+        ),
+      ),
+    'leaderless.longest': ({ intervals }) =>
+      exactly(totalAndLongest(intervals.flatMap((interval) => clip(findings.leaderless, interval))).longest),
+    'leaderless.total': ({ intervals }) =>
+      exactly(totalAndLongest(intervals.flatMap((interval) => clip(findings.leaderless, interval))).total),
+    elections: ({ intervals }) =>
+      exactly(
+        hasLeaders(findings.run.events)
+          ? sum(intervals.map((interval) => countElections(findings.run.events, interval)))
+          : null,
+      ),
+    goodput: ({ intervals, requests }) =>
+      exactly(effortOf(requests, findings.good, sum(intervals.map(lengthMs))).good_per_s),
     attempts: ({ requests }) => exactly(attemptsPerOperation(requests)),
     // The whole history counts, warm-up included: an acknowledged write must never be lost.
     lost_writes: () => exactly(findings.run.requests.length === 0 ? null : findings.lostWrites),
@@ -101,7 +120,8 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     slo: () => metOrMissed(findings.slos.find(({ name }) => name === expectation.slo)?.met ?? null),
   }
   const needsNoScope = !metrics[expectation.metric].narrowedBy.includes('phase')
-  const hasWeakerFault = expectation.fault !== null && findingsOf(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
+  const hasWeakerFault =
+    expectation.fault !== null && findingsOf(expectation.fault, findings).some(({ result }) => result.size?.isWeaker)
   if (hasWeakerFault) return NO_VALUE
   const scope = scopeOf(expectation, findings)
   return scope === null && !needsNoScope
@@ -124,7 +144,9 @@ interface Scope {
 function scopeOf({ phase, fault, during, op, group }: Expectation, findings: Findings): Scope | null {
   const { measured, phases, requests: all } = findings.run
   const whole = phase === null ? measured : phases[phase]
-  const intervals = (fault === null ? [whole] : timesOf(fault, during, findings)).filter((interval) => lengthMs(interval) > 0)
+  const intervals = (fault === null ? [whole] : timesOf(fault, during, findings)).filter(
+    (interval) => lengthMs(interval) > 0,
+  )
   if (intervals.length === 0) return null
   const requests = intervals.flatMap((interval) => requestsIn(all, interval, op))
   return { intervals, requests: group === null ? requests : requestsOf(group, requests, findings.plan) }
@@ -132,7 +154,11 @@ function scopeOf({ phase, fault, during, op, group }: Expectation, findings: Fin
 
 /** Faults close together share a window; it is returned once. */
 function timesOf(fault: string, during: Expectation['during'], findings: Findings): Interval[] {
-  return merged(findingsOf(fault, findings).flatMap(({ window, result }) => (during === 'fault' ? inForce(result, findings.run.horizonMs) : window) ?? []))
+  return merged(
+    findingsOf(fault, findings).flatMap(
+      ({ window, result }) => (during === 'fault' ? inForce(result, findings.run.horizonMs) : window) ?? [],
+    ),
+  )
 }
 
 function latencyOf(quantile: 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'max'): (scope: Scope) => Observation {
@@ -142,12 +168,20 @@ function latencyOf(quantile: 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'max'): (s
   }
 }
 
-function recoveryOf(expectation: Expectation, findings: Findings, since: (fault: FaultFinding) => number | null): Observation {
+function recoveryOf(
+  expectation: Expectation,
+  findings: Findings,
+  since: (fault: FaultFinding) => number | null,
+): Observation {
   return slowestOf(expectation, findings, (finding) => recoveryOfOne(finding, since(finding)))
 }
 
 /** Returns the longest time of all faults, or of one entry's faults. It has no value if one of them has none. */
-function slowestOf({ fault }: Expectation, findings: Findings, timeOf: (fault: FaultFinding) => Observation | null): Observation {
+function slowestOf(
+  { fault }: Expectation,
+  findings: Findings,
+  timeOf: (fault: FaultFinding) => Observation | null,
+): Observation {
   const faults = fault === null ? findings.faults : findingsOf(fault, findings)
   return longestOf(faults.map(timeOf).filter((time) => time !== null))
 }
@@ -183,11 +217,12 @@ function exactly(value: number | string | null): Observation {
 /**
  * Determines how long nodes need to catch up after a fault, from the log indexes that they report.
  *
- * A node returns when its process starts again, or when the fault is undone if the process never ended. It has caught up when it
- * reports that it has applied the highest commit index that any node had reported before that return. The interval between
- * reports, `observe.every`, limits the precision.
+ * A node returns when its process starts again, or when the fault is undone if the process never ended. It has caught
+ * up when it reports that it has applied the highest commit index that any node had reported before that return. The
+ * interval between reports, `observe.every`, limits the precision.
  *
- * @returns the time of the slowest node that a fault affected; null = the fault affects no node, as a change of the load
+ * @returns the time of the slowest node that a fault affected; null = the fault affects no node, as a change of the
+ *   load
  */
 function catchUpOf(fault: FaultResult, run: TimedRun): Observation | null {
   const known = new Set(run.events.flatMap((event) => (event.kind === 'node-started' ? event.node : [])))
@@ -203,14 +238,26 @@ function catchUpOfNode(node: string, fault: FaultResult, { events, nodeSamples, 
   let committed = 0
   for (const { atMs, commit } of nodeSamples) if (atMs <= returnedMs) committed = Math.max(committed, commit)
   if (committed === 0) return NO_VALUE // the system doesn't report its indexes
-  const awayAgainMs = events.find((event) => event.kind === 'node-exited' && event.node === node && event.atMs > returnedMs)?.atMs ?? Infinity
+  const awayAgainMs =
+    events.find((event) => event.kind === 'node-exited' && event.node === node && event.atMs > returnedMs)?.atMs ??
+    Infinity
   const endMs = Math.min(horizonMs, awayAgainMs)
-  const caughtUp = nodeSamples.find((sample) => sample.node === node && sample.atMs > returnedMs && sample.atMs <= endMs && sample.applied >= committed)
-  return caughtUp ? exactly(roundToUs(caughtUp.atMs - returnedMs)) : { value: null, atLeast: roundToUs(endMs - returnedMs) }
+  const caughtUp = nodeSamples.find(
+    (sample) => sample.node === node && sample.atMs > returnedMs && sample.atMs <= endMs && sample.applied >= committed,
+  )
+  return caughtUp
+    ? exactly(roundToUs(caughtUp.atMs - returnedMs))
+    : { value: null, atLeast: roundToUs(endMs - returnedMs) }
 }
 
-/** Returns when a node was back for good, in ms since load start; null = it stayed down, or the fault was never undone. */
-function returnOf(node: string, { requested_ms: fromMs, undone_ms: undoneMs }: FaultResult, events: TimedRun['events']): number | null {
+/**
+ * Returns when a node was back for good, in ms since load start; null = it stayed down, or the fault was never undone.
+ */
+function returnOf(
+  node: string,
+  { requested_ms: fromMs, undone_ms: undoneMs }: FaultResult,
+  events: TimedRun['events'],
+): number | null {
   if (fromMs === null) return null
   const last = events.findLast((event) => {
     const isOwn = (event.kind === 'node-started' || event.kind === 'node-exited') && event.node === node

@@ -27,7 +27,10 @@ export function faultRecords(plan: Plan, run: TimedRun, findings: readonly Fault
   })
 }
 
-/** Returns the events of all faults. Older versions did not record the calls: those were the calls of the dry run, with the drawn nodes. */
+/**
+ * Returns the events of all faults. Older versions did not record the calls: those were the calls of the dry run, with
+ * the drawn nodes.
+ */
 function faultEvents(plan: Plan, { header, events }: TimedRun): FaultEvent[] {
   const found = events.filter((event): event is FaultEvent => event.kind === 'fault')
   if (found.every(({ stage, calls }) => stage !== 'requested' || calls)) return found
@@ -35,19 +38,31 @@ function faultEvents(plan: Plan, { header, events }: TimedRun): FaultEvent[] {
   return found.map((event) => {
     const scheduled = event.stage === 'requested' ? schedule.find(({ id }) => id === event.id) : undefined
     const { roles = {} } = event
-    return scheduled ? { ...event, calls: substitute(scheduled.calls, roles), undo: substitute(scheduled.undo, roles) } : event
+    return scheduled
+      ? { ...event, calls: substitute(scheduled.calls, roles), undo: substitute(scheduled.undo, roles) }
+      : event
   })
 }
 
-function configurationOf({ id, fault, values, target, when }: FaultSpec): Pick<FaultRecord, 'id' | 'fault' | 'family' | 'caution' | 'parameters' | 'target' | 'when'> {
+function configurationOf({
+  id,
+  fault,
+  values,
+  target,
+  when,
+}: FaultSpec): Pick<FaultRecord, 'id' | 'fault' | 'family' | 'caution' | 'parameters' | 'target' | 'when'> {
   const { family, caution } = faultOf(fault)
   const parameters = configuredParameters(fault, values).map(({ name, value, help }) => ({ name, value, help }))
   return { id, fault, family, caution, parameters, target: target.text, when: when?.text ?? null }
 }
 
-/** Returns the target's symbolic name, for a link that of both ends: `follower#2 -> leader`. Null when no role was drawn. */
+/**
+ * Returns the target's symbolic name, for a link that of both ends: `follower#2 -> leader`. Null when no role was
+ * drawn.
+ */
 function rolesOf(target: string, roles: Readonly<Record<string, string>>): string | null {
-  const roleOf = (node: string): string | null => Object.entries(roles).find(([, actual]) => actual === node)?.[0] ?? null
+  const roleOf = (node: string): string | null =>
+    Object.entries(roles).find(([, actual]) => actual === node)?.[0] ?? null
   const ends = target.split('->')
   return ends.every((end) => roleOf(end) === null) ? null : ends.map((end) => roleOf(end) ?? end).join(' -> ')
 }
@@ -55,7 +70,9 @@ function rolesOf(target: string, roles: Readonly<Record<string, string>>): strin
 /** Returns the stages in order of time. At equal times, the planned ones come first. */
 function momentsOf(own: readonly FaultEvent[], { planned }: FaultFinding): FaultMoment[] {
   const done = own.flatMap(({ stage, atMs, detail }): FaultMoment[] =>
-    stage === 'planned' || stage === 'measured' ? [] : [{ name: stage, at_ms: roundToUs(atMs), detail: detail ?? null }],
+    stage === 'planned' || stage === 'measured'
+      ? []
+      : [{ name: stage, at_ms: roundToUs(atMs), detail: detail ?? null }],
   )
   const why = own.find(({ stage }) => stage === 'planned')?.detail ?? null
   const plan: FaultMoment[] = planned

@@ -1,4 +1,7 @@
-/** Determines the times of every planned fault: requested → effective → suspected → campaign → elected → first commit → restored. */
+/**
+ * Determines the times of every planned fault: requested → effective → suspected → campaign → elected → first commit →
+ * restored.
+ */
 import { rulesFor } from '@shared/plan/alert-rules'
 import { totalRatePerS } from '@shared/plan/loads'
 import { faultDurationMs, faultTimes } from '@shared/plan/phases'
@@ -20,9 +23,15 @@ export interface FaultFinding {
   result: FaultResult
   /** null: the condition that the fault waits for never became true */
   planned: Interval | null
-  /** The effect was observed and as large as configured, and the baseline was normal. Without that, the run can't confirm its hypothesis. */
+  /**
+   * The effect was observed and as large as configured, and the baseline was normal. Without that, the run can't
+   * confirm its hypothesis.
+   */
   isVerified: boolean
-  /** from its effect until the next fault takes effect (remedies are none), or until the horizon; null when it never took effect */
+  /**
+   * from its effect until the next fault takes effect (remedies are none), or until the horizon; null when it never
+   * took effect
+   */
   window: Interval | null
   /** see Recovery.restoredNotBeforeMs */
   restoredNotBeforeMs: number | null
@@ -49,12 +58,22 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
 
   return all.map((times) => {
     const { spec } = times
-    const window = windowOf(times, all.filter((other) => service === null || !isRemedy(other, service)), binMs, horizonMs)
+    const window = windowOf(
+      times,
+      all.filter((other) => service === null || !isRemedy(other, service)),
+      binMs,
+      horizonMs,
+    )
     // A remedy is measured from the moment at which the operator acted, although the outage isn't its own.
-    const goodBefore = window === null || service === null || isRemedy(times, service) ? null : badBefore(service, window.fromMs)
-    const recovery = window === null || service === null || goodBefore !== null ? null : findRecovery(service, window, observationOf(times, all, service, horizonMs).toMs)
+    const goodBefore =
+      window === null || service === null || isRemedy(times, service) ? null : badBefore(service, window.fromMs)
+    const recovery =
+      window === null || service === null || goodBefore !== null
+        ? null
+        : findRecovery(service, window, observationOf(times, all, service, horizonMs).toMs)
     const elected = firstIn(events, window, (event) => event.kind === 'role' && event.role === 'leader')
-    const round = (ms: number | null | undefined): number | null => (ms === null || ms === undefined ? null : roundToUs(ms))
+    const round = (ms: number | null | undefined): number | null =>
+      ms === null || ms === undefined ? null : roundToUs(ms)
     return {
       spec,
       planned: times.planned,
@@ -75,7 +94,9 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
         recovered_ms: round(recovery?.recoveredMs),
         // Without normal service before the fault, the result is censored from the start.
         censored_at_ms: round(recovery === null ? window?.fromMs : recovery.censoredAtMs),
-        ...(recovery?.restoredNotBeforeMs != null && { restored_not_before_ms: roundToUs(recovery.restoredNotBeforeMs) }),
+        ...(recovery?.restoredNotBeforeMs != null && {
+          restored_not_before_ms: roundToUs(recovery.restoredNotBeforeMs),
+        }),
         ...(plan.slos.some((slo) => rulesFor(slo, plan).length > 0) && { alert_ms: pageWithin(alerts, window) }),
         ...(times.size && { size: times.size }),
         ...(times.notShown !== null && { not_shown: times.notShown }),
@@ -90,22 +111,30 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
 
 /** Whether an operator acted while the service failed. */
 function isRemedy({ spec, effectiveMs }: FaultTimes, service: ObservedService): boolean {
-  return faultOf(spec.fault).isRemedy && !service.baseline.isBad && effectiveMs !== null && badBefore(service, effectiveMs) !== null
+  return (
+    faultOf(spec.fault).isRemedy &&
+    !service.baseline.isBad &&
+    effectiveMs !== null &&
+    badBefore(service, effectiveMs) !== null
+  )
 }
 
 /** Returns the time from the fault's effect to its undo, cut at `endMs`; null when it never took effect. */
 export function inForce(result: FaultResult, endMs: number): Interval | null {
   if (result.effective_ms === null) return null
-  return { fromMs: result.effective_ms, toMs: Math.max(result.effective_ms, Math.min(result.undone_ms ?? endMs, endMs)) }
+  return {
+    fromMs: result.effective_ms,
+    toMs: Math.max(result.effective_ms, Math.min(result.undone_ms ?? endMs, endMs)),
+  }
 }
 
 /**
- * A fault takes effect when Toxiproxy or the kernel has acknowledged all its calls, provided that its effect is observed
- * later. The observation is the proof, but it can come some samples late, after the cluster has reacted. A fault that was
- * never observed never took effect.
+ * A fault takes effect when Toxiproxy or the kernel has acknowledged all its calls, provided that its effect is
+ * observed later. The observation is the proof, but it can come some samples late, after the cluster has reacted. A
+ * fault that was never observed never took effect.
  *
- * A partition needs a call for each link, which can take seconds on a slow machine. If an outage begins between the request
- * and the acknowledgement, the fault takes effect then.
+ * A partition needs a call for each link, which can take seconds on a slow machine. If an outage begins between the
+ * request and the acknowledgement, the fault takes effect then.
  */
 function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], outages: readonly Outage[]): FaultTimes {
   const own = events.filter((event): event is FaultEvent => event.kind === 'fault' && event.id === spec.id)
@@ -113,7 +142,9 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
   const observedMs = at('observed')
   const requestedMs = at('requested')
   const acknowledgedMs = at('acknowledged') ?? observedMs
-  const early = outages.find(({ firstMs }) => firstMs >= (requestedMs ?? Infinity) && firstMs < (acknowledgedMs ?? -Infinity))
+  const early = outages.find(
+    ({ firstMs }) => firstMs >= (requestedMs ?? Infinity) && firstMs < (acknowledgedMs ?? -Infinity),
+  )
   const drawn = own.findLast((event) => event.targets.length > 0)
   return {
     spec,
@@ -121,7 +152,8 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
     planned: plannedFor(spec, plan, at('planned')),
     requestedMs,
     // Rounded down, so that the outage's first request is due after the effect in the report's microseconds too.
-    effectiveMs: observedMs === null ? null : early === undefined ? acknowledgedMs : Math.floor(early.firstMs * 1e3) / 1e3,
+    effectiveMs:
+      observedMs === null ? null : early === undefined ? acknowledgedMs : Math.floor(early.firstMs * 1e3) / 1e3,
     undoneMs: at('undone') ?? at('observed-gone'),
     size: own.findLast((event) => event.size !== undefined)?.size,
     notShown: whyNotShown(own),
@@ -132,7 +164,9 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
 function plannedFor(spec: FaultSpec, plan: Plan, cameTrueMs: number | null): Interval | null {
   const { atMs, untilMs } = faultTimes(spec, plan)
   if (spec.when === null) return { fromMs: atMs, toMs: untilMs }
-  return cameTrueMs === null ? null : { fromMs: cameTrueMs, toMs: Math.min(untilMs, cameTrueMs + faultDurationMs(spec, plan)) }
+  return cameTrueMs === null
+    ? null
+    : { fromMs: cameTrueMs, toMs: Math.min(untilMs, cameTrueMs + faultDurationMs(spec, plan)) }
 }
 
 /** Returns in words why the effect of a fault was not shown; null when it was observed, and as large as configured. */
@@ -147,36 +181,56 @@ function whyNotShown(own: readonly FaultEvent[]): string | null {
 }
 
 /**
- * Returns the time that is attributed to a fault: until the next fault takes effect, even if this one is still in force.
+ * Returns the time that is attributed to a fault: until the next fault takes effect, even if this one is still in
+ * force.
  * Faults less than two bins apart can't be told apart and share a window.
  */
 function windowOf(times: FaultTimes, all: readonly FaultTimes[], binMs: number, horizonMs: number): Interval | null {
   const fromMs = times.effectiveMs
   if (fromMs === null) return null
-  const later = all.map((other) => other.effectiveMs).filter((ms): ms is number => ms !== null && ms >= fromMs + 2 * binMs)
+  const later = all
+    .map((other) => other.effectiveMs)
+    .filter((ms): ms is number => ms !== null && ms >= fromMs + 2 * binMs)
   return { fromMs, toMs: Math.max(fromMs, Math.min(horizonMs, ...later)) }
 }
 
 /**
- * Returns the time in which a recovery is observed. An operator's action ends it only if it causes an outage itself: moving the
- * leadership back, for example, doesn't interrupt the hold.
+ * Returns the time in which a recovery is observed. An operator's action ends it only if it causes an outage itself:
+ * moving the leadership back, for example, doesn't interrupt the hold.
  */
-function observationOf(times: FaultTimes, all: readonly FaultTimes[], service: ObservedService, horizonMs: number): Interval {
-  const others = all.filter(({ spec, effectiveMs }) => effectiveMs !== null && (!faultOf(spec.fault).isRemedy || beginsToFail(service, effectiveMs)))
+function observationOf(
+  times: FaultTimes,
+  all: readonly FaultTimes[],
+  service: ObservedService,
+  horizonMs: number,
+): Interval {
+  const others = all.filter(
+    ({ spec, effectiveMs }) =>
+      effectiveMs !== null && (!faultOf(spec.fault).isRemedy || beginsToFail(service, effectiveMs)),
+  )
   return windowOf(times, others, service.bins.widthMs, horizonMs)!
 }
 
-function firstIn(events: readonly TimedEvent[], window: Interval | null, matches: (event: TimedEvent) => boolean): TimedEvent | null {
+function firstIn(
+  events: readonly TimedEvent[],
+  window: Interval | null,
+  matches: (event: TimedEvent) => boolean,
+): TimedEvent | null {
   if (window === null) return null
   return events.find((event) => event.atMs >= window.fromMs && event.atMs < window.toMs && matches(event)) ?? null
 }
 
 /** Returns when the new leader first acknowledged a write: it answers once the write's entry is committed. */
-function firstCommitMs(requests: readonly Request[], elected: TimedEvent | null, window: Interval | null): number | null {
+function firstCommitMs(
+  requests: readonly Request[],
+  elected: TimedEvent | null,
+  window: Interval | null,
+): number | null {
   if (window === null || elected?.kind !== 'role') return null
   let firstMs = Infinity
   for (const { op, outcome, node, settledMs } of requests) {
-    if (op !== 'get' && outcome === 'ok' && node === elected.node && settledMs >= elected.atMs) firstMs = Math.min(firstMs, settledMs)
+    if (op !== 'get' && outcome === 'ok' && node === elected.node && settledMs >= elected.atMs)
+      firstMs = Math.min(firstMs, settledMs)
   }
   return firstMs < window.toMs ? firstMs : null
 }

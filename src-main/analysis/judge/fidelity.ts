@@ -1,5 +1,6 @@
 /**
- * Checks that Faultline itself didn't distort the measurement. A run that exceeds one of these limits is INVALID, not slow.
+ * Checks that Faultline itself didn't distort the measurement. A run that exceeds one of these limits is INVALID, not
+ * slow.
  * Each reason is a sentence with the measured value and its limit.
  */
 import { faultOf } from '@shared/plan/faults'
@@ -16,7 +17,10 @@ const STALL_LIMIT_MS = 250
 const SEND_LAG_FLOOR_MS = 25
 /** The limit is at least this share of the latency that the first objective permits. */
 const SEND_LAG_SLO_SHARE = 0.05
-/** Between two samples, the wall clock and the monotonic clock drift apart by more only if the host slept or its clock was set. */
+/**
+ * Between two samples, the wall clock and the monotonic clock drift apart by more only if the host slept or its clock
+ * was set.
+ */
 export const SUSPENDED_LIMIT_MS = 500
 
 interface JudgedFidelity {
@@ -49,60 +53,98 @@ export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
     return hasRemedy ? reason : `${reason} ${remedy}`
   })
   const instruments = run.events.filter((event) => event.kind === 'instrument').map((event) => event.what)
-  const leaks = hasFaultsOnLinks(plan) ? run.events.filter((event) => event.kind === 'leak').map((event) => event.what) : []
-  return { figures: { ...figures, gates }, invalid: [...new Set([...reasons, ...instruments, ...leaks, ...(run.closing?.invalid ?? [])])] }
+  const leaks = hasFaultsOnLinks(plan)
+    ? run.events.filter((event) => event.kind === 'leak').map((event) => event.what)
+    : []
+  return {
+    figures: { ...figures, gates },
+    invalid: [...new Set([...reasons, ...instruments, ...leaks, ...(run.closing?.invalid ?? [])])],
+  }
 }
 
 /** Whether the result depends on links between nodes being slower or cut. */
 function hasFaultsOnLinks({ cluster, timeline }: Plan): boolean {
-  return cluster.network.latencyMs > 0 || timeline.some(({ fault, values }) => faultOf(fault).family === 'network' && values['path'] !== 'client')
+  return (
+    cluster.network.latencyMs > 0 ||
+    timeline.some(({ fault, values }) => faultOf(fault).family === 'network' && values['path'] !== 'client')
+  )
 }
 
 function gate(name: GateName, measured: number | null, limit: number): Gate {
-  return { gate: name, measured, limit, unit: name === 'not_sent' ? 'requests' : 'ms', passed: measured === null || measured <= limit }
+  return {
+    gate: name,
+    measured,
+    limit,
+    unit: name === 'not_sent' ? 'requests' : 'ms',
+    passed: measured === null || measured <= limit,
+  }
 }
 
 const CALM = 'Close other programs or lower the rate, then run the plan again.'
-const stalled = (process: string) => (ms: number, limit: number): string => `The ${process} stalled for ${Math.round(ms)} ms, limit ${limit} ms.`
+const stalled =
+  (process: string) =>
+  (ms: number, limit: number): string =>
+    `The ${process} stalled for ${Math.round(ms)} ms, limit ${limit} ms.`
 
 const problems: Record<GateName, { says(measured: number, limit: number): string; remedy: string }> = {
-  send_lag: { says: (ms, limit) => `Too many requests were sent late: by ${ms.toFixed(1)} ms or more, limit ${Number(limit.toFixed(1))} ms.`, remedy: CALM },
+  send_lag: {
+    says: (ms, limit) =>
+      `Too many requests were sent late: by ${ms.toFixed(1)} ms or more, limit ${Number(limit.toFixed(1))} ms.`,
+    remedy: CALM,
+  },
   not_sent: {
-    says: (requests, limit) => `${requests} ${requests === 1 ? 'request was' : 'requests were'} never sent, limit ${limit}.`,
+    says: (requests, limit) =>
+      `${requests} ${requests === 1 ? 'request was' : 'requests were'} never sent, limit ${limit}.`,
     remedy: 'The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
   },
   generator_stall: { says: stalled('load generator'), remedy: CALM },
   engine_stall: { says: stalled('engine'), remedy: CALM },
   host_suspended: {
-    says: (ms, limit) => `The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by ${Math.round(ms)} ms, limit ${limit} ms.`,
+    says: (ms, limit) =>
+      `The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by ${Math.round(ms)} ms, limit ${limit} ms.`,
     remedy: 'Run the plan again, and keep the computer awake.',
   },
 }
 
-/** Returns a sentence that says when requests were not sent, so that the rest of the run can still be used; empty if not recorded. */
+/**
+ * Returns a sentence that says when requests were not sent, so that the rest of the run can still be used; empty if not
+ * recorded.
+ */
 function whenNotSent({ intervals }: TimedRun): string {
-  const seconds = intervals.filter(({ intended, ok, fail, unknown }) => intended > ok + fail + unknown).map(({ second }) => second)
-  return seconds.length === 0 ? '' : ` They were due between ${Math.min(...seconds)} s and ${Math.max(...seconds) + 1} s.`
+  const seconds = intervals
+    .filter(({ intended, ok, fail, unknown }) => intended > ok + fail + unknown)
+    .map(({ second }) => second)
+  return seconds.length === 0
+    ? ''
+    : ` They were due between ${Math.min(...seconds)} s and ${Math.max(...seconds) + 1} s.`
 }
 
-/** Returns the share of requests that may be later than the limit: 1 %, or in a short run the share that one permitted stall delays. */
+/**
+ * Returns the share of requests that may be later than the limit: 1 %, or in a short run the share that one permitted
+ * stall delays.
+ */
 function lateShareMax({ measured }: TimedRun): number {
   return Math.min(0.5, Math.max(0.01, STALL_LIMIT_MS / lengthMs(measured)))
 }
 
 /** Uses the generator's own histograms of the measured time. Without them, uses the requests. */
 function sendLagMs({ intervals, measured, requests }: TimedRun, share: number): number | null {
-  const covered = intervals.filter(({ second }) => (second + 1) * 1_000 > measured.fromMs && second * 1_000 < measured.toMs)
+  const covered = intervals.filter(
+    ({ second }) => (second + 1) * 1_000 > measured.fromMs && second * 1_000 < measured.toMs,
+  )
   const lagUs = mergeHistograms(covered.map((interval) => interval.sendLagHistogram)).quantile(share)
   if (lagUs !== null) return lagUs / 1e3
   return quantile(ascending(requestsIn(requests, measured).map((request) => request.sendLagMs)), share)
 }
 
-/** Returns the longest stall of a process while load ran; null without a sample. Other stalls disturb no measurement. */
+/**
+ * Returns the longest stall of a process while load ran; null without a sample. Other stalls disturb no measurement.
+ */
 function stallMsMax(run: TimedRun, process: string): number | null {
   let longest: number | null = null
   for (const sample of run.labSamples) {
-    if (sample.process === process && isDuringLoad(sample, run)) longest = Math.max(longest ?? 0, sample.loopLagMsMax ?? 0)
+    if (sample.process === process && isDuringLoad(sample, run))
+      longest = Math.max(longest ?? 0, sample.loopLagMsMax ?? 0)
   }
   return longest
 }
@@ -119,4 +161,5 @@ function suspendedMsMax(run: TimedRun): number | null {
   return longest
 }
 
-const isDuringLoad = ({ atMs }: TimedLabSample, { hasLoad, horizonMs }: TimedRun): boolean => hasLoad && atMs >= 0 && atMs <= horizonMs
+const isDuringLoad = ({ atMs }: TimedLabSample, { hasLoad, horizonMs }: TimedRun): boolean =>
+  hasLoad && atMs >= 0 && atMs <= horizonMs

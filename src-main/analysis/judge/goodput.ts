@@ -1,4 +1,7 @@
-/** Goodput (good requests per second) and its cost in attempts, for the whole run and before, during and after each fault. */
+/**
+ * Goodput (good requests per second) and its cost in attempts, for the whole run and before, during and after each
+ * fault.
+ */
 import type { DegradedReads, Effort, EffortInterval, Goodput } from '@shared/run/goodput'
 import type { FaultResult } from '@shared/run/report'
 import { ascending, quantile } from '@shared/stats/quantiles'
@@ -21,7 +24,11 @@ export function goodput(run: TimedRun, good: Good, faults: readonly FaultResult[
 
 export function effortOf(requests: readonly Request[], good: Good, durationMs: number): Effort {
   const perS = (count: number): number => (durationMs === 0 ? 0 : roundToThousandths((count / durationMs) * 1e3))
-  return { asked_per_s: perS(requests.length), good_per_s: perS(requests.filter(good).length), attempts_per_operation: attemptsPerOperation(requests) }
+  return {
+    asked_per_s: perS(requests.length),
+    good_per_s: perS(requests.filter(good).length),
+    attempts_per_operation: attemptsPerOperation(requests),
+  }
 }
 
 export function attemptsPerOperation(requests: readonly Request[]): number | null {
@@ -33,11 +40,20 @@ export function degradedReads(requests: readonly Request[]): { degraded?: Degrad
   const reads = requests.flatMap(({ degraded }) => degraded ?? [])
   if (reads.length === 0) return {}
   const ages = ascending(reads.flatMap(({ staleness_ms: age }) => age ?? []))
-  return { degraded: { reads: reads.length, share: reads.length / requests.length, staleness_ms: { p50: quantile(ages, 0.5), max: ages.at(-1) ?? null } } }
+  return {
+    degraded: {
+      reads: reads.length,
+      share: reads.length / requests.length,
+      staleness_ms: { p50: quantile(ages, 0.5), max: ages.at(-1) ?? null },
+    },
+  }
 }
 
 /** "After" a fault lasts until the next fault takes effect, or until the horizon. */
-function partsOf(faults: readonly FaultResult[], { horizonMs, phases }: TimedRun): (Pick<EffortInterval, 'part' | 'fault'> & Interval)[] {
+function partsOf(
+  faults: readonly FaultResult[],
+  { horizonMs, phases }: TimedRun,
+): (Pick<EffortInterval, 'part' | 'fault'> & Interval)[] {
   return [
     { part: 'before', fault: null, ...phases.baseline },
     ...faults.flatMap((result) => {

@@ -12,7 +12,12 @@ export function judgeGroups(requests: readonly Request[], good: Good, interval: 
 }
 
 /** @param requests those that were due in `interval` */
-export function serviceOf(requests: readonly Request[], good: Good, interval: Interval, plan: Plan): Omit<GroupResult, 'name'> {
+export function serviceOf(
+  requests: readonly Request[],
+  good: Good,
+  interval: Interval,
+  plan: Plan,
+): Omit<GroupResult, 'name'> {
   return {
     requests: countOutcomes(requests),
     availability: {

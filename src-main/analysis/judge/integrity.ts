@@ -19,7 +19,10 @@ interface Integrity {
   lostWrites: number | null
 }
 
-/** The generator sends a batch to the store about every 200 ms. A second before the last record, every batch has arrived. */
+/**
+ * The generator sends a batch to the store about every 200 ms. A second before the last record, every batch has
+ * arrived.
+ */
 const BATCH_SLACK_NS = 1e9
 
 export function judgeIntegrity(run: TimedRun, plan: Plan, options: CheckOptions): Integrity {
@@ -67,25 +70,38 @@ function prefixes(keys: OperationsByKey<OperationRecord>, untilNs: number): Oper
 }
 
 /** @param complete the part of the history that is complete; null = all of it */
-function asFarAsComplete(whole: LinearizabilityResult, complete: OperationsByKey<OperationRecord> | null, options: CheckOptions): LinearizabilityResult {
+function asFarAsComplete(
+  whole: LinearizabilityResult,
+  complete: OperationsByKey<OperationRecord> | null,
+  options: CheckOptions,
+): LinearizabilityResult {
   if (whole.verdict !== 'violated' || complete === null) return whole
   // A search that finds a violation ends early, so there is time left to check the complete part.
   const part = checkKeys(complete, options)
-  if (part.verdict === 'violated') return { ...part, operations: whole.operations, keys: whole.keys, keys_by_index: whole.keys_by_index }
+  if (part.verdict === 'violated')
+    return { ...part, operations: whole.operations, keys: whole.keys, keys_by_index: whole.keys_by_index }
   const { violation: _violation, ...rest } = whole
-  return { ...rest, verdict: 'unknown', reason: 'the run ended unexpectedly, and the requests in flight at that moment were not recorded' }
+  return {
+    ...rest,
+    verdict: 'unknown',
+    reason: 'the run ended unexpectedly, and the requests in flight at that moment were not recorded',
+  }
 }
 
 /**
- * Finds acknowledged writes that are gone when every key is read back after the load, for systems whose answers have no log index.
+ * Finds acknowledged writes that are gone when every key is read back after the load, for systems whose answers have no
+ * log index.
  *
- * A key's last value V is known. An acknowledged write that began after the write of V had ended should have replaced V, so it was lost. A
- * write without an answer may have taken effect at any time, so nothing is known about the writes before it.
+ * A key's last value V is known. An acknowledged write that began after the write of V had ended should have replaced
+ * V, so it was lost. A write without an answer may have taken effect at any time, so nothing is known about the writes
+ * before it.
  *
  * @returns null if no key was read back
  */
 export function findUnreadWrites(operations: readonly OperationRecord[]): OperationRecord[] | null {
-  const last = new Map(operations.flatMap(({ client, key, result }) => (client === READ_BACK ? [[key, result ?? null] as const] : [])))
+  const last = new Map(
+    operations.flatMap(({ client, key, result }) => (client === READ_BACK ? [[key, result ?? null] as const] : [])),
+  )
   if (last.size === 0) return null
   const writtenNs = new Map<string, number>()
   for (const { op, key, value, outcome, settled_ns } of operations) {
@@ -93,6 +109,11 @@ export function findUnreadWrites(operations: readonly OperationRecord[]): Operat
   }
   return operations.filter(({ op, key, outcome, start_ns }) => {
     const value = last.get(key)
-    return op === 'put' && outcome === 'ok' && value !== undefined && start_ns > (value === null ? -Infinity : (writtenNs.get(key) ?? -Infinity))
+    return (
+      op === 'put' &&
+      outcome === 'ok' &&
+      value !== undefined &&
+      start_ns > (value === null ? -Infinity : (writtenNs.get(key) ?? -Infinity))
+    )
   })
 }

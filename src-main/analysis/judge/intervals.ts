@@ -35,7 +35,10 @@ export function merged(intervals: readonly Interval[]): Interval[] {
 /** Returns the parts of `within` that none of the intervals covers, in ascending order. */
 export function gapsBetween(intervals: readonly Interval[], within: Interval): Interval[] {
   const covered = merged(intervals)
-  const gaps = [-Infinity, ...covered.map(({ toMs }) => toMs)].map((fromMs, i) => ({ fromMs, toMs: covered[i]?.fromMs ?? Infinity }))
+  const gaps = [-Infinity, ...covered.map(({ toMs }) => toMs)].map((fromMs, i) => ({
+    fromMs,
+    toMs: covered[i]?.fromMs ?? Infinity,
+  }))
   return clip(gaps, within)
 }
 

@@ -6,7 +6,9 @@ import { builtFile } from '@shared/built-file'
 import type { Plan } from '@shared/plan/plan'
 import type { ReportModel } from '@shared/run/report'
 
-/** The thread's input. The thread reads the records itself, because copying those of a long run takes time and memory. */
+/**
+ * The thread's input. The thread reads the records itself, because copying those of a long run takes time and memory.
+ */
 export interface JudgeJob {
   /** path of the database with the run */
   database: string
@@ -25,10 +27,15 @@ export interface JudgeInWorkerOptions {
 }
 
 /** Identifies the judge of this version: its file contains the hashes of all its chunks. */
-export const rulesOfToday = (entry = builtFile('judge')): string => createHash('sha256').update(readFileSync(entry)).digest('hex').slice(0, 16)
+export const rulesOfToday = (entry = builtFile('judge')): string =>
+  createHash('sha256').update(readFileSync(entry)).digest('hex').slice(0, 16)
 
 /** Rejects when the judge fails. That is a bug; the records are unchanged, and the run can be judged again. */
-export function judgeInWorker(recorded: Pick<JudgeJob, 'database' | 'run'>, plan: Plan, options: JudgeInWorkerOptions = {}): Promise<ReportModel> {
+export function judgeInWorker(
+  recorded: Pick<JudgeJob, 'database' | 'run'>,
+  plan: Plan,
+  options: JudgeInWorkerOptions = {},
+): Promise<ReportModel> {
   const { budgetMs, entry = builtFile('judge'), signal } = options
   const job: JudgeJob = { ...recorded, plan, ...(budgetMs !== undefined && { budgetMs }) }
   return new Promise((resolve, reject) => {
@@ -36,6 +43,8 @@ export function judgeInWorker(recorded: Pick<JudgeJob, 'database' | 'run'>, plan
     signal?.addEventListener('abort', () => void worker.terminate(), { once: true })
     worker.once('message', (model: ReportModel) => resolve({ ...model, rules: rulesOfToday(entry) }))
     worker.once('error', reject)
-    worker.once('exit', (code) => reject(new Error(`judge: the worker thread ended with code ${code} before it sent a result`)))
+    worker.once('exit', (code) =>
+      reject(new Error(`judge: the worker thread ended with code ${code} before it sent a result`)),
+    )
   })
 }

@@ -1,8 +1,8 @@
 /**
  * Turns the records of a run into its result.
  *
- * The judge reads records only, never the live cluster, so a stored run can be judged again at any time. Its only effect is
- * reading the clock that limits the linearizability search.
+ * The judge reads records only, never the live cluster, so a stored run can be judged again at any time. Its only
+ * effect is reading the clock that limits the linearizability search.
  */
 import type { Plan } from '@shared/plan/plan'
 import type { Report, ReportModel } from '@shared/run/report'
@@ -20,7 +20,15 @@ import { degradedReads, goodput } from './goodput'
 import { judgeGroups, serviceOf } from './groups'
 import { judgeIntegrity } from './integrity'
 import { clip, type Interval, totalAndLongest } from './intervals'
-import { countElections, dualClaims, effectiveLeaderless, hasLeaders, nodeSpans, nominalLeaderless, shortestTimeouts } from './leadership'
+import {
+  countElections,
+  dualClaims,
+  effectiveLeaderless,
+  hasLeaders,
+  nodeSpans,
+  nominalLeaderless,
+  shortestTimeouts,
+} from './leadership'
 import type { LinearizabilityResult } from './linearizability/check'
 import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
@@ -47,7 +55,9 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
   const spans = nodeSpans(plan, events, shown.toMs)
   const isLed = hasLeaders(events)
   const hasAcks = isLed && plan.cluster.system !== 'described'
-  const leaderless = hasAcks ? effectiveLeaderless(run.acks, shortestTimeouts(plan, events), shown) : nominalLeaderless(spans, shown)
+  const leaderless = hasAcks
+    ? effectiveLeaderless(run.acks, shortestTimeouts(plan, events), shown)
+    : nominalLeaderless(spans, shown)
   const fidelity = judgeFidelity(run, plan)
   const claims = dualClaims(spans, measured)
   const { alerts, silent } = judgeAlerts(plan, run)
@@ -58,7 +68,10 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     slos: judgeSlos(plan, requests, measured),
     faults: analyseFaults(plan, run, good, alerts),
     leaderless: clip(leaderless, measured),
-    ...judgeIntegrity(run, plan, { budgetMs: options.budgetMs ?? BUDGET_MS, now: options.now ?? (() => performance.now()) }),
+    ...judgeIntegrity(run, plan, {
+      budgetMs: options.budgetMs ?? BUDGET_MS,
+      now: options.now ?? (() => performance.now()),
+    }),
   }
   const faultResults = findings.faults.map(({ result }) => result)
   const areFaultsVerified = findings.faults.every(({ isVerified }) => isVerified)
@@ -87,10 +100,16 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     uptime_windows: uptimeWindows(userSegments(requests, good, plan), measured),
     onsets_ms: onsetsMs(plan, run, good) ?? undefined,
     unavailability_ms: unavailability(requests, good, measured) ?? undefined,
-    ...(isLed && { stale_leader_ms: totalAndLongest(claims.stale), split_brain_ms: totalAndLongest(claims.splitBrain) }),
+    ...(isLed && {
+      stale_leader_ms: totalAndLongest(claims.stale),
+      split_brain_ms: totalAndLongest(claims.splitBrain),
+    }),
     faults: faultResults,
     ...(hasAcks && { leaderless_ms: totalAndLongest(findings.leaderless) }),
-    ...(isLed && { leaderless_nominal_ms: totalAndLongest(nominalLeaderless(spans, measured)), elections: countElections(events, measured) }),
+    ...(isLed && {
+      leaderless_nominal_ms: totalAndLongest(nominalLeaderless(spans, measured)),
+      elections: countElections(events, measured),
+    }),
     ...(findings.lostWrites !== null && { lost_writes: findings.lostWrites }),
     linearizable: summarise(findings.linearizable),
     fidelity: fidelity.figures,
@@ -112,7 +131,16 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     hypothesis: plan.hypothesis,
     planText: header.planText,
     startedAt: isoOf(header.startedWallMs),
-    timeline: buildTimeline({ plan, run, shown, good, faults: findings.faults, alerts, nodeSpans: spans, leaderless: isLed ? leaderless : null }),
+    timeline: buildTimeline({
+      plan,
+      run,
+      shown,
+      good,
+      faults: findings.faults,
+      alerts,
+      nodeSpans: spans,
+      leaderless: isLed ? leaderless : null,
+    }),
     ...(violation !== undefined && { violation }),
     diagnosis,
     ...(drill === null ? {} : { drill }),

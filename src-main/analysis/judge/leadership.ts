@@ -25,7 +25,8 @@ export interface NodeSpan extends NodeStatus, Interval {
 }
 
 /** Whether nodes lead in this system. If not, they report the role `running`. */
-export const hasLeaders = (events: readonly TimedEvent[]): boolean => !events.some((event) => event.kind === 'role' && event.role === 'running')
+export const hasLeaders = (events: readonly TimedEvent[]): boolean =>
+  !events.some((event) => event.kind === 'role' && event.role === 'running')
 
 /** Returns the spans of every node of the plan, from the first event to `endMs`, in order and without gaps. */
 export function nodeSpans(plan: Plan, events: readonly TimedEvent[], endMs: number): NodeSpan[] {
@@ -59,7 +60,9 @@ function statusAfter(known: NodeStatus, node: string, first: Role, event: TimedE
       return event.node === node ? { role: null, term: known.term, isDown: true, isPaused: false } : known
     case 'role':
       // A report that was still in transit when the process died doesn't bring the node back.
-      return event.node === node && !known.isDown ? { ...known, role: event.role, term: event.role === 'running' ? null : event.term } : known
+      return event.node === node && !known.isDown
+        ? { ...known, role: event.role, term: event.role === 'running' ? null : event.term }
+        : known
     case 'fault': {
       if (event.fault !== 'pause' || !event.targets.includes(node) || known.isDown) return known
       const pauses = event.stage === 'acknowledged' || event.stage === 'observed'
@@ -76,8 +79,8 @@ export function claimsLeadership(span: NodeSpan): boolean {
 }
 
 /**
- * Returns a node's spans for the chart's lanes, from `fromMs` on. A leader becomes a stale leader as soon as another node
- * leads a newer term, so the lanes never show two current leaders at the same time.
+ * Returns a node's spans for the chart's lanes, from `fromMs` on. A leader becomes a stale leader as soon as another
+ * node leads a newer term, so the lanes never show two current leaders at the same time.
  */
 export function laneSpans(node: string, spans: readonly NodeSpan[], fromMs: number): Span<NodeState>[] {
   const leaders = spans.filter((span) => span.role === 'leader' && span.term !== null)
@@ -85,7 +88,9 @@ export function laneSpans(node: string, spans: readonly NodeSpan[], fromMs: numb
   for (const span of spans) {
     if (span.node !== node || span.toMs <= fromMs) continue
     const label = span.term === null ? undefined : `term ${span.term}`
-    const newerFromMs = Math.min(...leaders.filter((other) => other.term! > (span.term ?? Infinity)).map((other) => other.fromMs))
+    const newerFromMs = Math.min(
+      ...leaders.filter((other) => other.term! > (span.term ?? Infinity)).map((other) => other.fromMs),
+    )
     const add = (from: number, to: number, state: NodeState): void => {
       if (to <= Math.max(from, fromMs)) return
       const previous = lane.at(-1)
@@ -103,20 +108,26 @@ export function laneSpans(node: string, spans: readonly NodeSpan[], fromMs: numb
 }
 
 /** Returns the time in which no node claims to lead. Crashed and paused nodes claim nothing; a stale leader does. */
-export const nominalLeaderless = (spans: readonly NodeSpan[], within: Interval): Interval[] => gapsBetween(spans.filter(claimsLeadership), within)
+export const nominalLeaderless = (spans: readonly NodeSpan[], within: Interval): Interval[] =>
+  gapsBetween(spans.filter(claimsLeadership), within)
 
 /**
  * Returns the time in which no quorum acknowledged a leader, whatever the nodes claimed. Such a gap lies
  *
  * - between the last quorum acknowledgement of one leadership (node and term) and the first of the next, and
- * - within one leadership, between two acknowledgements that are further apart than the shortest election timeout at the
+ * - within one leadership, between two acknowledgements that are further apart than the shortest election timeout at
+ *   the
  *   first of them. By then a follower without heartbeats may have stood for election.
  *
  * An acknowledgement of an older term than the last one is ignored.
  *
  * @param shortestTimeoutMs see `shortestTimeouts`
  */
-export function effectiveLeaderless(acks: readonly TimedAck[], shortestTimeoutMs: (atMs: number) => number, within: Interval): Interval[] {
+export function effectiveLeaderless(
+  acks: readonly TimedAck[],
+  shortestTimeoutMs: (atMs: number) => number,
+  within: Interval,
+): Interval[] {
   const gaps: Interval[] = []
   let last: TimedAck | null = null
   let lastMs = -Infinity
@@ -133,10 +144,14 @@ export function effectiveLeaderless(acks: readonly TimedAck[], shortestTimeoutMs
 }
 
 /**
- * Returns the time in which two nodes claim to lead. In different terms, the older one is a stale leader: it doesn't know
- * yet that it was replaced, and no quorum follows it. In one term it would be a split brain, which Raft rules out (§5.2).
+ * Returns the time in which two nodes claim to lead. In different terms, the older one is a stale leader: it doesn't
+ * know yet that it was replaced, and no quorum follows it. In one term it would be a split brain, which Raft rules out
+ * (§5.2).
  */
-export function dualClaims(spans: readonly NodeSpan[], within: Interval): { stale: Interval[]; splitBrain: Interval[] } {
+export function dualClaims(
+  spans: readonly NodeSpan[],
+  within: Interval,
+): { stale: Interval[]; splitBrain: Interval[] } {
   const claims = spans.filter((span) => claimsLeadership(span) && lengthMs(overlap(span, within)) > 0)
   const [stale, splitBrain]: [Interval[], Interval[]] = [[], []]
   claims.forEach((one, index) => {
@@ -150,9 +165,9 @@ export function dualClaims(spans: readonly NodeSpan[], within: Interval): { stal
 }
 
 /**
- * Counts elections: terms in which at least one node was a candidate. A split vote counts, and two candidates in one term
- * are one election. A PreVote round doesn't count, because it raises no term. The time of an election is that of its first
- * campaign, or of its leader if no campaign was recorded.
+ * Counts elections: terms in which at least one node was a candidate. A split vote counts, and two candidates in one
+ * term are one election. A PreVote round doesn't count, because it raises no term. The time of an election is that of
+ * its first campaign, or of its leader if no campaign was recorded.
  */
 export function countElections(events: readonly TimedEvent[], within: Interval): number {
   const firstMs = new Map<number, number>()
@@ -164,8 +179,8 @@ export function countElections(events: readonly TimedEvent[], within: Interval):
 }
 
 /**
- * Returns a function from a time (ms since load start) to the shortest election timeout of the voters that run then. With
- * adaptive timers, it changes during the run.
+ * Returns a function from a time (ms since load start) to the shortest election timeout of the voters that run then.
+ * With adaptive timers, it changes during the run.
  */
 export function shortestTimeouts(plan: Plan, events: readonly TimedEvent[]): (atMs: number) => number {
   const configuredMs = plan.cluster.raft.electionTimeoutMs[0]

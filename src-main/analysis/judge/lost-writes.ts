@@ -4,7 +4,8 @@
  * An answer contains its log index (`index`) and the value before it (`prior`), so the order of one key's acknowledged
  * writes is known. An acknowledged write W at index i is lost when
  *
- *   - another acknowledged write, of any key, has the same index. A log holds one entry per index, so the others are lost.
+ *   - another acknowledged write, of any key, has the same index. A log holds one entry per index, so the others are
+ *     lost.
  *   - the next acknowledged write of the key was answered with a `prior` other than the value that W left.
  *   - a read of the key, answered at index r ≥ i, returned neither the value of the last acknowledged write up to r nor
  *     that of any acknowledged write after r.
@@ -20,7 +21,10 @@ import type { TimedEvent } from './timed-run'
 
 type Write = OperationRecord & { index: number }
 
-/** Finds the lost writes of a history that is read one key at a time. It keeps three numbers for each write, and no operation. */
+/**
+ * Finds the lost writes of a history that is read one key at a time. It keeps three numbers for each write, and no
+ * operation.
+ */
 export class LostWrites {
   /** number of operations so far; each one is identified by its place among them */
   private count = 0
@@ -34,7 +38,10 @@ export class LostWrites {
 
   /** @param answered all operations of one key */
   add(answered: readonly OperationRecord[]): void {
-    const operations = this.cuts.length === 0 ? answered : answered.map((operation) => (this.isGone(operation) ? withoutPlace(operation) : operation))
+    const operations =
+      this.cuts.length === 0
+        ? answered
+        : answered.map((operation) => (this.isGone(operation) ? withoutPlace(operation) : operation))
     const lost = lostOfKey(operations)
     for (const [i, operation] of operations.entries()) {
       const place = this.count + i
@@ -126,7 +133,9 @@ function leaves(write: Write): Value | undefined {
 function unplacedEffects(operations: readonly OperationRecord[]): (value: Value) => boolean {
   const writes = operations.filter(
     (operation) =>
-      operation.op !== 'get' && !isPlacedWrite(operation) && !(operation.outcome === 'ok' && operation.swapped === false),
+      operation.op !== 'get' &&
+      !isPlacedWrite(operation) &&
+      !(operation.outcome === 'ok' && operation.swapped === false),
   )
   const whole = new Set<Value>(writes.map(({ op, value }) => (op === 'delete' ? null : (value ?? ''))))
   const tails = writes.filter(({ op }) => op === 'append').map(({ value }) => value ?? '')
@@ -134,11 +143,12 @@ function unplacedEffects(operations: readonly OperationRecord[]): (value: Value)
 }
 
 /** Returns the write with the highest index up to `upTo`. */
-const lastUpTo = (placed: readonly Write[], upTo: number): Write | undefined => placed[firstIndex(placed.length, (i) => placed[i]!.index > upTo) - 1]
+const lastUpTo = (placed: readonly Write[], upTo: number): Write | undefined =>
+  placed[firstIndex(placed.length, (i) => placed[i]!.index > upTo) - 1]
 
 /**
- * A loss of log entries that an operator caused by forcing a new set of voters. The first of the remaining nodes that leads
- * afterwards determines the log: it ends where that node's log ended when the voters were forced.
+ * A loss of log entries that an operator caused by forcing a new set of voters. The first of the remaining nodes that
+ * leads afterwards determines the log: it ends where that node's log ended when the voters were forced.
  */
 export interface LogCut {
   /** since load start */

@@ -26,7 +26,12 @@ export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: read
     lastWords: run.events.filter((event) => event.kind === 'last-words'),
     members: run.events.filter((event) => event.kind === 'membership'),
     requests: seenByClients(run, good),
-    alerts: alerts.map(({ slo, rule, fired_ms }) => ({ atMs: fired_ms, text: alertOf({ slo, rule, objective: plan.slos.find(({ name }) => name === slo)?.objective }) })).sort((a, b) => a.atMs - b.atMs),
+    alerts: alerts
+      .map(({ slo, rule, fired_ms }) => ({
+        atMs: fired_ms,
+        text: alertOf({ slo, rule, objective: plan.slos.find(({ name }) => name === slo)?.objective }),
+      }))
+      .sort((a, b) => a.atMs - b.atMs),
   }
 }
 

@@ -8,11 +8,16 @@ import type { TimedRun } from './timed-run'
 /**
  * Returns the mean CPU use (in cores) and the highest memory use of each process in the interval.
  *
- * CPU counters are cumulative since a process started. A restarted node has one process, and one counter, per boot. Their
- * times are added up, and the time between them isn't counted.
+ * CPU counters are cumulative since a process started. A restarted node has one process, and one counter, per boot.
+ * Their times are added up, and the time between them isn't counted.
  */
 export function processUse(
-  { hasLoad, horizonMs, nodeSamples, labSamples }: Pick<TimedRun, 'hasLoad' | 'horizonMs' | 'nodeSamples' | 'labSamples'>,
+  {
+    hasLoad,
+    horizonMs,
+    nodeSamples,
+    labSamples,
+  }: Pick<TimedRun, 'hasLoad' | 'horizonMs' | 'nodeSamples' | 'labSamples'>,
   { fromMs, toMs }: Interval = { fromMs: 0, toMs: horizonMs },
 ): Report['cpu'] {
   const all = [...nodeSamples, ...labSamples].filter(({ atMs }) => hasLoad && atMs >= fromMs && atMs <= toMs)
@@ -24,7 +29,11 @@ export function processUse(
       runningMs += last.atMs - first.atMs
       rssBytes = samples.reduce((max, sample) => Math.max(max, sample.rssBytes), rssBytes)
     }
-    return { process, cores_mean: runningMs === 0 ? 0 : Math.round((cpuMs / runningMs) * 1e4) / 1e4, rss_bytes_max: rssBytes }
+    return {
+      process,
+      cores_mean: runningMs === 0 ? 0 : Math.round((cpuMs / runningMs) * 1e4) / 1e4,
+      rss_bytes_max: rssBytes,
+    }
   })
 }
 
@@ -32,9 +41,9 @@ export function processUse(
 const REQUESTS_MIN = 100
 
 /**
- * Recommends a size for the clients' connection pool: cores × (1 + wait/service), the rule for thread pools (Goetz, "Java
- * Concurrency in Practice", 8.2). Service time is the nodes' CPU time per answer in the baseline, and wait is the rest of
- * the request's time. Empty when the baseline holds too few requests.
+ * Recommends a size for the clients' connection pool: cores × (1 + wait/service), the rule for thread pools (Goetz,
+ * "Java Concurrency in Practice", 8.2). Service time is the nodes' CPU time per answer in the baseline, and wait is the
+ * rest of the request's time. Empty when the baseline holds too few requests.
  */
 export function poolAdvice(run: TimedRun): { pool?: PoolAdvice } {
   const { baseline } = run.phases

@@ -11,9 +11,12 @@
  *   held       first bin after the onset from which no bin is bad or touched by an outage for
  *              hold = max(5 s, 3 × maximum election timeout)
  *   restored   first moment at which both a read and a write had a good answer. This considers the requests that were due
- *              after the last bad one before `held`, up to the end of that bin. It ignores a kind without such requests.
- *   recovered  the same with slow requests counted as bad, for the first such bin from which P99 is normal as well: over
- *              every sliding window of max(1 s, 300/λ) inside max(hold, window) it is at most max(1.5·P99₀, P99₀ + 5 ms)
+ *              after the last bad one before `held`, up to the end of that bin. It ignores a kind without such
+ *              requests.
+ *   recovered  the same with slow requests counted as bad, for the first such bin from which P99 is normal as well:
+ *   over
+ *              every sliding window of max(1 s, 300/λ) inside max(hold, window) it is at most max(1.5·P99₀, P99₀ + 5
+ *              ms)
  *
  * Empty bins are neither good nor bad. If the records or the fault's window end during the hold, nothing is proven: the
  * result is censored there. Without an onset, the same applies if the window is shorter than two bins, or has less than
@@ -56,7 +59,11 @@ export interface ObservedService {
 }
 
 /** Returns null when the baseline has no requests: recovery then has no definition. */
-export function observeService(plan: Plan, { requests, phases, measured, horizonMs }: TimedRun, good: Good): ObservedService | null {
+export function observeService(
+  plan: Plan,
+  { requests, phases, measured, horizonMs }: TimedRun,
+  good: Good,
+): ObservedService | null {
   const ratePerS = totalRatePerS(plan)
   const binMs = recoveryBinMs(ratePerS)
   const baseline = measureBaseline(requests, good, phases.baseline, binMs, objectiveOf(plan))
@@ -74,9 +81,9 @@ export function observeService(plan: Plan, { requests, phases, measured, horizon
 }
 
 /**
- * Returns the ratio of good requests, 0…1, if the service was bad before a fault took effect, so that nothing shows what the
- * fault did to it. There are two cases: the baseline was bad, or the last two bins before the effect failed, for example
- * because the outage of an earlier fault lasted.
+ * Returns the ratio of good requests, 0…1, if the service was bad before a fault took effect, so that nothing shows
+ * what the fault did to it. There are two cases: the baseline was bad, or the last two bins before the effect failed,
+ * for example because the outage of an earlier fault lasted.
  *
  * @returns null when the service was normal
  */
@@ -98,7 +105,9 @@ export function badBefore(service: ObservedService, effectiveMs: number): number
 
 /** Whether a new outage begins within the hold after `atMs`. */
 export function beginsToFail(service: ObservedService, atMs: number): boolean {
-  return badBefore(service, atMs) === null && onsetsIn(service, { fromMs: atMs, toMs: atMs + service.holdMs }).length > 0
+  return (
+    badBefore(service, atMs) === null && onsetsIn(service, { fromMs: atMs, toMs: atMs + service.holdMs }).length > 0
+  )
 }
 
 /**
@@ -107,7 +116,13 @@ export function beginsToFail(service: ObservedService, atMs: number): boolean {
  */
 export function findRecovery(service: ObservedService, window: Interval, observedUntilMs = window.toMs): Recovery {
   const { bins, baseline, requests } = service
-  const nothing: Recovery = { onsetMs: null, restoredMs: null, recoveredMs: null, censoredAtMs: null, restoredNotBeforeMs: null }
+  const nothing: Recovery = {
+    onsetMs: null,
+    restoredMs: null,
+    recoveredMs: null,
+    censoredAtMs: null,
+    restoredNotBeforeMs: null,
+  }
   const onset = onsetsIn(service, window)[0]
   if (onset === undefined) return { ...nothing, censoredAtMs: canShowNoImpact(service, window) ? null : window.toMs }
 
@@ -115,13 +130,22 @@ export function findRecovery(service: ObservedService, window: Interval, observe
   const found = findHold(service, onset.bin + 1, observedUntilMs)
   const backMs = (bin: number): number => requests.backMs(binAt(bin, bins.widthMs)) ?? bin * bins.widthMs
   if (found.heldFrom === null) {
-    const sinceMs = found.streakFrom === null ? requests.backMs({ fromMs: observedUntilMs, toMs: observedUntilMs }) : backMs(found.streakFrom)
-    return { ...nothing, onsetMs, censoredAtMs: observedUntilMs, restoredNotBeforeMs: Math.min(observedUntilMs, sinceMs ?? observedUntilMs) }
+    const sinceMs =
+      found.streakFrom === null
+        ? requests.backMs({ fromMs: observedUntilMs, toMs: observedUntilMs })
+        : backMs(found.streakFrom)
+    return {
+      ...nothing,
+      onsetMs,
+      censoredAtMs: observedUntilMs,
+      restoredNotBeforeMs: Math.min(observedUntilMs, sinceMs ?? observedUntilMs),
+    }
   }
   const restoredMs = backMs(found.heldFrom)
   const normalFrom = findNormalLatency(service, found.heldFrom, observedUntilMs)
   const isFast: Good = ({ latencyMs }) => latencyMs <= baseline.p99LimitMs
-  const fastMs = normalFrom === null ? null : (requests.backMs(binAt(normalFrom, bins.widthMs), isFast) ?? normalFrom * bins.widthMs)
+  const fastMs =
+    normalFrom === null ? null : (requests.backMs(binAt(normalFrom, bins.widthMs), isFast) ?? normalFrom * bins.widthMs)
   return { ...nothing, onsetMs, restoredMs, recoveredMs: fastMs === null ? null : Math.max(restoredMs, fastMs) }
 }
 
@@ -138,7 +162,9 @@ export function onsetsMs(plan: Plan, run: TimedRun, good: Good): number[] | null
     for (let bin = from + 1; bin < to; bin++) if (isFailing(service, bin) === false) return true
     return false
   }
-  return all.filter(({ bin }, index) => index === 0 || hasRecovered(all[index - 1]!.bin, bin)).map(({ atMs }) => roundToUs(atMs))
+  return all
+    .filter(({ bin }, index) => index === 0 || hasRecovered(all[index - 1]!.bin, bin))
+    .map(({ atMs }) => roundToUs(atMs))
 }
 
 /** Two bins without an onset show that requests continued, unless most of them were never sent. */
@@ -164,8 +190,11 @@ function onsetsIn({ bins, baseline, outages, requests }: ObservedService, window
     if (count === 2) badBins.push(firstBad)
   }
   const partial = badBins.map((bin) => requests.firstBadMs(binAt(bin, bins.widthMs)) ?? bin * bins.widthMs)
-  // A fault hits requests that were due shortly before it took effect. So an outage belongs to the window in which it ends.
-  const full = outages.filter(({ lastMs }) => lastMs >= window.fromMs && lastMs < window.toMs).map(({ firstMs }) => firstMs)
+  // A fault hits requests that were due shortly before it took effect. So an outage belongs to the window in which it
+  // ends.
+  const full = outages
+    .filter(({ lastMs }) => lastMs >= window.fromMs && lastMs < window.toMs)
+    .map(({ firstMs }) => firstMs)
   return [...partial, ...full]
     .sort((a, b) => a - b)
     .map((ms) => Math.max(ms, window.fromMs))
@@ -179,18 +208,24 @@ function isFailing({ bins, baseline, outages }: ObservedService, bin: number): b
   return ratio < baseline.succeedsFrom || isTouched(outages, binAt(bin, bins.widthMs))
 }
 
-const isTouched = (outages: readonly Outage[], { fromMs, toMs }: Interval): boolean => outages.some(({ firstMs, lastMs }) => firstMs < toMs && lastMs >= fromMs)
+const isTouched = (outages: readonly Outage[], { fromMs, toMs }: Interval): boolean =>
+  outages.some(({ firstMs, lastMs }) => firstMs < toMs && lastMs >= fromMs)
 
 const binAt = (bin: number, widthMs: number): Interval => ({ fromMs: bin * widthMs, toMs: (bin + 1) * widthMs })
 
 /**
  * Finds the first bin ≥ `from` from which success holds.
  *
- * The next fault may begin at `endMs`. Its failures don't count: the outage that begins with it, and the ratio of the bin that contains `endMs`.
+ * The next fault may begin at `endMs`. Its failures don't count: the outage that begins with it, and the ratio of the
+ * bin that contains `endMs`.
  *
  * @returns `heldFrom` null when there is none; `streakFrom` is then the first bin of a success that lasts until the end
  */
-function findHold(service: ObservedService, from: number, endMs: number): { heldFrom: number | null; streakFrom: number | null } {
+function findHold(
+  service: ObservedService,
+  from: number,
+  endMs: number,
+): { heldFrom: number | null; streakFrom: number | null } {
   const { widthMs } = service.bins
   const outages = service.outages.filter(({ firstMs, lastMs }) => lastMs < endMs || firstMs <= endMs - widthMs)
   let streakFrom: number | null = null
@@ -228,11 +263,16 @@ function findNormalLatency(service: ObservedService, from: number, endMs: number
 
 /** Normal service, measured in the phase `baseline`. It is the same for every fault of the run. */
 export interface Baseline {
-  /** a bin succeeds when its good ratio is at least g₀ − max(0.1, 3·MAD); g₀ is the median ratio of the baseline's bins */
+  /**
+   * a bin succeeds when its good ratio is at least g₀ − max(0.1, 3·MAD); g₀ is the median ratio of the baseline's bins
+   */
   succeedsFrom: number
   /** P99 is normal up to max(1.5·P99₀, P99₀ + 5 ms) */
   p99LimitMs: number
-  /** Share of bad requests, estimated as (bad + 1) / (all + 2), because a short baseline without a bad one doesn't prove 0. */
+  /**
+   * Share of bad requests, estimated as (bad + 1) / (all + 2), because a short baseline without a bad one doesn't prove
+   * 0.
+   */
   badRatio: number
   goodRatio: number
   /** Fewer requests were good than in a failing bin of a healthy service, and fewer than the objective asks for. */
@@ -243,7 +283,13 @@ export interface Baseline {
 const HEALTHY_RATIO_MIN = 0.9
 
 /** Returns null when the baseline has no requests: recovery then has no definition. */
-function measureBaseline(requests: readonly Request[], good: Good, phase: Interval, binMs: number, objective: number): Baseline | null {
+function measureBaseline(
+  requests: readonly Request[],
+  good: Good,
+  phase: Interval,
+  binMs: number,
+  objective: number,
+): Baseline | null {
   // These bins start with the phase, so that none of them reaches into warm-up or into the first fault.
   const own = requestsIn(requests, phase)
   const ratios = goodRatios(binService(own, good, binMs, phase))
@@ -269,9 +315,9 @@ const OUTAGE_REQUESTS_MIN = 3
 /**
  * Returns how many consecutive bad requests are an outage: the smallest k ≥ 3 with requests · badRatio^k ≤ 0.001.
  *
- * If requests failed independently and as often as in the baseline, at most one run in 1,000 would have k bad requests in a
- * row anywhere. The left side is an upper bound for the expected number of such sequences. Slow requests aren't independent,
- * because a busy host delays several at once. So a tight `within` has more false outages.
+ * If requests failed independently and as often as in the baseline, at most one run in 1,000 would have k bad requests
+ * in a row anywhere. The left side is an upper bound for the expected number of such sequences. Slow requests aren't
+ * independent, because a busy host delays several at once. So a tight `within` has more false outages.
  *
  * @param requests in the measured time of the run
  */
@@ -304,7 +350,8 @@ class DueRequests {
     let first = 0
     for (let index = 0; index <= end; index++) {
       if (index < end && !this.good(this.inOrder[index]!)) continue
-      if (index - first >= requestsMin) found.push({ firstMs: this.inOrder[first]!.dueMs, lastMs: this.inOrder[index - 1]!.dueMs })
+      if (index - first >= requestsMin)
+        found.push({ firstMs: this.inOrder[first]!.dueMs, lastMs: this.inOrder[index - 1]!.dueMs })
       first = index + 1
     }
     return found
@@ -327,8 +374,8 @@ class DueRequests {
   /**
    * Returns when service was back, for a bin that succeeds after one that failed.
    *
-   * The last bad request before the bin ends the outage. Of the requests due after it, up to the bin's end, a read and a
-   * write must have had a good answer.
+   * The last bad request before the bin ends the outage. Of the requests due after it, up to the bin's end, a read and
+   * a write must have had a good answer.
    *
    * @param isFast a further condition on a good answer
    * @returns null when no request had a good answer

@@ -6,7 +6,10 @@ import { ascending, quantile } from '@shared/stats/quantiles'
 import type { Interval } from './intervals'
 
 /** One client operation, with times in ms since load start. */
-export interface Request extends Pick<OperationRecord, 'client' | 'op' | 'outcome' | 'checked' | 'node' | 'attempts' | 'degraded'> {
+export interface Request extends Pick<
+  OperationRecord,
+  'client' | 'op' | 'outcome' | 'checked' | 'node' | 'attempts' | 'degraded'
+> {
   /** intended start */
   dueMs: number
   sentMs: number
@@ -21,8 +24,8 @@ export interface Request extends Pick<OperationRecord, 'client' | 'op' | 'outcom
 /**
  * Returns a function that reads the plan's operations as requests.
  *
- * A long run has millions of them, so each one takes little memory: its times are in a typed array, and one object holds what it has in
- * common with others.
+ * A long run has millions of them, so each one takes little memory: its times are in a typed array, and one object
+ * holds what it has in common with others.
  */
 export function requestReader(plan: Pick<Plan, 'loads'>): (operation: OperationRecord) => Request {
   const latencyMs = latencyOf(plan)
@@ -60,23 +63,54 @@ class RecordedRequest implements Request {
     private readonly at: number,
   ) {}
 
-  get client() { return this.kind.client }
-  get op() { return this.kind.op }
-  get outcome() { return this.kind.outcome }
-  get checked() { return this.kind.checked }
-  get node() { return this.kind.node }
-  get attempts() { return this.kind.attempts }
-  get degraded() { return this.kind.degraded }
-  get dueMs() { return this.times[this.at]! / 1e6 }
-  get sentMs() { return this.times[this.at + 1]! / 1e6 }
-  get settledMs() { return this.times[this.at + 2]! / 1e6 }
-  get sendLagMs() { return (this.times[this.at + 1]! - this.times[this.at]!) / 1e6 }
-  get latencyMs() { return this.times[this.at + 3]! }
+  get client() {
+    return this.kind.client
+  }
+  get op() {
+    return this.kind.op
+  }
+  get outcome() {
+    return this.kind.outcome
+  }
+  get checked() {
+    return this.kind.checked
+  }
+  get node() {
+    return this.kind.node
+  }
+  get attempts() {
+    return this.kind.attempts
+  }
+  get degraded() {
+    return this.kind.degraded
+  }
+  get dueMs() {
+    return this.times[this.at]! / 1e6
+  }
+  get sentMs() {
+    return this.times[this.at + 1]! / 1e6
+  }
+  get settledMs() {
+    return this.times[this.at + 2]! / 1e6
+  }
+  get sendLagMs() {
+    return (this.times[this.at + 1]! - this.times[this.at]!) / 1e6
+  }
+  get latencyMs() {
+    return this.times[this.at + 3]!
+  }
 }
 
 /** Returns the requests that were due in the interval; `op` keeps only reads or only writes. */
-export function requestsIn(requests: readonly Request[], { fromMs, toMs }: Interval, op: 'read' | 'write' | null = null): Request[] {
-  return requests.filter((request) => request.dueMs >= fromMs && request.dueMs < toMs && (op === null || (request.op === 'get') === (op === 'read')))
+export function requestsIn(
+  requests: readonly Request[],
+  { fromMs, toMs }: Interval,
+  op: 'read' | 'write' | null = null,
+): Request[] {
+  return requests.filter(
+    (request) =>
+      request.dueMs >= fromMs && request.dueMs < toMs && (op === null || (request.op === 'get') === (op === 'read')),
+  )
 }
 
 export type Good = (request: Request) => boolean

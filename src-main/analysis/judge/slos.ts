@@ -17,14 +17,33 @@ export function judgeSlos(plan: Plan, requests: readonly Request[], interval: In
     const bins = binService(requests, good, STEP_MS, interval)
     const steps = Math.min(windowSteps, bins.due.length)
     const worst = lowestWindow(bins.good, bins.due, steps)
-    return { ...reached(slo, requests.length, requests.filter(good).length), worst_window: worst && { from_ms: interval.fromMs + worst.first * STEP_MS, length_ms: steps * STEP_MS, achieved: worst.ratio } }
+    return {
+      ...reached(slo, requests.length, requests.filter(good).length),
+      worst_window: worst && {
+        from_ms: interval.fromMs + worst.first * STEP_MS,
+        length_ms: steps * STEP_MS,
+        achieved: worst.ratio,
+      },
+    }
   })
 }
 
 /** The error budget is the share of valid requests that may be bad (SRE workbook ch. 2). */
-export function reached({ name, objective }: Pick<Slo, 'name' | 'objective'>, valid: number, good: number): Omit<SloResult, 'worst_window'> {
+export function reached(
+  { name, objective }: Pick<Slo, 'name' | 'objective'>,
+  valid: number,
+  good: number,
+): Omit<SloResult, 'worst_window'> {
   const achieved = valid === 0 ? null : good / valid
   const budget = (1 - objective) * valid
   const used = budget === 0 ? null : Number(((valid - good) / budget).toPrecision(12))
-  return { name, objective, valid, good, achieved, budget_used: used, met: achieved === null ? null : achieved >= objective }
+  return {
+    name,
+    objective,
+    valid,
+    good,
+    achieved,
+    budget_used: used,
+    met: achieved === null ? null : achieved >= objective,
+  }
 }

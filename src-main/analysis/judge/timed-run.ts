@@ -7,7 +7,15 @@
 import { totalRatePerS } from '@shared/plan/loads'
 import { phaseTimes, planDurationMs } from '@shared/plan/phases'
 import type { Plan, PlanPhase } from '@shared/plan/plan'
-import type { LabSample, LinkSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
+import type {
+  LabSample,
+  LinkSample,
+  LoadInterval,
+  NodeSample,
+  ProbeReading,
+  QuorumAck,
+  RunEvent,
+} from '@shared/run/event'
 import { groupedByKey, type OperationRecord, type OperationsByKey } from '@shared/run/operation'
 import type { LongRecords, RunClosing, RunHeader } from '../../store/records'
 import { recoveryBinMs } from './bins'
@@ -66,7 +74,8 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   const { header, closing, intervals, operations } = records
   const loadStartNs = closing?.loadStartNs ?? records.events.find((event) => event.kind === 'load-start')?.atNs ?? null
   const toMs = (atNs: number): number => (atNs - (loadStartNs ?? 0)) / NS_PER_MS
-  const timed = <T extends { atNs: number }>({ atNs, ...rest }: T) => ({ ...rest, atMs: toMs(atNs) }) as unknown as Timed<T>
+  const timed = <T extends { atNs: number }>({ atNs, ...rest }: T) =>
+    ({ ...rest, atMs: toMs(atNs) }) as unknown as Timed<T>
 
   const events = records.events.map((event) => timed(event))
   const acks = records.acks.map(({ node, term, atNs }) => ({ node, term, atMs: toMs(atNs) }))
@@ -87,14 +96,23 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   const lastDueMs = latest(requests, 'dueMs') + recoveryBinMs(totalRatePerS(plan))
   const hasRequests = loadStartNs !== null && requests.length > 0
   const horizonMs = hasRequests ? Math.min(planDurationMs(plan), endedMs, loadEndMs, lastDueMs) : 0
-  const cut = ({ fromMs, toMs: endMs }: Interval): Interval => ({ fromMs: Math.min(fromMs, horizonMs), toMs: Math.min(endMs, horizonMs) })
+  const cut = ({ fromMs, toMs: endMs }: Interval): Interval => ({
+    fromMs: Math.min(fromMs, horizonMs),
+    toMs: Math.min(endMs, horizonMs),
+  })
 
   return {
     header,
-    closing: closing && { end: closing.end, stoppedBy: closing.stoppedBy, invalid: closing.invalid, notSent: closing.notSent },
+    closing: closing && {
+      end: closing.end,
+      stoppedBy: closing.stoppedBy,
+      invalid: closing.invalid,
+      notSent: closing.notSent,
+    },
     hasLoad: loadStartNs !== null,
     loadStartWallMs: loadStartNs === null ? null : header.startedWallMs + loadStartNs / NS_PER_MS,
-    // The generator sends requests by the plan, so these boundaries are exact. The engine's own phase events come some milliseconds later.
+    // The generator sends requests by the plan, so these boundaries are exact. The engine's own phase events come some
+    // milliseconds later.
     phases: Object.fromEntries(phaseTimes(plan).map((times) => [times.phase, cut(times)])) as TimedRun['phases'],
     measured: cut({ fromMs: plan.phases.warmupMs, toMs: planDurationMs(plan) }),
     horizonMs,

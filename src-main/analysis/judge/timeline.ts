@@ -30,7 +30,16 @@ export interface TimelineSource {
   leaderless: readonly Interval[] | null
 }
 
-export function buildTimeline({ plan, run, shown, good, faults, alerts, nodeSpans, leaderless }: TimelineSource): Timeline {
+export function buildTimeline({
+  plan,
+  run,
+  shown,
+  good,
+  faults,
+  alerts,
+  nodeSpans,
+  leaderless,
+}: TimelineSource): Timeline {
   return {
     fromMs: shown.fromMs,
     toMs: shown.toMs,
@@ -47,7 +56,14 @@ export function buildTimeline({ plan, run, shown, good, faults, alerts, nodeSpan
       }
     }),
     nodes: plan.cluster.nodes.map(({ id }) => ({ id, spans: laneSpans(id, nodeSpans, shown.fromMs) })),
-    alerts: alerts.map(({ slo, rule, severity, fired_ms, resolved_ms }) => ({ slo, rule, severity, objective: plan.slos.find(({ name }) => name === slo)?.objective, fromMs: fired_ms, toMs: resolved_ms ?? shown.toMs })),
+    alerts: alerts.map(({ slo, rule, severity, fired_ms, resolved_ms }) => ({
+      slo,
+      rule,
+      severity,
+      objective: plan.slos.find(({ name }) => name === slo)?.objective,
+      fromMs: fired_ms,
+      toMs: resolved_ms ?? shown.toMs,
+    })),
     leadership: leaderless === null ? [] : leadershipSpans(leaderless, shown),
     ...chartBins(run.requests, good, shown),
     log: logOf(withEffects(run.events, faults)),
@@ -56,15 +72,25 @@ export function buildTimeline({ plan, run, shown, good, faults, alerts, nodeSpan
 
 /** Returns the planned load phases as far as the run got. Without load, returns the phases that the engine reported. */
 function phasesOf({ hasLoad, phases, events }: TimedRun, shown: Interval): Timeline['phases'] {
-  const load = (['warmup', 'baseline', 'faults', 'recovery'] as const).map((phase) => ({ phase: phase as Phase, ...phases[phase] }))
+  const load = (['warmup', 'baseline', 'faults', 'recovery'] as const).map((phase) => ({
+    phase: phase as Phase,
+    ...phases[phase],
+  }))
   if (hasLoad) return load.filter((phase) => lengthMs(phase) > 0)
   const reported = events.filter((event) => event.kind === 'phase')
-  return reported.map(({ phase, atMs }, index) => ({ phase, fromMs: atMs, toMs: reported[index + 1]?.atMs ?? shown.toMs }))
+  return reported.map(({ phase, atMs }, index) => ({
+    phase,
+    fromMs: atMs,
+    toMs: reported[index + 1]?.atMs ?? shown.toMs,
+  }))
 }
 
 function leadershipSpans(leaderless: readonly Interval[], shown: Interval): Span<'led' | 'none'>[] {
   const [none, led] = [clip(leaderless, shown), gapsBetween(leaderless, shown)]
-  return [...none.map((span) => ({ ...span, state: 'none' as const })), ...led.map((span) => ({ ...span, state: 'led' as const }))].toSorted((a, b) => a.fromMs - b.fromMs)
+  return [
+    ...none.map((span) => ({ ...span, state: 'none' as const })),
+    ...led.map((span) => ({ ...span, state: 'led' as const })),
+  ].toSorted((a, b) => a.fromMs - b.fromMs)
 }
 
 const BIN_WIDTHS_MS = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000]
@@ -75,23 +101,38 @@ const P50_REQUESTS_MIN = 1
 /**
  * Counts the load in bins, by the time at which requests were due.
  *
- * `ok`, `fail` and `unknown` are counts of each bin alone. Availability and latencies cover a window of at least one second
- * that ends with the bin, because one bin holds too few requests for a P99. All latencies share that window, so that a P99
- * never exceeds the maximum next to it.
+ * `ok`, `fail` and `unknown` are counts of each bin alone. Availability and latencies cover a window of at least one
+ * second that ends with the bin, because one bin holds too few requests for a P99. All latencies share that window, so
+ * that a P99 never exceeds the maximum next to it.
  */
-function chartBins(requests: readonly Request[], good: Good, interval: Interval): Pick<Timeline, 'bins' | 'availabilityWindowMs'> {
+function chartBins(
+  requests: readonly Request[],
+  good: Good,
+  interval: Interval,
+): Pick<Timeline, 'bins' | 'availabilityWindowMs'> {
   const widthMs = BIN_WIDTHS_MS.find((width) => lengthMs(interval) / width <= BINS_MAX) ?? BIN_WIDTHS_MS.at(-1)!
   const windowBins = Math.max(1, Math.ceil(1_000 / widthMs))
   const count = Math.ceil(lengthMs(interval) / widthMs)
   const binned: Request[][] = Array.from({ length: count }, () => [])
   for (const request of requests) binned[Math.floor((request.dueMs - interval.fromMs) / widthMs)]?.push(request)
 
-  const bins: Timeline['bins'] = { widthMs, startMs: [], ok: [], fail: [], unknown: [], availability: [], p50: [], p99: [], max: [] }
+  const bins: Timeline['bins'] = {
+    widthMs,
+    startMs: [],
+    ok: [],
+    fail: [],
+    unknown: [],
+    availability: [],
+    p50: [],
+    p99: [],
+    max: [],
+  }
   binned.forEach((own, bin) => {
     const window = binned.slice(Math.max(0, bin - windowBins + 1), bin + 1).flat()
     const latencies = latenciesMs(window)
     bins.startMs.push(interval.fromMs + bin * widthMs)
-    for (const outcome of ['ok', 'fail', 'unknown'] as const) bins[outcome].push(own.filter((request) => request.outcome === outcome).length)
+    for (const outcome of ['ok', 'fail', 'unknown'] as const)
+      bins[outcome].push(own.filter((request) => request.outcome === outcome).length)
     bins.availability.push(window.length === 0 ? null : window.filter(good).length / window.length)
     bins.p50.push(latencies.length < P50_REQUESTS_MIN ? null : quantile(latencies, 0.5))
     bins.p99.push(latencies.length < P99_REQUESTS_MIN ? null : quantile(latencies, 0.99))
@@ -101,8 +142,8 @@ function chartBins(requests: readonly Request[], good: Good, interval: Interval)
 }
 
 /**
- * Moves the entry of each fault's effect to the time of the effect. The observation that confirms it comes later, possibly after
- * the service was restored, and becomes a detail.
+ * Moves the entry of each fault's effect to the time of the effect. The observation that confirms it comes later,
+ * possibly after the service was restored, and becomes a detail.
  */
 function withEffects(events: readonly TimedEvent[], faults: readonly FaultFinding[]): TimedEvent[] {
   const moved = events.flatMap((event): TimedEvent[] => {
@@ -111,7 +152,16 @@ function withEffects(events: readonly TimedEvent[], faults: readonly FaultFindin
     if (result === undefined) return [event]
     if (result.effective_ms === null) return [{ ...event, detail: say.notConfirmed }]
     const isConfirmation = event.stage === 'observed'
-    return isConfirmation ? [{ ...event, stage: 'acknowledged', atMs: result.effective_ms, detail: say.confirmed(duration(Math.round(event.atMs - result.effective_ms)), event.detail) }] : []
+    return isConfirmation
+      ? [
+          {
+            ...event,
+            stage: 'acknowledged',
+            atMs: result.effective_ms,
+            detail: say.confirmed(duration(Math.round(event.atMs - result.effective_ms)), event.detail),
+          },
+        ]
+      : []
   })
   return moved.toSorted((a, b) => a.atMs - b.atMs)
 }
@@ -119,16 +169,27 @@ function withEffects(events: readonly TimedEvent[], faults: readonly FaultFindin
 const LINES_MAX = 1_000
 
 /** Kinds of events that nodes repeat many times while their network is bad. */
-const REPETITIVE: ReadonlySet<RunEventKind> = new Set(['role', 'campaign', 'truncated', 'suspected', 'checked', 'timeout-changed', 'snapshot'])
+const REPETITIVE: ReadonlySet<RunEventKind> = new Set([
+  'role',
+  'campaign',
+  'truncated',
+  'suspected',
+  'checked',
+  'timeout-changed',
+  'snapshot',
+])
 
 /**
- * Returns at most 1,000 events, oldest first. If there are more, the last repetitive ones (campaigns, changes of role or
- * timeout) are left out first. The engine's actions and errors stay.
+ * Returns at most 1,000 events, oldest first. If there are more, the last repetitive ones (campaigns, changes of role
+ * or timeout) are left out first. The engine's actions and errors stay.
  */
 function logOf(events: readonly TimedEvent[]): LogEntry[] {
   const logged = events.filter((event) => sentenceOf(event) !== null)
   const isRepetitive = ({ kind }: TimedEvent): boolean => REPETITIVE.has(kind)
   let repetitiveLeft = LINES_MAX - logged.filter((event) => !isRepetitive(event)).length
-  const kept = logged.length <= LINES_MAX ? logged : logged.filter((event) => !isRepetitive(event) || repetitiveLeft-- > 0).slice(0, LINES_MAX)
+  const kept =
+    logged.length <= LINES_MAX
+      ? logged
+      : logged.filter((event) => !isRepetitive(event) || repetitiveLeft-- > 0).slice(0, LINES_MAX)
   return kept.map(({ atMs, ...event }) => ({ atMs: roundToUs(atMs), event }))
 }

@@ -1,4 +1,7 @@
-/** Entry point of the judge's thread: judges one run, sends the result, and ends. An exception arrives in the parent as `error`. */
+/**
+ * Entry point of the judge's thread: judges one run, sends the result, and ends. An exception arrives in the parent as
+ * `error`.
+ */
 import { parentPort, workerData } from 'node:worker_threads'
 import { openStore } from '../../store/store'
 import { judge } from './judge'

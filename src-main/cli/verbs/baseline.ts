@@ -43,11 +43,19 @@ export const baseline: Verb = {
         note('No baseline was written. The same command continues.\n')
         return EXIT.canceled
       }
-      if (end !== 'COMPLETED' || !valid) throw new FaultlineError('busy', `"${plan.title}" has no baseline: ${of} of ${count} runs count.`, 'Close other programs, then try again.')
+      if (end !== 'COMPLETED' || !valid)
+        throw new FaultlineError(
+          'busy',
+          `"${plan.title}" has no baseline: ${of} of ${count} runs count.`,
+          'Close other programs, then try again.',
+        )
       saved.push(baselineOf(model, (await archive.model(runs[0]!.run)).report.host))
     }
     out.line(`Baseline: ${writeWhole(file, formatBaselines(saved))}`)
-    out.document({ baseline: file, plans: saved.map(({ title, expectations }) => ({ title, runs: count, expectations: expectations.length })) })
+    out.document({
+      baseline: file,
+      plans: saved.map(({ title, expectations }) => ({ title, runs: count, expectations: expectations.length })),
+    })
     return EXIT.held
   },
 }

@@ -34,8 +34,13 @@ export const check: Verb = {
       }
     }
     const checked = checkHistory(pieces(), budgetMs)
-    if ('error' in checked) throw PLAN.test(beginning) ? planGiven(file) : new FaultlineError('usage', `${file}:${checked.error.line}: ${checked.error.message}`)
-    out.line(`${checked.verdict}: ${plural(checked.operations, 'operation')} on ${plural(checked.keys, 'key')}, checked in ${checked.seconds.toFixed(2)} s`)
+    if ('error' in checked)
+      throw PLAN.test(beginning)
+        ? planGiven(file)
+        : new FaultlineError('usage', `${file}:${checked.error.line}: ${checked.error.message}`)
+    out.line(
+      `${checked.verdict}: ${plural(checked.operations, 'operation')} on ${plural(checked.keys, 'key')}, checked in ${checked.seconds.toFixed(2)} s`,
+    )
     if (checked.reason !== undefined) out.line(checked.reason)
     if (checked.violation !== undefined) for (const line of violationLines(checked.violation)) out.line(line)
     out.document(checked)
@@ -46,11 +51,21 @@ export const check: Verb = {
 /** A key at the beginning of a line that every plan has one of. A line of a history begins with a brace. */
 const PLAN = /^(faultline|cluster|load|timeline)\s*:/m
 
-const planGiven = (file: string): FaultlineError => new FaultlineError('usage', `${file} is a plan, and \`check\` reads a history of operations.`, `Check a plan with: faultline plan check ${file}`)
+const planGiven = (file: string): FaultlineError =>
+  new FaultlineError(
+    'usage',
+    `${file} is a plan, and \`check\` reads a history of operations.`,
+    `Check a plan with: faultline plan check ${file}`,
+  )
 
 function budgetOf(value: string | boolean | undefined): number {
   if (value === undefined) return DEFAULT_BUDGET_MS
   const budget = parseDuration(String(value))
-  if (!budget.ok || budget.value <= 0) throw new FaultlineError('usage', `--budget ${String(value)} is not a valid time limit.`, 'Write it like 60s or 5m.')
+  if (!budget.ok || budget.value <= 0)
+    throw new FaultlineError(
+      'usage',
+      `--budget ${String(value)} is not a valid time limit.`,
+      'Write it like 60s or 5m.',
+    )
   return budget.value
 }

@@ -51,7 +51,12 @@ export const compare: Verb = {
 
 async function compared(archive: Archive, ids: readonly string[]) {
   const pair = await archive.repeatPair(ids)
-  if (pair) return { title: pair[0].result.title, comparison: compareRepeats(...pair), document: describeRepeatComparison(...pair) }
+  if (pair)
+    return {
+      title: pair[0].result.title,
+      comparison: compareRepeats(...pair),
+      document: describeRepeatComparison(...pair),
+    }
   for (const run of ids) await archive.judgeAgain(run, JUDGING_MS_MAX)
   const runs: ReportModel[] = []
   for (const run of ids) runs.push(await archive.model(run))
@@ -62,12 +67,24 @@ async function compareStored({ positionals, values, out }: VerbArguments): Promi
   const exportTo = await exporter(values, documentFormatNames, renderDocument)
   using archive = await Archive.open()
   const { title, comparison, document } = await compared(archive, positionals)
-  out.line([document.title, ...document.facts.map(plain), ...blocksOf(document).flatMap((block) => ['', ...linesOf(block)])].join('\n'))
+  out.line(
+    [
+      document.title,
+      ...document.facts.map(plain),
+      ...blocksOf(document).flatMap((block) => ['', ...linesOf(block)]),
+    ].join('\n'),
+  )
   if (typeof values.out === 'string') {
     const files = { 'comparison.json': `${JSON.stringify(comparison, null, 2)}\n`, 'comparison.html': htmlOf(document) }
     for (const [name, text] of Object.entries(files)) out.line(writeNew(join(resolve(values.out), name), text))
   }
-  for (const path of await exportTo(document, title, positionals.join('-'), resolve(typeof values.out === 'string' ? values.out : '.'))) out.line(path)
+  for (const path of await exportTo(
+    document,
+    title,
+    positionals.join('-'),
+    resolve(typeof values.out === 'string' ? values.out : '.'),
+  ))
+    out.line(path)
   out.document(comparison)
   return EXIT.held
 }
@@ -79,7 +96,10 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
   for (const { plan: one } of comparison.configurations) await trustSystemOf(one, values['trust'] === true)
   const exportTo = await exporter(values, documentFormatNames, renderDocument)
   using archive = await Archive.open()
-  const cutOff = values.new === true ? undefined : archive.store.comparisons.list().find(({ planText, end }) => planText === text && end !== 'COMPLETED')
+  const cutOff =
+    values.new === true
+      ? undefined
+      : archive.store.comparisons.list().find(({ planText, end }) => planText === text && end !== 'COMPLETED')
   const estimateMs = estimatedMs({ ...comparison, trials }, archive.store.comparisons.list())
   const isWarnedOf = trials === comparison.trials && trials < fewestTrials(comparison.configurations.length)
   const limits = isWarnedOf ? null : limitsOf(comparison.configurations.length, trials)
@@ -93,13 +113,18 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
     data: archive.data,
     ...(cutOff ? { continued: cutOff.comparison } : {}),
     onProgress({ step, done, of, leftMs, result }) {
-      const medians = result.configurations.map(({ name, first_commit_ms }) => `${name}: ${duration(first_commit_ms.median)}`).join(', ')
+      const medians = result.configurations
+        .map(({ name, first_commit_ms }) => `${name}: ${duration(first_commit_ms.median)}`)
+        .join(', ')
       status.show(`${step}  ${done}/${of} trials${leftMs === null ? '' : `, ${duration(leftMs)} left`}  ${medians}`)
     },
     onNote: (text) => note(`${text}\n`),
   })
   if (cutOff) note(`Continuing comparison ${cutOff.comparison}, which was cut off. Use --new to start again.\n`)
-  else note(`${comparison.configurations.length} configurations with ${plural(trials, 'trial')} each, and a control: ${estimateMs === null ? 'the time is known after the first trial' : `about ${duration(estimateMs)}`}.${limits === null ? '' : ` ${limits}`}\n`)
+  else
+    note(
+      `${comparison.configurations.length} configurations with ${plural(trials, 'trial')} each, and a control: ${estimateMs === null ? 'the time is known after the first trial' : `about ${duration(estimateMs)}`}.${limits === null ? '' : ` ${limits}`}\n`,
+    )
   using _ = onInterrupt((reason) => {
     note(`\nStopping the comparison (${reason}) and cleaning up. The same command continues it.\n`)
     run.stop('person')
@@ -112,8 +137,15 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
   out.line(summaryOfDocument(document))
   for (const block of settingsBlocks(result, 3)) out.line(`${linesOf(block).join('\n')}\n`)
   const dir = typeof values.out === 'string' ? resolve(values.out) : null
-  const files = [...(dir === null ? [] : saveComparison(result, measured, dir)), ...(await exportTo(document, document.title, run.id, dir ?? join(archive.data.root, 'comparisons', run.id)))]
+  const files = [
+    ...(dir === null ? [] : saveComparison(result, measured, dir)),
+    ...(await exportTo(document, document.title, run.id, dir ?? join(archive.data.root, 'comparisons', run.id))),
+  ]
   for (const path of files) out.line(path)
   out.document(result)
-  return result.end === 'CANCELED' ? EXIT.canceled : result.end === 'COMPLETED' && result.valid ? EXIT.held : EXIT.inconclusive
+  return result.end === 'CANCELED'
+    ? EXIT.canceled
+    : result.end === 'COMPLETED' && result.valid
+      ? EXIT.held
+      : EXIT.inconclusive
 }

@@ -23,8 +23,19 @@ export const completion = (allVerbs: () => Promise<readonly Verb[]>): Verb => ({
   ].join('\n'),
   async run({ positionals: [action, ...words] }) {
     const shell = shellNames.find((name) => name === action)
-    if (action !== 'words' && !shell) throw new FaultlineError('usage', `There is no completion for "${action}".`, `The shells are ${shellNames.join(', ')}.`)
-    process.stdout.write(shell ? shells[shell] : completions(words, await allVerbs(), names).map((word) => `${word}\n`).join(''))
+    if (action !== 'words' && !shell)
+      throw new FaultlineError(
+        'usage',
+        `There is no completion for "${action}".`,
+        `The shells are ${shellNames.join(', ')}.`,
+      )
+    process.stdout.write(
+      shell
+        ? shells[shell]
+        : completions(words, await allVerbs(), names)
+            .map((word) => `${word}\n`)
+            .join(''),
+    )
   },
 })
 

@@ -28,10 +28,16 @@ export const doctor: Verb = {
     const ok = checks.every((check) => check.ok || !check.needed)
     const width = Math.max(...checks.map(({ name }) => name.length))
     for (const check of checks) {
-      out.line(`${check.ok ? (check.found === null ? '–' : '✓') : check.needed ? '✗' : '!'} ${check.name.padEnd(width)} ${check.found ?? 'missing'}`)
+      out.line(
+        `${check.ok ? (check.found === null ? '–' : '✓') : check.needed ? '✗' : '!'} ${check.name.padEnd(width)} ${check.found ?? 'missing'}`,
+      )
       if (check.remedy) out.line(`  → ${check.remedy}`)
     }
-    out.line(ok ? 'Experiments can run on this computer.' : 'Experiments can’t run on this computer yet. Fix the items marked with ✗.')
+    out.line(
+      ok
+        ? 'Experiments can run on this computer.'
+        : 'Experiments can’t run on this computer yet. Fix the items marked with ✗.',
+    )
     out.document({ ok, checks: checks.map(({ needed: _, ...check }) => check) })
     return ok ? EXIT.held : EXIT.missing
   },
@@ -46,12 +52,21 @@ async function smoke(): Promise<{ ok: boolean }> {
   if (!electron.ok) throw new FaultlineError('missing', electron.message, electron.remedy)
   using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-smoke-'))
   const screen = hasDisplay() ? [] : ['--ozone-platform=headless']
-  const ended = await run(electron.executable, [...appArguments(), '--smoke', `--user-data-dir=${join(folder.path, 'profile')}`, ...screen], {
-    env: { ...withoutNodeSwitches(appEnvironment(electron)), FAULTLINE_DATA: join(folder.path, 'data') },
-    timeoutMs: SMOKE_MS_MAX,
-    ownGroup: true,
-  })
+  const ended = await run(
+    electron.executable,
+    [...appArguments(), '--smoke', `--user-data-dir=${join(folder.path, 'profile')}`, ...screen],
+    {
+      env: { ...withoutNodeSwitches(appEnvironment(electron)), FAULTLINE_DATA: join(folder.path, 'data') },
+      timeoutMs: SMOKE_MS_MAX,
+      ownGroup: true,
+    },
+  )
   const line = ended.stdout.split('\n').findLast((text) => text.startsWith('{'))
-  if (line === undefined) throw new FaultlineError('missing', `The window could not be opened: ${reasonOf(ended)}`, 'Start `faultline open` in a terminal to see all messages.')
+  if (line === undefined)
+    throw new FaultlineError(
+      'missing',
+      `The window could not be opened: ${reasonOf(ended)}`,
+      'Start `faultline open` in a terminal to see all messages.',
+    )
   return JSON.parse(line) as { ok: boolean }
 }

@@ -43,8 +43,16 @@ export const drill: Verb = {
   async run({ positionals, values, sets, out }) {
     if (positionals[0] === undefined) {
       const { found } = bundledDrills()
-      const rows = found.map(({ brief }) => [brief.id, `level ${brief.level}`, brief.system, `up to ${duration(brief.durationMs)}`, brief.service])
-      out.line([...aligned(rows), '', 'Play one with `faultline drill NAME`. The window has the full version.'].join('\n'))
+      const rows = found.map(({ brief }) => [
+        brief.id,
+        `level ${brief.level}`,
+        brief.system,
+        `up to ${duration(brief.durationMs)}`,
+        brief.service,
+      ])
+      out.line(
+        [...aligned(rows), '', 'Play one with `faultline drill NAME`. The window has the full version.'].join('\n'),
+      )
       out.document({ drills: found.map(({ brief }) => brief) })
       return EXIT.held
     }
@@ -53,10 +61,22 @@ export const drill: Verb = {
     const allowConcurrent = values['allow-concurrent'] === true
     const chosen = findDrill(positionals[0], archive, (text) => withValues(text, sets))
     if (values.measure === true) {
-      out.line(`Measuring ${chosen.brief.id} with seed ${seed ?? 1}: this takes up to ${duration(2 * chosen.brief.durationMs)}.`)
-      const measured = await measureReference(archive, chosen, seed ?? 1, { allowConcurrent, onFrame: statusPrinter(out.line) })
-      saveReference(archive, chosen.brief.id, measured, typeof values.out === 'string' ? resolve(values.out) : undefined)
-      out.line(`Nobody acts: ${measured.unattended} user-seconds. The remedy at once: ${measured.byTheBook ?? 'none'}. Outside the objective after ${duration(measured.visibleMs)}, first page after ${duration(measured.pageMs)}.`)
+      out.line(
+        `Measuring ${chosen.brief.id} with seed ${seed ?? 1}: this takes up to ${duration(2 * chosen.brief.durationMs)}.`,
+      )
+      const measured = await measureReference(archive, chosen, seed ?? 1, {
+        allowConcurrent,
+        onFrame: statusPrinter(out.line),
+      })
+      saveReference(
+        archive,
+        chosen.brief.id,
+        measured,
+        typeof values.out === 'string' ? resolve(values.out) : undefined,
+      )
+      out.line(
+        `Nobody acts: ${measured.unattended} user-seconds. The remedy at once: ${measured.byTheBook ?? 'none'}. Outside the objective after ${duration(measured.visibleMs)}, first page after ${duration(measured.pageMs)}.`,
+      )
       out.document(measured)
       return EXIT.held
     }
@@ -70,7 +90,11 @@ export const drill: Verb = {
 }
 
 /** @param change is applied to a plan, but not to a bundled or sealed drill */
-export function findDrill(name: string, archive: Pick<Archive, 'planOf'> & { store: Pick<Archive['store'], 'hasRun'> }, change: (text: string) => string): Drill {
+export function findDrill(
+  name: string,
+  archive: Pick<Archive, 'planOf'> & { store: Pick<Archive['store'], 'hasRun'> },
+  change: (text: string) => string,
+): Drill {
   if (existsSync(name)) return drillIn(name, change)
   if (archive.store.hasRun(name)) {
     const { text, drill } = archive.planOf(name)
@@ -80,11 +104,21 @@ export function findDrill(name: string, archive: Pick<Archive, 'planOf'> & { sto
   const { found } = bundledDrills()
   const drill = found.find(({ brief }) => brief.id === name)
   if (drill) return drill
-  const near = nearestWord(name, found.map(({ brief }) => brief.id))
-  throw new FaultlineError('usage', `There is no drill, no file and no run "${name}".`, near ? `Did you mean ${near}?` : '`faultline drill` lists the drills, and `faultline runs` the recorded runs.')
+  const near = nearestWord(
+    name,
+    found.map(({ brief }) => brief.id),
+  )
+  throw new FaultlineError(
+    'usage',
+    `There is no drill, no file and no run "${name}".`,
+    near ? `Did you mean ${near}?` : '`faultline drill` lists the drills, and `faultline runs` the recorded runs.',
+  )
 }
 
-/** Prints what an operator can see: each message, alert and outcome of an action, and a line whenever the state changes, and regularly. */
+/**
+ * Prints what an operator can see: each message, alert and outcome of an action, and a line whenever the state changes,
+ * and regularly.
+ */
 function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => void {
   let nextMs = 0
   let last = ''
@@ -95,29 +129,47 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
       ...(live?.messages ?? []).map(({ from, text }) => drillWords.story.entries.message(shipped(from), shipped(text))),
       ...alerts.flatMap((alert) => {
         const about = [words.timeline.severity[alert.severity], moment(alert.firedMs)] as const
-        return [drillWords.alert(...about, alertOf(alert)), ...(alert.resolvedMs === null ? [] : [drillWords.resolved(...about, alert.slo)])]
+        return [
+          drillWords.alert(...about, alertOf(alert)),
+          ...(alert.resolvedMs === null ? [] : [drillWords.resolved(...about, alert.slo)]),
+        ]
       }),
       ...(live?.actions ?? []).map(actionText),
-      ...(live?.over ? [`${drillWords.over[live.over]} Say what it was with \`suspect\`, then read the debrief with \`done\`.`] : []),
+      ...(live?.over
+        ? [`${drillWords.over[live.over]} Say what it was with \`suspect\`, then read the debrief with \`done\`.`]
+        : []),
     ]
-    for (const line of news.filter((one) => !told.has(one) && told.add(one))) print(`${moment(nowMs).padStart(8)}  ${line}`)
+    for (const line of news.filter((one) => !told.has(one) && told.add(one)))
+      print(`${moment(nowMs).padStart(8)}  ${line}`)
     const down = nodes.filter((node) => node.state === 'down').map(({ id }) => id)
     const now = `${state}${leader?.node ?? ''}${down.join()}`
     if (now === last && nowMs < nextMs) return
     last = now
     nextMs = nowMs + STATUS_EVERY_MS
-    const parts = [reason === '' ? state : `${state} (${reason})`, leader ? `${leader.node} leads` : 'no leader', ...(load.availability === null ? [] : [`${share(load.availability)} good`]), `p99 ${duration(load.p99 ?? load.max)}`]
-    print(`${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [`no answer from ${down.join(', ')}`] : [])].join('  ')}`)
+    const parts = [
+      reason === '' ? state : `${state} (${reason})`,
+      leader ? `${leader.node} leads` : 'no leader',
+      ...(load.availability === null ? [] : [`${share(load.availability)} good`]),
+      `p99 ${duration(load.p99 ?? load.max)}`,
+    ]
+    print(
+      `${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [`no answer from ${down.join(', ')}`] : [])].join('  ')}`,
+    )
   }
 }
 
 function actionText({ id, action, node, state, reason }: LiveDrill['actions'][number]): string {
   const name = `${drillWords.actions[action]}${node === '' ? '' : ` ${node}`}`
   if (state === 'failed') return `${name}: not possible: ${reason}`
-  return state === 'on' ? `${name}: in effect. \`end ${id}\` ends it.` : `${name}: ${state === 'done' ? 'done' : 'in progress'}.`
+  return state === 'on'
+    ? `${name}: in effect. \`end ${id}\` ends it.`
+    : `${name}: ${state === 'done' ? 'done' : 'in progress'}.`
 }
 
-const actionNames = (on: (typeof drillActions)[DrillAction]['on']): string => Object.entries(drillActions).flatMap(([name, action]) => (action.on === on ? [name] : [])).join(' · ')
+const actionNames = (on: (typeof drillActions)[DrillAction]['on']): string =>
+  Object.entries(drillActions)
+    .flatMap(([name, action]) => (action.on === on ? [name] : []))
+    .join(' · ')
 
 const COMMANDS = `Commands:
   metrics NODE [WORD] · status NODE · log NODE [WORD]   look at a node; WORD selects lines, e.g. metrics n1 fsync
@@ -131,8 +183,19 @@ const COMMANDS = `Commands:
   done                                    end the drill and read the debrief`
 
 /** Reads commands from standard input until the drill ends. */
-async function play(session: DrillSession, { service, brief, system, nodes, requestsPerS, objective }: DrillBrief, print: (line: string) => void) {
-  print([`${service}: ${nodes} nodes (${system}), ${requestsPerS} requests per second`, brief, ...(objective === null ? [] : [`Objective: ${objective}.`]), ''].join('\n'))
+async function play(
+  session: DrillSession,
+  { service, brief, system, nodes, requestsPerS, objective }: DrillBrief,
+  print: (line: string) => void,
+) {
+  print(
+    [
+      `${service}: ${nodes} nodes (${system}), ${requestsPerS} requests per second`,
+      brief,
+      ...(objective === null ? [] : [`Objective: ${objective}.`]),
+      '',
+    ].join('\n'),
+  )
   print(`${COMMANDS}\n`)
   const lines = createInterface({ input: process.stdin })
   using _ = onInterrupt(() => session.run.stop('person'))
@@ -145,7 +208,12 @@ async function play(session: DrillSession, { service, brief, system, nodes, requ
     } catch (error) {
       return print(messageOf(error))
     }
-    done = done.then(() => session.move(move)).then((text) => print(outcomeOf(move, text, line)), (error: unknown) => print(messageOf(error)))
+    done = done
+      .then(() => session.move(move))
+      .then(
+        (text) => print(outcomeOf(move, text, line)),
+        (error: unknown) => print(messageOf(error)),
+      )
   })
   try {
     return await session.run.execute()
@@ -157,7 +225,13 @@ async function play(session: DrillSession, { service, brief, system, nodes, requ
 /** Returns what a command shows. An action shows its outcome with the next status. */
 function outcomeOf(move: DrillMove, text: string | null, line: string): string {
   const word = move.kind === 'look' ? line.trim().split(/\s+/)[2] : undefined
-  if (text !== null) return word === undefined ? text : text.split('\n').filter((one) => one.toLowerCase().includes(word.toLowerCase())).join('\n')
+  if (text !== null)
+    return word === undefined
+      ? text
+      : text
+          .split('\n')
+          .filter((one) => one.toLowerCase().includes(word.toLowerCase()))
+          .join('\n')
   return move.kind === 'declare' ? drillWords.story.entries.declared : 'OK'
 }
 
@@ -188,10 +262,18 @@ export function moveOf(line: string): DrillMove {
 
 function hypothesisOf(words: readonly string[]): Hypothesis {
   const split = words.indexOf('and')
-  if (split > 0) return { causes: [words.slice(0, split), words.slice(split + 1)].flatMap((part) => hypothesisOf(part).causes), text: '' }
+  if (split > 0)
+    return {
+      causes: [words.slice(0, split), words.slice(split + 1)].flatMap((part) => hypothesisOf(part).causes),
+      text: '',
+    }
   const [word = '', ...nodes] = words
   if (word === 'nothing') return { causes: [], text: '' }
   const cause = causes.find((one) => one === word)
-  if (!cause) throw new FaultlineError('usage', `"${word}" is not a cause${nearestWord(word, [...causes]) ? `: did you mean ${nearestWord(word, [...causes])}?` : '.'} The causes are ${causes.join(', ')}, and "nothing".`)
+  if (!cause)
+    throw new FaultlineError(
+      'usage',
+      `"${word}" is not a cause${nearestWord(word, [...causes]) ? `: did you mean ${nearestWord(word, [...causes])}?` : '.'} The causes are ${causes.join(', ')}, and "nothing".`,
+    )
   return { causes: [{ cause: cause satisfies Cause, nodes }], text: '' }
 }

@@ -42,24 +42,51 @@ export const exportPlan: Verb = {
     const dir = resolve(String(values.out ?? engine))
     const isNew = !existsSync(join(dir, TARGET))
     const observed = await observedHere(text)
-    if (observed === null) out.line(`This plan has not run here, so the export lacks a result. To add it: faultline run ${positionals[0]!} --repeat 5, then export again.`)
+    if (observed === null)
+      out.line(
+        `This plan has not run here, so the export lacks a result. To add it: faultline run ${positionals[0]!} --repeat 5, then export again.`,
+      )
     const { faults, notes, files } = writingTo(dir, () => exported(engine, plan, seed, observed, dir, values))
     for (const line of noteLines(notes)) out.line(line)
-    if (faults === 0) throw new FaultlineError('usage', 'Nothing can be exported: no fault of this plan has a counterpart.')
+    if (faults === 0)
+      throw new FaultlineError('usage', 'Nothing can be exported: no fault of this plan has a counterpart.')
     writingTo(dir, () => Object.entries(files).forEach(([name, text]) => writeFileSync(join(dir, name), text)))
-    out.line(`${faults} of ${faults + notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what)).length} faults in ${dir}: ${Object.keys(files).join(', ')}`)
+    out.line(
+      `${faults} of ${faults + notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what)).length} faults in ${dir}: ${Object.keys(files).join(', ')}`,
+    )
     if (isNew && values.cluster === undefined) out.line(`Next: fill in ${join(dir, TARGET)}, and export again.`)
-    out.document({ dir, files: Object.keys(files), faults, notes: notes.map(({ what, isLost, why }) => ({ what, exported: !isLost, why })) })
+    out.document({
+      dir,
+      files: Object.keys(files),
+      faults,
+      notes: notes.map(({ what, isLost, why }) => ({ what, exported: !isLost, why })),
+    })
   },
 }
 
-function exported(engine: (typeof engines)[number], plan: Plan, seed: number, observed: Observed, dir: string, { cluster }: VerbArguments['values']): Exported {
+function exported(
+  engine: (typeof engines)[number],
+  plan: Plan,
+  seed: number,
+  observed: Observed,
+  dir: string,
+  { cluster }: VerbArguments['values'],
+): Exported {
   mkdirSync(dir, { recursive: true })
   if (engine === 'chaos-mesh') {
-    const target = targetIn(dir, () => newKubernetesTarget(plan), (text) => parseKubernetesTarget(text, plan))
+    const target = targetIn(
+      dir,
+      () => newKubernetesTarget(plan),
+      (text) => parseKubernetesTarget(text, plan),
+    )
     return chaosMeshWorkflow(plan, seed, target, observed)
   }
-  const target = targetIn(dir, () => newProxyTarget(cluster === undefined ? null : upLine(String(cluster))), parseProxyTarget, cluster !== undefined)
+  const target = targetIn(
+    dir,
+    () => newProxyTarget(cluster === undefined ? null : upLine(String(cluster))),
+    parseProxyTarget,
+    cluster !== undefined,
+  )
   return chaosToolkitExperiment(plan, seed, target, readFileSync(resourcePath('export', 'faults.py'), 'utf8'), observed)
 }
 
@@ -87,5 +114,9 @@ function upLine(file: string): UpLine {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
   }
-  throw new FaultlineError('usage', `${file} is not the line that \`faultline up\` prints.`, 'Start a cluster with `faultline up > cluster.json`, without --direct.')
+  throw new FaultlineError(
+    'usage',
+    `${file} is not the line that \`faultline up\` prints.`,
+    'Start a cluster with `faultline up > cluster.json`, without --direct.',
+  )
 }

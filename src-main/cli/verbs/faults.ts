@@ -25,7 +25,8 @@ export const faults: Verb = {
     const found = searchFaults(name).faults
     const fault = all.find((candidate) => candidate.fault === called) ?? (found.length === 1 ? found[0] : undefined)
     if (!fault) {
-      if (found.length === 0) throw new FaultlineError('usage', `Unknown fault "${name}".`, '`faultline faults` lists all faults.')
+      if (found.length === 0)
+        throw new FaultlineError('usage', `Unknown fault "${name}".`, '`faultline faults` lists all faults.')
       for (const one of found) out.line(entryOf(one))
       out.line(HINT)
       out.document({ faults: found })
@@ -50,20 +51,35 @@ function list(all: readonly CatalogueFault[], line: Line): void {
 const familyName = (family: CatalogueFault['family']): string => texts.window.faults.families[family].toLowerCase()
 
 const HINT = '\n`faultline faults NAME` shows the targets and parameters of a fault.'
-const entryOf = ({ fault, help }: Pick<CatalogueFault, 'fault' | 'help'>): string => `${named(fault.padEnd(16))} ${help}`
+const entryOf = ({ fault, help }: Pick<CatalogueFault, 'fault' | 'help'>): string =>
+  `${named(fault.padEnd(16))} ${help}`
 
-function describe({ fault, family, help, everyday, caution, targets, parameters, example }: CatalogueFault, line: Line): void {
+function describe(
+  { fault, family, help, everyday, caution, targets, parameters, example }: CatalogueFault,
+  line: Line,
+): void {
   line(`${fault} (${familyName(family)}): ${localized(help)}`)
   line(`In other words: ${words.series(everyday.map(localized))}`)
   if (caution !== null) line(`\nCaution: ${caution}`)
   line(`\nTargets: ${targets}`)
   if (parameters.length > 0) line('\nParameters:')
-  for (const parameter of parameters) line(`  ${parameter.name.padEnd(16)} ${localized(parameter.help)} (${rangeOf(parameter)})`)
+  for (const parameter of parameters)
+    line(`  ${parameter.name.padEnd(16)} ${localized(parameter.help)} (${rangeOf(parameter)})`)
   line(`\nExample:\n  - ${example}`)
 }
 
 function rangeOf({ kind, options, least, most, initial }: CatalogueParameter): string {
-  const values = options.length > 0 ? options.join(' | ') : least === null || most === null ? localized(kind) : `${localized(kind)}, ${least}–${most}`
-  const without = initial === null ? localized('required') : initial === '' ? localized('optional') : `${localized('default')} ${initial}`
+  const values =
+    options.length > 0
+      ? options.join(' | ')
+      : least === null || most === null
+        ? localized(kind)
+        : `${localized(kind)}, ${least}–${most}`
+  const without =
+    initial === null
+      ? localized('required')
+      : initial === ''
+        ? localized('optional')
+        : `${localized('default')} ${initial}`
   return `${values}; ${without}`
 }

@@ -56,7 +56,12 @@ export const gate: Verb = {
       if (result.end === 'CANCELED') return EXIT.canceled
     }
     const answer = worst(gated.map((one) => one.answer))
-    const whole: Gate = { answer, summary: gateSummary(gated), seconds: Math.round((performance.now() - startedMs) / 1_000), plans: gated }
+    const whole: Gate = {
+      answer,
+      summary: gateSummary(gated),
+      seconds: Math.round((performance.now() - startedMs) / 1_000),
+      plans: gated,
+    }
     out.line(summaryOfDocument(describeGate(whole)))
     if (dir !== null) for (const file of await saveGate(whole, models, dir)) out.line(`Report: ${file}`)
     tellGitHub(whole, plans)
@@ -66,7 +71,13 @@ export const gate: Verb = {
 }
 
 /** Runs a plan, and once more if it does not pass. */
-async function decide({ name, text, plan }: NamedPlan, baseline: Baseline | null, { count, worseBy }: { count: number; worseBy: number }, archive: Archive, out: Output): Promise<{ result: GatedPlan; model: RepeatModel }> {
+async function decide(
+  { name, text, plan }: NamedPlan,
+  baseline: Baseline | null,
+  { count, worseBy }: { count: number; worseBy: number },
+  archive: Archive,
+  out: Output,
+): Promise<{ result: GatedPlan; model: RepeatModel }> {
   const request = { text, plan, seed: plan.seed, isNew: true }
   const first = await repeatRuns({ ...request, count }, archive, out)
   const early = gatePlan(name, first.result, baseline, worseBy)
@@ -85,8 +96,23 @@ function shareOf(value: string | boolean | undefined): number {
 
 /** Reads a baseline, or all in a folder. */
 function readBaselines(path: string): Baseline[] {
-  if (!existsSync(path)) throw new FaultlineError('usage', `There is no baseline ${path}.`, '`faultline baseline save plan.yaml --out baseline.json` writes one.')
-  const files = statSync(path).isDirectory() ? readdirSync(path).filter((name) => name.endsWith('.json')).toSorted().map((name) => join(path, name)) : [path]
-  if (files.length === 0) throw new FaultlineError('usage', `${path} has no baseline.`, '`faultline baseline save plan.yaml --out baseline.json` writes one.')
+  if (!existsSync(path))
+    throw new FaultlineError(
+      'usage',
+      `There is no baseline ${path}.`,
+      '`faultline baseline save plan.yaml --out baseline.json` writes one.',
+    )
+  const files = statSync(path).isDirectory()
+    ? readdirSync(path)
+        .filter((name) => name.endsWith('.json'))
+        .toSorted()
+        .map((name) => join(path, name))
+    : [path]
+  if (files.length === 0)
+    throw new FaultlineError(
+      'usage',
+      `${path} has no baseline.`,
+      '`faultline baseline save plan.yaml --out baseline.json` writes one.',
+    )
   return files.flatMap((file) => parseBaselines(readText(file), file))
 }

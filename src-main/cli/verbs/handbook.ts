@@ -23,10 +23,17 @@ export const handbook: Verb = {
       out.document({ pages: all })
       return
     }
-    const page = wanted.replace(/^.*[\\/]/, '').replace(/\.md$/i, '').toLowerCase()
+    const page = wanted
+      .replace(/^.*[\\/]/, '')
+      .replace(/\.md$/i, '')
+      .toLowerCase()
     if (!pages.includes(page)) {
       const near = pages.find((name) => name.startsWith(page)) ?? nearestWord(page, pages)
-      throw new FaultlineError('usage', `The handbook has no page "${wanted}".`, near ? `Did you mean ${near}?` : '`faultline handbook` lists the pages.')
+      throw new FaultlineError(
+        'usage',
+        `The handbook has no page "${wanted}".`,
+        near ? `Did you mean ${near}?` : '`faultline handbook` lists the pages.',
+      )
     }
     const text = read(page)
     out.line(text.trimEnd())
@@ -35,7 +42,9 @@ export const handbook: Verb = {
 }
 
 export const handbookPages = (): string[] =>
-  readdirSync(resourcePath('handbook')).filter((name) => name.endsWith('.md') && name !== `${INDEX}.md`).map((name) => name.replace(/\.md$/, ''))
+  readdirSync(resourcePath('handbook'))
+    .filter((name) => name.endsWith('.md') && name !== `${INDEX}.md`)
+    .map((name) => name.replace(/\.md$/, ''))
 
 /** Returns a page in the language of this process, or in English if it is not translated. */
 function read(page: string): string {

@@ -1,4 +1,7 @@
-/** All verbs, in the order of `faultline --help`. To add one, add its file and its entry here. A command loads only the verb that it names. */
+/**
+ * All verbs, in the order of `faultline --help`. To add one, add its file and its entry here. A command loads only the
+ * verb that it names.
+ */
 import type { Verb } from '../verb'
 
 const files = {

@@ -34,13 +34,22 @@ export const judge: Verb = {
     const { text: planText, plan } = readPlan(named('plan'), sets, values.variant)
     const seed = seedFor(plan, values.seed)
     const load = readLoad(named('history'))
-    const faults = readJournal(readText(named('journal')), unfold(plan, seed).map(({ id }) => id))
+    const faults = readJournal(
+      readText(named('journal')),
+      unfold(plan, seed).map(({ id }) => id),
+    )
     const save = await exporter(values, reportFormatNames, render)
     using archive = await Archive.open()
     const recorded = { plan, planText, seed, ...load, faults }
-    const { model, htmlPath } = await judgeRecorded(recorded, archive.store, archive.data, values.out === undefined ? null : resolve(String(values.out)))
+    const { model, htmlPath } = await judgeRecorded(
+      recorded,
+      archive.store,
+      archive.data,
+      values.out === undefined ? null : resolve(String(values.out)),
+    )
     out.line(summaryOf(model))
-    for (const file of [htmlPath, ...(await save(model, plan.title, model.report.run, dirname(htmlPath)))]) out.line(`Report: ${file}`)
+    for (const file of [htmlPath, ...(await save(model, plan.title, model.report.run, dirname(htmlPath)))])
+      out.line(`Report: ${file}`)
     out.document(model.report)
     return exitOf(model.report)
   },
@@ -53,12 +62,25 @@ function readLoad(file: string): Pick<Recorded, 'operations' | 'startedWallMs'> 
   const error = readHistory(readInPieces(file), (operation) => operations.push(operation), clock)
   if (error) throw new FaultlineError('usage', `${file}:${error.line}: ${error.message}`)
   if (operations.length === 0) throw new FaultlineError('usage', `${file} has no requests.`)
-  if (clock.startNs === null) throw new FaultlineError('usage', `The times of ${file} don't count from 1970, so they can't be compared with those of the journal.`, '`faultline load` writes such a history.')
+  if (clock.startNs === null)
+    throw new FaultlineError(
+      'usage',
+      `The times of ${file} don't count from 1970, so they can't be compared with those of the journal.`,
+      '`faultline load` writes such a history.',
+    )
   sortByStart(operations)
-  const firstNs = operations.reduce((first, { intended_ns, start_ns }) => Math.min(first, intended_ns ?? start_ns), Infinity)
+  const firstNs = operations.reduce(
+    (first, { intended_ns, start_ns }) => Math.min(first, intended_ns ?? start_ns),
+    Infinity,
+  )
   const shifted = <T extends number | null | undefined>(ns: T): T => (typeof ns === 'number' ? ns - firstNs : ns) as T
   return {
-    operations: operations.map((one) => ({ ...one, start_ns: shifted(one.start_ns), end_ns: shifted(one.end_ns), ...(one.intended_ns !== undefined && { intended_ns: shifted(one.intended_ns) }) })),
+    operations: operations.map((one) => ({
+      ...one,
+      start_ns: shifted(one.start_ns),
+      end_ns: shifted(one.end_ns),
+      ...(one.intended_ns !== undefined && { intended_ns: shifted(one.intended_ns) }),
+    })),
     startedWallMs: Number(clock.startNs / 1_000n) / 1_000 + firstNs / 1e6,
   }
 }

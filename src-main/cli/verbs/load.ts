@@ -43,10 +43,12 @@ export const load: Verb = {
     const data = dataFolder()
     await sweepAll(data.root)
     let isStopped = false
-    const halted = new Promise<void>((stop) => onInterrupt(() => {
-      isStopped = true
-      stop()
-    }))
+    const halted = new Promise<void>((stop) =>
+      onInterrupt(() => {
+        isStopped = true
+        stop()
+      }),
+    )
     out.line(`${plan.title}: ${planDurationMs(plan) / 1000} s of load to ${urls.join(', ')}`)
     let experiment: Promise<void> | null = null
     const sent = await sendLoad(plan, seedFor(plan, values.seed), addresses, data, halted, {
@@ -60,17 +62,29 @@ export const load: Verb = {
     await experiment
     writingTo(file, () => writeHistory(file, sent))
     if (sent.notSent > 0) out.line(`${sent.notSent} requests could not be sent in time: lower the rate.`)
-    out.line(`${sent.operations.length} requests in ${file}. Next, with the times of the faults:\n  faultline judge --plan ${String(values.plan)} --history ${file} --journal journal.json`)
+    out.line(
+      `${sent.operations.length} requests in ${file}. Next, with the times of the faults:\n  faultline judge --plan ${String(values.plan)} --history ${file} --journal journal.json`,
+    )
     out.document({ history: file, requests: sent.operations.length, not_sent: sent.notSent })
     return isStopped ? EXIT.canceled : EXIT.held
   },
 }
 
 function addressesOf(urls: readonly string[], { cluster }: Plan): Address[] {
-  if (urls.length !== 1 && urls.length !== cluster.nodes.length) throw new FaultlineError('usage', `The plan has ${cluster.nodes.length} nodes, and ${urls.length} addresses are given.`, 'Name one address for each node, or a single one for all.')
+  if (urls.length !== 1 && urls.length !== cluster.nodes.length)
+    throw new FaultlineError(
+      'usage',
+      `The plan has ${cluster.nodes.length} nodes, and ${urls.length} addresses are given.`,
+      'Name one address for each node, or a single one for all.',
+    )
   return urls.map((url) => {
     const parsed = URL.parse(/^[\w.-]+:\d+$/.test(url) ? `http://${url}` : url)
-    if (!parsed || parsed.protocol !== 'http:' || parsed.pathname !== '/') throw new FaultlineError('usage', `${url} is not an address like http://host:2379.`, 'Encrypted connections are not possible: use `kubectl port-forward`, for example.')
+    if (!parsed || parsed.protocol !== 'http:' || parsed.pathname !== '/')
+      throw new FaultlineError(
+        'usage',
+        `${url} is not an address like http://host:2379.`,
+        'Encrypted connections are not possible: use `kubectl port-forward`, for example.',
+      )
     return { host: parsed.hostname.replace(/^\[|\]$/g, ''), port: Number(parsed.port || 80) }
   })
 }
@@ -79,7 +93,12 @@ function addressesOf(urls: readonly string[], { cluster }: Plan): Address[] {
 async function ended(command: string): Promise<void> {
   const child = spawn('sh', ['-c', command], { stdio: ['ignore', process.stderr.fd, process.stderr.fd] })
   const [code] = (await once(child, 'exit')) as [number | null]
-  if (code !== 0) throw new FaultlineError('usage', `The command ended with code ${code}: ${command}`, 'The history is not complete: repeat the experiment.')
+  if (code !== 0)
+    throw new FaultlineError(
+      'usage',
+      `The command ended with code ${code}: ${command}`,
+      'The history is not complete: repeat the experiment.',
+    )
 }
 
 /** Prints every few seconds how many requests succeeded since the last line. */
@@ -97,6 +116,11 @@ function progress(print: (line: string) => void): (operations: readonly Operatio
 /** Times count from 1970, so that they can be compared with those of the faults. As numbers they would not be exact. */
 function writeHistory(file: string, { operations, startedWallMs }: SentLoad): void {
   const startNs = BigInt(Math.round(startedWallMs * 1_000)) * 1_000n
-  const lines = operations.map((operation) => formatOperation(operation).replace(/"(intended_ns|start_ns|end_ns)":(-?\d+)/g, (_all, key: string, ns: string) => `"${key}":${startNs + BigInt(ns)}`))
+  const lines = operations.map((operation) =>
+    formatOperation(operation).replace(
+      /"(intended_ns|start_ns|end_ns)":(-?\d+)/g,
+      (_all, key: string, ns: string) => `"${key}":${startNs + BigInt(ns)}`,
+    ),
+  )
   writeFileSync(file, `${lines.join('\n')}\n`)
 }

@@ -31,7 +31,8 @@ export const newPlan: Verb = {
     '  --ci container       write a Containerfile for an image that runs plans without root or a display',
   ].join('\n'),
   async run({ positionals: [name], values, out }) {
-    const created = values['ci'] === undefined ? planFile(name) : pipelineFile(oneOf(PIPELINES, values['ci'], 'value of --ci'), name)
+    const created =
+      values['ci'] === undefined ? planFile(name) : pipelineFile(oneOf(PIPELINES, values['ci'], 'value of --ci'), name)
     writingTo(created.file, () => writeNew(created))
     out.line([`Wrote ${created.file}. Next:`, ...created.next].join('\n  '))
     out.document({ file: resolve(created.file) })
@@ -39,14 +40,23 @@ export const newPlan: Verb = {
 }
 
 function planFile(name: string | undefined): NewFile {
-  if (name === undefined) throw new FaultlineError('usage', 'An argument is missing.', `Usage: faultline new ${newPlan.usage}`)
+  if (name === undefined)
+    throw new FaultlineError('usage', 'An argument is missing.', `Usage: faultline new ${newPlan.usage}`)
   const file = /\.ya?ml$/i.test(name) ? name : `${name}.yaml`
-  return { file, text: NEW_PLAN.replace(/^title: .*$/m, () => `title: ${asYaml(titleOf(file))}`), next: [`faultline plan check ${quoted(file)}`, `faultline run ${quoted(file)}`], remedy: 'Choose another name.' }
+  return {
+    file,
+    text: NEW_PLAN.replace(/^title: .*$/m, () => `title: ${asYaml(titleOf(file))}`),
+    next: [`faultline plan check ${quoted(file)}`, `faultline run ${quoted(file)}`],
+    remedy: 'Choose another name.',
+  }
 }
 
 /** Returns the name of a file as words, because plans are told apart by their titles. */
 function titleOf(file: string): string {
-  const words = basename(file).replace(/\.ya?ml$/i, '').replaceAll(/[-_]+/g, ' ').trim()
+  const words = basename(file)
+    .replace(/\.ya?ml$/i, '')
+    .replaceAll(/[-_]+/g, ' ')
+    .trim()
   return words === '' ? 'New plan' : `${words[0]!.toUpperCase()}${words.slice(1)}`
 }
 
@@ -60,16 +70,26 @@ function pipelineFile(kind: (typeof PIPELINES)[number], name: string | undefined
       return {
         file: name ?? '.github/workflows/faultline.yml',
         text: template('github.yml'),
-        next: [PACKAGE_STEP, PLAN_STEP, 'Push both to the main branch, which measures the baseline. Then pull requests are compared with it.'],
+        next: [
+          PACKAGE_STEP,
+          PLAN_STEP,
+          'Push both to the main branch, which measures the baseline. Then pull requests are compared with it.',
+        ],
         remedy: 'Name another file: `faultline new --ci github .github/workflows/gate.yml`.',
       }
     case 'gitlab': {
       const file = name ?? '.gitlab-ci.yml'
-      const included = resolve(file) === resolve('.gitlab-ci.yml') ? [] : [`Add it to .gitlab-ci.yml: include: [{ local: ${file} }]`]
+      const included =
+        resolve(file) === resolve('.gitlab-ci.yml') ? [] : [`Add it to .gitlab-ci.yml: include: [{ local: ${file} }]`]
       return {
         file,
         text: template('gitlab.yml'),
-        next: [PACKAGE_STEP, ...included, PLAN_STEP, 'Push them to the default branch, which measures the baseline. Then merge requests are compared with it.'],
+        next: [
+          PACKAGE_STEP,
+          ...included,
+          PLAN_STEP,
+          'Push them to the default branch, which measures the baseline. Then merge requests are compared with it.',
+        ],
         remedy: 'Write the jobs to another file, and include it: `faultline new --ci gitlab .gitlab/faultline.yml`.',
       }
     }

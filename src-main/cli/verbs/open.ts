@@ -9,7 +9,12 @@ export const open: Verb = {
   summary: 'open the window',
   example: 'faultline open',
   async run() {
-    if (!hasDisplay()) throw new FaultlineError('missing', 'There is no display (DISPLAY and WAYLAND_DISPLAY are not set).', 'Start it in a desktop session. The command line needs no display: `faultline run quick`.')
+    if (!hasDisplay())
+      throw new FaultlineError(
+        'missing',
+        'There is no display (DISPLAY and WAYLAND_DISPLAY are not set).',
+        'Start it in a desktop session. The command line needs no display: `faultline run quick`.',
+      )
     await openWindow([])
   },
 }

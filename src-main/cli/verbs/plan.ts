@@ -40,7 +40,11 @@ export const plan: Verb = {
       case 'expand':
         return dryRun(file, args)
       default:
-        throw new FaultlineError('usage', `Unknown action "plan ${action}".`, 'The actions are "plan check FILE" and "plan expand FILE".')
+        throw new FaultlineError(
+          'usage',
+          `Unknown action "plan ${action}".`,
+          'The actions are "plan check FILE" and "plan expand FILE".',
+        )
     }
   },
 }
@@ -55,7 +59,10 @@ async function check(file: string, { sets, out }: VerbArguments): Promise<number
   return parsed ? EXIT.held : EXIT.usage
 }
 
-/** Checks the plan, and for high rates also against the capacity of this computer. Estimating that takes some tenths of a second. */
+/**
+ * Checks the plan, and for high rates also against the capacity of this computer. Estimating that takes some tenths of
+ * a second.
+ */
 async function checkedPlan(text: string, systems: Systems): Promise<ParsedPlan> {
   const checked = parseTemplate(text, undefined, systems)
   if (!checked.plan || peakRatePerS(checked.plan) <= SMALL_LOAD_PER_S) return checked
@@ -63,7 +70,8 @@ async function checkedPlan(text: string, systems: Systems): Promise<ParsedPlan> 
 }
 
 function sightText({ slo, rule, severity, sees_outage_ms, blind }: RuleSight): string {
-  const sees = sees_outage_ms === null ? `can't fire: ${blind}` : `detects a full outage after ${duration(sees_outage_ms)}`
+  const sees =
+    sees_outage_ms === null ? `can't fire: ${blind}` : `detects a full outage after ${duration(sees_outage_ms)}`
   return `alert on ${slo}, ${severity}, ${rule}: ${sees}`
 }
 

@@ -28,7 +28,12 @@ export const report: Verb = {
   ].join('\n'),
   async run({ positionals, values, out }) {
     using archive = await Archive.open()
-    const files = await exported(archive, positionals[0]!, { format: 'html', ...values }, resolve(String(values.out ?? '.')))
+    const files = await exported(
+      archive,
+      positionals[0]!,
+      { format: 'html', ...values },
+      resolve(String(values.out ?? '.')),
+    )
     for (const file of files) out.line(file)
     out.document({ files })
   },
@@ -50,12 +55,19 @@ async function exported(archive: Archive, id: string, values: VerbArguments['val
   return save(describeConfigurations(result, trials), result.title, id, dir)
 }
 
-/** Writes HTML and JSON also under the names that scripts expect. A file of another run stays, and is named on stderr. */
+/**
+ * Writes HTML and JSON also under the names that scripts expect. A file of another run stays, and is named on stderr.
+ */
 function withFixedNames(model: ReportModel, files: readonly string[], dir: string): string[] {
-  return (['html', 'json'] as const).filter((format) => files.some((file) => isCopyName(basename(file), model.report.plan.title, model.report.run, format))).flatMap((format) => {
-    const path = join(dir, `report.${format}`)
-    if (!existsSync(path) || readFileSync(path, 'utf8').includes(model.report.run)) return [saveReport(model, format, dir)]
-    note(`${path} belongs to another run and was not replaced.\n`)
-    return []
-  })
+  return (['html', 'json'] as const)
+    .filter((format) =>
+      files.some((file) => isCopyName(basename(file), model.report.plan.title, model.report.run, format)),
+    )
+    .flatMap((format) => {
+      const path = join(dir, `report.${format}`)
+      if (!existsSync(path) || readFileSync(path, 'utf8').includes(model.report.run))
+        return [saveReport(model, format, dir)]
+      note(`${path} belongs to another run and was not replaced.\n`)
+      return []
+    })
 }

@@ -23,7 +23,8 @@ import type { Verb, VerbArguments } from '../verb'
 
 export const run: Verb = {
   name: 'run',
-  usage: 'PLAN [--set PATH=VALUE] [--variant NAME] [--seed N] [--repeat N [--new]] [--out DIR] [--format LIST] [--allow-concurrent] [--trust]',
+  usage:
+    'PLAN [--set PATH=VALUE] [--variant NAME] [--seed N] [--repeat N [--new]] [--out DIR] [--format LIST] [--allow-concurrent] [--trust]',
   summary: 'run a plan and report whether its hypothesis held',
   example: 'faultline run leader-crash --out /tmp/crash',
   words: [1, 1],
@@ -50,7 +51,8 @@ export const run: Verb = {
     if (values['new'] === true) throw new FaultlineError('usage', '--new needs --repeat.')
     const save = await exporter(values, reportFormatNames, render)
     using archive = await Archive.open()
-    for (const { kind, what } of archive.swept.undone) note(`Cleaned up after an engine that was killed: ${kind} ${what}\n`)
+    for (const { kind, what } of archive.swept.undone)
+      note(`Cleaned up after an engine that was killed: ${kind} ${what}\n`)
     using progress = new Progress(out.line, plan)
     const going = new Run({
       plan,
@@ -75,7 +77,8 @@ export const run: Verb = {
     const { report } = model
     progress.erase()
     out.line(summaryOf(model))
-    for (const file of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))]) out.line(`Report: ${file}`)
+    for (const file of [htmlPath, ...(await save(model, report.plan.title, report.run, dirname(htmlPath)))])
+      out.line(`Report: ${file}`)
     out.document(report)
     return interrupted && report.end === 'CANCELED' ? EXIT.canceled : exitOf(report)
   },
@@ -87,7 +90,11 @@ function requireWritable(dir: string): void {
     mkdirSync(dir, { recursive: true })
     accessSync(dir, constants.W_OK)
   } catch (error) {
-    throw new FaultlineError('usage', `The report can't be written to --out ${dir}: ${messageOf(error)}`, 'Choose a folder that you may write to.')
+    throw new FaultlineError(
+      'usage',
+      `The report can't be written to --out ${dir}: ${messageOf(error)}`,
+      'Choose a folder that you may write to.',
+    )
   }
 }
 
@@ -105,11 +112,16 @@ async function repeatPlan({ text, plan, seed, dir, values, out }: Request): Prom
   const count = wholeNumber('--repeat', values['repeat'], 1, REPEATS_MAX)
   const save = await exporter(values, repeatFormatNames, renderRepeat)
   using archive = await Archive.open()
-  const model = await repeatRuns({ text, plan, seed, count, allowConcurrent: values['allow-concurrent'] === true, isNew: values['new'] === true }, archive, out)
+  const model = await repeatRuns(
+    { text, plan, seed, count, allowConcurrent: values['allow-concurrent'] === true, isNew: values['new'] === true },
+    archive,
+    out,
+  )
   const { result } = model
   const folder = dir ?? join(archive.data.runs, result.repeat)
   out.line(summaryOfDocument(describeRepeat(model)))
-  for (const file of [...saveRepeat(model, folder), ...(await save(model, result.title, result.repeat, folder))]) out.line(`Report: ${file}`)
+  for (const file of [...saveRepeat(model, folder), ...(await save(model, result.title, result.repeat, folder))])
+    out.line(`Report: ${file}`)
   if (result.end === 'CANCELED') note('The same command continues the repeat.\n')
   out.document(result)
   return exitOfRepeat(result)

@@ -9,8 +9,25 @@ import { resourcePath } from '../../engine/processes/paths'
 import { locateToxiproxy } from '../../engine/processes/toxiproxy'
 import { Run } from '../../engine/run/run'
 import { recordedRuns } from '../../engine/scenarios/entries'
-import { configurations, differingPaths, scenarios as readScenarios, type Scenario } from '../../engine/scenarios/scenario'
-import { isAsWanted, isRecoveryPlan, lineOf, marked, mergedTable, pad, recoveryPlan, recoveryPlans, recoveryTable, type ScenarioRun, withMarked } from '../../engine/scenarios/table'
+import {
+  configurations,
+  differingPaths,
+  scenarios as readScenarios,
+  type Scenario,
+} from '../../engine/scenarios/scenario'
+import {
+  isAsWanted,
+  isRecoveryPlan,
+  lineOf,
+  marked,
+  mergedTable,
+  pad,
+  recoveryPlan,
+  recoveryPlans,
+  recoveryTable,
+  type ScenarioRun,
+  withMarked,
+} from '../../engine/scenarios/table'
 import { shippedNamed } from '../../engine/shipped'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
@@ -44,7 +61,11 @@ export const scenarios: Verb = {
       case 'drill': // the name in the first version
         return withResults(args, (resultOf) => compareRecovery(numbers, resultOf, args))
       default:
-        throw new FaultlineError('usage', `Unknown action "scenarios ${action}".`, 'The actions are "scenarios", "scenarios run [NUMBERS]" and "scenarios recovery [valkey | postgresql]".')
+        throw new FaultlineError(
+          'usage',
+          `Unknown action "scenarios ${action}".`,
+          'The actions are "scenarios", "scenarios run [NUMBERS]" and "scenarios recovery [valkey | postgresql]".',
+        )
     }
   },
 }
@@ -54,19 +75,31 @@ function list({ out }: VerbArguments): number {
   const width = Math.max(...all.map(({ title }) => title.length))
   for (const scenario of all) {
     const seconds = configurations.map((which) => planDurationMs(scenario.plans[which].plan) / 1000)
-    out.line(`${pad(scenario.number)}  ${scenario.title.padEnd(width)}  ${seconds.join(' + ')} s  ${scenario.incident.when}`)
+    out.line(
+      `${pad(scenario.number)}  ${scenario.title.padEnd(width)}  ${seconds.join(' + ')} s  ${scenario.incident.when}`,
+    )
   }
   out.document({
     scenarios: all.map((scenario) => {
       const { plans: _plans, file, ...rest } = scenario
       const plans = Object.fromEntries(configurations.map((which) => [which, variantPath(file, which)]))
-      return { ...rest, tells: { ...rest.tells, differs: differingPaths(scenario) }, plan: file, variants: configurations, plans }
+      return {
+        ...rest,
+        tells: { ...rest.tells, differs: differingPaths(scenario) },
+        plan: file,
+        variants: configurations,
+        plans,
+      }
     }),
   })
   return EXIT.held
 }
 
-async function runScenarios(which: readonly Scenario[], resultOf: Results, { out, values }: VerbArguments): Promise<number> {
+async function runScenarios(
+  which: readonly Scenario[],
+  resultOf: Results,
+  { out, values }: VerbArguments,
+): Promise<number> {
   const done: ScenarioRun[] = []
   const skipped: { scenario: number; why: FaultlineError }[] = []
   for (const scenario of which) {
@@ -86,7 +119,12 @@ async function runScenarios(which: readonly Scenario[], resultOf: Results, { out
   if (done.length === 0 && skipped[0]) throw skipped[0].why
   saveTable(values, 'scenario verdicts', (before) => mergedTable(before, done))
   out.document({
-    runs: done.map((run) => ({ scenario: run.scenario.number, configuration: run.configuration, as_wanted: isAsWanted(run), report: run.report })),
+    runs: done.map((run) => ({
+      scenario: run.scenario.number,
+      configuration: run.configuration,
+      as_wanted: isAsWanted(run),
+      report: run.report,
+    })),
     skipped: skipped.map(({ scenario, why }) => ({ scenario, message: why.message, remedy: why.remedy })),
   })
   return exitOfScenarios(done)
@@ -106,7 +144,12 @@ export function exitOfScenarios(runs: readonly ScenarioRun[]): number {
 }
 
 async function compareRecovery(on = 'nodes', resultOf: Results, { out, values }: VerbArguments): Promise<number> {
-  if (!isRecoveryPlan(on)) throw new FaultlineError('usage', `There is no recovery table for ${on}.`, `There is one for ${Object.keys(recoveryPlans).join(', ')}.`)
+  if (!isRecoveryPlan(on))
+    throw new FaultlineError(
+      'usage',
+      `There is no recovery table for ${on}.`,
+      `There is one for ${Object.keys(recoveryPlans).join(', ')}.`,
+    )
   const result = await resultOf(recoveryPlan(on))
   if (!result) return EXIT.canceled
   const { report } = result
@@ -131,7 +174,12 @@ function chosen(numbers: string | undefined): Scenario[] {
   return numbers.split(',').map((text) => {
     const named = shippedNamed(text)?.name
     const scenario = all.find(({ id, number }) => id === named || String(number) === text.trim().replace(/^0/, ''))
-    if (!scenario) throw new FaultlineError('usage', `There is no scenario ${text}.`, `The scenarios are ${all.map(({ number }) => number).join(', ')}, or their names in \`faultline plans\`.`)
+    if (!scenario)
+      throw new FaultlineError(
+        'usage',
+        `There is no scenario ${text}.`,
+        `The scenarios are ${all.map(({ number }) => number).join(', ')}, or their names in \`faultline plans\`.`,
+      )
     return scenario
   })
 }
@@ -164,7 +212,12 @@ async function withResults({ values }: VerbArguments, use: (resultOf: Results) =
 async function newestResult(archive: Archive, plan: PlanText): Promise<ReportModel> {
   const completed = recordedRuns(archive.list(), archive)(plan).filter(({ end }) => end === 'COMPLETED')
   const newest = completed.find(({ valid }) => valid) ?? completed[0]
-  if (!newest) throw new FaultlineError('not-found', `There is no completed run of the current plan "${plan.plan.title}".`, 'Run it once without --recorded.')
+  if (!newest)
+    throw new FaultlineError(
+      'not-found',
+      `There is no completed run of the current plan "${plan.plan.title}".`,
+      'Run it once without --recorded.',
+    )
   return archive.model(newest.run)
 }
 

@@ -11,7 +11,8 @@ export const JUDGING_MS_MAX = 5_000
 export const show: Verb = {
   name: 'show',
   usage: 'RUN [--judge-again] | REPEAT | COMPARISON',
-  summary: 'show the verdict and key figures of a recorded run or repeat, or the answer of a comparison; with --json, its JSON file',
+  summary:
+    'show the verdict and key figures of a recorded run or repeat, or the answer of a comparison; with --json, its JSON file',
   example: 'faultline show 20261123-213805-k3f9',
   words: [1, 1],
   accepts: ['run', 'comparison'],
@@ -35,7 +36,8 @@ export const show: Verb = {
     const isJudged = await archive.judgeAgain(id, values['judge-again'] === true ? undefined : JUDGING_MS_MAX)
     const model = await archive.model(id)
     out.line(summaryOf(model))
-    if (!isJudged) out.line('This is the reported result. `--judge-again` shows whether today’s rules lead to the same.')
+    if (!isJudged)
+      out.line('This is the reported result. `--judge-again` shows whether today’s rules lead to the same.')
     out.document(model.report)
   },
 }

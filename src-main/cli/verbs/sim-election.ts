@@ -1,6 +1,15 @@
-/** `sim election`: measures how long a cluster has no leader after a crash, in virtual time. Prints a table and a curve. */
+/**
+ * `sim election`: measures how long a cluster has no leader after a crash, in virtual time. Prints a table and a curve.
+ */
 import { FaultlineError } from '@shared/failure'
-import { ELECTION_LIMIT_MS, type ElectionOptions, electionResult, type ElectionResult, electionTimes, type ElectionTimes } from '../../sim/election'
+import {
+  ELECTION_LIMIT_MS,
+  type ElectionOptions,
+  electionResult,
+  type ElectionResult,
+  electionTimes,
+  type ElectionTimes,
+} from '../../sim/election'
 import { StatusLine } from '../progress'
 import { oneOf, wholeNumber } from '../values'
 import type { VerbArguments } from '../verb'
@@ -31,7 +40,10 @@ export async function simElection({ values, out }: VerbArguments): Promise<void>
   const options = readOptions(values)
   const startMs = performance.now()
   using status = new StatusLine()
-  const times = electionTimes(options, (done) => done % TRIALS_PER_STATUS === 0 && status.show(`${done}/${options.trials} crashes`))
+  const times = electionTimes(
+    options,
+    (done) => done % TRIALS_PER_STATUS === 0 && status.show(`${done}/${options.trials} crashes`),
+  )
   status.erase()
   const seconds = Math.round(performance.now() - startMs) / 1000
   const result = electionResult(options, times)
@@ -54,15 +66,25 @@ function readOptions(values: VerbArguments['values']): ElectionOptions {
 function milliseconds(name: string, text: string, least: number, most: number): number {
   const value = /^\s*\d+(\.\d+)?\s*$/.test(text) ? Number(text) : NaN
   if (value >= least && value <= most) return value
-  throw new FaultlineError('usage', `"${text}" is not a valid value for --${name}`, `use milliseconds from ${least} to ${most}, without a unit`)
+  throw new FaultlineError(
+    'usage',
+    `"${text}" is not a valid value for --${name}`,
+    `use milliseconds from ${least} to ${most}, without a unit`,
+  )
 }
 
 function range(text: string): [number, number] {
   const ends = text.split('..')
   const example = 'e.g. --timeout 150..300'
-  if (ends.length !== 2) throw new FaultlineError('usage', `"${text}" is not a valid value for --timeout`, `use two times in ms, ${example}`)
+  if (ends.length !== 2)
+    throw new FaultlineError('usage', `"${text}" is not a valid value for --timeout`, `use two times in ms, ${example}`)
   const [minMs, maxMs] = ends.map((end) => milliseconds('timeout', end, 1, LONGEST_TIMEOUT_MS)) as [number, number]
-  if (minMs > maxMs) throw new FaultlineError('usage', `--timeout ${text}: the range ends before it starts`, `put the shorter timeout first, ${example}`)
+  if (minMs > maxMs)
+    throw new FaultlineError(
+      'usage',
+      `--timeout ${text}: the range ends before it starts`,
+      `put the shorter timeout first, ${example}`,
+    )
   return [minMs, maxMs]
 }
 
@@ -70,7 +92,9 @@ function describe(options: ElectionOptions, result: ElectionResult, times: Elect
   const { nodes, timeoutMs, broadcastMs, logs, seed } = options
   const columns = ['mean', 'p50', 'p90', 'p99', 'max', 'closed form']
   const { mean_ms, p50_ms, p90_ms, p99_ms, max_ms, closed_form_ms } = result
-  const figures = [mean_ms, p50_ms, p90_ms, p99_ms, max_ms, closed_form_ms].map((ms) => (ms === null ? '–' : ms.toFixed(1)))
+  const figures = [mean_ms, p50_ms, p90_ms, p99_ms, max_ms, closed_form_ms].map((ms) =>
+    ms === null ? '–' : ms.toFixed(1),
+  )
   const row = (cells: string[]) => cells.map((cell, i) => cell.padStart(i === 5 ? 13 : 10)).join('')
   return [
     `${nodes} nodes, timeouts ${timeoutMs.join('–')} ms, broadcast ${broadcastMs} ms, ${logs} logs, seed ${seed}`,
@@ -88,7 +112,9 @@ function censoredNote({ censored, trials }: ElectionResult): string {
   return `${censored} of ${trials} elections were not over after ${limit} of virtual time; they count with ${limit}, so the figures are lower bounds`
 }
 
-/** Draws which share of elections is over by which time. It leaves out the slowest 1 %, which would compress the rest. */
+/**
+ * Draws which share of elections is over by which time. It leaves out the slowest 1 %, which would compress the rest.
+ */
 function curve({ sortedMs, censored }: ElectionTimes): string[] {
   const ended = sortedMs.length - censored
   if (ended === 0) return []
@@ -99,5 +125,8 @@ function curve({ sortedMs, censored }: ElectionTimes): string[] {
     while (finished < ended && sortedMs[finished]! <= untilMs) finished++
     return LEVELS[finished === 0 ? 0 : Math.max(1, Math.floor((finished / sortedMs.length) * (LEVELS.length - 1)))]
   })
-  return [`share of elections   |${bars.join('')}|`, `${' '.repeat(21)}0${`${endMs.toFixed(0)} ms`.padStart(CURVE_COLUMNS)}`]
+  return [
+    `share of elections   |${bars.join('')}|`,
+    `${' '.repeat(21)}0${`${endMs.toFixed(0)} ms`.padStart(CURVE_COLUMNS)}`,
+  ]
 }

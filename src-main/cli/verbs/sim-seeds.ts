@@ -1,4 +1,7 @@
-/** `sim`: runs whole clusters in virtual time, one for each seed. Prints what was covered, and the shortest replay of a failure. */
+/**
+ * `sim`: runs whole clusters in virtual time, one for each seed. Prints what was covered, and the shortest replay of a
+ * failure.
+ */
 import { FaultlineError } from '@shared/failure'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { COVERAGE_EVENTS } from '../../sim/coverage'
@@ -35,18 +38,25 @@ export async function simSeeds({ values, out }: VerbArguments): Promise<number> 
   const options = readOptions(values)
   const { from, to, faults, nodes, keep } = options
   const wanted = to - from + 1
-  out.line(`seeds ${from}..${to}, faults ${faults}${keep === null ? '' : `, of these only ${keep.join(', ')}`}${nodes === null ? '' : `, voters ${nodes}`}`)
+  out.line(
+    `seeds ${from}..${to}, faults ${faults}${keep === null ? '' : `, of these only ${keep.join(', ')}`}${nodes === null ? '' : `, voters ${nodes}`}`,
+  )
   const startMs = performance.now()
   const seconds = (): number => Math.round(performance.now() - startMs) / 1000
   using status = new StatusLine()
-  const onProgress = ({ seeds, failed }: Tally): void => status.show(`${seeds}/${wanted} seeds, ${(seeds / Math.max(0.001, seconds())).toFixed(0)} per second, ${failed.length} failed`)
+  const onProgress = ({ seeds, failed }: Tally): void =>
+    status.show(
+      `${seeds}/${wanted} seeds, ${(seeds / Math.max(0.001, seconds())).toFixed(0)} per second, ${failed.length} failed`,
+    )
   const tally = keep === null ? await runUntilInterrupted({ ...options, onProgress }) : await replay(options)
   status.erase()
   const took = seconds()
   for (const [event, seeds] of coverageOf(tally)) if (seeds > 0) out.line(`${String(seeds).padStart(8)}  ${event}`)
   const { seeds, elections, steps, virtualMs, failed } = tally
   const isCanceled = seeds < wanted
-  out.line(`seeds ${seeds}, steps ${steps}, elections ${elections}, ${Math.round(virtualMs / 1000)} s of virtual time in ${took} s`)
+  out.line(
+    `seeds ${seeds}, steps ${steps}, elections ${elections}, ${Math.round(virtualMs / 1000)} s of virtual time in ${took} s`,
+  )
   out.line(`${(seeds / took).toFixed(1)} seeds/s, hash ${hex(tally.hash)}`)
   const safety = failed.filter(({ kind }) => kind === 'safety')
   const first = safety[0] ?? failed[0]
@@ -99,8 +109,14 @@ async function explain(failure: SeedFailure, options: SeedOptions, out: Output, 
   let keep = ''
   if (!isCanceled) {
     const whole = planOf(failure.seed, options)
-    const { plan, failure: replayed, runs } = await shrink(onlyKept(whole, options.keep), failure, (smaller) => runSimulation(smaller, judgeHistory))
-    out.line(`shortest replay found in ${runs} runs: ${plan.faultSchedule.length} of ${whole.faultSchedule.length} faults, step ${replayed.step}`)
+    const {
+      plan,
+      failure: replayed,
+      runs,
+    } = await shrink(onlyKept(whole, options.keep), failure, (smaller) => runSimulation(smaller, judgeHistory))
+    out.line(
+      `shortest replay found in ${runs} runs: ${plan.faultSchedule.length} of ${whole.faultSchedule.length} faults, step ${replayed.step}`,
+    )
     for (const fault of plan.faultSchedule) out.line(`  ${describeFault(fault)}`)
     keep = options.faults === 'all' ? ` --keep ${plan.faultSchedule.map(({ id }) => id).join(',') || '0'}` : ''
   }
@@ -119,17 +135,28 @@ function readOptions(values: VerbArguments['values']): SeedOptions {
   const [from, to] = readSeeds(values.seeds)
   const nodes = values.nodes === undefined ? null : wholeNumber('--nodes', String(values.nodes), 1, NODES_MAX)
   if (values.keep === undefined) return { from, to, faults, nodes, keep: null }
-  if (from !== to) throw new FaultlineError('usage', '--keep replays exactly one seed', 'select it, e.g. --seeds 42..42')
+  if (from !== to)
+    throw new FaultlineError('usage', '--keep replays exactly one seed', 'select it, e.g. --seeds 42..42')
   const { length } = planOf(from, { faults, nodes }).faultSchedule
-  return { from, to, faults, nodes, keep: String(values.keep).split(',').map((id) => wholeNumber('--keep', id, 0, length)) }
+  return {
+    from,
+    to,
+    faults,
+    nodes,
+    keep: String(values.keep)
+      .split(',')
+      .map((id) => wholeNumber('--keep', id, 0, length)),
+  }
 }
 
 function readSeeds(value: string | boolean | undefined): [number, number] {
   if (value === undefined) return [1, SEEDS_DEFAULT]
   const ends = String(value).split('..')
   if (ends.length === 1) return [1, wholeNumber('--seeds', value, 1)]
-  if (ends.length > 2 || ends.some((end) => end.trim() === '' || !Number.isInteger(Number(end)))) throw new FaultlineError('usage', `"${String(value)}" is not a valid value for --seeds`, 'use a number, or A..B')
+  if (ends.length > 2 || ends.some((end) => end.trim() === '' || !Number.isInteger(Number(end))))
+    throw new FaultlineError('usage', `"${String(value)}" is not a valid value for --seeds`, 'use a number, or A..B')
   const range = ends.map((end) => wholeNumber('--seeds', end, 0)) as [number, number]
-  if (range[1] < range[0]) throw new FaultlineError('usage', `--seeds ${String(value)}: the range is empty`, 'put the smaller seed first')
+  if (range[1] < range[0])
+    throw new FaultlineError('usage', `--seeds ${String(value)}: the range is empty`, 'put the smaller seed first')
   return range
 }

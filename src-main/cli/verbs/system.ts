@@ -23,7 +23,8 @@ export const system: Verb = {
     '`faultline handbook systems` explains how to describe a system. Exit 0 = it works, 99 = it does not, 3 = a program is missing.',
   ].join('\n'),
   async run({ positionals: [action, name = ''], values, sets, out }) {
-    if (action !== 'try') throw new FaultlineError('usage', `Unknown action "${action}".`, 'Use `faultline system try FILE`.')
+    if (action !== 'try')
+      throw new FaultlineError('usage', `Unknown action "${action}".`, 'Use `faultline system try FILE`.')
     const { description, file } = await trustedDescription(name, values['trust'] === true)
     const written = sets.map((set): [string, string] => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)])
     const settings = settingsOf(description, Object.fromEntries(written), (setting) => `--set ${setting}`)
@@ -51,6 +52,12 @@ export const system: Verb = {
 }
 
 function linesOf({ step, node, request, answer, pattern, ok, remedy }: TrialStep): string {
-  const detail = (label: string, text: string | null): string[] => (text === null ? [] : [`      ${label.padEnd(8)} ${text.trimEnd().replaceAll('\n', '\n               ')}`])
-  return [`${ok ? '  ok  ' : 'FAILED'} ${[step, node, request].filter(Boolean).join('  ')}`, ...detail('answer', answer), ...detail('pattern', pattern), ...detail(ok ? 'note' : 'correct', remedy)].join('\n')
+  const detail = (label: string, text: string | null): string[] =>
+    text === null ? [] : [`      ${label.padEnd(8)} ${text.trimEnd().replaceAll('\n', '\n               ')}`]
+  return [
+    `${ok ? '  ok  ' : 'FAILED'} ${[step, node, request].filter(Boolean).join('  ')}`,
+    ...detail('answer', answer),
+    ...detail('pattern', pattern),
+    ...detail(ok ? 'note' : 'correct', remedy),
+  ].join('\n')
 }

@@ -37,27 +37,49 @@ export const up: Verb = {
     '`faultline handbook clusters` lists the HTTP requests that a cluster answers.',
   ].join('\n'),
   async run({ values, sets }) {
-    if (sets.length > 0 && values.plan === undefined) throw new FaultlineError('usage', '--set changes a plan, and none is given.', 'Add --plan FILE.')
+    if (sets.length > 0 && values.plan === undefined)
+      throw new FaultlineError('usage', '--set changes a plan, and none is given.', 'Add --plan FILE.')
     const plan = typeof values.plan === 'string' ? readPlan(values.plan, sets).plan : defaultPlan(values.system)
-    if (typeof values.plan === 'string' && values.system !== undefined && values.system !== plan.cluster.system) throw new FaultlineError('usage', `The plan's system is ${plan.cluster.system}.`, 'Leave out --system, or change `cluster.system` in the plan.')
+    if (typeof values.plan === 'string' && values.system !== undefined && values.system !== plan.cluster.system)
+      throw new FaultlineError(
+        'usage',
+        `The plan's system is ${plan.cluster.system}.`,
+        'Leave out --system, or change `cluster.system` in the plan.',
+      )
     await trustSystemOf(plan, values['trust'] === true)
     const system = await locateSystem(plan.cluster)
-    const nodes = values.nodes === undefined ? plan.cluster.nodes : [...numberedNodes(wholeNumber('--nodes', values.nodes, 1, MOST_NODES)), ...plan.cluster.nodes.filter(({ support }) => support)]
+    const nodes =
+      values.nodes === undefined
+        ? plan.cluster.nodes
+        : [
+            ...numberedNodes(wholeNumber('--nodes', values.nodes, 1, MOST_NODES)),
+            ...plan.cluster.nodes.filter(({ support }) => support),
+          ]
     const data = dataFolder()
     await sweepAll(data.root)
-    const session = new UpSession(data, plan, {
-      system: system.create,
-      nodes,
-      raft: plan.cluster.raft,
-      baseToxics: values.direct === true ? [] : baseToxics({ ...plan, cluster: { ...plan.cluster, nodes }, timeline: [], monkey: null }),
-      groups: groupNames(plan),
-      direct: values.direct === true,
-      reportEveryMs: plan.observe.everyMs,
-    }, typeof values.keep === 'string' ? resolve(values.keep) : null)
-    const stopped = new Promise<void>((resolve) => onInterrupt(() => {
-      session.abort()
-      resolve()
-    }))
+    const session = new UpSession(
+      data,
+      plan,
+      {
+        system: system.create,
+        nodes,
+        raft: plan.cluster.raft,
+        baseToxics:
+          values.direct === true
+            ? []
+            : baseToxics({ ...plan, cluster: { ...plan.cluster, nodes }, timeline: [], monkey: null }),
+        groups: groupNames(plan),
+        direct: values.direct === true,
+        reportEveryMs: plan.observe.everyMs,
+      },
+      typeof values.keep === 'string' ? resolve(values.keep) : null,
+    )
+    const stopped = new Promise<void>((resolve) =>
+      onInterrupt(() => {
+        session.abort()
+        resolve()
+      }),
+    )
     try {
       const line = await session.start()
       if (line) {
@@ -75,7 +97,11 @@ export const up: Verb = {
 
 /** A plan with all defaults. Its load is never sent, but every system accepts writes. */
 function defaultPlan(system: string | boolean = 'faultline'): Plan {
-  const { plan, problems } = parsePlan(`faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\nload: { mix: { put: 100 } }\n`, Infinity, systemsFrom(process.cwd()))
+  const { plan, problems } = parsePlan(
+    `faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\nload: { mix: { put: 100 } }\n`,
+    Infinity,
+    systemsFrom(process.cwd()),
+  )
   if (!plan) throw new FaultlineError('usage', `--system ${String(system)}: ${problems[0]?.message}`)
   return plan
 }

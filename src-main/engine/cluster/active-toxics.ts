@@ -1,9 +1,10 @@
 /**
  * The toxics that should be on every proxy, and the calls that make Toxiproxy have them.
  *
- * Toxiproxy does not add latency toxics up. What queues in the first one spends the delay of the second at the same time:
- * 80 ms and 40 ms make 81 ms on a busy link. So on each stream of a proxy the first latency toxic carries the sum of all
- * delays, and the others carry 0 ms. Each toxic keeps the name that the schedule gives it.
+ * Toxiproxy does not add latency toxics up. What queues in the first one spends the delay of the second at the same
+ * time:
+ * 80 ms and 40 ms make 81 ms on a busy link. So on each stream of a proxy the first latency toxic carries the sum of
+ * all delays, and the others carry 0 ms. Each toxic keeps the name that the schedule gives it.
  */
 import { clientToxics } from '@shared/plan/faults/proxy-calls'
 import type { Call } from '@shared/plan/schedule'
@@ -23,7 +24,8 @@ export class ActiveToxics {
   constructor(private readonly nowNs: () => number) {}
 
   /**
-   * Records a call of the schedule, even if Toxiproxy does not answer it later: a restarted Toxiproxy has to get it too.
+   * Records a call of the schedule, even if Toxiproxy does not answer it later: a restarted Toxiproxy has to get it
+   * too.
    *
    * @returns the calls to make, in order: the given one, and those that update the sum of the delays on its stream
    */
@@ -37,13 +39,17 @@ export class ActiveToxics {
         return [call, ...changes(proxy, [...summed(before), added], after)]
       }
       case 'DELETE': {
-        const after = this.record(proxy, before.filter((toxic) => toxic.name !== name))
+        const after = this.record(
+          proxy,
+          before.filter((toxic) => toxic.name !== name),
+        )
         return [...changes(proxy, summed(before), after), call] // the remaining delays first, so that they are never missing
       }
       case 'PATCH': {
         if (name === '') return this.enable(proxy, call)
         const { attributes } = call.body as Toxic
-        const change = (toxic: Toxic): Toxic => (toxic.name === name ? { ...toxic, attributes: { ...toxic.attributes, ...attributes } } : toxic)
+        const change = (toxic: Toxic): Toxic =>
+          toxic.name === name ? { ...toxic, attributes: { ...toxic.attributes, ...attributes } } : toxic
         const after = this.record(proxy, before.map(change))
         return [call, ...changes(proxy, summed(before).map(change), after)]
       }
@@ -55,24 +61,32 @@ export class ActiveToxics {
   /** Returns the calls that bring a new Toxiproxy to the same state. */
   calls(): Call[] {
     return [
-      ...[...this.history.keys()].flatMap((proxy) => summed(this.on(proxy)).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body }))),
-      ...[...this.disabled].map((proxy): Call => ({ method: 'PATCH', path: `/proxies/${proxy}`, body: { enabled: false } })),
+      ...[...this.history.keys()].flatMap((proxy) =>
+        summed(this.on(proxy)).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body })),
+      ),
+      ...[...this.disabled].map((proxy): Call => ({
+        method: 'PATCH',
+        path: `/proxies/${proxy}`,
+        body: { enabled: false },
+      })),
     ]
   }
 
   /**
-   * Returns the delay in ms that the standing network and all faults but one add on a proxy. Null where it changed between the
-   * two moments.
+   * Returns the delay in ms that the standing network and all faults but one add on a proxy. Null where it changed
+   * between the two moments.
    *
    * @param way `upstream` for a peer link, whose other direction belongs to another link; `both` for a client path
    */
   delayBesideMs(faultId: string, proxy: string, way: 'upstream' | 'both', fromNs: number, toNs: number): number | null {
     const own = [faultId, ...Object.values(clientToxics(faultId))]
-    const besideMs = ({ toxics }: Since): number => latencyOf(toxics.filter(({ name, stream }) => !own.includes(name) && (way === 'both' || stream === way)))
+    const besideMs = ({ toxics }: Since): number =>
+      latencyOf(toxics.filter(({ name, stream }) => !own.includes(name) && (way === 'both' || stream === way)))
     const all = this.history.get(proxy) ?? []
     const first = all.findLastIndex(({ atNs }) => atNs <= fromNs)
     const delayMs = first < 0 ? 0 : besideMs(all[first]!)
-    for (let at = first + 1; at < all.length && all[at]!.atNs <= toNs; at++) if (besideMs(all[at]!) !== delayMs) return null
+    for (let at = first + 1; at < all.length && all[at]!.atNs <= toNs; at++)
+      if (besideMs(all[at]!) !== delayMs) return null
     return delayMs
   }
 
@@ -101,21 +115,30 @@ function summed(toxics: readonly Toxic[]): Toxic[] {
     if (toxic.type !== 'latency') return toxic
     const onStream = toxics.filter(({ type, stream }) => type === 'latency' && stream === toxic.stream)
     if (onStream.length === 1) return toxic
-    const sumOf = (attribute: string): number => onStream.reduce((sum, { attributes }) => sum + (attributes[attribute] ?? 0), 0)
-    return { ...toxic, attributes: onStream[0] === toxic ? { latency: sumOf('latency'), jitter: sumOf('jitter') } : { latency: 0, jitter: 0 } }
+    const sumOf = (attribute: string): number =>
+      onStream.reduce((sum, { attributes }) => sum + (attributes[attribute] ?? 0), 0)
+    return {
+      ...toxic,
+      attributes:
+        onStream[0] === toxic ? { latency: sumOf('latency'), jitter: sumOf('jitter') } : { latency: 0, jitter: 0 },
+    }
   })
 }
 
 /**
- * Returns the calls that take Toxiproxy from the toxics that it has to those that it needs. The last toxic comes first: a
- * delay is taken away before it is added in front, or messages between the two would have it twice.
+ * Returns the calls that take Toxiproxy from the toxics that it has to those that it needs. The last toxic comes first:
+ * a delay is taken away before it is added in front, or messages between the two would have it twice.
  */
 function changes(proxy: string, has: readonly Toxic[], after: readonly Toxic[]): Call[] {
-  return summed(after).toReversed().flatMap((toxic): Call[] => {
-    const old = has.find(({ name }) => name === toxic.name)
-    const isSame = Object.entries(toxic.attributes).every(([attribute, value]) => old?.attributes[attribute] === value)
-    return isSame ? [] : [{ method: 'PATCH', path: `/proxies/${proxy}/toxics/${toxic.name}`, body: toxic }]
-  })
+  return summed(after)
+    .toReversed()
+    .flatMap((toxic): Call[] => {
+      const old = has.find(({ name }) => name === toxic.name)
+      const isSame = Object.entries(toxic.attributes).every(
+        ([attribute, value]) => old?.attributes[attribute] === value,
+      )
+      return isSame ? [] : [{ method: 'PATCH', path: `/proxies/${proxy}/toxics/${toxic.name}`, body: toxic }]
+    })
 }
 
 const latencyOf = (toxics: readonly Toxic[]): number =>

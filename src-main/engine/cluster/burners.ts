@@ -24,7 +24,10 @@ export class Burners {
     private readonly onLost: (what: string) => void,
   ) {}
 
-  /** Starts a burner and resolves with its first report. @throws FaultlineError `instrument` if there is none in time */
+  /**
+   * Starts a burner and resolves with its first report.
+   * @throws FaultlineError `instrument` if there is none in time
+   */
   async start(fault: string, node: string, config: BurnerConfig): Promise<void> {
     const key = keyOf(fault, node)
     if (this.running.has(key)) return
@@ -41,18 +44,22 @@ export class Burners {
       if (!burner.ending) this.onLost(`${name} exited unexpectedly (code ${code}, signal ${signal})`)
     })
     const first = await firstMessage(child, () => true, READY_WITHIN_MS)
-    if (first === null) throw new FaultlineError('instrument', `${name} did not start within ${READY_WITHIN_MS / 1000} s`)
+    if (first === null)
+      throw new FaultlineError('instrument', `${name} did not start within ${READY_WITHIN_MS / 1000} s`)
   }
 
   /** Ends a burner, if there is one. @throws FaultlineError `instrument` if it doesn't exit */
   async end(fault: string, node: string): Promise<void> {
     const key = keyOf(fault, node)
-    if (!(await this.endOne(key))) throw new FaultlineError('instrument', `burner-${fault}-${node} is still running after SIGKILL`)
+    if (!(await this.endOne(key)))
+      throw new FaultlineError('instrument', `burner-${fault}-${node} is still running after SIGKILL`)
   }
 
   /** Returns the names of the burners that are still running. */
   async endAll(): Promise<string[]> {
-    const ended = await Promise.all([...this.running.keys()].map(async (key) => ((await this.endOne(key)) ? [] : [`burner ${key}`])))
+    const ended = await Promise.all(
+      [...this.running.keys()].map(async (key) => ((await this.endOne(key)) ? [] : [`burner ${key}`])),
+    )
     return ended.flat()
   }
 

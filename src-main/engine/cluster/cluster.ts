@@ -1,6 +1,6 @@
 /**
- * A running cluster: one process per node, and one proxy per directed link and client path. It starts, signals, restarts and
- * stops nodes, and forwards their reports. It knows nothing about timelines, faults or runs.
+ * A running cluster: one process per node, and one proxy per directed link and client path. It starts, signals,
+ * restarts and stops nodes, and forwards their reports. It knows nothing about timelines, faults or runs.
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -22,7 +22,16 @@ import type { RunningToxiproxy } from '../processes/toxiproxy'
 import { Burners } from './burners'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
-import { areFatal, currentLeader, freshNode, type NodeProcess, raftWith, remember, roleOf, type StartChange } from './node-process'
+import {
+  areFatal,
+  currentLeader,
+  freshNode,
+  type NodeProcess,
+  raftWith,
+  remember,
+  roleOf,
+  type StartChange,
+} from './node-process'
 import { Proxies } from './proxies'
 import type { ClusterContext, ClusterSettings, System } from './system'
 
@@ -48,7 +57,9 @@ export class Cluster implements ClusterContext {
     readonly settings: ClusterSettings,
     private readonly listener: ClusterListener,
   ) {
-    this.burners = new Burners(lab, (what) => this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }))
+    this.burners = new Burners(lab, (what) =>
+      this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }),
+    )
     this.members = new Members(votersOf(settings.nodes), learnersOf(settings.nodes))
     this.system = settings.system(this)
   }
@@ -57,22 +68,39 @@ export class Cluster implements ClusterContext {
   async start(): Promise<void> {
     const { nodes, direct, groups } = this.settings
     const ids = nodes.map((node) => node.id)
-    const ports = await freePorts(portsNeeded(ids.length, groups.length, direct, this.system.extraPorts) + (direct ? 0 : 1))
+    const ports = await freePorts(
+      portsNeeded(ids.length, groups.length, direct, this.system.extraPorts) + (direct ? 0 : 1),
+    )
     const mesh = planMesh(ids, ports, groups, direct, this.system.extraPorts)
     this.planned = mesh
     if (!direct) {
-      this.proxies = new Proxies(this.lab, {
-        replaced: (what) => this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }),
-        broken: (what) => this.broken(what),
-      }, () => this.clock.nowNs())
+      this.proxies = new Proxies(
+        this.lab,
+        {
+          replaced: (what) => this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }),
+          broken: (what) => this.broken(what),
+        },
+        () => this.clock.nowNs(),
+      )
     }
     const voters = votersOf(nodes)
     for (const node of mesh.nodes) {
-      this.nodes.push(freshNode(node.id, { http: node.http, peer: node.peer, client: clientPort(mesh, groups[0]!, node) }, voters.includes(node.id)))
+      this.nodes.push(
+        freshNode(
+          node.id,
+          { http: node.http, peer: node.peer, client: clientPort(mesh, groups[0]!, node) },
+          voters.includes(node.id),
+        ),
+      )
     }
-    await Promise.all([this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics), this.system.open?.()])
+    await Promise.all([
+      this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics),
+      this.system.open?.(),
+    ])
     for (const node of this.nodes) if (!this.isSpare(node.id)) this.startNode(node.id)
-    this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) => this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)))
+    this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
+      this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
+    )
   }
 
   /** The ports and proxies. They are known once the cluster has been started. */
@@ -92,10 +120,18 @@ export class Cluster implements ClusterContext {
 
   /** Returns what a probe needs to connect to the link from one node to another. */
   linkEnd(from: string, to: string): LinkEnd {
-    return { name: `${from}->${to}`, port: dialPort(this.mesh, from, this.node(to)), to, token: this.lab.token, nowMs: () => this.clock.nowNs() / 1e6 }
+    return {
+      name: `${from}->${to}`,
+      port: dialPort(this.mesh, from, this.node(to)),
+      to,
+      token: this.lab.token,
+      nowMs: () => this.clock.nowNs() / 1e6,
+    }
   }
 
-  /** Returns the name of the proxy that a probe's target goes through: a link `n1->n2`, or the client path `client-n1`. */
+  /**
+   * Returns the name of the proxy that a probe's target goes through: a link `n1->n2`, or the client path `client-n1`.
+   */
   proxyOf(target: string): string {
     const [from, to] = target.split('->')
     return to === undefined ? linkName(this.settings.groups[0]!, nodeOfClientTarget(target)) : linkName(from!, to)
@@ -131,7 +167,16 @@ export class Cluster implements ClusterContext {
     const logFile = this.lab.logFile(id)
     const child = this.system.launch(node, (report) => this.report(node, report))
     const pid = child.pid!
-    Object.assign(node, { child, pid, state: 'starting', role: this.system.isLeaderless ? 'running' : roleOf('follower', node.hasVote), leader: null, lastAckNs: null, timeoutMs: null, sample: null })
+    Object.assign(node, {
+      child,
+      pid,
+      state: 'starting',
+      role: this.system.isLeaderless ? 'running' : roleOf('follower', node.hasVote),
+      leader: null,
+      lastAckNs: null,
+      timeoutMs: null,
+      sample: null,
+    })
     node.lives.started(this.clock.nowNs())
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-started', node: id, pid })
     this.reportTimeouts(node)
@@ -141,7 +186,8 @@ export class Cluster implements ClusterContext {
       Object.assign(node, { child: null, pid: null, state: 'down' })
       node.lives.update({ exitedNs: this.clock.nowNs() })
       this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-exited', node: id, pid, code, signal, expected })
-      if (!expected) this.note('error', `${id} exited unexpectedly (code ${code}, signal ${signal}): ${logTail(logFile)}`)
+      if (!expected)
+        this.note('error', `${id} exited unexpectedly (code ${code}, signal ${signal}): ${logTail(logFile)}`)
     })
   }
 
@@ -155,7 +201,14 @@ export class Cluster implements ClusterContext {
     if (node.timeouts === 1) return
     const { raft } = this.settings
     node.timeoutMs = raftWith(raft, node.timeouts).electionTimeoutMs[0]
-    this.listener.event({ atNs: this.clock.nowNs(), kind: 'timeout-changed', node: node.id, fromMs: raft.electionTimeoutMs[0], toMs: node.timeoutMs, reason: 'set by an operator' })
+    this.listener.event({
+      atNs: this.clock.nowNs(),
+      kind: 'timeout-changed',
+      node: node.id,
+      fromMs: raft.electionTimeoutMs[0],
+      toMs: node.timeoutMs,
+      reason: 'set by an operator',
+    })
   }
 
   private readonly expectedExits = new Set<string>()
@@ -177,7 +230,8 @@ export class Cluster implements ClusterContext {
   }
 
   /**
-   * Stops a node gracefully. A process that is suspended or doesn't exit in time is killed, as `systemctl stop` does. Resolves when it has exited.
+   * Stops a node gracefully. A process that is suspended or doesn't exit in time is killed, as `systemctl stop` does.
+   * Resolves when it has exited.
    * @throws FaultlineError `instrument` if it is still there
    */
   async stopNode(id: string): Promise<void> {
@@ -196,7 +250,11 @@ export class Cluster implements ClusterContext {
   ports(): number[] {
     if (!this.planned) return []
     const api = this.toxiproxy ? [this.toxiproxy.port] : []
-    return [...this.planned.nodes.flatMap((node) => [node.http, node.peer, ...node.extra]), ...this.planned.proxyPorts.values(), ...api]
+    return [
+      ...this.planned.nodes.flatMap((node) => [node.http, node.peer, ...node.extra]),
+      ...this.planned.proxyPorts.values(),
+      ...api,
+    ]
   }
 
   leader(): NodeProcess | null {
@@ -215,7 +273,10 @@ export class Cluster implements ClusterContext {
       if (missing === '') return
       const down = nodes.find((node) => node.state === 'down')
       if (down || Date.now() > deadlineMs) {
-        throw new FaultlineError('missing', `the cluster is not ready: ${missing}${down ? `; ${down.id}'s log ends: ${logTail(this.lab.logFile(down.id))}` : ''}`)
+        throw new FaultlineError(
+          'missing',
+          `the cluster is not ready: ${missing}${down ? `; ${down.id}'s log ends: ${logTail(this.lab.logFile(down.id))}` : ''}`,
+        )
       }
       await delay(CHECK_EVERY_MS)
     }
@@ -261,7 +322,13 @@ export class Cluster implements ClusterContext {
       case 'ready':
         node.lives.update({ readyNs: report.atNs, tornBytes: report.tornBytes })
         if (node.state === 'starting') node.state = 'running'
-        this.listener.event({ atNs: report.atNs, kind: 'node-ready', node: node.id, pid: report.pid, boot: report.boot })
+        this.listener.event({
+          atNs: report.atNs,
+          kind: 'node-ready',
+          node: node.id,
+          pid: report.pid,
+          boot: report.boot,
+        })
         return
       case 'event':
         for (const event of applyNodeEvent(node, report.event, this)) this.listener.event(event)
@@ -301,19 +368,25 @@ export interface ClusterListener {
   broken(what: string): void
 }
 
-/** Returns the first condition that is not met, as text. Empty if every node is healthy, all know the leader (if the system has one), and each client path responds. */
+/**
+ * Returns the first condition that is not met, as text. Empty if every node is healthy, all know the leader (if the
+ * system has one), and each client path responds.
+ */
 async function missingCondition(nodes: readonly NodeProcess[], system: System): Promise<string> {
   const starting = nodes.filter((node) => node.state !== 'running')
   if (starting.length > 0) return starting.map((node) => `${node.id}: ${node.state}`).join(', ')
   const problem = system.isLeaderless ? '' : problemOfLeader(nodes)
   if (problem !== '') return problem
-  const silent = await Promise.all(nodes.map(async (node) => ((await (system.isServing?.(node) ?? answers(node, system))) ? null : node.id)))
+  const silent = await Promise.all(
+    nodes.map(async (node) => ((await (system.isServing?.(node) ?? answers(node, system))) ? null : node.id)),
+  )
   const missing = silent.filter((id) => id !== null)
   return missing.length === 0 ? '' : `no response on the client path to ${missing.join(', ')}`
 }
 
 /** Whether a node answers over its client path, as it does to a client. */
-const answers = async ({ client }: NodeProcess, { healthPath }: System): Promise<boolean> => (await ask(client, healthPath, 1_000)).status === 200
+const answers = async ({ client }: NodeProcess, { healthPath }: System): Promise<boolean> =>
+  (await ask(client, healthPath, 1_000)).status === 200
 
 function problemOfLeader(nodes: readonly NodeProcess[]): string {
   const leader = currentLeader(nodes)

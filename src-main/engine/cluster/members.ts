@@ -31,8 +31,15 @@ export class Members {
   }
 }
 
-/** Updates the engine's view of a node with an event that the node has reported. Returns the events to forward, with learners told apart from followers. */
-export function applyNodeEvent(node: NodeProcess, event: RunEvent, { nodes, members }: { nodes: readonly NodeProcess[]; members: Members }): RunEvent[] {
+/**
+ * Updates the engine's view of a node with an event that the node has reported. Returns the events to forward, with
+ * learners told apart from followers.
+ */
+export function applyNodeEvent(
+  node: NodeProcess,
+  event: RunEvent,
+  { nodes, members }: { nodes: readonly NodeProcess[]; members: Members },
+): RunEvent[] {
   switch (event.kind) {
     case 'role': {
       const role = roleOf(event.role, node.hasVote)
@@ -41,7 +48,8 @@ export function applyNodeEvent(node: NodeProcess, event: RunEvent, { nodes, memb
     }
     case 'membership': {
       // A node that is down can't report that it lost or got its vote.
-      if (members.take(event)) for (const other of nodes) if (other.state === 'down') other.hasVote = members.hasVote(other.id)
+      if (members.take(event))
+        for (const other of nodes) if (other.state === 'down') other.hasVote = members.hasVote(other.id)
       node.hasVote = event.voters.includes(node.id) || event.outgoing.includes(node.id)
       const known = node.role
       node.role = known === 'learner' || known === 'follower' ? roleOf('follower', node.hasVote) : known

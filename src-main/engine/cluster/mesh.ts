@@ -1,4 +1,7 @@
-/** The proxies and ports of a cluster: one proxy per directed link, and one per client group and node. The sender opens the connection of a link. */
+/**
+ * The proxies and ports of a cluster: one proxy per directed link, and one per client group and node. The sender opens
+ * the connection of a link.
+ */
 
 export interface NodePorts {
   id: string
@@ -29,12 +32,21 @@ export function linkName(from: string, to: string): string {
   return `${from}-${to}`
 }
 
-/** Returns the number of ports for `n` nodes and their proxies: each node has an HTTP port, a peer port and `extra` others. */
+/**
+ * Returns the number of ports for `n` nodes and their proxies: each node has an HTTP port, a peer port and `extra`
+ * others.
+ */
 export function portsNeeded(n: number, groups: number, direct: boolean, extra: number): number {
   return (2 + extra) * n + (direct ? 0 : n * (n - 1) + groups * n)
 }
 
-export function planMesh(ids: string[], ports: number[], groups: readonly string[], direct: boolean, extra: number): Mesh {
+export function planMesh(
+  ids: string[],
+  ports: number[],
+  groups: readonly string[],
+  direct: boolean,
+  extra: number,
+): Mesh {
   const pool = [...ports]
   const take = () => {
     const port = pool.shift()
@@ -48,7 +60,9 @@ export function planMesh(ids: string[], ports: number[], groups: readonly string
     proxyPorts.set(name, port)
     return { name, listen: `127.0.0.1:${port}`, upstream: `127.0.0.1:${upstream}` }
   }
-  const links = direct ? [] : nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => proxied(from.id, to.id, to.peer)))
+  const links = direct
+    ? []
+    : nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => proxied(from.id, to.id, to.peer)))
   const clientPaths = direct ? [] : groups.flatMap((group) => nodes.map((node) => proxied(group, node.id, node.http)))
   return { nodes, proxies: [...links, ...clientPaths], proxyPorts, direct }
 }

@@ -47,17 +47,26 @@ export interface NodeProcess {
   isNew: boolean
 }
 
-/** What an operator changes for the next start of a node and all later ones: its membership, its election timeout, or its disk. */
+/**
+ * What an operator changes for the next start of a node and all later ones: its membership, its election timeout, or
+ * its disk.
+ */
 export type StartChange = ForcedMembers | Pick<NodeProcess, 'timeouts'> | { disk: 'empty' }
 
 /** Returns the Raft settings with a multiple of the election timeout. */
 export function raftWith(raft: RaftSettings, timeouts: number): RaftSettings {
-  const { electionTimeoutMs: [shortestMs, longestMs], timers } = raft
+  const {
+    electionTimeoutMs: [shortestMs, longestMs],
+    timers,
+  } = raft
   const longer = (ms: number): number => Math.round(timeouts * ms)
   return {
     ...raft,
     electionTimeoutMs: [longer(shortestMs), longer(longestMs)],
-    timers: timers.kind === 'adaptive' ? { ...timers, floorMs: longer(timers.floorMs), ceilingMs: longer(timers.ceilingMs) } : timers,
+    timers:
+      timers.kind === 'adaptive'
+        ? { ...timers, floorMs: longer(timers.floorMs), ceilingMs: longer(timers.ceilingMs) }
+        : timers,
   }
 }
 
@@ -69,8 +78,33 @@ export function remember(node: NodeProcess, sample: NodeSample): void {
   if (node.history[0]!.atNs < sample.atNs - HISTORY_NS) node.history.shift()
 }
 
-export function freshNode(id: string, ports: { http: number; peer: number; client: number }, hasVote: boolean): NodeProcess {
-  return { id, ...ports, child: null, pid: null, state: 'down', role: roleOf('follower', hasVote), hasVote, term: 0, leader: null, lastAckNs: null, timeoutMs: null, sample: null, history: [], failpoints: new Map(), failpointTimes: [], lives: new Lives(), snapshot: null, forced: null, timeouts: 1, isNew: false }
+export function freshNode(
+  id: string,
+  ports: { http: number; peer: number; client: number },
+  hasVote: boolean,
+): NodeProcess {
+  return {
+    id,
+    ...ports,
+    child: null,
+    pid: null,
+    state: 'down',
+    role: roleOf('follower', hasVote),
+    hasVote,
+    term: 0,
+    leader: null,
+    lastAckNs: null,
+    timeoutMs: null,
+    sample: null,
+    history: [],
+    failpoints: new Map(),
+    failpointTimes: [],
+    lives: new Lives(),
+    snapshot: null,
+    forced: null,
+    timeouts: 1,
+    isNew: false,
+  }
 }
 
 /** Distinguishes learners from followers: nodes report `follower` in both cases. */
@@ -90,7 +124,10 @@ export function currentLeader(nodes: readonly NodeProcess[]): NodeProcess | null
 
 /** Whether this node still considers itself the leader although there is one in a newer term. */
 export function isStaleLeader(node: NodeProcess, nodes: readonly NodeProcess[]): boolean {
-  return node.role === 'leader' && nodes.some((other) => other !== node && other.role === 'leader' && other.state !== 'down' && other.term > node.term)
+  return (
+    node.role === 'leader' &&
+    nodes.some((other) => other !== node && other.role === 'leader' && other.state !== 'down' && other.term > node.term)
+  )
 }
 
 /** Failpoints that end the node's process: it stops itself or is killed in the middle of a write. */

@@ -1,9 +1,11 @@
 /**
- * The cluster's Toxiproxy process. It starts with all proxies and the toxics of the standing network, and ends after the nodes.
+ * The cluster's Toxiproxy process. It starts with all proxies and the toxics of the standing network, and ends after
+ * the nodes.
  *
  * Toxiproxy can hang when a toxic is added to or removed from a link whose receiver reads nothing
- * (github.com/Shopify/toxiproxy/issues/558). If it hangs or exits, a new process replaces it on the same ports, with the same
- * proxies and toxics. All links are down in between, so the replacement is reported: it affects the measurements.
+ * (github.com/Shopify/toxiproxy/issues/558). If it hangs or exits, a new process replaces it on the same ports, with
+ * the same proxies and toxics. All links are down in between, so the replacement is reported: it affects the
+ * measurements.
  */
 import type { Call } from '@shared/plan/schedule'
 import { messageOf } from '@shared/failure'
@@ -56,7 +58,10 @@ export class Proxies {
     await this.startOne()
   }
 
-  /** Performs a call after the earlier ones on the same proxy. Resolves when it was acknowledged and read back. @throws FaultlineError */
+  /**
+   * Performs a call after the earlier ones on the same proxy. Resolves when it was acknowledged and read back.
+   * @throws FaultlineError
+   */
   perform(call: Call): Promise<void> {
     return this.inTurn(call, 'perform')
   }
@@ -81,7 +86,10 @@ export class Proxies {
     const { proxy } = placeOf(call.path)
     const before = this.turns.get(proxy) ?? Promise.resolve()
     const turn = before.then(() => this.act(call, act))
-    this.turns.set(proxy, turn.catch(() => undefined)) // the caller gets the error; it doesn't affect the next call
+    this.turns.set(
+      proxy,
+      turn.catch(() => undefined),
+    ) // the caller gets the error; it doesn't affect the next call
     return turn
   }
 
@@ -107,7 +115,10 @@ export class Proxies {
   }
 
   private async startOne(): Promise<void> {
-    const toxiproxy = await startToxiproxy(this.apiPort, { token: this.lab.token, logFile: this.lab.logFile('toxiproxy') })
+    const toxiproxy = await startToxiproxy(this.apiPort, {
+      token: this.lab.token,
+      logFile: this.lab.logFile('toxiproxy'),
+    })
     this.running = toxiproxy
     const pid = toxiproxy.child.pid!
     this.lab.processStarted('toxiproxy', pid)
@@ -120,7 +131,10 @@ export class Proxies {
     this.monitor(toxiproxy)
   }
 
-  /** Replaces a Toxiproxy process once, even if several callers detect the problem. Resolves when the new one serves or the attempt has failed. */
+  /**
+   * Replaces a Toxiproxy process once, even if several callers detect the problem. Resolves when the new one serves or
+   * the attempt has failed.
+   */
   private replace(old: RunningToxiproxy, why: string): Promise<void> {
     if (this.stopping || this.running !== old || this.replaced === old) return this.healing
     this.replaced = old
@@ -130,7 +144,8 @@ export class Proxies {
 
   private async startAnother(old: RunningToxiproxy, why: string): Promise<void> {
     if (this.watch) clearTimeout(this.watch)
-    if (++this.restarts > RESTARTS_MAX) return this.listener.broken(`${why}, and was restarted ${RESTARTS_MAX} times already`)
+    if (++this.restarts > RESTARTS_MAX)
+      return this.listener.broken(`${why}, and was restarted ${RESTARTS_MAX} times already`)
     const sinceMs = performance.now()
     old.child.kill('SIGKILL')
     if (!(await exited(old.child, STOP_GRACE_MS))) return this.listener.broken(`${why}, and did not exit after SIGKILL`)
@@ -139,12 +154,15 @@ export class Proxies {
     } catch (error) {
       return this.listener.broken(`${why}, and could not be restarted: ${messageOf(error)}`)
     }
-    this.listener.replaced(`${why}: restarted within ${Math.ceil(performance.now() - sinceMs)} ms; every link was cut in the meantime`)
+    this.listener.replaced(
+      `${why}: restarted within ${Math.ceil(performance.now() - sinceMs)} ms; every link was cut in the meantime`,
+    )
   }
 
   /**
-   * Checks at intervals whether Toxiproxy hangs. It requests the list of proxies, which needs the locks of all proxies: `/version` answers
-   * even if one lock is never released. Another call can hold a lock for some seconds, so one missed answer is not enough.
+   * Checks at intervals whether Toxiproxy hangs. It requests the list of proxies, which needs the locks of all proxies:
+   * `/version` answers even if one lock is never released. Another call can hold a lock for some seconds, so one missed
+   * answer is not enough.
    */
   private monitor(toxiproxy: RunningToxiproxy, misses = 0): void {
     this.watch = setTimeout(async () => {

@@ -1,6 +1,7 @@
 /**
- * The interface between the engine and the kind of cluster under test. Proxies, load, faults, judge and reports are the same for
- * all systems; a system starts the nodes' processes and speaks their language. `../systems` has the implementations.
+ * The interface between the engine and the kind of cluster under test. Proxies, load, faults, judge and reports are the
+ * same for all systems; a system starts the nodes' processes and speaks their language. `../systems` has the
+ * implementations.
  */
 import type { ChildProcess } from 'node:child_process'
 import type { AdminBody } from '@shared/plan/faults/operator'
@@ -19,7 +20,10 @@ import type { NodeProcess } from './node-process'
 export interface System {
   /** path of a GET request that a node answers with 200 as soon as it serves clients */
   readonly healthPath: string
-  /** a small request that every node answers on its client port; absent = an HTTP request for `/healthz`, null = there is none */
+  /**
+   * a small request that every node answers on its client port; absent = an HTTP request for `/healthz`, null = there
+   * is none
+   */
   readonly healthRequest?: string | null | undefined
   /** number of ports that each node needs in addition to its HTTP port and its peer port */
   readonly extraPorts: number
@@ -48,8 +52,8 @@ export interface System {
   /** Asks a process to shut down. Does not wait for its exit. */
   shutDown(child: ChildProcess): void
   /**
-   * Returns how to measure a round trip from one node to another: directly, and on the way that the nodes' own messages take. Absent = the peer
-   * ports answer probes.
+   * Returns how to measure a round trip from one node to another: directly, and on the way that the nodes' own messages
+   * take. Absent = the peer ports answer probes.
    */
   peerPing?(from: NodeProcess, to: NodeProcess): { protocol: PingProtocol; direct: Way; proxied: Way }
   /** Sends an operator's request to a node. Never rejects. */
@@ -71,7 +75,10 @@ export interface System {
  * - `not-leader`: the request needs the leader, whose id the answer has if the node knows it.
  * - `declined`: the cluster understood the request and does not carry it out.
  */
-export type OperatorAnswer = { kind: 'done' } | { kind: 'busy' | 'declined'; why: string } | { kind: 'not-leader'; why: string; leader: string | null }
+export type OperatorAnswer =
+  | { kind: 'done' }
+  | { kind: 'busy' | 'declined'; why: string }
+  | { kind: 'not-leader'; why: string; leader: string | null }
 
 /** Creates the system for a cluster. The context is complete when `open` is called. */
 export type SystemFactory = (cluster: ClusterContext) => System
@@ -106,4 +113,7 @@ export interface ClusterSettings extends Monitoring {
 }
 
 /** Returns what the nodes have to measure for the plan's objectives and traces. */
-export const monitoringOf = ({ slos, traces }: Plan): Monitoring => ({ traces: traces !== null, limitsMs: slos.flatMap(({ good }) => good.withinMs ?? []) })
+export const monitoringOf = ({ slos, traces }: Plan): Monitoring => ({
+  traces: traces !== null,
+  limitsMs: slos.flatMap(({ good }) => good.withinMs ?? []),
+})

@@ -1,8 +1,10 @@
 /**
- * Measures the configurations of a plan: crashes the leader of each cluster again and again, and compares the times to recover.
+ * Measures the configurations of a plan: crashes the leader of each cluster again and again, and compares the times to
+ * recover.
  *
- * Trials run in blocks. A block has one trial of every configuration, in random order, so that whatever changes on the computer affects all
- * of them. A disturbed block is repeated. Every trial is stored at once, so a comparison that was cut off can continue.
+ * Trials run in blocks. A block has one trial of every configuration, in random order, so that whatever changes on the
+ * computer affects all of them. A disturbed block is repeated. Every trial is stored at once, so a comparison that was
+ * cut off can continue.
  */
 import { cpus, freemem } from 'node:os'
 import { messageOf } from '@shared/failure'
@@ -28,9 +30,15 @@ import { CALM_MS, CALM_TOGETHER, calmMs, estimatedMs } from './estimate'
 import { FreshCluster, freshLimitMs } from './fresh-cluster'
 import { TrialCluster } from './trial-cluster'
 
-/** Clusters stay suspended between their trials if they fit into half of the free memory. Otherwise, and for described systems, each trial starts its own cluster. */
+/**
+ * Clusters stay suspended between their trials if they fit into half of the free memory. Otherwise, and for described
+ * systems, each trial starts its own cluster.
+ */
 const NODE_BYTES = 80e6
-/** While a cluster waits for its election timeout, the computer should be idle. With less free CPU time than this, others delay the nodes. */
+/**
+ * While a cluster waits for its election timeout, the computer should be idle. With less free CPU time than this,
+ * others delay the nodes.
+ */
 const FREE_CORES_MIN = 0.5
 /** The system counts CPU time in steps of 10 ms, so shorter times say nothing. */
 const CPU_MS_MIN = 400
@@ -87,10 +95,18 @@ export class ComparisonRun {
     const { comparison, store, continued } = request
     this.id = continued ?? newRunId(this.clock.startedWallMs, Math.random)
     this.plans = [...comparison.configurations, comparison.configurations[0]!].map(({ plan }) => plan)
-    this.limitMs = Math.max(LIMIT_MS, ...this.plans.map(({ cluster }) => freshLimitMs(cluster) || 10 * cluster.raft.electionTimeoutMs[1]))
+    this.limitMs = Math.max(
+      LIMIT_MS,
+      ...this.plans.map(({ cluster }) => freshLimitMs(cluster) || 10 * cluster.raft.electionTimeoutMs[1]),
+    )
     this.estimateMs = estimatedMs(comparison, store.comparisons.list())
-    this.isWarm = !this.plans.some(({ cluster }) => cluster.described) && this.plans.reduce((sum, { cluster }) => sum + cluster.nodes.length, 0) * NODE_BYTES <= freemem() / 2
-    this.before = (continued === undefined ? null : store.comparisons.load(continued)) ?? { startedWallMs: this.clock.startedWallMs, seconds: 0 }
+    this.isWarm =
+      !this.plans.some(({ cluster }) => cluster.described) &&
+      this.plans.reduce((sum, { cluster }) => sum + cluster.nodes.length, 0) * NODE_BYTES <= freemem() / 2
+    this.before = (continued === undefined ? null : store.comparisons.load(continued)) ?? {
+      startedWallMs: this.clock.startedWallMs,
+      seconds: 0,
+    }
   }
 
   /** Reserves this computer for measuring and stores the comparison. @throws FaultlineError when it can't begin */
@@ -102,14 +118,25 @@ export class ComparisonRun {
     const { trials } = comparison
     try {
       if (continued !== undefined) store.comparisons.reopen(continued, trials)
-      else store.comparisons.create({ comparison: this.id, title: plan.title, planText, seed, trials, startedWallMs: Math.round(this.clock.startedWallMs) })
+      else
+        store.comparisons.create({
+          comparison: this.id,
+          title: plan.title,
+          planText,
+          seed,
+          trials,
+          startedWallMs: Math.round(this.clock.startedWallMs),
+        })
     } catch (error) {
       this.measuring.release()
       throw error
     }
   }
 
-  /** Measures, cleans up and returns the result, also of a comparison that was stopped or failed. `begin` must have succeeded. */
+  /**
+   * Measures, cleans up and returns the result, also of a comparison that was stopped or failed. `begin` must have
+   * succeeded.
+   */
   async execute(): Promise<Comparison> {
     let end: RunEnd = 'COMPLETED'
     try {
@@ -162,7 +189,11 @@ export class ComparisonRun {
     const { store, seed, comparison } = this.request
     for (;;) {
       const random = seededRandom(seed, `comparison/${block}/${this.repeated}`)
-      const done = new Set(this.records().trials.filter((trial) => trial.block === block).map(({ configuration }) => configuration))
+      const done = new Set(
+        this.records()
+          .trials.filter((trial) => trial.block === block)
+          .map(({ configuration }) => configuration),
+      )
       const missing = shuffled([...this.plans.keys()], random).filter((index) => !done.has(index))
       if (missing.length === 0) return void (this.repeating = null)
       const skewMs = this.clock.skewMs()
@@ -199,9 +230,12 @@ export class ComparisonRun {
   private disturbance(cluster: TrialCluster, cpuMs: TrialCluster['cpuMs'], skewMs: number): string | null {
     const [problem] = cluster.takeProblems()
     if (problem !== undefined) return problem
-    if (Math.abs(this.clock.skewMs() - skewMs) > SUSPENDED_LIMIT_MS) return 'the computer was suspended or its clock was changed'
+    if (Math.abs(this.clock.skewMs() - skewMs) > SUSPENDED_LIMIT_MS)
+      return 'the computer was suspended or its clock was changed'
     const freeCores = (cpus().length * cpuMs.free) / cpuMs.all
-    return cpuMs.all >= CPU_MS_MIN && freeCores < FREE_CORES_MIN ? `the computer was busy: only ${freeCores.toFixed(1)} cores were free during elections` : null
+    return cpuMs.all >= CPU_MS_MIN && freeCores < FREE_CORES_MIN
+      ? `the computer was busy: only ${freeCores.toFixed(1)} cores were free during elections`
+      : null
   }
 
   /** Disturbs healthy clusters, all in the same way, and counts their elections. */
@@ -215,7 +249,8 @@ export class ComparisonRun {
           const cluster = await this.clusterOf(configuration)
           await cluster.resume()
           const elections = await cluster.countElections(CALM_MS)
-          if (this.stoppedBy === null) store.comparisons.addCalm(this.id, { configuration, elections, seconds: CALM_MS / 1_000 })
+          if (this.stoppedBy === null)
+            store.comparisons.addCalm(this.id, { configuration, elections, seconds: CALM_MS / 1_000 })
           await this.end(configuration)
         }),
       )
@@ -242,7 +277,11 @@ export class ComparisonRun {
     const running = this.clusters.get(index)
     if (running) return running
     const plan = this.plans[index]!
-    const cluster = new (plan.cluster.described ? FreshCluster : TrialCluster)(this.request.data, plan, this.systems[index]!.create)
+    const cluster = new (plan.cluster.described ? FreshCluster : TrialCluster)(
+      this.request.data,
+      plan,
+      this.systems[index]!.create,
+    )
     this.clusters.set(index, cluster)
     await cluster.start()
     cluster.suspend()
@@ -312,6 +351,15 @@ export class ComparisonRun {
     const of = this.plans.length * this.request.comparison.trials
     const measured = Math.min(of, trials.length)
     this.mostDone = Math.max(this.mostDone, measured)
-    return { comparison: this.id, step: this.step, done: this.mostDone, of, repeated: this.repeating, leftMs: this.leftMs(of - measured), result, trials }
+    return {
+      comparison: this.id,
+      step: this.step,
+      done: this.mostDone,
+      of,
+      repeated: this.repeating,
+      leftMs: this.leftMs(of - measured),
+      result,
+      trials,
+    }
   }
 }

@@ -30,9 +30,17 @@ export class Comparisons {
   /** @throws FaultlineError for a plan with errors, as the other methods */
   forecast(text: string): ComparisonForecast {
     const { comparison, warnings } = read(text)
-    const configurations = comparison.configurations.map(({ name, settings, plan }) => ({ name, settings, timesMs: plan.cluster.described ? [] : this.forecastOf(plan) }))
+    const configurations = comparison.configurations.map(({ name, settings, plan }) => ({
+      name,
+      settings,
+      timesMs: plan.cluster.described ? [] : this.forecastOf(plan),
+    }))
     const limits = limitsOf(comparison.configurations.length, comparison.trials)
-    return { configurations, durationMs: estimatedMs(comparison, this.store.comparisons.list()), warnings: [...warnings, ...(limits === null || warnings.length > 0 ? [] : [limits])] }
+    return {
+      configurations,
+      durationMs: estimatedMs(comparison, this.store.comparisons.list()),
+      warnings: [...warnings, ...(limits === null || warnings.length > 0 ? [] : [limits])],
+    }
   }
 
   private forecastOf(plan: Plan): number[] {
@@ -47,13 +55,34 @@ export class Comparisons {
   start(written: string, trials: number): Promise<string> {
     const text = portable(written, homedir())
     const { plan, comparison } = read(text)
-    return this.begin(new ComparisonRun({ plan, planText: text, seed: plan.seed, comparison: { ...comparison, trials }, store: this.store, data: this.data, onProgress: this.onProgress }))
+    return this.begin(
+      new ComparisonRun({
+        plan,
+        planText: text,
+        seed: plan.seed,
+        comparison: { ...comparison, trials },
+        store: this.store,
+        data: this.data,
+        onProgress: this.onProgress,
+      }),
+    )
   }
 
   continue(id: string): Promise<string> {
     const { planText, seed, trials } = this.load(id)
     const { plan, comparison } = read(planText)
-    return this.begin(new ComparisonRun({ plan, planText, seed, comparison: { ...comparison, trials }, continued: id, store: this.store, data: this.data, onProgress: this.onProgress }))
+    return this.begin(
+      new ComparisonRun({
+        plan,
+        planText,
+        seed,
+        comparison: { ...comparison, trials },
+        continued: id,
+        store: this.store,
+        data: this.data,
+        onProgress: this.onProgress,
+      }),
+    )
   }
 
   get isMeasuring(): boolean {
@@ -68,7 +97,16 @@ export class Comparisons {
 
   /** newest first */
   list(): ComparisonSummary[] {
-    return this.store.comparisons.list().map(({ comparison, title, startedWallMs, end, trials, result }) => ({ comparison, title, started: new Date(startedWallMs).toISOString(), end, trials, sentence: result?.recommendation.sentence ?? null }))
+    return this.store.comparisons
+      .list()
+      .map(({ comparison, title, startedWallMs, end, trials, result }) => ({
+        comparison,
+        title,
+        started: new Date(startedWallMs).toISOString(),
+        end,
+        trials,
+        sentence: result?.recommendation.sentence ?? null,
+      }))
   }
 
   result(id: string): ComparisonOutcome {
@@ -76,9 +114,15 @@ export class Comparisons {
   }
 
   private async begin(run: ComparisonRun): Promise<string> {
-    if (this.current) throw new FaultlineError('busy', 'A comparison is already in progress in this window.', 'Wait until it ends, or stop it.')
+    if (this.current)
+      throw new FaultlineError(
+        'busy',
+        'A comparison is already in progress in this window.',
+        'Wait until it ends, or stop it.',
+      )
     await run.begin()
-    const ended = run.execute()
+    const ended = run
+      .execute()
       .catch((error: unknown) => process.stderr.write(`comparison ${run.id}: ${messageOf(error)}\n`))
       .finally(() => (this.current = null))
     this.current = { run, ended }
@@ -102,14 +146,20 @@ type Loaded = NonNullable<ReturnType<Store['comparisons']['load']>>
 
 /** @throws FaultlineError for a comparison without a result */
 export function outcomeOf({ comparison, result, records }: Loaded): ComparisonOutcome {
-  if (result === null) throw new FaultlineError('not-found', `Comparison ${comparison} was cut off.`, 'Continue it to get a result.')
+  if (result === null)
+    throw new FaultlineError('not-found', `Comparison ${comparison} was cut off.`, 'Continue it to get a result.')
   return { result, trials: records.trials }
 }
 
 function read(text: string): { plan: Plan; comparison: PlanComparison; warnings: string[] } {
   const { plan, comparison, problems } = parsePlan(text, Infinity, systemsFrom(homedir()))
   const error = problems.find(({ severity }) => severity === 'error')
-  if (!plan) throw new FaultlineError('usage', `These settings have an error: ${error?.message}.`, error?.suggestion ? `Did you mean ${error.suggestion}?` : null)
+  if (!plan)
+    throw new FaultlineError(
+      'usage',
+      `These settings have an error: ${error?.message}.`,
+      error?.suggestion ? `Did you mean ${error.suggestion}?` : null,
+    )
   if (!comparison) throw new FaultlineError('usage', 'The plan has nothing to compare.', 'Add a section `compare`.')
   return { plan, comparison, warnings: problems.map(({ message }) => message) }
 }

@@ -16,8 +16,9 @@ const RESTART_MS = 400
 const EARLIER_MAX = 3
 
 /**
- * Returns the time in ms; null for a described system without earlier trials, because nobody knows how long it takes to start. The plan gives the number of elections and their timeouts. Earlier comparisons of the same systems tell how much longer
- * they really took here, with slow starts and repeated blocks.
+ * Returns the time in ms; null for a described system without earlier trials, because nobody knows how long it takes to
+ * start. The plan gives the number of elections and their timeouts. Earlier comparisons of the same systems tell how
+ * much longer they really took here, with slow starts and repeated blocks.
  *
  * @param stored newest first
  */
@@ -40,7 +41,10 @@ const trialsOf = ({ configurations, trials }: PlanComparison): number => trials 
 
 export const calmMs = (configurations: number): number => Math.ceil(configurations / CALM_TOGETHER) * CALM_MS
 
-const systemsOf = ({ configurations }: PlanComparison): string => [...new Set(configurations.map(({ plan }) => plan.cluster.described?.reference ?? plan.cluster.system))].toSorted().join()
+const systemsOf = ({ configurations }: PlanComparison): string =>
+  [...new Set(configurations.map(({ plan }) => plan.cluster.described?.reference ?? plan.cluster.system))]
+    .toSorted()
+    .join()
 
 /** Stored plans never change, and reading one takes some milliseconds. */
 const read = new Map<string, PlanComparison | null>()
@@ -54,11 +58,20 @@ function planned({ comparison, planText, trials }: StoredComparison): PlanCompar
 /** For systems that Faultline knows. */
 function idealMs({ configurations, trials }: PlanComparison): number {
   const clusters = [...configurations, configurations[0]!].map(({ plan }) => plan.cluster) // the last one is the control
-  const startMs = clusters.reduce((sum, { system, nodes }) => sum + START_NODE_MS[system as SystemName] * nodes.length, 0)
+  const startMs = clusters.reduce(
+    (sum, { system, nodes }) => sum + START_NODE_MS[system as SystemName] * nodes.length,
+    0,
+  )
   return startMs + trials * clusters.reduce((sum, cluster) => sum + trialMs(cluster), 0) + calmMs(configurations.length)
 }
 
 /** A suspended cluster elects a leader when it resumes, and another one after the crash. */
-function trialMs({ nodes, raft: { heartbeatMs, electionTimeoutMs: [shortest, longest] } }: Plan['cluster']): number {
+function trialMs({
+  nodes,
+  raft: {
+    heartbeatMs,
+    electionTimeoutMs: [shortest, longest],
+  },
+}: Plan['cluster']): number {
   return RESTART_MS + heartbeatMs / 2 + 2 * (shortest + (longest - shortest) / nodes.length)
 }

@@ -1,6 +1,7 @@
 /**
- * A cluster of a described system, for one trial. It can't be suspended between trials: Sentinel, for example, stops working for a while
- * after a pause, and needs time between two failovers. So each trial starts its own cluster and ends it.
+ * A cluster of a described system, for one trial. It can't be suspended between trials: Sentinel, for example, stops
+ * working for a while after a pause, and needs time between two failovers. So each trial starts its own cluster and
+ * ends it.
  */
 import { FaultlineError } from '@shared/failure'
 import type { Plan } from '@shared/plan/plan'
@@ -19,7 +20,8 @@ function longestMs({ described }: Plan['cluster']): number {
   return Math.max(0, ...durations.map((one) => (one.ok ? one.value : 0)))
 }
 
-export const freshLimitMs = (cluster: Plan['cluster']): number => (cluster.described ? Math.max(LIMIT_MS_MIN, 3 * longestMs(cluster)) : 0)
+export const freshLimitMs = (cluster: Plan['cluster']): number =>
+  cluster.described ? Math.max(LIMIT_MS_MIN, 3 * longestMs(cluster)) : 0
 
 export class FreshCluster extends TrialCluster {
   /** Counts the leaders, because not every system has terms. */

@@ -1,6 +1,7 @@
 /**
- * A cluster for trials. It loses its leader, elects a new one, and gets the old one back. Between its trials all its processes are
- * suspended, so that it can't disturb the trials of others. All that a comparison needs from the system under test is in this file.
+ * A cluster for trials. It loses its leader, elects a new one, and gets the old one back. Between its trials all its
+ * processes are suspended, so that it can't disturb the trials of others. All that a comparison needs from the system
+ * under test is in this file.
  */
 import { cpus } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -41,7 +42,10 @@ type Times = Pick<Trial, 'leaderlessMs' | 'firstCommitMs'>
 export type RoleEvent = Extract<RunEvent, { kind: 'role' }>
 
 export class TrialCluster {
-  /** CPU time of all cores while the cluster had no leader in the last trial, in ms. `free`: unused, or used by processes of low priority */
+  /**
+   * CPU time of all cores while the cluster had no leader in the last trial, in ms. `free`: unused, or used by
+   * processes of low priority
+   */
   cpuMs = { free: 0, all: 0 }
   private readonly lab: TrialLab
   private readonly clock = new RunClock()
@@ -61,11 +65,23 @@ export class TrialCluster {
   private killed = ''
   private recovery: Promise<void> = Promise.resolve()
 
-  constructor(data: DataFolder, protected readonly plan: Plan, system: SystemFactory) {
+  constructor(
+    data: DataFolder,
+    protected readonly plan: Plan,
+    system: SystemFactory,
+  ) {
     this.lab = new TrialLab(data)
     const { nodes, raft } = plan.cluster
     this.api = plan.cluster.system === 'etcd' ? etcdApi(raft.reads) : faultlineApi
-    const settings = { system, nodes, raft, baseToxics: baseToxics({ ...plan, timeline: [], monkey: null }), groups: ['client'], direct: false, reportEveryMs: REPORT_EVERY_MS }
+    const settings = {
+      system,
+      nodes,
+      raft,
+      baseToxics: baseToxics({ ...plan, timeline: [], monkey: null }),
+      groups: ['client'],
+      direct: false,
+      reportEveryMs: REPORT_EVERY_MS,
+    }
     this.cluster = new Cluster(this.lab, this.clock, settings, {
       event: (event) => this.observe(event),
       broken: (what) => (this.failure = what),
@@ -85,7 +101,10 @@ export class TrialCluster {
     await performSteps(this.steps, () => this.isAborted)
   }
 
-  /** Resolves when the killed node is back and has caught up, and all processes are suspended. Trials of others may be prepared meanwhile. */
+  /**
+   * Resolves when the killed node is back and has caught up, and all processes are suspended. Trials of others may be
+   * prepared meanwhile.
+   */
   recover(): Promise<void> {
     this.recovery = this.restartAndSettle().finally(() => this.suspend())
     this.recovery.catch(() => undefined) // the next `resume` or the caller reports it
@@ -98,7 +117,8 @@ export class TrialCluster {
   }
 
   /**
-   * Resolves when the cluster is healthy again. The leader resumes first: its followers then find a heartbeat before they can suspect it.
+   * Resolves when the cluster is healthy again. The leader resumes first: its followers then find a heartbeat before
+   * they can suspect it.
    * With CheckQuorum it steps down nevertheless, so there is an election.
    */
   async resume(): Promise<void> {
@@ -125,8 +145,8 @@ export class TrialCluster {
   }
 
   /**
-   * Kills the leader at a random moment between two heartbeats, and waits for the next leader and for its first write. `recover` has to
-   * follow.
+   * Kills the leader at a random moment between two heartbeats, and waits for the next leader and for its first write.
+   * `recover` has to follow.
    *
    * @param random uniform in [0, 1)
    */
@@ -142,21 +162,26 @@ export class TrialCluster {
     const value = electedNs === null ? null : await this.write(deadlineMs)
     const committedNs = this.clock.nowNs()
     const since = (atNs: number): number => Math.round((atNs - crashedNs) / 1e3) / 1e3
-    const times = { leaderlessMs: electedNs === null ? null : since(electedNs), firstCommitMs: value === null ? null : since(committedNs) }
+    const times = {
+      leaderlessMs: electedNs === null ? null : since(electedNs),
+      firstCommitMs: value === null ? null : since(committedNs),
+    }
     this.cpuMs = { free: after.free - before.free, all: after.all - before.all }
     this.killed = leader.id
     return times
   }
 
   /**
-   * Returns how many elections the cluster holds although no node fails: messages are late, and processes are stopped for a moment. It is
-   * disturbed from now on, so this comes last.
+   * Returns how many elections the cluster holds although no node fails: messages are late, and processes are stopped
+   * for a moment. It is disturbed from now on, so this comes last.
    */
   async countElections(forMs: number): Promise<number> {
     const { nodes, links } = this.cluster
     const { delayMs, roundMs } = NOISE
     const jitter = { type: 'latency', attributes: { latency: delayMs, jitter: delayMs } } as const
-    const paths = nodes.flatMap(({ id: from }) => nodes.filter(({ id }) => id !== from).map(({ id: to }) => peerProxy({ from, to })))
+    const paths = nodes.flatMap(({ id: from }) =>
+      nodes.filter(({ id }) => id !== from).map(({ id: to }) => peerProxy({ from, to })),
+    )
     await Promise.all(paths.map((proxy) => links.perform(addition(proxy, 'noise', 'upstream', jitter).call)))
     let elections = 0
     for (let countedMs = 0; countedMs < forMs && !this.isAborted; countedMs += roundMs) {
@@ -177,7 +202,9 @@ export class TrialCluster {
   /** After this time, all followers have heard from a new leader. */
   private get heardWithinMs(): number {
     const { cluster, zones } = this.plan
-    return cluster.raft.heartbeatMs + longestRoundTripMs({ cluster, zones }, votersOf(cluster.nodes)) + 2 * NOISE.delayMs
+    return (
+      cluster.raft.heartbeatMs + longestRoundTripMs({ cluster, zones }, votersOf(cluster.nodes)) + 2 * NOISE.delayMs
+    )
   }
 
   /** Stops the process of the first such node for a moment, as a slow disk or a busy host would do. */
@@ -212,7 +239,8 @@ export class TrialCluster {
       this.electedTerms.add(term) // etcd reports no campaign that came after a pre-vote
       this.onElected?.(term, event.atNs)
     }
-    if (event.kind === 'instrument' || (event.kind === 'leak' && this.plan.cluster.network.latencyMs > 0)) this.problems.push(event.what)
+    if (event.kind === 'instrument' || (event.kind === 'leak' && this.plan.cluster.network.latencyMs > 0))
+      this.problems.push(event.what)
     if (event.kind === 'note' && event.level === 'error') this.problems.push(event.text)
   }
 
@@ -225,7 +253,9 @@ export class TrialCluster {
     return event.term
   }
 
-  /** Resolves with the time at which a node became leader in a later term, in ns since the origin; null after the limit. */
+  /**
+   * Resolves with the time at which a node became leader in a later term, in ns since the origin; null after the limit.
+   */
   private nextLeader(afterTerm: number, limitMs: number): Promise<number | null> {
     return new Promise((resolve) => {
       const settle = (atNs: number | null): void => {
@@ -243,7 +273,8 @@ export class TrialCluster {
   }
 
   /**
-   * Returns the leader at a random moment between two heartbeats. All followers have just heard from it, because the cluster is healthy.
+   * Returns the leader at a random moment between two heartbeats. All followers have just heard from it, because the
+   * cluster is healthy.
    * Very short timeouts can replace a healthy leader meanwhile; then this starts again.
    */
   protected async steadyLeader(random: number): Promise<NodeProcess> {
@@ -252,7 +283,8 @@ export class TrialCluster {
       const leader = this.cluster.leader()
       await delay(random * this.cluster.settings.raft.heartbeatMs)
       if (leader && this.cluster.leader() === leader) return leader
-      if (this.isAborted || this.failure !== null || performance.now() > deadlineMs) throw new FaultlineError('instrument', this.failure ?? 'the cluster can\'t keep a leader')
+      if (this.isAborted || this.failure !== null || performance.now() > deadlineMs)
+        throw new FaultlineError('instrument', this.failure ?? "the cluster can't keep a leader")
       await this.untilHealthy()
     }
   }
@@ -266,7 +298,10 @@ export class TrialCluster {
     await elected
   }
 
-  /** Writes to the newest leader until a write is committed. Returns its value, which is unique; null after the deadline. */
+  /**
+   * Writes to the newest leader until a write is committed. Returns its value, which is unique; null after the
+   * deadline.
+   */
   private async write(deadlineMs: number): Promise<string | null> {
     while (performance.now() < deadlineMs && !this.isAborted) {
       const value = await this.writeOnce()
@@ -305,7 +340,8 @@ export class TrialCluster {
   }
 
   /**
-   * Waits until a write is committed and every node has applied it and follows the same leader, so that each can win the next election.
+   * Waits until a write is committed and every node has applied it and follows the same leader, so that each can win
+   * the next election.
    * The write proves that the leader has a quorum now.
    */
   private async untilHealthy(): Promise<void> {
@@ -314,13 +350,19 @@ export class TrialCluster {
     const spare = this.cluster.settings.nodes.filter((node) => node.spare).map(({ id }) => id)
     const members = this.cluster.nodes.filter(({ id }) => !spare.includes(id))
     const isHealthy = async (node: NodeProcess): Promise<boolean> =>
-      node.leader !== null && node.leader === this.cluster.leader()?.id && (await this.send(node, 'get', null)).result === value
-    await this.until(async () => value !== null && (await Promise.all(members.map(isHealthy))).every(Boolean), 'the cluster did not become healthy again')
+      node.leader !== null &&
+      node.leader === this.cluster.leader()?.id &&
+      (await this.send(node, 'get', null)).result === value
+    await this.until(
+      async () => value !== null && (await Promise.all(members.map(isHealthy))).every(Boolean),
+      'the cluster did not become healthy again',
+    )
   }
 
   /**
-   * Waits for a leader. Almost equal election timeouts can split the votes for minutes. So if the cluster takes too long, the other nodes are
-   * suspended until one node has requested votes in several terms. When they resume, they find its newer term and vote for it.
+   * Waits for a leader. Almost equal election timeouts can split the votes for minutes. So if the cluster takes too
+   * long, the other nodes are suspended until one node has requested votes in several terms. When they resume, they
+   * find its newer term and vote for it.
    */
   protected async ensureLeader(): Promise<void> {
     const waitMs = HELP_AFTER_TIMEOUTS * this.cluster.settings.raft.electionTimeoutMs[1]
@@ -336,10 +378,14 @@ export class TrialCluster {
   }
 
   private async until(holds: () => boolean | Promise<boolean>, otherwise: string): Promise<void> {
-    if (!(await this.holdsWithin(READY_WITHIN_MS, holds))) throw new FaultlineError('instrument', this.failure ?? otherwise)
+    if (!(await this.holdsWithin(READY_WITHIN_MS, holds)))
+      throw new FaultlineError('instrument', this.failure ?? otherwise)
   }
 
-  /** Waits for a condition. Returns false after the time limit, or if the cluster can't continue; true also if the wait was aborted. */
+  /**
+   * Waits for a condition. Returns false after the time limit, or if the cluster can't continue; true also if the wait
+   * was aborted.
+   */
   protected async holdsWithin(ms: number, holds: () => boolean | Promise<boolean>): Promise<boolean> {
     const deadlineMs = performance.now() + ms
     while (!this.isAborted && !(await holds())) {
@@ -365,6 +411,10 @@ class TrialLab extends Lab {
 
 function cpuTimes(): { free: number; all: number } {
   const all = cpus().map(({ times }) => times)
-  const sum = (of: (times: (typeof all)[number]) => number): number => all.reduce((total, times) => total + of(times), 0)
-  return { free: sum(({ idle, nice }) => idle + nice), all: sum(({ user, nice, sys, idle, irq }) => user + nice + sys + idle + irq) }
+  const sum = (of: (times: (typeof all)[number]) => number): number =>
+    all.reduce((total, times) => total + of(times), 0)
+  return {
+    free: sum(({ idle, nice }) => idle + nice),
+    all: sum(({ user, nice, sys, idle, irq }) => user + nice + sys + idle + irq),
+  }
 }

@@ -41,7 +41,12 @@ export class DrillLibrary {
     if ('text' in source) return drillOf(source.text, idOf(source.text))
     if ('run' in source) return drillOfRun(this.planOfRun(source.run))
     const drill = this.opened.get(source.drill) ?? bundledDrills().found.find(({ brief }) => brief.id === source.drill)
-    if (!drill) throw new FaultlineError('not-found', `There is no drill “${source.drill}”.`, '`faultline drill` lists the drills.')
+    if (!drill)
+      throw new FaultlineError(
+        'not-found',
+        `There is no drill “${source.drill}”.`,
+        '`faultline drill` lists the drills.',
+      )
     return drill
   }
 
@@ -93,7 +98,11 @@ export function drillOfText(text: string): Drill {
 const bundledDrill = remembered((file): Drill => drillOf(readPlanFile(file).text, basename(file, '.yaml')))
 
 export function bundledDrills(folder = resourcePath('drills')) {
-  return readFolder(folder, (name) => name.endsWith('.yaml'), (name) => bundledDrill(`${folder}/${name}`))
+  return readFolder(
+    folder,
+    (name) => name.endsWith('.yaml'),
+    (name) => bundledDrill(`${folder}/${name}`),
+  )
 }
 
 /** The id of a drill without a name: the same for the same plan. */
@@ -103,7 +112,11 @@ function drillOf(text: string, id: string): Drill {
   const prepared = drillPlan(text, 1, HEALTHY_MS_MAX)
   if (!prepared) {
     const problem = parsePlan(text).problems.find(({ severity }) => severity === 'error')
-    throw new FaultlineError('usage', `This plan can't be played: line ${problem?.line}: ${problem?.message}`, 'Open it in the planner, which shows its errors.')
+    throw new FaultlineError(
+      'usage',
+      `This plan can't be played: line ${problem?.line}: ${problem?.message}`,
+      'Open it in the planner, which shows its errors.',
+    )
   }
   const { plan } = prepared
   const { service, level, brief } = drillSectionOf(plan)
@@ -111,7 +124,10 @@ function drillOf(text: string, id: string): Drill {
   return {
     text,
     brief: {
-      id, service, level, brief,
+      id,
+      service,
+      level,
+      brief,
       system: plan.cluster.system,
       nodes: plan.cluster.nodes.length,
       requestsPerS: totalRatePerS(plan),
@@ -121,11 +137,12 @@ function drillOf(text: string, id: string): Drill {
   }
 }
 
-const objectiveText = ({ objective, good }: Slo): string => `${count(objective * 100)} % of requests succeed${good.withinMs === null ? '' : ` within ${duration(good.withinMs)}`}`
+const objectiveText = ({ objective, good }: Slo): string =>
+  `${count(objective * 100)} % of requests succeed${good.withinMs === null ? '' : ` within ${duration(good.withinMs)}`}`
 
 /**
- * Sealed drill files. The plan is compressed and encrypted, so that nobody reads it by accident, in an editor or a search. The key is part
- * of Faultline: whoever wants to cheat can.
+ * Sealed drill files. The plan is compressed and encrypted, so that nobody reads it by accident, in an editor or a
+ * search. The key is part of Faultline: whoever wants to cheat can.
  */
 const VERSION = 1
 const CIPHER = 'aes-256-gcm'
@@ -138,16 +155,25 @@ export function sealed(plan: string): string {
   const iv = randomBytes(12)
   const cipher = createCipheriv(CIPHER, key, iv)
   const content = Buffer.concat([cipher.update(deflateRawSync(plan)), cipher.final()])
-  const file: z.infer<typeof sealedFile> = { faultlineDrill: VERSION, iv: iv.toString('base64'), tag: cipher.getAuthTag().toString('base64'), plan: content.toString('base64') }
+  const file: z.infer<typeof sealedFile> = {
+    faultlineDrill: VERSION,
+    iv: iv.toString('base64'),
+    tag: cipher.getAuthTag().toString('base64'),
+    plan: content.toString('base64'),
+  }
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
-/** Returns the plan in a sealed file; null if the text is not one. @throws FaultlineError for a damaged file, or one of a newer version */
+/**
+ * Returns the plan in a sealed file; null if the text is not one.
+ * @throws FaultlineError for a damaged file, or one of a newer version
+ */
 export function unsealed(text: string): string | null {
   if (!text.trimStart().startsWith('{')) return null
   const file = sealedFile.safeParse(jsonOf(text))
   if (!file.success) return null
-  if (file.data.faultlineDrill !== VERSION) throw new FaultlineError('usage', 'This drill was made with a newer version of Faultline.', 'Update Faultline.')
+  if (file.data.faultlineDrill !== VERSION)
+    throw new FaultlineError('usage', 'This drill was made with a newer version of Faultline.', 'Update Faultline.')
   try {
     const decipher = createDecipheriv(CIPHER, key, Buffer.from(file.data.iv, 'base64'))
     decipher.setAuthTag(Buffer.from(file.data.tag, 'base64'))

@@ -1,6 +1,6 @@
 /**
- * What happens in a drill when nobody acts, and when its remedy is applied at once. The debrief compares the trainee with both. The
- * references of the bundled drills ship with Faultline; others are measured on request.
+ * What happens in a drill when nobody acts, and when its remedy is applied at once. The debrief compares the trainee
+ * with both. The references of the bundled drills ship with Faultline; others are measured on request.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -15,7 +15,13 @@ import { CONCURRENT } from '../run/run'
 import type { Drill } from './library'
 import { type DrillRequest, DrillSession } from './session'
 
-const reference = z.object({ seed: z.number(), unattended: z.number(), byTheBook: z.number().nullable(), visibleMs: z.number().nullable(), pageMs: z.number().nullable() })
+const reference = z.object({
+  seed: z.number(),
+  unattended: z.number(),
+  byTheBook: z.number().nullable(),
+  visibleMs: z.number().nullable(),
+  pageMs: z.number().nullable(),
+})
 /** by the id of the drill */
 const file = z.record(z.string(), z.array(reference))
 
@@ -26,10 +32,17 @@ const ownFile = ({ data }: Archive): string => join(data.root, 'drill-references
  *
  * @param seed null = a measured one that this drill was not yet played with, then a random one
  */
-export function sessionFor(archive: Archive, drill: Drill, seed: number | null, onFrame: DrillRequest['onFrame']): DrillSession {
+export function sessionFor(
+  archive: Archive,
+  drill: Drill,
+  seed: number | null,
+  onFrame: DrillRequest['onFrame'],
+): DrillSession {
   const { id, service } = drill.brief
   const own = read(ownFile(archive))[id] ?? []
-  const bundled = (read(resourcePath('drills', 'references.json'))[id] ?? []).filter((one) => own.every((other) => one.seed !== other.seed))
+  const bundled = (read(resourcePath('drills', 'references.json'))[id] ?? []).filter((one) =>
+    own.every((other) => one.seed !== other.seed),
+  )
   const references = [...own, ...bundled].toSorted((a, b) => a.seed - b.seed)
   const played = archive.list().filter(({ title }) => title === drillTitle(service)).length
   const chosen = seed ?? references[played]?.seed ?? Math.floor(Math.random() * 1e6)
@@ -38,11 +51,19 @@ export function sessionFor(archive: Archive, drill: Drill, seed: number | null, 
 }
 
 /** Stores a reference, by default in the data folder. */
-export function saveReference(archive: Archive, drill: string, measured: DrillReference, path = ownFile(archive)): void {
+export function saveReference(
+  archive: Archive,
+  drill: string,
+  measured: DrillReference,
+  path = ownFile(archive),
+): void {
   const all = read(path)
   const others = (all[drill] ?? []).filter(({ seed }) => seed !== measured.seed)
   mkdirSync(dirname(path), { recursive: true })
-  const sorted = Object.entries({ ...all, [drill]: [...others, measured].toSorted((a, b) => a.seed - b.seed) }).toSorted(([a], [b]) => a.localeCompare(b))
+  const sorted = Object.entries({
+    ...all,
+    [drill]: [...others, measured].toSorted((a, b) => a.seed - b.seed),
+  }).toSorted(([a], [b]) => a.localeCompare(b))
   writeFileSync(path, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`)
 }
 
@@ -58,15 +79,37 @@ function read(path: string): z.infer<typeof file> {
 
 const HEALTHY_MS = 5_000
 
-/** Plays a drill twice without a trainee. Takes as long as two incidents, and leaves no runs in the list. @throws FaultlineError when the lab failed */
-export async function measureReference(archive: Archive, drill: Drill, seed: number, options: Pick<DrillRequest, 'allowConcurrent' | 'onFrame'>): Promise<DrillReference> {
+/**
+ * Plays a drill twice without a trainee. Takes as long as two incidents, and leaves no runs in the list.
+ * @throws FaultlineError when the lab failed
+ */
+export async function measureReference(
+  archive: Archive,
+  drill: Drill,
+  seed: number,
+  options: Pick<DrillRequest, 'allowConcurrent' | 'onFrame'>,
+): Promise<DrillReference> {
   const play = async (unplayed: DrillRequest['unplayed']): Promise<Debrief> => {
-    const session = new DrillSession({ ...drill, ...options, seed, store: archive.store, data: archive.data, reference: null, healthyMs: HEALTHY_MS, unplayed })
+    const session = new DrillSession({
+      ...drill,
+      ...options,
+      seed,
+      store: archive.store,
+      data: archive.data,
+      reference: null,
+      healthyMs: HEALTHY_MS,
+      unplayed,
+    })
     await session.run.begin()
     const { model } = await session.run.execute()
     await archive.delete([session.run.id]).catch(() => undefined) // another run may be measuring; then it stays in the list
     const failure = model.report.invalid.find((reason) => reason !== CONCURRENT)
-    if (!model.drill || model.report.end === 'ERRORED' || failure !== undefined) throw new FaultlineError('instrument', `The drill could not be measured: ${failure ?? 'the run failed'}`, 'Close other programs, then try again.')
+    if (!model.drill || model.report.end === 'ERRORED' || failure !== undefined)
+      throw new FaultlineError(
+        'instrument',
+        `The drill could not be measured: ${failure ?? 'the run failed'}`,
+        'Close other programs, then try again.',
+      )
     return model.drill
   }
   const unattended = await play('unattended')
@@ -78,5 +121,11 @@ export async function measureReference(archive: Archive, drill: Drill, seed: num
     const signal = unattended.signals.find((one) => one.kind === kind)
     return signal ? Math.round(signal.atMs - onsetMs) : null
   }
-  return { seed, unattended: unattended.damage.trainee, byTheBook: byTheBook?.damage.trainee ?? null, visibleMs: since('requests'), pageMs: since('page') }
+  return {
+    seed,
+    unattended: unattended.damage.trainee,
+    byTheBook: byTheBook?.damage.trainee ?? null,
+    visibleMs: since('requests'),
+    pageMs: since('page'),
+  }
 }

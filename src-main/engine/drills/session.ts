@@ -1,6 +1,6 @@
 /**
- * A drill in progress: a run whose faults the trainee doesn't see. It delivers the messages, carries out the trainee's moves, records
- * everything for the debrief, and notices when the incident is over.
+ * A drill in progress: a run whose faults the trainee doesn't see. It delivers the messages, carries out the trainee's
+ * moves, records everything for the debrief, and notices when the incident is over.
  */
 import { readFileSync } from 'node:fs'
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
@@ -58,14 +58,32 @@ export class DrillSession {
   /** @throws FaultlineError for a plan with errors */
   constructor(private readonly request: DrillRequest) {
     const prepared = drillPlan(request.text, request.seed, request.healthyMs ?? testHealthyMs())
-    if (!prepared) throw new FaultlineError('usage', 'The plan of this drill has errors.', 'Open it in the planner, which shows them.')
+    if (!prepared)
+      throw new FaultlineError(
+        'usage',
+        'The plan of this drill has errors.',
+        'Open it in the planner, which shows them.',
+      )
     this.section = drillSectionOf(prepared.plan)
-    this.plan = request.unplayed === 'by-the-book' ? { ...prepared.plan, timeline: [...prepared.plan.timeline, ...this.section.steps] } : prepared.plan
+    this.plan =
+      request.unplayed === 'by-the-book'
+        ? { ...prepared.plan, timeline: [...prepared.plan.timeline, ...this.section.steps] }
+        : prepared.plan
     this.hintTexts = hintsFor(prepared.plan)
     this.waiting = this.section.messages.toSorted((a, b) => a.afterMs - b.afterMs)
     this.incident = new Incident(this.plan)
     const { store, data, seed, allowConcurrent = false } = request
-    this.run = new Run({ plan: this.plan, planText: prepared.text, seed, store, data, allowConcurrent, isOpenEnded: true, isDrill: true, onFrame: (frame) => request.onFrame(this.follow(frame)) })
+    this.run = new Run({
+      plan: this.plan,
+      planText: prepared.text,
+      seed,
+      store,
+      data,
+      allowConcurrent,
+      isOpenEnded: true,
+      isDrill: true,
+      onFrame: (frame) => request.onFrame(this.follow(frame)),
+    })
   }
 
   /**
@@ -98,7 +116,8 @@ export class DrillSession {
         run.record({ what: 'look', at: move.at, node: move.node })
         return move.node === null ? null : this.look(move.at, move.node)
       case 'hint': {
-        if (this.declaredMs === null) throw new FaultlineError('usage', 'Colleagues help only with a declared incident.', 'Declare it first.')
+        if (this.declaredMs === null)
+          throw new FaultlineError('usage', 'Colleagues help only with a declared incident.', 'Declare it first.')
         const text = this.hintTexts[this.hints.length]
         if (text === undefined) throw new FaultlineError('usage', 'There are no more hints.')
         this.hints.push(text)
@@ -123,10 +142,17 @@ export class DrillSession {
     return `curl ${isPost ? "-d '{}' " : ''}${url}`
   }
 
-  /** Performs an action through the engine's faults, so that it is recorded and undone like one. A refusal is an outcome, not an error. */
+  /**
+   * Performs an action through the engine's faults, so that it is recorded and undone like one. A refusal is an
+   * outcome, not an error.
+   */
   private async act(action: DrillAction, node: string): Promise<void> {
     const known = this.plan.cluster.nodes.some(({ id }) => id === node)
-    if (drillActions[action].on === 'node' ? !known && !(action === 'transfer' && node === '') : node !== '') throw new FaultlineError('usage', `“${action}” needs ${drillActions[action].on === 'node' ? 'a node' : 'no node'}.`)
+    if (drillActions[action].on === 'node' ? !known && !(action === 'transfer' && node === '') : node !== '')
+      throw new FaultlineError(
+        'usage',
+        `“${action}” needs ${drillActions[action].on === 'node' ? 'a node' : 'no node'}.`,
+      )
     const entry = { action, node, atMs: this.nowMs }
     const faults: string[] = []
     try {
@@ -156,10 +182,15 @@ export class DrillSession {
     if (ofSystem) return ofSystem.answer
     try {
       const { url, isPost } = this.requestFor(at, http)
-      const response = await fetch(url, { ...(isPost ? { method: 'POST', body: '{}' } : {}), signal: AbortSignal.timeout(ANSWER_WITHIN_MS) })
+      const response = await fetch(url, {
+        ...(isPost ? { method: 'POST', body: '{}' } : {}),
+        signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+      })
       return await response.text()
     } catch (error) {
-      return error instanceof DOMException ? `${node} did not answer within ${ANSWER_WITHIN_MS / 1000} s.` : `${node} does not answer: ${messageOf(error instanceof Error && error.cause ? error.cause : error)}`
+      return error instanceof DOMException
+        ? `${node} did not answer within ${ANSWER_WITHIN_MS / 1000} s.`
+        : `${node} does not answer: ${messageOf(error instanceof Error && error.cause ? error.cause : error)}`
     }
   }
 
@@ -179,12 +210,28 @@ export class DrillSession {
       if (this.over === null) this.watchIncident(frame)
     }
     for (const action of this.actions) {
-      const reason = this.faults.get(action.id)?.map((fault) => this.run.refusalOf(fault)).find((one) => one !== null)
+      const reason = this.faults
+        .get(action.id)
+        ?.map((fault) => this.run.refusalOf(fault))
+        .find((one) => one !== null)
       if (reason !== undefined) Object.assign(action, { state: 'failed', reason })
     }
     const { request, messages, declaredMs, hints, actions, over } = this
     const totalMs = request.brief.durationMs // the end of the plan would tell when the first fault begins
-    return { ...frame, totalMs, phases: frame.phases.map((phase) => ({ ...phase, toMs: totalMs })), drill: { brief: request.brief, messages: [...messages], declaredMs, hints: [...hints], hintsLeft: this.hintTexts.length - hints.length, actions: actions.map((one) => ({ ...one })), over } }
+    return {
+      ...frame,
+      totalMs,
+      phases: frame.phases.map((phase) => ({ ...phase, toMs: totalMs })),
+      drill: {
+        brief: request.brief,
+        messages: [...messages],
+        declaredMs,
+        hints: [...hints],
+        hintsLeft: this.hintTexts.length - hints.length,
+        actions: actions.map((one) => ({ ...one })),
+        over,
+      },
+    }
   }
 
   private recordBeginning(): void {

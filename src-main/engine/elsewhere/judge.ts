@@ -1,4 +1,7 @@
-/** Judges an experiment that ran elsewhere by the rules of a run, from its history and the times of its faults, and stores it as a run. */
+/**
+ * Judges an experiment that ran elsewhere by the rules of a run, from its history and the times of its faults, and
+ * stores it as a run.
+ */
 import { join } from 'node:path'
 import { drawTarget, targetStream } from '@shared/plan/draw'
 import { applyEdits, setValue } from '@shared/plan/edit'
@@ -36,29 +39,53 @@ export interface Recorded {
 }
 
 /**
- * An experiment elsewhere needs time to start. Its first fault then begins later than planned, and so do the phases after the baseline.
+ * An experiment elsewhere needs time to start. Its first fault then begins later than planned, and so do the phases
+ * after the baseline.
  *
  * @returns the plan with a baseline that is longer by this time
  */
-export function asItRan({ plan, planText, seed, startedWallMs, faults }: Recorded): Pick<Recorded, 'plan' | 'planText'> {
+export function asItRan({
+  plan,
+  planText,
+  seed,
+  startedWallMs,
+  faults,
+}: Recorded): Pick<Recorded, 'plan' | 'planText'> {
   const lateMs = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
     return moment && spec.when === null ? [moment.requestedMs - startedWallMs - faultTimes(spec, plan).atMs] : []
   })
   const addedMs = Math.round(Math.min(...lateMs))
   if (!(addedMs > 0) || !Number.isFinite(addedMs)) return { plan, planText }
-  const changed = applyEdits(planText, [(text) => setValue(text, 'phases.baseline', `${plan.phases.baselineMs + addedMs}ms`)])
+  const changed = applyEdits(planText, [
+    (text) => setValue(text, 'phases.baseline', `${plan.phases.baselineMs + addedMs}ms`),
+  ])
   return { plan: parsePlan(changed).plan ?? plan, planText: changed }
 }
 
 /** @param dir folder for the run's files; null = `runs/<id>` in the data folder */
-export async function judgeRecorded(given: Recorded, store: Store, data: DataFolder, dir: string | null): Promise<RunResult> {
+export async function judgeRecorded(
+  given: Recorded,
+  store: Store,
+  data: DataFolder,
+  dir: string | null,
+): Promise<RunResult> {
   const recorded = { ...given, ...asItRan(given) }
   const { plan, planText, seed, startedWallMs } = recorded
   const run = newRunId(startedWallMs, Math.random)
   const operations = recorded.operations.map((operation) => recordOf(operation, plan))
   const endedNs = operations.reduce((last, { settled_ns }) => Math.max(last, settled_ns), 0)
-  store.createRun({ run, title: plan.title, planText, planSha256: sha256Of(planText), seed, startedWallMs, host: hostWith('–', ELSEWHERE), version: VERSION, lab: '' })
+  store.createRun({
+    run,
+    title: plan.title,
+    planText,
+    planSha256: sha256Of(planText),
+    seed,
+    startedWallMs,
+    host: hostWith('–', ELSEWHERE),
+    version: VERSION,
+    lab: '',
+  })
   store.append(run, 'operations', operations)
   store.append(run, 'events', eventsOf(recorded, endedNs))
   store.closeRun(run, { end: 'COMPLETED', stoppedBy: null, invalid: [], notSent: 0, loadStartNs: 0, endedNs })
@@ -93,15 +120,34 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
     if (!moment) return []
     const { requestedMs, effectiveMs, endedMs, failure, roles } = moment
     const targets = targetsOf(spec, plan, seed, roles)
-    const event = (wallMs: number, stage: Extract<EventDetails, { kind: 'fault' }>['stage'], detail?: string): RunEvent =>
-      ({ atNs: Math.round((wallMs - startedWallMs) * NS_PER_MS), kind: 'fault', id: spec.id, fault: spec.fault, stage, targets, ...(roles && { roles }), ...(detail !== undefined && { detail }) })
+    const event = (
+      wallMs: number,
+      stage: Extract<EventDetails, { kind: 'fault' }>['stage'],
+      detail?: string,
+    ): RunEvent => ({
+      atNs: Math.round((wallMs - startedWallMs) * NS_PER_MS),
+      kind: 'fault',
+      id: spec.id,
+      fault: spec.fault,
+      stage,
+      targets,
+      ...(roles && { roles }),
+      ...(detail !== undefined && { detail }),
+    })
     return [
       event(requestedMs, 'requested'),
-      ...(failure === undefined ? [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed')] : [event(effectiveMs, 'failed', failure)]),
+      ...(failure === undefined
+        ? [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed')]
+        : [event(effectiveMs, 'failed', failure)]),
       ...(endedMs === null ? [] : [event(endedMs, 'undone'), event(endedMs, 'observed-gone')]),
     ]
   })
-  return [{ atNs: 0, kind: 'load-start' } as RunEvent, ...nodes, ...happened, { atNs: endedNs, kind: 'load-end' } as RunEvent].toSorted((a, b) => a.atNs - b.atNs)
+  return [
+    { atNs: 0, kind: 'load-start' } as RunEvent,
+    ...nodes,
+    ...happened,
+    { atNs: endedNs, kind: 'load-end' } as RunEvent,
+  ].toSorted((a, b) => a.atNs - b.atNs)
 }
 
 /** Returns the nodes that a fault has hit, if the journal says which one led. */
@@ -109,6 +155,10 @@ function targetsOf(spec: FaultSpec, { cluster }: Plan, seed: number, roles: Faul
   const leader = roles?.['leader']
   const ids = cluster.nodes.filter(({ spare }) => !spare).map(({ id }) => id)
   if (!leader || !ids.includes(leader)) return [spec.target.text]
-  const { nodes } = drawTarget(spec, { ids, leader, followers: ids.filter((id) => id !== leader) }, seededRandom(seed, targetStream(spec.id)))
+  const { nodes } = drawTarget(
+    spec,
+    { ids, leader, followers: ids.filter((id) => id !== leader) },
+    seededRandom(seed, targetStream(spec.id)),
+  )
   return nodes.length > 0 ? nodes : [spec.target.text]
 }

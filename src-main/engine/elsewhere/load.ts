@@ -1,4 +1,7 @@
-/** Sends the load of a plan to a cluster that the user names, exactly as in a run, and reads every written key back at the end. */
+/**
+ * Sends the load of a plan to a cluster that the user names, exactly as in a run, and reads every written key back at
+ * the end.
+ */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Plan } from '@shared/plan/plan'
 import { planDurationMs } from '@shared/plan/phases'
@@ -14,7 +17,10 @@ import { Generator, workloadOf } from '../run/generator'
 import { readBack } from '../run/read-back'
 import { descriptionFor } from '../systems/described/located'
 
-/** An experiment elsewhere needs time to start, and for each fault. Load never lasts longer than this multiple of the plan, and its start. */
+/**
+ * An experiment elsewhere needs time to start, and for each fault. Load never lasts longer than this multiple of the
+ * plan, and its start.
+ */
 const LONGER_MAX = 2
 const EXPERIMENT_START_MS_MAX = 60_000
 
@@ -27,7 +33,10 @@ export interface SentLoad {
 }
 
 export interface LoadListener {
-  /** The load begins now. @returns an experiment that has to end first; the load then continues for the recovery phase */
+  /**
+   * The load begins now.
+   * @returns an experiment that has to end first; the load then continues for the recovery phase
+   */
   started(): Promise<unknown> | null
   settled(operations: readonly OperationRecord[]): void
 }
@@ -36,7 +45,14 @@ export interface LoadListener {
  * @param addresses where clients connect: one for each node of the plan, or a single one for all
  * @param halted resolves to end the load early
  */
-export async function sendLoad(plan: Plan, seed: number, addresses: readonly Address[], data: DataFolder, halted: Promise<void>, { started, settled }: LoadListener): Promise<SentLoad> {
+export async function sendLoad(
+  plan: Plan,
+  seed: number,
+  addresses: readonly Address[],
+  data: DataFolder,
+  halted: Promise<void>,
+  { started, settled }: LoadListener,
+): Promise<SentLoad> {
   const clock = new RunClock()
   const lab = new Lab(data)
   const nodes = addresses.map((address, index) => ({ id: plan.cluster.nodes[index]!.id, ...address }))
@@ -69,21 +85,43 @@ export async function sendLoad(plan: Plan, seed: number, addresses: readonly Add
     await Promise.race([over, delay(config.durationMs, undefined, { ref: false }), halted, broken])
     const notSent = await running.finish(plan)
     const now = (): number => clock.nowNs() - startNs
-    const reads = await readBack(config, [...new Set(operations.filter(({ op }) => op !== 'get').map(({ key }) => key))], now, null, () => undefined)
-    return { operations: [...operations, ...reads].toSorted((a, b) => a.start_ns - b.start_ns), startedWallMs: clock.startedWallMs + startNs / 1e6, notSent: notSent ?? 0 }
+    const reads = await readBack(
+      config,
+      [...new Set(operations.filter(({ op }) => op !== 'get').map(({ key }) => key))],
+      now,
+      null,
+      () => undefined,
+    )
+    return {
+      operations: [...operations, ...reads].toSorted((a, b) => a.start_ns - b.start_ns),
+      startedWallMs: clock.startedWallMs + startNs / 1e6,
+      notSent: notSent ?? 0,
+    }
   } finally {
     const isGone = (await (generator as Generator | null)?.end()) ?? true
     await lab.close(isGone)
   }
 }
 
-/** The requests of a described system. Their placeholders can name what a node has elsewhere too: its id, and no port of this computer. */
+/**
+ * The requests of a described system. Their placeholders can name what a node has elsewhere too: its id, and no port of
+ * this computer.
+ */
 function requestsFor({ cluster }: Plan, addresses: readonly Address[]): WorkloadConfig['described'] {
   const { description, home, settings } = descriptionFor(cluster.described!)
-  if (description.client.kind !== 'requests') throw new FaultlineError('usage', 'The clients of this system are a program, which connects only to clusters on this computer.', 'Describe the requests of a client instead.')
+  if (description.client.kind !== 'requests')
+    throw new FaultlineError(
+      'usage',
+      'The clients of this system are a program, which connects only to clusters on this computer.',
+      'Describe the requests of a client instead.',
+    )
   const places = cluster.nodes.map(({ id }, index) => {
     const { port } = addresses[index] ?? addresses[0]!
-    return { id, dir: home, ports: Object.fromEntries(description.ports.map((name) => [name, { own: port, public: port }])) }
+    return {
+      id,
+      dir: home,
+      ports: Object.fromEntries(description.ports.map((name) => [name, { own: port, public: port }])),
+    }
   })
   return requestsOf(description.client, { description, home, settings, places })
 }

@@ -6,7 +6,9 @@ import { ELSEWHERE } from './judge'
 
 /** Returns the result of the newest repeat of this plan, or else of its newest run; null = it never ran here. */
 export async function observedIn(archive: Archive, planText: string): Promise<string | null> {
-  const same = archive.entries().filter(({ sha256, valid, verdict }) => sha256 === sha256Of(planText) && valid === true && verdict !== null)
+  const same = archive
+    .entries()
+    .filter(({ sha256, valid, verdict }) => sha256 === sha256Of(planText) && valid === true && verdict !== null)
   const repeat = same.find((one) => one.repeat)
   if (repeat) {
     const { result } = (await archive.repeat(repeat.run))!

@@ -1,8 +1,8 @@
 /**
  * Takes one fault through its stages: apply, observe, measure, undo, and observe that it is gone.
  *
- * Its undo and its end are durable before it is applied, so it is undone even if everything else fails. Each stage is recorded
- * as an event, because a requested fault is not yet an effective one.
+ * Its undo and its end are durable before it is applied, so it is undone even if everything else fails. Each stage is
+ * recorded as an event, because a requested fault is not yet an effective one.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { messageOf } from '@shared/failure'
@@ -20,7 +20,10 @@ import type { ClientLoad } from './client-load'
 export type FaultState = 'planned' | 'applying' | 'active' | 'undoing' | 'gone' | 'failed'
 
 const CHECK_EVERY_MS = 5
-/** The time between two checks grows to this fraction of the time waited: every 10 ms after one second, every 100 ms after ten. */
+/**
+ * The time between two checks grows to this fraction of the time waited: every 10 ms after one second, every 100 ms
+ * after ten.
+ */
 const CHECKS = 100
 /** The size so far is only displayed, so it doesn't have to be more up to date than this. */
 const SIZE_EVERY_NS = 1e9
@@ -72,7 +75,10 @@ export class ActiveFault {
     return links.length > 0 ? links.map(({ from, to }) => `${from}->${to}`) : clients.map((id) => `client-${id}`)
   }
 
-  /** Applies the fault and starts to observe it. Resolves with null when the calls were acknowledged, else with the reason. */
+  /**
+   * Applies the fault and starts to observe it. Resolves with null when the calls were acknowledged, else with the
+   * reason.
+   */
   async apply({ drawn, calls, undo }: Prepared, untilWallMs: number): Promise<string | null> {
     this.drawn = drawn
     this.undo = undo
@@ -80,7 +86,9 @@ export class ActiveFault {
     this.state = 'applying'
     this.cluster.lab.faultRecorded(this.spec.id, this.spec.fault, undo, untilWallMs)
     this.requestedNs = this.emit('requested', { calls, undo })
-    const later = calls.findIndex((call) => (call.after_ms ?? 0) > 0 || call.gap_ms !== undefined || call.method === 'AWAIT')
+    const later = calls.findIndex(
+      (call) => (call.after_ms ?? 0) > 0 || call.gap_ms !== undefined || call.method === 'AWAIT',
+    )
     const atOnce = later < 0 ? calls : calls.slice(0, later)
     this.applying = this.performAtOnce(atOnce)
     const failure = await this.applying
@@ -93,7 +101,10 @@ export class ActiveFault {
     if (this.undoing) return null // the run was stopped in the meantime
     this.acknowledgedNs = this.emit('acknowledged')
     this.state = 'active'
-    this.cluster.prober.start(this.spec.id, this.observer.probes?.({ cluster: this.cluster, values: this.spec.values, drawn }) ?? [])
+    this.cluster.prober.start(
+      this.spec.id,
+      this.observer.probes?.({ cluster: this.cluster, values: this.spec.values, drawn }) ?? [],
+    )
     this.script = this.perform(calls.slice(atOnce.length))
     void this.watch('observed', this.acknowledgedNs)
     return null
@@ -115,7 +126,8 @@ export class ActiveFault {
     let doneNs = this.acknowledgedNs
     for (const call of calls) {
       const dueNs = Math.max(this.acknowledgedNs + (call.after_ms ?? 0) * 1e6, doneNs + (call.gap_ms ?? 0) * 1e6)
-      while (!this.undoing && this.cluster.clock.nowNs() < dueNs) await delay(Math.min(CHECK_EVERY_MS, (dueNs - this.cluster.clock.nowNs()) / 1e6))
+      while (!this.undoing && this.cluster.clock.nowNs() < dueNs)
+        await delay(Math.min(CHECK_EVERY_MS, (dueNs - this.cluster.clock.nowNs()) / 1e6))
       if (this.undoing) return
       try {
         await this.calls.perform(call, () => this.undoing !== null)
@@ -190,7 +202,10 @@ export class ActiveFault {
       this.emit('failed', { detail: `undo: ${failures.join('; ')}` })
       return false
     }
-    const undoneNs = this.emit('undone', this.undo.length === 0 ? { detail: 'nothing to undo: the change is permanent' } : {})
+    const undoneNs = this.emit(
+      'undone',
+      this.undo.length === 0 ? { detail: 'nothing to undo: the change is permanent' } : {},
+    )
     this.cluster.lab.faultUndone(this.spec.id)
     this.isUndone = true
     this.goneNs = undoneNs
@@ -199,8 +214,8 @@ export class ActiveFault {
   }
 
   /**
-   * Waits for the effect (`observed`) or for its end (`observed-gone`), and records the evidence. Records nothing if there is
-   * none within the observer's time; the effect can also appear later, as long as the fault lasts.
+   * Waits for the effect (`observed`) or for its end (`observed-gone`), and records the evidence. Records nothing if
+   * there is none within the observer's time; the effect can also appear later, as long as the fault lasts.
    */
   private async watch(stage: 'observed' | 'observed-gone', acknowledgedNs: number): Promise<void> {
     const withinMs = this.observer.withinMs(this.spec.values)
@@ -245,11 +260,21 @@ export class ActiveFault {
       untilNs,
       readings: (fromNs) => prober.readings(spec.id, fromNs),
       waitingMs: (target) => prober.waitingMs(spec.id, target, acknowledgedNs),
-      besideMs: (target, fromNs, toNs) => cluster.links.toxics.delayBesideMs(spec.id, cluster.proxyOf(target), target.includes('->') ? 'upstream' : 'both', fromNs, toNs),
+      besideMs: (target, fromNs, toNs) =>
+        cluster.links.toxics.delayBesideMs(
+          spec.id,
+          cluster.proxyOf(target),
+          target.includes('->') ? 'upstream' : 'both',
+          fromNs,
+          toNs,
+        ),
     }
   }
 
-  private emit(stage: FaultStage, facts: Pick<RunEvent & { kind: 'fault' }, 'calls' | 'undo' | 'detail' | 'size'> = {}): number {
+  private emit(
+    stage: FaultStage,
+    facts: Pick<RunEvent & { kind: 'fault' }, 'calls' | 'undo' | 'detail' | 'size'> = {},
+  ): number {
     const atNs = this.cluster.clock.nowNs()
     if (stage === 'failed') this.failure ??= facts.detail ?? ''
     const event: RunEvent = {
@@ -276,8 +301,8 @@ export class ActiveFault {
 /**
  * Ends several faults and resolves with whether each was undone. An error in one doesn't affect the others.
  *
- * Faults that suspend processes end first. A toxic on a link to a suspended receiver can't be removed once its buffers are full
- * (github.com/Shopify/toxiproxy/issues/558): Toxiproxy would hang.
+ * Faults that suspend processes end first. A toxic on a link to a suspended receiver can't be removed once its buffers
+ * are full (github.com/Shopify/toxiproxy/issues/558): Toxiproxy would hang.
  */
 export async function endTogether(faults: readonly ActiveFault[]): Promise<boolean[]> {
   await Promise.allSettled(faults.filter((fault) => fault.resumes).map((fault) => fault.release()))

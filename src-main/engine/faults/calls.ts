@@ -67,7 +67,8 @@ export class CallPerformer {
   private async start(id: string, change: StartChange | null): Promise<void> {
     const deadlineNs = this.cluster.clock.nowNs() + EXIT_WITHIN_MS * 1e6
     while (this.cluster.isEnding(id)) {
-      if (this.cluster.clock.nowNs() > deadlineNs) throw new Error(`can't start ${id}: it was killed, but its process is still ${this.cluster.node(id).state}`)
+      if (this.cluster.clock.nowNs() > deadlineNs)
+        throw new Error(`can't start ${id}: it was killed, but its process is still ${this.cluster.node(id).state}`)
       await delay(CHECK_EVERY_MS)
     }
     const isDown = this.cluster.node(id).state === 'down'
@@ -78,8 +79,16 @@ export class CallPerformer {
 
 const AWAIT_CHECK_EVERY_MS = 10
 
-/** Waits until a node has a state that the next call needs. There is no deadline, because the end of the fault cancels it. */
-export async function awaitNode(cluster: Cluster, id: string, state: AwaitedState, isCanceled: () => boolean): Promise<void> {
+/**
+ * Waits until a node has a state that the next call needs. There is no deadline, because the end of the fault cancels
+ * it.
+ */
+export async function awaitNode(
+  cluster: Cluster,
+  id: string,
+  state: AwaitedState,
+  isCanceled: () => boolean,
+): Promise<void> {
   const holds = conditionFor(cluster, id, state)
   while (!isCanceled() && !holds()) await delay(AWAIT_CHECK_EVERY_MS)
 }
@@ -107,8 +116,8 @@ function conditionFor(cluster: Cluster, id: string, state: AwaitedState): () => 
   }
 }
 
-// Sends an operator's request to a node. Requests for the leader follow the leadership, and are repeated while the cluster is
-// busy. If the cluster declines a request, that is its answer, not an error of the engine.
+// Sends an operator's request to a node. Requests for the leader follow the leadership, and are repeated while the
+// cluster is busy. If the cluster declines a request, that is its answer, not an error of the engine.
 /** By then elections and membership changes have finished, unless the cluster has another problem. */
 const RETRY_FOR_MS = 10_000
 const RETRY_AFTER_MS = 50
@@ -121,7 +130,12 @@ export class Declined extends Error {}
  * @param isCanceled becomes true when the fault ends
  * @throws Declined with the cluster's reason
  */
-async function sendAdminRequest(cluster: Cluster, path: string, body: AdminBody, isCanceled: () => boolean): Promise<void> {
+async function sendAdminRequest(
+  cluster: Cluster,
+  path: string,
+  body: AdminBody,
+  isCanceled: () => boolean,
+): Promise<void> {
   const { verb } = body
   const toLeader = verb === 'transfer' || verb === 'members'
   const deadlineNs = cluster.clock.nowNs() + RETRY_FOR_MS * 1e6

@@ -1,6 +1,6 @@
 /**
- * The configured and the measured load of each client group. The load generator reports its counts of due requests five times
- * a second.
+ * The configured and the measured load of each client group. The load generator reports its counts of due requests five
+ * times a second.
  */
 import type { LoadSettings } from '@shared/plan/plan'
 import type { LoadChange } from '@shared/run/load-change'
@@ -8,7 +8,10 @@ import type { GroupReading, WorkloadReport } from '../../workload/protocol'
 
 /** Sends orders to the load generator. */
 export interface LoadOrders {
-  /** Changes the load of a group for a fault, or ends the fault's change if `change` is null. Resolves when the change is in effect. */
+  /**
+   * Changes the load of a group for a fault, or ends the fault's change if `change` is null. Resolves when the change
+   * is in effect.
+   */
   change(group: string, id: string, change: LoadChange | null): Promise<void>
 }
 
@@ -28,7 +31,10 @@ const SPANS_MAX = 3_000
 export class ClientLoad {
   /** the load has ended: no more requests are sent */
   isOver = false
-  private readonly groups: Map<string, { settings: LoadSettings; last: { atNs: number; reading: GroupReading } | null; spans: Span[] }>
+  private readonly groups: Map<
+    string,
+    { settings: LoadSettings; last: { atNs: number; reading: GroupReading } | null; spans: Span[] }
+  >
 
   /** @param loads the client groups of the plan */
   constructor(loads: readonly LoadSettings[]) {
@@ -36,7 +42,10 @@ export class ClientLoad {
   }
 
   /** @param loadStartNs ns since the run's origin */
-  record({ atNs, groups }: Pick<Extract<WorkloadReport, { type: 'batch' }>, 'atNs' | 'groups'>, loadStartNs: number): void {
+  record(
+    { atNs, groups }: Pick<Extract<WorkloadReport, { type: 'batch' }>, 'atNs' | 'groups'>,
+    loadStartNs: number,
+  ): void {
     for (const reading of groups) {
       const group = this.group(reading.name)
       const now = { atNs: loadStartNs + atNs, reading }
@@ -63,10 +72,14 @@ export class ClientLoad {
   }
 }
 
-function spanBetween(before: { atNs: number; reading: GroupReading }, now: { atNs: number; reading: GroupReading }): Span {
+function spanBetween(
+  before: { atNs: number; reading: GroupReading },
+  now: { atNs: number; reading: GroupReading },
+): Span {
   const increases = Object.fromEntries(counts.map((count) => [count, now.reading[count] - before.reading[count]]))
   return { ...now.reading, ...increases, fromNs: before.atNs, toNs: now.atNs }
 }
 
 export const sumOf = (spans: readonly Span[], count: Count): number => spans.reduce((sum, span) => sum + span[count], 0)
-export const secondsOf = (spans: readonly Span[]): number => spans.reduce((sum, { fromNs, toNs }) => sum + (toNs - fromNs) / 1e9, 0)
+export const secondsOf = (spans: readonly Span[]): number =>
+  spans.reduce((sum, { fromNs, toNs }) => sum + (toNs - fromNs) / 1e9, 0)

@@ -1,7 +1,15 @@
 /** Observers of clock faults. Nodes report the times of their own clocks, and the run's clock dates these reports. */
 import type { clockFaults } from '@shared/plan/faults/clock'
 import type { NodeSample } from '@shared/run/event'
-import { besideFailpoints, type Evidence, newestOfAll, type Observation, type ObserversOf, samplesOf, sizeOf } from './fault'
+import {
+  besideFailpoints,
+  type Evidence,
+  newestOfAll,
+  type Observation,
+  type ObserversOf,
+  samplesOf,
+  sizeOf,
+} from './fault'
 
 /** A clock shows the fault when it has moved by this share of the configured size. */
 const VISIBLE_SHARE = 0.9
@@ -11,23 +19,60 @@ const RATE_OVER_SAMPLES = 2
 export const clockObservers: ObserversOf<typeof clockFaults> = {
   'clock-step': {
     withinMs: () => 2_000,
-    isThere: (observation) => allOffsets(observation, (offsetMs) => offsetMs / observation.values.step >= VISIBLE_SHARE),
-    isGone: (observation) => allOffsets(observation, (offsetMs) => Math.abs(offsetMs / observation.values.step) <= 1 - VISIBLE_SHARE),
-    size: (observation) => sizeOf('offset of the wall clock', observation.values.step, observation.drawn.nodes.flatMap((id) => offsetsMs(observation, id)), 'ms', 0),
+    isThere: (observation) =>
+      allOffsets(observation, (offsetMs) => offsetMs / observation.values.step >= VISIBLE_SHARE),
+    isGone: (observation) =>
+      allOffsets(observation, (offsetMs) => Math.abs(offsetMs / observation.values.step) <= 1 - VISIBLE_SHARE),
+    size: (observation) =>
+      sizeOf(
+        'offset of the wall clock',
+        observation.values.step,
+        observation.drawn.nodes.flatMap((id) => offsetsMs(observation, id)),
+        'ms',
+        0,
+      ),
   },
 
   'clock-drift': {
     withinMs: () => 2_000,
-    isThere: (observation) => allRates(observation, driftPpm, (ppm) => ppm / observation.values.ppm >= VISIBLE_SHARE, 'ppm'),
-    isGone: (observation) => allRates(observation, driftPpm, (ppm) => Math.abs(ppm / observation.values.ppm) <= 1 - VISIBLE_SHARE, 'ppm'),
-    size: (observation) => sizeOf('drift', observation.values.ppm, observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, driftPpm)), 'ppm', 0),
+    isThere: (observation) =>
+      allRates(observation, driftPpm, (ppm) => ppm / observation.values.ppm >= VISIBLE_SHARE, 'ppm'),
+    isGone: (observation) =>
+      allRates(observation, driftPpm, (ppm) => Math.abs(ppm / observation.values.ppm) <= 1 - VISIBLE_SHARE, 'ppm'),
+    size: (observation) =>
+      sizeOf(
+        'drift',
+        observation.values.ppm,
+        observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, driftPpm)),
+        'ppm',
+        0,
+      ),
   },
 
   'timer-rate': {
     withinMs: () => 2_000,
-    isThere: (observation) => allRates(observation, timerRate, (rate) => (rate - 1) / (observation.values.rate - 1) >= VISIBLE_SHARE, 'times the normal rate'),
-    isGone: (observation) => allRates(observation, timerRate, (rate) => Math.abs((rate - 1) / (observation.values.rate - 1)) <= 1 - VISIBLE_SHARE, 'times the normal rate'),
-    size: (observation) => sizeOf('rate of the timers', observation.values.rate, observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, timerRate)), 'times the normal rate', 1),
+    isThere: (observation) =>
+      allRates(
+        observation,
+        timerRate,
+        (rate) => (rate - 1) / (observation.values.rate - 1) >= VISIBLE_SHARE,
+        'times the normal rate',
+      ),
+    isGone: (observation) =>
+      allRates(
+        observation,
+        timerRate,
+        (rate) => Math.abs((rate - 1) / (observation.values.rate - 1)) <= 1 - VISIBLE_SHARE,
+        'times the normal rate',
+      ),
+    size: (observation) =>
+      sizeOf(
+        'rate of the timers',
+        observation.values.rate,
+        observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, timerRate)),
+        'times the normal rate',
+        1,
+      ),
   },
 }
 
@@ -36,24 +81,40 @@ function offsetsMs(observation: Observation<unknown>, id: string): number[] {
   const { cluster, acknowledgedNs } = observation
   return samplesOf(cluster, id, acknowledgedNs).flatMap(({ wallMs, atNs }) => {
     const others = besideFailpoints(observation, id, 'clock-step', atNs, atNs)
-    return others === null ? [] : [wallMs - cluster.clock.startedWallMs - atNs / 1e6 - others.reduce((sum, { stepMs }) => sum + stepMs, 0)]
+    return others === null
+      ? []
+      : [wallMs - cluster.clock.startedWallMs - atNs / 1e6 - others.reduce((sum, { stepMs }) => sum + stepMs, 0)]
   })
 }
 
 const allOffsets = (observation: Observation<unknown>, holds: (offsetMs: number) => boolean): Evidence =>
-  newestOfAll(observation, (id) => offsetsMs(observation, id), holds, (id, ms) => `${id}'s wall clock is off by ${ms.toFixed(1)} ms`)
+  newestOfAll(
+    observation,
+    (id) => offsetsMs(observation, id),
+    holds,
+    (id, ms) => `${id}'s wall clock is off by ${ms.toFixed(1)} ms`,
+  )
 
 /** Reads the rate of a node's clock from two reports. Null if another fault changed it in between. */
 type Rate = (observation: Observation<unknown>, from: NodeSample, to: NodeSample) => number | null
 
 const driftPpm: Rate = (observation, from, to) => {
   const others = besideFailpoints(observation, to.node, 'clock-drift', from.atNs, to.atNs)
-  return others && ((to.monotonicNs - from.monotonicNs) / (to.atNs - from.atNs) - 1) * 1e6 - others.reduce((sum, { ppm }) => sum + ppm, 0)
+  return (
+    others &&
+    ((to.monotonicNs - from.monotonicNs) / (to.atNs - from.atNs) - 1) * 1e6 -
+      others.reduce((sum, { ppm }) => sum + ppm, 0)
+  )
 }
 /** Relative to the monotonic clock: timers follow its drift too, and that is another fault. */
 const timerRate: Rate = (observation, from, to) => {
   const others = besideFailpoints(observation, to.node, 'timer-rate', from.atNs, to.atNs)
-  return others && (to.timersNs - from.timersNs) / (to.monotonicNs - from.monotonicNs) / others.reduce((rate, { factor }) => rate * factor, 1)
+  return (
+    others &&
+    (to.timersNs - from.timersNs) /
+      (to.monotonicNs - from.monotonicNs) /
+      others.reduce((rate, { factor }) => rate * factor, 1)
+  )
 }
 
 /** Returns the rates of a node's clock since the acknowledgement. */
@@ -66,5 +127,15 @@ function ratesOf(observation: Observation<unknown>, id: string, rate: Rate): num
   })
 }
 
-const allRates = (observation: Observation<unknown>, rate: Rate, holds: (rate: number) => boolean, unit: string): Evidence =>
-  newestOfAll(observation, (id) => ratesOf(observation, id, rate), holds, (id, read) => `${id}: ${Number(read.toPrecision(6))} ${unit}`)
+const allRates = (
+  observation: Observation<unknown>,
+  rate: Rate,
+  holds: (rate: number) => boolean,
+  unit: string,
+): Evidence =>
+  newestOfAll(
+    observation,
+    (id) => ratesOf(observation, id, rate),
+    holds,
+    (id, read) => `${id}: ${Number(read.toPrecision(6))} ${unit}`,
+  )

@@ -32,7 +32,13 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     says: ({ failure }) => (failure === null ? 'a connection works again' : `a connection ended: ${failure}`),
     size(readings) {
       const ended = readings.filter(({ failure }) => failure !== 'timeout')
-      return sizeOf('new connections reset', 100, ended.map(({ failure }) => (failure === 'reset' ? 100 : 0)), '%', 0)
+      return sizeOf(
+        'new connections reset',
+        100,
+        ended.map(({ failure }) => (failure === 'reset' ? 100 : 0)),
+        '%',
+        0,
+      )
     },
   }),
 
@@ -40,37 +46,75 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     withinMs: ({ delay }) => 3 * (2 * delay + MARGIN_MS),
     takesMs: (values) => crossingsOf(values) * values.delay,
     onLink: (link, { delay }) => closeProbe(link, SLOW_CLOSE_EVERY_MS, delay + MARGIN_MS),
-    onClientPath: (target, port, { delay }) => closeOnPathProbe(target, port, SLOW_CLOSE_EVERY_MS, 2 * delay + MARGIN_MS),
+    onClientPath: (target, port, { delay }) =>
+      closeOnPathProbe(target, port, SLOW_CLOSE_EVERY_MS, 2 * delay + MARGIN_MS),
     shows: ({ value }, { delay }) => (value === null ? null : value >= LATE_SHARE * delay),
     says: ({ value }) => `closed after ${value?.toFixed(1)} ms`,
     size: (readings, { values }) =>
-      medianSizeOf('delay of the close', values.delay, valuesOf(readings).map((value) => value / crossingsOf(values)), 'ms', 0),
+      medianSizeOf(
+        'delay of the close',
+        values.delay,
+        valuesOf(readings).map((value) => value / crossingsOf(values)),
+        'ms',
+        0,
+      ),
   }),
 
   slicing: probed({
     withinMs: () => 5_000,
     takesMs: (values) => pausesMs(values.path === 'client' ? answerBytes(values) : pieceBytes(values), values),
-    onLink: (link, values) => sliceProbe(link, SLICING_EVERY_MS, slicingDeadlineMs(pieceBytes(values), values), pieceBytes(values)),
+    onLink: (link, values) =>
+      sliceProbe(link, SLICING_EVERY_MS, slicingDeadlineMs(pieceBytes(values), values), pieceBytes(values)),
     onClientPath: (target, port, values) =>
       readsSlices(values)
-        ? answerSlicesProbe(target, port, SLICING_EVERY_MS, 2 * slicingDeadlineMs(answerBytes(values), values), answerBytes(values))
-        : answersRateProbe(target, port, SLICING_EVERY_MS, slicingDeadlineMs(answerBytes(values), values), answerBytes(values)),
+        ? answerSlicesProbe(
+            target,
+            port,
+            SLICING_EVERY_MS,
+            2 * slicingDeadlineMs(answerBytes(values), values),
+            answerBytes(values),
+          )
+        : answersRateProbe(
+            target,
+            port,
+            SLICING_EVERY_MS,
+            slicingDeadlineMs(answerBytes(values), values),
+            answerBytes(values),
+          ),
     shows({ value }, values) {
       if (value === null) return null
-      return readsSlices(values) ? value <= 1.5 * (values.averageSize + values.variation) : value <= 3 * throughputLeft(values)
+      return readsSlices(values)
+        ? value <= 1.5 * (values.averageSize + values.variation)
+        : value <= 3 * throughputLeft(values)
     },
     says: ({ value }) => `${value?.toFixed(0)} B`,
-    size: (readings, { values }) => (readsSlices(values) ? medianSizeOf('bytes of a read', values.averageSize, valuesOf(readings), 'B') : null),
+    size: (readings, { values }) =>
+      readsSlices(values) ? medianSizeOf('bytes of a read', values.averageSize, valuesOf(readings), 'B') : null,
   }),
 
   limit: probed({
     withinMs: () => 2 * (LIMIT_EVERY_MS + LIMIT_DEADLINE_MS),
-    onLink: (link, { bytes }) => carriedProbe(link, LIMIT_EVERY_MS, LIMIT_DEADLINE_MS, Math.max(1, Math.round(bytes / LIMIT_PIECES)), UNLIMITED * bytes),
+    onLink: (link, { bytes }) =>
+      carriedProbe(
+        link,
+        LIMIT_EVERY_MS,
+        LIMIT_DEADLINE_MS,
+        Math.max(1, Math.round(bytes / LIMIT_PIECES)),
+        UNLIMITED * bytes,
+      ),
     onClientPath: (target, port, { bytes, stream }) =>
-      carriedOnPathProbe(target, port, LIMIT_EVERY_MS, LIMIT_DEADLINE_MS, stream === 'up' ? 'requests' : 'answers', UNLIMITED * bytes),
+      carriedOnPathProbe(
+        target,
+        port,
+        LIMIT_EVERY_MS,
+        LIMIT_DEADLINE_MS,
+        stream === 'up' ? 'requests' : 'answers',
+        UNLIMITED * bytes,
+      ),
     shows: ({ value }, { bytes }) => (value === null ? null : value < UNLIMITED * bytes),
     says: ({ value }) => `${value?.toFixed(0)} B on a connection`,
-    size: (readings, { values: { bytes } }) => sizeOf('bytes of a connection', bytes, valuesOf(readings), 'B', Infinity),
+    size: (readings, { values: { bytes } }) =>
+      sizeOf('bytes of a connection', bytes, valuesOf(readings), 'B', Infinity),
   }),
 }
 
@@ -81,7 +125,10 @@ type Slicing = ValuesOf<(typeof connectionFaults)['slicing']>
 const SLICING_EVERY_MS = 500
 const SLICES_MAX = 16
 const PIECE_BYTES_MAX = 32 * 1024
-/** Size of a node's response. The headers have about 200 bytes, and the rest repeats data that has to fit into the head of a request. */
+/**
+ * Size of a node's response. The headers have about 200 bytes, and the rest repeats data that has to fit into the head
+ * of a request.
+ */
 const [ANSWER_BYTES_MIN, ANSWER_BYTES_MAX] = [512, 8 * 1024]
 /** Total size of the responses where only requests are sliced. */
 const ANSWERS_BYTES = 2_000
@@ -93,11 +140,15 @@ function doubled({ averageSize }: Slicing, isEnough: (bytes: number) => boolean)
   return bytes
 }
 
-const pieceBytes = (values: Slicing): number => doubled(values, (bytes) => bytes >= SLICES_MAX * values.averageSize || 2 * bytes > PIECE_BYTES_MAX)
+const pieceBytes = (values: Slicing): number =>
+  doubled(values, (bytes) => bytes >= SLICES_MAX * values.averageSize || 2 * bytes > PIECE_BYTES_MAX)
 const slicedAnswerBytes = (values: Slicing): number => doubled(values, (bytes) => bytes >= ANSWER_BYTES_MIN)
 
-/** Whether the probe itself reads the slices. Slices of requests are read by the node, which doesn't report their size. */
-const readsSlices = (values: Slicing): boolean => values.path !== 'client' || (values.stream !== 'up' && slicedAnswerBytes(values) <= ANSWER_BYTES_MAX)
+/**
+ * Whether the probe itself reads the slices. Slices of requests are read by the node, which doesn't report their size.
+ */
+const readsSlices = (values: Slicing): boolean =>
+  values.path !== 'client' || (values.stream !== 'up' && slicedAnswerBytes(values) <= ANSWER_BYTES_MAX)
 
 /** Returns how many bytes a probe on a client path waits for. */
 const answerBytes = (values: Slicing): number => (readsSlices(values) ? slicedAnswerBytes(values) : ANSWERS_BYTES)

@@ -1,6 +1,6 @@
 /**
- * The engine's half of a fault: how its effect is observed, how it is measured, and when it is gone. The other half, its
- * definition in `src-shared/plan/faults`, says what it does; the dry run and the run share it.
+ * The engine's half of a fault: how its effect is observed, how it is measured, and when it is gone. The other half,
+ * its definition in `src-shared/plan/faults`, says what it does; the dry run and the run share it.
  */
 import type { FaultDefinition } from '@shared/plan/faults/fault'
 import type { FaultValues } from '@shared/plan/plan'
@@ -14,19 +14,30 @@ import type { Probe, Reading } from '../probes/prober'
 import type { ClientLoad } from './client-load'
 
 /** One observer for each definition in a record of faults, with the types of that definition's parameters. */
-export type ObserversOf<Definitions extends Record<string, FaultDefinition>> = { [Kind in keyof Definitions]: FaultObserver<ValuesOf<Definitions[Kind]>> }
+export type ObserversOf<Definitions extends Record<string, FaultDefinition>> = {
+  [Kind in keyof Definitions]: FaultObserver<ValuesOf<Definitions[Kind]>>
+}
 
 /** The parameter values of a fault, by name. */
 export type ValuesOf<Definition extends FaultDefinition> = Parameters<Definition['calls']>[0]['values']
 
 export interface FaultObserver<V = FaultValues> {
-  /** how long the effect can take to appear, in ms. A fault without a visible effect by then (and by its end) counts as never observed */
+  /**
+   * how long the effect can take to appear, in ms. A fault without a visible effect by then (and by its end) counts as
+   * never observed
+   */
   withinMs(values: V): number
-  /** the engine's own requests and connections that show the effect. They run from the acknowledgement until the fault is gone */
+  /**
+   * the engine's own requests and connections that show the effect. They run from the acknowledgement until the fault
+   * is gone
+   */
   probes?(scene: Pick<Observation<V>, 'cluster' | 'values' | 'drawn'>): Probe[]
   isThere(observation: Observation<V>): Evidence
   isGone(observation: Observation<V>): Evidence
-  /** compares the configured with the measured size, from all readings since the acknowledgement. Called every second and just before the undo. Null without readings */
+  /**
+   * compares the configured with the measured size, from all readings since the acknowledgement. Called every second
+   * and just before the undo. Null without readings
+   */
   size?(observation: Observation<V>): FaultSize | null
 }
 
@@ -49,18 +60,26 @@ export interface Observation<V = FaultValues> {
   untilNs: number
   /** results of the fault's own probes that began at a moment or later, oldest first */
   readings(fromNs: number): Reading[]
-  /** how long the unfinished probes of a target have been running, in ms; only those that began since the acknowledgement */
+  /**
+   * how long the unfinished probes of a target have been running, in ms; only those that began since the
+   * acknowledgement
+   */
   waitingMs(target: string): number[]
   /**
-   * Returns the delay that the standing network and other faults add to the path of a probe's target, in ms: one way on a
-   * link, both ways together on a client path. Null if it changed between the two moments.
+   * Returns the delay that the standing network and other faults add to the path of a probe's target, in ms: one way on
+   * a link, both ways together on a client path. Null if it changed between the two moments.
    */
   besideMs(target: string, fromNs: number, toNs: number): number | null
 }
 
 /** Returns the target's links whose both ends are running. An effect can only be observed on these. */
-export function observableLinks({ cluster, drawn }: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] {
-  return drawn.links.filter(({ from, to }) => cluster.node(from).state === 'running' && cluster.node(to).state === 'running')
+export function observableLinks({
+  cluster,
+  drawn,
+}: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] {
+  return drawn.links.filter(
+    ({ from, to }) => cluster.node(from).state === 'running' && cluster.node(to).state === 'running',
+  )
 }
 
 /** Returns a node's reports between two moments, oldest first. */
@@ -69,13 +88,27 @@ export function samplesOf(cluster: Cluster, node: string, fromNs: number, toNs =
 }
 
 /** Checks every target. Null while one of them doesn't meet the condition. */
-export function allNodes({ cluster, drawn: { nodes } }: Pick<Observation, 'cluster' | 'drawn'>, holds: (node: NodeProcess) => boolean, says: (nodes: string) => string): Evidence {
+export function allNodes(
+  { cluster, drawn: { nodes } }: Pick<Observation, 'cluster' | 'drawn'>,
+  holds: (node: NodeProcess) => boolean,
+  says: (nodes: string) => string,
+): Evidence {
   return nodes.every((id) => holds(cluster.node(id))) ? says(nodes.join(', ')) : null
 }
 
 /** Checks the newest reading of every target. Null while one of them has none, or doesn't meet the condition. */
-export function newestOfAll<T>({ drawn: { nodes } }: Pick<Observation, 'drawn'>, readingsOf: (node: string) => readonly T[], holds: (reading: T) => boolean, says: (node: string, reading: T) => string): Evidence {
-  const newest = nodes.flatMap((node) => readingsOf(node).slice(-1).filter(holds).map((reading) => says(node, reading)))
+export function newestOfAll<T>(
+  { drawn: { nodes } }: Pick<Observation, 'drawn'>,
+  readingsOf: (node: string) => readonly T[],
+  holds: (reading: T) => boolean,
+  says: (node: string, reading: T) => string,
+): Evidence {
+  const newest = nodes.flatMap((node) =>
+    readingsOf(node)
+      .slice(-1)
+      .filter(holds)
+      .map((reading) => says(node, reading)),
+  )
   return newest.length === nodes.length ? newest.join(', ') : null
 }
 
@@ -83,8 +116,8 @@ export function newestOfAll<T>({ drawn: { nodes } }: Pick<Observation, 'drawn'>,
 const ORDER_NS = 100e6
 
 /**
- * Returns the failpoints of one kind that other faults had set in a node between two moments, each with its start. Null if that
- * changed in between: then readings can't be attributed to one fault.
+ * Returns the failpoints of one kind that other faults had set in a node between two moments, each with its start. Null
+ * if that changed in between: then readings can't be attributed to one fault.
  */
 export function besideFailpoints<K extends FailpointKind>(
   { id, cluster }: Pick<Observation, 'id' | 'cluster'>,
@@ -94,7 +127,12 @@ export function besideFailpoints<K extends FailpointKind>(
   toNs: number,
 ): (FailpointOf<K> & { sinceNs: number })[] | null {
   const settledNs = fromNs - ORDER_NS
-  const others = cluster.node(node).failpointTimes.filter(({ fault, failpoint, setNs, endedNs }) => fault !== id && failpoint.kind === kind && setNs <= toNs && endedNs >= settledNs)
+  const others = cluster
+    .node(node)
+    .failpointTimes.filter(
+      ({ fault, failpoint, setNs, endedNs }) =>
+        fault !== id && failpoint.kind === kind && setNs <= toNs && endedNs >= settledNs,
+    )
   if (others.some(({ setNs, endedNs }) => setNs > settledNs || endedNs < toNs)) return null
   return others.map(({ failpoint, setNs }) => ({ ...(failpoint as FailpointOf<K>), sinceNs: setNs }))
 }
@@ -105,20 +143,45 @@ const [ERROR_SHARE, ERROR_MS] = [0.1, 4]
 const ERROR_SHARE_OF_FEW = 0.25
 
 /**
- * Returns the mean of the readings with its 95 % confidence interval, next to the configured size. Null without readings.
+ * Returns the mean of the readings with its 95 % confidence interval, next to the configured size. Null without
+ * readings.
  *
- * @param without the same size without the fault, such as 0 for a delay or Infinity for a throughput. A fault is weaker than
+ * @param without the same size without the fault, such as 0 for a delay or Infinity for a throughput. A fault is weaker
+ *   than
  *   configured if its size is nearer to this. Omitted where the size can't tell.
  */
-export function sizeOf(what: string, configured: number, readings: readonly number[], unit: string, without?: number): FaultSize | null {
+export function sizeOf(
+  what: string,
+  configured: number,
+  readings: readonly number[],
+  unit: string,
+  without?: number,
+): FaultSize | null {
   const mean = meanOf(readings)
-  return mean && compared({ what, asked: configured, seen: mean.mean, spread: mean.halfWidth, n: mean.n, unit }, without)
+  return (
+    mean && compared({ what, asked: configured, seen: mean.mean, spread: mean.halfWidth, n: mean.n, unit }, without)
+  )
 }
 
-/** The same with the median. It suits times: other work on the machine makes a few readings much longer, and none shorter. */
-export function medianSizeOf(what: string, configured: number, readings: readonly number[], unit: string, without?: number): FaultSize | null {
+/**
+ * The same with the median. It suits times: other work on the machine makes a few readings much longer, and none
+ * shorter.
+ */
+export function medianSizeOf(
+  what: string,
+  configured: number,
+  readings: readonly number[],
+  unit: string,
+  without?: number,
+): FaultSize | null {
   const median = medianOf(readings)
-  return median && compared({ what: `${what}, median`, asked: configured, seen: median.median, spread: median.halfWidth, n: median.n, unit }, without)
+  return (
+    median &&
+    compared(
+      { what: `${what}, median`, asked: configured, seen: median.median, spread: median.halfWidth, n: median.n, unit },
+      without,
+    )
+  )
 }
 
 /** Sets `isWeaker` where the size misses the configured one by more than the measurement error. */
@@ -126,6 +189,8 @@ export function compared(size: FaultSize, without: number | undefined): FaultSiz
   if (without === undefined) return size
   const { asked, seen, spread, unit } = size
   const missing = without < asked ? asked - seen : seen - asked
-  const error = Math.max(ERROR_SHARE * Math.abs(asked), unit === 'ms' ? ERROR_MS : 0) + (spread ?? ERROR_SHARE_OF_FEW * Math.abs(asked))
+  const error =
+    Math.max(ERROR_SHARE * Math.abs(asked), unit === 'ms' ? ERROR_MS : 0) +
+    (spread ?? ERROR_SHARE_OF_FEW * Math.abs(asked))
   return missing > error ? { ...size, isWeaker: true } : size
 }

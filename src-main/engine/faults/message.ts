@@ -1,4 +1,7 @@
-/** Observers of message faults. Frames are numbered, so the receiving node counts those that are missing, repeated or late. */
+/**
+ * Observers of message faults. Frames are numbered, so the receiving node counts those that are missing, repeated or
+ * late.
+ */
 import type { messageFaults } from '@shared/plan/faults/message'
 import type { LinkSample } from '@shared/run/event'
 import { compared, type FaultObserver, observableLinks, type Observation, type ObserversOf, samplesOf } from './fault'
@@ -8,9 +11,16 @@ const known = ({ received, duplicates, gaps }: LinkSample): number => received -
 
 export const messageObservers: ObserversOf<typeof messageFaults> = {
   loss: frameObserver('frames lost', (link) => ({ affected: link.gaps, total: known(link) }), 0),
-  duplicate: frameObserver('frames that came twice', (link) => ({ affected: link.duplicates, total: link.received - link.duplicates }), 0),
+  duplicate: frameObserver(
+    'frames that came twice',
+    (link) => ({ affected: link.duplicates, total: link.received - link.duplicates }),
+    0,
+  ),
   // On an idle link, additional pings overtake the messages. They lower the share, and the fault is not weaker.
-  reorder: frameObserver('frames overtaken', (link) => ({ affected: link.overtaken, total: link.received - link.duplicates })),
+  reorder: frameObserver('frames overtaken', (link) => ({
+    affected: link.overtaken,
+    total: link.received - link.duplicates,
+  })),
 }
 
 interface FrameCount {
@@ -23,7 +33,11 @@ const LATE_NS = 100e6
 /** Two-sided 95 % quantile of the normal distribution. */
 const Z95 = 1.96
 
-function frameObserver(what: string, count: (link: LinkSample) => FrameCount, without?: number): FaultObserver<{ share: number }> {
+function frameObserver(
+  what: string,
+  count: (link: LinkSample) => FrameCount,
+  without?: number,
+): FaultObserver<{ share: number }> {
   return {
     withinMs: ({ share }) => 5_000 + 1_000 / share, // a rare event takes time to happen
     isThere(observation) {
@@ -39,13 +53,23 @@ function frameObserver(what: string, count: (link: LinkSample) => FrameCount, wi
       if (total === 0) return null
       const { share } = observation.values // the measured share of a few messages would give an interval that is too narrow
       const spread = 100 * Z95 * Math.sqrt((share * (1 - share)) / total)
-      return compared({ what, asked: share * 100, seen: (affected / total) * 100, spread, n: total, unit: '%' }, without)
+      return compared(
+        { what, asked: share * 100, seen: (affected / total) * 100, spread, n: total, unit: '%' },
+        without,
+      )
     },
   }
 }
 
-/** Adds up all links, from the first report after `fromNs` to the last. Leaves out receivers that were restarted in between. */
-function countSince(observation: Observation<unknown>, fromNs: number, count: (link: LinkSample) => FrameCount): FrameCount {
+/**
+ * Adds up all links, from the first report after `fromNs` to the last. Leaves out receivers that were restarted in
+ * between.
+ */
+function countSince(
+  observation: Observation<unknown>,
+  fromNs: number,
+  count: (link: LinkSample) => FrameCount,
+): FrameCount {
   const sum = { affected: 0, total: 0 }
   for (const { from, to } of observableLinks(observation)) {
     const samples = samplesOf(observation.cluster, to, fromNs)

@@ -1,4 +1,7 @@
-/** Observers of operator actions. They read from the nodes' reports which node leads, which are members, and how far snapshots go. */
+/**
+ * Observers of operator actions. They read from the nodes' reports which node leads, which are members, and how far
+ * snapshots go.
+ */
 import { addedReplicas, type operatorFaults } from '@shared/plan/faults/operator'
 import { raftWith } from '../cluster/node-process'
 import type { FaultObserver, Observation, ObserversOf } from './fault'
@@ -25,14 +28,20 @@ export const operatorObservers: ObserversOf<typeof operatorFaults> = {
   }),
 
   /** The request is acknowledged when the target has finished. */
-  defragment: permanent(2_000, ({ drawn, requestedNs, acknowledgedNs }) => `${drawn.nodes.join(', ')} defragmented the database within ${((acknowledgedNs - requestedNs) / 1e6).toFixed(0)} ms`),
+  defragment: permanent(
+    2_000,
+    ({ drawn, requestedNs, acknowledgedNs }) =>
+      `${drawn.nodes.join(', ')} defragmented the database within ${((acknowledgedNs - requestedNs) / 1e6).toFixed(0)} ms`,
+  ),
 
   'add-node': permanent(MEMBERS_WITHIN_MS, ({ cluster: { members }, drawn: { nodes }, values: { learner } }) => {
     const among = learner ? members.learners : members.voters
     return nodes.every((id) => among.includes(id)) ? votersNow(members) : null
   }),
 
-  'remove-node': permanent(MEMBERS_WITHIN_MS, ({ cluster: { members }, drawn: { nodes } }) => (nodes.some((id) => members.has(id)) ? null : votersNow(members))),
+  'remove-node': permanent(MEMBERS_WITHIN_MS, ({ cluster: { members }, drawn: { nodes } }) =>
+    nodes.some((id) => members.has(id)) ? null : votersNow(members),
+  ),
 
   'replace-node': permanent(MEMBERS_WITHIN_MS, ({ cluster: { members }, drawn: { nodes }, values }) => {
     return members.voters.includes(values.with) && !members.has(nodes[0] ?? '') ? votersNow(members) : null
@@ -40,7 +49,9 @@ export const operatorObservers: ObserversOf<typeof operatorFaults> = {
 
   timeouts: permanent(MEMBERS_WITHIN_MS, ({ cluster, drawn: { nodes }, values: { times } }) => {
     const areSet = nodes.every((id) => cluster.node(id).state === 'running' && cluster.node(id).timeouts === times)
-    return areSet ? `${nodes.join(', ')}: election timeout of ${raftWith(cluster.settings.raft, times).electionTimeoutMs.join('–')} ms` : null
+    return areSet
+      ? `${nodes.join(', ')}: election timeout of ${raftWith(cluster.settings.raft, times).electionTimeoutMs.join('–')} ms`
+      : null
   }),
 
   'force-members': permanent(30_000, ({ cluster, drawn: { nodes } }) => {
@@ -55,7 +66,11 @@ export const operatorObservers: ObserversOf<typeof operatorFaults> = {
     isThere({ cluster, values: { to } }) {
       const added = addedReplicas(to, cluster.settings.nodes).map((id) => cluster.node(id))
       if (!added.every(({ state }) => state === 'running')) return null
-      const slowestMs = Math.max(...added.flatMap(({ lives }) => lives.list.slice(-1)).map(({ startedNs, readyNs }) => (readyNs! - startedNs) / 1e6))
+      const slowestMs = Math.max(
+        ...added
+          .flatMap(({ lives }) => lives.list.slice(-1))
+          .map(({ startedNs, readyNs }) => (readyNs! - startedNs) / 1e6),
+      )
       return `${added.map(({ id }) => id).join(', ')} ready, the last one ${slowestMs.toFixed(0)} ms after its start`
     },
     isGone({ cluster, values: { to } }) {

@@ -1,6 +1,6 @@
 /**
- * Observers of cut links. On a peer link the receiving node reports that nothing arrives any more. On a client path the probes
- * fail, while the control probes, which go around the proxy, still succeed.
+ * Observers of cut links. On a peer link the receiving node reports that nothing arrives any more. On a client path the
+ * probes fail, while the control probes, which go around the proxy, still succeed.
  */
 import { MEASURED_CUT_MS_MIN, type partitionFaults } from '@shared/plan/faults/partition'
 import type { FaultSize } from '@shared/run/event'
@@ -9,7 +9,15 @@ import { clientTarget, CONTROL, healthProbe } from '../probes/health'
 import { Silences } from '../probes/conversation'
 import { beatProbe } from '../probes/link'
 import type { Reading } from '../probes/prober'
-import { type Evidence, medianSizeOf, observableLinks, type Observation, type ObserversOf, samplesOf, type ValuesOf } from './fault'
+import {
+  type Evidence,
+  medianSizeOf,
+  observableLinks,
+  type Observation,
+  type ObserversOf,
+  samplesOf,
+  type ValuesOf,
+} from './fault'
 import { joined, probesOf, targetsOf } from './probed'
 
 type Partition = Observation<ValuesOf<typeof partitionFaults.partition>>
@@ -34,7 +42,15 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
   partition: {
     withinMs: () => 3_000,
     probes: ({ cluster, drawn }) =>
-      drawn.clients.map((node) => healthProbe(clientTarget(node), cluster.node(node).client, PROBE_EVERY_MS, PROBE_DEADLINE_MS, cluster.system.healthRequest ?? undefined)),
+      drawn.clients.map((node) =>
+        healthProbe(
+          clientTarget(node),
+          cluster.node(node).client,
+          PROBE_EVERY_MS,
+          PROBE_DEADLINE_MS,
+          cluster.system.healthRequest ?? undefined,
+        ),
+      ),
     isThere(observation) {
       const { cluster, values, acknowledgedNs } = observation
       if (values.path === 'client') return onClientPaths(observation, ({ value }) => value === null)
@@ -57,7 +73,8 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
       })
       return haveReceived ? `${drawn.links.length} links carry frames again` : null
     },
-    size: (observation) => (observation.values.path === 'client' ? probesThrough(observation) : framesThrough(observation)),
+    size: (observation) =>
+      observation.values.path === 'client' ? probesThrough(observation) : framesThrough(observation),
   },
 
   flapping: {
@@ -65,17 +82,23 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
     probes: (scene) =>
       probesOf(scene, {
         onLink: (link, values) => beatProbe(link, silencesOf(values)),
-        onClientPath: (target, port, values) => beatOnPathProbe(target, port, () => scene.cluster.clock.nowNs() / 1e6, silencesOf(values)),
+        onClientPath: (target, port, values) =>
+          beatOnPathProbe(target, port, () => scene.cluster.clock.nowNs() / 1e6, silencesOf(values)),
       }),
     isThere(observation) {
       const { values, untilNs, acknowledgedNs } = observation
-      const longEnoughMs = Math.max(LONG_CUT_MS, CUT_SHARE_MIN * Math.min(cutMsOf(values), (untilNs - acknowledgedNs) / 1e6))
+      const longEnoughMs = Math.max(
+        LONG_CUT_MS,
+        CUT_SHARE_MIN * Math.min(cutMsOf(values), (untilNs - acknowledgedNs) / 1e6),
+      )
       const evidence = targetsOf(observation).map((target) => {
         const cutsMs = cutsOf(observation, target).map(({ value }) => value!)
         const silentMs = silentForMs(observation, target)
         const isCutNow = silentMs >= longEnoughMs
         const silencesMs = isCutNow ? [...cutsMs, silentMs] : cutsMs
-        return silencesMs.length >= CUTS_MIN || isCutNow ? `${target}: silent for ${silencesMs.map((ms) => `${ms.toFixed(0)} ms`).join(', ')}` : null
+        return silencesMs.length >= CUTS_MIN || isCutNow
+          ? `${target}: silent for ${silencesMs.map((ms) => `${ms.toFixed(0)} ms`).join(', ')}`
+          : null
       })
       return joined(evidence, '; ')
     },
@@ -87,7 +110,11 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
       const isHealed = (target: string): boolean => {
         const own = readings(acknowledgedNs).filter((reading) => reading.target === target && reading.value !== null)
         const last = own.at(-1)
-        return last !== undefined && last.atNs >= nowNs - BEAT_WITHIN_NS && own.every(({ atNs, value }) => value === 0 || atNs < nowNs - periodNs)
+        return (
+          last !== undefined &&
+          last.atNs >= nowNs - BEAT_WITHIN_NS &&
+          own.every(({ atNs, value }) => value === 0 || atNs < nowNs - periodNs)
+        )
       }
       const targets = targetsOf(observation)
       return targets.length > 0 && targets.every(isHealed) ? `${targets.join(', ')}: works again` : null
@@ -97,9 +124,14 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
 }
 
 /** The last readings of every client path meet the condition. */
-function onClientPaths({ cluster, drawn, values, acknowledgedNs, readings }: Partition, holds: (reading: Reading) => boolean): Evidence {
+function onClientPaths(
+  { cluster, drawn, values, acknowledgedNs, readings }: Partition,
+  holds: (reading: Reading) => boolean,
+): Evidence {
   const evidence = drawn.clients.map((node) => {
-    const last = readings(acknowledgedNs).filter(({ target }) => target === clientTarget(node)).slice(-2)
+    const last = readings(acknowledgedNs)
+      .filter(({ target }) => target === clientTarget(node))
+      .slice(-2)
     if (last.length < 2 || !last.every(holds)) return null
     const control = cluster.prober.readings(CONTROL).findLast(({ target }) => target === node)
     return `${clientTarget(node)}: ${last[1]!.failure ?? 'answers'} (${values.mode}; ${node} itself: ${control?.failure ?? 'answers'})`
@@ -123,7 +155,9 @@ function framesThrough(observation: Partition): FaultSize | null {
 function probesThrough({ acknowledgedNs, readings }: Partition): FaultSize | null {
   const all = readings(acknowledgedNs)
   const through = all.filter(({ value }) => value !== null).length
-  return all.length === 0 ? null : { what: 'probes that came through', asked: 0, seen: through, spread: null, n: all.length, unit: '' }
+  return all.length === 0
+    ? null
+    : { what: 'probes that came through', asked: 0, seen: through, spread: null, n: all.length, unit: '' }
 }
 
 // Flapping: the probes send beats all the time and record how long none arrives.

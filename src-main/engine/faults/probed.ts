@@ -1,6 +1,6 @@
 /**
- * Observation of network faults with probes: the engine's own connections through the same proxies. A fault is there when the
- * probes of every target show it, and gone when none does.
+ * Observation of network faults with probes: the engine's own connections through the same proxies. A fault is there
+ * when the probes of every target show it, and gone when none does.
  */
 import type { Path, Stream } from '@shared/plan/faults/proxy-calls'
 import type { FaultSize } from '@shared/run/event'
@@ -53,7 +53,8 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
     const readings = readingsOf(observation).filter((reading) => fault.shows(reading, values) !== null)
     const evidence = targetsOf(observation).map((target) => {
       const last = readings.filter((reading) => reading.target === target).slice(-READINGS_IN_A_ROW)
-      const holds = last.length === READINGS_IN_A_ROW && last.every((reading) => fault.shows(reading, values) === isExpected)
+      const holds =
+        last.length === READINGS_IN_A_ROW && last.every((reading) => fault.shows(reading, values) === isExpected)
       if (holds) return `${target}: ${fault.says(last.at(-1)!)}`
       return isExpected && fault.takesMs ? waitsOn(target, fault.takesMs(values), observation) : null
     })
@@ -69,17 +70,25 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
 }
 
 /** Joins the evidence of all targets; null if there is none for one of them. */
-export const joined = (evidence: readonly Evidence[], by = ', '): Evidence => (evidence.length > 0 && evidence.every((text) => text !== null) ? evidence.join(by) : null)
+export const joined = (evidence: readonly Evidence[], by = ', '): Evidence =>
+  evidence.length > 0 && evidence.every((text) => text !== null) ? evidence.join(by) : null
 
 /**
- * Returns a probe for each target. Probes overlap if they take longer than their interval: one at a time, long ones would give too few readings.
+ * Returns a probe for each target. Probes overlap if they take longer than their interval: one at a time, long ones
+ * would give too few readings.
  *
  * @param takesMs how long a probe takes because of the fault
  */
-export function probesOf<V>({ cluster, drawn, values }: Pick<Observation<V>, 'cluster' | 'drawn' | 'values'>, { onLink, onClientPath }: Pick<ProbedFault<V>, 'onLink' | 'onClientPath'>, takesMs = 0): Probe[] {
+export function probesOf<V>(
+  { cluster, drawn, values }: Pick<Observation<V>, 'cluster' | 'drawn' | 'values'>,
+  { onLink, onClientPath }: Pick<ProbedFault<V>, 'onLink' | 'onClientPath'>,
+  takesMs = 0,
+): Probe[] {
   const probes = [
     ...linksProbed({ cluster, drawn }).map(({ from, to }) => onLink(cluster.linkEnd(from, to), values)),
-    ...drawn.clients.slice(0, TARGETS_MAX).map((node) => onClientPath(clientTarget(node), cluster.node(node).client, values)),
+    ...drawn.clients
+      .slice(0, TARGETS_MAX)
+      .map((node) => onClientPath(clientTarget(node), cluster.node(node).client, values)),
   ]
   return probes.map((probe) => ({ ...probe, atOnce: Math.min(AT_ONCE_MAX, 1 + Math.floor(takesMs / probe.everyMs)) }))
 }
@@ -108,11 +117,16 @@ export function ownDelays(readings: readonly Reading[], { besideMs }: Pick<Obser
   })
 }
 
-export const linksProbed = (of: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] => observableLinks(of).slice(0, TARGETS_MAX)
+export const linksProbed = (of: Pick<Observation, 'cluster' | 'drawn'>): { from: string; to: string }[] =>
+  observableLinks(of).slice(0, TARGETS_MAX)
 
 /** Returns the probed links and client paths, as their readings name them. */
 export function targetsOf({ cluster, drawn }: Pick<Observation, 'cluster' | 'drawn'>): string[] {
-  return [...linksProbed({ cluster, drawn }).map(({ from, to }) => `${from}->${to}`), ...drawn.clients.slice(0, TARGETS_MAX).map(clientTarget)]
+  return [
+    ...linksProbed({ cluster, drawn }).map(({ from, to }) => `${from}->${to}`),
+    ...drawn.clients.slice(0, TARGETS_MAX).map(clientTarget),
+  ]
 }
 
-export const valuesOf = (readings: readonly Reading[]): number[] => readings.flatMap(({ value }) => (value === null ? [] : [value]))
+export const valuesOf = (readings: readonly Reading[]): number[] =>
+  readings.flatMap(({ value }) => (value === null ? [] : [value]))

@@ -15,7 +15,8 @@ export const processObservers: ObserversOf<typeof processFaults> = {
     withinMs: () => RETURN_MS_MAX,
     isThere: (observation) => allExited(observation, 'exited by SIGKILL'),
     isGone: allServe,
-    size: (observation) => (observation.values.restart === null ? null : downTime(observation, observation.values.restart)),
+    size: (observation) =>
+      observation.values.restart === null ? null : downTime(observation, observation.values.restart),
   },
 
   restart: {
@@ -30,7 +31,9 @@ export const processObservers: ObserversOf<typeof processFaults> = {
     isThere: (observation) => allExited(observation, 'exited by SIGKILL for the first time'),
     isGone: allServe,
     size(observation) {
-      const upMs = exitsOf(observation).flatMap(({ next }) => (next?.exitedNs == null ? [] : [(next.exitedNs - next.startedNs) / 1e6]))
+      const upMs = exitsOf(observation).flatMap(({ next }) =>
+        next?.exitedNs == null ? [] : [(next.exitedNs - next.startedNs) / 1e6],
+      )
       return sizeOf('time from a start to the next kill', observation.values.up, upMs, 'ms')
     },
   },
@@ -39,7 +42,9 @@ export const processObservers: ObserversOf<typeof processFaults> = {
     withinMs: () => RETURN_MS_MAX,
     isThere(observation) {
       const { nodes } = observation.drawn
-      return exitsOf(observation).length > 0 ? `${nodes[0]} stopped gracefully, ${nodes.length - 1} more to follow` : null
+      return exitsOf(observation).length > 0
+        ? `${nodes[0]} stopped gracefully, ${nodes.length - 1} more to follow`
+        : null
     },
     isGone: allServe,
     size: (observation) => downTime(observation, observation.values.down),
@@ -51,21 +56,34 @@ export const processObservers: ObserversOf<typeof processFaults> = {
       const { drawn, values } = observation
       const startMs = startTimesMs(observation, 'since the request')
       if (startMs.length < drawn.nodes.length) return stillStarting(observation)
-      return startMs.every((ms) => ms >= values.delay) ? `${drawn.nodes.join(', ')} served ${Math.max(...startMs).toFixed(0)} ms after the start` : null
+      return startMs.every((ms) => ms >= values.delay)
+        ? `${drawn.nodes.join(', ')} served ${Math.max(...startMs).toFixed(0)} ms after the start`
+        : null
     },
     isGone: allServe,
     size(observation) {
       const beforeMs = startTimesMs(observation, 'before')
       const baselineMs = beforeMs.reduce((sum, ms) => sum + ms, 0) / Math.max(1, beforeMs.length)
-      return sizeOf('start longer than before', observation.values.delay, startTimesMs(observation, 'since the request').map((ms) => ms - baselineMs), 'ms')
+      return sizeOf(
+        'start longer than before',
+        observation.values.delay,
+        startTimesMs(observation, 'since the request').map((ms) => ms - baselineMs),
+        'ms',
+      )
     },
   },
 
   pause: {
     withinMs: () => 2_000,
-    isThere: (observation) => allNodes(observation, ({ pid }) => pid !== null && isStopped(pid), (nodes) => `${nodes} stopped (process state T)`),
+    isThere: (observation) =>
+      allNodes(
+        observation,
+        ({ pid }) => pid !== null && isStopped(pid),
+        (nodes) => `${nodes} stopped (process state T)`,
+      ),
     isGone(observation) {
-      const isReporting = ({ pid, sample }: NodeProcess): boolean => pid !== null && !isStopped(pid) && (sample?.atNs ?? 0) > observation.acknowledgedNs
+      const isReporting = ({ pid, sample }: NodeProcess): boolean =>
+        pid !== null && !isStopped(pid) && (sample?.atNs ?? 0) > observation.acknowledgedNs
       return allNodes(observation, isReporting, (nodes) => `${nodes} running and reporting`)
     },
   },
@@ -78,40 +96,66 @@ export function exitsOf({ cluster, drawn, requestedNs }: Where) {
 
 /** Every target's process has exited since the fault was requested. It may be running again. */
 export const allExited = (observation: Where, how: string): Evidence =>
-  allNodes(observation, ({ lives }) => lives.endsSince(observation.requestedNs).length > 0, (nodes) => `${nodes} ${how}`)
+  allNodes(
+    observation,
+    ({ lives }) => lives.endsSince(observation.requestedNs).length > 0,
+    (nodes) => `${nodes} ${how}`,
+  )
 
 /** Covers nodes that were down when their restart was requested. */
 const allStarted = (observation: Where): Evidence =>
-  allNodes(observation, ({ lives }) => (lives.list.at(-1)?.startedNs ?? -Infinity) >= observation.requestedNs, (nodes) => `${nodes} started`)
+  allNodes(
+    observation,
+    ({ lives }) => (lives.list.at(-1)?.startedNs ?? -Infinity) >= observation.requestedNs,
+    (nodes) => `${nodes} started`,
+  )
 
 export function allServe(observation: Where): Evidence {
-  return allNodes(observation, ({ state }) => state === 'running', (nodes) => `${nodes} serving`)
+  return allNodes(
+    observation,
+    ({ state }) => state === 'running',
+    (nodes) => `${nodes} serving`,
+  )
 }
 
 /** Measures the time from each exit to the next start. */
 function downTime(observation: Where, configuredMs: number): FaultSize | null {
-  const readings = exitsOf(observation).flatMap(({ exitedNs, next }) => (next ? [(next.startedNs - exitedNs) / 1e6] : []))
+  const readings = exitsOf(observation).flatMap(({ exitedNs, next }) =>
+    next ? [(next.startedNs - exitedNs) / 1e6] : [],
+  )
   return sizeOf('time without a process', configuredMs, readings, 'ms')
 }
 
 type SlowStart = Observation<ValuesOf<(typeof processFaults)['slow-start']>>
 
-/** An unfinished start shows the delay once it has taken this share of it, and longer than any start without the fault. */
+/**
+ * An unfinished start shows the delay once it has taken this share of it, and longer than any start without the fault.
+ */
 const [VISIBLE_SHARE, LONG_START_NS] = [0.6, 3e9]
 
 /** Covers a delay that is nearly as long as the fault, or longer: it shows while the node is not serving yet. */
 function stillStarting({ cluster, drawn, values, requestedNs, acknowledgedNs, untilNs }: SlowStart): Evidence {
   const enoughNs = Math.max(LONG_START_NS, VISIBLE_SHARE * Math.min(values.delay * 1e6, untilNs - acknowledgedNs))
-  const startedNs = drawn.nodes.map((id) => cluster.node(id).lives.list.at(-1)).map((life) => (life?.readyNs === null && life.exitedNs === null ? life.startedNs : Infinity))
+  const startedNs = drawn.nodes
+    .map((id) => cluster.node(id).lives.list.at(-1))
+    .map((life) => (life?.readyNs === null && life.exitedNs === null ? life.startedNs : Infinity))
   const isLong = startedNs.every((atNs) => atNs >= requestedNs && cluster.clock.nowNs() - atNs >= enoughNs)
-  return isLong ? `${drawn.nodes.join(', ')} not serving ${((cluster.clock.nowNs() - Math.max(...startedNs)) / 1e6).toFixed(0)} ms after the start` : null
+  return isLong
+    ? `${drawn.nodes.join(', ')} not serving ${((cluster.clock.nowNs() - Math.max(...startedNs)) / 1e6).toFixed(0)} ms after the start`
+    : null
 }
 
-/** Returns the time from start to serving, for the processes started since the fault was requested or for those before. */
+/**
+ * Returns the time from start to serving, for the processes started since the fault was requested or for those before.
+ */
 function startTimesMs({ cluster, drawn, requestedNs }: SlowStart, when: 'since the request' | 'before'): number[] {
   return drawn.nodes.flatMap((id) =>
-    cluster.node(id).lives.list.flatMap(({ startedNs, readyNs }) =>
-      readyNs !== null && startedNs >= requestedNs === (when === 'since the request') ? [(readyNs - startedNs) / 1e6] : [],
-    ),
+    cluster
+      .node(id)
+      .lives.list.flatMap(({ startedNs, readyNs }) =>
+        readyNs !== null && startedNs >= requestedNs === (when === 'since the request')
+          ? [(readyNs - startedNs) / 1e6]
+          : [],
+      ),
   )
 }

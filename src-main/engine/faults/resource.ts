@@ -1,8 +1,20 @@
-/** Observers of resource faults. They read the processor time of the burners, the lateness of the nodes' timers, and the memory of their processes. */
+/**
+ * Observers of resource faults. They read the processor time of the burners, the lateness of the nodes' timers, and the
+ * memory of their processes.
+ */
 import { availableParallelism } from 'node:os'
 import type { resourceFaults } from '@shared/plan/faults/resource'
 import type { NodeSample } from '@shared/run/event'
-import { besideFailpoints, type Evidence, newestOfAll, type Observation, type ObserversOf, samplesOf, sizeOf, type ValuesOf } from './fault'
+import {
+  besideFailpoints,
+  type Evidence,
+  newestOfAll,
+  type Observation,
+  type ObserversOf,
+  samplesOf,
+  sizeOf,
+  type ValuesOf,
+} from './fault'
 
 /** An effect counts when it reaches this share of its configured size. */
 const VISIBLE_SHARE = 0.5
@@ -18,27 +30,47 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
     isThere({ id: fault, cluster, drawn, acknowledgedNs }) {
       const usedCores = cluster.burners.readings(fault, drawn.nodes).map((readings) => readings.at(-1) ?? 0)
       if (usedCores.length < drawn.nodes.length || usedCores.some((cores) => cores <= 0)) return null
-      const lagMs = drawn.nodes.flatMap((id) => samplesOf(cluster, id, acknowledgedNs).map(({ loopLagMsMax }) => loopLagMsMax))
+      const lagMs = drawn.nodes.flatMap((id) =>
+        samplesOf(cluster, id, acknowledgedNs).map(({ loopLagMsMax }) => loopLagMsMax),
+      )
       const loops = lagMs.length > 0 ? `; event loops up to ${Math.max(...lagMs).toFixed(0)} ms late` : ''
       return `burners used ${usedCores.map((cores) => `${(cores * 100).toFixed(0)} %`).join(', ')} of a core${loops}`
     },
     isGone({ id, cluster, drawn }) {
-      return cluster.burners.readings(id, drawn.nodes).length === 0 ? `no burner next to ${drawn.nodes.join(', ')}` : null
+      return cluster.burners.readings(id, drawn.nodes).length === 0
+        ? `no burner next to ${drawn.nodes.join(', ')}`
+        : null
     },
     size({ id, cluster, drawn, values: { share, cores } }) {
       const readings = cluster.burners.readings(id, drawn.nodes).flat()
-      // Other processes take a part of this time, which keeps the core as busy. But cores that don't exist make the fault weaker.
+      // Other processes take a part of this time, which keeps the core as busy. But cores that don't exist make the
+      // fault weaker.
       const without = cores > availableParallelism() ? 0 : undefined
-      return sizeOf('processor time of the burner, of a core', share * cores * 100, readings.map((used) => used * 100), '%', without)
+      return sizeOf(
+        'processor time of the burner, of a core',
+        share * cores * 100,
+        readings.map((used) => used * 100),
+        '%',
+        without,
+      )
     },
   },
 
   'loop-stall': {
     withinMs: () => 65_000, // the longest period plus the first stall
-    isThere: (observation) => newestOfAll(observation, (id) => stallsMs(observation, id).toSorted((a, b) => a - b), () => true, lateTimer), // the longest one
+    isThere: (observation) =>
+      newestOfAll(
+        observation,
+        (id) => stallsMs(observation, id).toSorted((a, b) => a - b),
+        () => true,
+        lateTimer,
+      ), // the longest one
     isGone(observation) {
       // The first report can still include a stall from before the end.
-      const lagsMs = (id: string): number[] => samplesOf(observation.cluster, id, observation.acknowledgedNs).slice(1).map(({ loopLagMsMax }) => loopLagMsMax)
+      const lagsMs = (id: string): number[] =>
+        samplesOf(observation.cluster, id, observation.acknowledgedNs)
+          .slice(1)
+          .map(({ loopLagMsMax }) => loopLagMsMax)
       return newestOfAll(observation, lagsMs, (ms) => ms < VISIBLE_SHARE * observation.values.stall, lateTimer)
     },
     size(observation) {
@@ -56,21 +88,39 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
       const readings = drawn.nodes.flatMap((id) => {
         const addedBytes = bytesAdded(observation, id)
         // It takes a while to touch all of the memory: readings count from the first complete one.
-        return addedBytes.slice(Math.max(0, addedBytes.findIndex((bytes) => bytes >= ALLOCATED_SHARE * values.size)))
+        return addedBytes.slice(
+          Math.max(
+            0,
+            addedBytes.findIndex((bytes) => bytes >= ALLOCATED_SHARE * values.size),
+          ),
+        )
       })
-      return sizeOf('resident memory more than before', values.size / MIB, readings.map((bytes) => bytes / MIB), 'MiB')
+      return sizeOf(
+        'resident memory more than before',
+        values.size / MIB,
+        readings.map((bytes) => bytes / MIB),
+        'MiB',
+      )
     },
   },
 }
 
 /** Returns the longest timer delay of each report that includes a stall. */
-function stallsMs({ cluster, values, acknowledgedNs }: Observation<ValuesOf<(typeof resourceFaults)['loop-stall']>>, id: string): number[] {
-  return samplesOf(cluster, id, acknowledgedNs).flatMap(({ loopLagMsMax }) => (loopLagMsMax >= VISIBLE_SHARE * values.stall ? [loopLagMsMax] : []))
+function stallsMs(
+  { cluster, values, acknowledgedNs }: Observation<ValuesOf<(typeof resourceFaults)['loop-stall']>>,
+  id: string,
+): number[] {
+  return samplesOf(cluster, id, acknowledgedNs).flatMap(({ loopLagMsMax }) =>
+    loopLagMsMax >= VISIBLE_SHARE * values.stall ? [loopLagMsMax] : [],
+  )
 }
 
 const lateTimer = (id: string, ms: number): string => `a timer of ${id} was up to ${ms.toFixed(0)} ms late`
 
-/** Returns how much more memory a node held in each report since the acknowledgement than before the fault, without that of other faults. */
+/**
+ * Returns how much more memory a node held in each report since the acknowledgement than before the fault, without that
+ * of other faults.
+ */
 function bytesAdded(observation: Observation<unknown>, id: string): number[] {
   const { cluster, requestedNs, acknowledgedNs } = observation
   const ownBytes = ({ atNs, rssBytes }: NodeSample): number[] => {
@@ -78,9 +128,16 @@ function bytesAdded(observation: Observation<unknown>, id: string): number[] {
     return others === null ? [] : [rssBytes - others.reduce((sum, { bytes }) => sum + bytes, 0)]
   }
   const beforeBytes = samplesOf(cluster, id, 0, requestedNs).flatMap(ownBytes).at(-1) ?? 0
-  return samplesOf(cluster, id, acknowledgedNs).flatMap(ownBytes).map((bytes) => bytes - beforeBytes)
+  return samplesOf(cluster, id, acknowledgedNs)
+    .flatMap(ownBytes)
+    .map((bytes) => bytes - beforeBytes)
 }
 
 /** Checks how much more memory every target holds than before the fault. */
 const allHold = (observation: Observation<unknown>, holds: (addedBytes: number) => boolean): Evidence =>
-  newestOfAll(observation, (id) => bytesAdded(observation, id), holds, (id, bytes) => `${id} holds ${(bytes / MIB).toFixed(0)} MiB more than before`)
+  newestOfAll(
+    observation,
+    (id) => bytesAdded(observation, id),
+    holds,
+    (id, bytes) => `${id} holds ${(bytes / MIB).toFixed(0)} MiB more than before`,
+  )

@@ -1,6 +1,6 @@
 /**
- * Observers of slow links. The nodes measure round trips on their own links, which shows a short delay; a long one is measured
- * by one-way probes, because a round trip can take longer than the fault. Client paths are always probed.
+ * Observers of slow links. The nodes measure round trips on their own links, which shows a short delay; a long one is
+ * measured by one-way probes, because a round trip can take longer than the fault. Client paths are always probed.
  */
 import { crossingsOf, crossingsOfLink } from '@shared/plan/faults/round-trip'
 import type { slowLinkFaults } from '@shared/plan/faults/slow-link'
@@ -9,7 +9,16 @@ import { medianOf } from '@shared/stats/quantiles'
 import { answersRateProbe, requestsRateProbe } from '../probes/client-path'
 import { CONTROL, healthProbe } from '../probes/health'
 import { reachProbe, throughputProbe } from '../probes/link'
-import { type Evidence, medianSizeOf, observableLinks, type Observation, type ObserversOf, samplesOf, sizeOf, type ValuesOf } from './fault'
+import {
+  type Evidence,
+  medianSizeOf,
+  observableLinks,
+  type Observation,
+  type ObserversOf,
+  samplesOf,
+  sizeOf,
+  type ValuesOf,
+} from './fault'
 import { joined, ownDelays, probed, probesOf, targetsOf, valuesOf, waitsOn } from './probed'
 
 type Latency = ValuesOf<typeof slowLinkFaults.latency>
@@ -36,13 +45,19 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       const takesMs = crossingsOf(scene.values) * (scene.values.latency + scene.values.jitter)
       const deadlineMs = takesMs + BESIDE_MS_MAX
       const request = scene.cluster.system.healthRequest ?? undefined
-      return probesOf(scene, {
-        onLink: (link) => reachProbe(link, LATENCY_EVERY_MS, deadlineMs),
-        onClientPath: (target, port) => healthProbe(target, port, LATENCY_EVERY_MS, deadlineMs, request),
-      }, takesMs)
+      return probesOf(
+        scene,
+        {
+          onLink: (link) => reachProbe(link, LATENCY_EVERY_MS, deadlineMs),
+          onClientPath: (target, port) => healthProbe(target, port, LATENCY_EVERY_MS, deadlineMs, request),
+        },
+        takesMs,
+      )
     },
-    isThere: (observation) => (isProbed(observation.values) ? inProbes(observation, isDelayed) : inRoundTrips(observation, isDelayed)),
-    isGone: (observation) => (isProbed(observation.values) ? inProbes(observation, isBack) : inRoundTrips(observation, isBack)),
+    isThere: (observation) =>
+      isProbed(observation.values) ? inProbes(observation, isDelayed) : inRoundTrips(observation, isDelayed),
+    isGone: (observation) =>
+      isProbed(observation.values) ? inProbes(observation, isBack) : inRoundTrips(observation, isBack),
     size: (observation) => (isProbed(observation.values) ? sizeInProbes(observation) : sizeInRoundTrips(observation)),
   },
 
@@ -57,7 +72,10 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
     /** No spike for a whole period, or for long enough if the period is long. */
     isOver({ cluster, values, acknowledgedNs, readings, besideMs }) {
       const fromNs = cluster.clock.nowNs() - Math.min(values.period, CALM_MS_MAX) * 1e6
-      return fromNs >= acknowledgedNs && valuesOf(ownDelays(readings(fromNs), { besideMs })).every((value) => value < middleMs(values))
+      return (
+        fromNs >= acknowledgedNs &&
+        valuesOf(ownDelays(readings(fromNs), { besideMs })).every((value) => value < middleMs(values))
+      )
     },
     size(readings, { values, acknowledgedNs }) {
       const { spike, period, width } = values
@@ -65,8 +83,12 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       if (calm === null) return null
       const delayed = readings.filter(({ value }) => value !== null && value >= middleMs(values))
       // A probe that began late in a spike is released by the end of the spike and does not show the full delay.
-      const full = delayed.filter(({ atNs }) => (((atNs - acknowledgedNs) / 1e6) % period) + crossingsOf(values) * spike <= width)
-      const aboveMs = valuesOf(spike > width ? delayed : full).map((value) => (value - calm.median) / crossingsOf(values))
+      const full = delayed.filter(
+        ({ atNs }) => (((atNs - acknowledgedNs) / 1e6) % period) + crossingsOf(values) * spike <= width,
+      )
+      const aboveMs = valuesOf(spike > width ? delayed : full).map(
+        (value) => (value - calm.median) / crossingsOf(values),
+      )
       return medianSizeOf('delay of a spike above base', spike - values.base, aboveMs, 'ms', 0)
     },
   }),
@@ -76,10 +98,23 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
     takesMs: (values) => (bulkBytes(values) * 1_000) / values.rate,
     onLink: (link, values) => throughputProbe(link, BANDWIDTH_EVERY_MS, BANDWIDTH_DEADLINE_MS, bulkBytes(values)),
     onClientPath: (target, port, values) =>
-      (values.stream === 'up' ? requestsRateProbe : answersRateProbe)(target, port, BANDWIDTH_EVERY_MS, BANDWIDTH_DEADLINE_MS, bulkBytes(values)),
+      (values.stream === 'up' ? requestsRateProbe : answersRateProbe)(
+        target,
+        port,
+        BANDWIDTH_EVERY_MS,
+        BANDWIDTH_DEADLINE_MS,
+        bulkBytes(values),
+      ),
     shows: ({ value }, { rate }) => (value === null ? null : value < 1.5 * rate),
     says: ({ value }) => `${((value ?? 0) / 1_000).toFixed(1)} KB/s`,
-    size: (readings, { values: { rate } }) => sizeOf('throughput', rate / 1_000, valuesOf(readings).map((value) => value / 1_000), 'KB/s', Infinity),
+    size: (readings, { values: { rate } }) =>
+      sizeOf(
+        'throughput',
+        rate / 1_000,
+        valuesOf(readings).map((value) => value / 1_000),
+        'KB/s',
+        Infinity,
+      ),
   }),
 }
 
@@ -111,13 +146,20 @@ interface RoundTrips {
 }
 
 /** Leaves out reports during which another delay on the link changed. */
-function roundTripsOf({ cluster, besideMs }: Observation<Latency>, { from, to }: Link, fromNs: number, toNs?: number): RoundTrips[] {
+function roundTripsOf(
+  { cluster, besideMs }: Observation<Latency>,
+  { from, to }: Link,
+  fromNs: number,
+  toNs?: number,
+): RoundTrips[] {
   return samplesOf(cluster, from, fromNs, toNs).flatMap(({ atNs, links }): RoundTrips[] => {
     const readings = links.find(({ peer }) => peer === to)?.readings
     if (!readings) return []
     const beganNs = atNs - (cluster.settings.reportEveryMs + readings.maxMs) * 1e6
     const [there, back] = [besideMs(`${from}->${to}`, beganNs, atNs), besideMs(`${to}->${from}`, beganNs, atNs)]
-    return there === null || back === null ? [] : [{ medianMs: readings.medianMs, n: readings.n, ownMs: readings.medianMs - there - back }]
+    return there === null || back === null
+      ? []
+      : [{ medianMs: readings.medianMs, n: readings.n, ownMs: readings.medianMs - there - back }]
   })
 }
 
@@ -128,11 +170,14 @@ function inRoundTrips(observation: Observation<Latency>, holds: Condition): Evid
   for (const link of links) {
     const before = roundTripsOf(observation, link, requestedNs - BASELINE_NS, requestedNs).at(-1)
     const now = roundTripsOf(observation, link, acknowledgedNs).at(-1)
-    if (!now || !holds(now.ownMs - (before?.ownMs ?? 0), values.latency * crossingsOfLink(drawn.links, link))) return null
+    if (!now || !holds(now.ownMs - (before?.ownMs ?? 0), values.latency * crossingsOfLink(drawn.links, link)))
+      return null
     beforeMs += (before?.medianMs ?? 0) / links.length
     nowMs += now.medianMs / links.length
   }
-  return links.length === 0 ? null : `mean round trip on ${links.length} links ${beforeMs.toFixed(1)} → ${nowMs.toFixed(1)} ms`
+  return links.length === 0
+    ? null
+    : `mean round trip on ${links.length} links ${beforeMs.toFixed(1)} → ${nowMs.toFixed(1)} ms`
 }
 
 /** Counts the median of each report once, because consecutive round trips are not independent. */
@@ -142,7 +187,9 @@ function sizeInRoundTrips(observation: Observation<Latency>): FaultSize | null {
   const addedMs: number[] = []
   let n = 0
   for (const link of observableLinks(observation)) {
-    const before = medianOf(roundTripsOf(observation, link, requestedNs - BASELINE_NS, requestedNs).map(({ ownMs }) => ownMs))
+    const before = medianOf(
+      roundTripsOf(observation, link, requestedNs - BASELINE_NS, requestedNs).map(({ ownMs }) => ownMs),
+    )
     if (before === null) continue
     for (const trips of roundTripsOf(observation, link, settledNs)) {
       addedMs.push((trips.ownMs - before.median) / crossingsOfLink(drawn.links, link))
@@ -153,10 +200,14 @@ function sizeInRoundTrips(observation: Observation<Latency>): FaultSize | null {
   return size && { ...size, n }
 }
 
-/** Returns how long a probe takes without the fault, from the control probes on client paths. On links it is negligible. */
+/**
+ * Returns how long a probe takes without the fault, from the control probes on client paths. On links it is negligible.
+ */
 function baselineMsOf(observation: Observation<Latency>, target: string): number {
   const { cluster, requestedNs } = observation
-  const before = cluster.prober.readings(CONTROL, requestedNs - PATH_BASELINE_NS, requestedNs).filter((reading) => reading.target === target)
+  const before = cluster.prober
+    .readings(CONTROL, requestedNs - PATH_BASELINE_NS, requestedNs)
+    .filter((reading) => reading.target === target)
   return medianOf(valuesOf(ownDelays(before, observation)))?.median ?? 0
 }
 
@@ -167,7 +218,8 @@ function inProbes(observation: Observation<Latency>, holds: Condition): Evidence
   const evidence = targetsOf(observation).map((target) => {
     const baselineMs = baselineMsOf(observation, target)
     const last = valuesOf(own.filter((reading) => reading.target === target)).slice(-2)
-    if (last.length === 2 && last.every((value) => holds(value - baselineMs, configuredMs))) return `${target} ${baselineMs.toFixed(1)} → ${last[1]!.toFixed(1)} ms`
+    if (last.length === 2 && last.every((value) => holds(value - baselineMs, configuredMs)))
+      return `${target} ${baselineMs.toFixed(1)} → ${last[1]!.toFixed(1)} ms`
     return holds === isDelayed ? waitsOn(target, configuredMs, observation) : null
   })
   return joined(evidence)
@@ -182,7 +234,10 @@ function sizeInProbes(observation: Observation<Latency>): FaultSize | null {
   return sizeOfDelay(values, addedMs)
 }
 
-/** Uses the median, which a busy machine distorts least. With jitter the mean needs fewer readings for the same precision. */
+/**
+ * Uses the median, which a busy machine distorts least. With jitter the mean needs fewer readings for the same
+ * precision.
+ */
 function sizeOfDelay({ latency, jitter }: Latency, addedMs: readonly number[]): FaultSize | null {
   return (jitter > 0 ? sizeOf : medianSizeOf)('delay one way', latency, addedMs, 'ms', 0)
 }
@@ -196,4 +251,5 @@ const middleMs = (values: JitterSpike): number => (crossingsOf(values) * (values
 const BULK_MS = 500
 const [BULK_BYTES_MIN, BULK_BYTES_MAX] = [2_000, 256 * 1024]
 
-const bulkBytes = ({ rate }: Bandwidth): number => Math.round(Math.min(BULK_BYTES_MAX, Math.max(BULK_BYTES_MIN, (rate * BULK_MS) / 1_000)))
+const bulkBytes = ({ rate }: Bandwidth): number =>
+  Math.round(Math.min(BULK_BYTES_MAX, Math.max(BULK_BYTES_MIN, (rate * BULK_MS) / 1_000)))

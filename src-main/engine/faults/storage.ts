@@ -1,8 +1,22 @@
-/** Observers of storage faults. They read the nodes' fsync times, their last messages before an exit, and what a start found in the log. */
+/**
+ * Observers of storage faults. They read the nodes' fsync times, their last messages before an exit, and what a start
+ * found in the log.
+ */
 import type { storageFaults } from '@shared/plan/faults/storage'
 import { medianOf } from '@shared/stats/quantiles'
 import type { NodeProcess } from '../cluster/node-process'
-import { allNodes, besideFailpoints, type Evidence, type FaultObserver, newestOfAll, type Observation, type ObserversOf, samplesOf, sizeOf, type ValuesOf } from './fault'
+import {
+  allNodes,
+  besideFailpoints,
+  type Evidence,
+  type FaultObserver,
+  newestOfAll,
+  type Observation,
+  type ObserversOf,
+  samplesOf,
+  sizeOf,
+  type ValuesOf,
+} from './fault'
 import { allExited, allServe, exitsOf } from './process'
 
 /** A change of the mean fsync time counts when it reaches this share of the configured delay. */
@@ -16,12 +30,22 @@ export const storageObservers: ObserversOf<typeof storageFaults> = {
   'fsync-slow': {
     withinMs: () => 5_000,
     isThere: (observation) =>
-      newestFsyncs(observation, (addedMs, configuredMs) => configuredMs > 0 && addedMs >= VISIBLE_SHARE * configuredMs) ?? longFsyncs(observation),
-    isGone: (observation) => newestFsyncs(observation, (addedMs, configuredMs) => addedMs <= (1 - VISIBLE_SHARE) * configuredMs),
+      newestFsyncs(
+        observation,
+        (addedMs, configuredMs) => configuredMs > 0 && addedMs >= VISIBLE_SHARE * configuredMs,
+      ) ?? longFsyncs(observation),
+    isGone: (observation) =>
+      newestFsyncs(observation, (addedMs, configuredMs) => addedMs <= (1 - VISIBLE_SHARE) * configuredMs),
     size(observation) {
       const delays = observation.drawn.nodes.flatMap((node) => fsyncDelays(node, observation))
       const configuredMs = delays.reduce((sum, delay) => sum + delay.configuredMs, 0) / Math.max(1, delays.length)
-      return sizeOf('fsync longer than before', configuredMs, delays.map(({ addedMs }) => addedMs), 'ms', 0)
+      return sizeOf(
+        'fsync longer than before',
+        configuredMs,
+        delays.map(({ addedMs }) => addedMs),
+        'ms',
+        0,
+      )
     },
   },
 
@@ -32,7 +56,8 @@ export const storageObservers: ObserversOf<typeof storageFaults> = {
     withinMs: () => 5_000,
     isThere: (observation) => allHang(observation, HANG_MS),
     isGone(observation) {
-      const isBack = ({ sample }: NodeProcess): boolean => sample !== null && sample.atNs > observation.acknowledgedNs && sample.fsyncPendingMs < HANG_MS
+      const isBack = ({ sample }: NodeProcess): boolean =>
+        sample !== null && sample.atNs > observation.acknowledgedNs && sample.fsyncPendingMs < HANG_MS
       return allNodes(observation, isBack, (nodes) => `${nodes}: no blocked write`)
     },
   },
@@ -55,7 +80,13 @@ function stopsWith(pattern: RegExp): FaultObserver<unknown> {
   return {
     withinMs: () => 10_000,
     isThere({ cluster, drawn, requestedNs }) {
-      const reasons = drawn.nodes.map((id) => cluster.node(id).lives.endsSince(requestedNs).findLast(({ fatalError }) => fatalError !== null)?.fatalError ?? null)
+      const reasons = drawn.nodes.map(
+        (id) =>
+          cluster
+            .node(id)
+            .lives.endsSince(requestedNs)
+            .findLast(({ fatalError }) => fatalError !== null)?.fatalError ?? null,
+      )
       return reasons.every((reason) => reason !== null && pattern.test(reason)) ? reasons.join('; ') : null
     },
     isGone: allServe,
@@ -66,32 +97,57 @@ type SlowFsync = Observation<ValuesOf<(typeof storageFaults)['fsync-slow']>>
 
 /** Checks the newest mean fsync time of every target. */
 const newestFsyncs = (observation: SlowFsync, holds: (addedMs: number, configuredMs: number) => boolean): Evidence =>
-  newestOfAll(observation, (node) => fsyncDelays(node, observation), ({ addedMs, configuredMs }) => holds(addedMs, configuredMs), (node, { addedMs }) => `${node}'s fsyncs take ${addedMs.toFixed(1)} ms more than before`)
+  newestOfAll(
+    observation,
+    (node) => fsyncDelays(node, observation),
+    ({ addedMs, configuredMs }) => holds(addedMs, configuredMs),
+    (node, { addedMs }) => `${node}'s fsyncs take ${addedMs.toFixed(1)} ms more than before`,
+  )
 
 /** Covers a delay that is nearly as long as the fault, or longer: it shows while the fsync is still running. */
 function longFsyncs(observation: SlowFsync): Evidence {
   const { values, untilNs, acknowledgedNs } = observation
-  return allHang(observation, Math.max(HANG_MS, VISIBLE_SHARE * Math.min(values.delay, (untilNs - acknowledgedNs) / 1e6)))
+  return allHang(
+    observation,
+    Math.max(HANG_MS, VISIBLE_SHARE * Math.min(values.delay, (untilNs - acknowledgedNs) / 1e6)),
+  )
 }
 
 /** Every target has a write that has been blocked for at least this long. */
-function allHang({ cluster, drawn, requestedNs }: Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'>, enoughMs: number): Evidence {
-  const pendingMs = drawn.nodes.map((id) => cluster.node(id).sample).map((sample) => (sample && sample.atNs > requestedNs ? sample.fsyncPendingMs : 0))
-  return pendingMs.every((ms) => ms >= enoughMs) ? `${drawn.nodes.join(', ')}: a write has been blocked for ${Math.min(...pendingMs).toFixed(0)} ms` : null
+function allHang(
+  { cluster, drawn, requestedNs }: Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'>,
+  enoughMs: number,
+): Evidence {
+  const pendingMs = drawn.nodes
+    .map((id) => cluster.node(id).sample)
+    .map((sample) => (sample && sample.atNs > requestedNs ? sample.fsyncPendingMs : 0))
+  return pendingMs.every((ms) => ms >= enoughMs)
+    ? `${drawn.nodes.join(', ')}: a write has been blocked for ${Math.min(...pendingMs).toFixed(0)} ms`
+    : null
 }
 
 /** Returns one delay for each report since the acknowledgement in which an fsync finished. */
 function fsyncDelays(node: string, observation: SlowFsync): { addedMs: number; configuredMs: number }[] {
   const { values, requestedNs, acknowledgedNs } = observation
-  const baselineMs = medianOf(meanFsyncs(node, observation, requestedNs - BASELINE_NS, requestedNs).map(({ ownMs }) => ownMs))?.median ?? 0
+  const baselineMs =
+    medianOf(meanFsyncs(node, observation, requestedNs - BASELINE_NS, requestedNs).map(({ ownMs }) => ownMs))?.median ??
+    0
   return meanFsyncs(node, observation, acknowledgedNs).map(({ ownMs, startedNs }) => ({
     addedMs: ownMs - baselineMs,
     configuredMs: values.delay + (values.grow * Math.max(0, startedNs - requestedNs)) / 1e9,
   }))
 }
 
-/** Returns the mean fsync time of each report without the delays of other faults. Leaves out reports during which these changed. */
-function meanFsyncs(node: string, observation: SlowFsync, fromNs: number, toNs?: number): { ownMs: number; startedNs: number }[] {
+/**
+ * Returns the mean fsync time of each report without the delays of other faults. Leaves out reports during which these
+ * changed.
+ */
+function meanFsyncs(
+  node: string,
+  observation: SlowFsync,
+  fromNs: number,
+  toNs?: number,
+): { ownMs: number; startedNs: number }[] {
   const samples = samplesOf(observation.cluster, node, fromNs, toNs)
   return samples.slice(1).flatMap((sample, index) => {
     const last = samples[index]!
@@ -100,7 +156,10 @@ function meanFsyncs(node: string, observation: SlowFsync, fromNs: number, toNs?:
     const meanMs = (sample.fsyncMsSum - last.fsyncMsSum) / count
     const startedNs = sample.atNs - meanMs * 1e6
     const others = besideFailpoints(observation, node, 'fsync-slow', Math.min(last.atNs, startedNs), sample.atNs)
-    const besideMs = (others ?? []).reduce((sum, { delayMs, growMsPerS, sinceNs }) => sum + delayMs + (growMsPerS * (startedNs - sinceNs)) / 1e9, 0)
+    const besideMs = (others ?? []).reduce(
+      (sum, { delayMs, growMsPerS, sinceNs }) => sum + delayMs + (growMsPerS * (startedNs - sinceNs)) / 1e9,
+      0,
+    )
     return others === null ? [] : [{ ownMs: meanMs - besideMs, startedNs }]
   })
 }

@@ -1,4 +1,7 @@
-/** Observers of traffic faults. They read the load generator's own counts of requests, keys, value sizes and connections. */
+/**
+ * Observers of traffic faults. They read the load generator's own counts of requests, keys, value sizes and
+ * connections.
+ */
 import type { trafficFaults } from '@shared/plan/faults/traffic'
 import { type ClientLoad, secondsOf, type Span, sumOf } from './client-load'
 import { type Evidence, type FaultObserver, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
@@ -29,7 +32,9 @@ const rampObserver = figureObserver<Values<'ramp'>>({
   // Extrapolates each rate to the end of the ramp. Only the second half is far enough from the baseline for that.
   readings(spans, baseline, observation) {
     const parts = spans.map((span) => ({ span, progress: rampProgress(observation, (span.fromNs + span.toNs) / 2) }))
-    return parts.flatMap(({ span, progress }) => (progress < 0.5 ? [] : [baseline + (ratePerS([span]) - baseline) / progress]))
+    return parts.flatMap(({ span, progress }) =>
+      progress < 0.5 ? [] : [baseline + (ratePerS([span]) - baseline) / progress],
+    )
   },
 })
 
@@ -40,7 +45,8 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       const { drawn, load, values, acknowledgedNs } = observation
       if (typeof values.rate === 'number') return rateObserver.size!(observation)
       // Groups with different configured rates have only the factor in common.
-      const factorsOf = (group: string): number[] => load.spans(group, acknowledgedNs).map((span) => ratePerS([span]) / load.configured(group).ratePerS)
+      const factorsOf = (group: string): number[] =>
+        load.spans(group, acknowledgedNs).map((span) => ratePerS([span]) / load.configured(group).ratePerS)
       return sizeOf('requests, times those planned', values.rate.times, drawn.groups.flatMap(factorsOf), 'x', 1)
     },
   },
@@ -58,10 +64,12 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
     baseline: (group, { load }) => 100 / load.configured(group).keys,
     measured(spans, configured, baseline) {
       const requests = sumOf(spans, 'intended')
-      const isEnough = requests > 0 && (Math.abs(configured - baseline) / 100) * requests >= DEVIATIONS * Math.sqrt(requests * 0.25)
+      const isEnough =
+        requests > 0 && (Math.abs(configured - baseline) / 100) * requests >= DEVIATIONS * Math.sqrt(requests * 0.25)
       return isEnough ? (100 * sumOf(spans, 'toFirstKey')) / requests : null
     },
-    readings: (spans) => spans.flatMap(({ toFirstKey, intended }) => (intended > 0 ? [(100 * toFirstKey) / intended] : [])),
+    readings: (spans) =>
+      spans.flatMap(({ toFirstKey, intended }) => (intended > 0 ? [(100 * toFirstKey) / intended] : [])),
   }),
 
   'large-values': figureObserver({
@@ -69,7 +77,8 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
     unit: 'KB',
     configured: ({ size }) => size / 1_000,
     baseline: (group, { load }) => load.configured(group).valueSizeBytes / 1_000,
-    measured: (spans) => (sumOf(spans, 'values') > 0 ? sumOf(spans, 'valueBytes') / sumOf(spans, 'values') / 1_000 : null),
+    measured: (spans) =>
+      sumOf(spans, 'values') > 0 ? sumOf(spans, 'valueBytes') / sumOf(spans, 'values') / 1_000 : null,
     readings: (spans) => spans.flatMap(({ valueBytes, values }) => (values > 0 ? [valueBytes / values / 1_000] : [])),
   }),
 
@@ -93,7 +102,9 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
     },
     /** Counts only spans in which requests waited: there the limit was in effect. */
     size({ drawn, load, values, acknowledgedNs }) {
-      const readings = drawn.groups.flatMap((group) => load.spans(group, acknowledgedNs).flatMap(({ waited, inUseMax }) => (waited > 0 ? [inUseMax] : [])))
+      const readings = drawn.groups.flatMap((group) =>
+        load.spans(group, acknowledgedNs).flatMap(({ waited, inUseMax }) => (waited > 0 ? [inUseMax] : [])),
+      )
       return sizeOf('connections to a node while requests waited', values.size, readings, '', Infinity)
     },
   },
@@ -101,7 +112,9 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
   'slow-clients': {
     withinMs: () => WITHIN_MS,
     isThere: (observation) =>
-      eachGroup(observation, (spans, group) => (sumOf(spans, 'pacedMs') > 0 ? `${group}: ${bytesPerS(spans).toPrecision(3)} B/s` : null)),
+      eachGroup(observation, (spans, group) =>
+        sumOf(spans, 'pacedMs') > 0 ? `${group}: ${bytesPerS(spans).toPrecision(3)} B/s` : null,
+      ),
     isGone(observation) {
       if (observation.load.isOver) return LOAD_OVER
       return eachGroup(observation, (spans, group) => {
@@ -110,21 +123,38 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       })
     },
     size({ drawn, load, values, acknowledgedNs }) {
-      const paced = drawn.groups.flatMap((group) => load.spans(group, acknowledgedNs).filter(({ pacedMs }) => pacedMs > 0))
-      return sizeOf('bytes a second of a client', values.rate, paced.map((span) => bytesPerS([span])), 'B/s', Infinity)
+      const paced = drawn.groups.flatMap((group) =>
+        load.spans(group, acknowledgedNs).filter(({ pacedMs }) => pacedMs > 0),
+      )
+      return sizeOf(
+        'bytes a second of a client',
+        values.rate,
+        paced.map((span) => bytesPerS([span])),
+        'B/s',
+        Infinity,
+      )
     },
   },
 
   retries: {
     withinMs: () => WITHIN_MS,
     isThere: (observation) => retriesAre(observation, () => observation.values.times),
-    isGone: (observation) => (observation.load.isOver ? LOAD_OVER : retriesAre(observation, (group) => retriesOf(observation.load, group))),
+    isGone: (observation) =>
+      observation.load.isOver ? LOAD_OVER : retriesAre(observation, (group) => retriesOf(observation.load, group)),
     size: ({ drawn, load, values, acknowledgedNs }) =>
-      sizeOf('most retries of a request', values.times, drawn.groups.flatMap((group) => load.spans(group, acknowledgedNs).map(({ retries }) => retries)), '', retriesOf(load, drawn.groups[0]!)),
+      sizeOf(
+        'most retries of a request',
+        values.times,
+        drawn.groups.flatMap((group) => load.spans(group, acknowledgedNs).map(({ retries }) => retries)),
+        '',
+        retriesOf(load, drawn.groups[0]!),
+      ),
   },
 }
 
-/** A figure of a client group's load that a fault changes from its baseline to a configured value. All in the same unit. */
+/**
+ * A figure of a client group's load that a fault changes from its baseline to a configured value. All in the same unit.
+ */
 interface Figure<V> {
   what: string
   unit: string
@@ -137,7 +167,9 @@ interface Figure<V> {
   readings(spans: readonly Span[], baseline: number, observation: Where): number[]
 }
 
-/** The fault is there when the measured figure of every group is closer to the configured value than to the baseline. */
+/**
+ * The fault is there when the measured figure of every group is closer to the configured value than to the baseline.
+ */
 function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
   const check = (observation: Observation<V>, isExpected: boolean): Evidence =>
     eachGroup(observation, (spans, group) => {
@@ -145,7 +177,9 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
       const configured = figure.configured(observation.values, baseline)
       const measured = figure.measured(spans, configured, baseline)
       const isConfigured = measured !== null && Math.abs(measured - configured) < Math.abs(measured - baseline)
-      return measured !== null && isConfigured === isExpected ? `${group}: ${measured.toPrecision(3)} ${figure.unit}` : null
+      return measured !== null && isConfigured === isExpected
+        ? `${group}: ${measured.toPrecision(3)} ${figure.unit}`
+        : null
     })
   return {
     withinMs: () => WITHIN_MS,
@@ -154,7 +188,9 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
     size(observation) {
       const { drawn, load, values, acknowledgedNs } = observation
       const baselines = drawn.groups.map((group) => figure.baseline(group, observation))
-      const readings = drawn.groups.flatMap((group, i) => figure.readings(load.spans(group, acknowledgedNs), baselines[i]!, observation))
+      const readings = drawn.groups.flatMap((group, i) =>
+        figure.readings(load.spans(group, acknowledgedNs), baselines[i]!, observation),
+      )
       return sizeOf(figure.what, figure.configured(values, baselines[0]!), readings, figure.unit, baselines[0]!)
     },
   }
@@ -162,7 +198,9 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
 
 /** The load generator applies the expected number of retries to every group. */
 const retriesAre = (observation: Where, expected: (group: string) => number): Evidence =>
-  eachGroup(observation, (spans, group) => (spans.at(-1)?.retries === expected(group) ? `${group}: at most ${expected(group)} retries` : null))
+  eachGroup(observation, (spans, group) =>
+    spans.at(-1)?.retries === expected(group) ? `${group}: at most ${expected(group)} retries` : null,
+  )
 
 /** Returns how often a group retries a request without the fault. */
 const retriesOf = (load: ClientLoad, group: string): number => load.configured(group).client.retry?.times ?? 0
@@ -190,12 +228,17 @@ function isRamping(observation: Observation<Values<'ramp'>>): Evidence {
     const middleNs = (spans[0]!.fromNs + spans.at(-1)!.toNs) / 2
     const expected = baseline + (observation.values.to - baseline) * rampProgress(observation, middleNs)
     const measured = distinctRate(spans, expected, baseline)
-    return measured !== null && Math.abs(measured - expected) < Math.abs(measured - baseline) ? `${group}: ${baseline} → ${measured.toPrecision(3)} /s` : null
+    return measured !== null && Math.abs(measured - expected) < Math.abs(measured - baseline)
+      ? `${group}: ${baseline} → ${measured.toPrecision(3)} /s`
+      : null
   })
 }
 
 /** Joins the evidence of all groups; null if one of them has none. */
-function eachGroup({ drawn, load, acknowledgedNs }: Where, evidenceOf: (spans: Span[], group: string) => Evidence): Evidence {
+function eachGroup(
+  { drawn, load, acknowledgedNs }: Where,
+  evidenceOf: (spans: Span[], group: string) => Evidence,
+): Evidence {
   const evidence = drawn.groups.map((group) => evidenceOf(load.spans(group, acknowledgedNs), group))
   return evidence.every((text) => text !== null) ? evidence.join(', ') : null
 }

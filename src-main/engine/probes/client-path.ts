@@ -1,14 +1,28 @@
-/** Probes that measure a client path: throughput, slices, silences, bytes until the connection closes, and delay of the close. */
+/**
+ * Probes that measure a client path: throughput, slices, silences, bytes until the connection closes, and delay of the
+ * close.
+ */
 import { medianOf } from '@shared/stats/quantiles'
 import { beat, BEATING_MS_MAX, connecting, type Silences } from './conversation'
 import { HEALTH_REQUEST } from './health'
 import type { Probe } from './prober'
 
-/** A request with a body that the node ignores. The node answers the next request only after the whole body has arrived. */
+/**
+ * A request with a body that the node ignores. The node answers the next request only after the whole body has arrived.
+ */
 const padded = (bytes: number): string => `GET /healthz HTTP/1.1\r\nhost: 127.0.0.1\r\ncontent-length: ${bytes}\r\n\r\n`
 
-/** Value: throughput of responses in bytes per second, from the first one to the last, or from the request if all arrive at once. */
-export function answersRateProbe(target: string, port: number, everyMs: number, deadlineMs: number, bulkBytes: number): Probe {
+/**
+ * Value: throughput of responses in bytes per second, from the first one to the last, or from the request if all arrive
+ * at once.
+ */
+export function answersRateProbe(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  bulkBytes: number,
+): Probe {
   return connecting(target, port, everyMs, deadlineMs, ({ socket, done }) => {
     let first: { atMs: number; bytes: number } | null = null
     const askedMs = performance.now()
@@ -27,11 +41,21 @@ export function answersRateProbe(target: string, port: number, everyMs: number, 
 /** The last byte of a node's response to an unknown path. It occurs nowhere else in the response. */
 const LAST_BYTE = '}'.charCodeAt(0)
 
-/** Value: median size of a read of one response, in bytes. A node repeats an unknown path in its response, so a response can have any length. */
-export function answerSlicesProbe(target: string, port: number, everyMs: number, deadlineMs: number, answerBytes: number): Probe {
+/**
+ * Value: median size of a read of one response, in bytes. A node repeats an unknown path in its response, so a response
+ * can have any length.
+ */
+export function answerSlicesProbe(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  answerBytes: number,
+): Probe {
   return connecting(target, port, everyMs, deadlineMs, ({ socket, done }) => {
     let reads: number[] = []
-    const ask = (pathBytes: number): void => void socket.write(`GET /${'x'.repeat(pathBytes)} HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n`)
+    const ask = (pathBytes: number): void =>
+      void socket.write(`GET /${'x'.repeat(pathBytes)} HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n`)
     const firstPathBytes = answerBytes / 2 // the first response shows how long it is without the path
     let isExact = false
     socket.on('data', (part: Buffer) => {
@@ -47,8 +71,17 @@ export function answerSlicesProbe(target: string, port: number, everyMs: number,
   })
 }
 
-/** Value: throughput of requests in bytes per second, from the first byte of a body until the request after it is answered. */
-export function requestsRateProbe(target: string, port: number, everyMs: number, deadlineMs: number, bulkBytes: number): Probe {
+/**
+ * Value: throughput of requests in bytes per second, from the first byte of a body until the request after it is
+ * answered.
+ */
+export function requestsRateProbe(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  bulkBytes: number,
+): Probe {
   return connecting(target, port, everyMs, deadlineMs, ({ socket, done }) => {
     let sentMs: number | null = null
     socket.on('data', () => {
@@ -61,7 +94,10 @@ export function requestsRateProbe(target: string, port: number, everyMs: number,
   })
 }
 
-/** Notes the silences between the responses to regular requests. It has no value of its own, because it only ends when the connection does. */
+/**
+ * Notes the silences between the responses to regular requests. It has no value of its own, because it only ends when
+ * the connection does.
+ */
 export function beatOnPathProbe(target: string, port: number, nowMs: () => number, silences: Silences): Probe {
   return connecting(target, port, silences.beatMs, BEATING_MS_MAX, ({ socket, note }) => {
     socket.on('data', () => silences.arrived(nowMs(), note))
@@ -69,8 +105,18 @@ export function beatOnPathProbe(target: string, port: number, nowMs: () => numbe
   })
 }
 
-/** Value: bytes in one direction until the connection closes or `enoughBytes` is reached. Requests count when they are answered. */
-export function carriedOnPathProbe(target: string, port: number, everyMs: number, deadlineMs: number, way: 'requests' | 'answers', enoughBytes: number): Probe {
+/**
+ * Value: bytes in one direction until the connection closes or `enoughBytes` is reached. Requests count when they are
+ * answered.
+ */
+export function carriedOnPathProbe(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  way: 'requests' | 'answers',
+  enoughBytes: number,
+): Probe {
   return connecting(target, port, everyMs, deadlineMs, ({ socket, done }) => {
     let carried = 0
     socket.on('data', () => {

@@ -19,33 +19,43 @@ export type OnEnd = (failure: Failure) => Outcome
  *
  * @param begin called once connected. If it returns nothing, the end of the connection counts as a failure
  */
-export function connecting(target: string, port: number, everyMs: number, deadlineMs: number, begin: (conversation: Conversation) => OnEnd | void): Probe {
-  const take: Probe['take'] = (signal, note) => new Promise((resolve) => {
-    const beganMs = performance.now()
-    const socket = connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true })
-    let failure: Failure = 'closed'
-    const settle = (outcome: Outcome): void => {
-      clearTimeout(timer)
-      signal.removeEventListener('abort', aborted)
-      socket.destroy()
-      resolve(outcome)
-    }
-    const timer = setTimeout(() => settle({ failure: 'timeout' }), deadlineMs)
-    const aborted = (): void => settle({ failure: 'closed' })
-    signal.addEventListener('abort', aborted)
+export function connecting(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  begin: (conversation: Conversation) => OnEnd | void,
+): Probe {
+  const take: Probe['take'] = (signal, note) =>
+    new Promise((resolve) => {
+      const beganMs = performance.now()
+      const socket = connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true })
+      let failure: Failure = 'closed'
+      const settle = (outcome: Outcome): void => {
+        clearTimeout(timer)
+        signal.removeEventListener('abort', aborted)
+        socket.destroy()
+        resolve(outcome)
+      }
+      const timer = setTimeout(() => settle({ failure: 'timeout' }), deadlineMs)
+      const aborted = (): void => settle({ failure: 'closed' })
+      signal.addEventListener('abort', aborted)
 
-    let onEnd: OnEnd = (why) => ({ failure: why })
-    socket.on('connect', () => {
-      onEnd = begin({ socket, beganMs, done: (value) => settle({ value }), note }) ?? onEnd
+      let onEnd: OnEnd = (why) => ({ failure: why })
+      socket.on('connect', () => {
+        onEnd = begin({ socket, beganMs, done: (value) => settle({ value }), note }) ?? onEnd
+      })
+      socket.on('error', (error) => (failure = failureOf(error)))
+      socket.on('end', () => socket.destroy())
+      socket.on('close', () => settle(onEnd(failure)))
     })
-    socket.on('error', (error) => (failure = failureOf(error)))
-    socket.on('end', () => socket.destroy())
-    socket.on('close', () => settle(onEnd(failure)))
-  })
   return { target, everyMs, take }
 }
 
-/** A connection that stays open for one small request after another. It takes any data for an answer, unless `isAnswered` tells more. */
+/**
+ * A connection that stays open for one small request after another. It takes any data for an answer, unless
+ * `isAnswered` tells more.
+ */
 export class Line {
   private failure: Failure = 'closed'
   private sentBytes = 0
@@ -89,14 +99,16 @@ function failureOf({ code }: NodeJS.ErrnoException): Failure {
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'reset' : 'closed'
 }
 
-/** A connection sends beats for at most this long. If it still hangs after the path works again, the next one doesn't. */
+/**
+ * A connection sends beats for at most this long. If it still hangs after the path works again, the next one doesn't.
+ */
 export const BEATING_MS_MAX = 10_000
 /** A working path is noted at most this often. */
 const NOTE_EVERY_MS = 100
 
 /**
- * Measures how long a path is silent. A probe sends a beat at a fixed interval, if necessary over several connections, and reports
- * when each one arrives. A silence ends with the first arrival after it.
+ * Measures how long a path is silent. A probe sends a beat at a fixed interval, if necessary over several connections,
+ * and reports when each one arrives. A silence ends with the first arrival after it.
  */
 export class Silences {
   private lastMs: number | null = null

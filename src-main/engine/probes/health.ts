@@ -8,8 +8,17 @@ import type { Probe, Reading } from './prober'
 export const HEALTH_REQUEST = 'GET /healthz HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n'
 const HEALTH_DEADLINE_MS = 1_000
 
-/** Opens a new connection for each request. Value: ms until the first bytes of any response. A node that is still starting responds too. */
-export function healthProbe(target: string, port: number, everyMs: number, deadlineMs: number, request = HEALTH_REQUEST): Probe {
+/**
+ * Opens a new connection for each request. Value: ms until the first bytes of any response. A node that is still
+ * starting responds too.
+ */
+export function healthProbe(
+  target: string,
+  port: number,
+  everyMs: number,
+  deadlineMs: number,
+  request = HEALTH_REQUEST,
+): Probe {
   return connecting(target, port, everyMs, deadlineMs, ({ socket, beganMs, done }) => {
     socket.on('data', () => done(performance.now() - beganMs))
     socket.write(request)
@@ -17,9 +26,11 @@ export function healthProbe(target: string, port: number, everyMs: number, deadl
 }
 
 /**
- * Keeps one connection open for all requests, and opens a new one when it is lost. Value: ms until the first bytes of any response.
+ * Keeps one connection open for all requests, and opens a new one when it is lost. Value: ms until the first bytes of
+ * any response.
  *
- * This is for the control probes, which run all the time: with a new connection for each request they took 2.5 % of a core.
+ * This is for the control probes, which run all the time: with a new connection for each request they took 2.5 % of a
+ * core.
  */
 export function standingHealthProbe(target: string, port: number, everyMs: number, request = HEALTH_REQUEST): Probe {
   let line: Line | null = null
@@ -64,14 +75,26 @@ const CLIENT = 'client-'
 export const clientTarget = (node: string): string => CLIENT + node
 export const nodeOfClientTarget = (target: string): string => target.slice(CLIENT.length)
 
-/** @param request the system's own small request; absent = HTTP, null = only its client program can make one, so there are no probes */
-export function controlProbes(nodes: readonly { id: string; http: number; client: number }[], request?: string | null): Probe[] {
+/**
+ * @param request the system's own small request; absent = HTTP, null = only its client program can make one, so there
+ *   are no probes
+ */
+export function controlProbes(
+  nodes: readonly { id: string; http: number; client: number }[],
+  request?: string | null,
+): Probe[] {
   if (request === null) return []
-  return nodes.flatMap(({ id, http, client }) => [standingHealthProbe(id, http, EVERY_MS, request), standingHealthProbe(clientTarget(id), client, EVERY_MS, request)])
+  return nodes.flatMap(({ id, http, client }) => [
+    standingHealthProbe(id, http, EVERY_MS, request),
+    standingHealthProbe(clientTarget(id), client, EVERY_MS, request),
+  ])
 }
 
 /** Converts a reading to the form in which the run records it. */
-export function controlReading({ target, atNs, value, failure }: Reading, pidOf: (node: string) => number | null): ProbeReading {
+export function controlReading(
+  { target, atNs, value, failure }: Reading,
+  pidOf: (node: string) => number | null,
+): ProbeReading {
   const way = target.startsWith(CLIENT) ? 'client' : 'straight'
   const node = way === 'client' ? nodeOfClientTarget(target) : target
   const pid = way === 'straight' ? pidOf(node) : null

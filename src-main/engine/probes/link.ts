@@ -1,7 +1,7 @@
 /**
- * Probes that measure a peer link: delay in one direction, silences, throughput, slices, bytes until the connection closes, and delay
- * of the close. They connect to the peer's own listener through the link's proxy. For each read, the listener answers with its time
- * on the run's clock and the number of bytes received so far.
+ * Probes that measure a peer link: delay in one direction, silences, throughput, slices, bytes until the connection
+ * closes, and delay of the close. They connect to the peer's own listener through the link's proxy. For each read, the
+ * listener answers with its time on the run's clock and the number of bytes received so far.
  */
 import { medianOf } from '@shared/stats/quantiles'
 import { FRAME_HEADER_BYTES, FrameType, FrameWriter } from '../../node/peers/frame'
@@ -32,7 +32,10 @@ export function reachProbe(link: LinkEnd, everyMs: number, deadlineMs: number): 
   })
 }
 
-/** Notes the silences between the arrivals of single bytes. It has no value of its own, because it only ends when the connection does. */
+/**
+ * Notes the silences between the arrivals of single bytes. It has no value of its own, because it only ends when the
+ * connection does.
+ */
 export function beatProbe(link: LinkEnd, silences: Silences): Probe {
   return probe(link, silences.beatMs, BEATING_MS_MAX, ({ socket, onAnswer, note }) => {
     onAnswer(({ arrivedMs }) => silences.arrived(arrivedMs, note))
@@ -40,7 +43,10 @@ export function beatProbe(link: LinkEnd, silences: Silences): Probe {
   })
 }
 
-/** Value: throughput in bytes per second, from the arrival of the first part to that of the last, or from the sending if all arrive at once. */
+/**
+ * Value: throughput in bytes per second, from the arrival of the first part to that of the last, or from the sending if
+ * all arrive at once.
+ */
 export function throughputProbe(link: LinkEnd, everyMs: number, deadlineMs: number, bulkBytes: number): Probe {
   return probe(link, everyMs, deadlineMs, ({ socket, onAnswer, done }) => {
     let greeting: ProbeAnswer | null = null
@@ -61,7 +67,10 @@ export function throughputProbe(link: LinkEnd, everyMs: number, deadlineMs: numb
   })
 }
 
-/** Value: median size of a read, in bytes. The median ignores the few reads in which a busy receiver gets several slices at once. */
+/**
+ * Value: median size of a read, in bytes. The median ignores the few reads in which a busy receiver gets several slices
+ * at once.
+ */
 export function sliceProbe(link: LinkEnd, everyMs: number, deadlineMs: number, pieceBytes: number): Probe {
   return probe(link, everyMs, deadlineMs, ({ socket, onAnswer, done }) => {
     const helloBytes = helloOf(link).length
@@ -76,8 +85,17 @@ export function sliceProbe(link: LinkEnd, everyMs: number, deadlineMs: number, p
   })
 }
 
-/** Value: bytes that arrived until the connection closes or `enoughBytes` is reached. The last piece is not acknowledged, so half of it counts. */
-export function carriedProbe(link: LinkEnd, everyMs: number, deadlineMs: number, pieceBytes: number, enoughBytes: number): Probe {
+/**
+ * Value: bytes that arrived until the connection closes or `enoughBytes` is reached. The last piece is not
+ * acknowledged, so half of it counts.
+ */
+export function carriedProbe(
+  link: LinkEnd,
+  everyMs: number,
+  deadlineMs: number,
+  pieceBytes: number,
+  enoughBytes: number,
+): Probe {
   return probe(link, everyMs, deadlineMs, ({ socket, onAnswer, done }) => {
     let carried = 0
     onAnswer(({ bytes }) => {
@@ -101,7 +119,12 @@ export function closeProbe(link: LinkEnd, everyMs: number, deadlineMs: number): 
   })
 }
 
-function probe(link: LinkEnd, everyMs: number, deadlineMs: number, begin: (conversation: LinkConversation) => OnEnd | void): Probe {
+function probe(
+  link: LinkEnd,
+  everyMs: number,
+  deadlineMs: number,
+  begin: (conversation: LinkConversation) => OnEnd | void,
+): Probe {
   return connecting(link.name, link.port, everyMs, deadlineMs, (conversation) => {
     const answers = new ProbeAnswers()
     const onAnswer = (listener: (answer: ProbeAnswer) => void): void =>

@@ -23,7 +23,10 @@ export interface Probe {
   everyMs: number
   /** how many can run at the same time; default 1. Probes that take long need more, or there are too few readings */
   atOnce?: number
-  /** Runs the probe once. It has to end in bounded time, and at once when aborted. `note` is for probes with several readings. */
+  /**
+   * Runs the probe once. It has to end in bounded time, and at once when aborted. `note` is for probes with several
+   * readings.
+   */
   take(signal: AbortSignal, note: Note): Promise<Outcome>
 }
 
@@ -66,9 +69,13 @@ export class Prober {
     return (this.groups.get(id)?.readings ?? []).filter(({ atNs }) => atNs >= fromNs && atNs < toNs)
   }
 
-  /** Returns how long the unfinished probes of a target have been running, in ms. Only those that began since `fromNs`. */
+  /**
+   * Returns how long the unfinished probes of a target have been running, in ms. Only those that began since `fromNs`.
+   */
   waitingMs(id: string, target: string, fromNs: number): number[] {
-    const unfinished = [...(this.groups.get(id)?.unfinished ?? [])].filter((one) => one.target === target && one.atNs >= fromNs)
+    const unfinished = [...(this.groups.get(id)?.unfinished ?? [])].filter(
+      (one) => one.target === target && one.atNs >= fromNs,
+    )
     return unfinished.map(({ atNs }) => (this.nowNs() - atNs) / 1e6)
   }
 
@@ -85,7 +92,11 @@ export class Prober {
     }
   }
 
-  private async takeOne(probe: Probe, { abort: { signal }, readings, unfinished, onReading }: ProbeGroup, beganNs: number): Promise<void> {
+  private async takeOne(
+    probe: Probe,
+    { abort: { signal }, readings, unfinished, onReading }: ProbeGroup,
+    beganNs: number,
+  ): Promise<void> {
     const keep = (atNs: number, outcome: Outcome): void => {
       const reading: Reading = { target: probe.target, atNs, value: null, failure: null, ...outcome }
       readings.push(reading)

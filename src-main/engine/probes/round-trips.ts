@@ -1,6 +1,6 @@
 /**
- * Measures the latency that a proxy adds. The same small request goes alternately over two open connections, one direct and one
- * through the proxy, so that other work on the machine affects both equally.
+ * Measures the latency that a proxy adds. The same small request goes alternately over two open connections, one direct
+ * and one through the proxy, so that other work on the machine affects both equally.
  */
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
@@ -41,15 +41,23 @@ export function peerPing(token: string, to: string): PingProtocol {
 /** A port to connect to, or a function that opens the connection. */
 export type Way = number | (() => Promise<Socket>)
 
-/** Returns pairs of round-trip times in ms: direct, and through the proxy. @throws if one of the connections gets no response */
-export async function pairedRoundTrips(protocol: PingProtocol, ways: { direct: Way; proxied: Way }, withinMs: number): Promise<[number, number][]> {
+/**
+ * Returns pairs of round-trip times in ms: direct, and through the proxy.
+ * @throws if one of the connections gets no response
+ */
+export async function pairedRoundTrips(
+  protocol: PingProtocol,
+  ways: { direct: Way; proxied: Way },
+  withinMs: number,
+): Promise<[number, number][]> {
   const lines = [await open(ways.direct, protocol), await open(ways.proxied, protocol)] as const
   try {
     const pairs: [number, number][] = []
     const endMs = performance.now() + withinMs
     for (let i = 0; i < WARM_UP + PAIRS_MAX && performance.now() < endMs; i++) {
       const pair: [number, number] = [0, 0]
-      for (const at of i % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const)) pair[at] = await roundTripMs(lines[at], protocol.request)
+      for (const at of i % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const))
+        pair[at] = await roundTripMs(lines[at], protocol.request)
       if (i >= WARM_UP) pairs.push(pair)
     }
     return pairs
@@ -62,7 +70,9 @@ export async function pairedRoundTrips(protocol: PingProtocol, ways: { direct: W
 async function roundTripMs(line: Line, request: string | Buffer): Promise<number> {
   const outcome = await line.ask(request)
   if ('value' in outcome) return outcome.value
-  throw new Error(outcome.failure === 'timeout' ? `no answer within ${ANSWER_WITHIN_MS} ms` : 'the connection was closed')
+  throw new Error(
+    outcome.failure === 'timeout' ? `no answer within ${ANSWER_WITHIN_MS} ms` : 'the connection was closed',
+  )
 }
 
 /** Connects to a local port. @throws if that takes too long */

@@ -1,4 +1,7 @@
-/** The monotonic clock of a run: nanoseconds since its origin. The wall-clock time of the origin is known, to convert to dates. */
+/**
+ * The monotonic clock of a run: nanoseconds since its origin. The wall-clock time of the origin is known, to convert to
+ * dates.
+ */
 
 export class RunClock {
   private readonly origin: bigint
@@ -19,7 +22,10 @@ export class RunClock {
     return Number(process.hrtime.bigint() - this.origin)
   }
 
-  /** Returns how far the wall clock has moved against the monotonic clock since the origin. A large value means that the machine was suspended. */
+  /**
+   * Returns how far the wall clock has moved against the monotonic clock since the origin. A large value means that the
+   * machine was suspended.
+   */
   skewMs(): number {
     return Date.now() - this.startedWallMs - this.nowNs() / 1e6
   }

@@ -6,10 +6,16 @@ import { messageOf } from '@shared/failure'
 const agent = new Agent({ keepAlive: true })
 
 /** Never rejects: without a complete answer in time, `status` is 0 and `text` says why. */
-export function ask(port: number, path: string, withinMs: number, { body, ...options }: Pick<RequestOptions, 'method' | 'headers'> & { body?: string | null } = {}): Promise<{ status: number; text: string }> {
+export function ask(
+  port: number,
+  path: string,
+  withinMs: number,
+  { body, ...options }: Pick<RequestOptions, 'method' | 'headers'> & { body?: string | null } = {},
+): Promise<{ status: number; text: string }> {
   return new Promise((resolve) => {
     const signal = AbortSignal.timeout(withinMs)
-    const lost = (error: unknown): void => resolve({ status: 0, text: signal.aborted ? `no answer within ${withinMs} ms` : messageOf(error) })
+    const lost = (error: unknown): void =>
+      resolve({ status: 0, text: signal.aborted ? `no answer within ${withinMs} ms` : messageOf(error) })
     const outgoing = request({ ...options, agent, host: '127.0.0.1', port, path, signal }, (response) => {
       textOf(response).then((text) => resolve({ status: response.statusCode!, text }), lost)
     })

@@ -6,8 +6,17 @@ export const STATE = { connected: '01', listening: '0A' }
 /** addresses of this computer only: 127.x.x.x, ::1, and 127.x.x.x in IPv6, as the kernel writes them */
 const LOCAL = /^(?:[0-9A-F]{6}7F|0{24}01000000|0{16}FFFF0000[0-9A-F]{6}7F)$/
 
-/** Returns the inode of the other end of a local connection, or null if it is gone. `ss` lets the kernel search: the tables can have thousands of rows. */
-export async function inodeOfPeer({ localPort, remotePort }: { localPort: number; remotePort: number }): Promise<string | null> {
+/**
+ * Returns the inode of the other end of a local connection, or null if it is gone. `ss` lets the kernel search: the
+ * tables can have thousands of rows.
+ */
+export async function inodeOfPeer({
+  localPort,
+  remotePort,
+}: {
+  localPort: number
+  remotePort: number
+}): Promise<string | null> {
   const found = await ss('-tnHe', `sport = :${remotePort} and dport = :${localPort}`)
   if (found !== null) return /\bino:(\d+)/.exec(found)?.[1] ?? null
   return readTables('tcp').find((row) => row.port === remotePort && row.remotePort === localPort)?.inode ?? null
@@ -17,25 +26,44 @@ export async function inodeOfPeer({ localPort, remotePort }: { localPort: number
 export async function openSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]> {
   const text = await (protocol === 'tcp' ? ss('-tnHe', 'state', 'established', 'state', 'listening') : ss('-uanHe'))
   if (text === null) return readTables(protocol)
-  return [...text.matchAll(/(\S+):(\d+)\s+\S+:(\d+|\*)\s.*\bino:(\d+)/g)].map(([, address = '', port, remote, inode = '']) => {
-    const remotePort = remote === '*' ? 0 : Number(remote)
-    return { address, port: Number(port), remotePort, state: remotePort === 0 ? STATE.listening : STATE.connected, inode }
-  })
+  return [...text.matchAll(/(\S+):(\d+)\s+\S+:(\d+|\*)\s.*\bino:(\d+)/g)].map(
+    ([, address = '', port, remote, inode = '']) => {
+      const remotePort = remote === '*' ? 0 : Number(remote)
+      return {
+        address,
+        port: Number(port),
+        remotePort,
+        state: remotePort === 0 ? STATE.listening : STATE.connected,
+        inode,
+      }
+    },
+  )
 }
 
 /** Returns the output of `ss`; null where it is missing. */
-const ss = (...args: string[]): Promise<string | null> => new Promise((resolve) => execFile('ss', args, { maxBuffer: 64 * 2 ** 20 }, (error, text) => resolve(error ? null : text)))
+const ss = (...args: string[]): Promise<string | null> =>
+  new Promise((resolve) =>
+    execFile('ss', args, { maxBuffer: 64 * 2 ** 20 }, (error, text) => resolve(error ? null : text)),
+  )
 
 export const hasSocket = (pid: number, inode: string): boolean => socketsOf(pid).includes(inode)
 
 /** Returns whether a process listens on a port; null on other systems than Linux. */
 export const ownsListener = (pid: number, port: number): boolean | null =>
-  process.platform === 'linux' ? readTables('tcp').some((row) => row.port === port && row.state === STATE.listening && hasSocket(pid, row.inode)) : null
+  process.platform === 'linux'
+    ? readTables('tcp').some((row) => row.port === port && row.state === STATE.listening && hasSocket(pid, row.inode))
+    : null
 
 /** Returns the ports of these processes that other computers can reach. */
 export function openToOthers(pids: readonly number[]): number[] {
   const sockets = new Set(pids.flatMap(socketsOf))
-  return [...new Set(readTables('tcp').flatMap(({ address, port, state, inode }) => (state === STATE.listening && !LOCAL.test(address) && sockets.has(inode) ? [port] : [])))]
+  return [
+    ...new Set(
+      readTables('tcp').flatMap(({ address, port, state, inode }) =>
+        state === STATE.listening && !LOCAL.test(address) && sockets.has(inode) ? [port] : [],
+      ),
+    ),
+  ]
 }
 
 export interface SocketRow {
@@ -47,15 +75,26 @@ export interface SocketRow {
   inode: string
 }
 
-const readTables = (protocol: 'tcp' | 'udp'): SocketRow[] => [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap(readTable)
+const readTables = (protocol: 'tcp' | 'udp'): SocketRow[] =>
+  [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap(readTable)
 
 function readTable(path: string): SocketRow[] {
   try {
-    return readFileSync(path, 'latin1').trim().split('\n').slice(1).map((row) => {
-      const [, local = '', remote = '', state = '', , , , , , inode = ''] = row.trim().split(/\s+/)
-      const [address = '', port = ''] = local.split(':')
-      return { address, port: Number.parseInt(port, 16), remotePort: Number.parseInt(remote.split(':')[1] ?? '', 16), state, inode }
-    })
+    return readFileSync(path, 'latin1')
+      .trim()
+      .split('\n')
+      .slice(1)
+      .map((row) => {
+        const [, local = '', remote = '', state = '', , , , , , inode = ''] = row.trim().split(/\s+/)
+        const [address = '', port = ''] = local.split(':')
+        return {
+          address,
+          port: Number.parseInt(port, 16),
+          remotePort: Number.parseInt(remote.split(':')[1] ?? '', 16),
+          state,
+          inode,
+        }
+      })
   } catch {
     return [] // a kernel without IPv6 has no second table
   }
@@ -64,7 +103,9 @@ function readTable(path: string): SocketRow[] {
 /** Returns the inodes of a process's sockets. */
 export function socketsOf(pid: number): string[] {
   try {
-    return readdirSync(`/proc/${pid}/fd`).flatMap((fd) => /^socket:\[(\d+)\]$/.exec(linkOf(`/proc/${pid}/fd/${fd}`))?.[1] ?? [])
+    return readdirSync(`/proc/${pid}/fd`).flatMap(
+      (fd) => /^socket:\[(\d+)\]$/.exec(linkOf(`/proc/${pid}/fd/${fd}`))?.[1] ?? [],
+    )
   } catch {
     return [] // it has ended
   }

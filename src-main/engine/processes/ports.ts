@@ -7,7 +7,10 @@ import { FaultlineError } from '@shared/failure'
 const LOWEST = 10_000
 const DEFAULT_EPHEMERAL_START = 32_768
 
-/** Returns the first port that the kernel can assign to an outgoing connection. A listener in that range could find its port in use. */
+/**
+ * Returns the first port that the kernel can assign to an outgoing connection. A listener in that range could find its
+ * port in use.
+ */
 export function ephemeralStart(): number {
   try {
     const first = Number(readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8').trim().split(/\s+/)[0])
@@ -32,22 +35,29 @@ export async function freePorts(count: number): Promise<number[]> {
     if (await isFree(port)) found.push(port)
   }
   if (found.length < count) {
-    throw new FaultlineError('missing', `only ${found.length} of ${count} ports are free on 127.0.0.1 between ${first} and ${last}`,
-      'close other programs that listen on these ports')
+    throw new FaultlineError(
+      'missing',
+      `only ${found.length} of ${count} ports are free on 127.0.0.1 between ${first} and ${last}`,
+      'close other programs that listen on these ports',
+    )
   }
   return found
 }
 
 /**
- * Returns the ports that labs may use: `FAULTLINE_PORTS` (such as `10000-14999`), or all below the ephemeral range. Labs
- * with ranges of their own never take the port of each other's crashed nodes.
+ * Returns the ports that labs may use: `FAULTLINE_PORTS` (such as `10000-14999`), or all below the ephemeral range.
+ * Labs with ranges of their own never take the port of each other's crashed nodes.
  */
 function portRange(): { first: number; last: number } {
   const configured = process.env['FAULTLINE_PORTS']
   if (!configured) return { first: LOWEST, last: ephemeralStart() - 1 }
   const [first = Number.NaN, last = Number.NaN] = configured.split('-').map(Number)
   if (first >= 1 && last >= first && last <= 65_535) return { first, last }
-  throw new FaultlineError('usage', `FAULTLINE_PORTS="${configured}" is not a valid range of ports`, 'write it as 10000-14999')
+  throw new FaultlineError(
+    'usage',
+    `FAULTLINE_PORTS="${configured}" is not a valid range of ports`,
+    'write it as 10000-14999',
+  )
 }
 
 function isFree(port: number): Promise<boolean> {

@@ -1,8 +1,8 @@
 /**
  * Starts child processes, talks to them, and waits for their exit.
  *
- * Each runs in its own process group, so that Ctrl-C reaches only the command line and the engine. Each has the engine's token in its
- * environment, by which the cleanup recognizes it.
+ * Each runs in its own process group, so that Ctrl-C reaches only the command line and the engine. Each has the
+ * engine's token in its environment, by which the cleanup recognizes it.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -29,7 +29,12 @@ export interface LaunchOptions {
 /** Starts one of the project's own entries under Node, with an IPC channel. */
 export function launchEntry(entry: Entry, options: LaunchOptions): ChildProcess {
   const { command, env } = nodeRuntime()
-  return launch(command, [...(options.v8Flags ?? []), entryPath(entry)], { ...options, env: { ...env, ...options.env } }, true)
+  return launch(
+    command,
+    [...(options.v8Flags ?? []), entryPath(entry)],
+    { ...options, env: { ...env, ...options.env } },
+    true,
+  )
 }
 
 /** Starts another program, i.e. Toxiproxy. */
@@ -94,12 +99,20 @@ export const hasExited = ({ exitCode, signalCode }: ChildProcess): boolean => ex
 
 /** Resolves with true when the child has exited, or with false after the deadline. */
 export async function exited(child: ChildProcess, withinMs: number): Promise<boolean> {
-  return hasExited(child) || once(child, 'exit', { signal: AbortSignal.timeout(withinMs) }).then(() => true, () => false)
+  return (
+    hasExited(child) ||
+    once(child, 'exit', { signal: AbortSignal.timeout(withinMs) }).then(
+      () => true,
+      () => false,
+    )
+  )
 }
 
 const KILLED_WITHIN_MS = 2_000
 
-/** Waits for a child that was asked to end, and kills it if that takes too long. Resolves with whether it has exited. */
+/**
+ * Waits for a child that was asked to end, and kills it if that takes too long. Resolves with whether it has exited.
+ */
 export async function ended(child: ChildProcess, withinMs: number): Promise<boolean> {
   if (await exited(child, withinMs)) return true
   child.kill('SIGKILL')
@@ -107,7 +120,11 @@ export async function ended(child: ChildProcess, withinMs: number): Promise<bool
 }
 
 /** Resolves with the first message that is meant; null if the child exits before it, or after the deadline. */
-export function firstMessage<T>(child: ChildProcess, isMeant: (message: T) => boolean, withinMs: number): Promise<T | null> {
+export function firstMessage<T>(
+  child: ChildProcess,
+  isMeant: (message: T) => boolean,
+  withinMs: number,
+): Promise<T | null> {
   return new Promise((resolve) => {
     const settle = (message: T | null): void => {
       clearTimeout(timer)
@@ -134,19 +151,33 @@ let orders = 0
  */
 export async function order(child: ChildProcess, message: object, what: string): Promise<void> {
   const number = ++orders
-  const answered = firstMessage<{ order?: number; failure: string | null }>(child, (answer) => answer.order === number, CONFIRMED_WITHIN_MS)
+  const answered = firstMessage<{ order?: number; failure: string | null }>(
+    child,
+    (answer) => answer.order === number,
+    CONFIRMED_WITHIN_MS,
+  )
   tell(child, { ...message, order: number })
   const answer = await answered
-  const failure = answer ? answer.failure : hasExited(child) ? 'its process exited' : `no answer within ${CONFIRMED_WITHIN_MS / 1000} s`
+  const failure = answer
+    ? answer.failure
+    : hasExited(child)
+      ? 'its process exited'
+      : `no answer within ${CONFIRMED_WITHIN_MS / 1000} s`
   if (failure !== null) throw new FaultlineError('instrument', `${what}: ${failure}`)
 }
 
 /** On every architecture, Linux reports CPU time to user space in units of 1/100 s (USER_HZ). */
 const TICK_MS = 10
 
-/** Returns the CPU time and memory of a process, from /proc (proc(5)). Null if it has exited, or on other systems than Linux. */
+/**
+ * Returns the CPU time and memory of a process, from /proc (proc(5)). Null if it has exited, or on other systems than
+ * Linux.
+ */
 export function usageOf(pid: number): { cpuMs: number; rssBytes: number } | null {
   const [stat, status] = [statOf(pid), procFile(pid, 'status')]
   if (!stat || status === null) return null
-  return { cpuMs: (Number(stat[11]) + Number(stat[12])) * TICK_MS, rssBytes: Number(/^VmRSS:\s+(\d+) kB/m.exec(status)?.[1] ?? 0) * 1024 }
+  return {
+    cpuMs: (Number(stat[11]) + Number(stat[12])) * TICK_MS,
+    rssBytes: Number(/^VmRSS:\s+(\d+) kB/m.exec(status)?.[1] ?? 0) * 1024,
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Toxiproxy's HTTP API. It uses toxiproxy-node-client and adds what that client lacks: a deadline for every call, errors with method,
- * path, status and body, PATCH, and the toxics of a proxy.
+ * Toxiproxy's HTTP API. It uses toxiproxy-node-client and adds what that client lacks: a deadline for every call,
+ * errors with method, path, status and body, PATCH, and the toxics of a proxy.
  */
 import { Toxiproxy } from 'toxiproxy-node-client'
 import type { Call } from '@shared/plan/schedule'
@@ -17,7 +17,10 @@ export class ToxiproxySilent extends FaultlineError {
 
 /** Toxiproxy answered with an error status. */
 class ToxiproxyRefusal extends FaultlineError {
-  constructor(message: string, readonly status: number) {
+  constructor(
+    message: string,
+    readonly status: number,
+  ) {
     super('instrument', message)
   }
 }
@@ -41,7 +44,9 @@ export class ToxiproxyApi {
 
   constructor(readonly url: string) {
     this.client = new Toxiproxy(url)
-    const post = async (address: string, body: unknown): Promise<{ data: unknown }> => ({ data: await this.send('POST', address.slice(url.length), body) })
+    const post = async (address: string, body: unknown): Promise<{ data: unknown }> => ({
+      data: await this.send('POST', address.slice(url.length), body),
+    })
     this.client.api = { post } as unknown as Toxiproxy['api'] // all that `populate` uses
   }
 
@@ -102,10 +107,16 @@ export class ToxiproxyApi {
     let response: Response
     let text: string
     try {
-      response = await fetch(this.url + path, { method, headers, signal: AbortSignal.timeout(DEADLINE_MS), ...(body === undefined ? {} : { body: JSON.stringify(body) }) })
+      response = await fetch(this.url + path, {
+        method,
+        headers,
+        signal: AbortSignal.timeout(DEADLINE_MS),
+        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      })
       text = await response.text()
     } catch (error) {
-      if ((error as Error).name === 'TimeoutError') throw new ToxiproxySilent(`${what} took longer than ${DEADLINE_MS / 1000} s`)
+      if ((error as Error).name === 'TimeoutError')
+        throw new ToxiproxySilent(`${what} took longer than ${DEADLINE_MS / 1000} s`)
       throw new ToxiproxySilent(`${what} failed: ${messageOf((error as Error).cause ?? error)}`)
     }
     if (!response.ok) throw new ToxiproxyRefusal(`${what} answered ${response.status}: ${text.trim()}`, response.status)
@@ -114,5 +125,8 @@ export class ToxiproxyApi {
 }
 
 function readBack(call: Call, actual: string): FaultlineError {
-  return new FaultlineError('instrument', `toxiproxy: ${call.method} ${call.path} was accepted, but the proxy reads back ${actual}`)
+  return new FaultlineError(
+    'instrument',
+    `toxiproxy: ${call.method} ${call.path} was accepted, but the proxy reads back ${actual}`,
+  )
 }

@@ -16,9 +16,15 @@ export interface RunningToxiproxy {
 }
 
 /** @throws FaultlineError `missing` if there is no binary or it doesn't serve on `port` */
-export async function startToxiproxy(port: number, options: { token: string; logFile: string }): Promise<RunningToxiproxy> {
+export async function startToxiproxy(
+  port: number,
+  options: { token: string; logFile: string },
+): Promise<RunningToxiproxy> {
   const binary = await locateToxiproxy()
-  const child = launchProgram(binary.path, ['-host', '127.0.0.1', '-port', String(port)], { name: 'toxiproxy', ...options })
+  const child = launchProgram(binary.path, ['-host', '127.0.0.1', '-port', String(port)], {
+    name: 'toxiproxy',
+    ...options,
+  })
   const api = new ToxiproxyApi(`http://127.0.0.1:${port}`)
   const deadline = Date.now() + READY_WITHIN_MS
   let last = ''
@@ -35,7 +41,10 @@ export async function startToxiproxy(port: number, options: { token: string; log
     }
   }
   child.kill('SIGKILL')
-  throw new FaultlineError('missing', `Toxiproxy (${binary.path}) does not serve on 127.0.0.1:${port}: ${last}; its log ends: ${logTail(options.logFile)}`)
+  throw new FaultlineError(
+    'missing',
+    `Toxiproxy (${binary.path}) does not serve on 127.0.0.1:${port}: ${last}; its log ends: ${logTail(options.logFile)}`,
+  )
 }
 
 /** Finds Toxiproxy. If it is missing, this downloads or builds it. */

@@ -14,10 +14,27 @@ import { locateSystem } from '../systems'
 const VERSION = 1
 
 const name = z.string().optional()
-const expectation = z.object({ metric: z.string(), fault: name, during: name, phase: name, op: name, group: name, slo: name, values: z.array(z.number().nullable()) })
+const expectation = z.object({
+  metric: z.string(),
+  fault: name,
+  during: name,
+  phase: name,
+  op: name,
+  group: name,
+  slo: name,
+  values: z.array(z.number().nullable()),
+})
 const format = z.object({
   baseline: z.literal(VERSION),
-  plans: z.array(z.object({ title: z.string(), saved: z.string(), host: z.object({ os: z.string(), cpu: z.string(), cores: z.number(), system: name }), planText: z.string(), expectations: z.array(expectation) })),
+  plans: z.array(
+    z.object({
+      title: z.string(),
+      saved: z.string(),
+      host: z.object({ os: z.string(), cpu: z.string(), cores: z.number(), system: name }),
+      planText: z.string(),
+      expectations: z.array(expectation),
+    }),
+  ),
 })
 
 export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, system }: Host): Baseline {
@@ -26,17 +43,31 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
     saved: new Date().toISOString(),
     host: { os, cpu, cores, ...(system !== undefined && { system }) },
     planText,
-    expectations: result.expectations.map(({ metric, fault, during, phase, op, group, slo, values }) => ({ metric, fault, during, phase, op, group, slo, values })),
+    expectations: result.expectations.map(({ metric, fault, during, phase, op, group, slo, values }) => ({
+      metric,
+      fault,
+      during,
+      phase,
+      op,
+      group,
+      slo,
+      values,
+    })),
   }
 }
 
-export const formatBaselines = (plans: readonly Baseline[]): string => `${JSON.stringify({ baseline: VERSION, plans }, null, 2)}\n`
+export const formatBaselines = (plans: readonly Baseline[]): string =>
+  `${JSON.stringify({ baseline: VERSION, plans }, null, 2)}\n`
 
 /** @throws FaultlineError if this is no baseline */
 export function parseBaselines(text: string, file: string): Baseline[] {
   const read = format.safeParse(jsonOf(text))
   if (read.success) return read.data.plans as Baseline[]
-  throw new FaultlineError('usage', `${file} is not a baseline, or it is damaged.`, '`faultline baseline save plan.yaml --out baseline.json` writes one.')
+  throw new FaultlineError(
+    'usage',
+    `${file} is not a baseline, or it is damaged.`,
+    '`faultline baseline save plan.yaml --out baseline.json` writes one.',
+  )
 }
 
 /** Sections that decide what is measured. The cluster's settings may differ: a gate finds out what they change. */
@@ -48,7 +79,11 @@ const MEASURED = /^(load|phases|timeline|monkey|slos|cluster\.system)\b/
  * @returns null if there is none; notes say why, and what else a person should know
  * @throws FaultlineError if it was measured under other conditions
  */
-export async function baselineFor({ plan, text }: { plan: Plan; text: string }, baselines: readonly Baseline[], onNote: (text: string) => void): Promise<Baseline | null> {
+export async function baselineFor(
+  { plan, text }: { plan: Plan; text: string },
+  baselines: readonly Baseline[],
+  onNote: (text: string) => void,
+): Promise<Baseline | null> {
   if (baselines.length === 0) return null
   const found = baselines.findLast(({ title }) => title === plan.title)
   if (!found) {
@@ -57,13 +92,19 @@ export async function baselineFor({ plan, text }: { plan: Plan; text: string }, 
   }
   const here = hostWith('', (await locateSystem(plan.cluster)).name)
   const refused = (field: string, then: string, now: string): never => {
-    throw new FaultlineError('usage', say.differs(plan.title, field, then, now), 'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.')
+    throw new FaultlineError(
+      'usage',
+      say.differs(plan.title, field, then, now),
+      'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.',
+    )
   }
   const kernel = (os: string): string => os.split(' ')[0]!
   if (kernel(found.host.os) !== kernel(here.os)) refused(say.fields.os, found.host.os, here.os)
   if (found.host.cores !== here.cores) refused(say.fields.cores, String(found.host.cores), String(here.cores))
-  if (found.host.system !== here.system) refused(say.fields.system, found.host.system ?? say.absent, here.system ?? say.absent)
-  for (const { path, values } of planDifferences([found.planText, text])) if (MEASURED.test(path)) refused(`\`${path}\``, values[0] ?? say.absent, values[1] ?? say.absent)
+  if (found.host.system !== here.system)
+    refused(say.fields.system, found.host.system ?? say.absent, here.system ?? say.absent)
+  for (const { path, values } of planDifferences([found.planText, text]))
+    if (MEASURED.test(path)) refused(`\`${path}\``, values[0] ?? say.absent, values[1] ?? say.absent)
   if (found.host.cpu !== here.cpu) onNote(say.otherProcessor(found.host.cpu, here.cpu))
   return found
 }

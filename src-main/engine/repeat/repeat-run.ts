@@ -1,6 +1,7 @@
 /**
- * Runs a plan several times, with one seed after another. Each run is an ordinary run with its own cluster, and is stored like one. A disturbed
- * run is repeated once. A repeat that was stopped continues with the first seed that lacks a run.
+ * Runs a plan several times, with one seed after another. Each run is an ordinary run with its own cluster, and is
+ * stored like one. A disturbed run is repeated once. A repeat that was stopped continues with the first seed that lacks
+ * a run.
  */
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -36,11 +37,19 @@ export interface RepeatRequest extends Omit<RunRequest, 'seed' | 'dir' | 'measur
   onResult?: (report: Report) => void
 }
 
-/** Returns `count` seeds from `first` on. Seeds with which the plan has errors are left out, because its faults would begin at moments that clash. */
+/**
+ * Returns `count` seeds from `first` on. Seeds with which the plan has errors are left out, because its faults would
+ * begin at moments that clash.
+ */
 export function seedsFor(plan: Plan, first: number, count: number): { seeds: number[]; leftOut: number[] } {
   const [seeds, leftOut]: [number[], number[]] = [[], []]
   for (let seed = first; seeds.length < count; seed++) {
-    if (leftOut.length > count || !Number.isSafeInteger(seed)) throw new FaultlineError('usage', `The plan has errors with most seeds from ${first} on.`, 'Choose another seed, or leave more time between its random faults.')
+    if (leftOut.length > count || !Number.isSafeInteger(seed))
+      throw new FaultlineError(
+        'usage',
+        `The plan has errors with most seeds from ${first} on.`,
+        'Choose another seed, or leave more time between its random faults.',
+      )
     ;(problemsWithSeed(plan, seed).length === 0 ? seeds : leftOut).push(seed)
   }
   return { seeds, leftOut }
@@ -75,12 +84,18 @@ export class RepeatRun {
     return planned - of
   }
 
-  /** Reserves this computer, finds a repeat to continue or creates one, and begins its first run. @throws FaultlineError when it can't begin */
+  /**
+   * Reserves this computer, finds a repeat to continue or creates one, and begins its first run.
+   * @throws FaultlineError when it can't begin
+   */
   async begin(): Promise<void> {
     const { plan, planText, seeds, store, data, allowConcurrent = false } = this.request
     const toxiproxy = await locateToxiproxy()
     const system = await locateSystem(plan.cluster)
-    const conditions = { ...hostWith(toxiproxy.version, system.name), ...(system.description !== undefined && { description: sha256Of(system.description) }) }
+    const conditions = {
+      ...hostWith(toxiproxy.version, system.name),
+      ...(system.description !== undefined && { description: sha256Of(system.description) }),
+    }
     this.measuring = reserveMeasuring({ allowConcurrent })
     const continued = this.extended() ?? this.continued({ planText, seeds, conditions })
     const startedWallMs = Date.now()
@@ -148,7 +163,8 @@ export class RepeatRun {
     this.current = null
     if (seed === undefined) return
     const { onRun, store } = this.request
-    if (record.attempts.some((one) => one.seed === seed && (one.end === 'COMPLETED' || one.end === 'ERRORED'))) this.note(say.again(seed))
+    if (record.attempts.some((one) => one.seed === seed && (one.end === 'COMPLETED' || one.end === 'ERRORED')))
+      this.note(say.again(seed))
     const measuring = await this.measuringOfNext()
     if (!measuring) return
     const run = new Run({ ...this.request, seed, measuring, onFrame: (frame) => this.show(frame, false) })
@@ -160,8 +176,8 @@ export class RepeatRun {
   }
 
   /**
-   * Returns the reservation for the next run. The computer stays reserved between two runs. If another run was allowed beside the last one,
-   * this waits until it ends.
+   * Returns the reservation for the next run. The computer stays reserved between two runs. If another run was allowed
+   * beside the last one, this waits until it ends.
    *
    * @returns null if the repeat was stopped meanwhile
    */
@@ -185,18 +201,30 @@ export class RepeatRun {
     return countedOf(attempts.at(-1)!.seed, attempts)?.end === 'ERRORED'
   }
 
-  /** Counts the runs so far. It is done once for each run, because reading the database would disturb the current one. */
+  /**
+   * Counts the runs so far. It is done once for each run, because reading the database would disturb the current one.
+   */
   private count({ seeds, attempts }: RepeatRecord): void {
     const counted = seeds.flatMap((seed) => countedOf(seed, attempts) ?? [])
     const nowMs = performance.now()
-    const eachMs = this.completed === 0 ? runsMs(planDurationMs(this.request.plan), 1) : (nowMs - this.fromMs) / this.completed
+    const eachMs =
+      this.completed === 0 ? runsMs(planDurationMs(this.request.plan), 1) : (nowMs - this.fromMs) / this.completed
     this.progress = { ...tallyOf(counted, seeds.length), endMs: nowMs + (seeds.length - counted.length) * eachMs }
   }
 
   private show(frame: LiveFrame, isOver: boolean): void {
     this.lastFrame = frame
     const { endMs, ...tally } = this.progress!
-    this.request.onFrame?.({ ...frame, repeat: { repeat: this.id, ...tally, leftMs: Math.max(0, endMs - performance.now()), note: this.lastNote, isOver } })
+    this.request.onFrame?.({
+      ...frame,
+      repeat: {
+        repeat: this.id,
+        ...tally,
+        leftMs: Math.max(0, endMs - performance.now()),
+        note: this.lastNote,
+        isOver,
+      },
+    })
   }
 
   private extended(): RepeatRecord | null {
@@ -210,9 +238,20 @@ export class RepeatRun {
   private continued(wanted: Conditions): RepeatRecord | null {
     const { store, data, plan, isNew } = this.request
     if (isNew) return null
-    const stopped = store.repeats.list().filter(({ repeat, end, title }) => end !== 'COMPLETED' && title === plan.title && !isHeld(join(data.runs, repeat)))
+    const stopped = store.repeats
+      .list()
+      .filter(
+        ({ repeat, end, title }) => end !== 'COMPLETED' && title === plan.title && !isHeld(join(data.runs, repeat)),
+      )
     const same = stopped.find((one) => differencesOf(one, wanted).length === 0)
-    if (same) this.note(say.continued(same.repeat, same.seeds.filter((seed) => countedOf(seed, same.attempts) !== null).length, same.seeds.length))
+    if (same)
+      this.note(
+        say.continued(
+          same.repeat,
+          same.seeds.filter((seed) => countedOf(seed, same.attempts) !== null).length,
+          same.seeds.length,
+        ),
+      )
     else if (stopped[0]) this.note(say.begunAnew(stopped[0].repeat, differencesOf(stopped[0], wanted)))
     return same ?? null
   }
@@ -224,9 +263,13 @@ export type Conditions = Pick<RepeatRecord, 'planText' | 'seeds' | 'conditions'>
 /** Names what differs, for a sentence; empty = nothing. */
 export function differencesOf(stopped: Conditions, wanted: Conditions): string[] {
   const names: Record<string, string> = say.differences
-  const changed = Object.keys({ ...stopped.conditions, ...wanted.conditions }).filter((name) => stopped.conditions[name] !== wanted.conditions[name])
+  const changed = Object.keys({ ...stopped.conditions, ...wanted.conditions }).filter(
+    (name) => stopped.conditions[name] !== wanted.conditions[name],
+  )
   return [
-    ...(stopped.planText === wanted.planText ? [] : [say.planDiffers(planDifferences([stopped.planText, wanted.planText]).map(({ path }) => path))]),
+    ...(stopped.planText === wanted.planText
+      ? []
+      : [say.planDiffers(planDifferences([stopped.planText, wanted.planText]).map(({ path }) => path))]),
     ...(stopped.seeds[0] === wanted.seeds[0] ? [] : [say.differences.seed]),
     ...(stopped.seeds.length === wanted.seeds.length ? [] : [say.differences.count]),
     ...changed.map((name) => names[name] ?? name),

@@ -17,7 +17,12 @@ import { healthPing, pairedRoundTrips, peerPing, type PingProtocol, type Way } f
 /** for each of the three measurements made here; the load generator has measured its timer while it started */
 const WITHIN_MS = 200
 
-export async function calibrate(cluster: Cluster, plan: Plan, logsDir: string, timerLagsMs: readonly number[]): Promise<Calibration> {
+export async function calibrate(
+  cluster: Cluster,
+  plan: Plan,
+  logsDir: string,
+  timerLagsMs: readonly number[],
+): Promise<Calibration> {
   const missing: string[] = []
   const attempt = async <T>(what: string, measure: () => Promise<T>): Promise<T | null> => {
     try {
@@ -50,7 +55,11 @@ async function peerHop(cluster: Cluster, plan: Plan): Promise<Hop> {
   if (!undelayed) throw new Error('the plan delays all links permanently')
   const { from, to } = undelayed
   const { port } = cluster.linkEnd(from.id, to.id)
-  const { protocol, ...ways } = cluster.system.peerPing?.(from, to) ?? { protocol: peerPing(cluster.lab.token, to.id), direct: to.peer, proxied: port }
+  const { protocol, ...ways } = cluster.system.peerPing?.(from, to) ?? {
+    protocol: peerPing(cluster.lab.token, to.id),
+    direct: to.peer,
+    proxied: port,
+  }
   return hop('peer', protocol, ways)
 }
 

@@ -25,7 +25,13 @@ export interface RunConditions {
 }
 
 /** The load must have started. */
-export function runConditions(run: { clock: RunClock; halt: Halt; source: LiveSource; leaders: Leaders; cluster: Cluster }): RunConditions {
+export function runConditions(run: {
+  clock: RunClock
+  halt: Halt
+  source: LiveSource
+  leaders: Leaders
+  cluster: Cluster
+}): RunConditions {
   const { clock, halt, source, leaders, cluster } = run
   const loadStartNs = source.loadStartNs!
   return {
@@ -53,9 +59,15 @@ const CHECK_EVERY_MS = 50
  *
  * @param fromMs start of the fault's phase, since load start; earlier events don't count
  * @param toMs latest time for the condition to be met
- * @returns when it was met (ms since load start) and the observation; null = it was not met in time, or the run was halted
+ * @returns when it was met (ms since load start) and the observation; null = it was not met in time, or the run was
+ *   halted
  */
-export async function untilMet(condition: StartCondition, fromMs: number, toMs: number, run: RunConditions): Promise<{ atMs: number; observed: string } | null> {
+export async function untilMet(
+  condition: StartCondition,
+  fromMs: number,
+  toMs: number,
+  run: RunConditions,
+): Promise<{ atMs: number; observed: string } | null> {
   const held = new HeldCondition(condition.forMs)
   const check = checkOf(condition, fromMs, run)
   while (!run.isHalted()) {
@@ -85,7 +97,10 @@ function checkOf(condition: StartCondition, fromMs: number, run: RunConditions):
     case 'metric':
       return () => {
         const value = run.read(condition.metric)
-        return { isTrue: value === null ? null : isMet(condition, value), observed: `${condition.metric} = ${value === null ? 'unknown' : Number(value.toPrecision(4))}` }
+        return {
+          isTrue: value === null ? null : isMet(condition, value),
+          observed: `${condition.metric} = ${value === null ? 'unknown' : Number(value.toPrecision(4))}`,
+        }
       }
   }
 }
@@ -134,7 +149,8 @@ export const readings: Record<LiveMetric, (moment: Moment) => number | null> = {
   rate: ({ load }) => load.n,
   in_flight: ({ load }) => load.inFlight,
   overdue: ({ load }) => load.overdue,
-  queue: ({ nodes }) => largest(nodes.flatMap(({ state, sample }) => (state === 'running' && sample ? [sample.pending] : []))),
+  queue: ({ nodes }) =>
+    largest(nodes.flatMap(({ state, sample }) => (state === 'running' && sample ? [sample.pending] : []))),
   pool_queue: ({ load }) => load.waiting,
   commit_lag: ({ nodes }) => largest(nodes.map((node) => lagOf(node, nodes))),
   fsync: (moment) => largest(recentSamples(moment).map(({ fsyncMsMax }) => fsyncMsMax)),
@@ -155,7 +171,9 @@ function lagOf({ state, sample }: NodeProcess, nodes: readonly NodeProcess[]): n
 /** Returns the samples of the last second, or the last sample of nodes that report less often. */
 function recentSamples({ nodes, nowNs, reportEveryMs }: Moment): NodeSample[] {
   const periodNs = Math.max(SECOND_NS, LATE_REPORT * reportEveryMs * 1e6)
-  return nodes.flatMap(({ history }) => history.slice(-SAMPLES_PER_SECOND_MAX).filter(({ atNs }) => atNs > nowNs - periodNs))
+  return nodes.flatMap(({ history }) =>
+    history.slice(-SAMPLES_PER_SECOND_MAX).filter(({ atNs }) => atNs > nowNs - periodNs),
+  )
 }
 
 /** A report may be late by half the time between two reports. */
@@ -187,8 +205,15 @@ export class Leaders {
 }
 
 // Evaluates the plan's guards every 200 ms. A guard whose condition has held for its time stops the run.
-/** @returns the first guard that fires before `endMs` (since load start), and the observed value; null = none did, or the run was halted */
-export async function firstToFire(guards: readonly Guard[], endMs: number, run: RunConditions): Promise<{ guard: Guard; observed: number } | null> {
+/**
+ * @returns the first guard that fires before `endMs` (since load start), and the observed value; null = none did, or
+ *   the run was halted
+ */
+export async function firstToFire(
+  guards: readonly Guard[],
+  endMs: number,
+  run: RunConditions,
+): Promise<{ guard: Guard; observed: number } | null> {
   const watched = guards.map((guard) => ({ guard, held: new HeldCondition(guard.forMs) }))
   while (watched.length > 0) {
     await run.pause(BIN_MS)

@@ -69,24 +69,36 @@ export class Experiment {
   constructor(private readonly context: ExperimentContext) {
     const { plan, clock, fail, journal, lab, recorder, source, system } = context
     this.clientLoad = new ClientLoad(plan.loads)
-    this.tracing = plan.traces && new TraceCollector({ rule: plan.traces, longestMs: longestSettlingMs(plan), most: TRACES_MAX, onTrace: (trace) => recorder.add('traces', [trace]) }).start(clock)
+    this.tracing =
+      plan.traces &&
+      new TraceCollector({
+        rule: plan.traces,
+        longestMs: longestSettlingMs(plan),
+        most: TRACES_MAX,
+        onTrace: (trace) => recorder.add('traces', [trace]),
+      }).start(clock)
     const { nodes, raft } = plan.cluster
     const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
-    this.cluster = new Cluster(lab, clock, { system, nodes, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct: false, ...observed }, {
-      event: (event) => {
-        this.leaders.addEvent(event)
-        if (event.kind === 'role') this.announceLeader()
-        journal.event(event)
+    this.cluster = new Cluster(
+      lab,
+      clock,
+      { system, nodes, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct: false, ...observed },
+      {
+        event: (event) => {
+          this.leaders.addEvent(event)
+          if (event.kind === 'role') this.announceLeader()
+          journal.event(event)
+        },
+        ack: (ack) => {
+          this.leaders.addAck(ack)
+          recorder.add('acks', [ack])
+        },
+        sample: (sample) => recorder.add('nodeSamples', [sample]),
+        probe: (reading) => recorder.add('probes', [reading]),
+        traces: (node, report) => this.tracing?.addReport(node, report),
+        broken: fail,
       },
-      ack: (ack) => {
-        this.leaders.addAck(ack)
-        recorder.add('acks', [ack])
-      },
-      sample: (sample) => recorder.add('nodeSamples', [sample]),
-      probe: (reading) => recorder.add('probes', [reading]),
-      traces: (node, report) => this.tracing?.addReport(node, report),
-      broken: fail,
-    })
+    )
     source.nodes = this.cluster.nodes // before they start, so that the live view shows them starting
   }
 
@@ -98,7 +110,9 @@ export class Experiment {
     const { client: described, clientNode } = cluster.system
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id))
     const config: WorkloadConfig = {
-      ...workloadOf(plan, seed, clock, (group) => usable.map(({ id, hasVote }) => ({ id, hasVote, port: cluster.clientPort(group, id) }))),
+      ...workloadOf(plan, seed, clock, (group) =>
+        usable.map(({ id, hasVote }) => ({ id, hasVote, port: cluster.clientPort(group, id) })),
+      ),
       ...(described && { described }),
       ...(this.tracing && { traces: this.tracing.runHalf }),
     }
@@ -107,7 +121,13 @@ export class Experiment {
       batch: (batch) => {
         const { operations, inFlight, overdue, late, oldestMs, groups, loopLagMsMax, cpuMs, rssBytes } = batch
         this.clientLoad.record(batch, source.loadStartNs!)
-        source.load.add(operations, { inFlight, overdue, late, oldestMs, waiting: groups.reduce((sum, group) => sum + group.waiting, 0) })
+        source.load.add(operations, {
+          inFlight,
+          overdue,
+          late,
+          oldestMs,
+          waiting: groups.reduce((sum, group) => sum + group.waiting, 0),
+        })
         recorder.add('operations', operations)
         this.heldBack += operations.filter(({ error }) => error === HELD_BACK.program).length
         if (plan.cluster.described) for (const { op, key } of operations) if (op !== 'get') this.writtenKeys.add(key)
@@ -130,7 +150,14 @@ export class Experiment {
 
   endGenerator(): Undo[] {
     const { generator } = this
-    return generator ? [{ what: 'load generator ended', act: async () => ((await generator.end()) ? null : `process ${generator.pid} is still running`) }] : []
+    return generator
+      ? [
+          {
+            what: 'load generator ended',
+            act: async () => ((await generator.end()) ? null : `process ${generator.pid} is still running`),
+          },
+        ]
+      : []
   }
 
   async calibrate(): Promise<void> {
@@ -142,22 +169,39 @@ export class Experiment {
   async startLoad(): Promise<void> {
     const { cluster } = this
     const { clock, halt, journal, lab, recorder, source } = this.context
-    this.monitor = new ProcessMonitor(clock, () => ({ toxiproxy: cluster.toxiproxy?.child.pid ?? null, janitor: lab.janitorPid, ...cluster.system.processes?.() }), {
-      sample: (sample) => recorder.add('labSamples', [sample]),
-      suspended: (skewMs) =>
-        journal.note('error', `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(skewMs)} ms.`),
-    })
+    this.monitor = new ProcessMonitor(
+      clock,
+      () => ({
+        toxiproxy: cluster.toxiproxy?.child.pid ?? null,
+        janitor: lab.janitorPid,
+        ...cluster.system.processes?.(),
+      }),
+      {
+        sample: (sample) => recorder.add('labSamples', [sample]),
+        suspended: (skewMs) =>
+          journal.note(
+            'error',
+            `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(skewMs)} ms.`,
+          ),
+      },
+    )
     const loadStartNs = this.generator!.start(clock)
     source.loadStartNs = loadStartNs
     await this.until(0)
     if (!halt.reason) journal.event({ atNs: loadStartNs, kind: 'load-start' })
   }
 
-  /** Performs phases and faults. Returns at once when the run is halted, even if a fault is just being applied or undone; `breakOff` then ends all. */
+  /**
+   * Performs phases and faults. Returns at once when the run is halted, even if a fault is just being applied or
+   * undone; `breakOff` then ends all.
+   */
   async performPhases(): Promise<void> {
     const { clock, halt, source } = this.context
     const conditions = runConditions({ clock, halt, source, leaders: this.leaders, cluster: this.cluster })
-    await Promise.race([halt.halted, Promise.all([this.walkPhases(), this.performTimeline(conditions), this.watchGuards(conditions)])])
+    await Promise.race([
+      halt.halted,
+      Promise.all([this.walkPhases(), this.performTimeline(conditions), this.watchGuards(conditions)]),
+    ])
   }
 
   /** Ends the load once, even if the run is stopped while this waits for the last responses. */
@@ -168,7 +212,13 @@ export class Experiment {
 
   /** Reads the written keys back, if the system's answers don't show which writes were lost. */
   async readBack(): Promise<void> {
-    const reads = await readBack(this.config!, [...this.writtenKeys], () => this.sinceLoadMs() * 1e6, this.cluster.leader()?.id ?? null, this.context.fail)
+    const reads = await readBack(
+      this.config!,
+      [...this.writtenKeys],
+      () => this.sinceLoadMs() * 1e6,
+      this.cluster.leader()?.id ?? null,
+      this.context.fail,
+    )
     this.context.recorder.add('operations', reads)
   }
 
@@ -185,7 +235,17 @@ export class Experiment {
     const { cluster } = this
     const { plan, seed, clock, halt, source, fail } = this.context
     const wallAt = (ms: number): number => clock.startedWallMs + source.loadStartNs! / 1e6 + ms
-    const timeline = { plan, seed, cluster, faults: source.faults, halt, fail, until: (ms: number) => this.until(ms), conditions, wallAt }
+    const timeline = {
+      plan,
+      seed,
+      cluster,
+      faults: source.faults,
+      halt,
+      fail,
+      until: (ms: number) => this.until(ms),
+      conditions,
+      wallAt,
+    }
     this.timeline = timeline
     const faults = unfold(plan, seed).map((spec) => this.add(spec))
     await Promise.all(faults.map((planned) => performFault(planned, timeline)))
@@ -195,7 +255,14 @@ export class Experiment {
     const { plan, journal, source, fail } = this.context
     const { atMs, untilMs } = faultTimes(spec, plan)
     const calls = new CallPerformer(this.cluster, this.generator!)
-    const active = new ActiveFault(spec, this.cluster, calls, this.clientLoad, (event) => journal.eventNow(event), (why) => fail(`${spec.fault} ${spec.id}: ${why}`))
+    const active = new ActiveFault(
+      spec,
+      this.cluster,
+      calls,
+      this.clientLoad,
+      (event) => journal.eventNow(event),
+      (why) => fail(`${spec.fault} ${spec.id}: ${why}`),
+    )
     const planned = { active, fromMs: atMs, toMs: untilMs }
     source.faults.push(planned)
     return planned
@@ -230,7 +297,13 @@ export class Experiment {
     const fired = await firstToFire(plan.guards, planDurationMs(plan), conditions)
     if (!fired) return
     const { when, metric } = fired.guard
-    journal.event({ atNs: clock.nowNs(), kind: 'guard', when, observed: fired.observed, unit: liveMetrics[metric].unit })
+    journal.event({
+      atNs: clock.nowNs(),
+      kind: 'guard',
+      when,
+      observed: fired.observed,
+      unit: liveMetrics[metric].unit,
+    })
     halt.now({ end: 'CANCELED', by: `guard: ${when}` })
   }
 
@@ -239,7 +312,11 @@ export class Experiment {
     this.clientLoad.isOver = true
     const notSent = await this.generator!.finish(plan)
     journal.event({ atNs: clock.nowNs(), kind: 'load-end' })
-    if (this.heldBack > 0) journal.note('warning', `${this.heldBack} requests failed because no copy of the client program was free: raise \`copies\` or \`atOnce\` in the description.`)
+    if (this.heldBack > 0)
+      journal.note(
+        'warning',
+        `${this.heldBack} requests failed because no copy of the client program was free: raise \`copies\` or \`atOnce\` in the description.`,
+      )
     if (notSent !== null) this.notSent = notSent
     else if (!halt.reason) fail('the load generator did not report its last results')
   }

@@ -15,17 +15,27 @@ import { writeTelemetry } from '../telemetry/files'
  * @param description text of the file that describes the system, if one does
  * @returns the path of the HTML report
  */
-export function writeRunFiles(model: ReportModel, store: Store, { traces }: Pick<Plan, 'traces'>, dir: string, description?: string): string {
+export function writeRunFiles(
+  model: ReportModel,
+  store: Store,
+  { traces }: Pick<Plan, 'traces'>,
+  dir: string,
+  description?: string,
+): string {
   const { run } = model.report
   removePrevious(dir)
   saveReport(model, 'json', dir)
   const htmlPath = saveReport(model, 'html', dir)
-  writingTo(dir, () => {
-    if (description !== undefined) writeFileSync(join(dir, 'system.yaml'), description)
-    store.writeHistory(run, join(dir, 'history.jsonl'))
-    if (!traces) return
-    const { header, ...records } = store.loadTraces(run)
-    writeTelemetry(dir, { name: run, version: header.version, startedWallMs: header.startedWallMs }, records)
-  }, RUN_IS_KEPT)
+  writingTo(
+    dir,
+    () => {
+      if (description !== undefined) writeFileSync(join(dir, 'system.yaml'), description)
+      store.writeHistory(run, join(dir, 'history.jsonl'))
+      if (!traces) return
+      const { header, ...records } = store.loadTraces(run)
+      writeTelemetry(dir, { name: run, version: header.version, startedWallMs: header.startedWallMs }, records)
+    },
+    RUN_IS_KEPT,
+  )
   return htmlPath
 }

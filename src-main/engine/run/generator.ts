@@ -28,7 +28,12 @@ export interface GeneratorListener {
 }
 
 /** Returns the configuration for the load of a plan. @param nodesOf returns where a client group reaches each node */
-export function workloadOf(plan: Plan, seed: number, { originNs }: RunClock, nodesOf: (group: string) => WorkloadConfig['groups'][number]['nodes']): WorkloadConfig {
+export function workloadOf(
+  plan: Plan,
+  seed: number,
+  { originNs }: RunClock,
+  nodesOf: (group: string) => WorkloadConfig['groups'][number]['nodes'],
+): WorkloadConfig {
   const { cluster, loads, slos } = plan
   return {
     system: cluster.system,
@@ -50,11 +55,7 @@ export class Generator {
   private notSent: number | null = null
   private stopping = false
 
-  constructor(
-    lab: Lab,
-    config: WorkloadConfig,
-    listener: GeneratorListener,
-  ) {
+  constructor(lab: Lab, config: WorkloadConfig, listener: GeneratorListener) {
     this.child = lab.launch('workload', NAME, { [WORKLOAD_CONFIG_ENV]: config })
     this.child.on('message', (message) => {
       const report = message as WorkloadReport
@@ -94,7 +95,11 @@ export class Generator {
     const report = await this.ready
     if (report) return report
     if (this.exit !== null) throw new FaultlineError('missing', this.exit)
-    throw new FaultlineError('missing', `the load generator was not ready within ${READY_WITHIN_MS / 1000} s: this computer is too busy`, 'Close other programs, then try again.')
+    throw new FaultlineError(
+      'missing',
+      `the load generator was not ready within ${READY_WITHIN_MS / 1000} s: this computer is too busy`,
+      'Close other programs, then try again.',
+    )
   }
 
   /** Starts the load in a moment, so that the generator can prepare. @returns when that is, in ns since the origin */
@@ -117,14 +122,26 @@ export class Generator {
    */
   change(group: string, id: string, change: LoadChange | null): Promise<void> {
     if (change === null && this.isOver) return Promise.resolve()
-    return order(this.child, { type: 'change', group, id, change }, `load of ${group}: ${change?.kind ?? 'end of a change'}`)
+    return order(
+      this.child,
+      { type: 'change', group, id, change },
+      `load of ${group}: ${change?.kind ?? 'end of a change'}`,
+    )
   }
 
-  /** Ends the load and waits for the requests in flight. @returns how many could not be sent in time; null when the generator did not finish in time */
+  /**
+   * Ends the load and waits for the requests in flight.
+   * @returns how many could not be sent in time; null when the generator did not finish in time
+   */
   async finish(plan: Plan): Promise<number | null> {
     this.stopping = true
     tell(this.child, { type: 'stop' })
-    if (!this.isOver) await firstMessage<WorkloadReport>(this.child, ({ type }) => type === 'done', longestSettlingMs(plan) + SETTLE_MARGIN_MS)
+    if (!this.isOver)
+      await firstMessage<WorkloadReport>(
+        this.child,
+        ({ type }) => type === 'done',
+        longestSettlingMs(plan) + SETTLE_MARGIN_MS,
+      )
     return this.notSent
   }
 

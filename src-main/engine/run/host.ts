@@ -1,4 +1,6 @@
-/** Describes the computer and the software of a run; stored with it, because figures can be compared only on like hosts. */
+/**
+ * Describes the computer and the software of a run; stored with it, because figures can be compared only on like hosts.
+ */
 import { cpus, release, type } from 'node:os'
 import type { Host } from '@shared/run/report'
 import { VERSION } from '@shared/version'

@@ -18,8 +18,23 @@ export interface JournalListener {
 const isObservable = ({ kind }: RunEvent): boolean => observable.has(kind)
 
 const observable: ReadonlySet<RunEvent['kind']> = new Set([
-  'node-started', 'node-ready', 'node-exited', 'last-words', 'role', 'campaign', 'quorum-lost', 'truncated', 'suspected', 'checked', 'timeout-changed', 'transfer',
-  'membership', 'disk-stalled', 'snapshot', 'alert', 'drill',
+  'node-started',
+  'node-ready',
+  'node-exited',
+  'last-words',
+  'role',
+  'campaign',
+  'quorum-lost',
+  'truncated',
+  'suspected',
+  'checked',
+  'timeout-changed',
+  'transfer',
+  'membership',
+  'disk-stalled',
+  'snapshot',
+  'alert',
+  'drill',
 ])
 
 export class Journal {

@@ -31,7 +31,8 @@ export class Alerts {
     this.watch.add(operations.map(this.read))
     for (const { atMs, ...change } of this.watch.judgeUntil(Math.min(this.endMs, atNs / 1e6 - REPORTED_WITHIN_MS))) {
       const { slo, rule, severity, objective } = change
-      if (change.state === 'fired') this.recent.push({ slo, rule, severity, objective, firedMs: atMs, resolvedMs: null })
+      if (change.state === 'fired')
+        this.recent.push({ slo, rule, severity, objective, firedMs: atMs, resolvedMs: null })
       else this.recent.findLast((one) => one.slo === slo && one.rule === rule)!.resolvedMs = atMs
       const resolved = this.recent.filter(({ resolvedMs }) => resolvedMs !== null)
       if (resolved.length > RESOLVED_MAX) this.recent.splice(this.recent.indexOf(resolved[0]!), 1)

@@ -1,6 +1,6 @@
 /**
- * Live figures of the load. Operations count when they settle, in bins of 200 ms. Requests in flight that can no longer be good already lower
- * the availability, long before they are known to have failed.
+ * Live figures of the load. Operations count when they settle, in bins of 200 ms. Requests in flight that can no longer
+ * be good already lower the availability, long before they are known to have failed.
  */
 import type { LiveFrame } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
@@ -92,7 +92,11 @@ export class LoadWindow {
     const { inFlight, overdue } = this.backlog
     if (good > 0) this.servedMs = nowMs
     this.bins.push(this.current)
-    while (this.bins.length > SECOND_BINS && (this.bins.length > WINDOW_BINS_MAX || requestsIn(this.bins.slice(1)) >= P99_REQUESTS_MIN)) this.bins.shift()
+    while (
+      this.bins.length > SECOND_BINS &&
+      (this.bins.length > WINDOW_BINS_MAX || requestsIn(this.bins.slice(1)) >= P99_REQUESTS_MIN)
+    )
+      this.bins.shift()
     this.latencies = this.latenciesNow()
     const atMs = this.currentMs
     this.current = emptyBin()
@@ -116,13 +120,23 @@ export class LoadWindow {
     return { ...sum, n, ...this.backlog, ...this.latencies, availability: valid === 0 ? null : good / valid }
   }
 
-  /** Overdue requests count with the time that they have waited at least. Otherwise a stuck service would look as fast as before. */
+  /**
+   * Overdue requests count with the time that they have waited at least. Otherwise a stuck service would look as fast
+   * as before.
+   */
   private latenciesNow(): Latencies {
     const { overdue, oldestMs } = this.backlog
-    const waiting = Array.from({ length: overdue }, (_, i) => (i === 0 ? Math.max(OVERDUE_MS, oldestMs ?? 0) : OVERDUE_MS))
+    const waiting = Array.from({ length: overdue }, (_, i) =>
+      i === 0 ? Math.max(OVERDUE_MS, oldestMs ?? 0) : OVERDUE_MS,
+    )
     const sorted = ascending([...this.bins.flatMap(({ latenciesMs }) => latenciesMs), ...waiting])
     const overMs = Math.max(SECOND_BINS, this.bins.length) * BIN_MS
-    return { p50: quantile(sorted, 0.5), p99: sorted.length < P99_REQUESTS_MIN ? null : quantile(sorted, 0.99), max: sorted.at(-1) ?? null, overMs }
+    return {
+      p50: quantile(sorted, 0.5),
+      p99: sorted.length < P99_REQUESTS_MIN ? null : quantile(sorted, 0.99),
+      max: sorted.at(-1) ?? null,
+      overMs,
+    }
   }
 }
 

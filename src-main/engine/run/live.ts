@@ -10,7 +10,13 @@ import { objectiveOf } from '../../analysis/judge/requests'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
 import type { LoadWindow } from './live-load'
-import { ElectionSeries, HeldServiceState, type ServiceReadings, serviceStateOf, stateWithoutLeader } from './service-state'
+import {
+  ElectionSeries,
+  HeldServiceState,
+  type ServiceReadings,
+  serviceStateOf,
+  stateWithoutLeader,
+} from './service-state'
 
 const LOG_LINES_A_FRAME = 20
 const LOG_WAITING = 200
@@ -69,7 +75,9 @@ export class LiveView {
     const bins = source.loadStartNs === null ? [] : [source.load.turn(nowMs)]
     const load = source.load.now()
     const leader = leaderOf(source, nowNs)
-    const { state, reason, sinceMs } = ended ? this.enter('ENDED', nowMs) : this.serviceState(leader, load.availability, nowMs)
+    const { state, reason, sinceMs } = ended
+      ? this.enter('ENDED', nowMs)
+      : this.serviceState(leader, load.availability, nowMs)
     this.followCommits()
     const zones = new Map(source.plan.cluster.nodes.map(({ id, zone }) => [id, zone]))
     return {
@@ -94,11 +102,27 @@ export class LiveView {
         state: source.isDrill && node.state === 'paused' ? 'down' : nodeState(node, source.nodes),
         term: isLed(source) ? node.term : null,
         commit: node.sample?.commit ?? 0,
-        lag: source.plan.cluster.system === 'described' ? null : node.sample ? Math.max(0, this.commitBy(node.sample.atNs) - node.sample.commit) : 0,
+        lag:
+          source.plan.cluster.system === 'described'
+            ? null
+            : node.sample
+              ? Math.max(0, this.commitBy(node.sample.atNs) - node.sample.commit)
+              : 0,
         pid: node.pid,
       })),
       links: linksOf(source),
-      load: { ok: load.ok, fail: load.fail, unknown: load.unknown, availability: load.availability, p50: load.p50, p99: load.p99, max: load.max, latencyOverMs: load.overMs, inFlight: load.inFlight, oldestMs: load.oldestMs },
+      load: {
+        ok: load.ok,
+        fail: load.fail,
+        unknown: load.unknown,
+        availability: load.availability,
+        p50: load.p50,
+        p99: load.p99,
+        max: load.max,
+        latencyOverMs: load.overMs,
+        inFlight: load.inFlight,
+        oldestMs: load.oldestMs,
+      },
       total: { ...source.load.total },
       bins,
       faults: source.faults.map(({ active, fromMs, toMs }) => ({
@@ -125,7 +149,9 @@ export class LiveView {
   }
 
   private followCommits(): void {
-    const samples = this.source.nodes.flatMap(({ sample }) => (sample ? [sample] : [])).toSorted((a, b) => a.atNs - b.atNs)
+    const samples = this.source.nodes
+      .flatMap(({ sample }) => (sample ? [sample] : []))
+      .toSorted((a, b) => a.atNs - b.atNs)
     for (const { atNs, commit } of samples) {
       const last = this.commits.at(-1)
       if (!last || (atNs > last.atNs && commit > last.commit)) this.commits.push({ atNs, commit })
@@ -145,16 +171,20 @@ export class LiveView {
     const { servedMs } = source.load
     const unservedMs = servedMs === null ? null : nowMs - servedMs
     const objective = objectiveOf(source.plan)
-    if (!isLed(source)) return this.held.update(nowMs, stateWithoutLeader({ ...quorumOf(source), availability, unservedMs, objective }))
-    return this.held.update(nowMs, serviceStateOf({
-      ...quorumOf(source),
-      leader: leader && { node: leader.id, isCutFromClients: isCutFromClients(source, leader.id) },
-      leaderlessMs: nowMs - this.leaderAtMs,
-      elections: this.elections.update(nowMs, Math.max(0, ...source.nodes.map(({ term }) => term))),
-      availability,
-      unservedMs,
-      objective,
-    }))
+    if (!isLed(source))
+      return this.held.update(nowMs, stateWithoutLeader({ ...quorumOf(source), availability, unservedMs, objective }))
+    return this.held.update(
+      nowMs,
+      serviceStateOf({
+        ...quorumOf(source),
+        leader: leader && { node: leader.id, isCutFromClients: isCutFromClients(source, leader.id) },
+        leaderlessMs: nowMs - this.leaderAtMs,
+        elections: this.elections.update(nowMs, Math.max(0, ...source.nodes.map(({ term }) => term))),
+        availability,
+        unservedMs,
+        objective,
+      }),
+    )
   }
 
   private enter(state: State, nowMs: number): Condition {
@@ -171,22 +201,33 @@ export class LiveView {
 function asObserved(source: LiveSource): LiveSource {
   const { phase, phases } = source
   const whole = { phase: 'baseline' as const, fromMs: 0, toMs: phases.at(-1)!.toMs }
-  return { ...source, faults: [], phases: [whole], phase: phase === 'preflight' || phase === 'cleanup' ? phase : whole.phase }
+  return {
+    ...source,
+    faults: [],
+    phases: [whole],
+    phase: phase === 'preflight' || phase === 'cleanup' ? phase : whole.phase,
+  }
 }
 
 const isLed = ({ nodes }: LiveSource): boolean => !nodes.some(({ role }) => role === 'running')
 
 /** A described system doesn't report acknowledgements, so the node counts that claims to lead. */
-const leaderOf = ({ nodes, plan }: LiveSource, nowNs: number): NodeProcess | null => (plan.cluster.system === 'described' ? currentLeader(nodes) : effectiveLeader(nodes, plan, nowNs))
+const leaderOf = ({ nodes, plan }: LiveSource, nowNs: number): NodeProcess | null =>
+  plan.cluster.system === 'described' ? currentLeader(nodes) : effectiveLeader(nodes, plan, nowNs)
 
-/** Returns the leader that a quorum has acknowledged within the shortest election timeout of any running voter, or null. */
+/**
+ * Returns the leader that a quorum has acknowledged within the shortest election timeout of any running voter, or null.
+ */
 function effectiveLeader(nodes: readonly NodeProcess[], plan: Plan, nowNs: number): NodeProcess | null {
-  const timeoutsMs = nodes.filter(({ state, hasVote }) => state === 'running' && hasVote).map(({ timeoutMs }) => timeoutMs ?? plan.cluster.raft.electionTimeoutMs[0])
+  const timeoutsMs = nodes
+    .filter(({ state, hasVote }) => state === 'running' && hasVote)
+    .map(({ timeoutMs }) => timeoutMs ?? plan.cluster.raft.electionTimeoutMs[0])
   const limitNs = Math.min(...timeoutsMs) * 1e6
   let best: NodeProcess | null = null
   for (const node of nodes) {
     const acknowledged = node.lastAckNs !== null && nowNs - node.lastAckNs <= limitNs
-    if (node.state === 'running' && node.role === 'leader' && acknowledged && (!best || node.term > best.term)) best = node
+    if (node.state === 'running' && node.role === 'leader' && acknowledged && (!best || node.term > best.term))
+      best = node
   }
   return best
 }
@@ -196,7 +237,8 @@ function quorumOf({ nodes, faults }: LiveSource): Pick<ServiceReadings, 'voters'
   const voters = nodes.filter(({ hasVote }) => hasVote)
   const running = voters.filter(({ state }) => state === 'running').map(({ id }) => id)
   const cut = cutLinks(faults)
-  const reaches = (from: string, to: string): boolean => from === to || !(cut.has(linkName({ from, to })) || cut.has(linkName({ from: to, to: from })))
+  const reaches = (from: string, to: string): boolean =>
+    from === to || !(cut.has(linkName({ from, to })) || cut.has(linkName({ from: to, to: from })))
   const reachable = Math.max(0, ...running.map((from) => running.filter((to) => reaches(from, to)).length))
   return { voters: voters.length, running: running.length, reachable }
 }
@@ -209,10 +251,19 @@ type ActingFault = ActiveFault & { drawn: NonNullable<ActiveFault['drawn']> }
 
 /** Returns the faults that are in effect now. */
 function acting(faults: LiveSource['faults']): ActingFault[] {
-  return faults.map(({ active }) => active).filter((fault): fault is ActingFault => (fault.state === 'active' || fault.state === 'undoing') && fault.drawn !== null)
+  return faults
+    .map(({ active }) => active)
+    .filter(
+      (fault): fault is ActingFault => (fault.state === 'active' || fault.state === 'undoing') && fault.drawn !== null,
+    )
 }
 
-const cutLinks = (faults: LiveSource['faults']): ReadonlySet<string> => new Set(acting(faults).filter(cutsLinks).flatMap(({ drawn }) => drawn.links.map(linkName)))
+const cutLinks = (faults: LiveSource['faults']): ReadonlySet<string> =>
+  new Set(
+    acting(faults)
+      .filter(cutsLinks)
+      .flatMap(({ drawn }) => drawn.links.map(linkName)),
+  )
 const cutsLinks = ({ spec }: ActiveFault): boolean => faultOf(spec.fault).takesOut(spec.values) === 'links'
 const linkName = ({ from, to }: { from: string; to: string }): string => `${from}-${to}`
 
@@ -249,7 +300,13 @@ function linksOf({ nodes, faults, plan }: LiveSource): LiveFrame['links'] {
         const name = linkName({ from: from.id, to: to.id })
         const state = cut.has(name) ? 'cut' : touched.has(name) ? 'touched' : slow.has(name) ? 'slow' : 'ok'
         const rttMs = from.sample?.links.find((link) => link.peer === to.id)?.rttMs ?? null
-        return { from: from.id, to: to.id, state, delayMs: baseDelay(plan, from.id, to.id).latencyMs + (slow.get(name) ?? 0), rttMs }
+        return {
+          from: from.id,
+          to: to.id,
+          state,
+          delayMs: baseDelay(plan, from.id, to.id).latencyMs + (slow.get(name) ?? 0),
+          rttMs,
+        }
       }),
   )
 }

@@ -1,4 +1,7 @@
-/** Samples Faultline's own processes once a second: CPU, memory, delays of the event loop, and whether the computer was suspended. */
+/**
+ * Samples Faultline's own processes once a second: CPU, memory, delays of the event loop, and whether the computer was
+ * suspended.
+ */
 import type { LabSample } from '@shared/run/event'
 import { SUSPENDED_LIMIT_MS } from '../../analysis/judge/fidelity'
 import { LoopLag } from '../../workload/loop-lag'
@@ -39,7 +42,14 @@ export class ProcessMonitor {
     const { user, system } = process.cpuUsage()
     const skewMs = this.clock.skewMs()
     const loopLagMsMax = this.loopLag.takeMsMax()
-    this.listener.sample({ atNs, process: 'engine', cpuMs: (user + system) / 1000, rssBytes: process.memoryUsage.rss(), loopLagMsMax, skewMs })
+    this.listener.sample({
+      atNs,
+      process: 'engine',
+      cpuMs: (user + system) / 1000,
+      rssBytes: process.memoryUsage.rss(),
+      loopLagMsMax,
+      skewMs,
+    })
     for (const [name, pid] of Object.entries(this.others())) {
       const usage = pid === null ? null : usageOf(pid)
       if (usage) this.listener.sample({ atNs, process: name, ...usage, loopLagMsMax: null })

@@ -1,6 +1,6 @@
 /**
- * Reads every written key back after the load, for systems whose answers don't tell the order of writes. The reads are recorded as
- * operations of a client of their own, so the judge finds writes that are gone.
+ * Reads every written key back after the load, for systems whose answers don't tell the order of writes. The reads are
+ * recorded as operations of a client of their own, so the judge finds writes that are gone.
  */
 import type { RetrySettings } from '@shared/plan/client'
 import { type OperationRecord, READ_BACK } from '@shared/run/operation'
@@ -22,13 +22,26 @@ const RETRY: RetrySettings = { times: 5, backoff: 'fixed', waitMs: 100, maxWaitM
  * @param onBroken is called with what is wrong with a client program
  * @returns the reads that were answered
  */
-export async function readBack(config: WorkloadConfig, keys: readonly string[], now: () => number, leader: string | null, onBroken: (what: string) => void): Promise<OperationRecord[]> {
+export async function readBack(
+  config: WorkloadConfig,
+  keys: readonly string[],
+  now: () => number,
+  leader: string | null,
+  onBroken: (what: string) => void,
+): Promise<OperationRecord[]> {
   const { described, groups } = config
   if (described?.kind === 'requests' && described.read === null) return []
   const { nodes, load } = groups[0]!
   const { connectTimeoutMs, readTimeoutMs } = load.client
   const programs = described?.kind === 'program' ? new ClientPrograms({ ...described, copies: 1 }, onBroken) : undefined
-  const client = createClient(nodes, { connectTimeoutMs, readTimeoutMs, pool: null, retry: RETRY, ...(leader !== null && { followLeader: true }) }, now, Math.random, apiOf(config), programs)
+  const client = createClient(
+    nodes,
+    { connectTimeoutMs, readTimeoutMs, pool: null, retry: RETRY, ...(leader !== null && { followLeader: true }) },
+    now,
+    Math.random,
+    apiOf(config),
+    programs,
+  )
   if (leader !== null) client.follow(leader)
   const untilNs = now() + WITHIN_MS * 1e6
   const left = [...keys]
@@ -36,9 +49,31 @@ export async function readBack(config: WorkloadConfig, keys: readonly string[], 
   const work = async (): Promise<void> => {
     for (let key = left.pop(); key !== undefined && now() < untilNs; key = left.pop()) {
       const intendedNs = Math.round(now())
-      const { outcome, result = null, startNs, settledNs, node, attempts } = await client.execute({ op: 'get', key, value: null, expect: null, client: READ_BACK, seq: 0 })
+      const {
+        outcome,
+        result = null,
+        startNs,
+        settledNs,
+        node,
+        attempts,
+      } = await client.execute({ op: 'get', key, value: null, expect: null, client: READ_BACK, seq: 0 })
       const endNs = Math.round(settledNs)
-      if (outcome === 'ok') reads.push({ client: READ_BACK, key, op: 'get', outcome, result, intended_ns: intendedNs, start_ns: Math.round(startNs), end_ns: endNs, settled_ns: endNs, censored: false, checked: true, node, attempts })
+      if (outcome === 'ok')
+        reads.push({
+          client: READ_BACK,
+          key,
+          op: 'get',
+          outcome,
+          result,
+          intended_ns: intendedNs,
+          start_ns: Math.round(startNs),
+          end_ns: endNs,
+          settled_ns: endNs,
+          censored: false,
+          checked: true,
+          node,
+          attempts,
+        })
     }
   }
   await Promise.all(Array.from({ length: AT_ONCE }, work))

@@ -1,6 +1,6 @@
 /**
- * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be durable
- * before the run continues, such as the request of a fault, is written at once.
+ * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
+ * durable before the run continues, such as the request of a fault, is written at once.
  */
 import type { RunEvent } from '@shared/run/event'
 import type { Appended } from '../../store/records'
@@ -9,9 +9,20 @@ import type { Store } from '../../store/store'
 const FLUSH_EVERY_MS = 200
 
 export class Recorder {
-  private readonly waiting: Appended = { events: [], acks: [], nodeSamples: [], labSamples: [], probes: [], intervals: [], operations: [], traces: [] }
+  private readonly waiting: Appended = {
+    events: [],
+    acks: [],
+    nodeSamples: [],
+    labSamples: [],
+    probes: [],
+    intervals: [],
+    operations: [],
+    traces: [],
+  }
   private readonly timer: NodeJS.Timeout
-  /** error of the first failed write; no further writes are tried, because each would block until the database times out */
+  /**
+   * error of the first failed write; no further writes are tried, because each would block until the database times out
+   */
   private failure: unknown = null
 
   constructor(

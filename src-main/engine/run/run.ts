@@ -35,7 +35,16 @@ import { Journal, type JournalListener } from './journal'
 import type { LiveSource } from './live'
 import { BIN_MS, LoadWindow } from './live-load'
 import { Recorder } from './recorder'
-import { type CleanupItem, clusterStep, faultChecks, labStep, performSteps, type Step, UNDO_WITHIN_MS, undoSteps } from './steps'
+import {
+  type CleanupItem,
+  clusterStep,
+  faultChecks,
+  labStep,
+  performSteps,
+  type Step,
+  UNDO_WITHIN_MS,
+  undoSteps,
+} from './steps'
 import type { PlannedFault } from './timeline'
 
 /** why runs are invalid that measured side by side */
@@ -100,17 +109,21 @@ export class Run {
   /**
    * Reserves this computer for measuring and creates the run in the database.
    *
-   * @throws FaultlineError when the run can't begin, for example because Toxiproxy is missing or another run is measuring.
+   * @throws FaultlineError when the run can't begin, for example because Toxiproxy is missing or another run is
+   *   measuring.
    *   Nothing is stored then.
    */
   async begin(): Promise<void> {
     const toxiproxy = await locateToxiproxy()
     const system = await locateSystem(this.request.plan.cluster)
     this.source.system = system.name
-    const measuring = this.request.measuring ?? reserveMeasuring({
-      allowConcurrent: this.request.allowConcurrent ?? false,
-      alternative: 'In a terminal, `faultline run PLAN --allow-concurrent` starts anyway and marks both runs invalid.',
-    })
+    const measuring =
+      this.request.measuring ??
+      reserveMeasuring({
+        allowConcurrent: this.request.allowConcurrent ?? false,
+        alternative:
+          'In a terminal, `faultline run PLAN --allow-concurrent` starts anyway and marks both runs invalid.',
+      })
     try {
       this.begun = { measuring, lab: await this.createLab(toxiproxy.version, system.name), system }
     } catch (error) {
@@ -135,28 +148,57 @@ export class Run {
     const frames = setInterval(() => journal.frame(this.ended), BIN_MS)
     let model: ReportModel
     try {
-      const recorder = new Recorder(store, this.id, (error) => fail(`the records could not be written: ${messageOf(error)}`))
+      const recorder = new Recorder(store, this.id, (error) =>
+        fail(`the records could not be written: ${messageOf(error)}`),
+      )
       journal.recordTo(recorder)
-      const experiment = new Experiment({ plan, seed, lab, clock, halt, journal, recorder, source, fail, system: system.create })
+      const experiment = new Experiment({
+        plan,
+        seed,
+        lab,
+        clock,
+        halt,
+        journal,
+        recorder,
+        source,
+        fail,
+        system: system.create,
+      })
       this.experiment = experiment
       const { cluster } = experiment
       const steps: Step[] = [
         labStep(lab, source.faults),
         { shows: `starting ${plan.cluster.nodes.length} nodes and their proxies`, ...clusterStep(cluster) },
         { do: () => writePrometheus(dir, plan, cluster) },
-        { shows: cluster.system.isLeaderless ? 'waiting until all nodes are ready' : 'waiting for a leader', do: () => cluster.ready(isHalted) },
-        { shows: 'starting the load generator', do: () => experiment.startGenerator(), undo: () => experiment.endGenerator() },
+        {
+          shows: cluster.system.isLeaderless ? 'waiting until all nodes are ready' : 'waiting for a leader',
+          do: () => cluster.ready(isHalted),
+        },
+        {
+          shows: 'starting the load generator',
+          do: () => experiment.startGenerator(),
+          undo: () => experiment.endGenerator(),
+        },
         { shows: 'measuring the monitoring overhead', do: () => experiment.calibrate() },
-        { do: () => experiment.startLoad(), undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)] },
+        {
+          do: () => experiment.startLoad(),
+          undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)],
+        },
         { do: () => experiment.performPhases() },
         { shows: 'waiting for the last responses', do: () => experiment.finishLoad() },
         ...(plan.cluster.described ? [{ shows: 'reading every key back', do: () => experiment.readBack() }] : []),
       ]
       journal.phase('preflight')
-      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) => fail(messageOf(error)))
+      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) =>
+        fail(messageOf(error)),
+      )
       journal.phase('cleanup')
       journal.step('cleaning up')
-      const items = await undoSteps(steps, (item) => journal.event({ atNs: clock.nowNs(), kind: 'cleanup', ...item }), UNDO_WITHIN_MS + longestSettlingMs(plan))
+      const items = await undoSteps(
+        steps,
+        (item) => journal.event({ atNs: clock.nowNs(), kind: 'cleanup', ...item }),
+        UNDO_WITHIN_MS + longestSettlingMs(plan),
+      )
       model = await this.judge(measuring, recorder, experiment, items)
     } finally {
       clearInterval(frames)
@@ -166,15 +208,20 @@ export class Run {
     return { model, htmlPath: writeRunFiles(model, store, plan, dir, system.description) }
   }
 
-  /** Ends the run early: faults are undone, and the recorded part is judged. Has no effect during cleanup, when the plan is complete. */
+  /**
+   * Ends the run early: faults are undone, and the recorded part is judged. Has no effect during cleanup, when the plan
+   * is complete.
+   */
   stop(by: string): void {
     if (this.source.phase === 'cleanup') return
-    this.halt.now(this.request.isOpenEnded && by === 'person' ? { end: 'COMPLETED', by: null } : { end: 'CANCELED', by })
+    this.halt.now(
+      this.request.isOpenEnded && by === 'person' ? { end: 'COMPLETED', by: null } : { end: 'CANCELED', by },
+    )
   }
 
   /**
-   * Injects a fault now, through the same steps as a planned one. The plan of the run then contains it. In the first second of a
-   * playground it waits for the faults phase, since a fault ends with its phase.
+   * Injects a fault now, through the same steps as a planned one. The plan of the run then contains it. In the first
+   * second of a playground it waits for the faults phase, since a fault ends with its phase.
    *
    * @param prefix of its id
    * @returns its id
@@ -185,7 +232,8 @@ export class Run {
     const earliestMs = isOpenEnded && !isDrill ? phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs : 0
     if (this.experiment && this.experiment.nowMs >= 0) await delay(Math.max(0, earliestMs - this.experiment.nowMs))
     const nowMs = this.experiment?.nowMs ?? -1
-    if (nowMs < 0 || this.halt.reason) throw new FaultlineError('busy', 'Faults can be injected only while the load runs.')
+    if (nowMs < 0 || this.halt.reason)
+      throw new FaultlineError('busy', 'Faults can be injected only while the load runs.')
     let number = 1
     while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++
     const id = `${prefix}${fault.fault}-${number}`
@@ -196,17 +244,30 @@ export class Run {
     return id
   }
 
-  /** The end of a fault that was injected by hand, as in a plan: with its phase, or with the run in a drill, whose trainee knows no phases. */
+  /**
+   * The end of a fault that was injected by hand, as in a plan: with its phase, or with the run in a drill, whose
+   * trainee knows no phases.
+   */
   private get openEnd(): 'end' | null {
     return this.request.isDrill ? 'end' : null
   }
 
-  /** Of a stopped node, only links can have faults, and an operator can start or remove it. Other calls would fail, which ends the run. */
+  /**
+   * Of a stopped node, only links can have faults, and an operator can start or remove it. Other calls would fail,
+   * which ends the run.
+   */
   private expectRunning({ fault, target, values }: ManualFault): void {
     const family = faultKinds.find(({ kind }) => kind === fault)?.family
     if (family === undefined || family === 'network' || family === 'operator' || fault === 'restart') return
-    const stopped = this.source.nodes.find(({ id, state }) => state === 'down' && (id === target || id === values['to']))
-    if (stopped) throw new FaultlineError('usage', `${stopped.id} is not running.`, 'End the fault that stopped it, then try again.')
+    const stopped = this.source.nodes.find(
+      ({ id, state }) => state === 'down' && (id === target || id === values['to']),
+    )
+    if (stopped)
+      throw new FaultlineError(
+        'usage',
+        `${stopped.id} is not running.`,
+        'End the fault that stopped it, then try again.',
+      )
   }
 
   /** Adds an entry to the record of a drill. */
@@ -214,7 +275,10 @@ export class Run {
     this.journal.event({ atNs: this.clock.nowNs(), kind: 'drill', entry })
   }
 
-  /** Returns the port of a node's HTTP API, and the file of its log. @throws FaultlineError when there is no such node, or not yet */
+  /**
+   * Returns the port of a node's HTTP API, and the file of its log.
+   * @throws FaultlineError when there is no such node, or not yet
+   */
   nodeAccess(id: string): { http: number; logFile: string } {
     const node = this.source.nodes.find((one) => one.id === id)
     if (!node) throw new FaultlineError('not-found', `There is no node ${id}.`)
@@ -234,7 +298,9 @@ export class Run {
     await found.planned.active.end()
   }
 
-  /** Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet. */
+  /**
+   * Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet.
+   */
   refusalOf(id: string): string | null {
     return this.manual.get(id)?.planned.active.failure ?? null
   }
@@ -245,13 +311,25 @@ export class Run {
    * @param isForRepeating the targets are roles where possible, instead of the nodes that were hit
    */
   private planText(nowMs: number, isForRepeating = false): string {
-    return [...this.manual].reduce((text, [id, { fault, planned: { fromMs, toMs, roles } }]) => {
-      const add = (one: ManualFault): string | null => {
-        const added = withFault(text, one, id, fromMs, toMs <= nowMs ? toMs - fromMs : this.openEnd)
-        return 'refused' in added ? null : added.text
-      }
-      return (isForRepeating && roles ? add(byRole(fault, roles)) : null) ?? add(fault) ?? text
-    }, this.request.planText)
+    return [...this.manual].reduce(
+      (
+        text,
+        [
+          id,
+          {
+            fault,
+            planned: { fromMs, toMs, roles },
+          },
+        ],
+      ) => {
+        const add = (one: ManualFault): string | null => {
+          const added = withFault(text, one, id, fromMs, toMs <= nowMs ? toMs - fromMs : this.openEnd)
+          return 'refused' in added ? null : added.text
+        }
+        return (isForRepeating && roles ? add(byRole(fault, roles)) : null) ?? add(fault) ?? text
+      },
+      this.request.planText,
+    )
   }
 
   /** Stores the plan that a run with faults injected by hand has followed, and returns it. */
@@ -270,7 +348,10 @@ export class Run {
   /** Creates the lab folder and the run's database entry. After a crash, the next start finds both. */
   private async createLab(toxiproxyVersion: string, system: string): Promise<Lab> {
     const { plan, planText, seed, store, data } = this.request
-    const lab = new Lab(data, { logsDir: join(data.runs, this.id, 'logs'), onJanitorRestart: () => this.journal.note('warning', 'the janitor ended unexpectedly and was restarted') })
+    const lab = new Lab(data, {
+      logsDir: join(data.runs, this.id, 'logs'),
+      onJanitorRestart: () => this.journal.note('warning', 'the janitor ended unexpectedly and was restarted'),
+    })
     try {
       store.createRun({
         run: this.id,
@@ -291,7 +372,12 @@ export class Run {
   }
 
   /** Completes the records, and stores the verdict on them. */
-  private async judge(measuring: Measuring, recorder: Recorder, { notSent, tracing }: Experiment, items: CleanupItem[]): Promise<ReportModel> {
+  private async judge(
+    measuring: Measuring,
+    recorder: Recorder,
+    { notSent, tracing }: Experiment,
+    items: CleanupItem[],
+  ): Promise<ReportModel> {
     const { store, data } = this.request
     const leftOut = tracing?.finish() ?? 0
     if (leftOut > 0) this.journal.note('warning', `${leftOut} traces were not kept: the limit was reached`)
@@ -313,13 +399,28 @@ export class Run {
       return model
     } catch (error) {
       // The run has ended, even though it could not be recorded.
-      this.announceEnd({ end: 'ERRORED', stopped_by: null, verdict: 'INCONCLUSIVE', valid: false }, `The run could not be recorded: ${messageOf(error)}`, items)
+      this.announceEnd(
+        { end: 'ERRORED', stopped_by: null, verdict: 'INCONCLUSIVE', valid: false },
+        `The run could not be recorded: ${messageOf(error)}`,
+        items,
+      )
       throw error
     }
   }
 
-  private announceEnd({ end, stopped_by, verdict, valid }: Pick<Report, 'end' | 'stopped_by' | 'verdict' | 'valid'>, reason: string, items: CleanupItem[]): void {
-    this.ended = { end, stopped_by, verdict, valid, reason, cleanup: { done: items.filter((item) => item.ok).length, of: items.length } }
+  private announceEnd(
+    { end, stopped_by, verdict, valid }: Pick<Report, 'end' | 'stopped_by' | 'verdict' | 'valid'>,
+    reason: string,
+    items: CleanupItem[],
+  ): void {
+    this.ended = {
+      end,
+      stopped_by,
+      verdict,
+      valid,
+      reason,
+      cleanup: { done: items.filter((item) => item.ok).length, of: items.length },
+    }
     this.journal.frame(this.ended)
   }
 

@@ -1,4 +1,7 @@
-/** Decides whether the cluster serves its clients, and names the cause if it does not. The functions are pure; times are in ms. */
+/**
+ * Decides whether the cluster serves its clients, and names the cause if it does not. The functions are pure; times are
+ * in ms.
+ */
 
 export type ServiceLevel = 'SERVING' | 'DEGRADED' | 'NOT SERVING'
 
@@ -29,7 +32,9 @@ export interface ServiceReadings {
   objective: number
 }
 
-/** With a known cause, an outage is reported after this time without a good request. Otherwise it takes a whole second. */
+/**
+ * With a known cause, an outage is reported after this time without a good request. Otherwise it takes a whole second.
+ */
 const SILENCE_MS = 400
 const LEADERLESS_MS = 500
 /** A single late heartbeat is ignored as long as requests succeed. */
@@ -49,24 +54,32 @@ export function serviceStateOf(now: ServiceReadings): ServiceState {
 }
 
 /** The same for a system in which no node leads. */
-export function stateWithoutLeader(now: Pick<ServiceReadings, 'voters' | 'running' | 'availability' | 'unservedMs' | 'objective'>): ServiceState {
+export function stateWithoutLeader(
+  now: Pick<ServiceReadings, 'voters' | 'running' | 'availability' | 'unservedMs' | 'objective'>,
+): ServiceState {
   const { voters, running, availability, unservedMs, objective } = now
   const isOut = availability === 0 || (running === 0 && (unservedMs === null || unservedMs >= SILENCE_MS))
   if (!isOut && (availability === null || availability >= objective)) return { state: 'SERVING', reason: '' }
-  return { state: isOut ? 'NOT SERVING' : 'DEGRADED', reason: running < voters ? `${running} of ${voters} nodes are running` : badShare(availability) }
+  return {
+    state: isOut ? 'NOT SERVING' : 'DEGRADED',
+    reason: running < voters ? `${running} of ${voters} nodes are running` : badShare(availability),
+  }
 }
 
-const badShare = (availability: number | null): string => `${Math.ceil((1 - (availability ?? 1)) * 100)} % of requests failed or are late`
+const badShare = (availability: number | null): string =>
+  `${Math.ceil((1 - (availability ?? 1)) * 100)} % of requests failed or are late`
 
 /** Returns the first cause that applies. Each cause explains those after it. */
 function reasonOf(now: ServiceReadings, hasQuorum: boolean): string {
   const { voters, running, leader, elections, availability } = now
   if (!hasQuorum && running <= voters / 2) return `no quorum: ${running} of ${voters} voters are running`
   if (!hasQuorum) return `no quorum: no node reaches more than ${now.reachable - 1} of the ${voters - 1} others`
-  if (elections.count >= UNSTABLE_ELECTIONS) return `unstable: ${elections.count} elections in ${Math.max(1, Math.round(elections.forMs / 1000))} s`
+  if (elections.count >= UNSTABLE_ELECTIONS)
+    return `unstable: ${elections.count} elections in ${Math.max(1, Math.round(elections.forMs / 1000))} s`
   if (!leader) return `no leader for ${seconds(now.leaderlessMs)}`
   if (leader.isCutFromClients) return `clients can’t reach the leader, ${leader.node}`
-  if (availability === 0) return `${leader.node} leads, but all requests failed or are late${now.unservedMs === null ? '' : `, for ${seconds(now.unservedMs)}`}`
+  if (availability === 0)
+    return `${leader.node} leads, but all requests failed or are late${now.unservedMs === null ? '' : `, for ${seconds(now.unservedMs)}`}`
   return badShare(availability)
 }
 

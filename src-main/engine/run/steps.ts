@@ -1,8 +1,9 @@
 /**
- * A run is a list of steps, each with its undo. So are the clusters of `faultline up` and of trials, which have fewer steps.
+ * A run is a list of steps, each with its undo. So are the clusters of `faultline up` and of trials, which have fewer
+ * steps.
  *
- * All steps are undone in reverse order, however far the list came. An undo that fails or hangs doesn't affect the others. Its named
- * items are the clean-up of the report ("cleanup 8/8").
+ * All steps are undone in reverse order, however far the list came. An undo that fails or hangs doesn't affect the
+ * others. Its named items are the clean-up of the report ("cleanup 8/8").
  */
 import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -18,7 +19,9 @@ export interface Step {
   /** what the engine is doing now, e.g. "starting 5 nodes"; absent = it takes no time */
   shows?: string
   do?: () => unknown
-  /** Returns how to undo the step if it was done, was done in part or was never begun. `before` has the items so far. */
+  /**
+   * Returns how to undo the step if it was done, was done in part or was never begun. `before` has the items so far.
+   */
   undo?: (before: readonly CleanupItem[]) => Undo[]
 }
 
@@ -39,7 +42,11 @@ export interface CleanupItem {
 export const UNDO_WITHIN_MS = 60_000
 
 /** Performs steps until one fails or `isHalted`. `undoSteps` has to follow in any case. */
-export async function performSteps(steps: readonly Step[], isHalted: () => boolean, show?: (step: string) => void): Promise<void> {
+export async function performSteps(
+  steps: readonly Step[],
+  isHalted: () => boolean,
+  show?: (step: string) => void,
+): Promise<void> {
   for (const step of steps) {
     if (isHalted()) return
     if (step.shows !== undefined) show?.(step.shows)
@@ -48,7 +55,11 @@ export async function performSteps(steps: readonly Step[], isHalted: () => boole
 }
 
 /** @param report receives each item as soon as its outcome is known */
-export async function undoSteps(steps: readonly Step[], report?: (item: CleanupItem) => void, withinMs = UNDO_WITHIN_MS): Promise<CleanupItem[]> {
+export async function undoSteps(
+  steps: readonly Step[],
+  report?: (item: CleanupItem) => void,
+  withinMs = UNDO_WITHIN_MS,
+): Promise<CleanupItem[]> {
   const items: CleanupItem[] = []
   for (const step of steps.toReversed()) {
     for (const { what, act } of step.undo?.(items) ?? []) {
@@ -72,7 +83,10 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
     const applied = faults.map(({ active }) => active).filter(({ drawn }) => drawn !== null)
     return [
       // A fault whose undo failed is gone as well once its processes have ended.
-      ...applied.map(({ spec, isUndone }) => ({ what: `${spec.fault} ${spec.id} undone`, act: async () => (isUndone || areProcessesGone ? null : 'undoing it failed') })),
+      ...applied.map(({ spec, isUndone }) => ({
+        what: `${spec.fault} ${spec.id} undone`,
+        act: async () => (isUndone || areProcessesGone ? null : 'undoing it failed'),
+      })),
       {
         what: 'lab folder and janitor removed',
         act: async () => {
@@ -97,19 +111,34 @@ export const clusterStep = (cluster: Cluster): Step => ({
 /** Checks that no fault is left in a cluster that still runs. */
 export const faultChecks = (cluster: Cluster): Undo[] => [
   { what: 'no toxics left', act: () => toxicsLeft(cluster) },
-  { what: 'no paused processes left', act: async () => listed('still paused', cluster.nodes.filter(({ pid }) => pid !== null && isStopped(pid)).map(({ id }) => id)) },
+  {
+    what: 'no paused processes left',
+    act: async () =>
+      listed(
+        'still paused',
+        cluster.nodes.filter(({ pid }) => pid !== null && isStopped(pid)).map(({ id }) => id),
+      ),
+  },
 ]
 
-const listed = (problem: string, found: readonly unknown[]): string | null => (found.length === 0 ? null : `${problem}: ${found.join(', ')}`)
+const listed = (problem: string, found: readonly unknown[]): string | null =>
+  found.length === 0 ? null : `${problem}: ${found.join(', ')}`
 
-/** Looks for toxics and disabled proxies that the plan's base network does not include. A Toxiproxy that hangs is ended, and its toxics with it. */
+/**
+ * Looks for toxics and disabled proxies that the plan's base network does not include. A Toxiproxy that hangs is ended,
+ * and its toxics with it.
+ */
 async function toxicsLeft(cluster: Cluster): Promise<string | null> {
   const { toxiproxy } = cluster
   if (!toxiproxy || hasExited(toxiproxy.child)) return null
-  const permanent = new Set(cluster.settings.baseToxics.map(({ path, body }) => `${path}/${(body as { name: string }).name}`))
+  const permanent = new Set(
+    cluster.settings.baseToxics.map(({ path, body }) => `${path}/${(body as { name: string }).name}`),
+  )
   try {
     const left = (await toxiproxy.api.proxies()).flatMap((proxy) => [
-      ...proxy.toxics.filter((toxic) => !permanent.has(`/proxies/${proxy.name}/toxics/${toxic.name}`)).map((toxic) => `${proxy.name}: ${toxic.name}`),
+      ...proxy.toxics
+        .filter((toxic) => !permanent.has(`/proxies/${proxy.name}/toxics/${toxic.name}`))
+        .map((toxic) => `${proxy.name}: ${toxic.name}`),
       ...(proxy.enabled ? [] : [`${proxy.name}: disabled`]),
     ])
     return left.length === 0 ? null : left.join(', ')

@@ -1,4 +1,7 @@
-/** Performs a fault of the timeline. When it is due, its target is drawn and checked against the blast radius. Then it is applied, and undone at its end. */
+/**
+ * Performs a fault of the timeline. When it is due, its target is drawn and checked against the blast radius. Then it
+ * is applied, and undone at its end.
+ */
 import { prepareFault } from '@shared/plan/expand'
 import { type DrawnFault, nodesOut, supportOf } from '@shared/plan/outage'
 import { faultDurationMs } from '@shared/plan/phases'
@@ -64,19 +67,29 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
   if (failure !== null) return context.fail(`${active.spec.fault} ${active.spec.id}: ${failure}`)
   await until(toMs)
   const due = context.faults.filter((other) => other.toMs <= toMs).map((other) => other.active)
-  if (!halt.reason && !(await endAfter(active, due))) context.fail(`${active.spec.fault} ${active.spec.id} could not be undone`)
+  if (!halt.reason && !(await endAfter(active, due)))
+    context.fail(`${active.spec.fault} ${active.spec.id} could not be undone`)
 }
 
 /**
- * Waits until the faults that end when this one begins are undone, for at most a second. Toxiproxy hangs if a toxic is removed while the
- * process at the end of its link dies (Shopify/toxiproxy#558).
+ * Waits until the faults that end when this one begins are undone, for at most a second. Toxiproxy hangs if a toxic is
+ * removed while the process at the end of its link dies (Shopify/toxiproxy#558).
  */
 async function othersUndone({ fromMs }: PlannedFault, { faults, halt }: TimelineContext): Promise<void> {
-  const isEnding = ({ toMs, active: { state, isUndone } }: PlannedFault): boolean => toMs <= fromMs && !isUndone && (state === 'active' || state === 'undoing')
-  for (let waitedMs = 0; waitedMs < UNDONE_WITHIN_MS && !halt.reason && faults.some(isEnding); waitedMs += UNDONE_EVERY_MS) await halt.orAfter(UNDONE_EVERY_MS)
+  const isEnding = ({ toMs, active: { state, isUndone } }: PlannedFault): boolean =>
+    toMs <= fromMs && !isUndone && (state === 'active' || state === 'undoing')
+  for (
+    let waitedMs = 0;
+    waitedMs < UNDONE_WITHIN_MS && !halt.reason && faults.some(isEnding);
+    waitedMs += UNDONE_EVERY_MS
+  )
+    await halt.orAfter(UNDONE_EVERY_MS)
 }
 
-/** Waits until the `when` condition of the fault is met. @returns false when this did not happen in time, or the run was halted */
+/**
+ * Waits until the `when` condition of the fault is met.
+ * @returns false when this did not happen in time, or the run was halted
+ */
 async function hasBegun(planned: PlannedFault, { conditions, halt, plan }: TimelineContext): Promise<boolean> {
   const { active, fromMs, toMs } = planned
   const { when } = active.spec
@@ -95,8 +108,8 @@ async function hasBegun(planned: PlannedFault, { conditions, halt, plan }: Timel
 }
 
 /**
- * Returns the current leader, followers, learners and nodes that are down, after any membership changes. Waits up to two
- * seconds for a leader if the target depends on roles; null = there was none.
+ * Returns the current leader, followers, learners and nodes that are down, after any membership changes. Waits up to
+ * two seconds for a leader if the target depends on roles; null = there was none.
  */
 async function roleView(spec: FaultSpec, { cluster, faults, halt }: TimelineContext): Promise<RoleView | null> {
   const { voters, learners } = membersNow(cluster)
@@ -106,7 +119,15 @@ async function roleView(spec: FaultSpec, { cluster, faults, halt }: TimelineCont
     const leader = cluster.leader()?.id ?? (needsLeader(spec) ? null : voters[0]!)
     if (leader !== null) {
       const down = cluster.nodes.filter((node) => node.state !== 'running').map((node) => node.id)
-      return { ids, leader, followers: voters.filter((id) => id !== leader), learners, support: supportOf(cluster.settings.nodes), down, earlier: hitSoFar(faults) }
+      return {
+        ids,
+        leader,
+        followers: voters.filter((id) => id !== leader),
+        learners,
+        support: supportOf(cluster.settings.nodes),
+        down,
+        earlier: hitSoFar(faults),
+      }
     }
     if (halt.reason || cluster.clock.nowNs() > deadlineNs) return null
     await halt.orAfter(10)
@@ -120,7 +141,10 @@ const hitSoFar = (faults: readonly PlannedFault[]): Record<string, readonly stri
 /** Returns the current members in the plan's order, which the dry run also uses. */
 function membersNow({ nodes, members }: Cluster): { voters: string[]; learners: string[] } {
   const ids = nodes.map(({ id }) => id)
-  return { voters: ids.filter((id) => members.hasVote(id)), learners: ids.filter((id) => members.has(id) && !members.hasVote(id)) }
+  return {
+    voters: ids.filter((id) => members.hasVote(id)),
+    learners: ids.filter((id) => members.has(id) && !members.hasVote(id)),
+  }
 }
 
 function needsLeader({ target }: FaultSpec): boolean {
@@ -149,7 +173,9 @@ function needsLeader({ target }: FaultSpec): boolean {
 /** @returns why the fault would exceed the blast radius, or null */
 function blastRadiusExceeded(next: DrawnFault, { cluster, plan, faults }: TimelineContext): string | null {
   const active = faults.flatMap(({ active }) =>
-    active.drawn && (active.state === 'applying' || active.state === 'active' || active.state === 'undoing') ? [{ fault: active.spec, drawn: active.drawn }] : [],
+    active.drawn && (active.state === 'applying' || active.state === 'active' || active.state === 'undoing')
+      ? [{ fault: active.spec, drawn: active.drawn }]
+      : [],
   )
   const counted = [...membersNow(cluster).voters, ...supportOf(plan.cluster.nodes)]
   // nodes that ended unexpectedly are out as well

@@ -1,4 +1,7 @@
-/** Runs a cluster without an experiment, for `faultline up` and other tools. Stopping it removes all its processes and files. */
+/**
+ * Runs a cluster without an experiment, for `faultline up` and other tools. Stopping it removes all its processes and
+ * files.
+ */
 import { timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -42,23 +45,38 @@ export class UpSession {
     const clock = new RunClock()
     const { traces } = plan
     const origin = { name: this.lab.id, version: VERSION, startedWallMs: clock.startedWallMs }
-    const onFailure = (error: unknown): void => void process.stderr.write(`faultline: traces and logs are no longer written: ${messageOf(error)}\n`)
+    const onFailure = (error: unknown): void =>
+      void process.stderr.write(`faultline: traces and logs are no longer written: ${messageOf(error)}\n`)
     const files = traces && new TelemetryFiles(this.lab.nodesDir, origin, onFailure)
-    const tracing = traces && new TraceCollector({ rule: traces, longestMs: settings.raft.requestTimeoutMs, most: Infinity, onTrace: (trace) => files?.trace(trace) }).start(clock)
-    this.cluster = new Cluster(this.lab, clock, { ...settings, ...monitoringOf(plan) }, {
-      event: (event) => {
-        files?.event(event)
-        if (event.kind === 'note') process.stderr.write(`faultline: ${event.text}\n`)
-        if (event.kind === 'last-words') process.stderr.write(`faultline: ${event.node} stopped itself: ${event.text}\n`)
-        if (event.kind === 'leak') process.stderr.write(`faultline: ${event.what}\n`)
-        if (event.kind === 'instrument') process.stderr.write(`faultline: ${event.what}. Toxics that were added from outside are lost.\n`)
+    const tracing =
+      traces &&
+      new TraceCollector({
+        rule: traces,
+        longestMs: settings.raft.requestTimeoutMs,
+        most: Infinity,
+        onTrace: (trace) => files?.trace(trace),
+      }).start(clock)
+    this.cluster = new Cluster(
+      this.lab,
+      clock,
+      { ...settings, ...monitoringOf(plan) },
+      {
+        event: (event) => {
+          files?.event(event)
+          if (event.kind === 'note') process.stderr.write(`faultline: ${event.text}\n`)
+          if (event.kind === 'last-words')
+            process.stderr.write(`faultline: ${event.node} stopped itself: ${event.text}\n`)
+          if (event.kind === 'leak') process.stderr.write(`faultline: ${event.what}\n`)
+          if (event.kind === 'instrument')
+            process.stderr.write(`faultline: ${event.what}. Toxics that were added from outside are lost.\n`)
+        },
+        traces: (node, report) => tracing?.addReport(node, report),
+        broken: (what) => {
+          this.failure = what
+          this.onBroken()
+        },
       },
-      traces: (node, report) => tracing?.addReport(node, report),
-      broken: (what) => {
-        this.failure = what
-        this.onBroken()
-      },
-    })
+    )
     const { cluster, lab } = this
     this.steps = [
       { undo: () => [{ act: async () => void tracing?.finish() }, { act: async () => files?.close() }] },
@@ -66,18 +84,29 @@ export class UpSession {
       clusterStep(cluster),
       { do: () => writePrometheus(lab.nodesDir, plan, cluster) },
       { do: () => cluster.ready(() => this.aborted) },
-      { do: async () => (this.admin = await serveAdmin(cluster, lab.token)), undo: () => [{ act: async () => this.admin?.server.close().closeAllConnections() }] },
+      {
+        do: async () => (this.admin = await serveAdmin(cluster, lab.token)),
+        undo: () => [{ act: async () => this.admin?.server.close().closeAllConnections() }],
+      },
     ]
   }
 
-  /** Starts the cluster and waits until it is ready. @returns its addresses, or null when `abort` was called meanwhile */
+  /**
+   * Starts the cluster and waits until it is ready.
+   * @returns its addresses, or null when `abort` was called meanwhile
+   */
   async start(): Promise<UpLine | null> {
     const { cluster, lab } = this
     await performSteps(this.steps, () => this.aborted)
     if (!this.admin) return null
     return {
       pid: process.pid,
-      nodes: cluster.nodes.map((node) => ({ id: node.id, pid: node.pid!, http: `http://127.0.0.1:${node.http}`, client: `http://127.0.0.1:${node.client}` })),
+      nodes: cluster.nodes.map((node) => ({
+        id: node.id,
+        pid: node.pid!,
+        http: `http://127.0.0.1:${node.http}`,
+        client: `http://127.0.0.1:${node.client}`,
+      })),
       toxiproxy: cluster.toxiproxy?.api.url ?? null,
       admin: this.admin.url,
       token: lab.token,
@@ -110,9 +139,14 @@ async function serveAdmin(cluster: Cluster, token: string): Promise<{ url: strin
   return { url: `http://127.0.0.1:${port}`, server }
 }
 
-async function answer(cluster: Cluster, token: string, request: IncomingMessage): Promise<{ status: number; body: unknown }> {
+async function answer(
+  cluster: Cluster,
+  token: string,
+  request: IncomingMessage,
+): Promise<{ status: number; body: unknown }> {
   request.resume()
-  if (!isToken(request.headers.authorization, token)) return { status: 401, body: { error: 'The header "Authorization: Bearer <token>" is required.' } }
+  if (!isToken(request.headers.authorization, token))
+    return { status: 401, body: { error: 'The header "Authorization: Bearer <token>" is required.' } }
   const match = /^\/nodes\/([\w-]+)\/start$/.exec(request.url ?? '')
   if (!match) return { status: 404, body: { error: `Unknown path ${request.url}. Use POST /nodes/{id}/start.` } }
   if (request.method !== 'POST') return { status: 405, body: { error: 'Use POST.' } }
@@ -122,7 +156,9 @@ async function answer(cluster: Cluster, token: string, request: IncomingMessage)
   cluster.startNode(id)
   const deadline = Date.now() + NODE_READY_WITHIN_MS
   while (node.state === 'starting' && Date.now() < deadline) await delay(10)
-  return node.state === 'running' ? { status: 200, body: { id, pid: node.pid } } : { status: 503, body: { error: `${id} did not start; it is ${node.state}.` } }
+  return node.state === 'running'
+    ? { status: 200, body: { id, pid: node.pid } }
+    : { status: 503, body: { error: `${id} did not start; it is ${node.state}.` } }
 }
 
 function isToken(header: string | undefined, token: string): boolean {

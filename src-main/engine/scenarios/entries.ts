@@ -10,7 +10,14 @@ import { configurations, differingPaths, type Scenario, wantedVerdict } from './
 
 export function scenarioEntries(runsOf: RecordedRuns, all: readonly Scenario[]): ScenarioEntry[] {
   return all.map(({ id, number, title, incident, unlike, watch, operator, faults, tells, plans }) => ({
-    id, number, title, incident, unlike, watch, operator, faults,
+    id,
+    number,
+    title,
+    incident,
+    unlike,
+    watch,
+    operator,
+    faults,
     metrics: tells.metrics,
     differs: differingPaths({ plans }),
     configurations: configurations.map((which) => {
@@ -31,13 +38,18 @@ export function scenarioEntries(runsOf: RecordedRuns, all: readonly Scenario[]):
 
 /** Returns the plan text for an id from `scenarioEntries`, or null if there is none. */
 export function scenarioPlanText(id: string, all: readonly Scenario[]): string | null {
-  const found = all.flatMap((scenario) => configurations.map((which) => ({ id: planId(scenario.id, which), text: scenario.plans[which].text })))
+  const found = all.flatMap((scenario) =>
+    configurations.map((which) => ({ id: planId(scenario.id, which), text: scenario.plans[which].text })),
+  )
   return found.find((plan) => plan.id === id)?.text ?? null
 }
 
 const planId = (scenario: string, which: string): string => `${scenario}/${which}`
 
-/** Returns the runs of a plan, newest first, also those from before its title, its texts or the names in its timeline were changed. */
+/**
+ * Returns the runs of a plan, newest first, also those from before its title, its texts or the names in its timeline
+ * were changed.
+ */
 type RecordedRuns = (plan: { plan: Plan; text: string }) => RunSummary[]
 
 /** By the hash of a recorded plan's text. null: this version does not accept it. */

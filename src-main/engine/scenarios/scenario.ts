@@ -1,5 +1,6 @@
 /**
- * Reads the scenarios in `resources/scenarios`. Each is an incident that happened, reproduced by one plan with two variants:
+ * Reads the scenarios in `resources/scenarios`. Each is an incident that happened, reproduced by one plan with two
+ * variants:
  * `bad` ends NOT HELD, `good` ends HELD. `scenario.yaml` describes the incident, `plan.yaml` is the plan.
  */
 import { join } from 'node:path'
@@ -52,7 +53,11 @@ const SCENARIO_FOLDER = /^(\d\d)-[a-z0-9-]+$/
 
 /** All scenarios in the order of their numbers. */
 export function scenarios(folder = resourcePath('scenarios')): Listing<Scenario> {
-  return readFolder(folder, (name) => SCENARIO_FOLDER.test(name), (id) => readScenario(folder, id))
+  return readFolder(
+    folder,
+    (name) => SCENARIO_FOLDER.test(name),
+    (id) => readScenario(folder, id),
+  )
 }
 
 /** @throws FileProblem that names the wrong file */
@@ -66,11 +71,19 @@ function readScenario(folder: string, id: string): Scenario {
     if (!found) throw new FileProblem(plan.file, `the variant "${name}" is missing`)
     return found
   }
-  return { ...read.data, id, number: Number(SCENARIO_FOLDER.exec(id)![1]), file: plan.file, plans: { bad: variant('bad'), good: variant('good') } }
+  return {
+    ...read.data,
+    id,
+    number: Number(SCENARIO_FOLDER.exec(id)![1]),
+    file: plan.file,
+    plans: { bad: variant('bad'), good: variant('good') },
+  }
 }
 
 /** Returns the paths of the plan values that differ between the configurations. */
-export const differingPaths = ({ plans }: Pick<Scenario, 'plans'>): string[] => [...new Set(configurations.flatMap((which) => plans[which].paths))]
+export const differingPaths = ({ plans }: Pick<Scenario, 'plans'>): string[] => [
+  ...new Set(configurations.flatMap((which) => plans[which].paths)),
+]
 
 function yamlOf(file: string): unknown {
   const text = readTextFile(file)

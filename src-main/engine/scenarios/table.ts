@@ -25,17 +25,26 @@ export function isAsWanted({ configuration, report }: ScenarioRun): boolean {
 export function keyFigures({ scenario, report }: ScenarioRun): string {
   return report.expectations
     .filter(({ metric }) => scenario.tells.metrics.includes(metric))
-    .map((one) => `${one.metric} ${observedText(one, report)} (${one.expected}${one.held === false ? ', not met' : ''})`)
+    .map(
+      (one) => `${one.metric} ${observedText(one, report)} (${one.expected}${one.held === false ? ', not met' : ''})`,
+    )
     .join(' · ')
 }
 
 /**
- * Adds runs to the handbook's table, which has a row for each scenario. They replace older results of the same configuration.
+ * Adds runs to the handbook's table, which has a row for each scenario. They replace older results of the same
+ * configuration.
  *
  * @param before the current table, or ''
  */
 export function mergedTable(before: string, runs: readonly ScenarioRun[]): string {
-  const rows = new Map(before.split('\n').filter((line) => /^\| \d\d-/.test(line)).map((line) => cellsOf(line)).map((cells) => [cells[0]!, cells]))
+  const rows = new Map(
+    before
+      .split('\n')
+      .filter((line) => /^\| \d\d-/.test(line))
+      .map((line) => cellsOf(line))
+      .map((cells) => [cells[0]!, cells]),
+  )
   for (const run of runs) {
     const { id, tells } = run.scenario
     const cells = rows.get(id) ?? [id, '', '–', '–']
@@ -47,12 +56,20 @@ export function mergedTable(before: string, runs: readonly ScenarioRun[]): strin
   return [HEAD, RULE, ...sorted.map((cells) => `| ${cells.join(' | ')} |`)].join('\n')
 }
 
-const cellsOf = (row: string): string[] => row.split(/(?<!\\)\|/).slice(1, -1).map((cell) => cell.trim())
+const cellsOf = (row: string): string[] =>
+  row
+    .split(/(?<!\\)\|/)
+    .slice(1, -1)
+    .map((cell) => cell.trim())
 
-/** Returns the figures of a run, and what is wrong with it: another verdict than expected, or a disturbed measurement. */
+/**
+ * Returns the figures of a run, and what is wrong with it: another verdict than expected, or a disturbed measurement.
+ */
 function resultOf(run: ScenarioRun): string {
   const { scenario, configuration, report } = run
-  const figures = scenario.tells.metrics.flatMap((metric) => report.expectations.filter((one) => one.metric === metric).map((one) => observedText(one, report)))
+  const figures = scenario.tells.metrics.flatMap((metric) =>
+    report.expectations.filter((one) => one.metric === metric).map((one) => observedText(one, report)),
+  )
   const problems = [
     ...(isAsWanted(run) ? [] : [`${headlineOf(report)}, expected ${words(wantedVerdict[configuration])}`]),
     ...(report.valid ? [] : [`invalid: ${invalidText(report)}`]),
@@ -75,7 +92,10 @@ const words = (verdict: string): string => verdict.replace('_', ' ')
 const begin = (name: string): string => `<!-- begin ${name} -->`
 const end = (name: string): string => `<!-- end ${name} -->`
 
-/** Returns the text between the markers `begin NAME` and `end NAME` of a page. @throws Error if the page has no such markers */
+/**
+ * Returns the text between the markers `begin NAME` and `end NAME` of a page.
+ * @throws Error if the page has no such markers
+ */
 export function marked(page: string, name: string): string {
   const from = page.indexOf(begin(name))
   const to = page.indexOf(end(name))
@@ -86,14 +106,21 @@ export function marked(page: string, name: string): string {
 /** Replaces the text between the markers. */
 export function withMarked(page: string, name: string, text: string): string {
   marked(page, name)
-  const [before, rest] = [page.slice(0, page.indexOf(begin(name))), page.slice(page.indexOf(end(name)) + end(name).length)]
+  const [before, rest] = [
+    page.slice(0, page.indexOf(begin(name))),
+    page.slice(page.indexOf(end(name)) + end(name).length),
+  ]
   return `${before}${begin(name)}\n${text.trim()}\n${end(name)}${rest}`
 }
 
-/** The plans in `recovery-table` by what they run on. Each injects several types of faults, each several times, to compare their recovery times. */
+/**
+ * The plans in `recovery-table` by what they run on. Each injects several types of faults, each several times, to
+ * compare their recovery times.
+ */
 export const recoveryPlans = { nodes: 'plan.yaml', valkey: 'valkey.yaml', postgresql: 'postgresql.yaml' }
 export const isRecoveryPlan = (on: string): on is keyof typeof recoveryPlans => Object.hasOwn(recoveryPlans, on)
-export const recoveryPlan = (on: keyof typeof recoveryPlans): PlanFile => readPlanFile(resourcePath('scenarios', 'recovery-table', recoveryPlans[on]))
+export const recoveryPlan = (on: keyof typeof recoveryPlans): PlanFile =>
+  readPlanFile(resourcePath('scenarios', 'recovery-table', recoveryPlans[on]))
 
 /** Formats the recovery times by type of fault as a Markdown table. */
 export const recoveryTable = (report: Report): string => markdownTable(recoveryByKind(report))

@@ -21,7 +21,9 @@ export interface LocatedSystem {
  *
  * @throws FaultlineError `missing`
  */
-export async function locateSystem(cluster: Pick<Plan['cluster'], 'system' | 'etcd' | 'described' | 'nodes'>): Promise<LocatedSystem> {
+export async function locateSystem(
+  cluster: Pick<Plan['cluster'], 'system' | 'etcd' | 'described' | 'nodes'>,
+): Promise<LocatedSystem> {
   switch (cluster.system) {
     case 'described':
       return locateDescribed(cluster)

@@ -41,7 +41,10 @@ interface Due {
 }
 
 export class TraceCollector {
-  /** first half of the trace ids of the load, unique for the run. The rule applies to these; requests of other clients were sampled by their sender */
+  /**
+   * first half of the trace ids of the load, unique for the run. The rule applies to these; requests of other clients
+   * were sampled by their sender
+   */
   readonly runHalf: string
   /** requests that were dropped because of a limit, here or on a node */
   leftOut = 0
@@ -70,7 +73,8 @@ export class TraceCollector {
       const known = this.requests.get(request.trace)
       if (known) known.push({ ...request, node })
       else this.requests.set(request.trace, [{ ...request, node }])
-      if (!known && !this.isOfLoad(request.trace)) this.due.push({ trace: request.trace, kept: 'sampled', client: null, atNs: request.answeredNs + LATE_NS })
+      if (!known && !this.isOfLoad(request.trace))
+        this.due.push({ trace: request.trace, kept: 'sampled', client: null, atNs: request.answeredNs + LATE_NS })
     }
     const [first, last] = [moments[0], moments.at(-1)]
     if (!first || !last) return
@@ -88,8 +92,21 @@ export class TraceCollector {
         this.requests.delete(trace)
         continue
       }
-      const [intendedNs, startNs, settledNs] = [intended_ns, start_ns, settled_ns].map((ns) => ns + loadStartNs) as [number, number, number]
-      const client = { op, key, outcome, attempts, ...(error !== undefined && { error }), intendedNs, startNs, settledNs }
+      const [intendedNs, startNs, settledNs] = [intended_ns, start_ns, settled_ns].map((ns) => ns + loadStartNs) as [
+        number,
+        number,
+        number,
+      ]
+      const client = {
+        op,
+        key,
+        outcome,
+        attempts,
+        ...(error !== undefined && { error }),
+        intendedNs,
+        startNs,
+        settledNs,
+      }
       this.due.push({ trace, kept, client, atNs: settledNs + LATE_NS })
     }
   }
@@ -131,7 +148,10 @@ export class TraceCollector {
     this.options.onTrace({ trace, kept, client, requests, moments })
   }
 
-  /** Returns what happened to the request's log entry: the first moment of each kind, because a follower may receive an entry twice. */
+  /**
+   * Returns what happened to the request's log entry: the first moment of each kind, because a follower may receive an
+   * entry twice.
+   */
   private momentsOf({ index, term, receivedNs, answeredNs }: NodeRequest): TraceRecord['moments'] {
     if (index === undefined || term === undefined) return []
     const found = new Map<string, TraceRecord['moments'][number]>()
@@ -147,18 +167,30 @@ export class TraceCollector {
   }
 }
 
-/** W3C Trace Context, level 2: the last 56 bits of a trace id are random. These are their upper 52 bits, which a double holds exactly. */
+/**
+ * W3C Trace Context, level 2: the last 56 bits of a trace id are random. These are their upper 52 bits, which a double
+ * holds exactly.
+ */
 const RANDOM_AT = [-14, -1] as const
 const RANDOM_VALUES = 2 ** 52
 
-/** Traces all requests that failed or were slow, and a share of the others. @returns the reason; null = the request is not traced */
-function reasonToKeep(operation: OperationRecord & { trace: string }, { sample, slowMs }: NonNullable<Plan['traces']>): TraceReason | null {
+/**
+ * Traces all requests that failed or were slow, and a share of the others.
+ * @returns the reason; null = the request is not traced
+ */
+function reasonToKeep(
+  operation: OperationRecord & { trace: string },
+  { sample, slowMs }: NonNullable<Plan['traces']>,
+): TraceReason | null {
   if (operation.outcome !== 'ok') return 'error'
   if (operation.settled_ns - operation.intended_ns >= slowMs * 1e6) return 'slow'
   return isSampled(operation.trace, sample) ? 'sampled' : null
 }
 
-/** Depends on the id only, so all processes with this rate sample the same requests (OpenTelemetry: consistent probability sampling). */
+/**
+ * Depends on the id only, so all processes with this rate sample the same requests (OpenTelemetry: consistent
+ * probability sampling).
+ */
 function isSampled(trace: string, share: number): boolean {
   return parseInt(trace.slice(...RANDOM_AT), 16) / RANDOM_VALUES >= 1 - share
 }

@@ -21,7 +21,13 @@ export interface TelemetryRecords {
 export function writeTelemetry(dir: string, origin: Origin, { events, traces }: TelemetryRecords): void {
   mkdirSync(dir, { recursive: true })
   const lines = [...events.flatMap((event) => eventLine(event) ?? []), ...traces.flatMap(requestLines)]
-  write(join(dir, LOGS), logChunks(lines.sort((a, b) => a.atNs - b.atNs), origin))
+  write(
+    join(dir, LOGS),
+    logChunks(
+      lines.sort((a, b) => a.atNs - b.atNs),
+      origin,
+    ),
+  )
   write(join(dir, TRACES), traceLines(traces, origin))
 }
 
@@ -73,9 +79,12 @@ export class TelemetryFiles {
   }
 }
 
-/** Lines are created while they are written, because all lines together need several times the memory of the records. */
+/**
+ * Lines are created while they are written, because all lines together need several times the memory of the records.
+ */
 function* logChunks(lines: readonly LogLine[], origin: Origin): Generator<string> {
-  for (let from = 0; from < lines.length; from += CHUNK_LINES) yield logLine(lines.slice(from, from + CHUNK_LINES), origin)
+  for (let from = 0; from < lines.length; from += CHUNK_LINES)
+    yield logLine(lines.slice(from, from + CHUNK_LINES), origin)
 }
 
 function* traceLines(traces: readonly TraceRecord[], origin: Origin): Generator<string> {
@@ -93,14 +102,27 @@ function write(path: string, lines: Iterable<string>): void {
   renameSync(partial, path)
 }
 
-const WARNINGS: ReadonlySet<RunEvent['kind']> = new Set(['quorum-lost', 'truncated', 'suspected', 'disk-stalled', 'guard'])
+const WARNINGS: ReadonlySet<RunEvent['kind']> = new Set([
+  'quorum-lost',
+  'truncated',
+  'suspected',
+  'disk-stalled',
+  'guard',
+])
 
 /** @returns null for events that are not logged */
 function eventLine(event: RunEvent): LogLine | null {
   const sentence = sentenceOf(event)
   if (sentence === null) return null
   const process = 'node' in event ? event.node : 'engine'
-  return { process, atNs: event.atNs, level: levelOf(event), text: sentence.text, attributes: { 'event.name': `faultline.${event.kind}` }, span: null }
+  return {
+    process,
+    atNs: event.atNs,
+    level: levelOf(event),
+    text: sentence.text,
+    attributes: { 'event.name': `faultline.${event.kind}` },
+    span: null,
+  }
 }
 
 /** Lines of a request name its span. */
@@ -116,12 +138,20 @@ export function requestLines({ trace, client, requests }: TraceRecord): LogLine[
   const { op, key, outcome, error, settledNs, intendedNs } = client
   const text = `${op} of ${key}: ${outcome}${error === undefined ? '' : ` (${error})`} after ${((settledNs - intendedNs) / 1e6).toFixed(2)} ms`
   const level = outcome === 'ok' ? 'info' : 'warning'
-  return [...lines, { process: CLIENT, atNs: settledNs, level, text, attributes: {}, span: { trace, id: clientSpanOf(trace) } }]
+  return [
+    ...lines,
+    { process: CLIENT, atNs: settledNs, level, text, attributes: {}, span: { trace, id: clientSpanOf(trace) } },
+  ]
 }
 
 function levelOf(event: RunEvent): LogLine['level'] {
   if (event.kind === 'note') return event.level
-  if (event.kind === 'instrument' || (event.kind === 'cleanup' && !event.ok) || (event.kind === 'node-exited' && !event.expected)) return 'error'
+  if (
+    event.kind === 'instrument' ||
+    (event.kind === 'cleanup' && !event.ok) ||
+    (event.kind === 'node-exited' && !event.expected)
+  )
+    return 'error'
   return WARNINGS.has(event.kind) ? 'warning' : 'info'
 }
 

@@ -1,7 +1,7 @@
 /**
  * Encodes spans and log lines as OTLP/JSON, one export request per line, for Jaeger and the collector's file receiver.
- * Ids are in hex, and times are strings of nanoseconds since 1970. OpenTelemetry's own serializer is not used, because it
- * accepts only spans that its SDK created.
+ * Ids are in hex, and times are strings of nanoseconds since 1970. OpenTelemetry's own serializer is not used, because
+ * it accepts only spans that its SDK created.
  */
 import type { Attributes, Span } from './spans'
 
@@ -26,29 +26,55 @@ export interface LogLine {
 }
 
 /** SeverityNumber of the log data model */
-const SEVERITY = { info: { severityNumber: 9, severityText: 'INFO' }, warning: { severityNumber: 13, severityText: 'WARN' }, error: { severityNumber: 17, severityText: 'ERROR' } }
+const SEVERITY = {
+  info: { severityNumber: 9, severityText: 'INFO' },
+  warning: { severityNumber: 13, severityText: 'WARN' },
+  error: { severityNumber: 17, severityText: 'ERROR' },
+}
 const KIND = { internal: 1, server: 2, client: 3 }
 const STATUS_ERROR = 2
 
 export function traceLine(trace: string, spans: readonly Span[], origin: Origin): string {
-  const resourceSpans = byProcess(spans, origin, (own, scope) => ({ scopeSpans: [{ scope, spans: own.map((span) => spanOf(trace, span, origin)) }] }))
+  const resourceSpans = byProcess(spans, origin, (own, scope) => ({
+    scopeSpans: [{ scope, spans: own.map((span) => spanOf(trace, span, origin)) }],
+  }))
   return JSON.stringify({ resourceSpans })
 }
 
 export function logLine(lines: readonly LogLine[], origin: Origin): string {
-  const resourceLogs = byProcess(lines, origin, (own, scope) => ({ scopeLogs: [{ scope, logRecords: own.map((line) => recordOf(line, origin)) }] }))
+  const resourceLogs = byProcess(lines, origin, (own, scope) => ({
+    scopeLogs: [{ scope, logRecords: own.map((line) => recordOf(line, origin)) }],
+  }))
   return JSON.stringify({ resourceLogs })
 }
 
-function byProcess<T extends { process: string }, R extends object>(all: readonly T[], origin: Origin, make: (own: T[], scope: object) => R): object[] {
+function byProcess<T extends { process: string }, R extends object>(
+  all: readonly T[],
+  origin: Origin,
+  make: (own: T[], scope: object) => R,
+): object[] {
   const scope = { name: 'faultline', version: origin.version }
   return [...new Set(all.map(({ process }) => process))].map((process) => {
-    const attributes = attributesOf({ 'service.name': process, 'service.namespace': 'faultline', 'faultline.run': origin.name })
-    return { resource: { attributes }, ...make(all.filter((one) => one.process === process), scope) }
+    const attributes = attributesOf({
+      'service.name': process,
+      'service.namespace': 'faultline',
+      'faultline.run': origin.name,
+    })
+    return {
+      resource: { attributes },
+      ...make(
+        all.filter((one) => one.process === process),
+        scope,
+      ),
+    }
   })
 }
 
-function spanOf(traceId: string, { id, parent, name, kind, startNs, endNs, attributes, events, error }: Span, origin: Origin): object {
+function spanOf(
+  traceId: string,
+  { id, parent, name, kind, startNs, endNs, attributes, events, error }: Span,
+  origin: Origin,
+): object {
   return {
     traceId,
     spanId: id,
@@ -89,4 +115,3 @@ function valueOf(value: string | number | boolean): object {
 function unixNano(ns: number, { startedWallMs }: Origin): string {
   return String(BigInt(Math.round(startedWallMs)) * 1_000_000n + BigInt(Math.round(ns)))
 }
-

@@ -46,24 +46,37 @@ export function requestSpanId(trace: string, { node, receivedNs }: NodeRequest &
 function clientSpans({ trace, kept, client }: TraceRecord): Span[] {
   if (!client) return []
   const { op, key, outcome, attempts, error, intendedNs, startNs, settledNs } = client
-  return [{
-    process: CLIENT,
-    id: clientSpanOf(trace),
-    parent: null,
-    name: op,
-    kind: 'client',
-    startNs: intendedNs,
-    endNs: settledNs,
-    attributes: { 'faultline.key': key, 'faultline.outcome': outcome, 'faultline.attempts': attempts, 'faultline.kept': kept },
-    events: [{ atNs: startNs, name: 'sent' }],
-    error: outcome === 'ok' ? null : `${outcome}: ${error ?? 'no answer'}`,
-  }]
+  return [
+    {
+      process: CLIENT,
+      id: clientSpanOf(trace),
+      parent: null,
+      name: op,
+      kind: 'client',
+      startNs: intendedNs,
+      endNs: settledNs,
+      attributes: {
+        'faultline.key': key,
+        'faultline.outcome': outcome,
+        'faultline.attempts': attempts,
+        'faultline.kept': kept,
+      },
+      events: [{ atNs: startNs, name: 'sent' }],
+      error: outcome === 'ok' ? null : `${outcome}: ${error ?? 'no answer'}`,
+    },
+  ]
 }
 
 function requestSpans({ trace, moments }: TraceRecord, request: TraceRecord['requests'][number]): Span[] {
   const { node, parent, op, receivedNs, answeredNs, answer, reason, index, term } = request
   const make = (span: SpanInput): Span => ({
-    id: idOf(trace, span.process, span.name, span.startNs), parent: null, kind: 'internal', attributes: {}, events: [], error: null, ...span,
+    id: idOf(trace, span.process, span.name, span.startNs),
+    parent: null,
+    kind: 'internal',
+    attributes: {},
+    events: [],
+    error: null,
+    ...span,
   })
   const entry: Attributes = index === undefined || term === undefined ? {} : { 'raft.index': index, 'raft.term': term }
   const whole = make({
@@ -80,7 +93,8 @@ function requestSpans({ trace, moments }: TraceRecord, request: TraceRecord['req
   if (index === undefined) return [whole]
 
   const own = moments.filter((moment) => moment.term === term && moment.first <= index && index <= moment.last)
-  const at = (what: LogMoment['what'], of = node, peer?: string): Moment | undefined => own.find((moment) => moment.what === what && moment.node === of && moment.peer === peer)
+  const at = (what: LogMoment['what'], of = node, peer?: string): Moment | undefined =>
+    own.find((moment) => moment.what === what && moment.node === of && moment.peer === peer)
   const [proposed, committed] = [at('proposed'), at('committed')]
   const spans = [whole]
   if (!proposed) return spans
@@ -88,25 +102,70 @@ function requestSpans({ trace, moments }: TraceRecord, request: TraceRecord['req
     spans.push(make(span))
     return spans.at(-1)!
   }
-  add({ process: node, parent: whole.id, name: 'gather', startNs: receivedNs, endNs: proposed.atNs, attributes: batchOf(proposed) })
-  const around = committed ? add({ process: node, parent: whole.id, name: 'reach a quorum', startNs: proposed.atNs, endNs: committed.atNs }) : whole
+  add({
+    process: node,
+    parent: whole.id,
+    name: 'gather',
+    startNs: receivedNs,
+    endNs: proposed.atNs,
+    attributes: batchOf(proposed),
+  })
+  const around = committed
+    ? add({ process: node, parent: whole.id, name: 'reach a quorum', startNs: proposed.atNs, endNs: committed.atNs })
+    : whole
   const disk = (durable: Moment | undefined, above: Span): void => {
     if (!durable) return
     const startNs = durable.atNs - (durable.diskMs ?? 0) * 1e6
-    add({ process: durable.node, parent: above.id, name: 'write and sync the log', startNs, endNs: durable.atNs, attributes: batchOf(durable) })
+    add({
+      process: durable.node,
+      parent: above.id,
+      name: 'write and sync the log',
+      startNs,
+      endNs: durable.atNs,
+      attributes: batchOf(durable),
+    })
   }
   disk(at('durable'), around)
   for (const sent of own.filter((moment) => moment.what === 'sent' && moment.node === node)) {
     const peer = sent.peer!
     const stored = at('stored', node, peer)
     if (!stored) whole.events.push({ atNs: sent.atNs, name: `sent to ${peer}, which did not confirm it` })
-    const link = stored ? add({ process: node, parent: around.id, name: `replicate to ${peer}`, kind: 'client', startNs: sent.atNs, endNs: stored.atNs, attributes: batchOf(sent) }) : around
+    const link = stored
+      ? add({
+          process: node,
+          parent: around.id,
+          name: `replicate to ${peer}`,
+          kind: 'client',
+          startNs: sent.atNs,
+          endNs: stored.atNs,
+          attributes: batchOf(sent),
+        })
+      : around
     const [arrived, durable] = [at('arrived', peer), at('durable', peer)]
     if (!arrived || !durable) continue
-    disk(durable, add({ process: peer, parent: link.id, name: 'append', kind: 'server', startNs: arrived.atNs, endNs: durable.atNs, attributes: batchOf(arrived) }))
+    disk(
+      durable,
+      add({
+        process: peer,
+        parent: link.id,
+        name: 'append',
+        kind: 'server',
+        startNs: arrived.atNs,
+        endNs: durable.atNs,
+        attributes: batchOf(arrived),
+      }),
+    )
   }
   // The node responds when the entry is applied. An unknown outcome was sent earlier, so the end is not known then.
-  if (committed && answer !== 'unknown') add({ process: node, parent: whole.id, name: 'apply', startNs: committed.atNs, endNs: answeredNs, attributes: batchOf(committed) })
+  if (committed && answer !== 'unknown')
+    add({
+      process: node,
+      parent: whole.id,
+      name: 'apply',
+      startNs: committed.atNs,
+      endNs: answeredNs,
+      attributes: batchOf(committed),
+    })
   return spans
 }
 

@@ -28,7 +28,8 @@ export const admin: Route = {
     }
     const name = path.slice(admin.prefix.length)
     const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined
-    if (action === undefined) return sendError(response, 404, `unknown path ${path}; the actions are ${Object.keys(ACTIONS).join(', ')}`)
+    if (action === undefined)
+      return sendError(response, 404, `unknown path ${path}; the actions are ${Object.keys(ACTIONS).join(', ')}`)
     if (method !== 'POST') return sendMethodNotAllowed(response, ['POST'])
     readBody(request, BODY_BYTES_MAX, (body) => {
       if (body.kind !== 'whole') return sendError(response, 413, `the body may have at most ${BODY_BYTES_MAX} bytes`)
@@ -36,17 +37,25 @@ export const admin: Route = {
       if (fields === null) return sendError(response, 400, 'the body is not a JSON object')
       const { parts, phase } = node
       if (parts === null || phase !== 'serving') return sendError(response, 503, `the node is ${phase}`)
-      Promise.resolve(action({ node, parts, response }, fields)).catch((error: unknown) => sendError(response, 500, String(error)))
+      Promise.resolve(action({ node, parts, response }, fields)).catch((error: unknown) =>
+        sendError(response, 500, String(error)),
+      )
     })
   },
 }
 
 async function transfer({ node, response }: Context, { to, ...others }: Record<string, unknown>): Promise<void> {
-  if (typeof to !== 'string' || hasAny(others)) return sendError(response, 400, 'the body of a transfer must be {"to": id}')
+  if (typeof to !== 'string' || hasAny(others))
+    return sendError(response, 400, 'the body of a transfer must be {"to": id}')
   const answer = await node.transfer(to)
   if (answer.ok) return sendJson(response, 200, { leader: to, ms: Number(answer.durationMs.toFixed(3)) })
   if (answer.reason === 'not-leader') return sendNotLeader(response, answer)
-  if (answer.reason === 'unknown') return sendError(response, 504, `it is unknown whether ${to} takes over: it was told to, and has not done so in time`)
+  if (answer.reason === 'unknown')
+    return sendError(
+      response,
+      504,
+      `it is unknown whether ${to} takes over: it was told to, and has not done so in time`,
+    )
   const refusals = {
     'given-up': `${to} did not take over within an election timeout`,
     self: `${to} is already the leader`,
@@ -65,14 +74,31 @@ async function snapshot({ parts, response }: Context, fields: Record<string, unk
 
 function members({ node, parts: { driver }, response }: Context, fields: Record<string, unknown>): void {
   const { add, remove, learner = false, force = false, atOnce = false, ...others } = fields
-  const areFlags = typeof learner === 'boolean' && typeof force === 'boolean' && typeof atOnce === 'boolean' && (remove === undefined || !(learner || atOnce)) && !(learner && atOnce)
+  const areFlags =
+    typeof learner === 'boolean' &&
+    typeof force === 'boolean' &&
+    typeof atOnce === 'boolean' &&
+    (remove === undefined || !(learner || atOnce)) &&
+    !(learner && atOnce)
   const id = add ?? remove
   if (typeof id !== 'string' || (add !== undefined && remove !== undefined) || !areFlags || hasAny(others)) {
-    return sendError(response, 400, 'the body must be {"add": id} or {"remove": id}; optional: "learner": true to add a node without a vote, "atOnce": true to add one that has not caught up, "force": true')
+    return sendError(
+      response,
+      400,
+      'the body must be {"add": id} or {"remove": id}; optional: "learner": true to add a node without a vote, "atOnce": true to add one that has not caught up, "force": true',
+    )
   }
   const isKnown = id === node.config.id || node.config.peers.some((peer) => peer.id === id)
-  if (add !== undefined && !isKnown) return sendError(response, 409, `${id} has no known address; a node knows only the peers of its start configuration`)
-  const answer = driver.changeMembership(add === undefined ? { remove: id } : { add: id, asLearner: learner, atOnce }, force)
+  if (add !== undefined && !isKnown)
+    return sendError(
+      response,
+      409,
+      `${id} has no known address; a node knows only the peers of its start configuration`,
+    )
+  const answer = driver.changeMembership(
+    add === undefined ? { remove: id } : { add: id, asLearner: learner, atOnce },
+    force,
+  )
   if (answer.ok) {
     const { voters, learners } = driver.status().membership
     return sendJson(response, 200, { index: answer.index, voters, learners })
@@ -82,7 +108,11 @@ function members({ node, parts: { driver }, response }: Context, fields: Record<
       return sendNotLeader(response, answer)
     case 'would-lose-quorum': {
       const answering = answer.answering.join(', ') || 'none'
-      return sendError(response, 409, `only these voters answer: ${answering}; the change needs ${answer.needed}. Send "force": true to make it anyway`)
+      return sendError(
+        response,
+        409,
+        `only these voters answer: ${answering}; the change needs ${answer.needed}. Send "force": true to make it anyway`,
+      )
     }
     case 'busy':
       return sendError(response, 409, busyText(answer.inProgress))

@@ -1,6 +1,6 @@
 /**
- * Reads a request body. A body that is too large is still read, up to a limit, and discarded: otherwise a client that is
- * still sending would get a closed connection instead of the answer.
+ * Reads a request body. A body that is too large is still read, up to a limit, and discarded: otherwise a client that
+ * is still sending would get a closed connection instead of the answer.
  */
 import type { IncomingMessage } from 'node:http'
 
@@ -47,7 +47,10 @@ export function readBody(request: IncomingMessage, keptBytesMax: number, done: (
   })
   request.on('end', () => {
     if (verdict === 'endless') return
-    const body: Body = verdict !== null ? { kind: verdict } : { kind: 'whole', bytes: chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, keptBytes) }
+    const body: Body =
+      verdict !== null
+        ? { kind: verdict }
+        : { kind: 'whole', bytes: chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks, keptBytes) }
     release()
     done(body)
   })

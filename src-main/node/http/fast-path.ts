@@ -1,9 +1,9 @@
 /**
- * Reads simple key-value requests directly from their connection and writes the answers. `node:http` creates two streams per
- * request, which costs a leader under load a fifth of its processor time.
+ * Reads simple key-value requests directly from their connection and writes the answers. `node:http` creates two
+ * streams per request, which costs a leader under load a fifth of its processor time.
  *
- * A request is simple if it arrived in one piece and its only statement about the body is the length. The first other request
- * hands its connection over to `node:http` for good. No request is rejected here.
+ * A request is simple if it arrived in one piece and its only statement about the body is the length. The first other
+ * request hands its connection over to `node:http` for good. No request is rejected here.
  */
 import { STATUS_CODES } from 'node:http'
 import type { Socket } from 'node:net'
@@ -11,9 +11,16 @@ import type { Op } from '../metrics'
 import type { KeyValueCall } from './kv'
 import type { NodeApi } from './route'
 
-const REQUEST_LINE = /^(GET|PUT|DELETE|POST) \/kv\/([\w%.~!$&'()*+,;=:@-]+)(?:\/(append|cas))?(?:\?([\w%.~!$&'()*+,;=:@/?-]*))? HTTP\/1\.1$/
+const REQUEST_LINE =
+  /^(GET|PUT|DELETE|POST) \/kv\/([\w%.~!$&'()*+,;=:@-]+)(?:\/(append|cas))?(?:\?([\w%.~!$&'()*+,;=:@/?-]*))? HTTP\/1\.1$/
 const HEADER_LINE = /^([\w!#$%&'*+.^`|~-]+):[ \t]*([\x20-\x7e]*)$/
-const OPS: Readonly<Record<string, Op>> = { GET: 'get', PUT: 'put', DELETE: 'delete', 'POST append': 'append', 'POST cas': 'cas' }
+const OPS: Readonly<Record<string, Op>> = {
+  GET: 'get',
+  PUT: 'put',
+  DELETE: 'delete',
+  'POST append': 'append',
+  'POST cas': 'cas',
+}
 /** Headers that change how the request is read, or that ask more of the server. */
 const UNSUPPORTED_HEADERS: ReadonlySet<string> = new Set(['transfer-encoding', 'expect', 'upgrade', 'trailer'])
 /** Limits are enforced by `node:http`. */
@@ -42,7 +49,9 @@ export function parseSimpleRequest(bytes: Buffer): SimpleRequest | null {
   if (lines !== lastHeaders.lines) lastHeaders = { lines, headers: parseHeaders(lines) }
   const { headers } = lastHeaders
   const body = bytes.subarray(headEnd + HEAD_END.length)
-  return op !== undefined && headers !== null && Number(headers.get('content-length') ?? 0) === body.length ? { op, key: key!, query, headers, body } : null
+  return op !== undefined && headers !== null && Number(headers.get('content-length') ?? 0) === body.length
+    ? { op, key: key!, query, headers, body }
+    : null
 }
 
 /** The headers of the last request. Most requests of a client repeat them. */
@@ -107,7 +116,8 @@ export class FastPathConnection {
       key,
       query,
       header: (name) => headers.get(name),
-      readBody: (keptBytesMax, done) => done(body.length > keptBytesMax ? { kind: 'too-large' } : { kind: 'whole', bytes: body }),
+      readBody: (keptBytesMax, done) =>
+        done(body.length > keptBytesMax ? { kind: 'too-large' } : { kind: 'whole', bytes: body }),
       answer: (status, json) => this.answer(status, json),
     })
   }
@@ -140,6 +150,7 @@ let cachedDate = { untilMs: 0, text: '' }
 /** Returns the Date header, which RFC 9110 §6.6.1 requires. It is formatted once per second. */
 function date(): string {
   const nowMs = Date.now()
-  if (nowMs >= cachedDate.untilMs || nowMs < cachedDate.untilMs - 1000) cachedDate = { untilMs: nowMs - (nowMs % 1000) + 1000, text: new Date(nowMs).toUTCString() }
+  if (nowMs >= cachedDate.untilMs || nowMs < cachedDate.untilMs - 1000)
+    cachedDate = { untilMs: nowMs - (nowMs % 1000) + 1000, text: new Date(nowMs).toUTCString() }
   return cachedDate.text
 }

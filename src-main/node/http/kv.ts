@@ -1,5 +1,6 @@
 /**
- * /kv/{key}: reads and writes of the key-value store. Every answer says whether the write took effect, or that this is unknown.
+ * /kv/{key}: reads and writes of the key-value store. Every answer says whether the write took effect, or that this is
+ * unknown.
  *
  * A request arrives as a `KeyValueCall`, either from `fast-path.ts` or, through the route below, from `node:http`.
  */
@@ -50,7 +51,8 @@ export const kv: Route = {
       return sendError(exchange.response, 404, `unknown path ${exchange.path}; write a slash in a key as %2F`)
     }
     const op = operationOf(exchange.method, action)
-    if (op === null) return sendMethodNotAllowed(exchange.response, action === undefined ? ['GET', 'PUT', 'DELETE'] : ['POST'])
+    if (op === null)
+      return sendMethodNotAllowed(exchange.response, action === undefined ? ['GET', 'PUT', 'DELETE'] : ['POST'])
     const { node, query, request, response } = exchange
     serveKeyValue({
       node,
@@ -94,7 +96,10 @@ function write(call: KeyValueCall, reply: Reply, op: CommandOp, key: string): vo
     if (command === null) return
     const { parts, phase } = node
     if (parts === null || phase !== 'serving') return reply.error(503, `the node is ${phase}`)
-    parts.driver.write(command, traced(call, op, (answer) => reply.write(answer), command))
+    parts.driver.write(
+      command,
+      traced(call, op, (answer) => reply.write(answer), command),
+    )
   })
 }
 
@@ -132,7 +137,12 @@ function read(call: KeyValueCall, reply: Reply, key: string): void {
 }
 
 /** Returns `settle`, wrapped to record the answer if the request is traced. */
-function traced<Answer extends { kind: string }>(call: KeyValueCall, op: Op, settle: (answer: Answer) => void, command: Uint8Array | null): (answer: Answer) => void {
+function traced<Answer extends { kind: string }>(
+  call: KeyValueCall,
+  op: Op,
+  settle: (answer: Answer) => void,
+  command: Uint8Array | null,
+): (answer: Answer) => void {
   const { traces } = call.node
   return traces === null ? settle : traces.follow(call.header(TRACEPARENT), op, settle, command)
 }
@@ -147,7 +157,11 @@ class Reply {
     switch (answer.kind) {
       case 'done': {
         const swapped = answer.swapped === null ? '' : `,"swapped":${answer.swapped}`
-        return this.json(200, 'ok', `{"index":${answer.index},"term":${answer.term},"prior":${jsonOf(answer.prior)}${swapped}}`)
+        return this.json(
+          200,
+          'ok',
+          `{"index":${answer.index},"term":${answer.term},"prior":${jsonOf(answer.prior)}${swapped}}`,
+        )
       }
       case 'too-large':
         return this.error(413, TOO_LARGE)
@@ -165,7 +179,8 @@ class Reply {
   read(answer: ReadAnswer): void {
     if (answer.kind !== 'read') return this.refused(answer)
     const { value, index, stalenessMs } = answer
-    const staleness = stalenessMs === undefined ? '' : `,"staleness_ms":${stalenessMs === null ? null : Math.round(stalenessMs)}`
+    const staleness =
+      stalenessMs === undefined ? '' : `,"staleness_ms":${stalenessMs === null ? null : Math.round(stalenessMs)}`
     this.json(value === null ? 404 : 200, 'ok', `{"value":${jsonOf(value)},"index":${index}${staleness}}`)
   }
 
@@ -196,7 +211,9 @@ class Reply {
 
 /** Returns the value as a JSON string. It was checked to be UTF-8 when it was written, so no byte is lost. */
 function jsonOf(value: Uint8Array | null): string {
-  return value === null ? 'null' : JSON.stringify(Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('utf8'))
+  return value === null
+    ? 'null'
+    : JSON.stringify(Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('utf8'))
 }
 
 /** @param encoded 1 to 512 bytes of UTF-8, percent-encoded. @returns the key, or what is wrong with it */
@@ -210,10 +227,13 @@ function parseKey(encoded: string): { key: string } | { problem: string } {
     return { problem: 'the key is not valid UTF-8' }
   }
   const bytes = Buffer.byteLength(key)
-  return bytes <= KEY_BYTES_MAX ? { key } : { problem: `the key has ${bytes} bytes, at most ${KEY_BYTES_MAX} are allowed` }
+  return bytes <= KEY_BYTES_MAX
+    ? { key }
+    : { problem: `the key has ${bytes} bytes, at most ${KEY_BYTES_MAX} are allowed` }
 }
 
-type Cas = { kind: 'cas'; expect: Buffer | null; value: Buffer } | { kind: 'malformed'; problem: string } | { kind: 'too-large' }
+type Cas =
+  { kind: 'cas'; expect: Buffer | null; value: Buffer } | { kind: 'malformed'; problem: string } | { kind: 'too-large' }
 
 /** Parses the body of a cas: {"expect": string or null, "value": string} and no other fields. */
 function parseCas(bytes: Buffer): Cas {
@@ -225,27 +245,37 @@ function parseCas(bytes: Buffer): Cas {
   } catch (error) {
     return malformed(`the body is not valid JSON: ${(error as Error).message}`)
   }
-  if (typeof body !== 'object' || body === null || Array.isArray(body)) return malformed('the body is not a JSON object')
+  if (typeof body !== 'object' || body === null || Array.isArray(body))
+    return malformed('the body is not a JSON object')
   const { expect, value, ...others } = body as Record<string, unknown>
   const [unknown] = Object.keys(others)
-  if (unknown !== undefined) return malformed(`unknown field ${JSON.stringify(unknown)}; a cas has the fields expect and value`)
+  if (unknown !== undefined)
+    return malformed(`unknown field ${JSON.stringify(unknown)}; a cas has the fields expect and value`)
   if (typeof value !== 'string') return malformed('value must be a string')
   if (expect !== null && typeof expect !== 'string') return malformed('expect must be a string or null')
-  if (hasLoneSurrogate(value) || (expect !== null && hasLoneSurrogate(expect))) return malformed('expect and value must not contain lone surrogates')
+  if (hasLoneSurrogate(value) || (expect !== null && hasLoneSurrogate(expect)))
+    return malformed('expect and value must not contain lone surrogates')
   const wanted = { expect: expect === null ? null : Buffer.from(expect), value: Buffer.from(value) }
-  if (wanted.value.length > VALUE_BYTES_MAX || (wanted.expect?.length ?? 0) > VALUE_BYTES_MAX) return { kind: 'too-large' }
+  if (wanted.value.length > VALUE_BYTES_MAX || (wanted.expect?.length ?? 0) > VALUE_BYTES_MAX)
+    return { kind: 'too-large' }
   return { kind: 'cas', ...wanted }
 }
 
 /** Parses Faultline-Client and Faultline-Seq. Both are required, or neither. */
-function parseSession(client: string | undefined, seq: string | undefined): { session: Session | null } | { problem: string } {
+function parseSession(
+  client: string | undefined,
+  seq: string | undefined,
+): { session: Session | null } | { problem: string } {
   if (client === undefined && seq === undefined) return { session: null }
-  if (client === undefined || seq === undefined) return { problem: 'send Faultline-Client and Faultline-Seq together, or neither' }
+  if (client === undefined || seq === undefined)
+    return { problem: 'send Faultline-Client and Faultline-Seq together, or neither' }
   if (client === '' || client.length > CLIENT_BYTES_MAX || !/^[\x20-\x7e]+$/.test(client)) {
     return { problem: `Faultline-Client must be 1 to ${CLIENT_BYTES_MAX} printable ASCII characters` }
   }
   const number = /^[1-9]\d{0,15}$/.test(seq) ? Number(seq) : Number.NaN
-  return Number.isSafeInteger(number) ? { session: { client, seq: number } } : { problem: 'Faultline-Seq must be an integer from 1 to 2^53 - 1' }
+  return Number.isSafeInteger(number)
+    ? { session: { client, seq: number } }
+    : { problem: 'Faultline-Seq must be an integer from 1 to 2^53 - 1' }
 }
 
 function hasLoneSurrogate(text: string): boolean {

@@ -21,7 +21,9 @@ export class HttpServer {
   private readonly fastConnections = new Set<FastPathConnection>()
 
   constructor(private readonly node: NodeApi) {
-    this.server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS, noDelay: true }, (request, response) => this.handle(request, response))
+    this.server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS, noDelay: true }, (request, response) =>
+      this.handle(request, response),
+    )
     this.server.maxConnections = CONNECTIONS_MAX
     this.useFastPathFirst()
     this.server.on('clientError', (_error, socket) => {

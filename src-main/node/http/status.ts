@@ -12,18 +12,36 @@ export const status: Route = {
 }
 
 function statusOf({ config: { id }, boot }: NodeApi, { driver, transport, startState }: NodeParts): object {
-  const { role, term, leader, first, last, commit, applied, durable, electionTimeoutMs, progress, membership } = driver.status()
+  const { role, term, leader, first, last, commit, applied, durable, electionTimeoutMs, progress, membership } =
+    driver.status()
   const { voters, outgoing, learners } = membership
   const peers: Record<string, object> = {}
   for (const { peer, connected, rttMs } of transport.state()) {
     const match = progress[peer]?.match ?? null // null unless this node is the leader
-    peers[peer] = { match, lag: match === null ? null : last - match, rtt_ms: rttMs === null ? null : Number(rttMs.toFixed(3)), connected }
+    peers[peer] = {
+      match,
+      lag: match === null ? null : last - match,
+      rtt_ms: rttMs === null ? null : Number(rttMs.toFixed(3)),
+      connected,
+    }
   }
   const hasVote = voters.includes(id) || outgoing.includes(id) || role === 'leader'
   /** last index in the newest snapshot; 0 if there is none */
   const snapshot = startState.store.manifest?.index ?? 0
   const place = { first, last, commit, applied, durable, snapshot }
-  return { id, pid: process.pid, boot, role: hasVote ? role : 'learner', term, leader, voters, learners, ...place, election_timeout_ms: electionTimeoutMs, peers }
+  return {
+    id,
+    pid: process.pid,
+    boot,
+    role: hasVote ? role : 'learner',
+    term,
+    leader,
+    voters,
+    learners,
+    ...place,
+    election_timeout_ms: electionTimeoutMs,
+    peers,
+  }
 }
 
 /** GET /healthz: 200 once the log is replayed and the node takes part in the cluster. */

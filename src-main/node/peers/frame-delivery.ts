@@ -1,8 +1,8 @@
 /**
  * Lost, duplicated and reordered frames: a failpoint causes them in the sender, and the receiver counts them.
  *
- * Frames are numbered from 1 on each connection before the failpoint acts, so the receiver can detect what happened to them. The
- * sender must do it because nothing between the two ends of a TCP connection can drop a single message.
+ * Frames are numbered from 1 on each connection before the failpoint acts, so the receiver can detect what happened to
+ * them. The sender must do it because nothing between the two ends of a TCP connection can drop a single message.
  */
 import type { FailpointOf } from '@shared/run/failpoint'
 import { seededRandom } from '@shared/stats/random'
@@ -61,7 +61,10 @@ export interface FrameFate {
   isLate: boolean
 }
 
-/** Draws the fate of each frame to one peer. Each failpoint's sequence follows from its seed alone, whatever other failpoints are active. */
+/**
+ * Draws the fate of each frame to one peer. Each failpoint's sequence follows from its seed alone, whatever other
+ * failpoints are active.
+ */
 export class FrameFailpoints {
   private readonly draws = new WeakMap<FailpointOf<'frames'>, () => FrameFate>()
 
@@ -79,7 +82,11 @@ export class FrameFailpoints {
     if (draws.length === 0) return null
     return () => {
       const fates = draws.map((draw) => draw()) // every failpoint draws for every frame, so that their sequences stay independent
-      return { isLost: fates.some(({ isLost }) => isLost), isTwice: fates.some(({ isTwice }) => isTwice), isLate: fates.some(({ isLate }) => isLate) }
+      return {
+        isLost: fates.some(({ isLost }) => isLost),
+        isTwice: fates.some(({ isTwice }) => isTwice),
+        isLate: fates.some(({ isLate }) => isLate),
+      }
     }
   }
 

@@ -1,8 +1,8 @@
 /**
  * Frames between nodes: magic, version, type, flags, sequence, length, CRC-32C, payload.
  *
- * A link may lose bytes in the middle and stay open, so every frame is numbered and has a checksum. After a bad frame nothing on the
- * connection can be trusted, so the reader closes it.
+ * A link may lose bytes in the middle and stay open, so every frame is numbered and has a checksum. After a bad frame
+ * nothing on the connection can be trusted, so the reader closes it.
  */
 import { crc32c } from '../crc32c'
 
@@ -35,7 +35,8 @@ export class FrameWriter {
    */
   seal(type: FrameType, buffer: Buffer): Buffer[] {
     const payloadEnd = buffer.length
-    if (payloadEnd - FRAME_HEADER_BYTES > PAYLOAD_BYTES_MAX) throw new Error(`frame: payload of ${payloadEnd} bytes is too large`)
+    if (payloadEnd - FRAME_HEADER_BYTES > PAYLOAD_BYTES_MAX)
+      throw new Error(`frame: payload of ${payloadEnd} bytes is too large`)
     const firstEnd = Math.min(payloadEnd, FRAME_HEADER_BYTES + FRAGMENT_BYTES_MAX)
     const first = buffer.subarray(0, firstEnd)
     this.writeHeader(first, type, firstEnd < payloadEnd, first, FRAME_HEADER_BYTES)
@@ -107,7 +108,11 @@ export class FrameReader {
       }
       if (bytes.readUInt32LE(at + 8) === this.sequence) {
         this.sequence = (this.sequence + 1) >>> 0
-        this.bad = this.takeFragment(bytes.readUInt8(at + 5), bytes.readUInt16LE(at + 6), bytes.subarray(at + FRAME_HEADER_BYTES, end))
+        this.bad = this.takeFragment(
+          bytes.readUInt8(at + 5),
+          bytes.readUInt16LE(at + 6),
+          bytes.subarray(at + FRAME_HEADER_BYTES, end),
+        )
       }
       at = end
     }
@@ -116,7 +121,8 @@ export class FrameReader {
 
   private headerFault(bytes: Buffer, at: number, length: number): string | null {
     if (bytes.readUInt32BE(at) !== MAGIC) return 'not a frame'
-    if (bytes.readUInt8(at + 4) !== VERSION) return `frame version ${bytes.readUInt8(at + 4)}, this node supports ${VERSION}`
+    if (bytes.readUInt8(at + 4) !== VERSION)
+      return `frame version ${bytes.readUInt8(at + 4)}, this node supports ${VERSION}`
     if (length > FRAGMENT_BYTES_MAX) return `frame of ${length} bytes is too large`
     const sequence = bytes.readUInt32LE(at + 8)
     if (sequence !== this.sequence && !this.isPast(sequence)) return `frame ${sequence} instead of ${this.sequence}`
@@ -129,7 +135,8 @@ export class FrameReader {
   }
 
   private takeFragment(type: number, flags: number, payload: Buffer): string | null {
-    if (this.fragments.length > 0 && type !== this.fragmentType) return `fragment of type ${type} inside type ${this.fragmentType}`
+    if (this.fragments.length > 0 && type !== this.fragmentType)
+      return `fragment of type ${type} inside type ${this.fragmentType}`
     const hasMore = (flags & FLAG_MORE) !== 0
     if (!hasMore && this.fragments.length === 0) {
       this.onPayload(type, payload)

@@ -1,6 +1,6 @@
 /**
- * The first frame of a connection: the cluster, the two ends of the link, and the sender's current process. Any local process can
- * reach a listener on 127.0.0.1, so the sender must know the cluster's token. Only its hash is sent.
+ * The first frame of a connection: the cluster, the two ends of the link, and the sender's current process. Any local
+ * process can reach a listener on 127.0.0.1, so the sender must know the cluster's token. Only its hash is sent.
  */
 import { createHash, timingSafeEqual } from 'node:crypto'
 

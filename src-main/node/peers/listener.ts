@@ -1,6 +1,6 @@
 /**
- * Accepts the peers' connections. A connection has no peer until its hello arrives. A new connection replaces the older one of the
- * same peer, whose data may have been delayed for long. A bad frame closes the connection.
+ * Accepts the peers' connections. A connection has no peer until its hello arrives. A new connection replaces the older
+ * one of the same peer, whose data may have been delayed for long. A bad frame closes the connection.
  */
 import { type Connection, type Network, realHost } from '../host'
 import { FrameReader, FrameType } from './frame'
@@ -76,7 +76,9 @@ export class PeerListener {
       this.events.onConnection(from)
     })
     this.sockets.add(socket)
-    socket.setTimeout(IDLE_TIMEOUT_MS, () => giveUp(isProbe ? 'the probe sent nothing' : `it sent no hello within ${IDLE_TIMEOUT_MS / 1_000} s`))
+    socket.setTimeout(IDLE_TIMEOUT_MS, () =>
+      giveUp(isProbe ? 'the probe sent nothing' : `it sent no hello within ${IDLE_TIMEOUT_MS / 1_000} s`),
+    )
     socket.on('data', (chunk) => {
       const arrivedMs = this.nowMs()
       const bad = isProbe ? null : reader.push(chunk)
@@ -93,6 +95,8 @@ export class PeerListener {
   private problemWith(hello: Hello | null): string | null {
     if (hello === null) return 'its first frame is not a hello of this cluster'
     if (hello.to !== this.self) return `its hello is for ${hello.to}`
-    return hello.from === PROBE || this.peers.has(hello.from) ? null : `its hello is from ${hello.from}, which is not a peer`
+    return hello.from === PROBE || this.peers.has(hello.from)
+      ? null
+      : `its hello is from ${hello.from}, which is not a peer`
   }
 }

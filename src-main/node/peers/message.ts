@@ -1,9 +1,16 @@
 /**
- * Encodes Raft messages: fixed little-endian fields, then the entries. Sender and receiver are not included, since each connection
- * carries one directed link and its hello names both ends.
+ * Encodes Raft messages: fixed little-endian fields, then the entries. Sender and receiver are not included, since each
+ * connection carries one directed link and its hello names both ends.
  */
 import { BrokenInvariant } from '../../raft/invariant'
-import { decodeMembership, encodeMembership, type Entry, type Membership, type Message, type NodeId } from '../../raft/types'
+import {
+  decodeMembership,
+  encodeMembership,
+  type Entry,
+  type Membership,
+  type Message,
+  type NodeId,
+} from '../../raft/types'
 import { readUint53, UINT53_BYTES, writeUint53 } from '../uint53'
 
 enum Kind {
@@ -26,7 +33,10 @@ const ENTRY_TYPES: readonly Entry['type'][] = ['noop', 'command', 'config']
 
 /** message kind, flags, term */
 const HEAD_BYTES = 2 + UINT53_BYTES
-/** previous index and term, commit, round, age of the last acknowledged round in ms + 1 or 0 if there is none, number of entries */
+/**
+ * previous index and term, commit, round, age of the last acknowledged round in ms + 1 or 0 if there is none, number of
+ * entries
+ */
 const APPEND_BYTES = HEAD_BYTES + 5 * UINT53_BYTES + 4
 /** term, type, length; the index follows from prevIndex */
 const ENTRY_HEAD_BYTES = UINT53_BYTES + 1 + 4
@@ -41,13 +51,26 @@ export function encodeMessage(message: Message, headroomBytes: number): Buffer {
       return buffer
     }
     case 'voteReply':
-      return head(message.term, Kind.voteReply, (message.pre ? FLAG_PRE : 0) | (message.granted ? FLAG_GRANTED : 0), headroomBytes, HEAD_BYTES)
+      return head(
+        message.term,
+        Kind.voteReply,
+        (message.pre ? FLAG_PRE : 0) | (message.granted ? FLAG_GRANTED : 0),
+        headroomBytes,
+        HEAD_BYTES,
+      )
     case 'append':
       return encodeAppend(message, headroomBytes)
     case 'appendReply': {
       const flags = message.accepted ? FLAG_ACCEPTED : 0
       const buffer = head(message.term, Kind.appendReply, flags, headroomBytes, HEAD_BYTES + 4 * UINT53_BYTES)
-      writeNumbers(buffer, headroomBytes + HEAD_BYTES, message.round, message.match, message.conflictIndex, message.conflictTerm)
+      writeNumbers(
+        buffer,
+        headroomBytes + HEAD_BYTES,
+        message.round,
+        message.match,
+        message.conflictIndex,
+        message.conflictTerm,
+      )
       return buffer
     }
     case 'timeoutNow':
@@ -59,7 +82,13 @@ export function encodeMessage(message: Message, headroomBytes: number): Buffer {
     }
     case 'members': {
       const membership = encodeMembership(message.membership)
-      const buffer = head(message.term, Kind.members, 0, headroomBytes, HEAD_BYTES + 2 * UINT53_BYTES + membership.length)
+      const buffer = head(
+        message.term,
+        Kind.members,
+        0,
+        headroomBytes,
+        HEAD_BYTES + 2 * UINT53_BYTES + membership.length,
+      )
       buffer.set(membership, writeNumbers(buffer, headroomBytes + HEAD_BYTES, message.index, message.entryTerm))
       return buffer
     }
@@ -91,7 +120,17 @@ export function decodeMessage(bytes: Buffer, start: number, from: NodeId, to: No
       const [round, match] = [readUint53(bytes, at), readUint53(bytes, at + 8)]
       const [conflictIndex, conflictTerm] = [readUint53(bytes, at + 16), readUint53(bytes, at + 24)]
       if (!areValid(term, round, match, conflictIndex, conflictTerm)) return null
-      return { type: 'appendReply', from, to, term, round, accepted: (flags & FLAG_ACCEPTED) !== 0, match, conflictIndex, conflictTerm }
+      return {
+        type: 'appendReply',
+        from,
+        to,
+        term,
+        round,
+        accepted: (flags & FLAG_ACCEPTED) !== 0,
+        match,
+        conflictIndex,
+        conflictTerm,
+      }
     }
     case Kind.timeoutNow:
       return end === at && areValid(term) ? { type: 'timeoutNow', from, to, term } : null
@@ -104,7 +143,9 @@ export function decodeMessage(bytes: Buffer, start: number, from: NodeId, to: No
       if (end < at + 2 * UINT53_BYTES) return null
       const [index, entryTerm] = [readUint53(bytes, at), readUint53(bytes, at + 8)]
       const membership = tryDecodeMembership(bytes.subarray(at + 2 * UINT53_BYTES))
-      return areValid(term, index, entryTerm) && membership ? { type: 'members', from, to, term, index, entryTerm, membership } : null
+      return areValid(term, index, entryTerm) && membership
+        ? { type: 'members', from, to, term, index, entryTerm, membership }
+        : null
     }
     default:
       return null
@@ -116,7 +157,15 @@ function encodeAppend(message: Extract<Message, { type: 'append' }>, headroomByt
   for (const entry of message.entries) bytes += ENTRY_HEAD_BYTES + entry.data.length
   const buffer = head(message.term, Kind.append, 0, headroomBytes, bytes)
   const { prevIndex, prevTerm, commit, round, quorumAgeMs } = message
-  let at = writeNumbers(buffer, headroomBytes + HEAD_BYTES, prevIndex, prevTerm, commit, round, quorumAgeMs === undefined ? 0 : Math.ceil(quorumAgeMs) + 1)
+  let at = writeNumbers(
+    buffer,
+    headroomBytes + HEAD_BYTES,
+    prevIndex,
+    prevTerm,
+    commit,
+    round,
+    quorumAgeMs === undefined ? 0 : Math.ceil(quorumAgeMs) + 1,
+  )
   at = buffer.writeUInt32LE(message.entries.length, at)
   for (const entry of message.entries) {
     at = writeUint53(buffer, entry.term, at)
@@ -136,7 +185,8 @@ function decodeAppend(bytes: Buffer, start: number, from: NodeId, to: NodeId, te
   const ageAndOne = readUint53(bytes, at + 32)
   const count = bytes.readUInt32LE(at + 40)
   at = start + APPEND_BYTES
-  if (!areValid(term, prevIndex, prevTerm, commit, round, ageAndOne) || count * ENTRY_HEAD_BYTES > bytes.length - at) return null
+  if (!areValid(term, prevIndex, prevTerm, commit, round, ageAndOne) || count * ENTRY_HEAD_BYTES > bytes.length - at)
+    return null
   const entries: Entry[] = []
   for (let i = 0; i < count; i++) {
     if (bytes.length - at < ENTRY_HEAD_BYTES) return null
@@ -148,7 +198,9 @@ function decodeAppend(bytes: Buffer, start: number, from: NodeId, to: NodeId, te
     entries.push({ index: prevIndex + 1 + i, term: entryTerm, type, data: bytes.subarray(dataStart, at) })
   }
   const quorumAgeMs = ageAndOne === 0 ? undefined : ageAndOne - 1
-  return at === bytes.length ? { type: 'append', from, to, term, prevIndex, prevTerm, entries, commit, round, quorumAgeMs } : null
+  return at === bytes.length
+    ? { type: 'append', from, to, term, prevIndex, prevTerm, entries, commit, round, quorumAgeMs }
+    : null
 }
 
 /** @returns null if the bytes are not a membership */

@@ -1,8 +1,8 @@
 /**
  * The outgoing direction of a link: one connection, opened by this node, which carries only its frames.
  *
- * It reconnects quickly and keeps almost nothing that it can't send. The core repeats what still matters, and old messages would
- * only delay new ones once the link recovers.
+ * It reconnects quickly and keeps almost nothing that it can't send. The core repeats what still matters, and old
+ * messages would only delay new ones once the link recovers.
  */
 import type { Message } from '../../raft/types'
 import type { Connection, Host, Timer } from '../host'
@@ -12,12 +12,18 @@ import { encodeHello, type Hello } from './hello'
 import { encodeMessage } from './message'
 import { type RoundTrip, STAMP_BYTES } from './round-trip'
 
-/** A dead peer's proxy accepts a connection and closes it at once. The delay is therefore reset only after a connection that lasted. */
+/**
+ * A dead peer's proxy accepts a connection and closes it at once. The delay is therefore reset only after a connection
+ * that lasted.
+ */
 const REDIAL_MS_MIN = 20
 const REDIAL_MS_MAX = 100
 const LASTED_MS = 500
 const CONNECT_TIMEOUT_MS = 1_000
-/** Unsent bytes that the socket may hold. Beyond that the link counts as stalled, and only the newest message of each type is kept. */
+/**
+ * Unsent bytes that the socket may hold. Beyond that the link counts as stalled, and only the newest message of each
+ * type is kept.
+ */
 const BACKLOG_BYTES_MAX = 1024 * 1024
 /** The frame's number on this connection, from 1. */
 export const NUMBER_BYTES = 4
@@ -75,7 +81,8 @@ export class OutgoingLink {
       this.isConnected = true
       this.writer = new FrameWriter()
       this.number = 0
-      for (const piece of this.writer.seal(FrameType.hello, encodeHello(this.hash, this.hello, FRAME_HEADER_BYTES))) socket.write(piece)
+      for (const piece of this.writer.seal(FrameType.hello, encodeHello(this.hash, this.hello, FRAME_HEADER_BYTES)))
+        socket.write(piece)
       this.ping()
     })
     socket.on('drain', () => this.sendHeld())
@@ -99,9 +106,13 @@ export class OutgoingLink {
     }
   }
 
-  /** @param buffer the payload after HEADROOM_BYTES; dropped while the link is stalled, since the snapshot protocol repeats it */
+  /**
+   * @param buffer the payload after HEADROOM_BYTES; dropped while the link is stalled, since the snapshot protocol
+   *   repeats it
+   */
   sendSnapshot(buffer: Buffer): void {
-    if (this.isConnected && this.socket !== null && this.socket.writableLength <= BACKLOG_BYTES_MAX) this.write(FrameType.snapshot, buffer)
+    if (this.isConnected && this.socket !== null && this.socket.writableLength <= BACKLOG_BYTES_MAX)
+      this.write(FrameType.snapshot, buffer)
     else this.dropped++
   }
 

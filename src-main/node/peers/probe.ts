@@ -1,6 +1,7 @@
 /**
- * The receiving end of a probe connection. The lab connects to a peer listener through the same proxy as the peer. After each read the
- * listener answers with the time and the total number of bytes received. This separates the effect of the link from that of the nodes.
+ * The receiving end of a probe connection. The lab connects to a peer listener through the same proxy as the peer.
+ * After each read the listener answers with the time and the total number of bytes received. This separates the effect
+ * of the link from that of the nodes.
  */
 
 /** The sender's name in the hello of a probe. No node has this name. */

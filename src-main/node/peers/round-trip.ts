@@ -1,6 +1,7 @@
 /**
- * Measures the round-trip time of a pair of links without extra frames. Every frame carries its send time, the newest send time received
- * from the peer, and how long that was held here. This follows TCP timestamps (RFC 7323) and the smoothing of RFC 6298.
+ * Measures the round-trip time of a pair of links without extra frames. Every frame carries its send time, the newest
+ * send time received from the peer, and how long that was held here. This follows TCP timestamps (RFC 7323) and the
+ * smoothing of RFC 6298.
  */
 import { medianOf } from '@shared/stats/quantiles'
 
@@ -60,7 +61,12 @@ export class RoundTrip {
   /** @returns the readings since the last call; null if there were none */
   takeReadings(): Readings | null {
     const sample = medianOf(this.readings)
-    const taken = sample && { n: this.readCount, medianMs: sample.median, minMs: Math.min(...this.readings), maxMs: Math.max(...this.readings) }
+    const taken = sample && {
+      n: this.readCount,
+      medianMs: sample.median,
+      minMs: Math.min(...this.readings),
+      maxMs: Math.max(...this.readings),
+    }
     this.readings = []
     this.readCount = 0
     return taken

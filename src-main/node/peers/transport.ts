@@ -1,4 +1,6 @@
-/** All links of this node. Sends the core's messages, delivers the peers' messages, and reports the state of each link. */
+/**
+ * All links of this node. Sends the core's messages, delivers the peers' messages, and reports the state of each link.
+ */
 import type { Message } from '../../raft/types'
 import type { Clock } from '../clocks'
 import type { Failpoints } from '../failpoints'
@@ -66,7 +68,10 @@ export class Transport {
   private pinging: Timer | null = null
   /** connections closed for a bad frame, a wrong hello or an invalid message */
   badFrames = 0
-  /** Called at each tick of the ping timer. Periodic work that uses it needs no timer of its own, which would wake the process more often. */
+  /**
+   * Called at each tick of the ping timer. Periodic work that uses it needs no timer of its own, which would wake the
+   * process more often.
+   */
   onPingTick: () => void = () => undefined
 
   constructor(private readonly options: TransportOptions) {
@@ -76,18 +81,33 @@ export class Transport {
     for (const peer of peers) {
       const roundTrip = new RoundTrip()
       const outgoing = new OutgoingLink(peer.port, hash, { from: id, to: peer.id, boot }, roundTrip, clock.nowMs, host)
-      this.links.set(peer.id, { outgoing, frameFailpoints: new FrameFailpoints(id, peer.id), roundTrip, sequence: new FrameSequence(), received: 0, lastReceivedMs: null })
+      this.links.set(peer.id, {
+        outgoing,
+        frameFailpoints: new FrameFailpoints(id, peer.id),
+        roundTrip,
+        sequence: new FrameSequence(),
+        received: 0,
+        lastReceivedMs: null,
+      })
     }
     const drawFates = (): void => {
-      for (const { outgoing, frameFailpoints } of this.links.values()) outgoing.drawFate = frameFailpoints.drawFrom(failpoints.of('frames'))
+      for (const { outgoing, frameFailpoints } of this.links.values())
+        outgoing.drawFate = frameFailpoints.drawFrom(failpoints.of('frames'))
     }
     drawFates()
     failpoints.onChange(drawFates)
-    this.listener = new PeerListener(id, new Set(peers.map((peer) => peer.id)), hash, {
-      onConnection: (from) => this.links.get(from)?.sequence.restart(),
-      onPayload: (from, type, payload) => this.handlePayload(from, type, payload),
-      onBad: (from, reason) => this.reportBad(from, reason),
-    }, clock.nowMs, host.network)
+    this.listener = new PeerListener(
+      id,
+      new Set(peers.map((peer) => peer.id)),
+      hash,
+      {
+        onConnection: (from) => this.links.get(from)?.sequence.restart(),
+        onPayload: (from, type, payload) => this.handlePayload(from, type, payload),
+        onBad: (from, reason) => this.reportBad(from, reason),
+      },
+      clock.nowMs,
+      host.network,
+    )
   }
 
   /** @throws when the port is taken */
@@ -95,7 +115,8 @@ export class Transport {
     await this.listener.listen(port)
     for (const { outgoing } of this.links.values()) outgoing.dial()
     this.pinging = this.host.timers.setInterval(() => {
-      for (const { outgoing, roundTrip } of this.links.values()) outgoing.ping(roundTrip.hasJitter ? PING_TICK_MS : IDLE_PING_MS)
+      for (const { outgoing, roundTrip } of this.links.values())
+        outgoing.ping(roundTrip.hasJitter ? PING_TICK_MS : IDLE_PING_MS)
       this.onPingTick()
     }, this.options.pingTickMs ?? PING_TICK_MS)
   }
@@ -137,7 +158,8 @@ export class Transport {
 
   private handlePayload(from: string, type: number, payload: Buffer): void {
     const link = this.links.get(from)
-    if (link === undefined) throw new Error(`transport: a frame from the unknown peer ${from}, which the listener should have refused`)
+    if (link === undefined)
+      throw new Error(`transport: a frame from the unknown peer ${from}, which the listener should have refused`)
     if (payload.length < PREFIX_BYTES) return this.reportBad(from, 'it sent a frame without a stamp')
     const nowMs = this.options.clock.nowMs()
     const isNewest = link.sequence.take(readNumber(payload))
@@ -146,12 +168,17 @@ export class Transport {
     link.lastReceivedMs = nowMs
     if (type === FrameType.ping) return
     if (type === FrameType.snapshot) {
-      if (!this.options.onSnapshot(from, payload, PREFIX_BYTES)) this.reportBad(from, 'it sent an invalid snapshot frame')
+      if (!this.options.onSnapshot(from, payload, PREFIX_BYTES))
+        this.reportBad(from, 'it sent an invalid snapshot frame')
       return
     }
     const message = type === FrameType.message ? decodeMessage(payload, PREFIX_BYTES, from, this.options.id) : null
     if (message === null) this.reportBad(from, `it sent an invalid frame of type ${type}`)
-    else this.options.onMessage(message, isNewest && link.roundTrip.leftAfterMs !== null ? nowMs - link.roundTrip.leftAfterMs : null)
+    else
+      this.options.onMessage(
+        message,
+        isNewest && link.roundTrip.leftAfterMs !== null ? nowMs - link.roundTrip.leftAfterMs : null,
+      )
   }
 
   private reportBad(from: string | null, reason: string): void {

@@ -1,6 +1,7 @@
 /**
- * A snapshot's table of contents: its position in the log and its parts in order, first a full one, then changes. Each part has its length
- * and CRC-32C. The file holds one line of JSON and the CRC-32C of that line, so that an incomplete manifest is detected.
+ * A snapshot's table of contents: its position in the log and its parts in order, first a full one, then changes. Each
+ * part has its length and CRC-32C. The file holds one line of JSON and the CRC-32C of that line, so that an incomplete
+ * manifest is detected.
  */
 import { CHAIN_MAX_MOST } from '@shared/raft'
 import type { Membership, SnapshotMeta } from '../../raft/types'
@@ -31,7 +32,8 @@ export function encodeManifest({ index, term, membership, parts }: Manifest): Bu
 /** @returns the manifest, or what is wrong with it; it may come from a damaged disk or from a peer */
 export function decodeManifest(bytes: Buffer): Manifest | string {
   const [line, sum] = bytes.toString('utf8').split('\n')
-  if (line === undefined || sum !== crc32c(Buffer.from(line)).toString(16).padStart(8, '0')) return 'its checksum does not match'
+  if (line === undefined || sum !== crc32c(Buffer.from(line)).toString(16).padStart(8, '0'))
+    return 'its checksum does not match'
   let body: unknown
   try {
     body = JSON.parse(line)
@@ -49,16 +51,26 @@ export function totalBytes({ parts }: Manifest): number {
 
 function isManifest({ index, term, membership, parts }: Manifest): boolean {
   if (!isCount(index) || !isCount(term) || !isMembership(membership) || !Array.isArray(parts)) return false
-  if (parts.length < 1 || parts.length > PARTS_MAX || new Set(parts.map(({ file }) => file)).size < parts.length) return false
+  if (parts.length < 1 || parts.length > PARTS_MAX || new Set(parts.map(({ file }) => file)).size < parts.length)
+    return false
   return parts.every(
     ({ file, kind, bytes, crc, index: at }, i) =>
-      typeof file === 'string' && PART_NAME.test(file) && kind === (i === 0 ? 'full' : 'changes') && [bytes, crc, at].every(isCount),
+      typeof file === 'string' &&
+      PART_NAME.test(file) &&
+      kind === (i === 0 ? 'full' : 'changes') &&
+      [bytes, crc, at].every(isCount),
   )
 }
 
 function isMembership(value: Membership | undefined): boolean {
   const areNames = (names: unknown): boolean => Array.isArray(names) && names.every((name) => typeof name === 'string')
-  return typeof value === 'object' && value !== null && areNames(value.voters) && areNames(value.outgoing) && areNames(value.learners)
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    areNames(value.voters) &&
+    areNames(value.outgoing) &&
+    areNames(value.learners)
+  )
 }
 
 function isCount(value: unknown): boolean {

@@ -1,4 +1,7 @@
-/** Reads and writes the files of a snapshot's parts. A file is accepted only if its length and checksum match the manifest. */
+/**
+ * Reads and writes the files of a snapshot's parts. A file is accepted only if its length and checksum match the
+ * manifest.
+ */
 import type { Capture } from '../state/machine'
 import { crc32c } from '../crc32c'
 import { type Host, nextTurn } from '../host'
@@ -15,13 +18,19 @@ export class CorruptSnapshot extends Error {
 
   constructor(path: string, what: string) {
     const fault = `snapshot ${path}: ${what}`
-    super(`${fault}. The node stops to avoid losing acknowledged entries. Restore the file, or remove the node from the cluster.`)
+    super(
+      `${fault}. The node stops to avoid losing acknowledged entries. Restore the file, or remove the node from the cluster.`,
+    )
     this.fault = fault
   }
 }
 
 /** Writes and syncs a capture; the file's name is not durable yet. A failed write leaves no file. */
-export async function writePart({ files }: Host, path: string, capture: Capture): Promise<{ bytes: number; crc: number }> {
+export async function writePart(
+  { files }: Host,
+  path: string,
+  capture: Capture,
+): Promise<{ bytes: number; crc: number }> {
   const handle = await files.open(path, 'wx', 0o600)
   let isWhole = false
   try {
@@ -49,7 +58,7 @@ export async function partFault({ files }: Host, path: string, { bytes, crc }: P
     if (size !== bytes) return `it has ${size} bytes, but the manifest says ${bytes}`
     const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, bytes))
     let sum = 0
-    for (let at = 0; at < bytes; ) {
+    for (let at = 0; at < bytes;) {
       const { bytesRead } = await handle.read(buffer, 0, buffer.length, at)
       if (bytesRead === 0) return `it ends at ${at}`
       sum = crc32c(buffer, sum, 0, bytesRead)
@@ -68,7 +77,8 @@ export async function readPart(host: Host, path: string, { bytes, crc }: PartFil
   const content = await host.files.readFile(path).catch((error: unknown) => {
     throw new CorruptSnapshot(path, String(error))
   })
-  if (content.length !== bytes) throw new CorruptSnapshot(path, `it has ${content.length} bytes, but the manifest says ${bytes}`)
+  if (content.length !== bytes)
+    throw new CorruptSnapshot(path, `it has ${content.length} bytes, but the manifest says ${bytes}`)
   let sum = 0
   for (let at = 0; at < bytes; at += READ_BYTES) {
     sum = crc32c(content, sum, at, Math.min(bytes, at + READ_BYTES))

@@ -1,6 +1,6 @@
 /**
- * The files of a partly received snapshot, in a folder named after the stream. They survive a restart, and their lengths tell where to
- * continue. The manifest's checksums verify the content at the end.
+ * The files of a partly received snapshot, in a folder named after the stream. They survive a restart, and their
+ * lengths tell where to continue. The manifest's checksums verify the content at the end.
  */
 import { join } from 'node:path'
 import type { FileHandle, Host } from '../host'
@@ -43,7 +43,10 @@ export class PartialSnapshot {
     return new PartialSnapshot(host, id, manifest, dir, await receivedIn(host, dir, manifest))
   }
 
-  /** Writes a chunk that lies within one part and continues the received data; ignores any other. A complete part is synced. */
+  /**
+   * Writes a chunk that lies within one part and continues the received data; ignores any other. A complete part is
+   * synced.
+   */
   async write(offset: number, data: Buffer): Promise<void> {
     if (offset !== this.received || offset + data.length > this.total) return
     const { parts } = this.manifest
@@ -52,7 +55,8 @@ export class PartialSnapshot {
     const at = offset - start
     const { bytes, file } = parts[part]!
     if (at + data.length > bytes) return
-    if (this.file?.part !== part) this.file = { part, handle: await this.host.files.open(join(this.dir, file), at === 0 ? 'w' : 'r+', 0o600) }
+    if (this.file?.part !== part)
+      this.file = { part, handle: await this.host.files.open(join(this.dir, file), at === 0 ? 'w' : 'r+', 0o600) }
     const { handle } = this.file
     await writeAll(handle, data, at)
     this.received += data.length

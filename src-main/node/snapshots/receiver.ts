@@ -1,6 +1,6 @@
 /**
- * Receives a snapshot from the leader in chunks. The received data survives a lost connection and a restart: the next offer of the same
- * snapshot continues there. An offer of another snapshot starts over.
+ * Receives a snapshot from the leader in chunks. The received data survives a lost connection and a restart: the next
+ * offer of the same snapshot continues there. An offer of another snapshot starts over.
  */
 import type { NodeId } from '../../raft/types'
 import type { StateMachine } from '../state/machine'
@@ -35,10 +35,16 @@ export class SnapshotReceiver {
   /** @param isNeeded false if this node already has all entries of the snapshot */
   offer(from: string, { id, manifest }: Extract<SnapshotFrame, { type: 'offer' }>, isNeeded: boolean): void {
     this.enqueue(async () => {
-      if (!isNeeded || (this.done !== null && isSame(this.done, id))) return this.ack(from, id, totalBytes(manifest), true)
+      if (!isNeeded || (this.done !== null && isSame(this.done, id)))
+        return this.ack(from, id, totalBytes(manifest), true)
       if (this.incoming === null || !isSame(this.incoming.id, id)) {
         await this.drop()
-        this.incoming = await PartialSnapshot.open(this.options.store.host, this.options.store.incomingDir, id, manifest)
+        this.incoming = await PartialSnapshot.open(
+          this.options.store.host,
+          this.options.store.incomingDir,
+          id,
+          manifest,
+        )
       }
       await this.reportProgress(from, this.incoming)
     })
@@ -91,7 +97,9 @@ export class SnapshotReceiver {
   }
 
   private enqueue(work: () => Promise<void>): void {
-    this.work = this.work.then(() => (this.isStopped ? undefined : work())).catch((error: unknown) => this.options.onFailure(error as Error))
+    this.work = this.work
+      .then(() => (this.isStopped ? undefined : work()))
+      .catch((error: unknown) => this.options.onFailure(error as Error))
   }
 }
 

@@ -1,6 +1,7 @@
 /**
- * Sends one snapshot to one follower. It reads the files piece by piece and limits the data in flight, so that heartbeats get through
- * between the chunks on a slow link. After a period without answers it asks the receiver where to continue.
+ * Sends one snapshot to one follower. It reads the files piece by piece and limits the data in flight, so that
+ * heartbeats get through between the chunks on a slow link. After a period without answers it asks the receiver where
+ * to continue.
  */
 import { join } from 'node:path'
 import type { FileHandle, Timer } from '../host'
@@ -13,7 +14,10 @@ const CHUNK_BYTES = 16 * 1024
 const WINDOW_CHUNKS_MAX = 64
 /** The window grows while acknowledgements arrive faster than this, and shrinks otherwise. About one heartbeat. */
 const DELAY_MS_TARGET = 50
-/** A small snapshot is first confirmed when it is installed. If the receiver has nothing of it so often, it was damaged, not lost. */
+/**
+ * A small snapshot is first confirmed when it is installed. If the receiver has nothing of it so often, it was damaged,
+ * not lost.
+ */
 const LOST_STARTS_MAX = 3
 const SILENCE_MS_MIN = 250
 const SILENCE_MS_MAX = 5_000
@@ -27,7 +31,10 @@ export interface SenderOptions {
   term: number
   nowMs: () => number
   send: (frame: SnapshotFrame) => void
-  /** Called once with the result. silent: no answer within `GIVE_UP_MS`; refused: the receiver has dropped the data, which was damaged. */
+  /**
+   * Called once with the result. silent: no answer within `GIVE_UP_MS`; refused: the receiver has dropped the data,
+   * which was damaged.
+   */
   onEnd: (end: 'done' | 'silent' | 'refused' | Error) => void
 }
 
@@ -72,7 +79,13 @@ export class SnapshotSender {
     this.lastAckMs = nowMs
     if (frame.isDone) return this.end('done')
     const isGoingOn = frame.received > this.acked
-    if (!this.hasAnswered && frame.received === 0 && this.sent > 0 && (this.acked > 0 || ++this.lostStarts === LOST_STARTS_MAX)) return this.end('refused')
+    if (
+      !this.hasAnswered &&
+      frame.received === 0 &&
+      this.sent > 0 &&
+      (this.acked > 0 || ++this.lostStarts === LOST_STARTS_MAX)
+    )
+      return this.end('refused')
     if (this.timed !== null && frame.received >= this.timed.end) this.adjustWindow(nowMs - this.timed.sentMs)
     // The first answer to an offer says where to continue. Later answers never move the position back.
     this.acked = this.hasAnswered ? Math.max(this.acked, frame.received) : frame.received
@@ -94,7 +107,9 @@ export class SnapshotSender {
     this.timed = null
     this.delayMs = delayMs
     const isQuick = delayMs <= DELAY_MS_TARGET
-    this.windowChunks = isQuick ? Math.min(WINDOW_CHUNKS_MAX, this.windowChunks * 2) : Math.max(1, this.windowChunks >> 1)
+    this.windowChunks = isQuick
+      ? Math.min(WINDOW_CHUNKS_MAX, this.windowChunks * 2)
+      : Math.max(1, this.windowChunks >> 1)
   }
 
   private armTimer(): void {
@@ -132,8 +147,11 @@ export class SnapshotSender {
     for (const { file, bytes } of manifest.parts) {
       if (offset < start + bytes) {
         const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, start + bytes - offset))
-        const { bytesRead } = await (await this.handleOf(join(store.dir, file))).read(buffer, 0, buffer.length, offset - start)
-        if (bytesRead === 0) throw new Error(`snapshot ${file} ends at ${offset - start}, but the manifest says ${bytes}`)
+        const { bytesRead } = await (
+          await this.handleOf(join(store.dir, file))
+        ).read(buffer, 0, buffer.length, offset - start)
+        if (bytesRead === 0)
+          throw new Error(`snapshot ${file} ends at ${offset - start}, but the manifest says ${bytes}`)
         return buffer.subarray(0, bytesRead)
       }
       start += bytes

@@ -1,6 +1,6 @@
 /**
- * Decides when this node makes a snapshot and whether it is a full one, and shortens the log afterwards. The state is captured in constant
- * time between two turns; it is written to disk while the node continues to work.
+ * Decides when this node makes a snapshot and whether it is a full one, and shortens the log afterwards. The state is
+ * captured in constant time between two turns; it is written to disk while the node continues to work.
  */
 import type { SnapshotSettings } from '@shared/raft'
 import type { SnapshotMeta } from '../../raft/types'
@@ -11,8 +11,8 @@ import type { SnapshotStore } from './store'
 /** Above this share of changed keys, a full snapshot costs little more than the changes, and starts a new chain. */
 const CHANGED_SHARE_MAX = 0.5
 /**
- * A snapshot is also due when the entries since the last one take this many bytes, or as many as that snapshot if it is larger. So neither the
- * log nor the work for snapshots exceeds a multiple of the state.
+ * A snapshot is also due when the entries since the last one take this many bytes, or as many as that snapshot if it is
+ * larger. So neither the log nor the work for snapshots exceeds a multiple of the state.
  */
 export const LOG_BYTES = 8 * 1024 * 1024
 
@@ -25,7 +25,10 @@ export interface SnapshotterOptions {
   /** @returns the core's metadata for a snapshot at this index */
   meta: (index: number) => SnapshotMeta | null
   nowMs: () => number
-  /** Removes log entries up to this index, which a durable snapshot covers, except for those that are kept for followers. */
+  /**
+   * Removes log entries up to this index, which a durable snapshot covers, except for those that are kept for
+   * followers.
+   */
   cut: (index: number) => Promise<void>
   /** a new snapshot is durable */
   onMade: (index: number, kind: 'full' | 'changes') => void
@@ -42,8 +45,8 @@ export class Snapshotter {
   private isStopped = false
   private lastMs: number
   /**
-   * The snapshot since which the state machine tracks changes. Only this one can be extended. Null while a capture is not durable: then only a
-   * full snapshot includes all changes.
+   * The snapshot since which the state machine tracks changes. Only this one can be extended. Null while a capture is
+   * not durable: then only a full snapshot includes all changes.
    */
   private base: Manifest | null
 
@@ -54,7 +57,8 @@ export class Snapshotter {
 
   /** Makes a snapshot if one is due. Must be called regularly. */
   check(): void {
-    if (!this.isStopped && this.making === null && this.isDue()) this.make().catch((error: unknown) => this.options.onFailure(error as Error))
+    if (!this.isStopped && this.making === null && this.isDue())
+      this.make().catch((error: unknown) => this.options.onFailure(error as Error))
   }
 
   /** The state machine was replaced by the one in this snapshot. */
@@ -69,8 +73,8 @@ export class Snapshotter {
   }
 
   /**
-   * Makes a snapshot, or joins one that is being made. If nothing was applied since the newest one, that one is checked, and replaced if it is
-   * damaged.
+   * Makes a snapshot, or joins one that is being made. If nothing was applied since the newest one, that one is
+   * checked, and replaced if it is damaged.
    *
    * @throws if the disk fails
    */
@@ -83,8 +87,12 @@ export class Snapshotter {
     const { store, settings, logBytes = LOG_BYTES, machine, nowMs } = this.options
     const applied = machine().applied - (store.manifest?.index ?? 0)
     if (applied <= 0) return false
-    if (machine().size.logBytes >= Math.max(logBytes, store.manifest === null ? 0 : totalBytes(store.manifest))) return true
-    return (settings.entries !== null && applied >= settings.entries) || (settings.ageMs !== null && nowMs() - this.lastMs >= settings.ageMs)
+    if (machine().size.logBytes >= Math.max(logBytes, store.manifest === null ? 0 : totalBytes(store.manifest)))
+      return true
+    return (
+      (settings.entries !== null && applied >= settings.entries) ||
+      (settings.ageMs !== null && nowMs() - this.lastMs >= settings.ageMs)
+    )
   }
 
   private async run(): Promise<SnapshotResult> {
@@ -117,7 +125,12 @@ export class Snapshotter {
   private isChainWanted(): boolean {
     const { base } = this
     const { keys, changed } = this.options.machine().size
-    return base !== null && base === this.options.store.manifest && base.parts.length < this.options.settings.chainMax && changed <= keys * CHANGED_SHARE_MAX
+    return (
+      base !== null &&
+      base === this.options.store.manifest &&
+      base.parts.length < this.options.settings.chainMax &&
+      changed <= keys * CHANGED_SHARE_MAX
+    )
   }
 
   /** Reads the whole chain, so it is called only before changes are added to it, and if nothing else is to be done. */

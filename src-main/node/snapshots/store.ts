@@ -1,6 +1,7 @@
 /**
- * The newest durable snapshot of this node, in its folder. A new snapshot counts as soon as its manifest has replaced the old one. The
- * order is: parts, manifest under a temporary name, rename, folder, each synced. Only then may the log be shortened.
+ * The newest durable snapshot of this node, in its folder. A new snapshot counts as soon as its manifest has replaced
+ * the old one. The order is: parts, manifest under a temporary name, rename, folder, each synced. Only then may the log
+ * be shortened.
  *
  * Changes run one at a time, and none replaces a newer snapshot.
  */
@@ -29,7 +30,10 @@ export class SnapshotStore {
   ) {}
 
   /** @throws CorruptSnapshot if there is a snapshot that can't be trusted */
-  static async open(nodeDir: string, host: Host = realHost()): Promise<{ store: SnapshotStore; machine: StateMachine | null }> {
+  static async open(
+    nodeDir: string,
+    host: Host = realHost(),
+  ): Promise<{ store: SnapshotStore; machine: StateMachine | null }> {
     const dir = join(nodeDir, 'snapshots')
     const { files } = host
     await files.mkdir(dir, { recursive: true })
@@ -129,7 +133,9 @@ export class SnapshotStore {
   }
 
   private async removeUnused(): Promise<void> {
-    const used = new Set([this.manifest, ...this.pins.keys()].flatMap((manifest) => manifest?.parts.map(({ file }) => file) ?? []))
+    const used = new Set(
+      [this.manifest, ...this.pins.keys()].flatMap((manifest) => manifest?.parts.map(({ file }) => file) ?? []),
+    )
     for (const name of await this.host.files.readdir(this.dir)) {
       if (name.endsWith('.snap') && !used.has(name)) await this.host.files.rm(join(this.dir, name), { force: true })
     }
@@ -144,7 +150,9 @@ export class SnapshotStore {
 
 /** Returns eight hexadecimal digits. */
 function randomName({ random }: Host): string {
-  return Math.floor(random() * 2 ** 32).toString(16).padStart(8, '0')
+  return Math.floor(random() * 2 ** 32)
+    .toString(16)
+    .padStart(8, '0')
 }
 
 async function loadState(host: Host, dir: string, manifest: Manifest): Promise<StateMachine> {
@@ -152,7 +160,7 @@ async function loadState(host: Host, dir: string, manifest: Manifest): Promise<S
   for (const part of manifest.parts) chain.push(await readPart(host, join(dir, part.file), part))
   try {
     const machine = new StateMachine()
-    for (const steps = machine.load(chain); !steps.next().done; ) await nextTurn(host) // lets the node answer heartbeats and /healthz
+    for (const steps = machine.load(chain); !steps.next().done;) await nextTurn(host) // lets the node answer heartbeats and /healthz
     if (machine.applied === manifest.index && machine.appliedTerm === manifest.term) return machine
     throw new Error(`its parts end at entry ${machine.applied}, but the manifest says ${manifest.index}`)
   } catch (error) {

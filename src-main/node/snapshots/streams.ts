@@ -27,8 +27,8 @@ export class SnapshotStreams {
   }
 
   /**
-   * Sends the newest snapshot to a follower. If an older one is already being sent, the newest follows after it: the core requests a
-   * snapshot only once, and the log may meanwhile have been cut past the end of the first.
+   * Sends the newest snapshot to a follower. If an older one is already being sent, the newest follows after it: the
+   * core requests a snapshot only once, and the log may meanwhile have been cut past the end of the first.
    *
    * @param wantedIndex the follower needs a snapshot that reaches at least to this index
    */
@@ -59,12 +59,16 @@ export class SnapshotStreams {
           return onGivenUp(to)
         }
         const reason = end === 'refused' ? 'the data arrived damaged' : end.message
-        onNote(`the snapshot transfer to ${to} was stopped: ${reason}; this node checks its snapshot, then ${to} gets it again`)
+        onNote(
+          `the snapshot transfer to ${to} was stopped: ${reason}; this node checks its snapshot, then ${to} gets it again`,
+        )
         repair().then(() => onGivenUp(to), onFailure)
       },
     })
     this.senders.set(to, { sender, manifest, wantedIndex })
-    onNote(`sending the snapshot up to entry ${manifest.index} to ${to}, which needs entries that are no longer in the log`)
+    onNote(
+      `sending the snapshot up to entry ${manifest.index} to ${to}, which needs entries that are no longer in the log`,
+    )
     sender.offer()
   }
 
@@ -79,7 +83,8 @@ export class SnapshotStreams {
         return true
       case 'offer': {
         // ignores a former leader; a leader of a newer term sends Raft messages first
-        if (frame.term === this.options.term()) this.receiver.offer(from, frame, frame.manifest.index > this.options.known())
+        if (frame.term === this.options.term())
+          this.receiver.offer(from, frame, frame.manifest.index > this.options.known())
         return true
       }
       case 'chunk':

@@ -1,6 +1,7 @@
 /**
- * The protocol of a snapshot transfer. An offer names the snapshot, and the receiver answers how much of it it already has, so that an
- * interrupted transfer can continue. Chunks carry the bytes of all parts in order. Each is acknowledged, which paces the sender.
+ * The protocol of a snapshot transfer. An offer names the snapshot, and the receiver answers how much of it it already
+ * has, so that an interrupted transfer can continue. Chunks carry the bytes of all parts in order. Each is
+ * acknowledged, which paces the sender.
  */
 import { crc32c } from '../crc32c'
 import { readUint53, UINT53_BYTES, writeUint53 } from '../uint53'

@@ -1,8 +1,10 @@
 /**
- * The content of a log entry that writes a key: the operation, key, values and, for exactly-once semantics, the client's session.
+ * The content of a log entry that writes a key: the operation, key, values and, for exactly-once semantics, the
+ * client's session.
  * The format is binary and versioned, since a log outlives the program that wrote it.
  *
- *   version 1 · op 1 · flags 1 · key length 2 · client length 1 · seq 8 · expect length 4 · key · client · expect · value
+ *   version 1 · op 1 · flags 1 · key length 2 · client length 1 · seq 8 · expect length 4 · key · client · expect ·
+ *   value
  */
 import { readUint53, writeUint53 } from '../uint53'
 

@@ -1,10 +1,13 @@
 /**
- * The keys and values of the state machine. `view` takes a copy in constant time, whatever the number of keys: it shares the
- * buckets that hold the keys, and the next write to a shared bucket copies that bucket first. Buckets are grouped in pages, which
- * exist only where there are keys, so that a small state costs little.
+ * The keys and values of the state machine. `view` takes a copy in constant time, whatever the number of keys: it
+ * shares the buckets that hold the keys, and the next write to a shared bucket copies that bucket first. Buckets are
+ * grouped in pages, which exist only where there are keys, so that a small state costs little.
  */
 
-/** With half a million keys a bucket holds about 30, few enough to copy the buckets of a burst of writes in milliseconds. */
+/**
+ * With half a million keys a bucket holds about 30, few enough to copy the buckets of a burst of writes in
+ * milliseconds.
+ */
 const BUCKETS = 16_384
 const PAGE_BITS = 7
 const BUCKETS_PER_PAGE = 2 ** PAGE_BITS

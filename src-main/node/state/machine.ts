@@ -1,7 +1,7 @@
 /**
- * The replicated state: keys and values, and the sessions that make writes exactly-once. It is pure: the same entries produce
- * the same state and the same answers on every node. Values were checked to be UTF-8 before they were proposed, and are decoded
- * only for an answer.
+ * The replicated state: keys and values, and the sessions that make writes exactly-once. It is pure: the same entries
+ * produce the same state and the same answers on every node. Values were checked to be UTF-8 before they were proposed,
+ * and are decoded only for an answer.
  */
 import type { Entry } from '../../raft/types'
 import { decodeCommand, type Command } from './command'
@@ -44,7 +44,9 @@ export class StateMachine {
   private logBytes = 0
 
   constructor(sessionsMax?: number) {
-    this.sessions = new Sessions(sessionsMax, (answer) => (answer.kind === 'done' ? (answer.prior?.byteLength ?? 0) : 0))
+    this.sessions = new Sessions(sessionsMax, (answer) =>
+      answer.kind === 'done' ? (answer.prior?.byteLength ?? 0) : 0,
+    )
   }
 
   /** number of keys; since the last capture: number of changed keys, and bytes of the applied entries */
@@ -52,7 +54,10 @@ export class StateMachine {
     return { keys: this.values.size, changed: this.changed.size, logBytes: this.logBytes }
   }
 
-  /** Captures the state for a snapshot in constant time. Its keys can be read later. The next `changes` capture starts from here. */
+  /**
+   * Captures the state for a snapshot in constant time. Its keys can be read later. The next `changes` capture starts
+   * from here.
+   */
   capture(kind: Capture['kind']): Capture {
     const view = this.values.view()
     const { changed } = this
@@ -60,12 +65,19 @@ export class StateMachine {
     this.logBytes = 0
     const keys = { [Symbol.iterator]: () => this.readOut(kind === 'full' ? view : changesIn(view, changed)) }
     const keyCount = kind === 'full' ? view.size : changed.size
-    return { kind, index: this.applied, term: this.appliedTerm, keys, keyCount, sessions: this.sessions.capture(kind === 'full') }
+    return {
+      kind,
+      index: this.applied,
+      term: this.appliedTerm,
+      keys,
+      keyCount,
+      sessions: this.sessions.capture(kind === 'full'),
+    }
   }
 
   /**
-   * Reads captured values for a snapshot, after which the log drops its entries. Values that are views into these entries are replaced by copies
-   * here, not when they are applied, because most of them are overwritten before.
+   * Reads captured values for a snapshot, after which the log drops its entries. Values that are views into these
+   * entries are replaced by copies here, not when they are applied, because most of them are overwritten before.
    */
   private *readOut(captured: Iterable<[string, Uint8Array | null]>): Generator<[string, Uint8Array | null]> {
     for (const pair of captured) {
@@ -84,16 +96,18 @@ export class StateMachine {
   }
 
   /**
-   * Loads a chain of captures into a new state machine. It yields every few thousand keys, so that the caller can let the event
-   * loop run.
+   * Loads a chain of captures into a new state machine. It yields every few thousand keys, so that the caller can let
+   * the event loop run.
    *
    * @param chain a full capture, then captures of changes, each made after the one before
    * @throws if the chain is invalid
    */
   *load(chain: readonly Capture[]): Generator<void, void> {
     for (const [i, capture] of chain.entries()) {
-      if ((capture.kind === 'full') !== (i === 0)) throw new Error(`state machine: part ${i + 1} of a chain is ${capture.kind}`)
-      if (capture.index < this.applied) throw new Error(`state machine: part ${i + 1} of a chain is older than the previous part`)
+      if ((capture.kind === 'full') !== (i === 0))
+        throw new Error(`state machine: part ${i + 1} of a chain is ${capture.kind}`)
+      if (capture.index < this.applied)
+        throw new Error(`state machine: part ${i + 1} of a chain is older than the previous part`)
       let taken = 0
       for (const [key, value] of capture.keys) {
         if (value === null) this.values.delete(key)

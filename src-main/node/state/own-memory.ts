@@ -1,6 +1,6 @@
 /**
- * Small values share blocks of this size, since a block for each value would take five times as long as the copy. So a value keeps at most
- * this much in memory.
+ * Small values share blocks of this size, since a block for each value would take five times as long as the copy. So a
+ * value keeps at most this much in memory.
  */
 export const BLOCK_BYTES = 1024
 
@@ -8,8 +8,8 @@ let block = Buffer.alloc(0)
 let usedBytes = 0
 
 /**
- * Returns the value, or a copy if it is a small view into something larger. A network frame holds many entries, and one value that stays
- * would keep all of them in memory.
+ * Returns the value, or a copy if it is a small view into something larger. A network frame holds many entries, and one
+ * value that stays would keep all of them in memory.
  */
 export function withOwnMemory(value: Uint8Array): Uint8Array {
   const bytes = value.byteLength

@@ -1,6 +1,6 @@
 /**
- * Encodes a capture of the state as one part of a snapshot. Numbers are little endian, and lengths precede texts and values. The
- * format has no checksum: the snapshot's manifest has one for each part.
+ * Encodes a capture of the state as one part of a snapshot. Numbers are little endian, and lengths precede texts and
+ * values. The format has no checksum: the snapshot's manifest has one for each part.
  *
  *   head     magic 8 · version 1 · kind 1 · index 8 · term 8 · keys 4 · dropped sessions 4 · used sessions 4
  *   key      length 2 · value length + 1, or 0 if deleted 4 · key · value
@@ -71,12 +71,19 @@ export function* encodePart(capture: Capture): Generator<Buffer, void> {
   yield piece.take()
 }
 
-/** @returns the capture, or what is wrong with it. Keys are decoded at each iteration, and values are copied out of `bytes`. */
+/**
+ * @returns the capture, or what is wrong with it. Keys are decoded at each iteration, and values are copied out of
+ *   `bytes`.
+ */
 export function decodePart(bytes: Buffer): Capture | string {
   if (bytes.length < HEAD_BYTES || bytes.toString('latin1', 0, 8) !== MAGIC) return 'this is not part of a snapshot'
   if (bytes.readUInt8(8) !== VERSION) return `the part has version ${bytes.readUInt8(8)}, this node reads ${VERSION}`
   const kind = bytes.readUInt8(9) === 0 ? 'full' : 'changes'
-  const [keyCount, droppedCount, usedCount] = [26, 30, 34].map((at) => bytes.readUInt32LE(at)) as [number, number, number]
+  const [keyCount, droppedCount, usedCount] = [26, 30, 34].map((at) => bytes.readUInt32LE(at)) as [
+    number,
+    number,
+    number,
+  ]
   const sessions: Capture['sessions'] = { used: [], dropped: [] }
   const reader = new PartReader(bytes, HEAD_BYTES)
   try {
@@ -173,7 +180,8 @@ class PartReader {
   }
 
   private pass(length: number): void {
-    if (this.at + length > this.bytes.length) throw new RangeError(`${length} bytes at ${this.at} of ${this.bytes.length}`)
+    if (this.at + length > this.bytes.length)
+      throw new RangeError(`${length} bytes at ${this.at} of ${this.bytes.length}`)
     this.at += length
   }
 }

@@ -1,21 +1,27 @@
 /**
- * Sessions make writes exactly-once: the table holds each client's last sequence number and its answer. It is part of the
- * replicated state and must be the same on every node. Which session is dropped therefore depends only on the log, never on a clock.
+ * Sessions make writes exactly-once: the table holds each client's last sequence number and its answer. It is part of
+ * the replicated state and must be the same on every node. Which session is dropped therefore depends only on the log,
+ * never on a clock.
  *
- * Clients choose their ids and don't register, so a first write looks the same whether it is new or repeated. The ids of dropped
- * sessions are therefore remembered, and their clients are refused. That memory is bounded, too: a first write is applied twice
- * if more than `SESSIONS_MAX` × (1 + `EXPIRED_PER_SESSION`) other clients write before it is repeated.
+ * Clients choose their ids and don't register, so a first write looks the same whether it is new or repeated. The ids
+ * of dropped sessions are therefore remembered, and their clients are refused. That memory is bounded, too: a first
+ * write is applied twice if more than `SESSIONS_MAX` × (1 + `EXPIRED_PER_SESSION`) other clients write before it is
+ * repeated.
  */
 import type { Session } from './command'
 
 /** Enough for every load generator here. */
 export const SESSIONS_MAX = 10_000
-/** Memory for the stored answers, which contain replaced values. Beyond it, the least recently used sessions are dropped, too. */
+/**
+ * Memory for the stored answers, which contain replaced values. Beyond it, the least recently used sessions are
+ * dropped, too.
+ */
 export const ANSWER_BYTES_MAX = 64 * 1024 * 1024
 /** How many ids of dropped sessions are remembered per possible session: at least this many, at most twice as many. */
 export const EXPIRED_PER_SESSION = 10
 
-export type SessionCheck<Answer> = { verdict: 'execute' | 'old-sequence' | 'session-expired' } | { verdict: 'repeat'; answer: Answer }
+export type SessionCheck<Answer> =
+  { verdict: 'execute' | 'old-sequence' | 'session-expired' } | { verdict: 'repeat'; answer: Answer }
 
 export interface KnownSession<Answer> {
   client: string
@@ -30,8 +36,8 @@ export interface SessionChanges<Answer> {
 }
 
 /**
- * A session in a list ordered by use. The map does not hold that order: removing and re-adding a map entry with each write would
- * keep V8's former tables and their content alive (see `pending-writes.ts`).
+ * A session in a list ordered by use. The map does not hold that order: removing and re-adding a map entry with each
+ * write would keep V8's former tables and their content alive (see `pending-writes.ts`).
  */
 interface ListedSession<Answer> extends KnownSession<Answer> {
   /** number of the capture that includes the last use */
@@ -58,10 +64,16 @@ export class Sessions<Answer> {
     private readonly bytesOf: (answer: Answer) => number = () => 0,
   ) {}
 
-  /** Decides what to do with a write before it has any effect. An unknown client must start at 1 and must not have been dropped. */
+  /**
+   * Decides what to do with a write before it has any effect. An unknown client must start at 1 and must not have been
+   * dropped.
+   */
   check(session: Session): SessionCheck<Answer> {
     const known = this.byClient.get(session.client)
-    if (known === undefined) return session.seq > 1 || this.hasExpired(session.client) ? { verdict: 'session-expired' } : { verdict: 'execute' }
+    if (known === undefined)
+      return session.seq > 1 || this.hasExpired(session.client)
+        ? { verdict: 'session-expired' }
+        : { verdict: 'execute' }
     if (session.seq < known.seq) return { verdict: 'old-sequence' }
     this.touch(known)
     return session.seq === known.seq ? { verdict: 'repeat', answer: known.answer } : { verdict: 'execute' }
@@ -69,7 +81,11 @@ export class Sessions<Answer> {
 
   remember(session: Session, answer: Answer): void {
     this.touch(this.put(session.client, session.seq, answer))
-    while ((this.byClient.size > this.sessionsMax || this.answerBytes > ANSWER_BYTES_MAX) && this.oldest !== null && this.oldest !== this.newest) {
+    while (
+      (this.byClient.size > this.sessionsMax || this.answerBytes > ANSWER_BYTES_MAX) &&
+      this.oldest !== null &&
+      this.oldest !== this.newest
+    ) {
       this.droppedClients.push(this.oldest.client)
       this.expire(this.oldest.client)
     }

@@ -1,8 +1,8 @@
 /**
  * The file layer of the log. A write is on the device when its promise resolves. Disk failpoints act here.
  *
- * Files are filled with zeroes ahead of the written part. A sync inside the existing length changes no file size, so the file
- * system's journal needs no commit. All nodes of a machine and their snapshots share that journal.
+ * Files are filled with zeroes ahead of the written part. A sync inside the existing length changes no file size, so
+ * the file system's journal needs no commit. All nodes of a machine and their snapshots share that journal.
  */
 import { constants } from 'node:fs'
 import { dirname } from 'node:path'
@@ -94,7 +94,9 @@ export class LogFile {
   /** Applies the failpoints of syncs. @throws EIO, like the system */
   private async beforeSync(): Promise<void> {
     const startedMs = this.clock.nowMs()
-    await this.failpoints.wait(() => (this.failpoints.has('disk-hang') ? Infinity : this.delayMs(startedMs) - (this.clock.nowMs() - startedMs)))
+    await this.failpoints.wait(() =>
+      this.failpoints.has('disk-hang') ? Infinity : this.delayMs(startedMs) - (this.clock.nowMs() - startedMs),
+    )
     this.throwIfBroken('fdatasync')
   }
 
@@ -102,7 +104,11 @@ export class LogFile {
   private delayMs(startedMs: number): number {
     return this.failpoints
       .of('fsync-slow')
-      .reduce((sum, { delayMs, growMsPerS, sinceMs }) => sum + delayMs + (growMsPerS * Math.max(0, startedMs - sinceMs)) / 1_000, 0)
+      .reduce(
+        (sum, { delayMs, growMsPerS, sinceMs }) =>
+          sum + delayMs + (growMsPerS * Math.max(0, startedMs - sinceMs)) / 1_000,
+        0,
+      )
   }
 
   private throwIfBroken(syscall: string): void {
@@ -112,7 +118,7 @@ export class LogFile {
 
 /** Writes all of `bytes`. The system may take them in several steps. */
 export async function writeAll(handle: FileHandle, bytes: Buffer, position: number): Promise<void> {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done)
     done += bytesWritten
   }

@@ -1,12 +1,14 @@
 /**
- * The file format of the log: a file header, then records. A CRC-32C covers every byte. It starts from the file's own salt, so
- * that neither a record of another file nor a value that looks like a record is accepted.
+ * The file format of the log: a file header, then records. A CRC-32C covers every byte. It starts from the file's own
+ * salt, so that neither a record of another file nor a value that looks like a record is accepted.
  *
- *   header  magic 8 · version 4 · segment 4 · salt 4 · batches in the previous segment 4 · last index and term of the log 8 + 8 · crc 4
+ *   header  magic 8 · version 4 · segment 4 · salt 4 · batches in the previous segment 4 · last index and term of the
+ *   log 8 + 8 · crc 4
  *   record  crc 4 · length 4 · batch 6 · type 1 · flags 1 · payload
  *
- * A batch holds the records of one write and one fsync; a flag marks its last record. In each segment, batches are numbered from
- * 1 without gaps. The first batch of a segment repeats the hard state, so that older segments can be removed.
+ * A batch holds the records of one write and one fsync; a flag marks its last record. In each segment, batches are
+ * numbered from 1 without gaps. The first batch of a segment repeats the hard state, so that older segments can be
+ * removed.
  */
 import { crc32c } from '../crc32c'
 import type { Entry, HardState } from '../../raft/types'
@@ -31,7 +33,10 @@ export interface FileHeader {
   salt: number
   /** number of batches in the previous segment, to detect that it lost whole batches at its end */
   previousBatches: number
-  /** Where the log ended when this segment began. Lower than the end of the previous segments if a snapshot replaced the log. */
+  /**
+   * Where the log ended when this segment began. Lower than the end of the previous segments if a snapshot replaced the
+   * log.
+   */
   previousIndex: number
   previousTerm: number
 }
@@ -63,7 +68,8 @@ export function decodeFileHeader(bytes: Buffer): FileHeader | string {
   if (bytes.length < FILE_HEADER_BYTES) return 'the file header is cut short'
   if (bytes.toString('latin1', 0, 8) !== MAGIC) return 'this is not a Faultline log'
   if (crc32c(bytes, 0, 0, 40) !== bytes.readUInt32LE(40)) return 'the checksum of the file header does not match'
-  if (bytes.readUInt32LE(8) !== VERSION) return `the log has version ${bytes.readUInt32LE(8)}, this node reads ${VERSION}`
+  if (bytes.readUInt32LE(8) !== VERSION)
+    return `the log has version ${bytes.readUInt32LE(8)}, this node reads ${VERSION}`
   return {
     segment: bytes.readUInt32LE(12),
     salt: bytes.readUInt32LE(16),
@@ -74,7 +80,12 @@ export function decodeFileHeader(bytes: Buffer): FileHeader | string {
 }
 
 /** Encodes one batch: the hard state first, then the entries. @returns null if there is nothing to write */
-export function encodeBatch(hardState: HardState | null, entries: readonly Entry[], batch: number, salt: number): Buffer | null {
+export function encodeBatch(
+  hardState: HardState | null,
+  entries: readonly Entry[],
+  batch: number,
+  salt: number,
+): Buffer | null {
   if (hardState === null && entries.length === 0) return null
   const vote = hardState === null ? null : Buffer.from(hardState.vote ?? '')
   let bytes = vote === null ? 0 : RECORD_HEADER_BYTES + UINT53_BYTES + 1 + vote.length
@@ -86,7 +97,15 @@ export function encodeBatch(hardState: HardState | null, entries: readonly Entry
     writeUint53(buffer, hardState.term, payload)
     buffer.writeUInt8(hardState.vote === null ? 0 : 1, payload + UINT53_BYTES)
     buffer.set(vote, payload + UINT53_BYTES + 1)
-    at = sealRecord(buffer, at, payload + UINT53_BYTES + 1 + vote.length, TYPE_HARD_STATE, batch, entries.length === 0, salt)
+    at = sealRecord(
+      buffer,
+      at,
+      payload + UINT53_BYTES + 1 + vote.length,
+      TYPE_HARD_STATE,
+      batch,
+      entries.length === 0,
+      salt,
+    )
   }
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i]!
@@ -95,7 +114,15 @@ export function encodeBatch(hardState: HardState | null, entries: readonly Entry
     writeUint53(buffer, entry.term, payload + UINT53_BYTES)
     buffer.writeUInt8(ENTRY_TYPES.indexOf(entry.type), payload + 2 * UINT53_BYTES)
     buffer.set(entry.data, payload + ENTRY_HEAD_BYTES)
-    at = sealRecord(buffer, at, payload + ENTRY_HEAD_BYTES + entry.data.length, TYPE_ENTRY, batch, i === entries.length - 1, salt)
+    at = sealRecord(
+      buffer,
+      at,
+      payload + ENTRY_HEAD_BYTES + entry.data.length,
+      TYPE_ENTRY,
+      batch,
+      i === entries.length - 1,
+      salt,
+    )
   }
   return buffer
 }
@@ -112,10 +139,23 @@ export function parseRecord(bytes: Buffer, offset: number, salt: number): Parsed
   const payload = bytes.subarray(offset + RECORD_HEADER_BYTES, endOffset)
   const record = type === TYPE_HARD_STATE ? parseHardState(payload) : parseEntry(payload)
   if (record === null) return null
-  return { batch: bytes.readUIntLE(offset + 8, 6), isLast: (bytes.readUInt8(offset + 15) & FLAG_LAST) !== 0, record, endOffset }
+  return {
+    batch: bytes.readUIntLE(offset + 8, 6),
+    isLast: (bytes.readUInt8(offset + 15) & FLAG_LAST) !== 0,
+    record,
+    endOffset,
+  }
 }
 
-function sealRecord(buffer: Buffer, at: number, end: number, type: number, batch: number, isLast: boolean, salt: number): number {
+function sealRecord(
+  buffer: Buffer,
+  at: number,
+  end: number,
+  type: number,
+  batch: number,
+  isLast: boolean,
+  salt: number,
+): number {
   buffer.writeUInt32LE(end - at - RECORD_HEADER_BYTES, at + 4)
   buffer.writeUIntLE(batch, at + 8, 6)
   buffer.writeUInt8(type, at + 14)

@@ -1,9 +1,10 @@
 /**
  * Reads the log at start, segment by segment, and joins it with the newest snapshot. Only complete batches count.
  *
- * After the last complete batch there may be an incomplete write. It was never synced, so nothing in it was acknowledged, and it
- * is cut off. A bad record followed by a valid record of a *later batch*, in the same or the next segment, had been synced. That
- * is damage, and the node must not start: cutting the log there could lose acknowledged entries.
+ * After the last complete batch there may be an incomplete write. It was never synced, so nothing in it was
+ * acknowledged, and it is cut off. A bad record followed by a valid record of a *later batch*, in the same or the next
+ * segment, had been synced. That is damage, and the node must not start: cutting the log there could lose acknowledged
+ * entries.
  */
 import { join } from 'node:path'
 import { countKept } from '../../raft/log'
@@ -58,7 +59,8 @@ export interface RecoveredSegment {
 /** The log can't be trusted. The message names the file, the offset and the problem. */
 export class CorruptLog extends Error {
   constructor(path: string, offset: number, what: string) {
-    const remedy = 'The node stops to avoid losing acknowledged entries. Restore the file, or remove the node from the cluster.'
+    const remedy =
+      'The node stops to avoid losing acknowledged entries. Restore the file, or remove the node from the cluster.'
     super(`log ${path}: ${what}, at offset ${offset}. ${remedy}`)
   }
 }
@@ -71,10 +73,18 @@ export function segmentPath(dir: string, number: number): string {
  * @param snapshot where the newest snapshot ends; the log may lack the entries up to there
  * @throws CorruptLog if the log can't be trusted; system errors if it can't be read
  */
-export async function readLog(dir: string, snapshot: LogPosition | null, kept: KeptEntries, options: DiskOptions): Promise<LoadedLog> {
+export async function readLog(
+  dir: string,
+  snapshot: LogPosition | null,
+  kept: KeptEntries,
+  options: DiskOptions,
+): Promise<LoadedLog> {
   const { host = realHost() } = options
   await host.files.mkdir(dir, { recursive: true })
-  const numbers = (await host.files.readdir(dir)).flatMap((name) => /^wal-(\d{8})\.log$/.exec(name)?.[1] ?? []).map(Number).toSorted((a, b) => a - b)
+  const numbers = (await host.files.readdir(dir))
+    .flatMap((name) => /^wal-(\d{8})\.log$/.exec(name)?.[1] ?? [])
+    .map(Number)
+    .toSorted((a, b) => a - b)
   const segments: Segment[] = []
   let last = null as LoadedLog['last']
   let tornBytes = 0
@@ -84,10 +94,13 @@ export async function readLog(dir: string, snapshot: LogPosition | null, kept: K
       if (number !== numbers[0]! + i) throw new CorruptLog(path, 0, `the previous segment ${number - 1} is missing`)
       const file = await openLogFile(path, options)
       const bytes = await file.readAll()
-      const recovered = await recoverSegment(bytes, path, last?.recovered, host).catch((error: unknown) => closeAndThrow(file, error))
+      const recovered = await recoverSegment(bytes, path, last?.recovered, host).catch((error: unknown) =>
+        closeAndThrow(file, error),
+      )
       if (recovered === null) {
         await file.close()
-        if (i + 1 < numbers.length) throw new CorruptLog(path, 0, `the segment has no header, but segment ${number + 1} follows`)
+        if (i + 1 < numbers.length)
+          throw new CorruptLog(path, 0, `the segment has no header, but segment ${number + 1} follows`)
         tornBytes = bytes.length
         continue
       }
@@ -106,9 +119,20 @@ export async function readLog(dir: string, snapshot: LogPosition | null, kept: K
   }
 }
 
-/** Returns the entries after the snapshot and those kept before it. A log that contradicts the snapshot is discarded (Raft §7). */
-function joinSnapshot(found: RecoveredSegment | null, snapshot: LogPosition | null, kept: KeptEntries): Pick<LoadedLog, 'hardState' | 'entries' | 'restartAt'> {
-  const { hardState, entries, base } = found ?? { hardState: { term: 0, vote: null }, entries: [], base: { index: 0, term: 0 } }
+/**
+ * Returns the entries after the snapshot and those kept before it. A log that contradicts the snapshot is discarded
+ * (Raft §7).
+ */
+function joinSnapshot(
+  found: RecoveredSegment | null,
+  snapshot: LogPosition | null,
+  kept: KeptEntries,
+): Pick<LoadedLog, 'hardState' | 'entries' | 'restartAt'> {
+  const { hardState, entries, base } = found ?? {
+    hardState: { term: 0, vote: null },
+    entries: [],
+    base: { index: 0, term: 0 },
+  }
   const reach = snapshot?.index ?? 0
   if (found !== null && base.index > reach) {
     const what = snapshot === null ? 'there is no snapshot' : `the snapshot ends at ${reach}`
@@ -122,7 +146,11 @@ function joinSnapshot(found: RecoveredSegment | null, snapshot: LogPosition | nu
   if (termThere === undefined || (termThere !== null && termThere !== snapshot.term)) {
     return { hardState: hardStateNow, entries: [], restartAt: { index: snapshot.index, term: snapshot.term } }
   }
-  return { hardState: hardStateNow, entries: entries.slice(position - countKept(entries, position, kept)), restartAt: null }
+  return {
+    hardState: hardStateNow,
+    entries: entries.slice(position - countKept(entries, position, kept)),
+    restartAt: null,
+  }
 }
 
 async function closeAndThrow(file: LogFile | null, error: unknown): Promise<never> {
@@ -135,7 +163,12 @@ async function closeAndThrow(file: LogFile | null, error: unknown): Promise<neve
  * @param before the result of the previous segments; null for the oldest
  * @returns null if the segment has no header: then nothing was ever written after it
  */
-export async function recoverSegment(bytes: Buffer, path: string, before: RecoveredSegment | null = null, host: Host = realHost()): Promise<RecoveredSegment | null> {
+export async function recoverSegment(
+  bytes: Buffer,
+  path: string,
+  before: RecoveredSegment | null = null,
+  host: Host = realHost(),
+): Promise<RecoveredSegment | null> {
   if (bytes.length < FILE_HEADER_BYTES) return null
   const header = decodeFileHeader(bytes)
   if (typeof header === 'string') {
@@ -185,26 +218,41 @@ function addRecord(found: RecoveredSegment, record: WalRecord, offset: number): 
   const { path, entries } = found
   if (record.type === 'hardState') {
     const { hardState } = record
-    if (!(hardState.term >= found.hardState.term)) throw new CorruptLog(path, offset, `the term decreases to ${hardState.term}`)
+    if (!(hardState.term >= found.hardState.term))
+      throw new CorruptLog(path, offset, `the term decreases to ${hardState.term}`)
     found.hardState = hardState
     return
   }
   const { index } = record.entry
   const position = index - found.base.index - 1
-  if (!(index > 0 && position <= entries.length)) throw new CorruptLog(path, offset, `entry ${index} does not follow its predecessor`)
-  // The overwritten entries were in a segment that has since been removed. A snapshot must cover them, which `joinSnapshot` checks.
+  if (!(index > 0 && position <= entries.length))
+    throw new CorruptLog(path, offset, `entry ${index} does not follow its predecessor`)
+  // The overwritten entries were in a segment that has since been removed. A snapshot must cover them, which
+  // `joinSnapshot` checks.
   if (position < 0) found.base = { index: index - 1, term: null }
   entries.length = Math.max(0, position) // an entry replaces all entries from its index on
   entries.push(record.entry)
 }
 
-/** Throws if a valid record of a later batch follows. It tries every offset, since the damage may have hit a length field. */
-async function throwIfLaterBatchIsValid(bytes: Buffer, badOffset: number, found: RecoveredSegment, host: Host): Promise<void> {
+/**
+ * Throws if a valid record of a later batch follows. It tries every offset, since the damage may have hit a length
+ * field.
+ */
+async function throwIfLaterBatchIsValid(
+  bytes: Buffer,
+  badOffset: number,
+  found: RecoveredSegment,
+  host: Host,
+): Promise<void> {
   const damagedBatch = found.batch + 1
   for (let offset = badOffset, tried = 1; offset < bytes.length; tried++) {
     const parsed = parseRecord(bytes, offset, found.header.salt)
     if (parsed !== null && parsed.batch > damagedBatch) {
-      throw new CorruptLog(found.path, badOffset, `a damaged record, followed by valid records of later batches (the first at ${offset})`)
+      throw new CorruptLog(
+        found.path,
+        badOffset,
+        `a damaged record, followed by valid records of later batches (the first at ${offset})`,
+      )
     }
     offset = parsed === null ? offset + 1 : parsed.endOffset
     if (tried % 100_000 === 0) await nextTurn(host)

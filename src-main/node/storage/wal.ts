@@ -1,9 +1,9 @@
 /**
- * The write-ahead log. It stores what the core wants durable, in order, with one write and one fsync at a time. Everything that
- * arrives during a write goes into the next one (group commit).
+ * The write-ahead log. It stores what the core wants durable, in order, with one write and one fsync at a time.
+ * Everything that arrives during a write goes into the next one (group commit).
  *
- * A failed write or fsync ends the node: the state of the device is then unknown, and the kernel may report success for a retry
- * that wrote nothing.
+ * A failed write or fsync ends the node: the state of the device is then unknown, and the kernel may report success for
+ * a retry that wrote nothing.
  */
 import type { Durable, Entry, HardState, KeptEntries } from '../../raft/types'
 import { type Host, realHost } from '../host'
@@ -43,7 +43,12 @@ export interface OpenedWal {
  * @param kept how many entries before that position to return, if they still exist
  * @throws CorruptLog if the log can't be trusted; system errors if it can't be read
  */
-export async function openWal(dir: string, options: WalOptions = {}, snapshot: LogPosition | null = null, kept: KeptEntries = { entries: 0, bytes: 0 }): Promise<OpenedWal> {
+export async function openWal(
+  dir: string,
+  options: WalOptions = {},
+  snapshot: LogPosition | null = null,
+  kept: KeptEntries = { entries: 0, bytes: 0 },
+): Promise<OpenedWal> {
   const found = await readLog(dir, snapshot, kept, options)
   const { hardState, entries, tornBytes } = found
   const wal = new Wal(dir, options, found, snapshot)
@@ -91,7 +96,12 @@ export class Wal {
     this.host = options.host ?? realHost()
     this.segments = [...found.segments]
     this.hardState = found.hardState
-    this.current = last && { file: last.file, salt: last.recovered.header.salt, batch: last.recovered.batch, offset: last.recovered.endOffset }
+    this.current = last && {
+      file: last.file,
+      salt: last.recovered.header.salt,
+      batch: last.recovered.batch,
+      offset: last.recovered.endOffset,
+    }
     this.end = found.entries.at(-1) ?? snapshot ?? { index: 0, term: 0 }
     this.segmentStart = found.restartAt ?? (last === null ? this.end : null)
   }
@@ -117,11 +127,16 @@ export class Wal {
 
   /** Removes the segments that hold only entries up to `index`. A durable snapshot must cover them. */
   cut(index: number): Promise<void> {
-    this.removal = this.removal.then(() => this.removeBefore(index)).catch((error: unknown) => this.fail(`log ${this.dir}: removal of a segment`, error))
+    this.removal = this.removal
+      .then(() => this.removeBefore(index))
+      .catch((error: unknown) => this.fail(`log ${this.dir}: removal of a segment`, error))
     return this.removal
   }
 
-  /** Makes the header durable before anything is written after it, so that a segment without a header never held a batch. */
+  /**
+   * Makes the header durable before anything is written after it, so that a segment without a header never held a
+   * batch.
+   */
   async beginSegment(): Promise<void> {
     const place = this.segmentStart ?? this.end
     const number = (this.segments.at(-1)?.number ?? 0) + 1
@@ -129,7 +144,16 @@ export class Wal {
     const previousBatches = this.current?.batch ?? 0
     const file = await openLogFile(segmentPath(this.dir, number), this.options)
     await file.truncate(0)
-    await file.write(encodeFileHeader({ segment: number, salt, previousBatches, previousIndex: place.index, previousTerm: place.term }), 0)
+    await file.write(
+      encodeFileHeader({
+        segment: number,
+        salt,
+        previousBatches,
+        previousIndex: place.index,
+        previousTerm: place.term,
+      }),
+      0,
+    )
     await this.current?.file.close()
     this.current = { file, salt, batch: 0, offset: FILE_HEADER_BYTES }
     this.segments.push({ number, path: file.path, previousIndex: place.index })
@@ -165,7 +189,8 @@ export class Wal {
       while (!this.queue.isEmpty) {
         const startedMs = this.runningMs()
         this.writingSinceMs = startedMs
-        if (this.segmentStart !== null || (this.current?.offset ?? 0) >= (this.options.segmentBytes ?? SEGMENT_BYTES)) await this.beginSegment()
+        if (this.segmentStart !== null || (this.current?.offset ?? 0) >= (this.options.segmentBytes ?? SEGMENT_BYTES))
+          await this.beginSegment()
         await this.writeBatch(startedMs)
       }
     } catch (error) {
@@ -182,7 +207,12 @@ export class Wal {
     if (current === null || this.segmentStart !== null) return // a snapshot replaced the log meanwhile; a new segment must begin first
     const { hardState, entries, seq } = this.queue.take()
     this.hardState = hardState ?? this.hardState
-    const bytes = encodeBatch(current.batch === 0 ? this.hardState : hardState, entries, current.batch + 1, current.salt)
+    const bytes = encodeBatch(
+      current.batch === 0 ? this.hardState : hardState,
+      entries,
+      current.batch + 1,
+      current.salt,
+    )
     if (bytes !== null) {
       await current.file.write(bytes, current.offset)
       current.batch++

@@ -1,7 +1,12 @@
-/** The entries that wait for the disk, in order. Each batch takes as many as its limits allow, so that a burst becomes a few equal writes. */
+/**
+ * The entries that wait for the disk, in order. Each batch takes as many as its limits allow, so that a burst becomes a
+ * few equal writes.
+ */
 import type { Entry, HardState } from '../../raft/types'
 
-/** Limits of one write and fsync. Beyond a thousand entries a larger batch gains little and delays the entries after it. */
+/**
+ * Limits of one write and fsync. Beyond a thousand entries a larger batch gains little and delays the entries after it.
+ */
 export const BATCH_ENTRIES_MAX = 1_000
 export const BATCH_BYTES_MAX = 8 * 1024 * 1024
 
@@ -49,7 +54,9 @@ export class WriteQueue {
     }
   }
 
-  /** @returns at least one entry if any waits; a later append's hard state is written only after all entries before it */
+  /**
+   * @returns at least one entry if any waits; a later append's hard state is written only after all entries before it
+   */
   take(): Batch {
     const batch: Batch = { hardState: null, entries: [], seq: null }
     let bytes = 0
@@ -59,7 +66,8 @@ export class WriteQueue {
       while (append.taken < append.entries.length) {
         const entry = append.entries[append.taken]!
         bytes += entry.data.byteLength
-        const isFull = batch.entries.length === BATCH_ENTRIES_MAX || (bytes > BATCH_BYTES_MAX && batch.entries.length > 0)
+        const isFull =
+          batch.entries.length === BATCH_ENTRIES_MAX || (bytes > BATCH_BYTES_MAX && batch.entries.length > 0)
         if (isFull) return this.finishBatch(batch, done)
         batch.entries.push(entry)
         append.taken++

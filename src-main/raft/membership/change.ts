@@ -54,23 +54,30 @@ function changeInProgress({ commit, members }: Core, { transfer }: Leader): Chan
   return commit < members.index ? { kind: 'commit' } : null
 }
 
-/** Takes the next step of a change in progress, if it is possible, or undoes the change if its time limit has expired. */
+/**
+ * Takes the next step of a change in progress, if it is possible, or undoes the change if its time limit has expired.
+ */
 export function advanceChange(core: Core): void {
   const { state, members, config, commit, nowMs } = core
   if (state.role !== 'leader') return
   const { current, index } = members
   if (isJoint(current)) {
-    if (commit >= index) appendMembership(core, state, { voters: current.voters, outgoing: [], learners: current.learners })
+    if (commit >= index)
+      appendMembership(core, state, { voters: current.voters, outgoing: [], learners: current.learners })
     else if (nowMs >= state.change.deadlineMs) appendMembership(core, state, beforeChange(current))
   } else if (current.joining !== undefined) {
-    if (commit >= index && hasCaughtUp(core, state, current.joining)) appendMembership(core, state, jointWith(current, current.joining))
-    else if (nowMs >= state.change.deadlineMs || isOverdue(core, state, current.joining)) appendMembership(core, state, beforeChange(current))
+    if (commit >= index && hasCaughtUp(core, state, current.joining))
+      appendMembership(core, state, jointWith(current, current.joining))
+    else if (nowMs >= state.change.deadlineMs || isOverdue(core, state, current.joining))
+      appendMembership(core, state, beforeChange(current))
   } else if (commit >= index && !current.voters.includes(config.id)) {
     stepDownAfterRemoval(core, state)
   }
 }
 
-/** Returns whether a new voter does not respond, and the time limit has passed since this node learned of its addition. */
+/**
+ * Returns whether a new voter does not respond, and the time limit has passed since this node learned of its addition.
+ */
 function isOverdue(core: Core, leader: Leader, joining: NodeId): boolean {
   const follower = leader.followers.get(joining)
   const isSilent = follower !== undefined && !isActive(core, follower)
@@ -88,16 +95,29 @@ export function changeLimitMs({ config }: Core): number {
 
 type Adding = Extract<MembershipChange, { add: NodeId }>
 
-function withAdded({ voters, learners }: Membership, { add: id, asLearner = false, atOnce = false }: Adding): Membership | 'already-member' | 'last-voter' {
+function withAdded(
+  { voters, learners }: Membership,
+  { add: id, asLearner = false, atOnce = false }: Adding,
+): Membership | 'already-member' | 'last-voter' {
   if (asLearner ? learners.includes(id) : voters.includes(id)) return 'already-member'
-  if (voters.includes(id)) return voters.length === 1 ? 'last-voter' : { ...withoutVoter(voters, id), learners: [...learners, id], learnersBefore: learners }
+  if (voters.includes(id))
+    return voters.length === 1
+      ? 'last-voter'
+      : { ...withoutVoter(voters, id), learners: [...learners, id], learnersBefore: learners }
   if (atOnce) return jointWith({ voters, outgoing: [], learners }, id)
   const all = learners.includes(id) ? learners : [...learners, id]
-  return asLearner ? { voters, outgoing: [], learners: all } : { voters, outgoing: [], learners: all, joining: id, learnersBefore: learners }
+  return asLearner
+    ? { voters, outgoing: [], learners: all }
+    : { voters, outgoing: [], learners: all, joining: id, learnersBefore: learners }
 }
 
 function jointWith({ voters, learners, learnersBefore }: Membership, id: NodeId): Membership {
-  return { voters: [...voters, id], outgoing: voters, learners: learners.filter((other) => other !== id), learnersBefore }
+  return {
+    voters: [...voters, id],
+    outgoing: voters,
+    learners: learners.filter((other) => other !== id),
+    learnersBefore,
+  }
 }
 
 /** Returns the membership from before the change in progress. */
@@ -130,7 +150,12 @@ function withoutVoter(voters: readonly NodeId[], id: NodeId): Pick<Membership, '
  * A voter that is being added does not count as active: it has proved nothing yet. A single voter may still add a
  * second one, because it could never grow otherwise.
  */
-function missingQuorum(core: Core, leader: Leader, current: Membership, next: Membership): { answering: NodeId[]; needed: number } | null {
+function missingQuorum(
+  core: Core,
+  leader: Leader,
+  current: Membership,
+  next: Membership,
+): { answering: NodeId[]; needed: number } | null {
   const isGrowing = next.joining !== undefined
   if (isGrowing && current.voters.length === 1) return null
   const needed = majorityOf(isGrowing ? next.voters.length + 1 : next.voters.length)

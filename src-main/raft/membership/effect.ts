@@ -35,7 +35,8 @@ export function updateFollowers(core: Core, leader: Leader, next: LogIndex): voi
   const wanted = new Set<NodeId>(allMembers(members.current))
   if (commit < members.index) for (const id of allMembers(members.at(commit))) wanted.add(id)
   for (const id of wanted) {
-    if (id !== config.id && !leader.followers.has(id)) leader.followers.set(id, new Progress(id, next, config, core.nowMs))
+    if (id !== config.id && !leader.followers.has(id))
+      leader.followers.set(id, new Progress(id, next, config, core.nowMs))
   }
   for (const id of leader.followers.keys()) {
     if (wanted.has(id)) continue
@@ -52,7 +53,10 @@ export function updateFollowers(core: Core, leader: Leader, next: LogIndex): voi
  * entries: it can't win, or now knows of its removal. Otherwise a removed node would depose one leader after another
  * (dissertation §4.2.3)
  */
-export function onVoteOfNonVoter(core: Core, { from, lastIndex, lastTerm }: Extract<Message, { type: 'vote' }>): boolean {
+export function onVoteOfNonVoter(
+  core: Core,
+  { from, lastIndex, lastTerm }: Extract<Message, { type: 'vote' }>,
+): boolean {
   const { index, term, membership } = newestCommitted(core)
   if (isVoter(membership, from)) return false
   sendMembers(core, from)

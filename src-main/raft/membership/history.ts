@@ -21,7 +21,10 @@ export class MembershipHistory {
 
   /** @param term term of the entry or snapshot that contains `membership` */
   constructor(index: LogIndex, term: Term, membership: Membership, forced: ForcedMembership | null = null) {
-    this.#forced = forced && { sinceTerm: forced.term, membership: { voters: forced.voters, outgoing: [], learners: [] } }
+    this.#forced = forced && {
+      sinceTerm: forced.term,
+      membership: { voters: forced.voters, outgoing: [], learners: [] },
+    }
     this.#configurations = [this.#effective(index, term, membership)]
   }
 
@@ -54,7 +57,10 @@ export class MembershipHistory {
 
   /** Returns the membership at `index`, which must not be before `firstKnownIndex`. */
   at(index: LogIndex): Membership {
-    return this.#configurations.findLast((configuration) => configuration.index <= index)?.membership ?? broken('membership', `none is known at ${index}`)
+    return (
+      this.#configurations.findLast((configuration) => configuration.index <= index)?.membership ??
+      broken('membership', `none is known at ${index}`)
+    )
   }
 
   /**

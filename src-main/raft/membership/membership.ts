@@ -77,8 +77,15 @@ export function decodeMembership(data: Uint8Array): Membership {
   if (joining !== undefined && (typeof joining !== 'string' || !learners.includes(joining))) {
     broken('membership', `${String(joining)} joins and is no learner`)
   }
-  if (learnersBefore !== undefined && !isNames(learnersBefore)) broken('membership', `learners before: ${String(learnersBefore)}`)
-  return { voters, outgoing, learners, ...(joining === undefined ? {} : { joining }), ...(learnersBefore && { learnersBefore }) }
+  if (learnersBefore !== undefined && !isNames(learnersBefore))
+    broken('membership', `learners before: ${String(learnersBefore)}`)
+  return {
+    voters,
+    outgoing,
+    learners,
+    ...(joining === undefined ? {} : { joining }),
+    ...(learnersBefore && { learnersBefore }),
+  }
 }
 
 function parse(data: Uint8Array): Record<string, unknown> | null {
@@ -91,5 +98,9 @@ function parse(data: Uint8Array): Record<string, unknown> | null {
 }
 
 function isNames(value: unknown): value is NodeId[] {
-  return Array.isArray(value) && value.every((name) => typeof name === 'string' && name !== '') && new Set(value).size === value.length
+  return (
+    Array.isArray(value) &&
+    value.every((name) => typeof name === 'string' && name !== '') &&
+    new Set(value).size === value.length
+  )
 }

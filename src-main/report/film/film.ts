@@ -1,6 +1,6 @@
 /**
- * Writes a run as one HTML file that plays it: the cluster, its faults, the charts and the events on one time axis. The report follows
- * below. A browser without scripts shows only the report.
+ * Writes a run as one HTML file that plays it: the cluster, its faults, the charts and the events on one time axis. The
+ * report follows below. A browser without scripts shows only the report.
  */
 import { filmOf } from '@shared/film/film'
 import { fragmentOf, speeds } from '@shared/film/playback'
@@ -24,18 +24,30 @@ const CHART_HEIGHTS = { requests: 58, availability: 58, latency: 76, 'in-flight'
 export function renderFilm(model: ReportModel): string {
   const document = describeRun(model)
   const chart = timelineChart(model.timeline)
-  return htmlOf(document, false, chart && { markup: opening(model, document, chart), style: filmLook, script: FILM_PLAYER })
+  return htmlOf(
+    document,
+    false,
+    chart && { markup: opening(model, document, chart), style: filmLook, script: FILM_PLAYER },
+  )
 }
 
 function opening(model: ReportModel, document: Document, whole: TimelineChart): Markup {
   const { timeline } = model
-  const lanes = lanesOf(timeline, FAULT_LANES_MAX).filter(({ group }) => group === 'phases' || group === 'faults' || group === 'leader')
+  const lanes = lanesOf(timeline, FAULT_LANES_MAX).filter(
+    ({ group }) => group === 'phases' || group === 'faults' || group === 'leader',
+  )
   const chart: TimelineChart = { ...whole, lanes, charts: whole.charts.filter(({ id }) => id !== 'availability') }
   const verdict = blocksOf(document).find((block) => block.kind === 'verdict')
   const lines = logLines(timeline.log).filter(({ atMs }) => atMs >= timeline.fromMs && atMs <= timeline.toMs)
-  const data = filmOf(model, lines.map(({ atMs }) => atMs))
-  const states = [...new Set(timeline.nodes.flatMap(({ spans }) => spans.map(({ state }) => state)))].filter((state) => state !== 'stale-leader') // has the letter of a leader, and is named where it occurs
-  const button = (part: string, name: string, title: string, label: string): Markup => markup`<button type="button" data-part="${part}" aria-label="${name}" title="${title}">${label}</button>`
+  const data = filmOf(
+    model,
+    lines.map(({ atMs }) => atMs),
+  )
+  const states = [...new Set(timeline.nodes.flatMap(({ spans }) => spans.map(({ state }) => state)))].filter(
+    (state) => state !== 'stale-leader',
+  ) // has the letter of a leader, and is named where it occurs
+  const button = (part: string, name: string, title: string, label: string): Markup =>
+    markup`<button type="button" data-part="${part}" aria-label="${name}" title="${title}">${label}</button>`
   return markup`<template id="film"><section class="film" aria-label="${words.film}">
 <header>${verdict ? markup`<span class="badge ${verdict.tone}">${verdict.sign} ${verdict.headline}</span>` : null}<h1>${document.title}</h1><p>${verdict ? verdict.sentence : ''}</p><a href="#verdict">${words.report} ↓</a></header>
 <div class="stage">

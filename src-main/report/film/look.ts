@@ -1,4 +1,6 @@
-/** The style of the player, on top of the report's. On a screen of 1024 × 700 pixels or more, the whole film is visible. */
+/**
+ * The style of the player, on top of the report's. On a screen of 1024 × 700 pixels or more, the whole film is visible.
+ */
 import { faultFamilies } from '@shared/plan/faults/fault'
 import { TIME_AXIS } from '../timeline-svg'
 

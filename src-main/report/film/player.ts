@@ -17,7 +17,13 @@ document.body.classList.add('has-film')
 
 const root = document.querySelector<HTMLElement>('.film')!
 const part = <E extends HTMLElement>(name: string): E => root.querySelector<E>(`[data-part="${name}"]`)!
-const [map, leader, figures, faults, events] = [part('map'), part('leader'), part('figures'), part('faults'), part('events')]
+const [map, leader, figures, faults, events] = [
+  part('map'),
+  part('leader'),
+  part('figures'),
+  part('faults'),
+  part('events'),
+]
 const [play, clock, copy, cursor, chart] = [part('play'), part('clock'), part('copy'), part('cursor'), part('chart')]
 const [time, speed] = [part<HTMLInputElement>('time'), part<HTMLSelectElement>('speed')]
 const entries = [...events.querySelectorAll('li')].map((item) => ({ item, atMs: Number(item.dataset['at']) }))
@@ -35,8 +41,17 @@ function show(): void {
   const isLed = film.leadership.length > 0
   const status = !isLed ? '' : state.leader ? words.leads.replace('{node}', state.leader.node) : words.noLeader
   const stale = state.nodes.filter((node) => node.state === 'stale-leader')
-  if (isLed) fill(leader, markup`<strong class="${state.leader ? '' : 'none'}">${status}</strong> <span>${state.leader?.term ?? words.leaderless.replace('{time}', duration(Math.round(rounded(state.leaderlessMs))))}</span>${stale.map(({ id }) => markup`<span>${id}: ${film.stateNames['stale-leader']}</span>`)}`)
-  fill(faults, state.faults.length === 0 ? markup`<li>${words.noFaults}</li>` : markup`${state.faults.map(({ text, family }) => markup`<li class="${family}">${text}</li>`)}`)
+  if (isLed)
+    fill(
+      leader,
+      markup`<strong class="${state.leader ? '' : 'none'}">${status}</strong> <span>${state.leader?.term ?? words.leaderless.replace('{time}', duration(Math.round(rounded(state.leaderlessMs))))}</span>${stale.map(({ id }) => markup`<span>${id}: ${film.stateNames['stale-leader']}</span>`)}`,
+    )
+  fill(
+    faults,
+    state.faults.length === 0
+      ? markup`<li>${words.noFaults}</li>`
+      : markup`${state.faults.map(({ text, family }) => markup`<li class="${family}">${text}</li>`)}`,
+  )
   showFigures()
   showEvents()
   time.setAttribute('aria-valuetext', [seconds(atMs, 2), status].filter(Boolean).join(', '))
@@ -45,8 +60,14 @@ function show(): void {
 const rounded = (ms: number): number => (playingSince === null ? ms : Math.floor(ms / 100) * 100)
 
 function showFigures(): void {
-  const { availability, maxMs } = stateAt(film, playingSince === null ? atMs : Math.floor(atMs / FIGURES_MS) * FIGURES_MS)
-  fill(figures, markup`<div><dt>${words.availability}</dt><dd>${share(availability)}</dd></div><div><dt>${words.max}</dt><dd>${duration(maxMs)}</dd></div>`)
+  const { availability, maxMs } = stateAt(
+    film,
+    playingSince === null ? atMs : Math.floor(atMs / FIGURES_MS) * FIGURES_MS,
+  )
+  fill(
+    figures,
+    markup`<div><dt>${words.availability}</dt><dd>${share(availability)}</dd></div><div><dt>${words.max}</dt><dd>${duration(maxMs)}</dd></div>`,
+  )
 }
 
 const drawn = new Map<HTMLElement, string>()
@@ -147,7 +168,10 @@ copy.addEventListener('click', async () => {
   keepAddress()
   // A page without HTTPS has no clipboard, and a browser may refuse access to it.
   const clipboard = navigator.clipboard as Clipboard | undefined
-  const isCopied = await clipboard?.writeText(location.href).then(() => true, () => false)
+  const isCopied = await clipboard?.writeText(location.href).then(
+    () => true,
+    () => false,
+  )
   copy.textContent = isCopied ? words.copied : words.notCopied
   setTimeout(() => (copy.textContent = words.copy), 2_000)
 })

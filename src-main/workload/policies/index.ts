@@ -1,11 +1,21 @@
-/** Combines the client policies, outermost first. Each retry therefore passes the breaker again and needs a free slot like any other attempt. */
+/**
+ * Combines the client policies, outermost first. Each retry therefore passes the breaker again and needs a free slot
+ * like any other attempt.
+ */
 import type { ClientSettings } from '@shared/plan/client'
 import { breakerPolicy, bulkheadPolicy, rateLimitPolicy } from './limits'
 import { fallbackPolicy, hedgePolicy } from './reads'
 import type { Send, Policy, PolicyContext } from './policy'
 import { retryPolicy } from './retry'
 
-const policies: readonly Policy[] = [fallbackPolicy, retryPolicy, breakerPolicy, rateLimitPolicy, bulkheadPolicy, hedgePolicy]
+const policies: readonly Policy[] = [
+  fallbackPolicy,
+  retryPolicy,
+  breakerPolicy,
+  rateLimitPolicy,
+  bulkheadPolicy,
+  hedgePolicy,
+]
 
 /** @returns a function that sends a request through all policies of the plan */
 export function withPolicies(settings: ClientSettings, around: PolicyContext): Send {

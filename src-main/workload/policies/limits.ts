@@ -7,8 +7,8 @@ import type { Settled } from '../outcome'
 import { isServiceFailure, type Policy, REFUSALS, refused } from './policy'
 
 /**
- * Limits the simultaneous attempts of a client group over all nodes. It does not use cockatiel's bulkhead, whose queue keeps requests
- * that have already timed out.
+ * Limits the simultaneous attempts of a client group over all nodes. It does not use cockatiel's bulkhead, whose queue
+ * keeps requests that have already timed out.
  */
 export const bulkheadPolicy: Policy = ({ bulkhead: settings, connectTimeoutMs }, { now }) => {
   if (!settings) return null
@@ -30,7 +30,10 @@ export const bulkheadPolicy: Policy = ({ bulkhead: settings, connectTimeoutMs },
   }
 }
 
-/** Refuses all attempts while most of them fail, to relieve a struggling service. From time to time one attempt checks whether it has recovered. */
+/**
+ * Refuses all attempts while most of them fail, to relieve a struggling service. From time to time one attempt checks
+ * whether it has recovered.
+ */
 export const breakerPolicy: Policy = ({ breaker: settings }, { now }) => {
   if (!settings) return null
   const { failures, of, openMs } = settings
@@ -71,7 +74,10 @@ export class RateLimiter {
 
   constructor(private readonly settings: RateLimitSettings) {}
 
-  /** Reserves the next free time. @returns how long to wait for it, ms; null if that is too long, and nothing is reserved */
+  /**
+   * Reserves the next free time.
+   * @returns how long to wait for it, ms; null if that is too long, and nothing is reserved
+   */
   reserve(nowMs: number): number | null {
     const { ratePerS, burst, waitMs } = this.settings
     const gapMs = 1000 / ratePerS

@@ -1,4 +1,7 @@
-/** The interface of a client policy. A policy wraps the function that sends a request. To add one, write it and list it in `index.ts`. */
+/**
+ * The interface of a client policy. A policy wraps the function that sends a request. To add one, write it and list it
+ * in `index.ts`.
+ */
 import type { ClientSettings } from '@shared/plan/client'
 import type { ClientRequest, Settled } from '../outcome'
 
@@ -40,7 +43,11 @@ export type Policy = (settings: ClientSettings, around: PolicyContext) => ((next
 const REQUEST_ERRORS = new Set(['400', '409', '413'])
 
 /** Error texts of requests that the client's own policies refused. */
-export const REFUSALS = { breaker: 'circuit open', bulkhead: 'bulkhead full', rateLimit: 'over the rate limit' } as const
+export const REFUSALS = {
+  breaker: 'circuit open',
+  bulkhead: 'bulkhead full',
+  rateLimit: 'over the rate limit',
+} as const
 const REFUSAL_TEXTS = new Set<string>(Object.values(REFUSALS))
 
 export const isRefused = ({ error }: Settled): boolean => error !== undefined && REFUSAL_TEXTS.has(error)
@@ -52,5 +59,14 @@ export function isServiceFailure(settled: Settled): boolean {
 
 /** The result of a request that a policy refused. It counts as sent in time, since the plan demanded the refusal. */
 export function refused(why: (typeof REFUSALS)[keyof typeof REFUSALS], begunNs: number, nowNs: number): Settled {
-  return { outcome: 'fail', isTimedOut: false, error: why, begunNs, startNs: nowNs, settledNs: nowNs, node: null, attempts: 0 }
+  return {
+    outcome: 'fail',
+    isTimedOut: false,
+    error: why,
+    begunNs,
+    startNs: nowNs,
+    settledNs: nowNs,
+    node: null,
+    attempts: 0,
+  }
 }

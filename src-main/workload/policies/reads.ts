@@ -4,8 +4,9 @@ import type { Settled } from '../outcome'
 import { isServiceFailure, type Policy, REFUSALS } from './policy'
 
 /**
- * Hedged reads: a read without an answer after `afterMs` is also sent to the next node. The first successful answer counts, and the other
- * attempt is cancelled (Dean and Barroso, "The Tail at Scale"). The second attempt adds no time: it ends readTimeout after the read began.
+ * Hedged reads: a read without an answer after `afterMs` is also sent to the next node. The first successful answer
+ * counts, and the other attempt is cancelled (Dean and Barroso, "The Tail at Scale"). The second attempt adds no time:
+ * it ends readTimeout after the read began.
  * Writes are never hedged, since each client has one write at a time.
  */
 export const hedgePolicy: Policy = ({ hedge: settings, readTimeoutMs }, { now }) => {
@@ -37,12 +38,14 @@ async function firstSuccess(attempts: readonly Promise<Settled>[]): Promise<Sett
     if (settled.outcome !== 'ok') throw settled
     return settled
   })
-  return Promise.any(good).catch(async () => (await Promise.all(attempts)).reduce((a, b) => (b.settledNs > a.settledNs ? b : a)))
+  return Promise.any(good).catch(async () =>
+    (await Promise.all(attempts)).reduce((a, b) => (b.settledNs > a.settledNs ? b : a)),
+  )
 }
 
 /**
- * Degraded reads: if no leader answers, any node may answer with its local value. The operation still counts as failed, since it did not get
- * the current value. The local value and its age are recorded beside it.
+ * Degraded reads: if no leader answers, any node may answer with its local value. The operation still counts as failed,
+ * since it did not get the current value. The local value and its age are recorded beside it.
  */
 export const fallbackPolicy: Policy = ({ fallback, connectTimeoutMs }, { nodes, send, now }) => {
   if (!fallback) return null
@@ -51,7 +54,12 @@ export const fallbackPolicy: Policy = ({ fallback, connectTimeoutMs }, { nodes, 
     const isUnanswered = isServiceFailure(settled) || settled.error === REFUSALS.breaker
     if (request.op !== 'get' || !isUnanswered) return settled
     for (let skip = 1; skip <= nodes; skip++) {
-      const local = await send(request, { ...options, skip: skip % nodes, isLocal: true, deadlineNs: now() + connectTimeoutMs * 1e6 })
+      const local = await send(request, {
+        ...options,
+        skip: skip % nodes,
+        isLocal: true,
+        deadlineNs: now() + connectTimeoutMs * 1e6,
+      })
       settled = { ...settled, settledNs: local.settledNs, attempts: settled.attempts + local.attempts }
       if (local.outcome !== 'ok') continue
       const { result = null, index = 0, stalenessMs = null, node } = local

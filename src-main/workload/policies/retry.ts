@@ -1,7 +1,7 @@
 /**
- * Repeats requests that the service did not answer. A write keeps its client id and sequence number, so a node that has already executed it
- * returns the stored answer, and the write happens only once. If one attempt leaves a write unknown, it stays unknown until an attempt
- * succeeds: a later refusal says nothing about the earlier attempt.
+ * Repeats requests that the service did not answer. A write keeps its client id and sequence number, so a node that has
+ * already executed it returns the stored answer, and the write happens only once. If one attempt leaves a write
+ * unknown, it stays unknown until an attempt succeeds: a later refusal says nothing about the earlier attempt.
  *
  * A system without such numbers would execute a repeated write twice, so a write that is unknown there is not repeated.
  */
@@ -25,9 +25,16 @@ export const retryPolicy: Policy = ({ retry: planned }, { random, hasSessions, c
   const budget = share === null ? null : new RetryBudget(share)
   const wants = (tried: unknown): boolean => {
     const { last, retries } = tried as RetryState
-    return isServiceFailure(last) && (hasSessions || last.outcome !== 'unknown') && retries < times() && (budget?.spend() ?? true)
+    return (
+      isServiceFailure(last) &&
+      (hasSessions || last.outcome !== 'unknown') &&
+      retries < times() &&
+      (budget?.spend() ?? true)
+    )
   }
-  const backoff = new DelegateBackoff<{ attempt: number }>(({ attempt }) => backoffMs(settings, attempt) * (jitter === 'full' ? random() : 1))
+  const backoff = new DelegateBackoff<{ attempt: number }>(
+    ({ attempt }) => backoffMs(settings, attempt) * (jitter === 'full' ? random() : 1),
+  )
   const policy = retry(handleWhenResult(wants), { maxAttempts: RETRIES_MAX, backoff })
 
   return (next) => async (request, options) => {
@@ -57,8 +64,8 @@ export function mergeAttempts(before: Settled, last: Settled): Settled {
 }
 
 /**
- * Limits the retries of a client group to a share of its operations. A healthy service needs hardly any. If everything fails, the load grows
- * by that share and not by the number of attempts (Google SRE book, ch. 21).
+ * Limits the retries of a client group to a share of its operations. A healthy service needs hardly any. If everything
+ * fails, the load grows by that share and not by the number of attempts (Google SRE book, ch. 21).
  */
 
 /** Retries that can be saved up for a short disturbance. */

@@ -33,22 +33,52 @@ const settings = computed(() => description.value && settingsOf(description.valu
 
 /** The settings of one system mean nothing to another, so the table begins again. */
 function choose(system: string): void {
-  setup.value = systems.entryOf(system) || isFileReference(system) ? { ...initialSetup(system), paths: [''], rows: [[''], ['']], nodes: 0 } : setup.value.nodes === 0 ? initialSetup(system) : { ...setup.value, system }
+  setup.value =
+    systems.entryOf(system) || isFileReference(system)
+      ? { ...initialSetup(system), paths: [''], rows: [[''], ['']], nodes: 0 }
+      : setup.value.nodes === 0
+        ? initialSetup(system)
+        : { ...setup.value, system }
 }
 watch([description, () => setup.value.system], () => {
-  if (description.value && setup.value.paths[0] === '') setup.value = describedSetup(setup.value.system, description.value)
+  if (description.value && setup.value.paths[0] === '')
+    setup.value = describedSetup(setup.value.system, description.value)
 })
-const text = computed(() => comparisonPlan(setup.value, setup.value.paths.filter((path) => path !== '').map(labelOf).join(', ')))
-watch([text, () => comparison.isMeasuring, () => live.isRunning], () => comparison.isMeasuring || comparison.foresee(text.value), { immediate: true })
+const text = computed(() =>
+  comparisonPlan(
+    setup.value,
+    setup.value.paths
+      .filter((path) => path !== '')
+      .map(labelOf)
+      .join(', '),
+  ),
+)
+watch(
+  [text, () => comparison.isMeasuring, () => live.isRunning],
+  () => comparison.isMeasuring || comparison.foresee(text.value),
+  { immediate: true },
+)
 onMounted(comparison.list)
 
 /** The forecast, and the measured trials as they arrive. */
 const plots = computed(() => {
   const forecast = (comparison.forecast?.configurations ?? []).filter(({ timesMs }) => timesMs.length > 0) // described systems can't be simulated
-  const simulated = forecast.map(({ name, timesMs }) => ({ name, sorted: timesMs, count: timesMs.length, isDashed: true as const }))
+  const simulated = forecast.map(({ name, timesMs }) => ({
+    name,
+    sorted: timesMs,
+    count: timesMs.length,
+    isDashed: true as const,
+  }))
   const measured = comparison.isMeasuring && comparison.shown ? comparison.shown : null
   const curves = [...simulated, ...(measured ? curvesOf(measured.result, measured.trials) : [])]
-  const cells = measured ? cellsOf(measured.result) : forecast.map(({ name, settings, timesMs }) => ({ name, settings, trials: timesMs.length, medianMs: median(timesMs) }))
+  const cells = measured
+    ? cellsOf(measured.result)
+    : forecast.map(({ name, settings, timesMs }) => ({
+        name,
+        settings,
+        trials: timesMs.length,
+        medianMs: median(timesMs),
+      }))
   const grid = heatmapPlot(cells)
   return [
     ...(grid ? [{ ...grid, caption: t(measured ? 'compare.gridMeasured' : 'compare.gridCaption') }] : []),
@@ -56,12 +86,18 @@ const plots = computed(() => {
   ]
 })
 /** without the comparison in progress */
-const earlier = computed(() => comparison.stored.filter((one) => !comparison.isMeasuring || one.comparison !== comparison.progress?.comparison))
-const document = computed(() => (comparison.shown && comparison.shown.trials.length > 0 ? describeConfigurations(comparison.shown.result, comparison.shown.trials) : null))
+const earlier = computed(() =>
+  comparison.stored.filter((one) => !comparison.isMeasuring || one.comparison !== comparison.progress?.comparison),
+)
+const document = computed(() =>
+  comparison.shown && comparison.shown.trials.length > 0
+    ? describeConfigurations(comparison.shown.result, comparison.shown.trials)
+    : null,
+)
 
 /**
- * Takes over a number when it is complete. One outside the field's limits becomes the nearest limit. The fields bind the attribute, because a
- * bound property would be reset while the user types, whenever a forecast arrives.
+ * Takes over a number when it is complete. One outside the field's limits becomes the nearest limit. The fields bind
+ * the attribute, because a bound property would be reset while the user types, whenever a forecast arrives.
  */
 function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): void {
   const input = event.target as HTMLInputElement
@@ -78,13 +114,24 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
       <p class="soft">{{ t('compare.intro') }}</p>
     </header>
     <div class="halves">
-      <PanelBox v-if="comparison.isMeasuring && comparison.progress" :title="t(`compare.steps.${comparison.isStopping ? 'stopping' : comparison.progress.step}`)">
-        <template #aside><button type="button" class="action" :disabled="comparison.isStopping" @click="comparison.stop()">{{ t('live.stop') }}</button></template>
+      <PanelBox
+        v-if="comparison.isMeasuring && comparison.progress"
+        :title="t(`compare.steps.${comparison.isStopping ? 'stopping' : comparison.progress.step}`)"
+      >
+        <template #aside
+          ><button type="button" class="action" :disabled="comparison.isStopping" @click="comparison.stop()">
+            {{ t('live.stop') }}
+          </button></template
+        >
         <progress :value="comparison.progress.done" :max="comparison.progress.of" :aria-label="t('compare.progress')" />
         <p class="soft" role="status">
           {{ t('compare.done', { done: comparison.progress.done, of: comparison.progress.of }) }}
-          <template v-if="comparison.progress.leftMs !== null">{{ t('compare.left', { time: duration(comparison.progress.leftMs) }) }}</template>
-          <template v-if="comparison.progress.repeated">{{ t('compare.repeated', comparison.progress.repeated) }}</template>
+          <template v-if="comparison.progress.leftMs !== null">{{
+            t('compare.left', { time: duration(comparison.progress.leftMs) })
+          }}</template>
+          <template v-if="comparison.progress.repeated">{{
+            t('compare.repeated', comparison.progress.repeated)
+          }}</template>
         </p>
       </PanelBox>
       <PanelBox v-else :title="t('compare.configurations')">
@@ -92,18 +139,56 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
         <MissingProgram :system="setup.system" />
         <div class="common halves">
           <label>{{ t('plans.fields.cluster_system') }} <SystemSelect :system="setup.system" @choose="choose" /></label>
-          <label v-if="setup.nodes > 0 && !setup.paths.includes('cluster.nodes')">{{ t('compare.nodes') }} <select v-model.number="setup.nodes"><option v-for="n in [3, 5, 7]" :key="n" :value="n">{{ n }}</option></select></label>
-          <label v-if="!setup.paths.includes('cluster.network.latency')">{{ t('compare.latency') }} <input :value.attr="setup.latencyMs" type="number" min="0" max="500" @change="store($event, 'latencyMs')" /></label>
-          <label>{{ t('compare.trials') }} <input :value.attr="setup.trials" type="number" :min="fewestTrials(setup.rows.length)" :max="TRIALS_MAX" @change="store($event, 'trials')" /></label>
-          <label>{{ t('compare.difference') }} <input :value.attr="setup.differenceMs" type="number" min="1" max="10000" @change="store($event, 'differenceMs')" /></label>
+          <label v-if="setup.nodes > 0 && !setup.paths.includes('cluster.nodes')"
+            >{{ t('compare.nodes') }}
+            <select v-model.number="setup.nodes">
+              <option v-for="n in [3, 5, 7]" :key="n" :value="n">{{ n }}</option>
+            </select></label
+          >
+          <label v-if="!setup.paths.includes('cluster.network.latency')"
+            >{{ t('compare.latency') }}
+            <input :value.attr="setup.latencyMs" type="number" min="0" max="500" @change="store($event, 'latencyMs')"
+          /></label>
+          <label
+            >{{ t('compare.trials') }}
+            <input
+              :value.attr="setup.trials"
+              type="number"
+              :min="fewestTrials(setup.rows.length)"
+              :max="TRIALS_MAX"
+              @change="store($event, 'trials')"
+          /></label>
+          <label
+            >{{ t('compare.difference') }}
+            <input
+              :value.attr="setup.differenceMs"
+              type="number"
+              min="1"
+              max="10000"
+              @change="store($event, 'differenceMs')"
+          /></label>
         </div>
         <p class="in-row gap-2">
-          <button type="button" class="action primary" :disabled="comparison.forecast === null || !live.canStart" @click="comparison.start(text, setup.trials)">{{ t('compare.measure') }}</button>
-          <span v-if="comparison.forecast" class="soft">{{ comparison.forecast.durationMs === null ? t('compare.costUnknown') : t('compare.cost', { time: duration(comparison.forecast.durationMs) }) }}</span>
+          <button
+            type="button"
+            class="action primary"
+            :disabled="comparison.forecast === null || !live.canStart"
+            @click="comparison.start(text, setup.trials)"
+          >
+            {{ t('compare.measure') }}
+          </button>
+          <span v-if="comparison.forecast" class="soft">{{
+            comparison.forecast.durationMs === null
+              ? t('compare.costUnknown')
+              : t('compare.cost', { time: duration(comparison.forecast.durationMs) })
+          }}</span>
         </p>
         <p v-for="warning in comparison.forecast?.warnings" :key="warning" class="soft small">{{ warning }}</p>
       </PanelBox>
-      <PanelBox :title="t(comparison.isMeasuring ? 'compare.measured' : 'compare.forecast')" :aria-busy="comparison.isForecasting">
+      <PanelBox
+        :title="t(comparison.isMeasuring ? 'compare.measured' : 'compare.forecast')"
+        :aria-busy="comparison.isForecasting"
+      >
         <template v-if="comparison.forecastFailure && !comparison.isMeasuring">
           <p>{{ comparison.forecastFailure.message }}</p>
           <p class="soft">{{ comparison.forecastFailure.remedy }}</p>
@@ -115,15 +200,31 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
     <!-- The first part of a document is as high as its container. Here it is only as high as its content, because this element has no fixed height. -->
     <div v-if="document">
       <DocumentView :document="document">
-        <template v-if="!comparison.isMeasuring" #actions><SaveMenu :formats="documentFormatNames" @save="comparison.save" /></template>
+        <template v-if="!comparison.isMeasuring" #actions
+          ><SaveMenu :formats="documentFormatNames" @save="comparison.save"
+        /></template>
       </DocumentView>
     </div>
     <PanelBox v-if="comparison.stored.length > 0" :title="t('compare.stored')">
       <ul>
         <li v-for="one in earlier" :key="one.comparison">
-          <button type="button" class="action quiet open" :disabled="one.sentence === null" @click="comparison.open(one.comparison)">{{ one.title }}, {{ localTime(one.started) }}</button>
+          <button
+            type="button"
+            class="action quiet open"
+            :disabled="one.sentence === null"
+            @click="comparison.open(one.comparison)"
+          >
+            {{ one.title }}, {{ localTime(one.started) }}
+          </button>
           <span class="soft">{{ one.sentence ?? t('compare.cutOff', { n: one.trials }) }}</span>
-          <button v-if="one.end !== 'COMPLETED' && !comparison.isMeasuring" type="button" class="action" @click="comparison.resume(one.comparison)">{{ t('compare.continue') }}</button>
+          <button
+            v-if="one.end !== 'COMPLETED' && !comparison.isMeasuring"
+            type="button"
+            class="action"
+            @click="comparison.resume(one.comparison)"
+          >
+            {{ t('compare.continue') }}
+          </button>
         </li>
       </ul>
     </PanelBox>

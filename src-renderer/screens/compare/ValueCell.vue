@@ -38,11 +38,26 @@ function moveEnd(end: 0 | 1, ms: number): void {
     <output class="one-line">{{ times.join('–') }} ms</output>
   </div>
   <div v-else-if="control.kind === 'time'" class="time">
-    <input type="range" :min="control.min" :max="control.max" :step="control.step" :value="times[0]" :aria-label="name" @input="emit('change', `${typed($event)}ms`)" />
+    <input
+      type="range"
+      :min="control.min"
+      :max="control.max"
+      :step="control.step"
+      :value="times[0]"
+      :aria-label="name"
+      @input="emit('change', `${typed($event)}ms`)"
+    />
     <output class="one-line">{{ times[0] }} ms</output>
   </div>
-  <select v-else-if="control.kind === 'choice'" :value="value" :aria-label="name" @change="emit('change', typed($event))">
-    <option v-for="option in control.options" :key="option" :value="option">{{ option === 'true' ? t('compare.on') : option === 'false' ? t('compare.off') : option }}</option>
+  <select
+    v-else-if="control.kind === 'choice'"
+    :value="value"
+    :aria-label="name"
+    @change="emit('change', typed($event))"
+  >
+    <option v-for="option in control.options" :key="option" :value="option">
+      {{ option === 'true' ? t('compare.on') : option === 'false' ? t('compare.off') : option }}
+    </option>
   </select>
   <input v-else v-model.lazy.trim="text" type="text" spellcheck="false" :aria-label="name" />
 </template>

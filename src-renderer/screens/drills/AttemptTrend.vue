@@ -11,7 +11,12 @@ const DOT_PX = 3.5
 
 const props = defineProps<{ attempts: readonly Attempt[] }>()
 
-const declared = computed(() => props.attempts.flatMap(({ run, started, declaredMs }) => (declaredMs === null ? [] : [{ run, started, declaredMs }])).slice(0, SHOWN_MAX).toReversed())
+const declared = computed(() =>
+  props.attempts
+    .flatMap(({ run, started, declaredMs }) => (declaredMs === null ? [] : [{ run, started, declaredMs }]))
+    .slice(0, SHOWN_MAX)
+    .toReversed(),
+)
 const slowestMs = computed(() => Math.max(...declared.value.map(({ declaredMs }) => declaredMs)))
 const dots = computed(() =>
   declared.value.map(({ run, started, declaredMs }, i) => ({
@@ -21,18 +26,30 @@ const dots = computed(() =>
     title: `${localTime(started)}: ${duration(declaredMs)}`,
   })),
 )
-const summary = computed(() => t('drills.trendSummary', { last: duration(declared.value.at(-1)?.declaredMs), best: duration(Math.min(...declared.value.map(({ declaredMs }) => declaredMs))) }))
+const summary = computed(() =>
+  t('drills.trendSummary', {
+    last: duration(declared.value.at(-1)?.declaredMs),
+    best: duration(Math.min(...declared.value.map(({ declaredMs }) => declaredMs))),
+  }),
+)
 </script>
 
 <template>
   <figure v-if="declared.length > 1" class="rigid">
-    <figcaption><strong>{{ t('drills.trend') }}</strong> <span class="soft small">{{ t('drills.trendCaption') }}</span></figcaption>
+    <figcaption>
+      <strong>{{ t('drills.trend') }}</strong> <span class="soft small">{{ t('drills.trendCaption') }}</span>
+    </figcaption>
     <div class="flexible gap-2">
-      <p class="scale in-column soft small"><span>{{ duration(slowestMs) }}</span><span>0 s</span></p>
+      <p class="scale in-column soft small">
+        <span>{{ duration(slowestMs) }}</span
+        ><span>0 s</span>
+      </p>
       <svg :width="SIZE.width" :height="SIZE.height" role="img" :aria-label="summary">
         <path :d="`M0 0.5H${SIZE.width}M0 ${SIZE.height - 0.5}H${SIZE.width}`" />
         <polyline :points="dots.map(({ x, y }) => `${x},${y}`).join(' ')" />
-        <circle v-for="dot in dots" :key="dot.run" :cx="dot.x" :cy="dot.y" :r="DOT_PX"><title>{{ dot.title }}</title></circle>
+        <circle v-for="dot in dots" :key="dot.run" :cx="dot.x" :cy="dot.y" :r="DOT_PX">
+          <title>{{ dot.title }}</title>
+        </circle>
       </svg>
     </div>
   </figure>

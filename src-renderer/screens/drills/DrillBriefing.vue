@@ -16,9 +16,15 @@ const root = useTemplateRef('root')
 onMounted(() => root.value?.querySelector<HTMLElement>('[data-start]')?.focus())
 
 const facts = computed(() => [
-  { name: t('drills.brief.objective'), value: props.drill.objective === null ? t('drills.brief.success') : translated(props.drill.objective) },
+  {
+    name: t('drills.brief.objective'),
+    value: props.drill.objective === null ? t('drills.brief.success') : translated(props.drill.objective),
+  },
   { name: t('drills.brief.load'), value: t('drills.brief.loadText', { rate: count(props.drill.requestsPerS) }) },
-  { name: t('drills.brief.system'), value: words.series([t(`app.systems.${props.drill.system as 'etcd'}`), t('live.nodes', { n: props.drill.nodes })]) },
+  {
+    name: t('drills.brief.system'),
+    value: words.series([t(`app.systems.${props.drill.system as 'etcd'}`), t('live.nodes', { n: props.drill.nodes })]),
+  },
   { name: t('drills.brief.duration'), value: t('drills.brief.durationText', { time: clock(props.drill.durationMs) }) },
 ])
 const actions = Object.keys(drillActions) as DrillAction[]
@@ -34,20 +40,40 @@ const actions = Object.keys(drillActions) as DrillAction[]
         <h1>{{ drill.service }}</h1>
         <p class="what">{{ drill.brief }}</p>
         <dl class="facts">
-          <template v-for="{ name, value } in facts" :key="name"><dt class="soft">{{ name }}</dt><dd>{{ value }}</dd></template>
+          <template v-for="{ name, value } in facts" :key="name"
+            ><dt class="soft">{{ name }}</dt>
+            <dd>{{ value }}</dd></template
+          >
         </dl>
       </div>
-      <button type="button" class="action primary large" data-start :disabled="!live.canStart" @click="drills.start({ drill: drill.id })">{{ t('drills.start') }}</button>
+      <button
+        type="button"
+        class="action primary large"
+        data-start
+        :disabled="!live.canStart"
+        @click="drills.start({ drill: drill.id })"
+      >
+        {{ t('drills.start') }}
+      </button>
     </section>
     <div class="columns">
       <PanelBox :title="t('drills.brief.course')">
-        <ol><li v-for="step in texts.window.drills.brief.steps" :key="step">{{ step }}</li></ol>
+        <ol>
+          <li v-for="step in texts.window.drills.brief.steps" :key="step">{{ step }}</li>
+        </ol>
       </PanelBox>
       <PanelBox :title="t('drills.brief.actions')">
-        <ul class="bullets"><li v-for="action in actions" :key="action"><strong>{{ drillWords.actions[action] }}</strong> <span class="soft">{{ t(`drills.actionHelp.${action}`) }}</span></li></ul>
+        <ul class="bullets">
+          <li v-for="action in actions" :key="action">
+            <strong>{{ drillWords.actions[action] }}</strong>
+            <span class="soft">{{ t(`drills.actionHelp.${action}`) }}</span>
+          </li>
+        </ul>
       </PanelBox>
       <PanelBox :title="t('drills.brief.tools')">
-        <ul class="bullets"><li v-for="tool in texts.window.drills.brief.toolTexts" :key="tool">{{ tool }}</li></ul>
+        <ul class="bullets">
+          <li v-for="tool in texts.window.drills.brief.toolTexts" :key="tool">{{ tool }}</li>
+        </ul>
       </PanelBox>
     </div>
   </div>

@@ -13,10 +13,18 @@ const props = defineProps<{ drill: DrillBrief }>()
 
 const attempts = computed(() => drills.attemptsAt(props.drill.id))
 const more = computed(() => Math.max(0, attempts.value.length - SHOWN))
-const facts = computed(() => t('drills.facts', { system: t(`app.systems.${props.drill.system as 'etcd'}`), nodes: props.drill.nodes, minutes: Math.round(props.drill.durationMs / 60_000) }))
+const facts = computed(() =>
+  t('drills.facts', {
+    system: t(`app.systems.${props.drill.system as 'etcd'}`),
+    nodes: props.drill.nodes,
+    minutes: Math.round(props.drill.durationMs / 60_000),
+  }),
+)
 
-const points = (attempt: Attempt): string => (attempt.points === null ? t('drills.void') : t('drills.attempt', { points: Math.round(attempt.points) }))
-const declared = ({ declaredMs }: Attempt): string => (declaredMs === null ? t('drills.notDeclared') : t('drills.declaredAfter', { time: duration(declaredMs) }))
+const points = (attempt: Attempt): string =>
+  attempt.points === null ? t('drills.void') : t('drills.attempt', { points: Math.round(attempt.points) })
+const declared = ({ declaredMs }: Attempt): string =>
+  declaredMs === null ? t('drills.notDeclared') : t('drills.declaredAfter', { time: duration(declaredMs) })
 </script>
 
 <template>
@@ -25,16 +33,37 @@ const declared = ({ declaredMs }: Attempt): string => (declaredMs === null ? t('
     <p class="soft small">{{ facts }}</p>
     <ul v-if="attempts.length > 0" class="small">
       <li v-for="attempt in attempts.slice(0, SHOWN)" :key="attempt.run">
-        <button type="button" class="flexible gap-2" :aria-label="t('drills.openAttempt', { when: localTime(attempt.started) })" @click="result.open(attempt.run)">
-          <strong>{{ points(attempt) }}</strong> <span>{{ declared(attempt) }}</span> <span class="to-end soft">{{ localDay(attempt.started) }}</span>
+        <button
+          type="button"
+          class="flexible gap-2"
+          :aria-label="t('drills.openAttempt', { when: localTime(attempt.started) })"
+          @click="result.open(attempt.run)"
+        >
+          <strong>{{ points(attempt) }}</strong> <span>{{ declared(attempt) }}</span>
+          <span class="to-end soft">{{ localDay(attempt.started) }}</span>
         </button>
       </li>
       <li v-if="more > 0" class="soft">{{ t('drills.more', { n: more }) }}</li>
     </ul>
     <p v-else class="soft small">{{ t('drills.never') }}</p>
     <footer class="flexible wrap gap-2">
-      <button type="button" class="action" :disabled="!live.canStart" :aria-label="t('drills.playNamed', { service: drill.service })" @click="drills.show(drill)">{{ t('drills.play') }}</button>
-      <button type="button" class="action quiet seal" :aria-label="t('drills.sealNamed', { service: drill.service })" @click="drills.seal({ drill: drill.id })">{{ t('drills.seal') }}</button>
+      <button
+        type="button"
+        class="action"
+        :disabled="!live.canStart"
+        :aria-label="t('drills.playNamed', { service: drill.service })"
+        @click="drills.show(drill)"
+      >
+        {{ t('drills.play') }}
+      </button>
+      <button
+        type="button"
+        class="action quiet seal"
+        :aria-label="t('drills.sealNamed', { service: drill.service })"
+        @click="drills.seal({ drill: drill.id })"
+      >
+        {{ t('drills.seal') }}
+      </button>
     </footer>
   </article>
 </template>

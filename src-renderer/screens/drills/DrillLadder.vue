@@ -19,9 +19,13 @@ onMounted(() => {
   void runs.load()
 })
 
-const levels = computed(() => ([1, 2, 3, 4] as const).map((level) => ({ level, drills: drills.drills.filter((drill) => drill.level === level) })))
+const levels = computed(() =>
+  ([1, 2, 3, 4] as const).map((level) => ({ level, drills: drills.drills.filter((drill) => drill.level === level) })),
+)
 /** The debrief of a drill that ended early doesn't open by itself. */
-const endedEarly = computed(() => (live.isDrill && live.frame?.ended && live.frame.ended.end !== 'COMPLETED' ? live.frame : null))
+const endedEarly = computed(() =>
+  live.isDrill && live.frame?.ended && live.frame.ended.end !== 'COMPLETED' ? live.frame : null,
+)
 </script>
 
 <template>
@@ -34,17 +38,40 @@ const endedEarly = computed(() => (live.isDrill && live.frame?.ended && live.fra
     <UnreadableFiles :files="drills.unreadable" :is-loading="drills.isLoading" @reload="drills.load()" />
     <NoticeBar v-if="endedEarly" :title="t('drills.ended')">
       <p>{{ endedEarly.ended!.reason }}</p>
-      <template #actions><button type="button" class="action" @click="result.open(endedEarly.run)">{{ t('live.openResult') }}</button></template>
+      <template #actions
+        ><button type="button" class="action" @click="result.open(endedEarly.run)">
+          {{ t('live.openResult') }}
+        </button></template
+      >
     </NoticeBar>
     <section class="intro hero panel">
       <p>{{ t('drills.intro') }}</p>
       <AttemptTrend v-if="drills.attempts.length > 0" :attempts="drills.attempts" />
-      <button v-else-if="drills.drills[0]" type="button" class="action primary large" :disabled="!live.canStart" @click="drills.show(drills.drills[0])">{{ t('drills.playFirst') }}</button>
+      <button
+        v-else-if="drills.drills[0]"
+        type="button"
+        class="action primary large"
+        :disabled="!live.canStart"
+        @click="drills.show(drills.drills[0])"
+      >
+        {{ t('drills.playFirst') }}
+      </button>
     </section>
-    <EmptyState v-if="drills.isKnown && drills.drills.length === 0" :title="t('drills.empty')" :text="t('drills.emptyText')" />
+    <EmptyState
+      v-if="drills.isKnown && drills.drills.length === 0"
+      :title="t('drills.empty')"
+      :text="t('drills.emptyText')"
+    />
     <div v-else class="ladder">
-      <PanelBox v-for="{ level, drills: own } in levels" :key="level" :title="t(`drills.levels.${level}`)" :data-level="level">
-        <template #aside><span class="soft small">{{ t('drills.level', { n: level }) }}</span></template>
+      <PanelBox
+        v-for="{ level, drills: own } in levels"
+        :key="level"
+        :title="t(`drills.levels.${level}`)"
+        :data-level="level"
+      >
+        <template #aside
+          ><span class="soft small">{{ t('drills.level', { n: level }) }}</span></template
+        >
         <DrillCard v-for="drill in own" :key="drill.id" :drill="drill" />
       </PanelBox>
     </div>

@@ -31,14 +31,27 @@ watch(
 
 function menuOf(at: Place): MenuItem[] {
   if (!('node' in at) || isPreparing.value || drills.isFinishing) return []
-  return actionsOn('node').map((action) => ({ text: drillWords.actions[action], run: () => void drills.move({ kind: 'act', action, node: at.node }) }))
+  return actionsOn('node').map((action) => ({
+    text: drillWords.actions[action],
+    run: () => void drills.move({ kind: 'act', action, node: at.node }),
+  }))
 }
 </script>
 
 <template>
   <div class="in-column gap-3">
     <LiveStrip v-if="live.frame" :frame="live.frame">
-      <template #end><button v-if="!isPreparing" type="button" class="action" :disabled="drills.isFinishing" @click="isAsked = true">{{ t('drills.endDrill') }}</button></template>
+      <template #end
+        ><button
+          v-if="!isPreparing"
+          type="button"
+          class="action"
+          :disabled="drills.isFinishing"
+          @click="isAsked = true"
+        >
+          {{ t('drills.endDrill') }}
+        </button></template
+      >
     </LiveStrip>
     <div class="middle grow">
       <PanelBox :title="t('live.map')" fill class="map" :class="{ drawn: hasMap }">
@@ -54,7 +67,12 @@ function menuOf(at: Place): MenuItem[] {
       </div>
       <TraineePanel :frame="live.frame" :is-preparing="isPreparing" @finish="isAsked = true" />
     </div>
-    <FinalAnswer v-if="live.frame?.drill" v-model:open="isAsked" :over="live.frame.drill.over" :nodes="live.frame.nodes.map(({ id }) => id)" />
+    <FinalAnswer
+      v-if="live.frame?.drill"
+      v-model:open="isAsked"
+      :over="live.frame.drill.over"
+      :nodes="live.frame.nodes.map(({ id }) => id)"
+    />
   </div>
 </template>
 

@@ -14,8 +14,17 @@ const isOpen = defineModel<boolean>('open', { required: true })
   <DialogBox v-model:open="isOpen" :title="t(`drills.final.title.${over ?? 'trainee'}`)" :text="t('drills.final.text')">
     <HypothesisForm :nodes="nodes" />
     <template #buttons>
-      <button type="button" class="action" :disabled="drills.isFinishing" @click="isOpen = false">{{ t(over ? 'drills.final.lookAgain' : 'drills.final.goOn') }}</button>
-      <button type="button" class="action primary" :disabled="drills.isFinishing || drills.hypothesis === null" @click="drills.finish()">{{ t(drills.isFinishing ? 'drills.final.judging' : 'drills.final.finish') }}</button>
+      <button type="button" class="action" :disabled="drills.isFinishing" @click="isOpen = false">
+        {{ t(over ? 'drills.final.lookAgain' : 'drills.final.goOn') }}
+      </button>
+      <button
+        type="button"
+        class="action primary"
+        :disabled="drills.isFinishing || drills.hypothesis === null"
+        @click="drills.finish()"
+      >
+        {{ t(drills.isFinishing ? 'drills.final.judging' : 'drills.final.finish') }}
+      </button>
     </template>
   </DialogBox>
 </template>

@@ -22,18 +22,47 @@ function choose(index: number): void {
 <template>
   <div class="in-column gap-1">
     <template v-for="(one, i) in drills.answer.causes" :key="i">
-      <select v-model="one.cause" :aria-label="t(i === 0 ? 'drills.hypothesis.what' : 'drills.hypothesis.second')" @change="choose(i)">
+      <select
+        v-model="one.cause"
+        :aria-label="t(i === 0 ? 'drills.hypothesis.what' : 'drills.hypothesis.second')"
+        @change="choose(i)"
+      >
         <option value="">{{ t(i === 0 ? 'drills.hypothesis.choose' : 'drills.hypothesis.nothingElse') }}</option>
         <option v-if="i === 0" value="nothing">{{ t('drills.hypothesis.nothing') }}</option>
         <option v-for="cause in causes" :key="cause" :value="cause">{{ words.diagnosis.causes[cause] }}</option>
       </select>
       <div class="flexible gap-1" role="group" :aria-label="t('drills.hypothesis.where')">
-        <button v-for="node in nodes" :key="node" type="button" class="choice" :aria-pressed="one.nodes.includes(node)" :disabled="['', 'nothing'].includes(one.cause)" @click="toggle(one, node)">{{ node }}</button>
-        <button v-if="i === 0 && drills.answer.causes.length === 1 && !['', 'nothing'].includes(one.cause)" type="button" class="link to-end" @click="drills.answer.causes.push({ cause: '', nodes: [] })">{{ t('drills.hypothesis.add') }}</button>
+        <button
+          v-for="node in nodes"
+          :key="node"
+          type="button"
+          class="choice"
+          :aria-pressed="one.nodes.includes(node)"
+          :disabled="['', 'nothing'].includes(one.cause)"
+          @click="toggle(one, node)"
+        >
+          {{ node }}
+        </button>
+        <button
+          v-if="i === 0 && drills.answer.causes.length === 1 && !['', 'nothing'].includes(one.cause)"
+          type="button"
+          class="link to-end"
+          @click="drills.answer.causes.push({ cause: '', nodes: [] })"
+        >
+          {{ t('drills.hypothesis.add') }}
+        </button>
       </div>
     </template>
     <div class="flexible gap-1">
-      <input v-model="drills.answer.text" class="grow" type="text" maxlength="500" :placeholder="t('drills.hypothesis.why')" :aria-label="t('drills.hypothesis.why')" @keydown.enter="drills.record()" />
+      <input
+        v-model="drills.answer.text"
+        class="grow"
+        type="text"
+        maxlength="500"
+        :placeholder="t('drills.hypothesis.why')"
+        :aria-label="t('drills.hypothesis.why')"
+        @keydown.enter="drills.record()"
+      />
       <slot />
     </div>
   </div>

@@ -20,7 +20,9 @@ const command = ref<string | null>(null)
 const search = ref('')
 const isCopied = ref(false)
 
-const lines = computed(() => text.value.split('\n').filter((line) => line.toLowerCase().includes(search.value.toLowerCase())))
+const lines = computed(() =>
+  text.value.split('\n').filter((line) => line.toLowerCase().includes(search.value.toLowerCase())),
+)
 
 async function look(): Promise<void> {
   const [at, isOfNode] = [tab.value, ofNodes.some((one) => one === tab.value)]
@@ -44,20 +46,34 @@ function copy(): void {
 <template>
   <TabsRoot v-model="tab" class="look panel in-column" :aria-label="t('drills.look')">
     <TabsList class="tab-list" :aria-label="t('drills.look')">
-      <TabsTrigger v-for="name in lookouts" :key="name" :value="name" class="tab">{{ t(`drills.looks.${name}`) }}</TabsTrigger>
+      <TabsTrigger v-for="name in lookouts" :key="name" :value="name" class="tab">{{
+        t(`drills.looks.${name}`)
+      }}</TabsTrigger>
     </TabsList>
     <TabsContent value="graphs" class="content in-column gap-2 grow"><LiveCharts :frame="frame" /></TabsContent>
     <TabsContent v-for="name in ofNodes" :key="name" :value="name" class="content in-column gap-2 grow">
       <div class="in-row gap-1 rigid">
-        <select v-model="node" :aria-label="t('live.node')"><option v-for="{ id } in frame.nodes" :key="id">{{ id }}</option></select>
-        <input v-model="search" class="grow" type="search" :placeholder="t('drills.search')" :aria-label="t('drills.search')" />
+        <select v-model="node" :aria-label="t('live.node')">
+          <option v-for="{ id } in frame.nodes" :key="id">{{ id }}</option>
+        </select>
+        <input
+          v-model="search"
+          class="grow"
+          type="search"
+          :placeholder="t('drills.search')"
+          :aria-label="t('drills.search')"
+        />
         <button type="button" class="action" @click="look">{{ t('drills.reload') }}</button>
       </div>
-      <pre class="grow selectable" tabindex="0" :aria-label="t(`drills.looks.${name}`)">{{ lines.length === 0 ? t('drills.nothing') : lines.join('\n') }}</pre>
+      <pre class="grow selectable" tabindex="0" :aria-label="t(`drills.looks.${name}`)">{{
+        lines.length === 0 ? t('drills.nothing') : lines.join('\n')
+      }}</pre>
       <div class="in-row gap-1 rigid">
         <template v-if="command">
           <input ref="shownCommand" class="mono grow" readonly :value="command" :aria-label="t('drills.copy')" />
-          <button type="button" class="action" @click="copy">{{ t(isCopied ? 'drills.copied' : 'drills.copy') }}</button>
+          <button type="button" class="action" @click="copy">
+            {{ t(isCopied ? 'drills.copied' : 'drills.copy') }}
+          </button>
         </template>
         <span class="soft small">{{ t('drills.lines', { n: count(lines.length) }) }}</span>
       </div>

@@ -7,8 +7,14 @@ import { t } from '../../i18n'
 
 const anywhere = { nodes: [t('drills.handbook.node')], links: [t('drills.handbook.link')], detail: null }
 /** The texts have spaces around names such as n2. Chinese words need none. */
-const remedyOf = (cause: Cause): string => together(words.remedies[cause](anywhere)).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
-const entries = causes.map((cause) => ({ cause, name: words.diagnosis.causes[cause], signs: t(`drills.handbook.signs.${cause}`), remedy: remedyOf(cause) }))
+const remedyOf = (cause: Cause): string =>
+  together(words.remedies[cause](anywhere)).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+const entries = causes.map((cause) => ({
+  cause,
+  name: words.diagnosis.causes[cause],
+  signs: t(`drills.handbook.signs.${cause}`),
+  remedy: remedyOf(cause),
+}))
 </script>
 
 <template>

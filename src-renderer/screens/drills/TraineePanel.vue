@@ -28,20 +28,47 @@ const guide = computed(() => {
   return t(drills.isRecorded ? 'drills.guide.act' : 'drills.guide.explain')
 })
 
-/** Hints first, then messages and pages, the newest first. A resolved page stays, because it belongs to what happened. */
+/**
+ * Hints first, then messages and pages, the newest first. A resolved page stays, because it belongs to what happened.
+ */
 const inbox = computed(() => {
   const { nowMs = 0, alerts = [] } = props.frame ?? {}
-  const hints = (drill.value?.hints ?? []).map((text, i) => ({ key: `hint-${i}`, from: t('drills.hintFrom', { n: i + 1 }), text, time: '', resolvedMs: null, isNew: false }))
-  const pages = alerts.filter(({ severity }) => severity === 'page').map((page) => ({ atMs: page.firedMs, from: t('drills.page'), text: alertOf(page), resolvedMs: page.resolvedMs }))
-  const messages = [...(drill.value?.messages ?? []).map((message) => ({ ...message, resolvedMs: null })), ...pages].toSorted((a, b) => b.atMs - a.atMs)
-  return [...hints.toReversed(), ...messages.map(({ atMs, from, text, resolvedMs }) => ({ key: `${atMs} ${from} ${text}`, from, text, time: clock(atMs), resolvedMs, isNew: nowMs - atMs < NEW_MS }))]
+  const hints = (drill.value?.hints ?? []).map((text, i) => ({
+    key: `hint-${i}`,
+    from: t('drills.hintFrom', { n: i + 1 }),
+    text,
+    time: '',
+    resolvedMs: null,
+    isNew: false,
+  }))
+  const pages = alerts
+    .filter(({ severity }) => severity === 'page')
+    .map((page) => ({ atMs: page.firedMs, from: t('drills.page'), text: alertOf(page), resolvedMs: page.resolvedMs }))
+  const messages = [
+    ...(drill.value?.messages ?? []).map((message) => ({ ...message, resolvedMs: null })),
+    ...pages,
+  ].toSorted((a, b) => b.atMs - a.atMs)
+  return [
+    ...hints.toReversed(),
+    ...messages.map(({ atMs, from, text, resolvedMs }) => ({
+      key: `${atMs} ${from} ${text}`,
+      from,
+      text,
+      time: clock(atMs),
+      resolvedMs,
+      isNew: nowMs - atMs < NEW_MS,
+    })),
+  ]
 })
 
 /** Those in effect first, then the newest ones. */
-const performed = computed(() => (drill.value?.actions ?? []).toReversed().toSorted((a, b) => Number(b.state === 'on') - Number(a.state === 'on')))
+const performed = computed(() =>
+  (drill.value?.actions ?? []).toReversed().toSorted((a, b) => Number(b.state === 'on') - Number(a.state === 'on')),
+)
 const isOff = computed(() => props.isPreparing || drills.isFinishing)
 
-const nameOf = (action: DrillAction, node: string): string => (node === '' ? drillWords.actions[action] : words.labelled(drillWords.actions[action], node))
+const nameOf = (action: DrillAction, node: string): string =>
+  node === '' ? drillWords.actions[action] : words.labelled(drillWords.actions[action], node)
 const act = (action: DrillAction, node: string): void => void drills.move({ kind: 'act', action, node })
 </script>
 
@@ -49,44 +76,117 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
   <section class="trainee panel in-column gap-2" :aria-label="t('drills.drill')">
     <p class="guide in-row gap-2" role="status">
       <span class="grow">{{ guide }}</span>
-      <button v-if="drill?.over" type="button" class="action primary" :disabled="drills.isFinishing" @click="$emit('finish')">{{ t('drills.final.finish') }}</button>
+      <button
+        v-if="drill?.over"
+        type="button"
+        class="action primary"
+        :disabled="drills.isFinishing"
+        @click="$emit('finish')"
+      >
+        {{ t('drills.final.finish') }}
+      </button>
     </p>
     <ol class="inbox selectable" tabindex="0" :aria-label="t('drills.inbox')" aria-live="polite">
-      <li v-if="inbox.length === 0" class="soft">{{ isPreparing && drill ? drill.brief.brief : t('drills.inboxEmpty') }}</li>
-      <li v-for="message in inbox" :key="message.key" :class="{ new: message.isNew, soft: message.resolvedMs !== null }">
+      <li v-if="inbox.length === 0" class="soft">
+        {{ isPreparing && drill ? drill.brief.brief : t('drills.inboxEmpty') }}
+      </li>
+      <li
+        v-for="message in inbox"
+        :key="message.key"
+        :class="{ new: message.isNew, soft: message.resolvedMs !== null }"
+      >
         <strong>{{ message.from }}</strong> <span class="soft">{{ message.time }}</span> {{ message.text }}
-        <span v-if="message.resolvedMs !== null" class="resolved one-line">✓ {{ t('drills.resolved', { time: clock(message.resolvedMs) }) }}</span>
+        <span v-if="message.resolvedMs !== null" class="resolved one-line"
+          >✓ {{ t('drills.resolved', { time: clock(message.resolvedMs) }) }}</span
+        >
       </li>
     </ol>
-    <p v-if="drill && drill.declaredMs !== null" class="declared">✓ {{ t('drills.declared', { time: clock(drill.declaredMs) }) }}</p>
-    <button v-else type="button" class="action primary declare" :disabled="isOff" @click="drills.move({ kind: 'declare' })">{{ t('drills.declare') }}</button>
+    <p v-if="drill && drill.declaredMs !== null" class="declared">
+      ✓ {{ t('drills.declared', { time: clock(drill.declaredMs) }) }}
+    </p>
+    <button
+      v-else
+      type="button"
+      class="action primary declare"
+      :disabled="isOff"
+      @click="drills.move({ kind: 'declare' })"
+    >
+      {{ t('drills.declare') }}
+    </button>
 
     <div>
       <h2>{{ t('drills.hypothesis.title') }}</h2>
       <HypothesisForm :nodes="nodes">
-        <button type="button" class="action" :disabled="isOff || drills.hypothesis === null || drills.isRecorded" @click="drills.record()">{{ t(drills.isRecorded ? 'drills.hypothesis.saved' : 'drills.hypothesis.save') }}</button>
+        <button
+          type="button"
+          class="action"
+          :disabled="isOff || drills.hypothesis === null || drills.isRecorded"
+          @click="drills.record()"
+        >
+          {{ t(drills.isRecorded ? 'drills.hypothesis.saved' : 'drills.hypothesis.save') }}
+        </button>
       </HypothesisForm>
     </div>
 
     <div>
       <h2>{{ t('drills.act') }}</h2>
       <div class="actions flexible wrap gap-1">
-        <MenuBox v-for="action in actionsOn('node')" :key="action" align="start" :items="nodes.map((node) => ({ text: node, run: () => act(action, node) }))">
-          <button type="button" class="action" :disabled="isOff" :title="t(`drills.actionHelp.${action}`)">{{ drillWords.actions[action] }}</button>
+        <MenuBox
+          v-for="action in actionsOn('node')"
+          :key="action"
+          align="start"
+          :items="nodes.map((node) => ({ text: node, run: () => act(action, node) }))"
+        >
+          <button type="button" class="action" :disabled="isOff" :title="t(`drills.actionHelp.${action}`)">
+            {{ drillWords.actions[action] }}
+          </button>
         </MenuBox>
-        <button v-for="action in actionsOn('service')" :key="action" type="button" class="action" :disabled="isOff" :title="t(`drills.actionHelp.${action}`)" @click="act(action, '')">{{ drillWords.actions[action] }}</button>
+        <button
+          v-for="action in actionsOn('service')"
+          :key="action"
+          type="button"
+          class="action"
+          :disabled="isOff"
+          :title="t(`drills.actionHelp.${action}`)"
+          @click="act(action, '')"
+        >
+          {{ drillWords.actions[action] }}
+        </button>
       </div>
       <ul v-if="performed.length > 0" class="performed small" tabindex="0" :aria-label="t('drills.performed')">
-        <li v-for="{ id, action, node, state, reason } in performed" :key="id" class="flexible gap-2" :title="reason" :data-action="action" :data-state="state">
+        <li
+          v-for="{ id, action, node, state, reason } in performed"
+          :key="id"
+          class="flexible gap-2"
+          :title="reason"
+          :data-action="action"
+          :data-state="state"
+        >
           <span class="rigid one-line">{{ nameOf(action, node) }}</span>
-          <button v-if="state === 'on'" type="button" class="action inline" :disabled="isOff" :aria-label="t('drills.endAction', { action: nameOf(action, node) })" @click="drills.move({ kind: 'end-action', id })">{{ t('drills.end') }}</button>
+          <button
+            v-if="state === 'on'"
+            type="button"
+            class="action inline"
+            :disabled="isOff"
+            :aria-label="t('drills.endAction', { action: nameOf(action, node) })"
+            @click="drills.move({ kind: 'end-action', id })"
+          >
+            {{ t('drills.end') }}
+          </button>
           <span class="cut-off soft">{{ translated(reason) || t(`drills.actionStates.${state}`) }}</span>
         </li>
       </ul>
     </div>
 
     <footer class="in-row">
-      <button type="button" class="action quiet" :disabled="isOff || drill?.hintsLeft === 0 || drill?.declaredMs == null" @click="drills.move({ kind: 'hint' })">{{ t('drills.hint', { n: HINT_POINTS }) }}</button>
+      <button
+        type="button"
+        class="action quiet"
+        :disabled="isOff || drill?.hintsLeft === 0 || drill?.declaredMs == null"
+        @click="drills.move({ kind: 'hint' })"
+      >
+        {{ t('drills.hint', { n: HINT_POINTS }) }}
+      </button>
       <span class="soft small">{{ t('drills.hintsLeft', { n: drill?.hintsLeft ?? 3 }) }}</span>
     </footer>
   </section>

@@ -4,4 +4,5 @@ import { type DrillAction, drillActions } from '@shared/plan/drill'
 const all = Object.keys(drillActions) as DrillAction[]
 
 /** Returns the actions on a single node, or those on all clients or the whole cluster. */
-export const actionsOn = (what: 'node' | 'service'): DrillAction[] => all.filter((action) => (drillActions[action].on === 'node') === (what === 'node'))
+export const actionsOn = (what: 'node' | 'service'): DrillAction[] =>
+  all.filter((action) => (drillActions[action].on === 'node') === (what === 'node'))

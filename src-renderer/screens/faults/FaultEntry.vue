@@ -26,8 +26,13 @@ function defaultOf({ initial }: Parameter): string {
       <span>{{ translated(fault.help) }}</span>
     </summary>
     <div class="more in-column gap-2">
-      <p class="soft">{{ t(`faults.targets.${fault.targets}`) }} {{ t('faults.everyday', { words: words.series(fault.everyday.map(translated)) }) }}</p>
-      <p v-if="fault.caution" class="caution"><strong>{{ t('app.label', { name: t('faults.caution') }) }}</strong> {{ translated(fault.caution) }}</p>
+      <p class="soft">
+        {{ t(`faults.targets.${fault.targets}`) }}
+        {{ t('faults.everyday', { words: words.series(fault.everyday.map(translated)) }) }}
+      </p>
+      <p v-if="fault.caution" class="caution">
+        <strong>{{ t('app.label', { name: t('faults.caution') }) }}</strong> {{ translated(fault.caution) }}
+      </p>
       <table v-if="fault.parameters.length > 0" class="table">
         <thead>
           <tr>

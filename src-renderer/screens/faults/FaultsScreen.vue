@@ -13,7 +13,9 @@ const search = ref('')
 
 const found = computed(() => searchFaults(search.value).faults)
 const families = computed(() =>
-  faultFamilies.map((family) => ({ family, faults: found.value.filter((fault) => fault.family === family) })).filter(({ faults }) => faults.length > 0),
+  faultFamilies
+    .map((family) => ({ family, faults: found.value.filter((fault) => fault.family === family) }))
+    .filter(({ faults }) => faults.length > 0),
 )
 </script>
 
@@ -22,10 +24,21 @@ const families = computed(() =>
     <header>
       <h1>{{ t('faults.title') }}</h1>
       <p class="soft">{{ t('faults.count', { n: found.length }) }}</p>
-      <input v-model="search" class="field to-end" type="search" :placeholder="t('faults.search')" :aria-label="t('faults.search')" />
+      <input
+        v-model="search"
+        class="field to-end"
+        type="search"
+        :placeholder="t('faults.search')"
+        :aria-label="t('faults.search')"
+      />
     </header>
     <EmptyState v-if="found.length === 0" :title="t('faults.nothing')" :text="t('faults.nothingText')" />
-    <PanelBox v-for="{ family, faults } in families" :key="family" :data-family="family" :title="t(`faults.families.${family}`)">
+    <PanelBox
+      v-for="{ family, faults } in families"
+      :key="family"
+      :data-family="family"
+      :title="t(`faults.families.${family}`)"
+    >
       <template #aside><FamilyGlyph :family="family" :size="16" /></template>
       <div class="divided"><FaultEntry v-for="fault in faults" :key="fault.fault" :fault="fault" /></div>
     </PanelBox>

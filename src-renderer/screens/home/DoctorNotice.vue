@@ -12,13 +12,17 @@ import { doctor } from '../../stores/lists'
       <template v-for="check in doctor.problems" :key="check.name">
         <dt>{{ translated(check.name) }}</dt>
         <dd>
-          <span class="soft">{{ check.found === null ? t('home.doctorMissing') : t('home.doctorFound', { found: translated(check.found) }) }}</span>
+          <span class="soft">{{
+            check.found === null ? t('home.doctorMissing') : t('home.doctorFound', { found: translated(check.found) })
+          }}</span>
           <span v-if="check.remedy" class="remedy">{{ translated(check.remedy) }}</span>
         </dd>
       </template>
     </dl>
     <template #actions>
-      <button type="button" class="action" :disabled="doctor.isLoading" @click="doctor.load()">{{ t('home.checkAgain') }}</button>
+      <button type="button" class="action" :disabled="doctor.isLoading" @click="doctor.load()">
+        {{ t('home.checkAgain') }}
+      </button>
     </template>
   </NoticeBar>
 </template>

@@ -59,7 +59,11 @@ async function start(plan: string): Promise<void> {
         </p>
       </div>
       <button type="button" class="action primary large" :disabled="!live.canStart" @click="start(examples.sample.id)">
-        {{ live.isStarting ? t('home.starting') : t('home.runSample', { seconds: Math.round(examples.sample.durationMs / 1000) }) }}
+        {{
+          live.isStarting
+            ? t('home.starting')
+            : t('home.runSample', { seconds: Math.round(examples.sample.durationMs / 1000) })
+        }}
       </button>
     </section>
 
@@ -69,9 +73,18 @@ async function start(plan: string): Promise<void> {
           <li v-for="plan in library.recent" :key="`own-${plan.id}`" class="in-row gap-3">
             <div class="grow">
               <p class="title">{{ plan.title ?? plan.name }}</p>
-              <p class="soft small">{{ t('home.ownPlan', { time: localTime(new Date(plan.changedMs).toISOString()) }) }}</p>
+              <p class="soft small">
+                {{ t('home.ownPlan', { time: localTime(new Date(plan.changedMs).toISOString()) }) }}
+              </p>
             </div>
-            <button type="button" class="action" :aria-label="t('home.editPlan', { title: plan.title ?? plan.name })" @click="edit(plan.id)">{{ t('home.edit') }}</button>
+            <button
+              type="button"
+              class="action"
+              :aria-label="t('home.editPlan', { title: plan.title ?? plan.name })"
+              @click="edit(plan.id)"
+            >
+              {{ t('home.edit') }}
+            </button>
           </li>
           <li v-for="plan in examples.plans" :key="plan.id" class="in-row gap-3">
             <div class="grow">
@@ -79,7 +92,13 @@ async function start(plan: string): Promise<void> {
               <p class="soft small">{{ plan.hypothesis ?? t('home.noHypothesis') }}</p>
             </div>
             <span class="soft small">{{ clock(plan.durationMs) }}</span>
-            <button type="button" class="action" :disabled="!live.canStart" :aria-label="t('home.runPlan', { title: plan.title })" @click="start(plan.id)">
+            <button
+              type="button"
+              class="action"
+              :disabled="!live.canStart"
+              :aria-label="t('home.runPlan', { title: plan.title })"
+              @click="start(plan.id)"
+            >
               {{ t('home.run') }}
             </button>
           </li>

@@ -22,7 +22,12 @@ const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').s
     </template>
     <ul v-if="recent.length > 0" class="divided">
       <li v-for="run in recent" :key="run.run">
-        <button type="button" class="in-row gap-3" :aria-label="t('runs.open', { title: run.title, when: localTime(run.started) })" @click="result.open(run.run)">
+        <button
+          type="button"
+          class="in-row gap-3"
+          :aria-label="t('runs.open', { title: run.title, when: localTime(run.started) })"
+          @click="result.open(run.run)"
+        >
           <span class="verdict rigid">
             <VerdictBadge :run="run" />
           </span>

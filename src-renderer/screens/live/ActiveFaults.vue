@@ -23,13 +23,29 @@ const active = computed(() => activeFaults(props.faults))
         </tr>
       </thead>
       <tbody>
-        <tr v-for="fault in active" :key="fault.id" :title="faultTitle(fault)" :data-fault="fault.id" :data-family="fault.family">
-          <th scope="row"><FamilyGlyph :family="fault.family" /> {{ fault.id }} <span class="soft">{{ targetText(fault) }}</span></th>
+        <tr
+          v-for="fault in active"
+          :key="fault.id"
+          :title="faultTitle(fault)"
+          :data-fault="fault.id"
+          :data-family="fault.family"
+        >
+          <th scope="row">
+            <FamilyGlyph :family="fault.family" /> {{ fault.id }} <span class="soft">{{ targetText(fault) }}</span>
+          </th>
           <td>{{ faultText(fault) }}</td>
           <td>
             <div class="flexible gap-1">
               <span class="cut-off">{{ measuredText(fault) || t(`live.faultState.${fault.state}`) }}</span>
-              <button v-if="live.manual.includes(fault.id) && fault.state === 'active'" type="button" class="action inline" :aria-label="t('live.actions.end', { id: fault.id })" @click="live.endFault(fault.id)">{{ t('live.end') }}</button>
+              <button
+                v-if="live.manual.includes(fault.id) && fault.state === 'active'"
+                type="button"
+                class="action inline"
+                :aria-label="t('live.actions.end', { id: fault.id })"
+                @click="live.endFault(fault.id)"
+              >
+                {{ t('live.end') }}
+              </button>
             </div>
           </td>
         </tr>

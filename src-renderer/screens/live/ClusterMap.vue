@@ -29,7 +29,9 @@ const links = computed(() =>
   props.frame.links.flatMap((link) => {
     const place = placeLink(link, places.value)
     const reason = reasons.value.get(`${link.from}-${link.to}`)
-    return place ? [{ ...link, ...place, text: linkMark(link), title: `${link.from} → ${link.to}${reason ? `: ${reason}` : ''}` }] : []
+    return place
+      ? [{ ...link, ...place, text: linkMark(link), title: `${link.from} → ${link.to}${reason ? `: ${reason}` : ''}` }]
+      : []
   }),
 )
 const nodes = computed(() =>
@@ -60,15 +62,38 @@ const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
         v-bind="choosing({ from: link.from, to: link.to }, link.title)"
       >
         <title>{{ link.title }}</title>
-        <line class="hit" :x1="link.lines[0]![0].x" :y1="link.lines[0]![0].y" :x2="link.lines.at(-1)![1].x" :y2="link.lines.at(-1)![1].y" />
+        <line
+          class="hit"
+          :x1="link.lines[0]![0].x"
+          :y1="link.lines[0]![0].y"
+          :x2="link.lines.at(-1)![1].x"
+          :y2="link.lines.at(-1)![1].y"
+        />
         <line v-for="([from, to], i) in link.lines" :key="i" :x1="from.x" :y1="from.y" :x2="to.x" :y2="to.y" />
         <polygon v-if="link.state !== 'cut'" :points="link.arrow" />
       </g>
-      <text v-for="link in links.filter(({ text }) => text !== '')" :key="link.key" class="mark" :class="link.state" :x="link.mark.x" :y="link.mark.y + 3.5">{{ link.text }}</text>
-      <MapNode v-for="entry in nodes" :key="entry.node.id" v-bind="{ ...entry, ...choosing({ node: entry.node.id }, entry.node.id) }" :r="places.nodePx" :faults="frame.faults" />
+      <text
+        v-for="link in links.filter(({ text }) => text !== '')"
+        :key="link.key"
+        class="mark"
+        :class="link.state"
+        :x="link.mark.x"
+        :y="link.mark.y + 3.5"
+      >
+        {{ link.text }}
+      </text>
+      <MapNode
+        v-for="entry in nodes"
+        :key="entry.node.id"
+        v-bind="{ ...entry, ...choosing({ node: entry.node.id }, entry.node.id) }"
+        :r="places.nodePx"
+        :faults="frame.faults"
+      />
     </svg>
     <!-- outside the drawing, since SVG can't contain it -->
-    <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"><span aria-hidden="true" :style="menu.style" /></MenuBox>
+    <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
+      ><span aria-hidden="true" :style="menu.style"
+    /></MenuBox>
   </div>
 </template>
 

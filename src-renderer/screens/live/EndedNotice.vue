@@ -18,7 +18,13 @@ const cleanup = computed(() => live.cleanup ?? props.frame.ended?.cleanup ?? nul
     <span class="cut-off" :title="frame.ended.reason">{{ frame.ended.reason }}</span>
     <strong class="end rigid">{{ t(`live.ends.${frame.ended.end}`) }}</strong>
     <span v-if="cleanup" class="rigid">{{ t('live.cleanup', cleanup) }}</span>
-    <button type="button" class="action primary rigid to-end" @click="frame.repeat ? repeat.open(frame.repeat.repeat) : result.open(frame.run)">{{ t('live.openResult') }}</button>
+    <button
+      type="button"
+      class="action primary rigid to-end"
+      @click="frame.repeat ? repeat.open(frame.repeat.repeat) : result.open(frame.run)"
+    >
+      {{ t('live.openResult') }}
+    </button>
   </section>
 </template>
 

@@ -26,7 +26,8 @@ const drawn = shallowRef(pictureOf(props.frame))
 watch(
   () => props.frame,
   (frame) => {
-    if (frame.nowMs - drawn.value.frame.nowMs >= DRAW_MS || isImportantChange(drawn.value.frame, frame)) drawn.value = pictureOf(frame)
+    if (frame.nowMs - drawn.value.frame.nowMs >= DRAW_MS || isImportantChange(drawn.value.frame, frame))
+      drawn.value = pictureOf(frame)
   },
 )
 
@@ -34,18 +35,38 @@ function pictureOf(frame: LiveFrame) {
   const toMs = Math.max(WINDOW_MS, frame.nowMs)
   const fromMs = toMs - WINDOW_MS
   const lanes = lanesOf(frame)
-  return { frame, fromMs, toMs, lanes, lanePx: Math.min(LANE_PX_MAX, Math.floor(LANES_PX / lanes.length)), leadership: leadership(), charts: chartsFrom(fromMs) }
+  return {
+    frame,
+    fromMs,
+    toMs,
+    lanes,
+    lanePx: Math.min(LANE_PX_MAX, Math.floor(LANES_PX / lanes.length)),
+    leadership: leadership(),
+    charts: chartsFrom(fromMs),
+  }
 }
 
 function chartsFrom(fromMs: number): Chart[] {
   const { bins } = live.history
-  const rates = (...columns: ('ok' | 'good' | 'fail' | 'unknown')[]): [number, number][] => pointsOf(bins, columns, fromMs, 1_000 / BIN_MS)
-  const points = (column: 'p50' | 'p99' | 'max' | 'inFlight' | 'overdue'): [number, number][] => pointsOf(bins, [column], fromMs)
+  const rates = (...columns: ('ok' | 'good' | 'fail' | 'unknown')[]): [number, number][] =>
+    pointsOf(bins, columns, fromMs, 1_000 / BIN_MS)
+  const points = (column: 'p50' | 'p99' | 'max' | 'inFlight' | 'overdue'): [number, number][] =>
+    pointsOf(bins, [column], fromMs)
   const inFlight = points('inFlight')
   return [
-    requestsChart({ ok: rates('ok'), good: { points: rates('good'), others: t('live.chart.late') }, withFail: rates('ok', 'fail'), withUnknown: rates('ok', 'fail', 'unknown') }),
+    requestsChart({
+      ok: rates('ok'),
+      good: { points: rates('good'), others: t('live.chart.late') },
+      withFail: rates('ok', 'fail'),
+      withUnknown: rates('ok', 'fail', 'unknown'),
+    }),
     {
-      ...{ id: 'in-flight', title: t('live.chart.inFlight'), caption: t('live.chart.inFlightCaption'), axis: rateAxis(inFlight) },
+      ...{
+        id: 'in-flight',
+        title: t('live.chart.inFlight'),
+        caption: t('live.chart.inFlightCaption'),
+        axis: rateAxis(inFlight),
+      },
       series: [
         { look: 'recent', name: t('live.chart.recent'), kind: 'area', points: inFlight },
         { look: 'overdue', name: t('live.chart.overdue'), kind: 'area', points: points('overdue') },
@@ -59,7 +80,15 @@ function leadership(): LaneSpan[] {
   return live.history.leadership.map((span, i) => {
     const [node = '', term = ''] = (span.label ?? '').split(' · ')
     const label = span.state === 'led' ? t('live.led', { node, term }) : words.timeline.noLeader
-    return { key: `${i}`, fromMs: span.fromMs, toMs: span.toMs, look: span.state, label, shortLabel: node, title: label }
+    return {
+      key: `${i}`,
+      fromMs: span.fromMs,
+      toMs: span.toMs,
+      look: span.state,
+      label,
+      shortLabel: node,
+      title: label,
+    }
   })
 }
 
@@ -68,7 +97,10 @@ function lanesOf(frame: LiveFrame): Omit<FaultLane, 'freeFromMs'>[] {
   const faults = frame.faults.map((fault) => ({
     ...{ id: fault.id, fault: faultText(fault), family: fault.family, targets: [targetText(fault)] },
     planned: [fault.plannedFromMs, fault.plannedToMs] as [number, number],
-    effective: fault.effectiveFromMs === null ? null : ([fault.effectiveFromMs, fault.effectiveToMs ?? frame.nowMs] as [number, number]),
+    effective:
+      fault.effectiveFromMs === null
+        ? null
+        : ([fault.effectiveFromMs, fault.effectiveToMs ?? frame.nowMs] as [number, number]),
   }))
   const found = faultLanes(faults, LANES_MAX)
   return found.length > 0 ? found : [{ spans: [], outlines: [] }]
@@ -77,7 +109,12 @@ function lanesOf(frame: LiveFrame): Omit<FaultLane, 'freeFromMs'>[] {
 
 <template>
   <TimeStack :from-ms="drawn.fromMs" :to-ms="drawn.toMs" class="grow">
-    <LaneRow v-for="(lane, i) in drawn.frame.drill ? [] : drawn.lanes" :key="i" :lane="{ title: i === 0 ? t('live.chart.faults') : '', ...lane }" :height-px="drawn.lanePx" />
+    <LaneRow
+      v-for="(lane, i) in drawn.frame.drill ? [] : drawn.lanes"
+      :key="i"
+      :lane="{ title: i === 0 ? t('live.chart.faults') : '', ...lane }"
+      :height-px="drawn.lanePx"
+    />
     <LaneRow v-if="drawn.frame.isLed" :lane="{ title: t('live.chart.leadership'), spans: drawn.leadership }" />
     <ChartRow v-for="chart in drawn.charts" :key="chart.id" :chart="chart" />
   </TimeStack>

@@ -34,7 +34,11 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
       <p>{{ t('live.lostText') }}</p>
       <p v-if="engine.status" class="soft small">{{ t('app.engine.log', { path: engine.status.logPath }) }}</p>
     </NoticeBar>
-    <EmptyState v-if="!live.frame && !live.isRunning && !live.isStarting" :title="t('live.empty')" :text="t('live.emptyText')">
+    <EmptyState
+      v-if="!live.frame && !live.isRunning && !live.isStarting"
+      :title="t('live.empty')"
+      :text="t('live.emptyText')"
+    >
       <button type="button" class="action primary" @click="navigation.go('home')">{{ t('app.choosePlan') }}</button>
       <PlaygroundStart />
     </EmptyState>
@@ -43,7 +47,9 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
       <LiveStrip v-if="live.frame" :frame="live.frame" />
       <div class="middle" :class="{ wide: !hasMap }">
         <PanelBox :title="t('live.map')" :caption="live.canInject ? t('live.mapHint') : ''" fill>
-          <template #aside><span class="soft">{{ live.frame?.system }}</span></template>
+          <template #aside
+            ><span class="soft">{{ live.frame?.system }}</span></template
+          >
           <template v-if="live.frame">
             <ClusterMap v-if="hasMap" :frame="live.frame" :menu-of="faultMenu" />
             <NodeTable :frame="live.frame" :has-links="!hasMap" :menu-of="hasMap ? undefined : faultMenu" />
@@ -51,7 +57,11 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
           </template>
         </PanelBox>
         <div class="right in-column gap-3 grow">
-          <PanelBox :title="isPreparing ? t('live.preflight') : t('live.lastMinute')" :caption="isPreparing ? undefined : t('live.bins')" fill>
+          <PanelBox
+            :title="isPreparing ? t('live.preflight') : t('live.lastMinute')"
+            :caption="isPreparing ? undefined : t('live.bins')"
+            fill
+          >
             <template #aside>
               <span v-if="live.staleForMs !== null && !engine.isGone" class="stale">
                 {{ t('live.stale', { time: seconds(live.staleForMs) }) }}

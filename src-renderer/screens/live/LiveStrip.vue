@@ -18,13 +18,18 @@ const elapsedMs = computed(() => Math.min(Math.max(0, props.frame.nowMs), props.
 /** Returns why the cluster isn't serving; otherwise the current step, or how long the state has lasted. */
 const explanation = computed(() => {
   const { reason, step, phase, stateForMs } = props.frame
-  return translated(reason) || (['', phase].includes(step) ? t('live.stateFor', { time: seconds(stateForMs, 0) }) : translated(step))
+  return (
+    translated(reason) ||
+    (['', phase].includes(step) ? t('live.stateFor', { time: seconds(stateForMs, 0) }) : translated(step))
+  )
 })
 const progress = computed(() => (props.frame.totalMs > 0 ? elapsedMs.value / props.frame.totalMs : 0))
 const phase = computed(() => (props.frame.drill ? t('drills.drill') : words.timeline.phases[props.frame.phase]))
 const title = computed(() => props.frame.drill?.brief.service ?? props.frame.title)
 const fault = computed(() => currentOrNextFault(props.frame))
-const faultName = computed(() => (fault.value?.isActive ? t('live.activeFaultCount', { n: fault.value.activeCount }) : t('live.nextFault')))
+const faultName = computed(() =>
+  fault.value?.isActive ? t('live.activeFaultCount', { n: fault.value.activeCount }) : t('live.nextFault'),
+)
 const latencyNote = computed(() => {
   const { p99, max, latencyOverMs } = props.frame.load
   return p99 === null && max !== null ? t('live.tooFew') : t('live.lastSeconds', { time: seconds(latencyOverMs) })
@@ -32,7 +37,9 @@ const latencyNote = computed(() => {
 const firing = computed(() => props.frame.alerts.filter(({ resolvedMs }) => resolvedMs === null))
 /** A page comes before a ticket, then the oldest alert. */
 const worstAlert = computed(() => firing.value.find(({ severity }) => severity === 'page') ?? firing.value[0] ?? null)
-const alertsTitle = computed(() => words.separate(firing.value.map((alert) => words.labelled(words.timeline.severity[alert.severity], alertOf(alert)))))
+const alertsTitle = computed(() =>
+  words.separate(firing.value.map((alert) => words.labelled(words.timeline.severity[alert.severity], alertOf(alert)))),
+)
 const stopText = computed(() => {
   if (live.stopRequestedAtMs === null || !live.isRunning) return t('live.stop')
   return t('live.stopping', { time: seconds(live.nowMs - live.stopRequestedAtMs, 0) })
@@ -48,19 +55,41 @@ const stopText = computed(() => {
         <span class="reason">{{ explanation }}</span>
       </p>
       <slot name="end">
-        <button type="button" class="action" :disabled="!live.isRunning || live.isStopping" :title="t('live.stopHint')" aria-keyshortcuts="Control+Shift+." @click="live.stop()">
-          <svg width="10" height="10" aria-hidden="true"><rect width="10" height="10" rx="1" fill="currentColor" /></svg>{{ stopText }}
+        <button
+          type="button"
+          class="action"
+          :disabled="!live.isRunning || live.isStopping"
+          :title="t('live.stopHint')"
+          aria-keyshortcuts="Control+Shift+."
+          @click="live.stop()"
+        >
+          <svg width="10" height="10" aria-hidden="true"><rect width="10" height="10" rx="1" fill="currentColor" /></svg
+          >{{ stopText }}
         </button>
       </slot>
     </div>
     <div class="figures">
       <div class="phase">
-        <p class="line"><strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span></p>
+        <p class="line">
+          <strong>{{ phase }}</strong
+          ><span class="soft title" :title="title">{{ title }}</span>
+        </p>
         <ProgressRoot class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
           <ProgressIndicator class="done" :style="{ width: `${progress * 100}%` }" />
-          <i v-for="part in frame.phases.slice(1)" :key="part.phase" :style="{ left: `${(part.fromMs / frame.totalMs) * 100}%` }" />
+          <i
+            v-for="part in frame.phases.slice(1)"
+            :key="part.phase"
+            :style="{ left: `${(part.fromMs / frame.totalMs) * 100}%` }"
+          />
         </ProgressRoot>
-        <p class="note">{{ t(frame.drill ? 'drills.elapsed' : 'live.elapsed', { elapsed: clock(elapsedMs), total: clock(frame.totalMs) }) }}</p>
+        <p class="note">
+          {{
+            t(frame.drill ? 'drills.elapsed' : 'live.elapsed', {
+              elapsed: clock(elapsedMs),
+              total: clock(frame.totalMs),
+            })
+          }}
+        </p>
       </div>
       <dl>
         <div v-if="frame.isLed" class="leader">
@@ -81,18 +110,38 @@ const stopText = computed(() => {
         <div class="in-flight">
           <dt>{{ t('live.inFlight') }}</dt>
           <dd>{{ count(frame.load.inFlight) }}</dd>
-          <dd class="note">{{ frame.load.oldestMs === null ? ' ' : t('live.oldest', { time: seconds(frame.load.oldestMs) }) }}</dd>
+          <dd class="note">
+            {{ frame.load.oldestMs === null ? ' ' : t('live.oldest', { time: seconds(frame.load.oldestMs) }) }}
+          </dd>
         </div>
-        <div class="alerts" :class="{ firing: worstAlert }" :title="alertsTitle" :data-alerts="firing.length" aria-live="polite">
+        <div
+          class="alerts"
+          :class="{ firing: worstAlert }"
+          :title="alertsTitle"
+          :data-alerts="firing.length"
+          aria-live="polite"
+        >
           <dt>{{ t('live.alerts') }}</dt>
           <dd>{{ worstAlert ? words.timeline.severity[worstAlert.severity] : t('live.none') }}</dd>
-          <dd class="note">{{ worstAlert ? t('live.stateFor', { time: seconds(Math.max(0, frame.nowMs - worstAlert.firedMs), 0) }) : t('live.noAlert') }}</dd>
+          <dd class="note">
+            {{
+              worstAlert
+                ? t('live.stateFor', { time: seconds(Math.max(0, frame.nowMs - worstAlert.firedMs), 0) })
+                : t('live.noAlert')
+            }}
+          </dd>
         </div>
         <div v-if="!frame.drill" class="fault">
           <dt>{{ faultName }}</dt>
           <dd :title="fault?.id">{{ fault?.id ?? t('live.none') }}</dd>
           <dd class="note" :title="fault?.targets">
-            {{ !fault ? t('live.noFault') : fault.isActive ? fault.targets : t('live.inTime', { time: seconds(fault.inMs, 0) }) }}
+            {{
+              !fault
+                ? t('live.noFault')
+                : fault.isActive
+                  ? fault.targets
+                  : t('live.inTime', { time: seconds(fault.inMs, 0) })
+            }}
           </dd>
         </div>
       </dl>

@@ -6,7 +6,12 @@ import { faultsAt } from './faults'
 import type { NodePlace } from '@shared/run/map-geometry'
 import NodeShape from './NodeShape.vue'
 
-const props = defineProps<{ node: LiveFrame['nodes'][number]; place: NodePlace; r: number; faults: LiveFrame['faults'] }>()
+const props = defineProps<{
+  node: LiveFrame['nodes'][number]
+  place: NodePlace
+  r: number
+  faults: LiveFrame['faults']
+}>()
 
 defineOptions({ inheritAttrs: false }) // they make a button of the node, without the letter and the badge in its name
 
@@ -24,7 +29,11 @@ const idPx = computed(() => Math.min(13, (2 * props.r - 6) / (props.node.id.leng
       <text class="id" y="1" :style="{ fontSize: `${idPx}px` }">{{ node.id }}</text>
       <circle v-if="$attrs.role" class="button" :r="r + 2" v-bind="$attrs" />
     </g>
-    <g v-if="active[0]" :class="`badge family-${active[0].family}`" :transform="`translate(${place.badge.x - 8} ${place.badge.y - 8})`">
+    <g
+      v-if="active[0]"
+      :class="`badge family-${active[0].family}`"
+      :transform="`translate(${place.badge.x - 8} ${place.badge.y - 8})`"
+    >
       <rect width="16" height="16" rx="3" />
       <text v-if="active.length > 1" x="8" y="12">{{ active.length }}</text>
       <use v-else :href="`#glyph-${active[0].family}`" transform="translate(3 3) scale(0.85)" />

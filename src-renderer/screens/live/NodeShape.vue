@@ -7,12 +7,30 @@ withDefaults(defineProps<{ state: State; r: number; letterY?: number }>(), { let
 
 /** Smaller shapes have a thinner outline, so that the letter stays readable. */
 const SMALL_PX = 12
-const LETTERS: Record<State, string> = { leader: 'L', follower: 'F', candidate: 'C', learner: 'N', running: 'R', starting: '…', paused: '‖', down: '✕', 'stale-leader': 'L' }
+const LETTERS: Record<State, string> = {
+  leader: 'L',
+  follower: 'F',
+  candidate: 'C',
+  learner: 'N',
+  running: 'R',
+  starting: '…',
+  paused: '‖',
+  down: '✕',
+  'stale-leader': 'L',
+}
 </script>
 
 <template>
   <g :class="[state, { small: r < SMALL_PX }]">
-    <rect v-if="state === 'learner'" class="body" :x="-r + 1" :y="-r + 1" :width="2 * r - 2" :height="2 * r - 2" rx="3" />
+    <rect
+      v-if="state === 'learner'"
+      class="body"
+      :x="-r + 1"
+      :y="-r + 1"
+      :width="2 * r - 2"
+      :height="2 * r - 2"
+      rx="3"
+    />
     <circle v-else class="body" :r="r" />
     <circle v-if="state === 'paused'" class="hatched" :r="r" />
     <text :y="letterY">{{ LETTERS[state] }}</text>

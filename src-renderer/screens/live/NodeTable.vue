@@ -23,7 +23,10 @@ const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
 const noButton: Record<string, unknown> = {}
 
 /** what the system reports */
-const has = computed(() => ({ term: props.frame.nodes.some(({ term }) => term !== null), lag: props.frame.nodes.some(({ lag }) => lag !== null) }))
+const has = computed(() => ({
+  term: props.frame.nodes.some(({ term }) => term !== null),
+  lag: props.frame.nodes.some(({ lag }) => lag !== null),
+}))
 const reasons = computed(() => faultsOnLinks(props.frame.faults))
 const rows = computed(() =>
   props.frame.nodes.map((node) => {
@@ -34,11 +37,30 @@ const rows = computed(() =>
       const reason = reasons.value.get(`${node.id}-${id}`)
       if (!link) return { id, state: 'self', text: '', title: '', button: noButton }
       const title = `${node.id} → ${id}${reason ? `: ${reason}` : ''}`
-      return { id, state: link.state, text: linkMark(link) || '·', title, button: choosing({ from: node.id, to: id }, title) }
+      return {
+        id,
+        state: link.state,
+        text: linkMark(link) || '·',
+        title,
+        button: choosing({ from: node.id, to: id }, title),
+      }
     })
     const isUp = !['down', 'starting'].includes(node.state)
-    const role = node.state === 'starting' ? t('live.startingNode') : props.frame.ended && node.state === 'down' ? t('live.stoppedNode') : words.timeline.states[node.state]
-    return { node, button: choosing({ node: node.id }, node.id), links, role, isUp, faults: faults.slice(0, glyphsMax), more: faults.slice(glyphsMax) }
+    const role =
+      node.state === 'starting'
+        ? t('live.startingNode')
+        : props.frame.ended && node.state === 'down'
+          ? t('live.stoppedNode')
+          : words.timeline.states[node.state]
+    return {
+      node,
+      button: choosing({ node: node.id }, node.id),
+      links,
+      role,
+      isUp,
+      faults: faults.slice(0, glyphsMax),
+      more: faults.slice(glyphsMax),
+    }
   }),
 )
 </script>
@@ -52,13 +74,31 @@ const rows = computed(() =>
         <th v-if="has.term" class="figure" scope="col">{{ t('live.termHead') }}</th>
         <th v-if="has.lag" class="figure" scope="col" :title="t('live.lagHint')">{{ t('live.lagHead') }}</th>
         <th v-if="!frame.drill" class="faults" scope="col">{{ hasLinks ? '' : t('live.faultsHead') }}</th>
-        <template v-if="hasLinks"><th v-for="{ node } in rows" :key="node.id" class="link" scope="col" :title="t('live.linkTo', { node: node.id })">{{ node.id }}</th></template>
+        <template v-if="hasLinks"
+          ><th
+            v-for="{ node } in rows"
+            :key="node.id"
+            class="link"
+            scope="col"
+            :title="t('live.linkTo', { node: node.id })"
+          >
+            {{ node.id }}
+          </th></template
+        >
       </tr>
     </thead>
     <tbody>
-      <tr v-for="{ node, button, links, role, isUp, faults, more } in rows" :key="node.id" :class="node.state" :data-node="node.id" :data-state="node.state">
+      <tr
+        v-for="{ node, button, links, role, isUp, faults, more } in rows"
+        :key="node.id"
+        :class="node.state"
+        :data-node="node.id"
+        :data-state="node.state"
+      >
         <th class="node" scope="row" :title="`${node.id}${node.zone === null ? '' : ` · ${node.zone}`}: ${role}`">
-          <svg width="18" height="18" viewBox="-9 -9 18 18" role="img" :aria-label="role"><NodeShape :state="node.state" :r="7" /></svg>
+          <svg width="18" height="18" viewBox="-9 -9 18 18" role="img" :aria-label="role">
+            <NodeShape :state="node.state" :r="7" />
+          </svg>
           {{ node.id }}<span v-if="node.zone !== null" class="zone">{{ node.zone }}</span>
           <button v-if="button.role" type="button" v-bind="button" />
         </th>
@@ -66,14 +106,35 @@ const rows = computed(() =>
         <td v-if="has.term" class="figure">{{ isUp ? node.term : '–' }}</td>
         <td v-if="has.lag" class="figure">{{ isUp ? count(node.lag) : '–' }}</td>
         <td v-if="!frame.drill" class="faults">
-          <span v-for="fault in faults" :key="fault.id" role="img" :title="faultTitle(fault)" :aria-label="faultTitle(fault)" :class="`family-${fault.family}`"><FamilyGlyph :family="fault.family" /></span>
+          <span
+            v-for="fault in faults"
+            :key="fault.id"
+            role="img"
+            :title="faultTitle(fault)"
+            :aria-label="faultTitle(fault)"
+            :class="`family-${fault.family}`"
+            ><FamilyGlyph :family="fault.family"
+          /></span>
           <span v-if="more.length > 0" :title="more.map(faultTitle).join('\n')">+{{ more.length }}</span>
         </td>
-        <template v-if="hasLinks"><td v-for="link in links" :key="link.id" class="link" :class="link.state" :title="link.title" :data-link="`${node.id}-${link.id}`" :data-state="link.state">{{ link.text }}<button v-if="link.button.role" type="button" v-bind="link.button" /></td></template>
+        <template v-if="hasLinks"
+          ><td
+            v-for="link in links"
+            :key="link.id"
+            class="link"
+            :class="link.state"
+            :title="link.title"
+            :data-link="`${node.id}-${link.id}`"
+            :data-state="link.state"
+          >
+            {{ link.text }}<button v-if="link.button.role" type="button" v-bind="link.button" /></td
+        ></template>
       </tr>
     </tbody>
   </table>
-  <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"><span aria-hidden="true" :style="menu.style" /></MenuBox>
+  <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
+    ><span aria-hidden="true" :style="menu.style"
+  /></MenuBox>
 </template>
 
 <style scoped>

@@ -10,7 +10,12 @@ const steps = computed(() => live.history.steps)
 
 <template>
   <ol class="divided">
-    <li v-for="step in steps" :key="step.startedAtMs" class="flexible gap-2 soft" :class="{ current: step.tookMs === null }">
+    <li
+      v-for="step in steps"
+      :key="step.startedAtMs"
+      class="flexible gap-2 soft"
+      :class="{ current: step.tookMs === null }"
+    >
       <span class="sign" aria-hidden="true">{{ step.tookMs === null ? '›' : '✓' }}</span>
       <span class="grow">{{ translated(step.text) }}</span>
       <span class="soft">{{ seconds(step.tookMs ?? live.nowMs - step.startedAtMs) }}</span>

@@ -1,6 +1,6 @@
 /**
- * What can be done to a node or a link of the running cluster. The engine injects each action as a fault: it is measured, shown on the
- * timeline, and undone when the run ends.
+ * What can be done to a node or a link of the running cluster. The engine injects each action as a fault: it is
+ * measured, shown on the timeline, and undone when the run ends.
  */
 import type { RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
@@ -19,11 +19,19 @@ export function faultMenu(at: Place): MenuItem[] {
   if (!frame || !live.canInject) return []
   const [isOwn, isEtcd] = ['faultline', 'etcd'].map((name) => frame.system.startsWith(name))
   const isPossible = (fault: string): boolean => isOwn || (runsOnEtcd(fault) && (isEtcd || fault !== 'transfer'))
-  const actions = ('node' in at ? nodeActions(frame, at.node) : linkActions(at.from, at.to)).filter(({ fault }) => isPossible(fault))
-  const active = frame.faults.filter((fault) => fault.state === 'active' && live.manual.includes(fault.id) && actsAt(fault, at))
+  const actions = ('node' in at ? nodeActions(frame, at.node) : linkActions(at.from, at.to)).filter(({ fault }) =>
+    isPossible(fault),
+  )
+  const active = frame.faults.filter(
+    (fault) => fault.state === 'active' && live.manual.includes(fault.id) && actsAt(fault, at),
+  )
   return [
     ...actions.map(({ label, ...fault }) => ({ text: t(`live.actions.${label}`), run: () => void live.inject(fault) })),
-    ...active.map(({ id }, i) => ({ text: t('live.actions.end', { id }), isApart: i === 0, run: () => void live.endFault(id) })),
+    ...active.map(({ id }, i) => ({
+      text: t('live.actions.end', { id }),
+      isApart: i === 0,
+      run: () => void live.endFault(id),
+    })),
   ]
 }
 
@@ -38,7 +46,9 @@ function nodeActions({ leader, nodes }: LiveFrame, node: string): Action[] {
     ...(nodes.length > 1
       ? ([
           { label: 'isolate', fault: 'partition', target: node, values: { mode: 'drop' } },
-          isLeader ? { label: 'transferAway', fault: 'transfer', target: node, values: {} } : { label: 'makeLeader', fault: 'transfer', target: 'leader', values: { to: node } },
+          isLeader
+            ? { label: 'transferAway', fault: 'transfer', target: node, values: {} }
+            : { label: 'makeLeader', fault: 'transfer', target: 'leader', values: { to: node } },
         ] satisfies Action[])
       : []),
   ]
@@ -57,6 +67,7 @@ function linkActions(from: string, to: string): Action[] {
 }
 
 function actsAt({ at }: LiveFrame['faults'][number], place: Place): boolean {
-  if ('node' in place) return at.nodes.includes(place.node) || at.links.some(({ from, to }) => from === place.node || to === place.node)
+  if ('node' in place)
+    return at.nodes.includes(place.node) || at.links.some(({ from, to }) => from === place.node || to === place.node)
   return at.links.some(({ from, to }) => from === place.from && to === place.to)
 }

@@ -37,14 +37,28 @@ export interface ShownFault {
 }
 
 /** Returns the active fault, or else the next one. Null: no fault will begin before the run ends. */
-export function currentOrNextFault({ faults, nowMs, phase, ended }: Pick<LiveFrame, 'faults' | 'nowMs' | 'phase' | 'ended'>): ShownFault | null {
+export function currentOrNextFault({
+  faults,
+  nowMs,
+  phase,
+  ended,
+}: Pick<LiveFrame, 'faults' | 'nowMs' | 'phase' | 'ended'>): ShownFault | null {
   if (ended !== null) return null
   const active = activeFaults(faults)
-  const [next] = phase === 'cleanup' ? [] : faults.filter((fault) => fault.state === 'planned').toSorted((a, b) => a.plannedFromMs - b.plannedFromMs)
+  const [next] =
+    phase === 'cleanup'
+      ? []
+      : faults.filter((fault) => fault.state === 'planned').toSorted((a, b) => a.plannedFromMs - b.plannedFromMs)
   const shown = active[0] ?? next
   if (!shown) return null
   const isActive = active.length > 0
-  return { id: shown.id, targets: targetText(shown), isActive, activeCount: active.length, inMs: isActive ? 0 : Math.max(0, shown.plannedFromMs - nowMs) }
+  return {
+    id: shown.id,
+    targets: targetText(shown),
+    isActive,
+    activeCount: active.length,
+    inMs: isActive ? 0 : Math.max(0, shown.plannedFromMs - nowMs),
+  }
 }
 
 /** Returns the kind and the main parameter, for example `fsync-slow 200ms`. */
@@ -52,7 +66,10 @@ export const faultText = ({ fault, label }: Fault): string => (label === '' ? fa
 
 /** Returns the affected links if there are only a few; otherwise the targets. */
 export function targetText({ at, targets }: Fault): string {
-  const names = at.links.length > 0 && at.links.length <= NAMED_LINKS_MAX ? at.links.map(({ from, to }) => `${from}->${to}`) : targets
+  const names =
+    at.links.length > 0 && at.links.length <= NAMED_LINKS_MAX
+      ? at.links.map(({ from, to }) => `${from}->${to}`)
+      : targets
   return names.join(', ')
 }
 

@@ -15,7 +15,11 @@ export function usePlaceMenu(menuOf: (at: Place) => readonly MenuItem[]) {
     event.preventDefault()
     opener = event.currentTarget as HTMLElement | SVGElement
     const { x, y, width, height } = opener.getBoundingClientRect()
-    menu.value = { title: 'node' in at ? at.node : `${at.from} → ${at.to}`, items: menuOf(at), style: { position: 'fixed', left: `${x + width / 2}px`, top: `${y + height / 2}px` } }
+    menu.value = {
+      title: 'node' in at ? at.node : `${at.from} → ${at.to}`,
+      items: menuOf(at),
+      style: { position: 'fixed', left: `${x + width / 2}px`, top: `${y + height / 2}px` },
+    }
   }
 
   function close(): void {
@@ -29,7 +33,14 @@ export function usePlaceMenu(menuOf: (at: Place) => readonly MenuItem[]) {
     const onKeydown = (event: KeyboardEvent): void => {
       if (event.key === 'Enter' || event.key === ' ') open(event, at)
     }
-    return { role: 'button', tabindex: 0, 'aria-haspopup': 'menu', 'aria-label': t('live.actions.of', { name }), onClick: (event: Event) => open(event, at), onKeydown }
+    return {
+      role: 'button',
+      tabindex: 0,
+      'aria-haspopup': 'menu',
+      'aria-label': t('live.actions.of', { name }),
+      onClick: (event: Event) => open(event, at),
+      onKeydown,
+    }
   }
 
   return { menu, close, choosing }

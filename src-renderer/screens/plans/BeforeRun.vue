@@ -22,13 +22,20 @@ const outage = computed(() => {
   const found = preview.value
   if (!found?.worst) return t('plans.preview.noOutage')
   const { out, atMs, ids, isQuorumLost } = found.worst
-  return t(isQuorumLost ? 'plans.preview.quorumLost' : 'plans.preview.outage', { out, of: found.voters, from: moment(atMs), ids: ids.join(', ') })
+  return t(isQuorumLost ? 'plans.preview.quorumLost' : 'plans.preview.outage', {
+    out,
+    of: found.voters,
+    from: moment(atMs),
+    ids: ids.join(', '),
+  })
 })
 /** The alert that fires first, as the shortest outage that it detects. */
 const alerts = computed(() => {
   const known = (preview.value?.alerts ?? []).filter(({ sees_outage_ms }) => sees_outage_ms !== null)
   const first = known.toSorted((a, b) => a.sees_outage_ms! - b.sees_outage_ms!)[0]
-  return first ? t('plans.preview.alert', { rule: first.rule, severity: first.severity, time: duration(first.sees_outage_ms) }) : t('plans.preview.noAlert')
+  return first
+    ? t('plans.preview.alert', { rule: first.rule, severity: first.severity, time: duration(first.sees_outage_ms) })
+    : t('plans.preview.noAlert')
 })
 const calls = computed(() => {
   const { schedule, cleanup } = preview.value!.schedule
@@ -40,46 +47,108 @@ const calls = computed(() => {
 const details = shallowRef<Details | null>(null)
 function showDetails(): void {
   const { alerts, schedule } = preview.value!
-  const columns = (['rule', 'slo', 'severity', 'detects'] as const).map((name) => ({ name: t(`plans.preview.columns.${name}`) }))
-  const rows = alerts.map(({ rule, slo, severity, sees_outage_ms, blind }) => [rule, slo, severity, sees_outage_ms === null ? t('plans.preview.blind', { why: translated(blind ?? '') }) : t('plans.preview.detects', { time: duration(sees_outage_ms) })])
+  const columns = (['rule', 'slo', 'severity', 'detects'] as const).map((name) => ({
+    name: t(`plans.preview.columns.${name}`),
+  }))
+  const rows = alerts.map(({ rule, slo, severity, sees_outage_ms, blind }) => [
+    rule,
+    slo,
+    severity,
+    sees_outage_ms === null
+      ? t('plans.preview.blind', { why: translated(blind ?? '') })
+      : t('plans.preview.detects', { time: duration(sees_outage_ms) }),
+  ])
   details.value = {
     kind: 'details',
     id: 'schedule',
     summary: [t('plans.preview.details')],
-    blocks: [...(rows.length === 0 ? [] : [{ kind: 'table', id: 'alerts', columns, rows } as const]), { kind: 'code', text: scheduleLines(schedule).join('\n') }],
+    blocks: [
+      ...(rows.length === 0 ? [] : [{ kind: 'table', id: 'alerts', columns, rows } as const]),
+      { kind: 'code', text: scheduleLines(schedule).join('\n') },
+    ],
   }
 }
 /** What the forecast depends on; null = there is none, because no node is out or a run is in progress. */
-const simulated = computed(() => (planner.valid?.preview.worst && !planner.valid.plan.cluster.described && !live.isRunning ? JSON.stringify([planner.valid.plan.cluster, planner.valid.plan.zones]) : null))
+const simulated = computed(() =>
+  planner.valid?.preview.worst && !planner.valid.plan.cluster.described && !live.isRunning
+    ? JSON.stringify([planner.valid.plan.cluster, planner.valid.plan.zones])
+    : null,
+)
 /** has its place from the start, so that nothing moves under the pointer when it arrives */
 const election = ref(NONE)
-watch(simulated, async (cluster) => {
-  const result = cluster && await call('plan:forecast', { text: planner.text })
-  if (cluster !== simulated.value) return
-  election.value = result && result.ok && result.value ? t('plans.preview.electionText', { median: duration(result.value.medianMs), p95: duration(result.value.p95Ms) }) : NONE
-}, { immediate: true })
-const blocked = computed(() => (planner.isValid ? reason.value : t('plans.preview.errors', { n: planner.errors.length })))
+watch(
+  simulated,
+  async (cluster) => {
+    const result = cluster && (await call('plan:forecast', { text: planner.text }))
+    if (cluster !== simulated.value) return
+    election.value =
+      result && result.ok && result.value
+        ? t('plans.preview.electionText', {
+            median: duration(result.value.medianMs),
+            p95: duration(result.value.p95Ms),
+          })
+        : NONE
+  },
+  { immediate: true },
+)
+const blocked = computed(() =>
+  planner.isValid ? reason.value : t('plans.preview.errors', { n: planner.errors.length }),
+)
 </script>
 
 <template>
   <section class="before panel rigid" :aria-label="t('plans.preview.title')">
     <dl v-if="preview" class="flexible wrap">
-      <div class="flexible gap-2"><dt class="soft">{{ t('plans.preview.duration') }}</dt><dd>{{ clock(preview.durationMs) }}</dd></div>
-      <div class="flexible gap-2"><dt class="soft">{{ t('plans.preview.worst') }}</dt><dd :class="{ lost: preview.worst?.isQuorumLost }">{{ outage }}</dd></div>
-      <div v-if="simulated" class="flexible gap-2" :title="t('plans.preview.electionHelp')"><dt class="soft">{{ t('plans.preview.election') }}</dt><dd>{{ election }}</dd></div>
-      <div class="flexible gap-2"><dt class="soft">{{ t('plans.preview.alerts') }}</dt><dd>{{ alerts }}</dd></div>
-      <div class="flexible gap-2"><dt class="soft">{{ t('plans.preview.calls') }}</dt><dd>{{ calls }} <button type="button" class="link" @click="showDetails">{{ t('plans.preview.show') }}</button></dd></div>
+      <div class="flexible gap-2">
+        <dt class="soft">{{ t('plans.preview.duration') }}</dt>
+        <dd>{{ clock(preview.durationMs) }}</dd>
+      </div>
+      <div class="flexible gap-2">
+        <dt class="soft">{{ t('plans.preview.worst') }}</dt>
+        <dd :class="{ lost: preview.worst?.isQuorumLost }">{{ outage }}</dd>
+      </div>
+      <div v-if="simulated" class="flexible gap-2" :title="t('plans.preview.electionHelp')">
+        <dt class="soft">{{ t('plans.preview.election') }}</dt>
+        <dd>{{ election }}</dd>
+      </div>
+      <div class="flexible gap-2">
+        <dt class="soft">{{ t('plans.preview.alerts') }}</dt>
+        <dd>{{ alerts }}</dd>
+      </div>
+      <div class="flexible gap-2">
+        <dt class="soft">{{ t('plans.preview.calls') }}</dt>
+        <dd>
+          {{ calls }} <button type="button" class="link" @click="showDetails">{{ t('plans.preview.show') }}</button>
+        </dd>
+      </div>
     </dl>
     <ul v-if="planner.problems.length > 0" class="problems">
       <li v-for="(problem, i) in planner.problems.slice(0, 3)" :key="i">
-        <button type="button" :class="problem.severity" @click="emit('problem', problem)">{{ t('plans.preview.line', { line: problem.line }) }} {{ translated(problem.message) }}</button>
+        <button type="button" :class="problem.severity" @click="emit('problem', problem)">
+          {{ t('plans.preview.line', { line: problem.line }) }} {{ translated(problem.message) }}
+        </button>
         <FixButtons :problem="problem" />
       </li>
-      <li v-if="planner.problems.length > 3" class="soft">{{ t('plans.preview.more', { n: planner.problems.length - 3 }) }}</li>
+      <li v-if="planner.problems.length > 3" class="soft">
+        {{ t('plans.preview.more', { n: planner.problems.length - 3 }) }}
+      </li>
     </ul>
     <div class="run">
-      <RepeatButton v-if="preview" :text="planner.text" :duration-ms="preview.durationMs" :disabled="blocked !== null || live.isStarting" />
-      <button type="button" class="action primary" :disabled="blocked !== null || live.isStarting" aria-keyshortcuts="Control+Enter" @click="start(planner.text)">{{ live.isStarting ? t('home.starting') : t('home.run') }}</button>
+      <RepeatButton
+        v-if="preview"
+        :text="planner.text"
+        :duration-ms="preview.durationMs"
+        :disabled="blocked !== null || live.isStarting"
+      />
+      <button
+        type="button"
+        class="action primary"
+        :disabled="blocked !== null || live.isStarting"
+        aria-keyshortcuts="Control+Enter"
+        @click="start(planner.text)"
+      >
+        {{ live.isStarting ? t('home.starting') : t('home.run') }}
+      </button>
       <p v-if="blocked" class="soft small">{{ blocked }}</p>
     </div>
     <DetailsDialog v-model="details" />

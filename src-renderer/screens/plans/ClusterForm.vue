@@ -14,10 +14,14 @@ import ProblemText from './ProblemText.vue'
 
 const props = defineProps<{ fields: ReadonlyMap<string, ValueHelp> | undefined }>()
 
-const RAFT = ['electionTimeout', 'heartbeat', 'preVote', 'checkQuorum', 'reads', 'requestTimeout'].map((name) => `cluster.raft.${name}`)
+const RAFT = ['electionTimeout', 'heartbeat', 'preVote', 'checkQuorum', 'reads', 'requestTimeout'].map(
+  (name) => `cluster.raft.${name}`,
+)
 const SETTINGS = 'cluster.settings.'
 
-const system = computed(() => (valueAt(planner.checkedText, 'cluster.system') ?? 'faultline').replace(/^(["'])(.*)\1$/, '$2'))
+const system = computed(() =>
+  (valueAt(planner.checkedText, 'cluster.system') ?? 'faultline').replace(/^(["'])(.*)\1$/, '$2'),
+)
 const isDescribed = computed(() => !SYSTEMS.some((name) => name === system.value))
 const settings = computed(() => {
   const found = isDescribed.value ? systems.entryOf(system.value)?.found : undefined
@@ -29,8 +33,17 @@ const isNodeList = computed(() => /^\s*(\[|-)/.test(valueAt(planner.checkedText,
 /** Also removes the settings that only the former system has. Undo brings them back. */
 function choose(next: string): void {
   const isKnown = SYSTEMS.some((name) => name === next)
-  const outdated = ['cluster.settings', ...(next === 'etcd' ? [] : ['cluster.etcd']), ...(isKnown ? [] : ['cluster.raft']), ...(isKnown && !isDescribed.value ? [] : ['cluster.nodes'])]
-  planner.edit((text) => (next === 'faultline' ? removeValue(text, 'cluster.system') : setValue(text, 'cluster.system', asYaml(next))), ...outdated.map((path) => (text: string) => removeValue(text, path)))
+  const outdated = [
+    'cluster.settings',
+    ...(next === 'etcd' ? [] : ['cluster.etcd']),
+    ...(isKnown ? [] : ['cluster.raft']),
+    ...(isKnown && !isDescribed.value ? [] : ['cluster.nodes']),
+  ]
+  planner.edit(
+    (text) =>
+      next === 'faultline' ? removeValue(text, 'cluster.system') : setValue(text, 'cluster.system', asYaml(next)),
+    ...outdated.map((path) => (text: string) => removeValue(text, path)),
+  )
 }
 const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kind ?? ''
 </script>
@@ -53,7 +66,13 @@ const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kin
   <template v-else>
     <PlanField v-for="path in RAFT" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
   </template>
-  <PlanField v-for="path in ['cluster.network.latency', 'cluster.network.jitter']" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
+  <PlanField
+    v-for="path in ['cluster.network.latency', 'cluster.network.jitter']"
+    :key="path"
+    :path="path"
+    :label="fieldName(path)"
+    :field="fields?.get(path)"
+  />
 </template>
 
 <style scoped>

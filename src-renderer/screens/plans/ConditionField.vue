@@ -1,7 +1,16 @@
 <!-- A condition of an expectation, a guard or a fault: a metric, a relation, a number with its unit, and how long it has to hold. -->
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
-import { relationsOf, exampleOf, isEvent, partsOf, type Subject, subjects, textOf, wordsOf } from '@shared/plan/condition-form'
+import {
+  relationsOf,
+  exampleOf,
+  isEvent,
+  partsOf,
+  type Subject,
+  subjects,
+  textOf,
+  wordsOf,
+} from '@shared/plan/condition-form'
 import { type EditResult, valueAt } from '@shared/plan/edit'
 import { setMetric } from '@shared/plan/scope'
 import { setTyped, understood } from '@shared/plan/typed'
@@ -10,18 +19,30 @@ import { planner } from '../../stores/planner'
 import ExpectationScope from './ExpectationScope.vue'
 import ProblemText from './ProblemText.vue'
 
-/** `path` is that of the condition; `expectation` that of the expectation it belongs to, which has the metric as a value of its own. */
+/**
+ * `path` is that of the condition; `expectation` that of the expectation it belongs to, which has the metric as a value
+ * of its own.
+ */
 const props = defineProps<{ path: string; expectation?: string; subject: Subject }>()
 
 const SIGNS = { '<': '<', '<=': '≤', '>': '>', '>=': '≥', '==': '=', '!=': '≠' }
 
 const valueOf = (path: string): string => (valueAt(planner.checkedText, path) ?? '').replace(/^"([^"\\]*)"$/, '$1')
-const written = computed(() => partsOf(valueOf(props.path), props.expectation ? valueOf(`${props.expectation}.metric`) : null))
+const written = computed(() =>
+  partsOf(valueOf(props.path), props.expectation ? valueOf(`${props.expectation}.metric`) : null),
+)
 const parts = reactive({ ...written.value })
 watch(written, (value) => Object.assign(parts, value))
-const problem = computed(() => planner.problems.find(({ path }) => path === props.path || (props.expectation !== undefined && path.startsWith(`${props.expectation}.`))))
+const problem = computed(() =>
+  planner.problems.find(
+    ({ path }) => path === props.path || (props.expectation !== undefined && path.startsWith(`${props.expectation}.`)),
+  ),
+)
 const meant = computed(() => {
-  const found = parts.value === written.value.value ? null : understood(planner.checkedText, props.path, textOf(parts, props.subject))
+  const found =
+    parts.value === written.value.value
+      ? null
+      : understood(planner.checkedText, props.path, textOf(parts, props.subject))
   const { value } = found ? partsOf(found.value, parts.metric) : parts
   return value === parts.value ? null : value
 })
@@ -49,14 +70,30 @@ function store(...first: ((text: string) => EditResult)[]): void {
       <select v-model="parts.relation" :aria-label="t('plans.comparison')" class="relation" @change="store()">
         <option v-for="one in relationsOf(parts.metric)" :key="one" :value="one">{{ SIGNS[one] }}</option>
       </select>
-      <select v-if="wordsOf(parts.metric).length > 0" v-model="parts.value" :aria-label="t('plans.value')" @change="store()">
+      <select
+        v-if="wordsOf(parts.metric).length > 0"
+        v-model="parts.value"
+        :aria-label="t('plans.value')"
+        @change="store()"
+      >
         <option v-for="one in wordsOf(parts.metric)" :key="one">{{ one }}</option>
       </select>
-      <input v-else v-model.trim="parts.value" type="text" spellcheck="false" :aria-label="t('plans.value')" :aria-invalid="problem?.severity === 'error'" @change="store()" />
+      <input
+        v-else
+        v-model.trim="parts.value"
+        type="text"
+        spellcheck="false"
+        :aria-label="t('plans.value')"
+        :aria-invalid="problem?.severity === 'error'"
+        @change="store()"
+      />
       <output v-if="meant" class="soft">= {{ meant }}</output>
     </template>
     <ExpectationScope v-if="expectation" :path="expectation" :metric="parts.metric" />
-    <label v-if="subject !== 'expect'" class="soft">{{ t('plans.heldFor') }} <input v-model.trim="parts.duration" type="text" spellcheck="false" placeholder="0s" @change="store()" /></label>
+    <label v-if="subject !== 'expect'" class="soft"
+      >{{ t('plans.heldFor') }}
+      <input v-model.trim="parts.duration" type="text" spellcheck="false" placeholder="0s" @change="store()"
+    /></label>
     <ProblemText v-if="problem" class="problem" :problem="problem" />
   </div>
 </template>

@@ -21,7 +21,16 @@ const plot = useTemplateRef('plot')
 watchEffect(() => {
   const [box, left] = [props.area?.getBoundingClientRect(), plot.value?.getBoundingClientRect().left]
   const at = dragged.value
-  if (!at || !box || left === undefined || props.frozen || at.clientY < box.top || at.clientY > box.bottom || at.clientX < box.left || at.clientX > box.right) {
+  if (
+    !at ||
+    !box ||
+    left === undefined ||
+    props.frozen ||
+    at.clientY < box.top ||
+    at.clientY > box.bottom ||
+    at.clientX < box.left ||
+    at.clientX > box.right
+  ) {
     dropMs.value = null
     return
   }
@@ -35,7 +44,13 @@ const leftPx = computed(() => (dropMs.value === null ? 0 : axis.x(dropMs.value) 
 <template>
   <div class="lane" :class="{ open: dragged, empty: isEmpty }">
     <div ref="plot" class="plot" :style="{ left: `${GUTTER_PX}px`, width: `${axis.plotPx}px` }">
-      <span v-if="dropMs !== null" class="new" :class="`family-${dragged?.fault.family}`" :style="{ left: `${leftPx}px` }">{{ dragged?.fault.fault }} {{ moment(dropMs) }}</span>
+      <span
+        v-if="dropMs !== null"
+        class="new"
+        :class="`family-${dragged?.fault.family}`"
+        :style="{ left: `${leftPx}px` }"
+        >{{ dragged?.fault.fault }} {{ moment(dropMs) }}</span
+      >
       <span v-else-if="!frozen" class="hint soft small">{{ t(isEmpty ? 'plans.noFaults' : 'plans.dropFault') }}</span>
     </div>
   </div>

@@ -20,19 +20,27 @@ const scope = computed({
 })
 const op = computed({
   get: () => valueAt(planner.checkedText, `${props.path}.op`) ?? '',
-  set: (chosen) => planner.edit((text) => (chosen === '' ? removeValue(text, `${props.path}.op`) : setValue(text, `${props.path}.op`, chosen))),
+  set: (chosen) =>
+    planner.edit((text) =>
+      chosen === '' ? removeValue(text, `${props.path}.op`) : setValue(text, `${props.path}.op`, chosen),
+    ),
 })
 
 function nameOf(one: Scope): string {
-  if (one.kind === 'run') return t(meaning.value?.narrowedBy.includes('phase') ? 'plans.scope.run' : 'plans.scope.allFaults')
+  if (one.kind === 'run')
+    return t(meaning.value?.narrowedBy.includes('phase') ? 'plans.scope.run' : 'plans.scope.allFaults')
   if (one.kind === 'phase') return t('plans.scope.phase', { phase: words.timeline.phases[one.phase] })
-  return t(meaning.value?.narrowedBy.includes('phase') ? `plans.scope.${one.kind}` : 'plans.scope.of', { fault: one.fault })
+  return t(meaning.value?.narrowedBy.includes('phase') ? `plans.scope.${one.kind}` : 'plans.scope.of', {
+    fault: one.fault,
+  })
 }
 
 /** The first objective decides which requests are good. */
 const good = computed(() => {
   const withinMs = planner.valid?.plan.slos[0]?.good.withinMs ?? null
-  return meaning.value?.help.includes('good request') && withinMs !== null ? t('plans.good', { time: duration(withinMs) }) : ''
+  return meaning.value?.help.includes('good request') && withinMs !== null
+    ? t('plans.good', { time: duration(withinMs) })
+    : ''
 })
 </script>
 

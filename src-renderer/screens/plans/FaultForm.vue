@@ -14,11 +14,16 @@ import FaultList from './FaultList.vue'
 import PlanField from './PlanField.vue'
 import TargetMap from './TargetMap.vue'
 
-/** Position in the last valid plan; -1 if the text has errors and another number of faults, because the position can be another fault's. */
+/**
+ * Position in the last valid plan; -1 if the text has errors and another number of faults, because the position can be
+ * another fault's.
+ */
 const index = computed(() => {
   const ids = planner.valid?.plan.timeline.map(({ id }) => id) ?? []
   const isInText = (i: number): boolean => valueAt(planner.checkedText, `timeline[${i}]`) !== null
-  return planner.isValid || (isInText(ids.length - 1) && !isInText(ids.length)) ? ids.indexOf(planner.selected ?? '') : -1
+  return planner.isValid || (isInText(ids.length - 1) && !isInText(ids.length))
+    ? ids.indexOf(planner.selected ?? '')
+    : -1
 })
 const entry = computed(() => planner.valid?.plan.timeline[index.value] ?? null)
 const path = computed(() => `timeline[${index.value}]`)
@@ -27,7 +32,10 @@ const isTimed = computed(() => entry.value?.when === null)
 
 /** the text with what is being typed into a field; null = nothing is */
 const typing = ref<string | null>(null)
-watch(() => [planner.checkedText, planner.selected], () => (typing.value = null))
+watch(
+  () => [planner.checkedText, planner.selected],
+  () => (typing.value = null),
+)
 const effect = computed(() => {
   const added = entry.value && roundTripIn(typing.value ?? planner.checkedText, entry.value.id)
   return added && t(`plans.roundTrip.${added.between}`, { time: duration(added.addedMs) })
@@ -54,16 +62,39 @@ function remove(): void {
     <p v-if="fault.caution" class="soft small">{{ fault.caution }}.</p>
     <div class="columns flexible wrap gap-4">
       <div class="fields in-column gap-2">
-        <PlanField :path="`${path}.id`" :label="t('plans.name')" :field="entryFields.id" :also="(id) => planner.expectationsAbout(entry!.id).map((at) => (text) => setValue(text, `${at}.fault`, id))" />
+        <PlanField
+          :path="`${path}.id`"
+          :label="t('plans.name')"
+          :field="entryFields.id"
+          :also="(id) => planner.expectationsAbout(entry!.id).map((at) => (text) => setValue(text, `${at}.fault`, id))"
+        />
         <PlanField v-if="isTimed" :path="`${path}.at`" :label="t('plans.at')" :field="entryFields.at" :also="room" />
         <ConditionField v-else subject="when" :path="`${path}.when`" />
         <PlanField :path="`${path}.for`" :label="t('plans.for')" :field="entryFields.for" :also="room" />
         <PlanField :path="`${path}.repeat`" :label="t('plans.repeat')" :field="entryFields.repeat" :also="room" />
-        <PlanField v-if="valueAt(planner.checkedText, `${path}.repeat`) !== null" :path="`${path}.every`" :label="t('plans.every')" :field="entryFields.every" :also="room" />
-        <PlanField v-for="(field, name) in fault.parameters" :key="name" :path="`${path}.${name}`" :label="name" :field="field" @typing="typing = $event" />
+        <PlanField
+          v-if="valueAt(planner.checkedText, `${path}.repeat`) !== null"
+          :path="`${path}.every`"
+          :label="t('plans.every')"
+          :field="entryFields.every"
+          :also="room"
+        />
+        <PlanField
+          v-for="(field, name) in fault.parameters"
+          :key="name"
+          :path="`${path}.${name}`"
+          :label="name"
+          :field="field"
+          @typing="typing = $event"
+        />
         <p v-if="effect" class="effect" role="status">{{ effect }}</p>
       </div>
-      <TargetMap v-if="fault.targets === 'nodes' || fault.targets === 'nodes or links'" :path="`${path}.target`" :has-links="fault.targets === 'nodes or links'" @choose="(target) => planner.edit((text) => setValue(text, `${path}.target`, target))" />
+      <TargetMap
+        v-if="fault.targets === 'nodes' || fault.targets === 'nodes or links'"
+        :path="`${path}.target`"
+        :has-links="fault.targets === 'nodes or links'"
+        @choose="(target) => planner.edit((text) => setValue(text, `${path}.target`, target))"
+      />
     </div>
   </form>
   <FaultList v-else-if="planner.isValid" ref="list" />

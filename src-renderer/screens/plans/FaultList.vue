@@ -15,7 +15,8 @@ const search = ref('')
 const found = computed(() => {
   const { faults, target } = searchFaults(search.value)
   const system = planner.valid?.plan.cluster.system ?? 'faultline'
-  const isPossible = (fault: string): boolean => (system === 'etcd' ? runsOnEtcd(fault) : faultOf(fault).onlyOn === null || faultOf(fault).onlyOn === system)
+  const isPossible = (fault: string): boolean =>
+    system === 'etcd' ? runsOnEtcd(fault) : faultOf(fault).onlyOn === null || faultOf(fault).onlyOn === system
   return { faults: faults.filter(({ fault }) => isPossible(fault)), target }
 })
 
@@ -73,10 +74,24 @@ defineExpose({ focus: () => field.value?.focus() })
 
 <template>
   <div class="in-column gap-2">
-    <input ref="field" v-model="search" type="search" :placeholder="t('plans.searchFaults')" :aria-label="t('plans.searchFaults')" @keydown.enter.prevent="add(found.faults[0])" />
+    <input
+      ref="field"
+      v-model="search"
+      type="search"
+      :placeholder="t('plans.searchFaults')"
+      :aria-label="t('plans.searchFaults')"
+      @keydown.enter.prevent="add(found.faults[0])"
+    />
     <ul :aria-label="t('plans.allFaults')">
       <li v-for="fault in found.faults" :key="fault.fault">
-        <button type="button" @click="wasDragged || add(fault)" @pointerdown="press($event, fault)" @pointermove="move" @pointerup="release" @pointercancel="cancel">
+        <button
+          type="button"
+          @click="wasDragged || add(fault)"
+          @pointerdown="press($event, fault)"
+          @pointermove="move"
+          @pointerup="release"
+          @pointercancel="cancel"
+        >
           <FamilyGlyph :family="fault.family" :size="16" />
           <b>{{ fault.fault }}</b>
           <span class="soft">{{ translated(fault.help) }}</span>
@@ -84,7 +99,14 @@ defineExpose({ focus: () => field.value?.focus() })
       </li>
       <li v-if="found.faults.length === 0" class="soft">{{ t('plans.noFaultFound', { search }) }}</li>
     </ul>
-    <p v-if="dragged && dropMs === null" class="ghost" aria-hidden="true" :style="{ left: `${dragged.clientX + 12}px`, top: `${dragged.clientY + 8}px` }">{{ dragged.fault.fault }}</p>
+    <p
+      v-if="dragged && dropMs === null"
+      class="ghost"
+      aria-hidden="true"
+      :style="{ left: `${dragged.clientX + 12}px`, top: `${dragged.clientY + 8}px` }"
+    >
+      {{ dragged.fault.fault }}
+    </p>
   </div>
 </template>
 

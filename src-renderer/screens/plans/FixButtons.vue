@@ -13,7 +13,15 @@ const fixes = computed(() => (planner.text === planner.checkedText ? fixesOf(pla
 </script>
 
 <template>
-  <button v-for="{ value, edit } in fixes" :key="value" type="button" class="link" @click="planner.edit(() => ({ edit }))">{{ t('plans.use', { value: translated(value) }) }}</button>
+  <button
+    v-for="{ value, edit } in fixes"
+    :key="value"
+    type="button"
+    class="link"
+    @click="planner.edit(() => ({ edit }))"
+  >
+    {{ t('plans.use', { value: translated(value) }) }}
+  </button>
 </template>
 
 <style scoped>

@@ -10,7 +10,13 @@ import { planner } from '../../stores/planner'
 import ProblemText from './ProblemText.vue'
 
 /** `also` returns further edits that a new value needs. */
-const props = defineProps<{ path: string; label: string; field: ValueHelp | undefined; suggestions?: readonly string[]; also?: (value: string) => ((text: string) => EditResult)[] }>()
+const props = defineProps<{
+  path: string
+  label: string
+  field: ValueHelp | undefined
+  suggestions?: readonly string[]
+  also?: (value: string) => ((text: string) => EditResult)[]
+}>()
 /** the plan with the text of this field as it is understood; null = nothing new is typed */
 const emit = defineEmits<{ typing: [plan: string | null] }>()
 
@@ -27,14 +33,21 @@ const initial = computed(() => {
 })
 const options = computed(() => props.field?.options ?? (props.field?.kind === 'flag' ? ['true', 'false'] : null))
 const problem = computed(() => planner.problems.find(({ path }) => path === props.path))
-const meant = computed(() => (options.value || typed.value.trim() === '' || typed.value === written.value ? null : understood(planner.checkedText, props.path, typed.value.trim())))
+const meant = computed(() =>
+  options.value || typed.value.trim() === '' || typed.value === written.value
+    ? null
+    : understood(planner.checkedText, props.path, typed.value.trim()),
+)
 watch(meant, (now) => emit('typing', now?.text ?? null))
 const id = computed(() => `field-${props.path.replace(/[^\w]/g, '-')}`)
 
 function store(): void {
   const value = typed.value.trim()
   if (value === written.value) return
-  const edits = value === '' ? [(text: string) => removeValue(text, props.path)] : [(text: string) => setTyped(text, props.path, value), ...(props.also?.(asYaml(value)) ?? [])]
+  const edits =
+    value === ''
+      ? [(text: string) => removeValue(text, props.path)]
+      : [(text: string) => setTyped(text, props.path, value), ...(props.also?.(asYaml(value)) ?? [])]
   if (!planner.edit(...edits)) typed.value = written.value
 }
 </script>
@@ -61,7 +74,9 @@ function store(): void {
       />
       <output v-if="meant && meant.value !== typed.trim()">= {{ meant.value }}</output>
     </span>
-    <datalist v-if="suggestions" :id="`${id}-list`"><option v-for="one in suggestions" :key="one" :value="one" /></datalist>
+    <datalist v-if="suggestions" :id="`${id}-list`">
+      <option v-for="one in suggestions" :key="one" :value="one" />
+    </datalist>
     <ProblemText v-if="problem" :id="`${id}-problem`" class="problem" :problem="problem" />
   </div>
 </template>

@@ -13,7 +13,14 @@ import PlanField from './PlanField.vue'
 const tab = defineModel<string>('tab', { required: true })
 
 const GROUPS = {
-  load: ['load.rate', 'load.arrivals', 'load.keys', 'load.valueSize', 'load.client.connectTimeout', 'load.client.readTimeout'],
+  load: [
+    'load.rate',
+    'load.arrivals',
+    'load.keys',
+    'load.valueSize',
+    'load.client.connectTimeout',
+    'load.client.readTimeout',
+  ],
   phases: ['phases.warmup', 'phases.baseline', 'phases.faults', 'phases.recovery', 'seed'],
 } as const
 
@@ -21,7 +28,8 @@ const GROUPS = {
 const isList = (path: string): boolean => /^\s*(\[|-)/.test(valueAt(planner.checkedText, path) ?? '')
 /** Known for a valid plan and for one with errors. */
 const fields = computed(() => planner.outline?.source.values)
-const shownIn = (group: keyof typeof GROUPS): string[] => GROUPS[group].filter((path) => !isList(path) && !isList(path.split('.')[0]!))
+const shownIn = (group: keyof typeof GROUPS): string[] =>
+  GROUPS[group].filter((path) => !isList(path) && !isList(path.split('.')[0]!))
 const expectations = computed(() => planner.valid?.plan.expect.map((_, i) => `expect[${i}]`) ?? [])
 const guards = computed(() => planner.valid?.plan.guards.map((_, i) => `guards[${i}]`) ?? [])
 const slos = computed(() => planner.valid?.plan.slos.map((_, i) => `slos[${i}]`) ?? [])
@@ -33,12 +41,25 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
 <template>
   <TabsRoot v-model="tab" class="tabs in-column">
     <TabsList class="tab-list" :aria-label="t('plans.settings')">
-      <TabsTrigger v-for="name in TABS" :key="name" :value="name" class="tab">{{ t(`plans.tabs.${name}`) }}</TabsTrigger>
+      <TabsTrigger v-for="name in TABS" :key="name" :value="name" class="tab">{{
+        t(`plans.tabs.${name}`)
+      }}</TabsTrigger>
     </TabsList>
     <TabsContent value="fault" class="content"><FaultForm ref="faults" /></TabsContent>
     <TabsContent value="cluster" class="content fields in-column gap-2"><ClusterForm :fields="fields" /></TabsContent>
-    <TabsContent v-for="group in ['load', 'phases'] as const" :key="group" :value="group" class="content fields in-column gap-2">
-      <PlanField v-for="path in shownIn(group)" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
+    <TabsContent
+      v-for="group in ['load', 'phases'] as const"
+      :key="group"
+      :value="group"
+      class="content fields in-column gap-2"
+    >
+      <PlanField
+        v-for="path in shownIn(group)"
+        :key="path"
+        :path="path"
+        :label="fieldName(path)"
+        :field="fields?.get(path)"
+      />
       <p v-if="shownIn(group).length < GROUPS[group].length" class="soft">{{ t('plans.isList') }}</p>
     </TabsContent>
     <TabsContent value="verdict" class="content">
@@ -46,27 +67,77 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
       <ul>
         <li v-for="path in expectations" :key="path" class="flexible gap-2">
           <ConditionField subject="expect" :path="`${path}.is`" :expectation="path" />
-          <button type="button" class="action" :aria-label="t('plans.removeExpectation')" @click="planner.edit((text) => removeValue(text, path))">✕</button>
+          <button
+            type="button"
+            class="action"
+            :aria-label="t('plans.removeExpectation')"
+            @click="planner.edit((text) => removeValue(text, path))"
+          >
+            ✕
+          </button>
         </li>
       </ul>
-      <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'expect', '{ metric: availability, is: &quot;>= 99%&quot; }'))">{{ t('plans.addExpectation') }}</button>
+      <button
+        type="button"
+        class="action"
+        @click="planner.edit((text) => addItem(text, 'expect', '{ metric: availability, is: &quot;>= 99%&quot; }'))"
+      >
+        {{ t('plans.addExpectation') }}
+      </button>
       <h2>{{ t('plans.guards') }}</h2>
       <ul>
         <li v-for="path in guards" :key="path" class="flexible gap-2">
           <ConditionField subject="guard" :path="`${path}.when`" />
-          <button type="button" class="action" :aria-label="t('plans.removeGuard')" @click="planner.edit((text) => removeValue(text, path))">✕</button>
+          <button
+            type="button"
+            class="action"
+            :aria-label="t('plans.removeGuard')"
+            @click="planner.edit((text) => removeValue(text, path))"
+          >
+            ✕
+          </button>
         </li>
       </ul>
-      <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'guards', '{ when: &quot;availability < 20% for 5s&quot;, then: stop }'))">{{ t('plans.addGuard') }}</button>
+      <button
+        type="button"
+        class="action"
+        @click="
+          planner.edit((text) => addItem(text, 'guards', '{ when: &quot;availability < 20% for 5s&quot;, then: stop }'))
+        "
+      >
+        {{ t('plans.addGuard') }}
+      </button>
       <h2>{{ t('plans.slos') }}</h2>
       <ul>
         <li v-for="path in slos" :key="path" class="flexible gap-2">
           <PlanField :path="`${path}.name`" :label="t('plans.name')" :field="fields?.get(`${path}.name`)" />
-          <PlanField :path="`${path}.objective`" :label="t('plans.objective')" :field="fields?.get(`${path}.objective`)" />
-          <PlanField :path="`${path}.good.within`" :label="t('plans.within')" :field="fields?.get(`${path}.good.within`)" />
+          <PlanField
+            :path="`${path}.objective`"
+            :label="t('plans.objective')"
+            :field="fields?.get(`${path}.objective`)"
+          />
+          <PlanField
+            :path="`${path}.good.within`"
+            :label="t('plans.within')"
+            :field="fields?.get(`${path}.good.within`)"
+          />
         </li>
       </ul>
-      <button type="button" class="action" @click="planner.edit((text) => addItem(text, 'slos', '{ name: availability, objective: 99%, good: { outcome: ok, within: 500ms, check: value } }'))">{{ t('plans.addSlo') }}</button>
+      <button
+        type="button"
+        class="action"
+        @click="
+          planner.edit((text) =>
+            addItem(
+              text,
+              'slos',
+              '{ name: availability, objective: 99%, good: { outcome: ok, within: 500ms, check: value } }',
+            ),
+          )
+        "
+      >
+        {{ t('plans.addSlo') }}
+      </button>
     </TabsContent>
   </TabsRoot>
 </template>

@@ -19,7 +19,11 @@ const props = defineProps<{
   /** the text has errors, so bars can't be changed */
   frozen?: boolean
 }>()
-const emit = defineEmits<{ select: []; place: [bar: FaultBar, fromMs: number, toMs: number]; remove: [bar: FaultBar] }>()
+const emit = defineEmits<{
+  select: []
+  place: [bar: FaultBar, fromMs: number, toMs: number]
+  remove: [bar: FaultBar]
+}>()
 const axis = useTimeAxis()
 
 const SHORTEST_MS = 100
@@ -37,7 +41,12 @@ const drag = ref<Drag | null>(null)
 const msPerPx = computed(() => (axis.toMs - axis.fromMs) / Math.max(1, axis.plotPx))
 const left = (ms: number): string => `${axis.x(ms) - GUTTER_PX}px`
 const width = (fromMs: number, toMs: number): string => `${Math.max(4, axis.x(toMs) - axis.x(fromMs))}px`
-const shown = computed(() => (props.bars ?? []).map((bar) => ({ bar, ...(drag.value?.id === bar.id ? drag.value : { fromMs: bar.fromMs, toMs: bar.toMs }) })))
+const shown = computed(() =>
+  (props.bars ?? []).map((bar) => ({
+    bar,
+    ...(drag.value?.id === bar.id ? drag.value : { fromMs: bar.fromMs, toMs: bar.toMs }),
+  })),
+)
 
 function nameOf(bar: FaultBar, fromMs: number, toMs: number): string {
   if (bar.when !== null) return t('plans.barWhen', { fault: bar.fault, target: bar.target, when: bar.when })
@@ -57,15 +66,28 @@ function move(event: PointerEvent, bar: FaultBar): void {
   Object.assign(drag.value, placed(bar, drag.value.grip, byMs, event.altKey))
 }
 
-/** Returns the bar after a move by `byMs`: not before its phase, in steps of 100 ms, and at a neighbouring border if one is near. It may end after its phase, which then gets longer. */
+/**
+ * Returns the bar after a move by `byMs`: not before its phase, in steps of 100 ms, and at a neighbouring border if one
+ * is near. It may end after its phase, which then gets longer.
+ */
 function placed(bar: FaultBar, grip: Grip, byMs: number, isFree = false): { fromMs: number; toMs: number } {
   const phase = props.phases.find((one) => one.phase === bar.phase)!
   const lengthMs = bar.toMs - bar.fromMs
-  const place = (ms: number): number => (isFree ? Math.round(ms) : snapped(ms, (props.snaps?.() ?? []).filter((at) => at !== bar.fromMs && at !== bar.toMs), msPerPx.value))
+  const place = (ms: number): number =>
+    isFree
+      ? Math.round(ms)
+      : snapped(
+          ms,
+          (props.snaps?.() ?? []).filter((at) => at !== bar.fromMs && at !== bar.toMs),
+          msPerPx.value,
+        )
   const within = (ms: number, least: number, most: number): number => Math.min(most, Math.max(least, ms))
-  if (grip === 'start') return { fromMs: within(place(bar.fromMs + byMs), phase.fromMs, bar.toMs - SHORTEST_MS), toMs: bar.toMs }
-  if (grip === 'end') return { fromMs: bar.fromMs, toMs: within(place(bar.toMs + byMs), bar.fromMs + SHORTEST_MS, axis.toMs) }
-  if (!bar.canResize) return { fromMs: within(place(bar.fromMs + byMs), phase.fromMs, phase.toMs - SHORTEST_MS), toMs: bar.toMs } // it lasts until the run ends
+  if (grip === 'start')
+    return { fromMs: within(place(bar.fromMs + byMs), phase.fromMs, bar.toMs - SHORTEST_MS), toMs: bar.toMs }
+  if (grip === 'end')
+    return { fromMs: bar.fromMs, toMs: within(place(bar.toMs + byMs), bar.fromMs + SHORTEST_MS, axis.toMs) }
+  if (!bar.canResize)
+    return { fromMs: within(place(bar.fromMs + byMs), phase.fromMs, phase.toMs - SHORTEST_MS), toMs: bar.toMs } // it lasts until the run ends
   const fromMs = within(place(bar.fromMs + byMs), phase.fromMs, Math.max(phase.fromMs, axis.toMs - lengthMs))
   return { fromMs, toMs: fromMs + lengthMs }
 }
@@ -83,8 +105,7 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
   else if (event.key === 'Enter' || event.key === ' ') emit('select')
   else if (event.key === 'Delete' || event.key === 'Backspace') {
     if (!props.frozen) emit('remove', bar)
-  }
-  else if (step !== undefined && !props.frozen) {
+  } else if (step !== undefined && !props.frozen) {
     const moved = event.ctrlKey && grip === 'bar' ? 'end' : grip
     if (!(moved === 'bar' ? bar.canMove : bar.canResize)) return
     const { fromMs, toMs } = placed(bar, moved, step * STEP_MS * (event.shiftKey ? 10 : 1), true)
@@ -100,7 +121,13 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
     <span class="name cut-off soft small">{{ title }}</span>
     <div class="plot" :style="{ left: `${GUTTER_PX}px`, width: `${axis.plotPx}px` }">
       <template v-if="!bars">
-        <span v-for="phase in phases" :key="phase.phase" class="phase" :style="{ left: left(phase.fromMs), width: width(phase.fromMs, phase.toMs) }">{{ words.timeline.phases[phase.phase] }}</span>
+        <span
+          v-for="phase in phases"
+          :key="phase.phase"
+          class="phase"
+          :style="{ left: left(phase.fromMs), width: width(phase.fromMs, phase.toMs) }"
+          >{{ words.timeline.phases[phase.phase] }}</span
+        >
       </template>
       <div
         v-for="{ bar, fromMs, toMs } in shown"

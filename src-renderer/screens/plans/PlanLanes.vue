@@ -27,13 +27,17 @@ const lanes = computed(() => {
 })
 
 /** Times that a dragged bar snaps to: borders of phases, and ends of other bars. */
-const snaps = (): number[] => [...(preview.value?.phases ?? []).flatMap(({ fromMs, toMs }) => [fromMs, toMs]), ...(preview.value?.bars ?? []).flatMap(({ fromMs, toMs }) => [fromMs, toMs])]
+const snaps = (): number[] => [
+  ...(preview.value?.phases ?? []).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
+  ...(preview.value?.bars ?? []).flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
+]
 const announced = ref('')
 
 function place(bar: FaultBar, fromMs: number, toMs: number): void {
   const phase = preview.value?.phases.find((one) => one.phase === bar.phase)
   if (!phase || bar.path === null) return
-  if (planner.edit(...movedFault(bar, fromMs, toMs, phase))) announced.value = t('plans.moved', { id: bar.id, from: moment(fromMs), to: moment(toMs) })
+  if (planner.edit(...movedFault(bar, fromMs, toMs, phase)))
+    announced.value = t('plans.moved', { id: bar.id, from: moment(fromMs), to: moment(toMs) })
 }
 
 const list = useTemplateRef('list')
@@ -47,7 +51,9 @@ async function remove(bar: FaultBar): Promise<void> {
   announced.value = t('plans.removed', { id: bar.id })
   await nextTick()
   const next = lanes.value[Math.min(index, lanes.value.length - 1)]
-  const focused = next ? list.value?.querySelector<HTMLElement>(`[data-fault="${CSS.escape(next.bars[0]!.id)}"]`) : list.value
+  const focused = next
+    ? list.value?.querySelector<HTMLElement>(`[data-fault="${CSS.escape(next.bars[0]!.id)}"]`)
+    : list.value
   focused?.focus()
 }
 </script>
@@ -75,7 +81,14 @@ async function remove(bar: FaultBar): Promise<void> {
           @remove="remove"
         />
       </div>
-      <DropLane v-if="planner.selected === null" :area="area" :from-ms="faultsFromMs" :snaps="snaps" :is-empty="lanes.length === 0" :frozen="!planner.isValid" />
+      <DropLane
+        v-if="planner.selected === null"
+        :area="area"
+        :from-ms="faultsFromMs"
+        :snaps="snaps"
+        :is-empty="lanes.length === 0"
+        :frozen="!planner.isValid"
+      />
     </TimeStack>
     <p class="visually-hidden" role="status">{{ announced }}</p>
     <p v-if="!planner.isValid" class="ahead">{{ t('plans.ahead') }}</p>

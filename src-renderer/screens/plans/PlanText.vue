@@ -10,7 +10,11 @@ let view: EditorView | null = null
 
 onMounted(() => {
   if (!root.value || !planner.state) return
-  view = new EditorView({ state: planner.state, parent: root.value, dispatch: (transaction) => planner.dispatch(transaction) })
+  view = new EditorView({
+    state: planner.state,
+    parent: root.value,
+    dispatch: (transaction) => planner.dispatch(transaction),
+  })
 })
 onBeforeUnmount(() => view?.destroy())
 

@@ -5,7 +5,10 @@ import { asYaml, removeValue, setBelow, setValue } from '@shared/plan/edit'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 
-const written = computed(() => ({ title: planner.outline?.plan?.title ?? '', hypothesis: planner.outline?.plan?.hypothesis ?? '' }))
+const written = computed(() => ({
+  title: planner.outline?.plan?.title ?? '',
+  hypothesis: planner.outline?.plan?.hypothesis ?? '',
+}))
 const title = ref('')
 const hypothesis = ref('')
 watch(written, (now) => ([title.value, hypothesis.value] = [now.title, now.hypothesis]), { immediate: true })
@@ -20,7 +23,9 @@ function storeTitle(): void {
 function storeHypothesis(): void {
   const typed = hypothesis.value.trim()
   if (typed === written.value.hypothesis) return
-  const isStored = planner.edit((text) => (typed === '' ? removeValue(text, 'hypothesis') : setBelow(text, 'hypothesis', asYaml(typed), 'title')))
+  const isStored = planner.edit((text) =>
+    typed === '' ? removeValue(text, 'hypothesis') : setBelow(text, 'hypothesis', asYaml(typed), 'title'),
+  )
   if (!isStored) hypothesis.value = written.value.hypothesis
 }
 
@@ -30,8 +35,25 @@ defineExpose({ focus: () => field.value?.select() })
 
 <template>
   <div class="names in-column grow">
-    <input ref="field" v-model="title" class="title" type="text" maxlength="200" :aria-label="t('plans.planTitle')" @change="storeTitle" />
-    <input v-model="hypothesis" class="hypothesis" type="text" maxlength="1000" :aria-label="t('plans.hypothesis')" :placeholder="t('plans.hypothesisHint')" :title="hypothesis" @change="storeHypothesis" />
+    <input
+      ref="field"
+      v-model="title"
+      class="title"
+      type="text"
+      maxlength="200"
+      :aria-label="t('plans.planTitle')"
+      @change="storeTitle"
+    />
+    <input
+      v-model="hypothesis"
+      class="hypothesis"
+      type="text"
+      maxlength="1000"
+      :aria-label="t('plans.hypothesis')"
+      :placeholder="t('plans.hypothesisHint')"
+      :title="hypothesis"
+      @change="storeHypothesis"
+    />
   </div>
 </template>
 

@@ -25,7 +25,10 @@ watch(
   (id) => {
     if (id === null) return
     tab.value = 'fault'
-    const start = startOf(planner.text, `timeline[${planner.valid?.plan.timeline.findIndex((entry) => entry.id === id)}]`)
+    const start = startOf(
+      planner.text,
+      `timeline[${planner.valid?.plan.timeline.findIndex((entry) => entry.id === id)}]`,
+    )
     if (start !== null) text.value?.reveal(start)
   },
 )
@@ -62,24 +65,58 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
       <button type="button" class="action quiet" @click="emit('close')">← {{ t('plans.title') }}</button>
       <h1 class="visually-hidden">{{ planner.valid?.plan.title || planner.name }}</h1>
       <PlanTitle ref="names" />
-      <span v-if="!planner.isExample" class="soft small">{{ planner.isChanged ? t('plans.unsaved') : t('plans.saved') }}</span>
+      <span v-if="!planner.isExample" class="soft small">{{
+        planner.isChanged ? t('plans.unsaved') : t('plans.saved')
+      }}</span>
       <div class="flexible gap-2">
-        <button type="button" class="action" :disabled="!planner.canUndo" aria-keyshortcuts="Control+Z" @click="planner.undo()">{{ t('plans.undo') }}</button>
-        <button type="button" class="action" :disabled="!planner.canRedo" aria-keyshortcuts="Control+Shift+Z" @click="planner.redo()">{{ t('plans.redo') }}</button>
-        <button type="button" class="action" :disabled="!planner.isChanged" aria-keyshortcuts="Control+S" @click="planner.save()">{{ t('plans.save') }}</button>
+        <button
+          type="button"
+          class="action"
+          :disabled="!planner.canUndo"
+          aria-keyshortcuts="Control+Z"
+          @click="planner.undo()"
+        >
+          {{ t('plans.undo') }}
+        </button>
+        <button
+          type="button"
+          class="action"
+          :disabled="!planner.canRedo"
+          aria-keyshortcuts="Control+Shift+Z"
+          @click="planner.redo()"
+        >
+          {{ t('plans.redo') }}
+        </button>
+        <button
+          type="button"
+          class="action"
+          :disabled="!planner.isChanged"
+          aria-keyshortcuts="Control+S"
+          @click="planner.save()"
+        >
+          {{ t('plans.save') }}
+        </button>
       </div>
     </header>
-    <FailureNotice v-if="planner.failure" :failure="planner.failure" :title="planner.failure.code === 'busy' && planner.file ? t('plans.conflict') : undefined">
+    <FailureNotice
+      v-if="planner.failure"
+      :failure="planner.failure"
+      :title="planner.failure.code === 'busy' && planner.file ? t('plans.conflict') : undefined"
+    >
       <template v-if="planner.failure.code === 'busy' && planner.file">
         <button type="button" class="action" @click="planner.save(true)">{{ t('plans.overwrite') }}</button>
         <button type="button" class="action" @click="planner.detach()">{{ t('plans.asCopy') }}</button>
         <button type="button" class="action" @click="planner.reload()">{{ t('plans.reload') }}</button>
       </template>
-      <button v-else type="button" class="action" @click="planner.failure = null">{{ t('app.failure.dismiss') }}</button>
+      <button v-else type="button" class="action" @click="planner.failure = null">
+        {{ t('app.failure.dismiss') }}
+      </button>
     </FailureNotice>
     <BeforeRun @problem="goTo" />
     <PanelBox :title="t('plans.timeline')" :caption="t('plans.timelineCaption')">
-      <template #aside><button type="button" class="action" @click="pick">{{ t('plans.addFault') }}</button></template>
+      <template #aside
+        ><button type="button" class="action" @click="pick">{{ t('plans.addFault') }}</button></template
+      >
       <PlanLanes />
     </PanelBox>
     <div class="halves grow">

@@ -37,7 +37,10 @@ function load(): void {
 /** Whether every typed word is in one of the texts of a plan. */
 function matches(...texts: (string | null)[]): boolean {
   const all = texts.join(' ').toLowerCase()
-  return search.value.toLowerCase().split(/\s+/).every((word) => all.includes(word))
+  return search.value
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => all.includes(word))
 }
 const shown = computed(() => ({
   unsaved: library.unsaved.filter(({ name }) => matches(name)),
@@ -59,7 +62,9 @@ async function drillOf(plan: OwnPlan): Promise<{ text: string } | null> {
 
 const itemsOf = (plan: OwnPlan): MenuItem[] => [
   { text: t('plans.duplicate'), run: () => void library.duplicate(plan) },
-  ...(plan.outside === null ? [{ text: t('plans.rename'), run: () => ([newName.value, renaming.value] = [plan.name, plan.id]) }] : []),
+  ...(plan.outside === null
+    ? [{ text: t('plans.rename'), run: () => ([newName.value, renaming.value] = [plan.name, plan.id]) }]
+    : []),
   { text: t(plan.outside === null ? 'plans.delete' : 'plans.forget'), run: () => void library.remove(plan) },
   ...(plan.title === null ? [] : drillItems(() => drillOf(plan))),
 ]
@@ -86,10 +91,23 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
 
 <template>
   <PlannerView v-if="planner.isOpen" @close="close" />
-  <div v-else class="listing" :class="{ dropping: isDropping }" @dragover.prevent="isDropping = true" @dragleave="isDropping = false" @drop.prevent="drop">
+  <div
+    v-else
+    class="listing"
+    :class="{ dropping: isDropping }"
+    @dragover.prevent="isDropping = true"
+    @dragleave="isDropping = false"
+    @drop.prevent="drop"
+  >
     <header>
       <h1>{{ t('plans.title') }}</h1>
-      <input v-model="search" type="search" class="field" :placeholder="t('plans.filter')" :aria-label="t('plans.filter')" />
+      <input
+        v-model="search"
+        type="search"
+        class="field"
+        :placeholder="t('plans.filter')"
+        :aria-label="t('plans.filter')"
+      />
       <div class="flexible gap-2 to-end">
         <PlaygroundStart />
         <button type="button" class="action" @click="library.openFile">{{ t('plans.openFile') }}</button>
@@ -97,36 +115,84 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
       </div>
     </header>
     <FailureNotice v-if="library.failure" :failure="library.failure" />
-    <p v-if="library.deleted" role="status">{{ t('plans.deleted', { name: library.deleted.name }) }} <button type="button" class="action quiet" @click="library.restore">{{ t('plans.undo') }}</button></p>
+    <p v-if="library.deleted" role="status">
+      {{ t('plans.deleted', { name: library.deleted.name }) }}
+      <button type="button" class="action quiet" @click="library.restore">{{ t('plans.undo') }}</button>
+    </p>
     <PanelBox :title="t('plans.own')" :caption="t('plans.ownCaption')">
       <EmptyState v-if="library.isEmpty" :title="t('plans.ownEmpty')" :text="t('plans.ownEmptyText')" />
       <p v-else-if="!hasOwn && search !== ''" class="soft">{{ t('plans.noMatch') }}</p>
       <table v-else class="table">
         <thead>
-          <tr><th>{{ t('plans.planTitle') }}</th><th class="length">{{ t('plans.preview.duration') }}</th><th class="changed">{{ t('plans.changed') }}</th><th class="buttons" /></tr>
+          <tr>
+            <th>{{ t('plans.planTitle') }}</th>
+            <th class="length">{{ t('plans.preview.duration') }}</th>
+            <th class="changed">{{ t('plans.changed') }}</th>
+            <th class="buttons" />
+          </tr>
         </thead>
         <tbody>
           <tr v-for="draft in shown.unsaved" :key="draft.key" class="row" @click="planner.openDraft(draft)">
-            <td><button type="button" class="open">{{ draft.name }}</button></td>
-            <td colspan="2" class="soft">{{ t('plans.neverSaved') }}</td>
-            <td class="number" @click.stop><button type="button" class="action quiet" @click="library.discard(draft)">{{ t('plans.discard') }}</button></td>
-          </tr>
-          <tr v-for="plan in shown.own" :key="plan.id" :class="{ row: plan.unreadable === null }" @click="plan.unreadable === null && planner.open(plan.id)">
             <td>
-              <input v-if="renaming === plan.id" v-model="newName" v-focus type="text" maxlength="200" :aria-label="t('plans.name')" @click.stop @keydown.enter="rename(plan)" @keydown.esc="renaming = null" @blur="rename(plan)" />
-              <button v-else type="button" class="open" :disabled="plan.unreadable !== null">{{ plan.title ?? plan.name }}</button>
+              <button type="button" class="open">{{ draft.name }}</button>
+            </td>
+            <td colspan="2" class="soft">{{ t('plans.neverSaved') }}</td>
+            <td class="number" @click.stop>
+              <button type="button" class="action quiet" @click="library.discard(draft)">
+                {{ t('plans.discard') }}
+              </button>
+            </td>
+          </tr>
+          <tr
+            v-for="plan in shown.own"
+            :key="plan.id"
+            :class="{ row: plan.unreadable === null }"
+            @click="plan.unreadable === null && planner.open(plan.id)"
+          >
+            <td>
+              <input
+                v-if="renaming === plan.id"
+                v-model="newName"
+                v-focus
+                type="text"
+                maxlength="200"
+                :aria-label="t('plans.name')"
+                @click.stop
+                @keydown.enter="rename(plan)"
+                @keydown.esc="renaming = null"
+                @blur="rename(plan)"
+              />
+              <button v-else type="button" class="open" :disabled="plan.unreadable !== null">
+                {{ plan.title ?? plan.name }}
+              </button>
               <p class="soft small">
                 <span class="file">{{ plan.outside ?? plan.id }}</span>
-                <template v-if="plan.title === null"> · {{ plan.unreadable === null ? t('plans.hasErrors', { n: plan.errors }) : translated(plan.unreadable) }}</template>
+                <template v-if="plan.title === null">
+                  ·
+                  {{
+                    plan.unreadable === null ? t('plans.hasErrors', { n: plan.errors }) : translated(plan.unreadable)
+                  }}</template
+                >
                 <template v-if="library.hasDraft(plan.id)"> · {{ t('plans.unsaved') }}</template>
               </p>
             </td>
             <td>{{ plan.durationMs === null ? '' : clock(plan.durationMs) }}</td>
             <td>{{ localTime(new Date(plan.changedMs).toISOString()) }}</td>
             <td class="number" @click.stop>
-              <button type="button" class="action" :disabled="plan.title === null || reason !== null" :title="reason ?? undefined" :aria-label="t('home.runPlan', { title: plan.title ?? plan.name })" @click="run(plan)">{{ t('home.run') }}</button>
+              <button
+                type="button"
+                class="action"
+                :disabled="plan.title === null || reason !== null"
+                :title="reason ?? undefined"
+                :aria-label="t('home.runPlan', { title: plan.title ?? plan.name })"
+                @click="run(plan)"
+              >
+                {{ t('home.run') }}
+              </button>
               <MenuBox align="end" :items="itemsOf(plan)" @close-auto-focus="renaming && $event.preventDefault()">
-                <button type="button" class="action quiet" :aria-label="t('plans.moreOf', { name: plan.name })">{{ t('plans.more') }}</button>
+                <button type="button" class="action quiet" :aria-label="t('plans.moreOf', { name: plan.name })">
+                  {{ t('plans.more') }}
+                </button>
               </MenuBox>
             </td>
           </tr>
@@ -137,12 +203,28 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
       <p v-if="shown.examples.length === 0 && search !== ''" class="soft">{{ t('plans.noMatch') }}</p>
       <table class="table">
         <tbody>
-          <tr v-for="plan in shown.examples" :key="plan.id" class="row" @click="planner.openExample(plan.title, plan.text)">
-            <td><button type="button" class="open">{{ plan.title }}</button></td>
+          <tr
+            v-for="plan in shown.examples"
+            :key="plan.id"
+            class="row"
+            @click="planner.openExample(plan.title, plan.text)"
+          >
+            <td>
+              <button type="button" class="open">{{ plan.title }}</button>
+            </td>
             <td class="soft small">{{ plan.hypothesis }}</td>
             <td class="length">{{ clock(plan.durationMs) }}</td>
             <td class="number buttons" @click.stop>
-              <button type="button" class="action" :disabled="reason !== null" :title="reason ?? undefined" :aria-label="t('home.runPlan', { title: plan.title })" @click="start(plan.text)">{{ t('home.run') }}</button>
+              <button
+                type="button"
+                class="action"
+                :disabled="reason !== null"
+                :title="reason ?? undefined"
+                :aria-label="t('home.runPlan', { title: plan.title })"
+                @click="start(plan.text)"
+              >
+                {{ t('home.run') }}
+              </button>
             </td>
           </tr>
         </tbody>

@@ -15,7 +15,15 @@ import { reason, start } from './start'
 const props = defineProps<{ title: string; text: string }>()
 const emit = defineEmits<{ close: [] }>()
 
-const PATHS = ['cluster.system', 'cluster.raft.electionTimeout', 'cluster.raft.heartbeat', 'cluster.nodes', 'cluster.network.latency', 'load.rate', 'seed']
+const PATHS = [
+  'cluster.system',
+  'cluster.raft.electionTimeout',
+  'cluster.raft.heartbeat',
+  'cluster.nodes',
+  'cluster.network.latency',
+  'load.rate',
+  'seed',
+]
 let discard = (): void => {}
 onBeforeMount(() => {
   notice.failure = null
@@ -37,13 +45,23 @@ function close(): void {
 
 <template>
   <DialogBox :open="true" :title="t('plans.runAgain')" :text="title" @update:open="close">
-    <div class="in-column gap-2"><PlanField v-for="path in PATHS" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" /></div>
+    <div class="in-column gap-2">
+      <PlanField v-for="path in PATHS" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
+    </div>
     <FailureNotice v-if="notice.failure" :failure="notice.failure" />
     <p v-if="blocked" class="soft small">{{ blocked }}</p>
     <template #buttons>
       <button type="button" class="action" @click="close">{{ t('plans.cancel') }}</button>
-      <RepeatButton v-if="planner.valid" :text="planner.text" :duration-ms="planner.valid.preview.durationMs" :disabled="blocked !== null || live.isStarting" @started="close" />
-      <button type="button" class="action primary" :disabled="blocked !== null || live.isStarting" @click="run">{{ t('home.run') }}</button>
+      <RepeatButton
+        v-if="planner.valid"
+        :text="planner.text"
+        :duration-ms="planner.valid.preview.durationMs"
+        :disabled="blocked !== null || live.isStarting"
+        @started="close"
+      />
+      <button type="button" class="action primary" :disabled="blocked !== null || live.isStarting" @click="run">
+        {{ t('home.run') }}
+      </button>
     </template>
   </DialogBox>
 </template>

@@ -15,7 +15,12 @@ const ROLES = ['leader', 'follower', 'any', 'minority', 'majority', 'all']
 const SIZE = { width: 190, height: 150 }
 const ids = computed(() => planner.valid?.plan.cluster.nodes.map(({ id }) => id) ?? [])
 /** the nodes of the faults before this one */
-const earlier = computed(() => planner.valid?.plan.timeline.slice(0, Number(/\[(\d+)\]/.exec(props.path)?.[1] ?? 0)).map(({ id }) => `same as ${id}`) ?? [])
+const earlier = computed(
+  () =>
+    planner.valid?.plan.timeline
+      .slice(0, Number(/\[(\d+)\]/.exec(props.path)?.[1] ?? 0))
+      .map(({ id }) => `same as ${id}`) ?? [],
+)
 const places = computed(() => placeNodes(ids.value, SIZE))
 const nodes = computed(() => ids.value.map((id) => ({ id, ...places.value.nodes.get(id)! })))
 const target = computed(() => valueAt(planner.checkedText, props.path)?.replace(/^["']|["']$/g, '') ?? '')
@@ -42,10 +47,23 @@ const isChosen = (id: string): boolean => target.value.split(/<->|->|,/).include
 
 <template>
   <div class="target in-column gap-2">
-    <PlanField :path="path" :label="t('plans.target')" :field="entryTarget" :suggestions="[...ROLES, ...ids, ...earlier]" />
+    <PlanField
+      :path="path"
+      :label="t('plans.target')"
+      :field="entryTarget"
+      :suggestions="[...ROLES, ...ids, ...earlier]"
+    />
     <svg :width="SIZE.width" :height="SIZE.height" role="group" :aria-label="t('plans.targetMap')">
       <template v-for="(one, i) in nodes" :key="one.id">
-        <line v-for="other in nodes.slice(i + 1)" :key="other.id" :x1="one.x" :y1="one.y" :x2="other.x" :y2="other.y" :class="{ chosen: hasLinks && isChosen(one.id) && isChosen(other.id) }" />
+        <line
+          v-for="other in nodes.slice(i + 1)"
+          :key="other.id"
+          :x1="one.x"
+          :y1="one.y"
+          :x2="other.x"
+          :y2="other.y"
+          :class="{ chosen: hasLinks && isChosen(one.id) && isChosen(other.id) }"
+        />
       </template>
       <g
         v-for="node in nodes"
@@ -64,9 +82,29 @@ const isChosen = (id: string): boolean => target.value.split(/<->|->|,/).include
       </g>
     </svg>
     <div class="flexible wrap gap-1">
-      <button v-for="role in ROLES" :key="role" type="button" class="choice" :aria-pressed="target === role" @click="emit('choose', role)">{{ role }}</button>
-      <button v-for="same in earlier.slice(-2)" :key="same" type="button" class="choice" :aria-pressed="target === same" @click="emit('choose', same)">{{ same }}</button>
-      <button v-if="hasLinks" type="button" class="choice" :aria-pressed="isLinking" @click="startLink(!isLinking)">{{ t('plans.link') }}</button>
+      <button
+        v-for="role in ROLES"
+        :key="role"
+        type="button"
+        class="choice"
+        :aria-pressed="target === role"
+        @click="emit('choose', role)"
+      >
+        {{ role }}
+      </button>
+      <button
+        v-for="same in earlier.slice(-2)"
+        :key="same"
+        type="button"
+        class="choice"
+        :aria-pressed="target === same"
+        @click="emit('choose', same)"
+      >
+        {{ same }}
+      </button>
+      <button v-if="hasLinks" type="button" class="choice" :aria-pressed="isLinking" @click="startLink(!isLinking)">
+        {{ t('plans.link') }}
+      </button>
     </div>
     <p v-if="isLinking" class="soft small">{{ from === null ? t('plans.linkFrom') : t('plans.linkTo', { from }) }}</p>
   </div>

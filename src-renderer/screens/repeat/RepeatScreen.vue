@@ -23,8 +23,14 @@ const entry = computed(() => runs.runs.find(({ run }) => run === repeat.model?.r
       <template #labels><RunLabels v-if="entry" :run="entry" /></template>
       <template #actions><SaveMenu :formats="repeatFormatNames" @save="repeat.save" /></template>
     </DocumentView>
-    <FailureNotice v-else-if="repeat.failure" :failure="repeat.failure"><button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button></FailureNotice>
-    <EmptyState v-else-if="!repeat.isLoading" :title="t('repeat.empty')"><button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button></EmptyState>
+    <FailureNotice v-else-if="repeat.failure" :failure="repeat.failure"
+      ><button type="button" class="action" @click="navigation.go('runs')">
+        {{ t('result.back') }}
+      </button></FailureNotice
+    >
+    <EmptyState v-else-if="!repeat.isLoading" :title="t('repeat.empty')"
+      ><button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button></EmptyState
+    >
   </div>
 </template>
 

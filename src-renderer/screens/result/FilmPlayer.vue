@@ -16,10 +16,17 @@ const RECENT = 4
 
 const props = defineProps<{ model: ReportModel }>()
 const lines = computed(() => logLines(props.model.timeline.log))
-const film = computed(() => filmOf(props.model, lines.value.map(({ atMs }) => atMs)))
+const film = computed(() =>
+  filmOf(
+    props.model,
+    lines.value.map(({ atMs }) => atMs),
+  ),
+)
 const atMs = computed(() => timeView.cursorMs ?? timeView.t0)
 const state = computed(() => stateAt(film.value, atMs.value))
-const recent = computed(() => lines.value.slice(0, lines.value.findLastIndex((line) => line.atMs <= atMs.value) + 1).slice(-RECENT))
+const recent = computed(() =>
+  lines.value.slice(0, lines.value.findLastIndex((line) => line.atMs <= atMs.value) + 1).slice(-RECENT),
+)
 const speed = ref(1)
 const lastFrameMs = ref<number | null>(null)
 const isPlaying = computed(() => lastFrameMs.value !== null)
@@ -28,13 +35,27 @@ const frame = computed(() => {
   const { nodes, links, faults, leader } = state.value
   return {
     nodes: nodes.map(({ id, state }) => ({ id, state, zone: null, term: 0, commit: 0, lag: 0, pid: null })),
-    links: links.map(({ from, to, fault }) => ({ from, to, state: fault?.effect ?? ('ok' as const), delayMs: fault?.delayMs ?? 0, rttMs: null })),
+    links: links.map(({ from, to, fault }) => ({
+      from,
+      to,
+      state: fault?.effect ?? ('ok' as const),
+      delayMs: fault?.delayMs ?? 0,
+      rttMs: null,
+    })),
     faults: faults.map(shown),
     leader: leader && { node: leader.node, term: 0 },
   }
 })
 
-function shown({ id, text, family, fromMs, toMs, nodes, links }: FilmFault): InstanceType<typeof ClusterMap>['$props']['frame']['faults'][number] {
+function shown({
+  id,
+  text,
+  family,
+  fromMs,
+  toMs,
+  nodes,
+  links,
+}: FilmFault): InstanceType<typeof ClusterMap>['$props']['frame']['faults'][number] {
   const ends = links.map((link) => link.split('->')).map(([from, to]) => ({ from: from!, to: to! }))
   return {
     ...{ id, fault: text, family, targets: [], state: 'active', configured: '', label: '', measured: null, size: null },
@@ -96,9 +117,21 @@ onBeforeUnmount(() => {
     <ClusterMap :frame="frame" />
     <div class="now in-column gap-2 grow">
       <div class="in-row gap-2">
-        <button type="button" class="action primary" :title="words.keys" @click="toggle">{{ isPlaying ? words.pause : words.play }}</button>
-        <button type="button" class="action" :aria-label="words.previous" :title="words.previous" @click="moves.event(-1)">‹</button>
-        <button type="button" class="action" :aria-label="words.next" :title="words.next" @click="moves.event(1)">›</button>
+        <button type="button" class="action primary" :title="words.keys" @click="toggle">
+          {{ isPlaying ? words.pause : words.play }}
+        </button>
+        <button
+          type="button"
+          class="action"
+          :aria-label="words.previous"
+          :title="words.previous"
+          @click="moves.event(-1)"
+        >
+          ‹
+        </button>
+        <button type="button" class="action" :aria-label="words.next" :title="words.next" @click="moves.event(1)">
+          ›
+        </button>
         <select v-model.number="speed" :aria-label="words.speed">
           <option v-for="one in speeds" :key="one" :value="one">{{ one }}×</option>
         </select>
@@ -107,11 +140,17 @@ onBeforeUnmount(() => {
       </div>
       <p v-if="film.leadership.length > 0" class="in-row gap-2">
         <strong>{{ state.leader ? words.leads.replace('{node}', state.leader.node) : words.noLeader }}</strong>
-        <span class="soft">{{ state.leader?.term ?? words.leaderless.replace('{time}', duration(Math.round(state.leaderlessMs))) }}</span>
+        <span class="soft">{{
+          state.leader?.term ?? words.leaderless.replace('{time}', duration(Math.round(state.leaderlessMs)))
+        }}</span>
       </p>
-      <p class="soft in-row gap-2">{{ words.faults }}: {{ state.faults.map(({ text }) => text).join('; ') || words.noFaults }}</p>
+      <p class="soft in-row gap-2">
+        {{ words.faults }}: {{ state.faults.map(({ text }) => text).join('; ') || words.noFaults }}
+      </p>
       <ol class="in-column small" :aria-label="words.events">
-        <li v-for="(line, i) in recent" :key="i" class="cut-off"><span class="soft">{{ seconds(line.atMs, 2) }}</span> {{ line.text }}</li>
+        <li v-for="(line, i) in recent" :key="i" class="cut-off">
+          <span class="soft">{{ seconds(line.atMs, 2) }}</span> {{ line.text }}
+        </li>
       </ol>
     </div>
   </aside>

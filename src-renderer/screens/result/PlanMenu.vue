@@ -22,12 +22,21 @@ function openPlan(text: string): void {
 const items = computed(() => [
   { text: t('result.runAgain'), run: () => (isRepeating.value = true) },
   { text: t('result.saveAsPlan'), run: () => openPlan(props.model.planText) },
-  ...(timeView.isZoomed ? [{ text: t('result.planOfInterval'), run: () => openPlan(planOfInterval(props.model.planText, timeView.t0, timeView.t1)) }] : []),
+  ...(timeView.isZoomed
+    ? [
+        {
+          text: t('result.planOfInterval'),
+          run: () => openPlan(planOfInterval(props.model.planText, timeView.t0, timeView.t1)),
+        },
+      ]
+    : []),
   ...drillItems(async () => ({ run: props.model.report.run })),
 ])
 </script>
 
 <template>
-  <MenuBox align="end" :items="items"><button type="button" class="action">{{ t('result.plan') }}</button></MenuBox>
+  <MenuBox align="end" :items="items"
+    ><button type="button" class="action">{{ t('result.plan') }}</button></MenuBox
+  >
   <RunAgain v-if="isRepeating" :title="model.report.plan.title" :text="model.planText" @close="isRepeating = false" />
 </template>

@@ -22,7 +22,9 @@ import PlanMenu from './PlanMenu.vue'
 const hasFilm = ref(false)
 const run = computed(() => runs.runs.find(({ run: id }) => id === result.model?.report.run))
 /** the repeat that the run is a part of */
-const whole = computed(() => runs.runs.find(({ repeat }) => repeat?.runs.some(({ run: id }) => id === result.model?.report.run)))
+const whole = computed(() =>
+  runs.runs.find(({ repeat }) => repeat?.runs.some(({ run: id }) => id === result.model?.report.run)),
+)
 watch(
   () => result.model?.drill,
   (drill) => {
@@ -45,18 +47,39 @@ const document = computed(() => (result.model === null ? null : describeRun(resu
     <DocumentView v-if="document" class="result" :document="document">
       <template #labels><RunLabels v-if="run" :run="run" /></template>
       <template #actions>
-        <button v-if="whole" type="button" class="action" @click="result.open(whole.run)">{{ t('repeat.all', { n: whole.repeat!.runs.length }) }}</button>
-        <button type="button" class="action" :aria-pressed="hasFilm" @click="hasFilm = !hasFilm">{{ filmWords.name }}</button>
+        <button v-if="whole" type="button" class="action" @click="result.open(whole.run)">
+          {{ t('repeat.all', { n: whole.repeat!.runs.length }) }}
+        </button>
+        <button type="button" class="action" :aria-pressed="hasFilm" @click="hasFilm = !hasFilm">
+          {{ filmWords.name }}
+        </button>
         <PlanMenu :model="result.model!" />
         <SaveMenu :formats="reportFormatNames" @save="result.save" />
       </template>
       <div v-if="result.model?.drill" class="drill flexible gap-2">
-        <button v-if="next" type="button" class="action primary" @click="drills.show(next)">{{ t('drills.next') }}</button>
-        <button type="button" class="action" :disabled="!live.canStart" @click="drills.again(result.model.drill.drill, result.model.report.run)">{{ t('drills.again') }}</button>
+        <button v-if="next" type="button" class="action primary" @click="drills.show(next)">
+          {{ t('drills.next') }}
+        </button>
+        <button
+          type="button"
+          class="action"
+          :disabled="!live.canStart"
+          @click="drills.again(result.model.drill.drill, result.model.report.run)"
+        >
+          {{ t('drills.again') }}
+        </button>
       </div>
     </DocumentView>
     <FilmPlayer v-if="hasFilm && result.model" :model="result.model">
-      <button type="button" class="action" :disabled="notice.isSaving" :title="filmWords.saveTitle" @click="result.save('film')">{{ filmWords.save }}</button>
+      <button
+        type="button"
+        class="action"
+        :disabled="notice.isSaving"
+        :title="filmWords.saveTitle"
+        @click="result.save('film')"
+      >
+        {{ filmWords.save }}
+      </button>
     </FilmPlayer>
   </div>
 </template>

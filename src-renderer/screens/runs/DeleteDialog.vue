@@ -21,7 +21,13 @@ async function confirm(): Promise<void> {
   isDeleting.value = false
   failure.value = 'freedBytes' in result ? null : result
   if (!('freedBytes' in result)) return
-  emit('deleted', t(keepResults.value ? 'runs.recordsDeleted' : 'runs.deleted', { n: ids.length, size: megabytes(result.freedBytes) }))
+  emit(
+    'deleted',
+    t(keepResults.value ? 'runs.recordsDeleted' : 'runs.deleted', {
+      n: ids.length,
+      size: megabytes(result.freedBytes),
+    }),
+  )
   close()
 }
 
@@ -34,7 +40,13 @@ function close(): void {
 </script>
 
 <template>
-  <DialogBox is-question :open="isOpen" :title="t('runs.deleteTitle', { n: runs.selected.length })" :text="t(keepResults ? 'runs.deleteRecordsText' : 'runs.deleteText')" @update:open="close()">
+  <DialogBox
+    is-question
+    :open="isOpen"
+    :title="t('runs.deleteTitle', { n: runs.selected.length })"
+    :text="t(keepResults ? 'runs.deleteRecordsText' : 'runs.deleteText')"
+    @update:open="close()"
+  >
     <ul class="soft small">
       <li v-for="run in runs.selected.slice(0, 5)" :key="run.run">{{ run.title }}, {{ run.run }}</li>
       <li v-if="runs.selected.length > 5">{{ t('runs.deleteMore', { n: runs.selected.length - 5 }) }}</li>
@@ -43,7 +55,9 @@ function close(): void {
     <FailureNotice v-if="failure" :failure="failure" />
     <template #buttons>
       <button type="button" class="action" :disabled="isDeleting" @click="close()">{{ t('runs.cancel') }}</button>
-      <button type="button" class="action primary" :disabled="isDeleting" @click="confirm()">{{ t(isDeleting ? 'runs.deleting' : 'runs.delete') }}</button>
+      <button type="button" class="action primary" :disabled="isDeleting" @click="confirm()">
+        {{ t(isDeleting ? 'runs.deleting' : 'runs.delete') }}
+      </button>
     </template>
   </DialogBox>
 </template>

@@ -7,7 +7,13 @@ import { runs } from '../../stores/runs'
 
 <template>
   <div class="filters flexible gap-2 grow">
-    <input v-model="runs.filter.search" class="field" type="search" :placeholder="t('runs.search')" :aria-label="t('runs.search')" />
+    <input
+      v-model="runs.filter.search"
+      class="field"
+      type="search"
+      :placeholder="t('runs.search')"
+      :aria-label="t('runs.search')"
+    />
     <select v-model="runs.filter.verdict" class="field" :aria-label="t('runs.verdict')">
       <option :value="null">{{ t('runs.anyVerdict') }}</option>
       <option v-for="kind in outcomeKinds" :key="kind" :value="kind">{{ kindText(kind) }}</option>

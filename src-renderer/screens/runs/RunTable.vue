@@ -27,7 +27,9 @@ watch(
 )
 
 const first = computed(() => Math.max(0, Math.min(Math.floor(scrollPx.value / ROW_PX), runs.shown.length) - MARGIN))
-const visible = computed(() => runs.shown.slice(first.value, first.value + Math.ceil(size.value.height / ROW_PX) + 2 * MARGIN))
+const visible = computed(() =>
+  runs.shown.slice(first.value, first.value + Math.ceil(size.value.height / ROW_PX) + 2 * MARGIN),
+)
 const belowPx = computed(() => (runs.shown.length - first.value - visible.value.length) * ROW_PX)
 
 const numbers: readonly RunColumnId[] = ['duration', 'availability', 'p99', 'recovery']
@@ -53,9 +55,19 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
       <thead>
         <tr>
           <th class="check">
-            <input type="checkbox" :aria-label="t('runs.selectAll')" :checked="areAllSelected" @change="runs.toggleAll()" />
+            <input
+              type="checkbox"
+              :aria-label="t('runs.selectAll')"
+              :checked="areAllSelected"
+              @change="runs.toggleAll()"
+            />
           </th>
-          <th v-for="id in runColumnIds" :key="id" :class="[id, { number: numbers.includes(id) }]" :aria-sort="sorted(id)">
+          <th
+            v-for="id in runColumnIds"
+            :key="id"
+            :class="[id, { number: numbers.includes(id) }]"
+            :aria-sort="sorted(id)"
+          >
             <button type="button" @click="sort(id)">
               {{ runColumns[id].name }}<span class="arrow" aria-hidden="true">{{ arrows[sorted(id) ?? 'none'] }}</span>
             </button>
@@ -63,7 +75,9 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
         </tr>
       </thead>
       <tbody>
-        <tr v-if="first > 0" aria-hidden="true"><td :colspan="runColumnIds.length + 1" class="space" :style="{ height: `${first * ROW_PX}px` }" /></tr>
+        <tr v-if="first > 0" aria-hidden="true">
+          <td :colspan="runColumnIds.length + 1" class="space" :style="{ height: `${first * ROW_PX}px` }" />
+        </tr>
         <tr
           v-for="(run, i) in visible"
           :key="run.run"
@@ -74,26 +88,46 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
           @click="emit('open', run)"
         >
           <td class="check" @click.stop>
-            <input type="checkbox" :aria-label="t('runs.select', { title: run.title, run: run.run })" :checked="runs.selectedIds.has(run.run)" @change="runs.toggle(run.run)" />
+            <input
+              type="checkbox"
+              :aria-label="t('runs.select', { title: run.title, run: run.run })"
+              :checked="runs.selectedIds.has(run.run)"
+              @change="runs.toggle(run.run)"
+            />
           </td>
           <td><VerdictBadge :run="run" /></td>
           <td class="title">
             <div class="line in-row gap-2">
-              <button type="button" class="open cut-off" :title="run.run" :aria-label="t('runs.open', { title: run.title, when: runText('started', run) })">{{ run.title }}</button>
+              <button
+                type="button"
+                class="open cut-off"
+                :title="run.run"
+                :aria-label="t('runs.open', { title: run.title, when: runText('started', run) })"
+              >
+                {{ run.title }}
+              </button>
               <span class="id mono soft cut-off">{{ run.run }}</span>
-              <span v-if="run.end !== 'COMPLETED' && run.stopped_by !== 'person'" class="end soft rigid">{{ t(`live.ends.${run.end}`) }}</span>
+              <span v-if="run.end !== 'COMPLETED' && run.stopped_by !== 'person'" class="end soft rigid">{{
+                t(`live.ends.${run.end}`)
+              }}</span>
             </div>
             <div class="line in-row gap-2">
               <span v-if="detailOf(run)" class="small cut-off" :title="detailOf(run)">{{ detailOf(run) }}</span>
-              <span v-if="run.repeat" class="soft small cut-off" :title="repeatWords.entry(run.repeat)">{{ repeatWords.entry(run.repeat) }}</span>
-              <span v-if="run.invalid.length > 0" class="soft small cut-off" :title="invalidText(run)">{{ invalidText(run) }}</span>
+              <span v-if="run.repeat" class="soft small cut-off" :title="repeatWords.entry(run.repeat)">{{
+                repeatWords.entry(run.repeat)
+              }}</span>
+              <span v-if="run.invalid.length > 0" class="soft small cut-off" :title="invalidText(run)">{{
+                invalidText(run)
+              }}</span>
               <RunLabels :run="run" />
             </div>
           </td>
           <td class="one-line">{{ runText('started', run) }}</td>
           <td v-for="id in numbers" :key="id" :class="['number', id]">{{ runText(id, run) }}</td>
         </tr>
-        <tr v-if="belowPx > 0" aria-hidden="true"><td :colspan="runColumnIds.length + 1" class="space" :style="{ height: `${belowPx}px` }" /></tr>
+        <tr v-if="belowPx > 0" aria-hidden="true">
+          <td :colspan="runColumnIds.length + 1" class="space" :style="{ height: `${belowPx}px` }" />
+        </tr>
       </tbody>
     </table>
   </div>

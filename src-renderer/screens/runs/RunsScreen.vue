@@ -39,11 +39,20 @@ function open({ run, end }: RunSummary): void {
   else void result.open(run)
 }
 
-const canCompare = computed(() => runs.allSelected.length >= 2 && runs.allSelected.length <= COMPARED_MAX && runs.allSelected.every(({ end }) => end !== 'RUNNING'))
+const canCompare = computed(
+  () =>
+    runs.allSelected.length >= 2 &&
+    runs.allSelected.length <= COMPARED_MAX &&
+    runs.allSelected.every(({ end }) => end !== 'RUNNING'),
+)
 const selection = computed(() => {
   const [all, shown] = [runs.allSelected.length, runs.selected.length]
   if (all === 0) return deleted.value ?? t('runs.selectHint', { n: COMPARED_MAX })
-  return [t('runs.selected', { n: count(all) }), ...(shown < all ? [t('runs.hidden', { n: count(all - shown) })] : []), ...(canCompare.value ? [] : [t('runs.selectHint', { n: COMPARED_MAX })])].join(' · ')
+  return [
+    t('runs.selected', { n: count(all) }),
+    ...(shown < all ? [t('runs.hidden', { n: count(all - shown) })] : []),
+    ...(canCompare.value ? [] : [t('runs.selectHint', { n: COMPARED_MAX })]),
+  ].join(' · ')
 })
 </script>
 
@@ -52,7 +61,11 @@ const selection = computed(() => {
     <header>
       <h1>{{ t('runs.title') }}</h1>
       <p class="soft one-line" role="status">
-        {{ runs.shown.length === runs.runs.length ? t('runs.count', { n: count(runs.runs.length) }) : t('runs.found', { n: count(runs.shown.length), all: count(runs.runs.length) }) }}
+        {{
+          runs.shown.length === runs.runs.length
+            ? t('runs.count', { n: count(runs.runs.length) })
+            : t('runs.found', { n: count(runs.shown.length), all: count(runs.runs.length) })
+        }}
       </p>
       <RunFilters v-if="runs.runs.length > 0" />
     </header>
@@ -68,8 +81,22 @@ const selection = computed(() => {
     <RunTable v-else-if="runs.runs.length > 0" @open="open" />
     <footer v-if="runs.runs.length > 0" class="in-row gap-2 rigid">
       <span class="grow soft" role="status">{{ selection }}</span>
-      <button type="button" class="action" :disabled="!canCompare" @click="sideBySide.open(runs.allSelected.map(({ run }) => run))">{{ t('runs.compare') }}</button>
-      <button type="button" class="action" :disabled="runs.selected.length === 0 || engine.isGone" @click="isDeleting = true">{{ t('runs.delete') }}…</button>
+      <button
+        type="button"
+        class="action"
+        :disabled="!canCompare"
+        @click="sideBySide.open(runs.allSelected.map(({ run }) => run))"
+      >
+        {{ t('runs.compare') }}
+      </button>
+      <button
+        type="button"
+        class="action"
+        :disabled="runs.selected.length === 0 || engine.isGone"
+        @click="isDeleting = true"
+      >
+        {{ t('runs.delete') }}…
+      </button>
     </footer>
     <DeleteDialog v-model:open="isDeleting" @deleted="deleted = $event" />
   </div>

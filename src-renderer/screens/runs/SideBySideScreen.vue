@@ -11,8 +11,13 @@ import SaveMenu from '../../parts/SaveMenu.vue'
 import { sideBySide } from '../../stores/sideBySide'
 import { navigation } from '../../stores/navigation'
 
-const blocks = computed(() => (sideBySide.document?.parts ?? []).flatMap(({ sections }) => sections.flatMap((section) => section.blocks)))
-/** The headline names the most important changes, so the timeline comes before the tables and is visible without scrolling. */
+const blocks = computed(() =>
+  (sideBySide.document?.parts ?? []).flatMap(({ sections }) => sections.flatMap((section) => section.blocks)),
+)
+/**
+ * The headline names the most important changes, so the timeline comes before the tables and is visible without
+ * scrolling.
+ */
 const places = computed(() => ({
   texts: blocks.value.filter(({ kind }) => kind === 'text'),
   timeline: blocks.value.filter(({ kind }) => kind === 'timeline'),

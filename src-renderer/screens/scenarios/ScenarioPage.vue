@@ -10,7 +10,9 @@ import ScenarioRunner from './ScenarioRunner.vue'
 const props = defineProps<{ scenario: ScenarioEntry }>()
 /** the last runs of both configurations, if they have ended */
 const pair = computed(() => {
-  const [bad, good] = props.scenario.configurations.map(({ last }) => (last && last.end !== 'RUNNING' ? last.run : null))
+  const [bad, good] = props.scenario.configurations.map(({ last }) =>
+    last && last.end !== 'RUNNING' ? last.run : null,
+  )
   return bad && good ? ([bad, good] as const) : null
 })
 const lists = computed(() => [
@@ -26,13 +28,27 @@ const lists = computed(() => [
       <p class="soft">{{ scenario.incident.when }}</p>
       <p class="what">{{ scenario.incident.what }}</p>
       <p v-for="source in scenario.incident.source" :key="source" class="mono soft selectable">{{ source }}</p>
-      <p v-if="scenario.unlike" class="what"><strong>{{ t('app.label', { name: t('scenarios.unlike') }) }}</strong> {{ scenario.unlike }}</p>
+      <p v-if="scenario.unlike" class="what">
+        <strong>{{ t('app.label', { name: t('scenarios.unlike') }) }}</strong> {{ scenario.unlike }}
+      </p>
     </PanelBox>
-    <PanelBox :title="t('scenarios.configurations')" :caption="`${t('app.label', { name: t('scenarios.differs') })} ${scenario.differs.join(', ')}`">
+    <PanelBox
+      :title="t('scenarios.configurations')"
+      :caption="`${t('app.label', { name: t('scenarios.differs') })} ${scenario.differs.join(', ')}`"
+    >
       <template #aside>
-        <button v-if="pair" type="button" class="action quiet inline" @click="sideBySide.open(pair)">{{ t('runs.compare') }}</button>
+        <button v-if="pair" type="button" class="action quiet inline" @click="sideBySide.open(pair)">
+          {{ t('runs.compare') }}
+        </button>
       </template>
-      <div class="divided"><ScenarioRunner v-for="configuration in scenario.configurations" :key="configuration.plan" :configuration="configuration" :title="scenario.title" /></div>
+      <div class="divided">
+        <ScenarioRunner
+          v-for="configuration in scenario.configurations"
+          :key="configuration.plan"
+          :configuration="configuration"
+          :title="scenario.title"
+        />
+      </div>
     </PanelBox>
     <div class="halves">
       <PanelBox v-for="list in lists" :key="list.title" :title="list.title">
@@ -42,7 +58,8 @@ const lists = computed(() => [
       </PanelBox>
     </div>
     <p class="soft small">
-      {{ t('app.label', { name: t('scenarios.faults') }) }} {{ scenario.faults.join(', ') }} · {{ t('app.label', { name: t('scenarios.metrics') }) }} {{ scenario.metrics.join(', ') }}
+      {{ t('app.label', { name: t('scenarios.faults') }) }} {{ scenario.faults.join(', ') }} ·
+      {{ t('app.label', { name: t('scenarios.metrics') }) }} {{ scenario.metrics.join(', ') }}
     </p>
   </article>
 </template>

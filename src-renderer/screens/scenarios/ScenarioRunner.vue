@@ -21,7 +21,9 @@ const outcome = computed(() => {
   const when = t('scenarios.last', { when: localTime(last.started) })
   const isExpected = isAsExpected(props.configuration)
   if (last.invalid.length > 0) return `${invalidText(last)} ${when}`
-  return isExpected === null ? when : words.clauses([when, t(isExpected ? 'scenarios.asExpected' : 'scenarios.notAsExpected')])
+  return isExpected === null
+    ? when
+    : words.clauses([when, t(isExpected ? 'scenarios.asExpected' : 'scenarios.notAsExpected')])
 })
 const which = computed(() => t(`scenarios.which.${props.configuration.which}`))
 
@@ -48,14 +50,25 @@ function open(): void {
       <strong>{{ which }}</strong>
       <span class="grow">{{ configuration.what }}</span>
       <span class="soft small">{{ clock(configuration.durationMs) }}</span>
-      <button type="button" class="action" :disabled="!live.canStart" :aria-label="t('scenarios.runNamed', { which: which.toLowerCase(), title })" @click="run()">
+      <button
+        type="button"
+        class="action"
+        :disabled="!live.canStart"
+        :aria-label="t('scenarios.runNamed', { which: which.toLowerCase(), title })"
+        @click="run()"
+      >
         {{ t('scenarios.run') }}
       </button>
     </div>
     <p class="soft small last in-row gap-2">
       <VerdictBadge v-if="configuration.last?.verdict" :run="configuration.last" />
-      {{ outcome }} · {{ t('scenarios.wanted', { verdict: words.headlines[headlineOf({ verdict: configuration.wanted, valid: true })] }) }}
-      <button v-if="configuration.last" type="button" class="action quiet inline" @click="open()">{{ t('scenarios.open') }}</button>
+      {{ outcome }} ·
+      {{
+        t('scenarios.wanted', { verdict: words.headlines[headlineOf({ verdict: configuration.wanted, valid: true })] })
+      }}
+      <button v-if="configuration.last" type="button" class="action quiet inline" @click="open()">
+        {{ t('scenarios.open') }}
+      </button>
     </p>
     <details>
       <summary class="small">{{ t('scenarios.plan') }}</summary>

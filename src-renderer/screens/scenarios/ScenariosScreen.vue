@@ -36,14 +36,30 @@ watch(() => runs.runs, load)
       <button type="button" class="action" @click="load()">{{ t('app.retry') }}</button>
     </FailureNotice>
     <UnreadableFiles :files="scenarios.unreadable" :is-loading="scenarios.isLoading" @reload="load()" />
-    <EmptyState v-if="scenarios.isKnown && scenarios.scenarios.length === 0" :title="t('scenarios.empty')" :text="t('scenarios.emptyText')" />
+    <EmptyState
+      v-if="scenarios.isKnown && scenarios.scenarios.length === 0"
+      :title="t('scenarios.empty')"
+      :text="t('scenarios.emptyText')"
+    />
     <div v-else-if="scenarios.open" class="pair prose grow">
       <ul class="panel" :aria-label="t('scenarios.list')">
         <li v-for="scenario in scenarios.scenarios" :key="scenario.id">
-          <button class="in-line gap-2" type="button" :data-scenario="scenario.id" :aria-current="scenario.id === scenarios.open.id ? 'true' : undefined" @click="scenarios.openId = scenario.id">
+          <button
+            class="in-line gap-2"
+            type="button"
+            :data-scenario="scenario.id"
+            :aria-current="scenario.id === scenarios.open.id ? 'true' : undefined"
+            @click="scenarios.openId = scenario.id"
+          >
             <span class="number rigid soft">{{ scenario.number }}</span>
             <span class="grow">{{ scenario.title }}</span>
-            <span v-for="({ sign, title }, i) in scenario.configurations.map(outcomeOf)" :key="i" class="sign rigid soft" :title="title">{{ sign }}</span>
+            <span
+              v-for="({ sign, title }, i) in scenario.configurations.map(outcomeOf)"
+              :key="i"
+              class="sign rigid soft"
+              :title="title"
+              >{{ sign }}</span
+            >
           </button>
         </li>
       </ul>

@@ -24,29 +24,54 @@ onMounted(async () => {
 
 const THEMES = ['system', 'dark', 'light'] as const
 const PATHS = ['dataFolder', 'toxiproxy'] as const
-const needsRestart = computed(() => PATHS.some((path) => shown.value !== null && shown.value.settings[path] !== null && shown.value.settings[path] !== shown.value.active[path]))
+const needsRestart = computed(() =>
+  PATHS.some(
+    (path) =>
+      shown.value !== null &&
+      shown.value.settings[path] !== null &&
+      shown.value.settings[path] !== shown.value.active[path],
+  ),
+)
 </script>
 
 <template>
   <div class="listing">
-    <header><h1>{{ t('settings.title') }}</h1></header>
+    <header>
+      <h1>{{ t('settings.title') }}</h1>
+    </header>
     <template v-if="shown">
       <PanelBox :title="t('settings.appearance')">
         <fieldset class="flexible gap-4">
           <legend>{{ t('settings.theme') }}</legend>
           <label v-for="theme in THEMES" :key="theme">
-            <input type="radio" name="theme" :value="theme" :checked="shown.settings.theme === theme" @change="call('settings:change', { theme }).then(show)" /> {{ t(`settings.themes.${theme}`) }}
+            <input
+              type="radio"
+              name="theme"
+              :value="theme"
+              :checked="shown.settings.theme === theme"
+              @change="call('settings:change', { theme }).then(show)"
+            />
+            {{ t(`settings.themes.${theme}`) }}
           </label>
         </fieldset>
         <label class="default in-row gap-2">
           <span class="soft">{{ t('settings.language') }}</span>
-          <select :value="shown.settings.language ?? ''" @change="call('settings:change', { language: ($event.target as HTMLSelectElement).value || null }).then(show)">
+          <select
+            :value="shown.settings.language ?? ''"
+            @change="
+              call('settings:change', { language: ($event.target as HTMLSelectElement).value || null }).then(show)
+            "
+          >
             <option value="">{{ t('settings.systemLanguage') }}</option>
-            <option v-for="(name, language) in languageNames" :key="language" :value="language" :lang="language">{{ name }}</option>
+            <option v-for="(name, language) in languageNames" :key="language" :value="language" :lang="language">
+              {{ name }}
+            </option>
           </select>
           <template v-if="shown.settings.language !== shown.active.language">
             <span role="status">{{ t('settings.restart') }}</span>
-            <button type="button" class="action" @click="call('settings:restart', {})">{{ t('settings.restartNow') }}</button>
+            <button type="button" class="action" @click="call('settings:restart', {})">
+              {{ t('settings.restartNow') }}
+            </button>
           </template>
         </label>
       </PanelBox>
@@ -54,8 +79,17 @@ const needsRestart = computed(() => PATHS.some((path) => shown.value !== null &&
         <div v-for="path in PATHS" :key="path" class="path">
           <h3 class="soft">{{ t(`settings.${path}`) }}</h3>
           <p class="mono selectable">{{ shown.settings[path] ?? shown.active[path] ?? t('settings.automatic') }}</p>
-          <button type="button" class="action" @click="call('settings:choose', { path, reset: false }).then(show)">{{ t('settings.choose') }}</button>
-          <button v-if="shown.settings[path] !== null" type="button" class="action quiet" @click="call('settings:choose', { path, reset: true }).then(show)">{{ t('settings.reset') }}</button>
+          <button type="button" class="action" @click="call('settings:choose', { path, reset: false }).then(show)">
+            {{ t('settings.choose') }}
+          </button>
+          <button
+            v-if="shown.settings[path] !== null"
+            type="button"
+            class="action quiet"
+            @click="call('settings:choose', { path, reset: true }).then(show)"
+          >
+            {{ t('settings.reset') }}
+          </button>
         </div>
       </PanelBox>
       <PanelBox v-if="space" :title="t('settings.space')">
@@ -64,12 +98,21 @@ const needsRestart = computed(() => PATHS.some((path) => shown.value !== null &&
           <p>{{ t('settings.spaceUsed', { used: megabytes(space.usedBytes), free: megabytes(space.freeBytes) }) }}</p>
           <button type="button" class="action" @click="navigation.go('runs')">{{ t('settings.deleteRuns') }}</button>
         </div>
-        <p v-for="copy in space.copies" :key="copy.path" class="soft">{{ t('settings.copy', { path: copy.path, size: megabytes(copy.bytes) }) }}</p>
+        <p v-for="copy in space.copies" :key="copy.path" class="soft">
+          {{ t('settings.copy', { path: copy.path, size: megabytes(copy.bytes) }) }}
+        </p>
       </PanelBox>
       <PanelBox :title="t('settings.defaults')">
         <label class="default in-row gap-2">
           <span class="soft">{{ t('live.playgroundNodes') }}</span>
-          <select :value="shown.settings.playgroundNodes" @change="call('settings:change', { playgroundNodes: Number(($event.target as HTMLSelectElement).value) }).then(show)">
+          <select
+            :value="shown.settings.playgroundNodes"
+            @change="
+              call('settings:change', { playgroundNodes: Number(($event.target as HTMLSelectElement).value) }).then(
+                show,
+              )
+            "
+          >
             <option v-for="n in [1, 3, 5, 7]" :key="n" :value="n">{{ t('live.nodes', { n }) }}</option>
           </select>
         </label>

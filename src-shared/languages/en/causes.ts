@@ -22,30 +22,39 @@ export const causeNames: Record<Cause, string> = {
   metastable: 'Metastable overload',
 }
 
-const linksText = (links: readonly string[]): string => (links.length > 2 ? 'these links' : listed(links.map((link) => link.replace('->', '→'))))
+const linksText = (links: readonly string[]): string =>
+  links.length > 2 ? 'these links' : listed(links.map((link) => link.replace('->', '→')))
 
 type Place = Pick<Finding, 'nodes' | 'links' | 'detail' | 'leaders'>
 
 /**
- * Chooses advice by what a majority needs: whether some nodes can lead without anything affected, or none. Without this knowledge, the advice
- * has to name the condition itself.
+ * Chooses advice by what a majority needs: whether some nodes can lead without anything affected, or none. Without this
+ * knowledge, the advice has to name the condition itself.
  */
-function byQuorum({ leaders }: Place, advice: { some: (leaders: string) => string; none: string; unknown: string }): string {
+function byQuorum(
+  { leaders }: Place,
+  advice: { some: (leaders: string) => string; none: string; unknown: string },
+): string {
   if (leaders === undefined) return advice.unknown
   return leaders.length === 0 ? advice.none : advice.some(listed(leaders, 'or'))
 }
 
 /** Whether both ends of each affected link reach a majority without it, so that the leadership doesn't matter. */
-const canStay = ({ links, leaders = [] }: Place): boolean => links.flatMap((link) => link.split('->')).every((end) => end === 'client' || leaders.includes(end))
+const canStay = ({ links, leaders = [] }: Place): boolean =>
+  links.flatMap((link) => link.split('->')).every((end) => end === 'client' || leaders.includes(end))
 
 /** What an operator should do about each cause, the most urgent first. */
 export const remedies: Record<Cause, (place: Place) => string[]> = {
-  'disk-full': () => ['Free space on that volume, then start the node again.', 'Never delete its write-ahead log: it contains entries and votes that the cluster relies on.'],
+  'disk-full': () => [
+    'Free space on that volume, then start the node again.',
+    'Never delete its write-ahead log: it contains entries and votes that the cluster relies on.',
+  ],
   'disk-error': (place) => [
     byQuorum(place, {
       some: () => 'Remove the node and replace its disk. The other nodes have its committed entries.',
       none: 'No majority is left, so members can’t be removed. Copy the node’s data to a healthy disk, and start it there.',
-      unknown: 'If a majority of the other nodes runs, remove the node and replace its disk. They have its committed entries.',
+      unknown:
+        'If a majority of the other nodes runs, remove the node and replace its disk. They have its committed entries.',
     }),
   ],
   crash: (place) => [
@@ -62,7 +71,8 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
   ],
   cpu: (place) => [
     byQuorum(place, {
-      some: (leaders) => `If ${listed(place.nodes, 'or')} leads, transfer leadership to ${leaders}. Then find what uses the CPU.`,
+      some: (leaders) =>
+        `If ${listed(place.nodes, 'or')} leads, transfer leadership to ${leaders}. Then find what uses the CPU.`,
       none: `Find what uses the CPU of ${listed(place.nodes)}. Another leader doesn’t help, because every majority needs an affected node.`,
       unknown: `Move leadership away from ${listed(place.nodes)}, then find what uses the CPU there.`,
     }),
@@ -74,7 +84,8 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
   ],
   'slow-disk': (place) => [
     byQuorum(place, {
-      some: (leaders) => `If ${listed(place.nodes, 'or')} leads, transfer leadership to ${leaders}: a majority has fast disks, and no request waits for the others.`,
+      some: (leaders) =>
+        `If ${listed(place.nodes, 'or')} leads, transfer leadership to ${leaders}: a majority has fast disks, and no request waits for the others.`,
       none: 'Another leader doesn’t help: every majority needs an affected node, so writes wait for it.',
       unknown: `If ${listed(place.nodes, 'or')} leads, transfer leadership. This helps only if a majority has fast disks.`,
     }),
@@ -84,7 +95,8 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
   ],
   flapping: (place) => [
     byQuorum(place, {
-      some: () => `Disable ${linksText(place.links)} until the cause is found. A link that stays down costs one election, a flapping link costs many.`,
+      some: () =>
+        `Disable ${linksText(place.links)} until the cause is found. A link that stays down costs one election, a flapping link costs many.`,
       none: `Find the cause, and leave ${linksText(place.links)} enabled: no majority is connected without them.`,
       unknown: `Disable ${linksText(place.links)} until the cause is found, if a majority stays connected. A link that stays down costs one election, a flapping link costs many.`,
     }),
@@ -94,7 +106,8 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
     const restore = `Restore the links${place.detail === null ? '' : ` (${place.detail})`}.`
     return [
       byQuorum(place, {
-        some: (leaders) => `${restore} Until then, ${canStay(place) ? 'every node still reaches a majority' : `move clients to the side with the majority, which ${leaders} can lead`}.`,
+        some: (leaders) =>
+          `${restore} Until then, ${canStay(place) ? 'every node still reaches a majority' : `move clients to the side with the majority, which ${leaders} can lead`}.`,
         none: `${restore} Until then, no side has a majority, so no writes are possible.`,
         unknown: `${restore} Until then, move clients to the side with the majority.`,
       }),
@@ -111,10 +124,15 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
   ],
   latency: (place) =>
     place.links.every((link) => link.startsWith('client->'))
-      ? ['The delay is between the clients and the cluster. Check that path, and set the size of connection pools to rate × latency.']
+      ? [
+          'The delay is between the clients and the cluster. Check that path, and set the size of connection pools to rate × latency.',
+        ]
       : [
           byQuorum(place, {
-            some: (leaders) => (canStay(place) ? 'Whoever leads reaches a majority over other links, so writes don’t wait for these.' : `Let ${leaders} lead: a majority is connected by fast links then.`),
+            some: (leaders) =>
+              canStay(place)
+                ? 'Whoever leads reaches a majority over other links, so writes don’t wait for these.'
+                : `Let ${leaders} lead: a majority is connected by fast links then.`,
             none: 'Another leader doesn’t help: every majority needs a slow link. Find what delays these links.',
             unknown: 'Let a node lead that has fast links to a majority, if there is one.',
           }),
@@ -124,7 +142,12 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
     `Start ${listed(nodes)}, or other voters until a majority runs. Without a majority, the members can’t be changed.`,
     'Next time, remove the dead member first, and add the new one as a learner until it has caught up.',
   ],
-  'retry-storm': () => ['Limit retries to a tenth of the requests, with exponential backoff and jitter.', 'If the storm continues, shed load until it ends.'],
-  overload: () => ['Shed load or add capacity. If requests wait for a connection, set the pool size to rate × latency.'],
+  'retry-storm': () => [
+    'Limit retries to a tenth of the requests, with exponential backoff and jitter.',
+    'If the storm continues, shed load until it ends.',
+  ],
+  overload: () => [
+    'Shed load or add capacity. If requests wait for a connection, set the pool size to rate × latency.',
+  ],
   metastable: () => ['Shed load far below the normal level, wait until the queues are empty, then raise it slowly.'],
 }

@@ -2,23 +2,55 @@
 import { NOISE } from '../../run/comparison'
 import { listed, plural } from '../../result/grammar'
 
-const notRecommended = (names: string[]): string => `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not recommended`
+const notRecommended = (names: string[]): string =>
+  `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not recommended`
 
 export const configurations = {
   headlines: { winner: 'RECOMMENDED', open: 'NO RECOMMENDATION', provisional: 'PROVISIONAL', invalid: 'INVALID' },
   end: (trials: number, time: string) => `${plural(trials, 'trial')} in ${time}`,
   trialsOf: (trials: number) => `${plural(trials, 'trial')} of each configuration`,
   /** @param added shortest and longest, by the configured delays; null = no delays */
-  roundTrips: (added: [string, string] | null) => (added === null ? 'no added network delay' : `round trips of ${added[0] === added[1] ? added[0] : added.join(' to ')} between nodes`),
+  roundTrips: (added: [string, string] | null) =>
+    added === null
+      ? 'no added network delay'
+      : `round trips of ${added[0] === added[1] ? added[0] : added.join(' to ')} between nodes`,
   fsyncs: (p99: string) => `fsyncs of ${p99} (p99)`,
-  sections: { answer: 'Answer', settings: 'Settings for other systems', price: 'Needless elections', pairs: 'Every pair', trials: 'Trials', method: 'Method', repeat: 'Settings of the configurations' },
+  sections: {
+    answer: 'Answer',
+    settings: 'Settings for other systems',
+    price: 'Needless elections',
+    pairs: 'Every pair',
+    trials: 'Trials',
+    method: 'Method',
+    repeat: 'Settings of the configurations',
+  },
   questions: { use: 'Which settings should I use?', sure: 'How sure is this?', how: 'How was it measured?' },
-  columns: { configuration: 'Configuration', trials: 'Trials', leader: 'New leader', commit: 'First write', range: '95 % interval', p90: 'p90', max: 'Slowest', censored: 'Not recovered', needless: 'Needless elections per minute' },
-  pairColumns: { a: 'Configuration', b: 'Compared with', difference: 'Difference', range: '95 % interval', p: 'p (Holm)', effect: 'Slower trial', answer: 'Answer', needed: 'Trials needed' },
+  columns: {
+    configuration: 'Configuration',
+    trials: 'Trials',
+    leader: 'New leader',
+    commit: 'First write',
+    range: '95 % interval',
+    p90: 'p90',
+    max: 'Slowest',
+    censored: 'Not recovered',
+    needless: 'Needless elections per minute',
+  },
+  pairColumns: {
+    a: 'Configuration',
+    b: 'Compared with',
+    difference: 'Difference',
+    range: '95 % interval',
+    p: 'p (Holm)',
+    effect: 'Slower trial',
+    answer: 'Answer',
+    needed: 'Trials needed',
+  },
   answers: { different: 'different', equivalent: 'equivalent', unclear: 'unclear' },
   beyond: (limit: string) => `> ${limit}`,
   /** Names a common unit once: "130 to 170 ms". */
-  between: (low: string, high: string) => `${low.replace(/ \S+$/, (unit) => (high.endsWith(unit) ? '' : unit))} to ${high}`,
+  between: (low: string, high: string) =>
+    `${low.replace(/ \S+$/, (unit) => (high.endsWith(unit) ? '' : unit))} to ${high}`,
   pairNote: (difference: string) =>
     `Differences of the time to the first committed write. Different: the Mann–Whitney test gives p < 0.05 after Holm’s correction for the number of pairs. Equivalent: two one-sided tests show a difference below ${difference}. “Slower trial” is the probability that a trial of the first configuration takes longer.`,
   control: (name: string, difference: string, p: string, isFine: boolean) =>
@@ -31,7 +63,8 @@ export const configurations = {
     `For ${name}, measured with ${measured}. Use a longer timeout if ${longestTrip === null ? '' : `your round trips exceed ${longestTrip}, a tenth of the shortest timeout, or if `}your fsyncs take more than ${longestFsync} (p99).`,
   disturbed: (trials: number, example: string) =>
     `${plural(trials, 'trial')} ran although something disturbed them, for example: ${example}. Random order spreads this over all configurations, but differences are harder to find.`,
-  drift: 'All configurations became slower or faster together during the comparison. Something else on the computer changed, so run it again before you rely on small differences.',
+  drift:
+    'All configurations became slower or faster together during the comparison. Something else on the computer changed, so run it again before you rely on small differences.',
   method: [
     'Each trial kills the leader of an idle, healthy cluster (SIGKILL) at a random moment between two heartbeats. It ends when a client’s write to the new leader is committed.',
     'Trials run in blocks. Each block has one trial of every configuration, in random order, so that changes on the computer affect all of them. Disturbed blocks are repeated.',
@@ -47,15 +80,36 @@ export const configurations = {
   ],
   plots: {
     time: 'time since the crash of the leader',
-    recovered: { title: 'Recovered trials', y: 'share of trials', caption: 'Share of trials whose first write was committed by this time. A point marks the median. A curve that stays below 100 % has trials without a result.' },
-    slowest: { title: 'Slowest trials', y: 'not recovered yet', caption: 'Share of trials that had not recovered yet, on a logarithmic scale. It shows rare, slow elections, such as split votes.' },
-    trials: { title: 'All trials', caption: 'A point is a trial. The box contains the middle half of them, with a line at the median.' },
-    price: { title: 'Recovery and needless elections', y: 'needless elections per minute', caption: 'Configurations near the bottom left recover fast and rarely hold needless elections.' },
-    grid: { title: 'Median of every combination', caption: 'Median time to the first committed write. Slower cells have a stronger colour.' },
+    recovered: {
+      title: 'Recovered trials',
+      y: 'share of trials',
+      caption:
+        'Share of trials whose first write was committed by this time. A point marks the median. A curve that stays below 100 % has trials without a result.',
+    },
+    slowest: {
+      title: 'Slowest trials',
+      y: 'not recovered yet',
+      caption:
+        'Share of trials that had not recovered yet, on a logarithmic scale. It shows rare, slow elections, such as split votes.',
+    },
+    trials: {
+      title: 'All trials',
+      caption: 'A point is a trial. The box contains the middle half of them, with a line at the median.',
+    },
+    price: {
+      title: 'Recovery and needless elections',
+      y: 'needless elections per minute',
+      caption: 'Configurations near the bottom left recover fast and rarely hold needless elections.',
+    },
+    grid: {
+      title: 'Median of every combination',
+      caption: 'Median time to the first committed write. Slower cells have a stronger colour.',
+    },
   },
   tooFew: 'There are too few trials to compare.',
   /** @param fewest that can prove a difference */
-  few: (trials: number, fewest: number, medians: string[]) => `${plural(trials, 'trial')} of each configuration can’t prove a difference: at least ${fewest} are needed. The medians so far are ${listed(medians)}.`,
+  few: (trials: number, fewest: number, medians: string[]) =>
+    `${plural(trials, 'trial')} of each configuration can’t prove a difference: at least ${fewest} are needed. The medians so far are ${listed(medians)}.`,
   longStalls: `Processes stalled for ${NOISE.stallMs} ms at most in this comparison. A healthy leader that stalls for longer than a short timeout is replaced too.`,
   invalid: 'The measurement was disturbed, so no configuration is recommended.',
   same: (a: string, b: string) => `${a} has the same settings as ${b}, so any difference between them is chance.`,
@@ -68,14 +122,17 @@ export const configurations = {
   faster: (a: string, b: string, by: string | null, range: [string, string] | null) =>
     `${a} recovers ${by === null ? 'faster' : `${by} faster`} than ${b}${range === null ? '' : ` (95 %: ${range[0]} to ${range[1]})`}.`,
   fasterToo: (names: string[]) => `It is also faster than ${listed(names)}.`,
-  equivalent: (names: string[], difference: string) => `${listed(names)} are equivalent: they differ by less than ${difference}.`,
+  equivalent: (names: string[], difference: string) =>
+    `${listed(names)} are equivalent: they differ by less than ${difference}.`,
   onlySafe: (name: string) => `${name} is the only one that recovers from crashes and keeps healthy leaders.`,
   lost: (names: string[]) => `${notRecommended(names)}: most crashes left no leader until the time limit.`,
   noneSafe: 'None of these configurations is recommended.',
-  tooShort: (names: string[], least: string[]) => `${notRecommended(names)}: an election timeout has to last at least ten round trips, which is ${listed(least, 'or')} here.`,
+  tooShort: (names: string[], least: string[]) =>
+    `${notRecommended(names)}: an election timeout has to last at least ten round trips, which is ${listed(least, 'or')} here.`,
   nervous: (names: string[], perMin: number[]) =>
     `${notRecommended(names)}: without any crash, ${listed(perMin.map((count) => count.toLocaleString('en')))} healthy leaders per minute were replaced while messages were late and processes stalled for ${NOISE.stallMs} ms.`,
-  outdated: 'An earlier version of Faultline counted needless elections without stalled processes. Compare again before you use these timeouts.',
+  outdated:
+    'An earlier version of Faultline counted needless elections without stalled processes. Compare again before you use these timeouts.',
   uncounted: (names: string[]) =>
     `This is provisional: needless elections${names.length === 0 ? '' : ` of ${listed(names)}`} have not been counted, and short timeouts may replace healthy leaders.`,
 }

@@ -15,8 +15,18 @@ export const debriefs = {
   harmed: 'No action was needed, and what you did affected users.',
   felt: (cause: string, where: string, at: string) => `${cause}${where === '' ? '' : ` on ${where}`} since ${at}.`,
   unknownCause: 'An unusual fault',
-  over: { held: 'The service has held.', time: 'Time was up.', trainee: 'You ended the drill.', null: 'The run ended early.' },
-  parts: { declare: 'Declared in time', diagnosis: 'Diagnosis', damage: 'Damage avoided', process: 'Hypothesis before action' } satisfies Record<DrillPart, string>,
+  over: {
+    held: 'The service has held.',
+    time: 'Time was up.',
+    trainee: 'You ended the drill.',
+    null: 'The run ended early.',
+  },
+  parts: {
+    declare: 'Declared in time',
+    diagnosis: 'Diagnosis',
+    damage: 'Damage avoided',
+    process: 'Hypothesis before action',
+  } satisfies Record<DrillPart, string>,
   of: (of: number) => `of ${of} points`,
   notMeasured: 'not measured, doesn’t count',
   happened: 'What happened',
@@ -30,7 +40,8 @@ export const debriefs = {
     nobody: 'Nobody',
     byTheBook: 'The remedy at once',
     note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. The two references were measured with the same drill beforehand.',
-    none: (run: string) => `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,
+    none: (run: string) =>
+      `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,
   },
   story: {
     title: 'What could be seen, and what you did',
@@ -49,7 +60,8 @@ export const debriefs = {
       declared: 'You declared an incident',
       nothingWrong: 'You: nothing is wrong',
       hypothesis: (what: string, text: string) => `You suspected: ${what}${text === '' ? '' : `. “${text}”`}`,
-      action: (name: string, node: string, refused: string | null) => `Your action: ${name}${node === '' ? '' : ` ${node}`}${refused === null ? '' : ` (refused: ${refused})`}`,
+      action: (name: string, node: string, refused: string | null) =>
+        `Your action: ${name}${node === '' ? '' : ` ${node}`}${refused === null ? '' : ` (refused: ${refused})`}`,
       actionEnded: 'You ended an action',
       look: (at: string, node: string | null) => `You looked at ${at}${node === null ? '' : ` of ${node}`}`,
       hint: (text: string) => `Hint: ${text}`,
@@ -64,7 +76,13 @@ export const debriefs = {
     },
   },
   lane: 'You',
-  looks: { graphs: 'the graphs', metrics: 'the metrics', status: 'the status', 'node-log': 'the log', handbook: 'the handbook' } satisfies Record<Lookout, string>,
+  looks: {
+    graphs: 'the graphs',
+    metrics: 'the metrics',
+    status: 'the status',
+    'node-log': 'the log',
+    handbook: 'the handbook',
+  } satisfies Record<Lookout, string>,
   actions: {
     transfer: 'Make leader',
     restart: 'Restart',

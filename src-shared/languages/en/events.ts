@@ -20,37 +20,58 @@ export const events = {
   loadEnd: 'Load ends.',
   started: (node: string, pid: number) => `${node} is started (pid ${pid}).`,
   ready: (node: string) => `${node} is ready and accepts requests.`,
-  killed: (node: string, signal: string, expected: boolean) => `${node} was killed${expected ? '' : ' unexpectedly'} (${signal}).`,
-  exited: (node: string, code: number | null, expected: boolean) => `${node} exited${expected ? '' : ' unexpectedly'} with code ${code ?? 'unknown'}.`,
+  killed: (node: string, signal: string, expected: boolean) =>
+    `${node} was killed${expected ? '' : ' unexpectedly'} (${signal}).`,
+  exited: (node: string, code: number | null, expected: boolean) =>
+    `${node} exited${expected ? '' : ' unexpectedly'} with code ${code ?? 'unknown'}.`,
   lastWords: (node: string, text: string) => `${node} stopped itself: ${text}`,
   elected: (node: string, term: number) => `${node} is elected leader of term ${term}.`,
-  follows: (node: string, leader: string | null, term: number) => (leader === null ? `${node} is a follower in term ${term} and knows no leader.` : `${node} follows ${leader} in term ${term}.`),
+  follows: (node: string, leader: string | null, term: number) =>
+    leader === null
+      ? `${node} is a follower in term ${term} and knows no leader.`
+      : `${node} follows ${leader} in term ${term}.`,
   learns: (node: string, term: number) => `${node} is a learner in term ${term}.`,
-  campaign: (node: string, term: number, pre: boolean) => (pre ? `${node} checks whether it could win term ${term} (PreVote).` : `${node} stands for election in term ${term}.`),
-  quorumLost: (node: string, term: number) => `${node} steps down as leader of term ${term}: it lost contact with the majority.`,
-  truncated: (node: string, from: number, to: number, term: number) => `${node} replaces its uncommitted ${to === from ? `entry ${from}` : `entries ${from} to ${to}`} with the log of term ${term}.`,
-  suspected: (node: string, leader: string, silent: string) => `${node} suspects leader ${leader}, which has been silent for ${silent}.`,
-  checked: (node: string, leader: string, isGone: boolean) => `${node} asked the other nodes about leader ${leader}: ${isGone ? 'a majority has lost contact too' : 'others are still in contact, or have a newer log'}.`,
-  timeoutChanged: (node: string, from: string, to: string, isRaised: boolean, reason: string) => `${node} ${isRaised ? 'raises' : 'lowers'} its minimum election timeout from ${from} to ${to} (${reason}).`,
-  diskStalled: (node: string, wasLeader: boolean, silent: string) => `${node} ${wasLeader ? 'steps down' : 'does not campaign'} until its disk responds: a write has taken ${silent} so far.`,
+  campaign: (node: string, term: number, pre: boolean) =>
+    pre
+      ? `${node} checks whether it could win term ${term} (PreVote).`
+      : `${node} stands for election in term ${term}.`,
+  quorumLost: (node: string, term: number) =>
+    `${node} steps down as leader of term ${term}: it lost contact with the majority.`,
+  truncated: (node: string, from: number, to: number, term: number) =>
+    `${node} replaces its uncommitted ${to === from ? `entry ${from}` : `entries ${from} to ${to}`} with the log of term ${term}.`,
+  suspected: (node: string, leader: string, silent: string) =>
+    `${node} suspects leader ${leader}, which has been silent for ${silent}.`,
+  checked: (node: string, leader: string, isGone: boolean) =>
+    `${node} asked the other nodes about leader ${leader}: ${isGone ? 'a majority has lost contact too' : 'others are still in contact, or have a newer log'}.`,
+  timeoutChanged: (node: string, from: string, to: string, isRaised: boolean, reason: string) =>
+    `${node} ${isRaised ? 'raises' : 'lowers'} its minimum election timeout from ${from} to ${to} (${reason}).`,
+  diskStalled: (node: string, wasLeader: boolean, silent: string) =>
+    `${node} ${wasLeader ? 'steps down' : 'does not campaign'} until its disk responds: a write has taken ${silent} so far.`,
   transfer: {
     begun: (node: string, to: string, term: number) => `${node} transfers leadership of term ${term} to ${to}.`,
     done: (node: string, to: string, _term: number) => `${node} has transferred leadership to ${to}.`,
-    'given-up': (node: string, to: string, _term: number) => `${node} has given up the transfer of leadership to ${to}, which did not take over in time.`,
-    unknown: (node: string, to: string, _term: number) => `${node} does not know yet whether ${to} takes over: it was told to, and has not done so in time.`,
+    'given-up': (node: string, to: string, _term: number) =>
+      `${node} has given up the transfer of leadership to ${to}, which did not take over in time.`,
+    unknown: (node: string, to: string, _term: number) =>
+      `${node} does not know yet whether ${to} takes over: it was told to, and has not done so in time.`,
   },
   membership: {
-    learner: (node: string, index: number, members: Members, _outgoing: readonly string[]) => `${node} adds a learner from entry ${index} on (${membersOf(members)}).`,
+    learner: (node: string, index: number, members: Members, _outgoing: readonly string[]) =>
+      `${node} adds a learner from entry ${index} on (${membersOf(members)}).`,
     joint: (node: string, index: number, members: Members, outgoing: readonly string[]) =>
       `${node} begins a membership change at entry ${index}: decisions need a majority of ${listed(outgoing)} and one of ${listed(members.voters)}${learnersOf(members)}.`,
-    final: (node: string, index: number, members: Members, _outgoing: readonly string[]) => `${node} completes a membership change at entry ${index} (${membersOf(members)}).`,
-    forced: (node: string, index: number, members: Members, _outgoing: readonly string[]) => `${node} was forced to use new voters; its log ends at entry ${index} (${membersOf(members)}).`,
-    undone: (node: string, index: number, members: Members, _outgoing: readonly string[]) => `${node} reverts a membership change with entry ${index} (${membersOf(members)}).`,
+    final: (node: string, index: number, members: Members, _outgoing: readonly string[]) =>
+      `${node} completes a membership change at entry ${index} (${membersOf(members)}).`,
+    forced: (node: string, index: number, members: Members, _outgoing: readonly string[]) =>
+      `${node} was forced to use new voters; its log ends at entry ${index} (${membersOf(members)}).`,
+    undone: (node: string, index: number, members: Members, _outgoing: readonly string[]) =>
+      `${node} reverts a membership change with entry ${index} (${membersOf(members)}).`,
   },
   snapshot: {
     installed: (node: string, index: number) => `${node} installed its leader's snapshot up to entry ${index}.`,
     full: (node: string, index: number) => `${node} wrote a snapshot up to entry ${index} (full).`,
-    changes: (node: string, index: number) => `${node} wrote a snapshot up to entry ${index} (changes since the last one).`,
+    changes: (node: string, index: number) =>
+      `${node} wrote a snapshot up to entry ${index} (changes since the last one).`,
   },
   /** @param what kind and id of the fault */
   fault: {
@@ -71,7 +92,8 @@ export const events = {
   guard: (when: string, observed: string) => `Guard "${when}" stops the run (observed ${observed}).`,
   cleanup: (what: string, ok: boolean) => `Clean-up: ${what}: ${ok ? 'done' : 'FAILED'}`,
   calibration: {
-    hop: (added: string, path: 'client' | 'peer') => `Toxiproxy adds ${added} to a round trip on ${path === 'client' ? 'a client path' : 'a peer link'}`,
+    hop: (added: string, path: 'client' | 'peer') =>
+      `Toxiproxy adds ${added} to a round trip on ${path === 'client' ? 'a client path' : 'a peer link'}`,
     fsync: (time: string) => `an fsync takes ${time}`,
     timer: (late: string) => `the load generator's timer is ${late} late`,
     measured: (costs: string[]) => `Measurement overhead: ${costs.join(', ')}.`,

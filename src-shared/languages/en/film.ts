@@ -1,4 +1,6 @@
-/** The texts of the player, in the window and in a film's file. That contains them as data, so there are no functions. */
+/**
+ * The texts of the player, in the window and in a film's file. That contains them as data, so there are no functions.
+ */
 export const film = {
   name: 'Film',
   save: 'Save film',

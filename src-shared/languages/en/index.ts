@@ -13,4 +13,17 @@ import { window } from './window'
 const messages: Readonly<Record<string, string>> = {}
 const shipped = messages
 
-export const texts = { causeNames, remedies, configurations, debriefs, events, film, gates, messages, repeats, results, shipped, window }
+export const texts = {
+  causeNames,
+  remedies,
+  configurations,
+  debriefs,
+  events,
+  film,
+  gates,
+  messages,
+  repeats,
+  results,
+  shipped,
+  window,
+}

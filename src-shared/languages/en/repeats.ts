@@ -7,40 +7,75 @@ const openRuns = (n: number): string => (n === 0 ? '' : ` ${n === 1 ? 'One run h
 
 export const repeats = {
   /** in the list of runs */
-  entry: ({ held, of, planned }: Tally) => `held in ${held} of ${plural(of, 'run')}${of < planned ? ` (${planned} planned)` : ''}; figures are medians`,
+  entry: ({ held, of, planned }: Tally) =>
+    `held in ${held} of ${plural(of, 'run')}${of < planned ? ` (${planned} planned)` : ''}; figures are medians`,
   headline: ({ held, of }: Tally) => `HELD IN ${held} OF ${of}`,
   invalidHeadline: 'INVALID',
   /** @param missed the expectations that were not met */
   summary: ({ held, not_held: notHeld, of, planned }: Tally, missed: string[]) =>
     [
-      notHeld > 0 ? `The hypothesis did not hold in ${notHeld} of ${plural(of, 'run')}${missed.length === 0 ? '' : `: ${listed(missed)}`}.` : held === of && of > 0 ? `The hypothesis held in ${['the only run', 'both runs'][of - 1] ?? `all ${of} runs`}.` : `The hypothesis held in ${held} of ${plural(of, 'run')}.`,
+      notHeld > 0
+        ? `The hypothesis did not hold in ${notHeld} of ${plural(of, 'run')}${missed.length === 0 ? '' : `: ${listed(missed)}`}.`
+        : held === of && of > 0
+          ? `The hypothesis held in ${['the only run', 'both runs'][of - 1] ?? `all ${of} runs`}.`
+          : `The hypothesis held in ${held} of ${plural(of, 'run')}.`,
       openRuns(of - held - notHeld).trim(),
       of < planned ? `${planned} runs were planned.` : '',
-    ].filter(Boolean).join(' '),
+    ]
+      .filter(Boolean)
+      .join(' '),
   missed: (name: string, times: number) => `${name} missed ${times === 1 ? 'once' : `${times} times`}`,
   end: (runs: number, seeds: string) => `${plural(runs, 'run')} with ${seeds}`,
   seeds: (first: number, last: number) => (first === last ? `seed ${first}` : `seeds ${first} to ${last}`),
-  stopped: 'The repeat was stopped before its last run. To continue it, start the same plan with the same number of runs.',
-  failed: 'A run failed twice with the same seed, so the repeat ended early. To continue it, start the same plan with the same number of runs.',
+  stopped:
+    'The repeat was stopped before its last run. To continue it, start the same plan with the same number of runs.',
+  failed:
+    'A run failed twice with the same seed, so the repeat ended early. To continue it, start the same plan with the same number of runs.',
   /** how sure the share of runs is */
-  share: (low: string, high: string) => `In the long run, between ${low} and ${high} of such runs hold (95 % confidence).`,
+  share: (low: string, high: string) =>
+    `In the long run, between ${low} and ${high} of such runs hold (95 % confidence).`,
   /** @param failing the largest share of failures that fits the result */
-  unseen: (of: number, failing: string) => `${of === 1 ? 'One run' : `${of} runs`} without a failure can’t rule out that up to ${failing} of all runs fail.`,
+  unseen: (of: number, failing: string) =>
+    `${of === 1 ? 'One run' : `${of} runs`} without a failure can’t rule out that up to ${failing} of all runs fail.`,
   fewRuns: 'A median has a 95 % interval only from six runs on.',
-  leftOut: (seeds: number[]) => `Left out, because the plan has errors with ${seeds.length === 1 ? 'this seed' : 'these seeds'}: ${listed(seeds.map(String))}.`,
+  leftOut: (seeds: number[]) =>
+    `Left out, because the plan has errors with ${seeds.length === 1 ? 'this seed' : 'these seeds'}: ${listed(seeds.map(String))}.`,
   estimate: (runs: number, time: string) => `${plural(runs, 'run')}: about ${time}`,
-  ended: (number: number, planned: number, seed: number, summary: string) => `Run ${number} of ${planned}, seed ${seed}: ${summary}`,
+  ended: (number: number, planned: number, seed: number, summary: string) =>
+    `Run ${number} of ${planned}, seed ${seed}: ${summary}`,
   waiting: 'Another run is measuring on this computer. The repeat continues when it ends.',
   again: (seed: number) => `The last run was disturbed, so seed ${seed} runs again.`,
-  continued: (repeat: string, done: number, of: number) => `Continuing repeat ${repeat}, which was stopped after ${done} of ${of} runs.`,
-  begunAnew: (repeat: string, what: string[]) => `This is a new repeat. ${repeat}, which was stopped, is another one. It differs in: ${listed(what)}.`,
+  continued: (repeat: string, done: number, of: number) =>
+    `Continuing repeat ${repeat}, which was stopped after ${done} of ${of} runs.`,
+  begunAnew: (repeat: string, what: string[]) =>
+    `This is a new repeat. ${repeat}, which was stopped, is another one. It differs in: ${listed(what)}.`,
   /** @param paths of the values that differ; none = only the text does */
   planDiffers: (paths: string[]) => (paths.length === 0 ? 'text of the plan' : `plan (${listed(paths)})`),
   /** what else can differ between a repeat and the one that was stopped */
-  differences: { ...results.comparison.hostParts, raft: 'version of Faultline', count: 'number of runs', description: 'description of the system', system: 'version of the system' },
-  sections: { answer: 'Answer', expectations: 'Expectations', runs: 'Runs', method: 'Method', values: 'Values of every run', plan: 'Plan' },
+  differences: {
+    ...results.comparison.hostParts,
+    raft: 'version of Faultline',
+    count: 'number of runs',
+    description: 'description of the system',
+    system: 'version of the system',
+  },
+  sections: {
+    answer: 'Answer',
+    expectations: 'Expectations',
+    runs: 'Runs',
+    method: 'Method',
+    values: 'Values of every run',
+    plan: 'Plan',
+  },
   questions: { sure: 'How sure is this?', repeat: 'How can I repeat it?', records: 'What exactly was measured?' },
-  columns: { expectation: 'Expectation', expected: 'Expected', held: 'Met', median: 'Median', range: '95 % interval', worst: 'Worst' },
+  columns: {
+    expectation: 'Expectation',
+    expected: 'Expected',
+    held: 'Met',
+    median: 'Median',
+    range: '95 % interval',
+    worst: 'Worst',
+  },
   runColumns: { verdict: 'Verdict', run: 'Run', seed: 'Seed', reason: 'Reason' },
   expected: (condition: string, met: string) => `expected ${condition}, met in ${met} runs`,
   heldIn: (held: number, of: number) => `${held} of ${of}`,
@@ -60,7 +95,8 @@ export const repeats = {
     held: 'Runs that held',
     changed: (name: string, a: string, b: string) => `${name} ${a} → ${b}`,
     unchanged: 'no difference beyond chance',
-    method: 'Each run is one value. The interval belongs to the Mann–Whitney test. With p < 0.05, chance hardly explains the difference.',
+    method:
+      'Each run is one value. The interval belongs to the Mann–Whitney test. With p < 0.05, chance hardly explains the difference.',
     tooFew: (runs: number) => `No difference can be proven with fewer than ${runs} runs each.`,
     pairsOnly: 'Repeats can only be compared in pairs.',
   },

@@ -23,7 +23,14 @@ export const results = {
   separate: (texts: readonly string[]) => texts.join('; '),
 
   /** the verdict, or why there is none */
-  headlines: { INVALID: 'INVALID', HELD: 'HELD', 'NOT HELD': 'NOT HELD', INCONCLUSIVE: 'INCONCLUSIVE', CANCELED: 'CANCELED', PLAYGROUND: 'PLAYGROUND' },
+  headlines: {
+    INVALID: 'INVALID',
+    HELD: 'HELD',
+    'NOT HELD': 'NOT HELD',
+    INCONCLUSIVE: 'INCONCLUSIVE',
+    CANCELED: 'CANCELED',
+    PLAYGROUND: 'PLAYGROUND',
+  },
 
   outcome: {
     /** the first line on the terminal, and `summary` in `report.json` */
@@ -38,8 +45,14 @@ export const results = {
       group: (group: string) => `for ${group}`,
       slo: (slo: string) => `(${slo})`,
     },
-    allMet: (all: number) => (all === 1 ? 'The one expectation was met.' : all === 2 ? 'Both expectations were met.' : `All ${all} expectations were met.`),
-    missed: (all: number, missed: string[]) => `${missed.length} of ${all} ${all === 1 ? 'expectation' : 'expectations'} ${missed.length === 1 ? 'was' : 'were'} not met: ${missed.join('; ')}.`,
+    allMet: (all: number) =>
+      all === 1
+        ? 'The one expectation was met.'
+        : all === 2
+          ? 'Both expectations were met.'
+          : `All ${all} expectations were met.`,
+    missed: (all: number, missed: string[]) =>
+      `${missed.length} of ${all} ${all === 1 ? 'expectation' : 'expectations'} ${missed.length === 1 ? 'was' : 'were'} not met: ${missed.join('; ')}.`,
     missedOne: (name: string, observed: string, expected: string) => `${name} was ${observed}, expected ${expected}`,
     missedObjective: (name: string, achieved: string, target: string, budget: string | null) =>
       `The objective ${name} was missed: ${achieved} of the requests were good, and ${target} should be${budget === null ? '' : `, which is ${budget} of its error budget`}.`,
@@ -47,9 +60,11 @@ export const results = {
     playground: 'Faults were injected by hand, without expectations.',
     noValue: (names: string[]) => `no value for ${names.join(', ')}`,
     endedEarly: 'the run ended early',
-    inconclusive: (met: number, all: number, why: string[]) => `${met === 0 ? 'No expectation could be decided:' : `${met} of ${all} expectations were met, but`} ${why.join('; ')}.`,
+    inconclusive: (met: number, all: number, why: string[]) =>
+      `${met === 0 ? 'No expectation could be decided:' : `${met} of ${all} expectations were met, but`} ${why.join('; ')}.`,
     noEffect: (fault: string, why: string) => `${fault} has no confirmed effect (${why})`,
-    badBefore: (fault: string, good: string) => `the service was bad before the fault ${fault} (${good} of the requests were good)`,
+    badBefore: (fault: string, good: string) =>
+      `the service was bad before the fault ${fault} (${good} of the requests were good)`,
     noEffectEither: (n: number) => (n === 1 ? '1 other fault has none either' : `${n} other faults have none either`),
     notRestored: 'not restored',
     atLeast: (time: string) => `≥ ${time}`,
@@ -64,13 +79,15 @@ export const results = {
     goodRequests: (good: string, all: string) => `${good} of ${all} requests were good`,
     tooFew: (requests: string) => `needs 100 requests, had ${requests}`,
     coverageUnknown: 'of ok and timed-out requests',
-    coverage: (requests: string, unanswered: string | null) => `of ${requests} requests${unanswered === null ? '' : `; ${unanswered} without an answer count at the client’s time limit`}`,
+    coverage: (requests: string, unanswered: string | null) =>
+      `of ${requests} requests${unanswered === null ? '' : `; ${unanswered} without an answer count at the client’s time limit`}`,
     noFaults: 'the plan has no faults',
     observedFor: (fault: string, time: string) => `${fault}, observed for ${time}`,
     fromEnd: (fault: string) => `${fault}, from its end until requests succeeded again`,
     fromEffect: (fault: string) => `${fault}, from its effect until requests succeeded again`,
     continued: 'requests continued to succeed',
-    slow: (longest: string) => `no request failed, but the slowest took ${longest}; an objective with \`within\` counts late answers as failures`,
+    slow: (longest: string) =>
+      `no request failed, but the slowest took ${longest}; an objective with \`within\` counts late answers as failures`,
     badBeforeFault: 'the service was bad before the fault',
     tooFewAfter: 'too few requests followed to show an impact',
     noFaultEffective: 'no fault took effect',
@@ -135,11 +152,20 @@ export const results = {
     notComparable: 'not comparable, because a run is invalid',
     invalid: (run: string) => `${run} is invalid: its measurement was disturbed, so it can’t be compared.`,
     endedEarly: (run: string) => `${run} ended early, so its metrics cover less time.`,
-    earlierRules: (run: string) => `${run} was judged by earlier rules, which can explain a difference. Its report shows what today’s rules make of it.`,
+    earlierRules: (run: string) =>
+      `${run} was judged by earlier rules, which can explain a difference. Its report shows what today’s rules make of it.`,
     otherLoad: (paths: string[]) => `The load differs: ${listed(paths)}. This can also change the result.`,
     other: (name: string, values: string) => `Different ${name}: ${values}. This can also change the result.`,
-    hostParts: { os: 'operating system', cpu: 'CPU', raft: 'version', toxiproxy: 'Toxiproxy version', node: 'Node.js version', seed: 'seed' },
-    oneRunEach: 'One run each is no statistical proof: the difference may be chance. Repeat each with several seeds before you rely on it.',
+    hostParts: {
+      os: 'operating system',
+      cpu: 'CPU',
+      raft: 'version',
+      toxiproxy: 'Toxiproxy version',
+      node: 'Node.js version',
+      seed: 'seed',
+    },
+    oneRunEach:
+      'One run each is no statistical proof: the difference may be chance. Repeat each with several seeds before you rely on it.',
   },
 
   summary: {
@@ -160,7 +186,8 @@ export const results = {
       violated: 'Open “Data consistency” first: clients read wrong values.',
       missed: 'Read the probable cause under “Why?”. After a change, run the plan again with the same seed.',
       unfinished: 'Run the plan again to its end.',
-      badBefore: 'Find out why the service was bad before the fault, or correct the objective. Then run the plan again.',
+      badBefore:
+        'Find out why the service was bad before the fault, or correct the objective. Then run the plan again.',
       noEffect: 'Find out why the fault had no effect, change the plan, and run it again.',
       inconclusive: 'Add expectations to the plan that a run can answer.',
       none: 'Run the plan with other seeds before you rely on the result: one run is one trial.',
@@ -175,7 +202,8 @@ export const results = {
 
   judgedAgain: {
     title: 'Judged again',
-    verdict: (now: string, was: string, reason: string) => `Judged again by today’s rules: ${now} (was ${was}). ${reason}`,
+    verdict: (now: string, was: string, reason: string) =>
+      `Judged again by today’s rules: ${now} (was ${was}). ${reason}`,
     figures: 'Judged again by today’s rules, this run has the same verdict but other figures.',
     columns: { what: 'Judged again', reported: 'Reported', today: 'Today’s rules' },
   },
@@ -184,7 +212,14 @@ export const results = {
     title: 'Timeline',
     empty: 'No load was recorded, so there is nothing to draw.',
     lanes: { phases: 'Phases', faults: 'Faults', leader: 'Leader' },
-    phases: { preflight: 'Preflight', warmup: 'Warm-up', baseline: 'Baseline', faults: 'Faults', recovery: 'Recovery', cleanup: 'Cleanup' } satisfies Record<Phase, string>,
+    phases: {
+      preflight: 'Preflight',
+      warmup: 'Warm-up',
+      baseline: 'Baseline',
+      faults: 'Faults',
+      recovery: 'Recovery',
+      cleanup: 'Cleanup',
+    } satisfies Record<Phase, string>,
     states: {
       leader: 'leader',
       follower: 'follower',
@@ -212,7 +247,8 @@ export const results = {
     outcomes: { ok: 'ok', fail: 'fail', unknown: 'unknown' },
     caption: (bin: string, window: string) =>
       `0 s is the start of the load. Requests count at their intended start, in bins of ${bin}. Availability and latency cover the last ${window}. Requests without an answer count at the client’s time limit. A gap means that there were no or too few requests. A dashed outline is a fault as planned; the filled bar is its measured effect.`,
-    summary: (faults: number, from: string, to: string) => `${plural(faults, 'fault')}, leadership, nodes, requests, availability and latency from ${from} to ${to}`,
+    summary: (faults: number, from: string, to: string) =>
+      `${plural(faults, 'fault')}, leadership, nodes, requests, availability and latency from ${from} to ${to}`,
   },
 
   faults: {
@@ -302,8 +338,11 @@ export const results = {
     over: (time: string) => `any ${time}`,
     requests: (n: string) => `${n} requests`,
     onsets: (times: string[], more: number) =>
-      times.length === 0 ? 'Requests never began to fail.' : `Requests began to fail at ${listed(times)}${more > 0 ? ` and ${more} more times` : ''}.`,
-    gaps: (longest: string, total: string) => `The longest time between two good requests was ${longest}; the total time without good requests was ${total}.`,
+      times.length === 0
+        ? 'Requests never began to fail.'
+        : `Requests began to fail at ${listed(times)}${more > 0 ? ` and ${more} more times` : ''}.`,
+    gaps: (longest: string, total: string) =>
+      `The longest time between two good requests was ${longest}; the total time without good requests was ${total}.`,
     outcomeColumns: { outcome: 'Outcome', requests: 'Requests', ratio: 'Ratio', means: 'Meaning' },
     outcomes: {
       ok: 'answered; the operation took effect',
@@ -313,7 +352,15 @@ export const results = {
     },
     all: 'all',
     groups: 'Client groups',
-    groupColumns: { group: 'Group', requests: 'Requests', ok: 'ok', fail: 'fail', unknown: 'unknown', availability: 'Availability', unanswered: 'Without an answer' },
+    groupColumns: {
+      group: 'Group',
+      requests: 'Requests',
+      ok: 'ok',
+      fail: 'fail',
+      unknown: 'unknown',
+      availability: 'Availability',
+      unanswered: 'Without an answer',
+    },
   },
 
   alerts: {
@@ -327,8 +374,17 @@ export const results = {
 
   objectives: {
     title: 'Objectives and alerts',
-    summary: (met: number, all: number, alerts: number) => `${met} of ${plural(all, 'objective')} met, ${alerts === 0 ? 'no alert' : plural(alerts, 'alert')}`,
-    columns: { objective: 'Objective', target: 'Target', achieved: 'Achieved', worst: 'Worst window', budget: 'Error budget used', requests: 'Requests', met: 'Met' },
+    summary: (met: number, all: number, alerts: number) =>
+      `${met} of ${plural(all, 'objective')} met, ${alerts === 0 ? 'no alert' : plural(alerts, 'alert')}`,
+    columns: {
+      objective: 'Objective',
+      target: 'Target',
+      achieved: 'Achieved',
+      worst: 'Worst window',
+      budget: 'Error budget used',
+      requests: 'Requests',
+      met: 'Met',
+    },
     worst: (length: string, from: string) => ` (${length} from ${from})`,
     noBudget: 'no budget',
     yes: 'yes',
@@ -336,7 +392,14 @@ export const results = {
     noRequest: 'no requests',
     noAlert: 'No alert fired.',
     alerts: 'Alerts',
-    alertColumns: { alert: 'Alert', objective: 'Objective', rule: 'Fires when', times: 'Fired', first: 'First at', total: 'Total time' },
+    alertColumns: {
+      alert: 'Alert',
+      objective: 'Objective',
+      rule: 'Fires when',
+      times: 'Fired',
+      first: 'First at',
+      total: 'Total time',
+    },
     missing: (slo: string) => `No alert fired for ${slo}, although it had bad requests:`,
     note: 'The error budget is the ratio of requests that may be bad. An alert fires while a long and a short window both use the budget too fast.',
   },
@@ -349,12 +412,19 @@ export const results = {
     after: (fault: string) => `after ${fault}`,
     total: 'total',
     latency: 'Latency',
-    latencyColumns: { interval: 'Interval', from: 'From', to: 'To', requests: 'Requests', unanswered: 'Without an answer' },
+    latencyColumns: {
+      interval: 'Interval',
+      from: 'From',
+      to: 'To',
+      requests: 'Requests',
+      unanswered: 'Without an answer',
+    },
     latencyNote:
       'Latency counts from the intended start of a request. A request without an answer (timed out, refused, failed or closed) counts at the client’s time limit, so an outage never looks fast. A dash means too few requests: p99 needs 100, p99.9 needs 1,000.',
     goodput: 'Throughput',
     goodputColumns: { interval: 'Interval', due: 'Due', good: 'Good', attempts: 'Attempts per operation' },
-    goodputNote: 'An attempt is one request to one node, including a redirect to the leader. Many attempts and little throughput after a fault show that retries keep the service down.',
+    goodputNote:
+      'An attempt is one request to one node, including a redirect to the leader. Many attempts and little throughput after a fault show that retries keep the service down.',
     degraded: (reads: string, ratio: string, median: string, max: string) =>
       `${reads} reads (${ratio} of all requests) were degraded: no leader answered, so a node returned its own data, which was ${median} old in the median and at most ${max}. They count as failed.`,
     pool: (connections: string, cores: number, wait: string, service: string, requests: string, busy: string) =>
@@ -363,7 +433,8 @@ export const results = {
 
   cluster: {
     title: 'Leadership',
-    summary: (elections: number, longest: string) => `${plural(elections, 'election')}, longest time without a leader: ${longest}`,
+    summary: (elections: number, longest: string) =>
+      `${plural(elections, 'election')}, longest time without a leader: ${longest}`,
     elections: 'Elections',
     total: 'Without a leader, total',
     longest: 'Without a leader, longest',
@@ -401,7 +472,10 @@ export const results = {
 
   diagnosis: {
     title: 'Diagnosis',
-    summary: (incidents: number, causes: string[]) => (incidents === 0 ? 'no incident' : `${plural(incidents, 'incident')}: ${causes.length === 0 ? 'no known cause' : causes.join(', ')}`),
+    summary: (incidents: number, causes: string[]) =>
+      incidents === 0
+        ? 'no incident'
+        : `${plural(incidents, 'incident')}: ${causes.length === 0 ? 'no known cause' : causes.join(', ')}`,
     none: 'No incident was found.',
     note: 'The diagnosis uses only what an operator could observe: the nodes’ own metrics, one health probe per node and second, and the clients’ requests. It does not know the injected faults.',
     unexplained: 'no known cause',
@@ -415,7 +489,14 @@ export const results = {
     action: 'Action',
     more: (places: string[], n: number) => `${places.join(', ')} and ${n} more`,
     compared: 'Compared with the injected faults',
-    comparedColumns: { fault: 'Fault', right: 'Correct answer', found: 'Diagnosis', result: 'Correct', rank: 'Rank', after: 'Known after' },
+    comparedColumns: {
+      fault: 'Fault',
+      right: 'Correct answer',
+      found: 'Diagnosis',
+      result: 'Correct',
+      rank: 'Rank',
+      after: 'Known after',
+    },
     noCause: 'none of the known causes',
     nothing: 'nothing',
     earlier: 'before it',
@@ -433,7 +514,8 @@ export const results = {
 
   validity: {
     title: 'Validity checks',
-    summary: (passed: number, all: number, isValid: boolean) => `${passed} of ${all} passed${passed === all && !isValid ? ', but something else disturbed the run' : ''}`,
+    summary: (passed: number, all: number, isValid: boolean) =>
+      `${passed} of ${all} passed${passed === all && !isValid ? ', but something else disturbed the run' : ''}`,
     columns: { check: 'Check', measured: 'Measured', limit: 'Limit', passed: 'Passed' },
     checks: {
       send_lag: 'Delay of requests (p99)',
@@ -488,16 +570,19 @@ export const results = {
     cpu: 'CPU',
     cores: (cpu: string, n: number) => `${cpu}, ${plural(n, 'core')}`,
     versions: 'Versions',
-    versionsText: (node: string, toxiproxy: string, system: string) => `${system}, Toxiproxy ${toxiproxy}, Node.js ${node}`,
+    versionsText: (node: string, toxiproxy: string, system: string) =>
+      `${system}, Toxiproxy ${toxiproxy}, Node.js ${node}`,
     cleanup: 'Clean-up',
-    cleanupText: (done: number, of: number) => (done === of ? `complete (${done} of ${of} steps)` : `incomplete: only ${done} of ${of} steps succeeded`),
+    cleanupText: (done: number, of: number) =>
+      done === of ? `complete (${done} of ${of} steps)` : `incomplete: only ${done} of ${of} steps succeeded`,
   },
 
   plan: { title: 'Plan', summary: (lines: number) => plural(lines, 'line') },
 
   files: {
     kicker: 'Faultline report',
-    leftOut: (sections: string[]) => `Left out, because GitHub refuses longer texts: ${sections.join(', ')}. The HTML report has them.`,
+    leftOut: (sections: string[]) =>
+      `Left out, because GitHub refuses longer texts: ${sections.join(', ')}. The HTML report has them.`,
     verdictColumns: { verdict: 'Verdict', reason: 'Reason', end: 'End' },
     figureColumns: { figure: 'Figure', value: 'Value', unit: 'Unit', covers: 'Covers' },
     factColumns: { name: 'Name', value: 'Value' },
@@ -509,7 +594,8 @@ export const results = {
     title: 'Events',
     summary: (n: number) => plural(n, 'event'),
     none: 'No event was recorded.',
-    confirmed: (after: string, how: string | undefined) => `confirmed after ${after}${how === undefined ? '' : `: ${how}`}`,
+    confirmed: (after: string, how: string | undefined) =>
+      `confirmed after ${after}${how === undefined ? '' : `: ${how}`}`,
     notConfirmed: 'not confirmed',
     columns: { at: 'At', source: 'Source', event: 'Event' },
   },
@@ -518,12 +604,24 @@ export const results = {
     title: 'Terms',
     summary: 'definitions of the metrics',
     all: [
-      ['ok, fail, unknown', 'The operation took effect; it had no effect; it may have taken effect. A write that timed out is unknown.'],
+      [
+        'ok, fail, unknown',
+        'The operation took effect; it had no effect; it may have taken effect. A write that timed out is unknown.',
+      ],
       ['good', 'A request that meets the plan’s first objective; without an objective, an ok request.'],
       ['availability', 'Good requests divided by all requests, at their intended start.'],
-      ['error budget', 'The ratio of requests that an objective allows to be bad. The burn rate says how many times too fast it is used.'],
-      ['latency', 'Time from the intended start of a request until its answer was read. Without an answer, it is the client’s time limit.'],
-      ['impact', 'The first bad request of an outage: at least three in a row, or two consecutive bins with clearly fewer good requests than the baseline.'],
+      [
+        'error budget',
+        'The ratio of requests that an objective allows to be bad. The burn rate says how many times too fast it is used.',
+      ],
+      [
+        'latency',
+        'Time from the intended start of a request until its answer was read. Without an answer, it is the client’s time limit.',
+      ],
+      [
+        'impact',
+        'The first bad request of an outage: at least three in a row, or two consecutive bins with clearly fewer good requests than the baseline.',
+      ],
       ['recovery', 'Time from the effect of a fault until requests succeed again and continue to succeed.'],
       ['without a leader', 'No leader’s heartbeats were acknowledged by a quorum.'],
       ['elections', 'Terms with at least one candidate. A pre-vote is no election, a split vote is one.'],

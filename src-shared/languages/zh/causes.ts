@@ -23,18 +23,23 @@ export const causeNames: typeof en.causeNames = {
   metastable: '亚稳态过载',
 }
 
-const linksText = (links: readonly string[]): string => (links.length > 2 ? '这些链路' : listed(links.map((link) => link.replace('->', '→'))))
+const linksText = (links: readonly string[]): string =>
+  links.length > 2 ? '这些链路' : listed(links.map((link) => link.replace('->', '→')))
 
 type Place = Pick<Finding, 'nodes' | 'links' | 'detail' | 'leaders'>
 
 /** Chooses advice by what a majority needs. `leaders` could lead without anything affected; absent = not known. */
-function byQuorum({ leaders }: Place, advice: { some: (leaders: string) => string; none: string; unknown: string }): string {
+function byQuorum(
+  { leaders }: Place,
+  advice: { some: (leaders: string) => string; none: string; unknown: string },
+): string {
   if (leaders === undefined) return advice.unknown
   return leaders.length === 0 ? advice.none : advice.some(listed(leaders, 'or'))
 }
 
 /** Whether both ends of each affected link reach a majority without it, so that the leadership doesn't matter. */
-const canStay = ({ links, leaders = [] }: Place): boolean => links.flatMap((link) => link.split('->')).every((end) => end === 'client' || leaders.includes(end))
+const canStay = ({ links, leaders = [] }: Place): boolean =>
+  links.flatMap((link) => link.split('->')).every((end) => end === 'client' || leaders.includes(end))
 
 export const remedies: typeof en.remedies = {
   'disk-full': () => ['先腾出该卷的空间，再启动节点。', '千万不要删 WAL：集群还要用到里面的日志和投票记录。'],
@@ -65,14 +70,20 @@ export const remedies: typeof en.remedies = {
     }),
     '只有当这种负载是常态时，才调大选举超时。',
   ],
-  machine: () => ['所有节点同时变慢，先查本机或宿主机上还跑着什么。', '处理完再重跑一次。在那之前，延迟数据说明不了磁盘和链路的问题。'],
+  machine: () => [
+    '所有节点同时变慢，先查本机或宿主机上还跑着什么。',
+    '处理完再重跑一次。在那之前，延迟数据说明不了磁盘和链路的问题。',
+  ],
   'slow-disk': (place) => [
     byQuorum(place, {
-      some: (leaders) => `如果 leader 在 ${listed(place.nodes, 'or')} 上，切到 ${leaders}：多数派的盘都正常，请求不用等慢盘。`,
+      some: (leaders) =>
+        `如果 leader 在 ${listed(place.nodes, 'or')} 上，切到 ${leaders}：多数派的盘都正常，请求不用等慢盘。`,
       none: '切 leader 没有用：任何多数派都绕不开受影响的节点，写入只能等它。',
       unknown: `如果 leader 在 ${listed(place.nodes, 'or')} 上，先切走。只有多数派的盘都正常时才有效。`,
     }),
-    place.nodes.length > 1 ? '查这些盘的共同点：同一台宿主机、同一个卷，还是同时在跑备份。' : '再查还有谁在写这块盘。如果没有，就换盘。',
+    place.nodes.length > 1
+      ? '查这些盘的共同点：同一台宿主机、同一个卷，还是同时在跑备份。'
+      : '再查还有谁在写这块盘。如果没有，就换盘。',
   ],
   flapping: (place) => [
     byQuorum(place, {
@@ -86,7 +97,8 @@ export const remedies: typeof en.remedies = {
     const restore = `恢复链路${place.detail === null ? '' : `（${place.detail}）`}。`
     return [
       byQuorum(place, {
-        some: (leaders) => `${restore}${canStay(place) ? '在此之前，每个节点都还能连到多数派，无需切流。' : `在此之前，把客户端流量切到多数派一侧，那边可由 ${leaders} 当 leader。`}`,
+        some: (leaders) =>
+          `${restore}${canStay(place) ? '在此之前，每个节点都还能连到多数派，无需切流。' : `在此之前，把客户端流量切到多数派一侧，那边可由 ${leaders} 当 leader。`}`,
         none: `${restore}在此之前，哪一侧都凑不齐多数派，无法写入。`,
         unknown: `${restore}在此之前，把客户端流量切到多数派一侧。`,
       }),
@@ -97,20 +109,32 @@ export const remedies: typeof en.remedies = {
     `查清谁占满了 ${linksText(links)} 的带宽，或者扩容。在此之前，避免走这条链路传快照。`,
     '多保留一些日志，让重新加入的节点不必拉快照；重启节点要一个一个来。',
   ],
-  jitter: ({ links }) => [`查清 ${linksText(links)} 所在路径上还有哪些流量，看突发时间是否吻合。`, `选举超时设为最慢往返时间的 ${ROUND_TRIPS_MIN} 倍，抖动就不会触发选举。`],
+  jitter: ({ links }) => [
+    `查清 ${linksText(links)} 所在路径上还有哪些流量，看突发时间是否吻合。`,
+    `选举超时设为最慢往返时间的 ${ROUND_TRIPS_MIN} 倍，抖动就不会触发选举。`,
+  ],
   latency: (place) =>
     place.links.every((link) => link.startsWith('client->'))
       ? ['延迟出在客户端到集群这一段。排查这段路径，并按“请求速率 × 延迟”设置连接池大小。']
       : [
           byQuorum(place, {
-            some: (leaders) => (canStay(place) ? '无论谁当 leader，都能走其他链路连到多数派，写入不受影响。' : `让 ${leaders} 当 leader，这样到多数派的链路都是快的。`),
+            some: (leaders) =>
+              canStay(place)
+                ? '无论谁当 leader，都能走其他链路连到多数派，写入不受影响。'
+                : `让 ${leaders} 当 leader，这样到多数派的链路都是快的。`,
             none: '切 leader 没有用：任何多数派都绕不开慢链路。查清是什么拖慢了它们。',
             unknown: '如果有节点到多数派的链路都快，就让它当 leader。',
           }),
           `如果延迟降不下来，就把选举超时调到 ${ROUND_TRIPS_MIN} 个往返时间。`,
         ],
-  membership: ({ nodes }) => [`启动 ${listed(nodes)} 或其他投票成员，直到凑齐多数派。没有多数派就无法变更成员。`, '下次先移除故障成员，再把新成员以 learner 身份加入，等它追上日志后再给投票权。'],
-  'retry-storm': () => ['把重试限制在请求量的十分之一以内，并加上指数退避和随机抖动。', '如果风暴不停，就先限流，直到平息。'],
+  membership: ({ nodes }) => [
+    `启动 ${listed(nodes)} 或其他投票成员，直到凑齐多数派。没有多数派就无法变更成员。`,
+    '下次先移除故障成员，再把新成员以 learner 身份加入，等它追上日志后再给投票权。',
+  ],
+  'retry-storm': () => [
+    '把重试限制在请求量的十分之一以内，并加上指数退避和随机抖动。',
+    '如果风暴不停，就先限流，直到平息。',
+  ],
   overload: () => ['限流或扩容。如果请求在排队等连接，把连接池设为“请求速率 × 延迟”。'],
   metastable: () => ['把流量压到远低于正常水平，等队列排空，再慢慢放量。'],
 }

@@ -9,22 +9,54 @@ export const configurations: typeof en.configurations = {
   headlines: { winner: '推荐', open: '暂无推荐', provisional: '初步结论', invalid: '结果无效' },
   end: (trials, time) => `${trials} 次试验，用时 ${time}`,
   trialsOf: (trials) => `每组配置 ${trials} 次试验`,
-  roundTrips: (added) => (added === null ? '没有额外的网络延迟' : `节点间往返时间 ${added[0] === added[1] ? added[0] : added.join('～')}`),
+  roundTrips: (added) =>
+    added === null ? '没有额外的网络延迟' : `节点间往返时间 ${added[0] === added[1] ? added[0] : added.join('～')}`,
   fsyncs: (p99) => `fsync P99 ${p99}`,
-  sections: { answer: '结论', settings: '其他系统的对应配置', price: '误选举', pairs: '两两对比', trials: '试验', method: '方法', repeat: '各组配置' },
+  sections: {
+    answer: '结论',
+    settings: '其他系统的对应配置',
+    price: '误选举',
+    pairs: '两两对比',
+    trials: '试验',
+    method: '方法',
+    repeat: '各组配置',
+  },
   questions: { use: '该用哪组配置？', sure: '结论有多可靠？', how: '是怎么测的？' },
-  columns: { configuration: '配置', trials: '试验', leader: '选出新 leader', commit: '首次写入成功', range: '95% 区间', p90: 'P90', max: '最慢', censored: '未恢复', needless: '每分钟误选举' },
-  pairColumns: { a: '配置', b: '对比', difference: '差值', range: '95% 区间', p: 'p（Holm）', effect: '更慢的概率', answer: '结论', needed: '所需试验' },
+  columns: {
+    configuration: '配置',
+    trials: '试验',
+    leader: '选出新 leader',
+    commit: '首次写入成功',
+    range: '95% 区间',
+    p90: 'P90',
+    max: '最慢',
+    censored: '未恢复',
+    needless: '每分钟误选举',
+  },
+  pairColumns: {
+    a: '配置',
+    b: '对比',
+    difference: '差值',
+    range: '95% 区间',
+    p: 'p（Holm）',
+    effect: '更慢的概率',
+    answer: '结论',
+    needed: '所需试验',
+  },
   answers: { different: '有差异', equivalent: '相当', unclear: '不明确' },
   beyond: (limit) => `> ${limit}`,
   between: (low, high) => `${low.replace(/ \S+$/, (unit) => (high.endsWith(unit) ? '' : unit))}～${high}`,
-  pairNote: (difference) => `比较的是首次写入提交所需的时间。“有差异”：Mann–Whitney 检验经 Holm 校正后 p < 0.05。“相当”：双单侧检验表明差值小于 ${difference}。“更慢的概率”：前一组配置的一次试验比后一组慢的概率。`,
-  control: (name, difference, p, isFine) => `对照：另起一个集群，配置与 ${name} 完全相同。两者相差 ${difference}（p = ${p}），${isFine ? '属于随机波动' : '而配置并无不同，所以各组之间的小差异应视为测量误差'}。`,
+  pairNote: (difference) =>
+    `比较的是首次写入提交所需的时间。“有差异”：Mann–Whitney 检验经 Holm 校正后 p < 0.05。“相当”：双单侧检验表明差值小于 ${difference}。“更慢的概率”：前一组配置的一次试验比后一组慢的概率。`,
+  control: (name, difference, p, isFine) =>
+    `对照：另起一个集群，配置与 ${name} 完全相同。两者相差 ${difference}（p = ${p}），${isFine ? '属于随机波动' : '而配置并无不同，所以各组之间的小差异应视为测量误差'}。`,
   price: (isTransferred) =>
     `在健康集群上统计，没有节点崩溃，但消息最多延迟 ${2 * NOISE.delayMs} ms。每隔 ${NOISE.roundMs / 1_000} s，先挂起 leader 进程 ${NOISE.stallMs} ms，再挂起一个 follower，模拟慢盘或宿主机繁忙。${isTransferred ? '挂起前先切换一次 leader（不计入），让所有节点重新抽取选举超时。' : ''}每次误选举都会中断写入。`,
   since: (system, version) => `${system} ${version} 及以上版本`,
-  conditions: (name, measured, longestTrip, longestFsync) => `对应 ${name}，测量条件：${measured}。如果${longestTrip === null ? '' : `往返时间超过 ${longestTrip}（最短超时的十分之一），或者 `}fsync P99 超过 ${longestFsync}，请把超时调大。`,
-  disturbed: (trials, example) => `${trials} 次试验在受干扰的情况下完成，例如：${example}。随机顺序会把干扰平摊到各组配置，但差异更难看出来。`,
+  conditions: (name, measured, longestTrip, longestFsync) =>
+    `对应 ${name}，测量条件：${measured}。如果${longestTrip === null ? '' : `往返时间超过 ${longestTrip}（最短超时的十分之一），或者 `}fsync P99 超过 ${longestFsync}，请把超时调大。`,
+  disturbed: (trials, example) =>
+    `${trials} 次试验在受干扰的情况下完成，例如：${example}。随机顺序会把干扰平摊到各组配置，但差异更难看出来。`,
   drift: '测试期间，所有配置一起变快或变慢，说明本机上有别的东西变了。要依据小差异做决定，请先重跑一遍。',
   method: [
     '每次试验在一个空闲、健康的集群上，于两次心跳之间的随机时刻 SIGKILL 掉 leader；客户端写入在新 leader 上提交成功，试验即结束。',
@@ -40,14 +72,23 @@ export const configurations: typeof en.configurations = {
   ],
   plots: {
     time: 'leader 崩溃后的时间',
-    recovered: { title: '已恢复的试验', y: '试验占比', caption: '到某一时刻为止，首次写入已提交的试验占比，圆点为中位数。曲线到不了 100%，说明有试验没有恢复。' },
-    slowest: { title: '最慢的试验', y: '尚未恢复', caption: '到某一时刻仍未恢复的试验占比（对数坐标）。用来看罕见的慢选举，例如选票瓜分。' },
+    recovered: {
+      title: '已恢复的试验',
+      y: '试验占比',
+      caption: '到某一时刻为止，首次写入已提交的试验占比，圆点为中位数。曲线到不了 100%，说明有试验没有恢复。',
+    },
+    slowest: {
+      title: '最慢的试验',
+      y: '尚未恢复',
+      caption: '到某一时刻仍未恢复的试验占比（对数坐标）。用来看罕见的慢选举，例如选票瓜分。',
+    },
     trials: { title: '全部试验', caption: '一个点是一次试验。箱体是中间一半的试验，横线为中位数。' },
     price: { title: '恢复时间与误选举', y: '每分钟误选举', caption: '越靠近左下角越好：恢复快，又很少误选举。' },
     grid: { title: '各种组合的中位数', caption: '首次写入提交所需时间的中位数，颜色越深越慢。' },
   },
   tooFew: '试验太少，无法比较。',
-  few: (trials, fewest, medians) => `每组只有 ${trials} 次试验，证明不了差异：至少需要 ${fewest} 次。目前的中位数为 ${listed(medians)}。`,
+  few: (trials, fewest, medians) =>
+    `每组只有 ${trials} 次试验，证明不了差异：至少需要 ${fewest} 次。目前的中位数为 ${listed(medians)}。`,
   longStalls: `本次测试中，进程最多挂起 ${NOISE.stallMs} ms。健康的 leader 如果卡顿得比选举超时还久，同样会被换掉。`,
   invalid: '测量受到干扰，不给出推荐。',
   same: (a, b) => `${a} 和 ${b} 配置相同，两者的差异只是随机波动。`,
@@ -57,14 +98,18 @@ export const configurations: typeof en.configurations = {
     if (missing !== null) return `${open}：每组再试约 ${missing} 次，多半就有结论。`
     return `${open}：看不出差异${atMost === null ? '' : `，即使有，也不超过 ${atMost}（95%）`}。`
   },
-  faster: (a, b, by, range) => `${a} 比 ${b} 恢复得快${by === null ? '' : ` ${by}`}${range === null ? '' : `（95% 区间：${range[0]}～${range[1]}）`}。`,
+  faster: (a, b, by, range) =>
+    `${a} 比 ${b} 恢复得快${by === null ? '' : ` ${by}`}${range === null ? '' : `（95% 区间：${range[0]}～${range[1]}）`}。`,
   fasterToo: (names) => `也比 ${listed(names)} 快。`,
   equivalent: (names, difference) => `${listed(names)} 相当：相差不到 ${difference}。`,
   onlySafe: (name) => `只有 ${name} 既能从崩溃中恢复，又不会换掉健康的 leader。`,
   lost: (names) => `${notRecommended(names)}：多数情况下，崩溃后直到时限都没选出 leader。`,
   noneSafe: '这些配置都不推荐。',
-  tooShort: (names, least) => `${notRecommended(names)}：选举超时至少要有 10 个往返时间，这里就是 ${listed(least, 'or')}。`,
-  nervous: (names, perMin) => `${notRecommended(names)}：没有节点崩溃，只是消息延迟、进程卡顿 ${NOISE.stallMs} ms，每分钟就有 ${listed(perMin.map((count) => count.toLocaleString('zh')))} 个健康的 leader 被换掉。`,
+  tooShort: (names, least) =>
+    `${notRecommended(names)}：选举超时至少要有 10 个往返时间，这里就是 ${listed(least, 'or')}。`,
+  nervous: (names, perMin) =>
+    `${notRecommended(names)}：没有节点崩溃，只是消息延迟、进程卡顿 ${NOISE.stallMs} ms，每分钟就有 ${listed(perMin.map((count) => count.toLocaleString('zh')))} 个健康的 leader 被换掉。`,
   outdated: '这是旧版本 Faultline 的结果，统计误选举时没有模拟进程卡顿。采用这些超时之前，请重新对比一次。',
-  uncounted: (names) => `这只是初步结论：还没有统计${names.length === 0 ? '' : ` ${listed(names)} 的`}误选举，超时太短可能会换掉健康的 leader。`,
+  uncounted: (names) =>
+    `这只是初步结论：还没有统计${names.length === 0 ? '' : ` ${listed(names)} 的`}误选举，超时太短可能会换掉健康的 leader。`,
 }

@@ -27,7 +27,8 @@ export const debriefs: typeof en.debriefs = {
     nobody: '无人处理',
     byTheBook: '立刻按标准做法处理',
     note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。两个参照值是事先用同一场演练测出来的。',
-    none: (run) => `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,
+    none: (run) =>
+      `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,
   },
   story: {
     title: '时间线：当时能看到什么，你做了什么',
@@ -46,7 +47,8 @@ export const debriefs: typeof en.debriefs = {
       declared: '你宣布了故障',
       nothingWrong: '你的判断：一切正常',
       hypothesis: (what, text) => `你的怀疑：${what}${text === '' ? '' : `。“${text}”`}`,
-      action: (name, node, refused) => `你的操作：${name}${node === '' ? '' : ` ${node}`}${refused === null ? '' : `（被拒绝：${refused}）`}`,
+      action: (name, node, refused) =>
+        `你的操作：${name}${node === '' ? '' : ` ${node}`}${refused === null ? '' : `（被拒绝：${refused}）`}`,
       actionEnded: '你撤销了一项操作',
       look: (at, node) => `你查看了${node === null ? '' : ` ${node} 的`}${at}`,
       hint: (text) => `提示：${text}`,

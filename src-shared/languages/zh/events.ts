@@ -10,7 +10,14 @@ const learnersOf = ({ learners }: Members): string => (learners.length === 0 ? '
 const membersOf = (members: Members): string => `投票成员：${listed(members.voters)}${learnersOf(members)}`
 const on = (targets: readonly string[]): string => (targets.length === 0 ? '' : `：${targets.join('、')}`)
 
-const phases: Record<string, string> = { preflight: '预检', warmup: '预热', baseline: '基线', faults: '故障', recovery: '恢复', cleanup: '清理' }
+const phases: Record<string, string> = {
+  preflight: '预检',
+  warmup: '预热',
+  baseline: '基线',
+  faults: '故障',
+  recovery: '恢复',
+  cleanup: '清理',
+}
 
 export const events: typeof en.events = {
   sources: { lab: '环境', load: '负载', alert: '告警', guard: '熔断', cleanup: '清理' },
@@ -23,14 +30,21 @@ export const events: typeof en.events = {
   exited: (node, code, expected) => `${node} ${expected ? '' : '意外'}退出，退出码 ${code ?? '未知'}。`,
   lastWords: (node, text) => `${node} 自行停止：${text}`,
   elected: (node, term) => `${node} 当选 leader，任期 ${term}。`,
-  follows: (node, leader, term) => (leader === null ? `${node} 在任期 ${term} 中是 follower，尚不知道 leader 是谁。` : `${node} 跟随 ${leader}，任期 ${term}。`),
+  follows: (node, leader, term) =>
+    leader === null
+      ? `${node} 在任期 ${term} 中是 follower，尚不知道 leader 是谁。`
+      : `${node} 跟随 ${leader}，任期 ${term}。`,
   learns: (node, term) => `${node} 在任期 ${term} 中是 learner。`,
-  campaign: (node, term, pre) => (pre ? `${node} 发起预投票（PreVote），试探能否在任期 ${term} 当选。` : `${node} 发起选举，任期 ${term}。`),
+  campaign: (node, term, pre) =>
+    pre ? `${node} 发起预投票（PreVote），试探能否在任期 ${term} 当选。` : `${node} 发起选举，任期 ${term}。`,
   quorumLost: (node, term) => `${node} 联系不上多数派，主动退位，任期 ${term}。`,
-  truncated: (node, from, to, term) => `${node} 未提交的日志 ${to === from ? from : `${from}～${to}`} 被任期 ${term} 的日志覆盖。`,
+  truncated: (node, from, to, term) =>
+    `${node} 未提交的日志 ${to === from ? from : `${from}～${to}`} 被任期 ${term} 的日志覆盖。`,
   suspected: (node, leader, silent) => `${node} 怀疑 leader ${leader} 失联：已静默 ${silent}。`,
-  checked: (node, leader, isGone) => `${node} 向其他节点求证 leader ${leader} 的状态：${isGone ? '多数派也联系不上它' : '仍有节点联系得上它，或者日志更新'}。`,
-  timeoutChanged: (node, from, to, isRaised, reason) => `${node} 把最短选举超时从 ${from} ${isRaised ? '调大' : '调小'}到 ${to}（${reason}）。`,
+  checked: (node, leader, isGone) =>
+    `${node} 向其他节点求证 leader ${leader} 的状态：${isGone ? '多数派也联系不上它' : '仍有节点联系得上它，或者日志更新'}。`,
+  timeoutChanged: (node, from, to, isRaised, reason) =>
+    `${node} 把最短选举超时从 ${from} ${isRaised ? '调大' : '调小'}到 ${to}（${reason}）。`,
   diskStalled: (node, wasLeader, silent) => `${node} 写盘已卡住 ${silent}，恢复之前${wasLeader ? '退位' : '不参选'}。`,
   transfer: {
     begun: (node, to, term) => `${node} 开始把 leader 切给 ${to}，任期 ${term}。`,
@@ -40,7 +54,8 @@ export const events: typeof en.events = {
   },
   membership: {
     learner: (node, index, members) => `${node} 加入 learner，自日志 ${index} 起（${membersOf(members)}）。`,
-    joint: (node, index, members, outgoing) => `${node} 开始成员变更（联合共识），日志 ${index}：决议需要 ${listed(outgoing)} 的多数派和 ${listed(members.voters)} 的多数派同时同意${learnersOf(members)}。`,
+    joint: (node, index, members, outgoing) =>
+      `${node} 开始成员变更（联合共识），日志 ${index}：决议需要 ${listed(outgoing)} 的多数派和 ${listed(members.voters)} 的多数派同时同意${learnersOf(members)}。`,
     final: (node, index, members) => `${node} 完成成员变更，日志 ${index}（${membersOf(members)}）。`,
     forced: (node, index, members) => `${node} 被强制改用新的投票成员，其日志止于 ${index}（${membersOf(members)}）。`,
     undone: (node, index, members) => `${node} 回退成员变更，日志 ${index}（${membersOf(members)}）。`,

@@ -6,15 +6,34 @@ const named = (titles: readonly string[]): string => listed(titles.map((title) =
 
 export const gates: typeof en.gates = {
   headline: { passed: '通过', failed: '未通过', open: '无结论' },
-  summary: (failed, open, all) => (failed.length > 0 ? `${named(failed)}未通过。` : open.length > 0 ? `${named(open)}没有结论。` : all === 1 ? '计划已通过。' : `${all} 个计划全部通过。`),
+  summary: (failed, open, all) =>
+    failed.length > 0
+      ? `${named(failed)}未通过。`
+      : open.length > 0
+        ? `${named(open)}没有结论。`
+        : all === 1
+          ? '计划已通过。'
+          : `${all} 个计划全部通过。`,
   end: (plans, runs, time) => `${plans} 个计划，${runs} 次运行，用时 ${time}`,
   title: '门禁',
-  columns: { answer: '结论', plan: '计划', held: '成立', why: '原因', expectation: '期望', expected: '阈值', met: '达标', median: '中位数', baseline: '基线', change: '变化' },
+  columns: {
+    answer: '结论',
+    plan: '计划',
+    held: '成立',
+    why: '原因',
+    expectation: '期望',
+    expected: '阈值',
+    met: '达标',
+    median: '中位数',
+    baseline: '基线',
+    change: '变化',
+  },
   allMet: (of) => (of === 0 ? '没有有效的运行。' : '所有期望均已达标。'),
   missed: (name, times, expected, median) => `${name} 有 ${times} 次运行未达标（期望 ${expected}，中位数 ${median}）。`,
   noValue: (name, times) => `${name} 只有 ${times} 次运行得出结论。`,
   worse: (name, now, before, range) => `${name} 比基线差：现在 ${now}，之前 ${before}，变化 ${range}（95% 置信度）。`,
-  unclear: (name, now, before, runs) => `${name} 可能比基线差：现在 ${now}，之前 ${before}。${runs === null ? '多跑几次' : `再跑约 ${runs} 次`}才能下结论。`,
+  unclear: (name, now, before, runs) =>
+    `${name} 可能比基线差：现在 ${now}，之前 ${before}。${runs === null ? '多跑几次' : `再跑约 ${runs} 次`}才能下结论。`,
   noExpectations: '计划没有写期望，无从判断。',
   stopped: (problem) => `这些运行得不出结论。${problem === null ? '' : problem}`,
   again: (title, runs) => `${title}：尚未通过，再跑 ${runs} 次。`,

@@ -12,4 +12,17 @@ import { shipped } from './shipped'
 import { window } from './window'
 import type { Translation } from '../typed'
 
-export const texts: Translation = { causeNames, remedies, configurations, debriefs, events, film, gates, messages, repeats, results, shipped, window }
+export const texts: Translation = {
+  causeNames,
+  remedies,
+  configurations,
+  debriefs,
+  events,
+  film,
+  gates,
+  messages,
+  repeats,
+  results,
+  shipped,
+  window,
+}

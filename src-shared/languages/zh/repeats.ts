@@ -4,12 +4,19 @@ import { listed } from '../../result/grammar'
 import { results } from './results'
 
 export const repeats: typeof en.repeats = {
-  entry: ({ held, of, planned }) => `${of} 次运行中 ${held} 次成立${of < planned ? `（计划 ${planned} 次）` : ''}；指标取中位数`,
+  entry: ({ held, of, planned }) =>
+    `${of} 次运行中 ${held} 次成立${of < planned ? `（计划 ${planned} 次）` : ''}；指标取中位数`,
   headline: ({ held, of }) => `${held}/${of} 次成立`,
   invalidHeadline: '结果无效',
   summary: ({ held, not_held: notHeld, of, planned }, missed) =>
     [
-      notHeld > 0 ? `${of} 次运行中有 ${notHeld} 次假设不成立${missed.length === 0 ? '' : `：${missed.join('；')}`}。` : held === of && of > 0 ? (of === 1 ? '唯一一次运行，假设成立。' : `${of} 次运行，假设全部成立。`) : `${of} 次运行中有 ${held} 次假设成立。`,
+      notHeld > 0
+        ? `${of} 次运行中有 ${notHeld} 次假设不成立${missed.length === 0 ? '' : `：${missed.join('；')}`}。`
+        : held === of && of > 0
+          ? of === 1
+            ? '唯一一次运行，假设成立。'
+            : `${of} 次运行，假设全部成立。`
+          : `${of} 次运行中有 ${held} 次假设成立。`,
       of - held - notHeld > 0 ? `${of - held - notHeld} 次没有结论。` : '',
       of < planned ? `原计划运行 ${planned} 次。` : '',
     ].join(''),
@@ -29,8 +36,21 @@ export const repeats: typeof en.repeats = {
   continued: (repeat, done, of) => `接着跑 ${repeat}：上次停在 ${done}/${of}。`,
   begunAnew: (repeat, what) => `这是一组新的重复运行，不是之前中断的 ${repeat}。不同之处：${listed(what)}。`,
   planDiffers: (paths) => (paths.length === 0 ? '计划文本' : `计划（${listed(paths)}）`),
-  differences: { ...results.comparison.hostParts, raft: 'Faultline 版本', count: '运行次数', description: '系统描述文件', system: '被测系统版本' },
-  sections: { answer: '结论', expectations: '期望', runs: '各次运行', method: '方法', values: '每次运行的数值', plan: '计划' },
+  differences: {
+    ...results.comparison.hostParts,
+    raft: 'Faultline 版本',
+    count: '运行次数',
+    description: '系统描述文件',
+    system: '被测系统版本',
+  },
+  sections: {
+    answer: '结论',
+    expectations: '期望',
+    runs: '各次运行',
+    method: '方法',
+    values: '每次运行的数值',
+    plan: '计划',
+  },
   questions: { sure: '结论有多可靠？', repeat: '怎样复现？', records: '具体测到了什么？' },
   columns: { expectation: '期望', expected: '阈值', held: '达标', median: '中位数', range: '95% 区间', worst: '最差' },
   runColumns: { verdict: '结论', run: '运行', seed: '种子', reason: '原因' },
@@ -58,7 +78,8 @@ export const repeats: typeof en.repeats = {
   },
   chart: {
     title: '每次运行的正常请求占比',
-    caption: (width, left) => `每行是一次运行，共用一条时间轴。折线是每 ${width} 内正常请求的占比（0～100%），方框是故障生效的时段。${left === 0 ? '' : `另有 ${left} 次成立的运行未画出。`}`,
+    caption: (width, left) =>
+      `每行是一次运行，共用一条时间轴。折线是每 ${width} 内正常请求的占比（0～100%），方框是故障生效的时段。${left === 0 ? '' : `另有 ${left} 次成立的运行未画出。`}`,
     time: '负载开始后的时间',
     row: (sign, seed) => `${sign} 种子 ${seed}`,
     lowest: (row, share) => `${row}：${share}`,

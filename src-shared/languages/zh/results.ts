@@ -3,7 +3,12 @@ import type * as en from '../en/results'
 import { listed } from '../../result/grammar'
 import { causeNames, remedies } from './causes'
 
-const ends: Record<string, string> = { COMPLETED: '正常完成', CANCELED: '中途停止', ERRORED: '异常中断', RUNNING: '进行中' }
+const ends: Record<string, string> = {
+  COMPLETED: '正常完成',
+  CANCELED: '中途停止',
+  ERRORED: '异常中断',
+  RUNNING: '进行中',
+}
 const stoppers: Record<string, string> = { person: '人为停止' }
 
 /** "5 s 内", but "2 分钟内" */
@@ -25,7 +30,14 @@ export const results: typeof en.results = {
   clauses: (texts) => texts.join('，'),
   separate: (texts) => texts.join('；'),
 
-  headlines: { INVALID: '结果无效', HELD: '假设成立', 'NOT HELD': '假设不成立', INCONCLUSIVE: '无法判定', CANCELED: '已中止', PLAYGROUND: '自由实验' },
+  headlines: {
+    INVALID: '结果无效',
+    HELD: '假设成立',
+    'NOT HELD': '假设不成立',
+    INCONCLUSIVE: '无法判定',
+    CANCELED: '已中止',
+    PLAYGROUND: '自由实验',
+  },
 
   outcome: {
     summary: (headline, reason) => `${headline}：${reason}`,
@@ -41,12 +53,14 @@ export const results: typeof en.results = {
     allMet: (all) => (all === 1 ? '唯一的期望已达标。' : `${all} 项期望全部达标。`),
     missed: (all, missed) => `${all} 项期望中有 ${missed.length} 项未达标：${missed.join('；')}。`,
     missedOne: (name, observed, expected) => `${name} 实测 ${observed}，期望 ${expected}`,
-    missedObjective: (name, achieved, target, budget) => `SLO ${name} 未达标：正常请求占 ${achieved}，目标 ${target}${budget === null ? '' : `，已用掉 ${budget} 的错误预算`}。`,
+    missedObjective: (name, achieved, target, budget) =>
+      `SLO ${name} 未达标：正常请求占 ${achieved}，目标 ${target}${budget === null ? '' : `，已用掉 ${budget} 的错误预算`}。`,
     noExpectations: '计划没有写期望，无从判定。',
     playground: '手动注入故障，不设期望。',
     noValue: (names) => `没有测到 ${listed(names)}`,
     endedEarly: '运行提前结束',
-    inconclusive: (met, all, why) => `${met === 0 ? '没有一项期望能判定：' : `${all} 项期望中 ${met} 项达标，但`}${why.join('；')}。`,
+    inconclusive: (met, all, why) =>
+      `${met === 0 ? '没有一项期望能判定：' : `${all} 项期望中 ${met} 项达标，但`}${why.join('；')}。`,
     noEffect: (fault, why) => `${fault} 未确认生效（${why}）`,
     badBefore: (fault, good) => `故障 ${fault} 注入前服务就不正常（正常请求只占 ${good}）`,
     noEffectEither: (n) => `另有 ${n} 个故障同样未确认生效`,
@@ -63,7 +77,8 @@ export const results: typeof en.results = {
     goodRequests: (good, all) => `${all} 个请求中 ${good} 个正常`,
     tooFew: (requests) => `至少要 100 个请求，只有 ${requests} 个`,
     coverageUnknown: '统计成功和超时的请求',
-    coverage: (requests, unanswered) => `统计 ${requests} 个请求${unanswered === null ? '' : `，其中 ${unanswered} 个没有响应，按客户端超时时间计`}`,
+    coverage: (requests, unanswered) =>
+      `统计 ${requests} 个请求${unanswered === null ? '' : `，其中 ${unanswered} 个没有响应，按客户端超时时间计`}`,
     noFaults: '计划中没有故障',
     observedFor: (fault, time) => `${fault}，已观察 ${time}`,
     fromEnd: (fault) => `${fault}，从故障结束到请求恢复正常`,
@@ -135,7 +150,14 @@ export const results: typeof en.results = {
     earlierRules: (run) => `${run} 是按旧规则评判的，差异可能由此而来。它的报告里有按现行规则评判的结果。`,
     otherLoad: (paths) => `负载不同：${listed(paths)}。这也会影响结果。`,
     other: (name, values) => `${name}不同：${values}。这也会影响结果。`,
-    hostParts: { os: '操作系统', cpu: 'CPU', raft: '版本', toxiproxy: 'Toxiproxy 版本', node: 'Node.js 版本', seed: '种子' },
+    hostParts: {
+      os: '操作系统',
+      cpu: 'CPU',
+      raft: '版本',
+      toxiproxy: 'Toxiproxy 版本',
+      node: 'Node.js 版本',
+      seed: '种子',
+    },
     oneRunEach: '各跑一次说明不了问题，差异可能只是碰巧。下结论之前，请各用几个种子多跑几次。',
   },
 
@@ -298,7 +320,10 @@ export const results: typeof en.results = {
     from: (time) => `${time} 起`,
     over: (time) => `任意 ${time}`,
     requests: (n) => `${n} 个请求`,
-    onsets: (times, more) => (times.length === 0 ? '请求从未开始失败。' : `请求开始失败的时刻：${listed(times)}${more > 0 ? `，以及另外 ${more} 次` : ''}。`),
+    onsets: (times, more) =>
+      times.length === 0
+        ? '请求从未开始失败。'
+        : `请求开始失败的时刻：${listed(times)}${more > 0 ? `，以及另外 ${more} 次` : ''}。`,
     gaps: (longest, total) => `两个正常请求之间最长相隔 ${longest}；没有正常请求的时间共计 ${total}。`,
     outcomeColumns: { outcome: '结果', requests: '请求数', ratio: '占比', means: '含义' },
     outcomes: {
@@ -309,7 +334,15 @@ export const results: typeof en.results = {
     },
     all: '合计',
     groups: '客户端组',
-    groupColumns: { group: '组', requests: '请求数', ok: '成功', fail: '失败', unknown: '未知', availability: '可用率', unanswered: '无响应' },
+    groupColumns: {
+      group: '组',
+      requests: '请求数',
+      ok: '成功',
+      fail: '失败',
+      unknown: '未知',
+      availability: '可用率',
+      unanswered: '无响应',
+    },
   },
 
   alerts: {
@@ -323,7 +356,15 @@ export const results: typeof en.results = {
   objectives: {
     title: 'SLO 与告警',
     summary: (met, all, alerts) => `${all} 个 SLO 中 ${met} 个达标，${alerts === 0 ? '没有告警' : `${alerts} 次告警`}`,
-    columns: { objective: 'SLO', target: '目标', achieved: '实测', worst: '最差窗口', budget: '已用错误预算', requests: '请求数', met: '达标' },
+    columns: {
+      objective: 'SLO',
+      target: '目标',
+      achieved: '实测',
+      worst: '最差窗口',
+      budget: '已用错误预算',
+      requests: '请求数',
+      met: '达标',
+    },
     worst: (length, from) => `（${from} 起的 ${length}）`,
     noBudget: '无预算',
     yes: '是',
@@ -331,7 +372,14 @@ export const results: typeof en.results = {
     noRequest: '没有请求',
     noAlert: '没有触发告警。',
     alerts: '告警',
-    alertColumns: { alert: '告警', objective: 'SLO', rule: '触发条件', times: '触发次数', first: '首次触发', total: '累计时长' },
+    alertColumns: {
+      alert: '告警',
+      objective: 'SLO',
+      rule: '触发条件',
+      times: '触发次数',
+      first: '首次触发',
+      total: '累计时长',
+    },
     missing: (slo) => `${slo} 出现了异常请求，却没有触发告警：`,
     note: '错误预算是允许异常的请求占比。长短两个窗口都消耗过快时，才会触发告警。',
   },
@@ -345,12 +393,16 @@ export const results: typeof en.results = {
     total: '合计',
     latency: '延迟',
     latencyColumns: { interval: '时段', from: '开始', to: '结束', requests: '请求数', unanswered: '无响应' },
-    latencyNote: '延迟从计划发出请求的时刻算起。没有响应的请求（超时、被拒绝、失败或连接断开）按客户端超时时间计，所以服务中断不会显得很快。“–”表示请求太少：P99 至少要 100 个，P99.9 至少要 1,000 个。',
+    latencyNote:
+      '延迟从计划发出请求的时刻算起。没有响应的请求（超时、被拒绝、失败或连接断开）按客户端超时时间计，所以服务中断不会显得很快。“–”表示请求太少：P99 至少要 100 个，P99.9 至少要 1,000 个。',
     goodput: '吞吐',
     goodputColumns: { interval: '时段', due: '应发', good: '正常', attempts: '每次操作的尝试数' },
-    goodputNote: '一次尝试就是发给一个节点的一次请求，包括重定向到 leader。故障过后尝试很多、吞吐很低，说明是重试让服务起不来。',
-    degraded: (reads, ratio, median, max) => `${reads} 次读取（占全部请求的 ${ratio}）走了降级：leader 没有响应，节点返回了本地数据，数据滞后的中位数为 ${median}，最多 ${max}。这些读取算作失败。`,
-    pool: (connections, cores, wait, service, requests, busy) => `建议的连接池大小：${connections}，按 ${cores} 核 ×（1 + 等待 ${wait} ÷ CPU 时间 ${service}）计算，取自基线阶段的 ${requests} 个请求。平均有 ${busy} 个连接在忙。`,
+    goodputNote:
+      '一次尝试就是发给一个节点的一次请求，包括重定向到 leader。故障过后尝试很多、吞吐很低，说明是重试让服务起不来。',
+    degraded: (reads, ratio, median, max) =>
+      `${reads} 次读取（占全部请求的 ${ratio}）走了降级：leader 没有响应，节点返回了本地数据，数据滞后的中位数为 ${median}，最多 ${max}。这些读取算作失败。`,
+    pool: (connections, cores, wait, service, requests, busy) =>
+      `建议的连接池大小：${connections}，按 ${cores} 核 ×（1 + 等待 ${wait} ÷ CPU 时间 ${service}）计算，取自基线阶段的 ${requests} 个请求。平均有 ${busy} 个连接在忙。`,
   },
 
   cluster: {
@@ -383,7 +435,8 @@ export const results: typeof en.results = {
       unknown: '检查超时，没有结论。',
     },
     violation: '违反之处',
-    caption: (operations, key, until, few) => `键 ${key} 上的前 ${operations} 个操作（截至 ${until}）排不出任何合法顺序，下面这 ${few} 个就足以说明。数字是能排出的最长顺序，其余操作都无法接在后面。`,
+    caption: (operations, key, until, few) =>
+      `键 ${key} 上的前 ${operations} 个操作（截至 ${until}）排不出任何合法顺序，下面这 ${few} 个就足以说明。数字是能排出的最长顺序，其余操作都无法接在后面。`,
     columns: { order: '顺序', client: '客户端', operation: '操作', from: '开始', to: '结束' },
     noPlace: '✕ 排不进去',
     maybeNever: '? 可能从未生效',
@@ -392,7 +445,10 @@ export const results: typeof en.results = {
 
   diagnosis: {
     title: '诊断',
-    summary: (incidents, causes) => (incidents === 0 ? '没有故障事件' : `${incidents} 起故障事件：${causes.length === 0 ? '原因不明' : causes.join('、')}`),
+    summary: (incidents, causes) =>
+      incidents === 0
+        ? '没有故障事件'
+        : `${incidents} 起故障事件：${causes.length === 0 ? '原因不明' : causes.join('、')}`,
     none: '没有发现故障事件。',
     note: '诊断只用运维人员看得到的信息：节点自身的指标、每个节点每秒一次的健康探测，以及客户端请求。它不知道注入了什么故障。',
     unexplained: '原因不明',
@@ -406,7 +462,14 @@ export const results: typeof en.results = {
     action: '处理建议',
     more: (places, n) => `${places.join('、')} 等，另有 ${n} 处`,
     compared: '与注入的故障对照',
-    comparedColumns: { fault: '故障', right: '正确答案', found: '诊断结果', result: '正确', rank: '排名', after: '确认用时' },
+    comparedColumns: {
+      fault: '故障',
+      right: '正确答案',
+      found: '诊断结果',
+      result: '正确',
+      rank: '排名',
+      after: '确认用时',
+    },
     noCause: '不在已知原因之列',
     nothing: '无',
     earlier: '故障之前',
@@ -424,7 +487,8 @@ export const results: typeof en.results = {
 
   validity: {
     title: '有效性检查',
-    summary: (passed, all, isValid) => `${all} 项中 ${passed} 项通过${passed === all && !isValid ? '，但运行受到了其他干扰' : ''}`,
+    summary: (passed, all, isValid) =>
+      `${all} 项中 ${passed} 项通过${passed === all && !isValid ? '，但运行受到了其他干扰' : ''}`,
     columns: { check: '检查项', measured: '实测', limit: '上限', passed: '通过' },
     checks: {
       send_lag: '请求发送延迟（P99）',

@@ -40,7 +40,8 @@ function describe(fault: Fault): CatalogueFault {
 }
 
 export function describeParameter(name: string, field: Field<unknown>): CatalogueParameter {
-  const limit = (value: number | undefined): string | null => (value === undefined || !Number.isFinite(value) ? null : field.format(value))
+  const limit = (value: number | undefined): string | null =>
+    value === undefined || !Number.isFinite(value) ? null : field.format(value)
   return {
     name,
     kind: field.kind,
@@ -52,12 +53,19 @@ export function describeParameter(name: string, field: Field<unknown>): Catalogu
   }
 }
 
-const EXAMPLE_TARGET: Record<Fault['targets'], string> = { nodes: ', target: leader', 'nodes or links': ', target: leader', groups: '', none: '' }
+const EXAMPLE_TARGET: Record<Fault['targets'], string> = {
+  nodes: ', target: leader',
+  'nodes or links': ', target: leader',
+  groups: '',
+  none: '',
+}
 
 /** Returns an entry with the required parameters only. */
 function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): string {
   const { kind, targets } = fault
-  const required = parameters.filter(({ initial }) => initial === null).map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
+  const required = parameters
+    .filter(({ initial }) => initial === null)
+    .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
   return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${target}${required.join('')} }`

@@ -12,11 +12,32 @@ export const clockFaults = {
     help: "moves the node's wall clock forward or (negative) back until the fault ends",
     everyday: ['wrong time', 'clock jumps'],
     caution: "Simulated in the node's process. Only log lines use the wall clock, so nothing else should change",
-    alsoCalled: ['clock', 'clock-jump', 'time-jump', 'leap-second', 'clock-skew', 'skew', 'ntp-step', 'time', 'time-skew', 'time-offset', 'time-travel', 'time-chaos', 'time-change', 'bump-clock'],
+    alsoCalled: [
+      'clock',
+      'clock-jump',
+      'time-jump',
+      'leap-second',
+      'clock-skew',
+      'skew',
+      'ntp-step',
+      'time',
+      'time-skew',
+      'time-offset',
+      'time-travel',
+      'time-chaos',
+      'time-change',
+      'bump-clock',
+    ],
     parameters: {
-      step: duration({ help: 'size of the step, e.g. 1h, or -500ms', min: -365 * DAY_MS, max: 365 * DAY_MS, usual: 's' }),
+      step: duration({
+        help: 'size of the step, e.g. 1h, or -500ms',
+        min: -365 * DAY_MS,
+        max: 365 * DAY_MS,
+        usual: 's',
+      }),
     },
-    conflict: ({ step }) => (step === 0 ? { parameter: 'step', message: 'a step of 0ms changes nothing', suggestion: '1s' } : null),
+    conflict: ({ step }) =>
+      step === 0 ? { parameter: 'step', message: 'a step of 0ms changes nothing', suggestion: '1s' } : null,
     calls: (scene) => withFailpoint(scene, { kind: 'clock-step', stepMs: scene.values.step }),
   }),
 
@@ -29,7 +50,8 @@ export const clockFaults = {
     parameters: {
       ppm: integer({ help: 'microseconds gained per second, e.g. 500, or -200000', min: -900_000, max: 9_000_000 }),
     },
-    conflict: ({ ppm }) => (ppm === 0 ? { parameter: 'ppm', message: 'a drift of 0 ppm changes nothing', suggestion: '500' } : null),
+    conflict: ({ ppm }) =>
+      ppm === 0 ? { parameter: 'ppm', message: 'a drift of 0 ppm changes nothing', suggestion: '500' } : null,
     calls: (scene) => withFailpoint(scene, { kind: 'clock-drift', ppm: scene.values.ppm }),
   }),
 
@@ -41,7 +63,8 @@ export const clockFaults = {
     parameters: {
       rate: percentage({ help: 'speed of the timers: at 200% a timeout expires in half the time', min: 0.1, max: 10 }),
     },
-    conflict: ({ rate }) => (rate === 1 ? { parameter: 'rate', message: 'a rate of 100% changes nothing', suggestion: '200%' } : null),
+    conflict: ({ rate }) =>
+      rate === 1 ? { parameter: 'rate', message: 'a rate of 100% changes nothing', suggestion: '200%' } : null,
     calls: (scene) => withFailpoint(scene, { kind: 'timer-rate', factor: scene.values.rate }),
   }),
 }

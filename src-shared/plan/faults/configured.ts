@@ -1,4 +1,6 @@
-/** The configured parameters of a fault as text, in the notation of plans: for the live view, the result and the report. */
+/**
+ * The configured parameters of a fault as text, in the notation of plans: for the live view, the result and the report.
+ */
 import type { FaultValues } from '../plan'
 import { faultOf } from './index'
 
@@ -21,7 +23,9 @@ export function configuredParameters(kind: string, values: FaultValues): Configu
 
 /** Returns the parameters that differ from their defaults, e.g. `latency 100ms, jitter 20ms`. May be empty. */
 export function configuredText(kind: string, values: FaultValues): string {
-  return changedParameters(kind, values).map(({ name, value }) => `${name} ${value}`).join(', ')
+  return changedParameters(kind, values)
+    .map(({ name, value }) => `${name} ${value}`)
+    .join(', ')
 }
 
 /** Returns the first value that differs from its default, e.g. `100ms`, for places with little room. May be empty. */
@@ -29,4 +33,5 @@ export function shortText(kind: string, values: FaultValues): string {
   return changedParameters(kind, values)[0]?.value ?? ''
 }
 
-export const changedParameters = (kind: string, values: FaultValues): ConfiguredParameter[] => configuredParameters(kind, values).filter(({ isDefault }) => !isDefault)
+export const changedParameters = (kind: string, values: FaultValues): ConfiguredParameter[] =>
+  configuredParameters(kind, values).filter(({ isDefault }) => !isDefault)

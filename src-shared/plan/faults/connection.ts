@@ -12,15 +12,22 @@ export const connectionFaults = {
   reset: pathFault({
     help: 'resets every connection on a link once data is sent on it',
     everyday: ['connections break', 'dropped connections'],
-    caution: 'Older connections are closed normally (FIN). With a delay above 2s, Toxiproxy hangs when the fault ends, and the run is INVALID',
+    caution:
+      'Older connections are closed normally (FIN). With a delay above 2s, Toxiproxy hangs when the fault ends, and the run is INVALID',
     alsoCalled: ['rst', 'reset_peer', 'reset-peer', 'connection-reset', 'abort', 'network-reset'],
     parameters: {
-      delay: duration({ help: 'time from the first data on a connection to its reset', initial: 0, min: 0, max: 60_000 }),
+      delay: duration({
+        help: 'time from the first data on a connection to its reset',
+        initial: 0,
+        min: 0,
+        max: 60_000,
+      }),
       ...pathAndStream,
     },
     takesOut: () => 'links', // data sent during the fault does not arrive
     conflict: streamConflict,
-    calls: (scene) => toxics(scene, { type: 'reset_peer', attributes: { timeout: scene.values.delay } }, scene.values.stream),
+    calls: (scene) =>
+      toxics(scene, { type: 'reset_peer', attributes: { timeout: scene.values.delay } }, scene.values.stream),
   }),
 
   'slow-close': pathFault({
@@ -34,7 +41,8 @@ export const connectionFaults = {
     },
     fullAfterMs: ({ delay }) => delay,
     conflict: streamConflict,
-    calls: (scene) => toxics(scene, { type: 'slow_close', attributes: { delay: scene.values.delay } }, scene.values.stream),
+    calls: (scene) =>
+      toxics(scene, { type: 'slow_close', attributes: { delay: scene.values.delay } }, scene.values.stream),
   }),
 
   slicing: pathFault({
@@ -44,7 +52,12 @@ export const connectionFaults = {
     alsoCalled: ['slicer', 'slice', 'fragment', 'fragmentation', 'segments'],
     parameters: {
       averageSize: size({ help: 'average size of a slice, e.g. 100B', min: 1, max: SLICE_BYTES_MAX }),
-      variation: size({ help: 'largest deviation from the average size; less than averageSize', initial: 0, min: 0, max: SLICE_BYTES_MAX }),
+      variation: size({
+        help: 'largest deviation from the average size; less than averageSize',
+        initial: 0,
+        min: 0,
+        max: SLICE_BYTES_MAX,
+      }),
       delay: duration({ help: 'pause after each slice', initial: 0, min: 0, max: 1_000, fractional: true }),
       ...pathAndStream,
     },
@@ -56,7 +69,11 @@ export const connectionFaults = {
     calls(scene) {
       const { averageSize, variation, delay, stream } = scene.values
       const delayUs = Math.round(delay * 1_000)
-      return toxics(scene, { type: 'slicer', attributes: { average_size: averageSize, size_variation: variation, delay: delayUs } }, stream)
+      return toxics(
+        scene,
+        { type: 'slicer', attributes: { average_size: averageSize, size_variation: variation, delay: delayUs } },
+        stream,
+      )
     },
   }),
 
@@ -71,6 +88,7 @@ export const connectionFaults = {
     },
     takesOut: ({ bytes }) => (bytes < USEFUL_BYTES_MIN ? 'links' : 'nothing'),
     conflict: streamConflict,
-    calls: (scene) => toxics(scene, { type: 'limit_data', attributes: { bytes: scene.values.bytes } }, scene.values.stream),
+    calls: (scene) =>
+      toxics(scene, { type: 'limit_data', attributes: { bytes: scene.values.bytes } }, scene.values.stream),
   }),
 }

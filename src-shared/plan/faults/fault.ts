@@ -1,6 +1,6 @@
 /**
- * The definition of a fault: its description, its parameters, the calls that apply and undo it, and what it takes out of
- * service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
+ * The definition of a fault: its description, its parameters, the calls that apply and undo it, and what it takes out
+ * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
 import type { Cause } from '../../run/diagnosis'
 import type { Field } from '../field'
@@ -47,7 +47,10 @@ interface OptionalParts<V> {
   isRemedy: boolean
   /** it restarts its nodes in whatever state they are, so it may overlap with faults that hold them */
   revives: boolean
-  /** the part of a node target that it acts on: the node itself, its links to nodes outside the target, or its client path */
+  /**
+   * the part of a node target that it acts on: the node itself, its links to nodes outside the target, or its client
+   * path
+   */
   touches(values: V): 'nodes' | 'links' | 'clients'
   /** which links between a node target and the other nodes it acts on; `around` = all of them */
   shape(values: V): Shape
@@ -68,7 +71,9 @@ interface OptionalParts<V> {
 export interface FaultCalls {
   /** in the order to perform. A call with `after_ms` waits until the fault is that old, and so do all calls after it */
   calls: Call[]
-  /** in the order to perform: the last call is undone first. Each must be harmless when there is nothing left to undo */
+  /**
+   * in the order to perform: the last call is undone first. Each must be harmless when there is nothing left to undo
+   */
   undo: Call[]
 }
 
@@ -121,10 +126,11 @@ const defaults: OptionalParts<unknown> = {
 }
 
 /**
- * Returns a function that completes the definitions of similar faults with what they have in common, and with the defaults. The types of their
- * values follow from their parameters.
+ * Returns a function that completes the definitions of similar faults with what they have in common, and with the
+ * defaults. The types of their values follow from their parameters.
  */
 export function faultsWith(common: Pick<FaultDefinition, 'family'> & Partial<OptionalParts<never>>) {
-  return <P extends Parameters = Record<never, never>>(definition: RequiredParts<ValuesOfFields<P>> & Partial<OptionalParts<ValuesOfFields<P>>> & { parameters?: P }): FaultDefinition<ValuesOfFields<P>> =>
-    ({ ...defaults, parameters: {}, ...common, ...definition })
+  return <P extends Parameters = Record<never, never>>(
+    definition: RequiredParts<ValuesOfFields<P>> & Partial<OptionalParts<ValuesOfFields<P>>> & { parameters?: P },
+  ): FaultDefinition<ValuesOfFields<P>> => ({ ...defaults, parameters: {}, ...common, ...definition })
 }

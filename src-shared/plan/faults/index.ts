@@ -12,7 +12,10 @@ import { slowLinkFaults } from './slow-link'
 import { storageFaults } from './storage'
 import { trafficFaults } from './traffic'
 
-/** Every fault by its name in plans. The engine's observers (`src-main/engine/faults`) derive their types from this record. */
+/**
+ * Every fault by its name in plans. The engine's observers (`src-main/engine/faults`) derive their types from this
+ * record.
+ */
 export const faultDefinitions = {
   ...processFaults,
   ...slowLinkFaults,
@@ -32,7 +35,10 @@ export interface Fault extends FaultDefinition {
   kind: FaultKind
 }
 
-export const faultKinds: readonly Fault[] = (Object.keys(faultDefinitions) as FaultKind[]).map((kind) => ({ kind, ...faultDefinitions[kind] }))
+export const faultKinds: readonly Fault[] = (Object.keys(faultDefinitions) as FaultKind[]).map((kind) => ({
+  kind,
+  ...faultDefinitions[kind],
+}))
 
 /** @throws for a name that is not in the list, as in the records of another version */
 export function faultOf(kind: string): Fault {
@@ -60,7 +66,8 @@ export function faultMeantBy(name: string): FaultKind | null {
 const LETTERS_PER_MISTAKE = 6
 
 /** Words with which other tools say where a fault happens, not what happens. */
-const PLACES = `aws awsfis run ec2 ecs eks ebs rds azure gcp vm k8s kubernetes docker pod container node host server service machine task instance process
+const PLACES =
+  `aws awsfis run ec2 ecs eks ebs rds azure gcp vm k8s kubernetes docker pod container node host server service machine task instance process
   network netem tc tcp http grpc toxiproxy pumba random`.split(/\s+/)
 
 /** Returns a name and what remains of it without its places: `pod-network-loss`, `network-loss`, `loss`. */
@@ -77,11 +84,18 @@ function withoutPlaces(name: string): string[] {
 
 /** Turns `PodKill`, `pod_kill` and `pod kill` into `pod-kill`. */
 function dashed(name: string): string {
-  return name.replace(/([a-z])(?=[A-Z])/g, '$1-').replace(/[\s_:/.-]+/g, '-').toLowerCase()
+  return name
+    .replace(/([a-z])(?=[A-Z])/g, '$1-')
+    .replace(/[\s_:/.-]+/g, '-')
+    .toLowerCase()
 }
 
 /** A fault's own name wins over other names; among faults with the same other name, the first in the list wins. */
 const kindsByName = new Map([
-  ...faultKinds.toReversed().flatMap(({ kind, alsoCalled, everyday }) => [...everyday, ...alsoCalled].map((name): [string, FaultKind] => [dashed(name), kind])),
+  ...faultKinds
+    .toReversed()
+    .flatMap(({ kind, alsoCalled, everyday }) =>
+      [...everyday, ...alsoCalled].map((name): [string, FaultKind] => [dashed(name), kind]),
+    ),
   ...faultKinds.map(({ kind }): [string, FaultKind] => [kind, kind]),
 ])

@@ -1,8 +1,8 @@
 /**
  * Faults of single messages between peers: lost, duplicated or reordered.
  *
- * TCP prevents all three between the two ends of a connection. So the sending node makes them itself, before a frame reaches
- * its connection. These are the only network faults without a proxy.
+ * TCP prevents all three between the two ends of a connection. So the sending node makes them itself, before a frame
+ * reaches its connection. These are the only network faults without a proxy.
  */
 import type { Failpoint } from '../../run/failpoint'
 import { drawIndex, seededRandom } from '../../stats/random'
@@ -23,7 +23,14 @@ export const messageFaults = {
     everyday: ['lost packets', 'unreliable network'],
     caution: `${SCOPE}. Only Raft repeats a lost message`,
     alsoCalled: ['lose', 'packet-loss', 'packetloss', 'message-loss', 'lossy', 'network-corruption', 'network-corrupt'],
-    parameters: { share: exceptCut(percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }), parsePercentage, 1, 'drop') },
+    parameters: {
+      share: exceptCut(
+        percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+        parsePercentage,
+        1,
+        'drop',
+      ),
+    },
     calls: (scene) => frameFailpoints(scene, { loss: scene.values.share }),
   }),
 
@@ -32,7 +39,9 @@ export const messageFaults = {
     everyday: ['messages arrive twice'],
     caution: SCOPE,
     alsoCalled: ['duplication', 'dup', 'duplicates', 'repeat-messages'],
-    parameters: { share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }) },
+    parameters: {
+      share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+    },
     calls: (scene) => frameFailpoints(scene, { duplicate: scene.values.share }),
   }),
 
@@ -41,18 +50,26 @@ export const messageFaults = {
     everyday: ['messages in the wrong order'],
     caution: `${SCOPE}. A message is held back for at most 50 ms; on an idle link, a ping overtakes it`,
     alsoCalled: ['reordering', 'out-of-order', 'disorder', 'shuffle', 'network-reorder'],
-    parameters: { share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }) },
+    parameters: {
+      share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+    },
     calls: (scene) => frameFailpoints(scene, { reorder: scene.values.share }),
   }),
 }
 
 /** Sets one failpoint in each sending node, for all the peers that it is to act on. */
-function frameFailpoints({ id, drawn, seed }: Scene<unknown>, shares: { loss?: number; duplicate?: number; reorder?: number }): FaultCalls {
+function frameFailpoints(
+  { id, drawn, seed }: Scene<unknown>,
+  shares: { loss?: number; duplicate?: number; reorder?: number },
+): FaultCalls {
   const frameSeed = drawIndex(seededRandom(seed, `frames/${id}`), 2 ** 32)
   const senders = [...new Set(drawn.links.map(({ from }) => from))]
   const failpointOf = (sender: string): Failpoint => {
     const to = drawn.links.filter((link) => link.from === sender).map((link) => link.to)
     return { kind: 'frames', to, loss: 0, duplicate: 0, reorder: 0, ...shares, seed: frameSeed }
   }
-  return { calls: senders.map((sender) => setFailpoint(id, sender, failpointOf(sender))), undo: senders.toReversed().map((sender) => setFailpoint(id, sender, null)) }
+  return {
+    calls: senders.map((sender) => setFailpoint(id, sender, failpointOf(sender))),
+    undo: senders.toReversed().map((sender) => setFailpoint(id, sender, null)),
+  }
 }

@@ -9,13 +9,28 @@ type NodeScene = Pick<Scene, 'id' | 'drawn'>
 export const startNode = (node: string): Call => ({ method: 'START', path: node, body: null })
 
 /** Starts the process with its planned election timeout, multiplied by `timeouts`. Later starts keep it. */
-export const startWithTimeouts = (node: string, timeouts: number): Call => ({ method: 'START', path: node, body: { timeouts } })
+export const startWithTimeouts = (node: string, timeouts: number): Call => ({
+  method: 'START',
+  path: node,
+  body: { timeouts },
+})
 
 /** Starts the process with an empty disk, as a node that doesn't belong to the cluster yet. */
 export const startEmpty = (node: string): Call => ({ method: 'START', path: node, body: { disk: 'empty' } })
 
-/** Restarts nodes one after another. Each is down for `downMs`. The next one follows `pauseMs` after the last has reached the state `wait`. */
-export function restartInTurn(nodes: readonly string[], { downMs, pauseMs, wait, start = startNode }: { downMs: number; pauseMs: number; wait: AwaitedState | null; start?: (node: string) => Call }): Call[] {
+/**
+ * Restarts nodes one after another. Each is down for `downMs`. The next one follows `pauseMs` after the last has
+ * reached the state `wait`.
+ */
+export function restartInTurn(
+  nodes: readonly string[],
+  {
+    downMs,
+    pauseMs,
+    wait,
+    start = startNode,
+  }: { downMs: number; pauseMs: number; wait: AwaitedState | null; start?: (node: string) => Call },
+): Call[] {
   return nodes.flatMap((node, index): Call[] => [
     index === 0 ? stopNode(node) : { ...stopNode(node), gap_ms: pauseMs },
     { ...start(node), gap_ms: downMs },
@@ -26,14 +41,25 @@ export function restartInTurn(nodes: readonly string[], { downMs, pauseMs, wait,
 /** Stops the process gracefully. Harmless if there is none. */
 export const stopNode = (node: string): Call => ({ method: 'STOP', path: node, body: null })
 
-export const signalNode = (node: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Call => ({ method: 'SIGNAL', path: node, body: signal })
+export const signalNode = (node: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Call => ({
+  method: 'SIGNAL',
+  path: node,
+  body: signal,
+})
 
 /** @param failpoint null = clears the failpoint that this fault has set */
-export const setFailpoint = (id: string, node: string, failpoint: Failpoint | null): Call => ({ method: 'NODE', path: node, body: { id, harm: failpoint } })
+export const setFailpoint = (id: string, node: string, failpoint: Failpoint | null): Call => ({
+  method: 'NODE',
+  path: node,
+  body: { id, harm: failpoint },
+})
 
 /** Sets a failpoint in every target node until the fault ends. The node survives it. */
 export function withFailpoint({ id, drawn: { nodes } }: NodeScene, failpoint: Failpoint): FaultCalls {
-  return { calls: nodes.map((node) => setFailpoint(id, node, failpoint)), undo: nodes.toReversed().map((node) => setFailpoint(id, node, null)) }
+  return {
+    calls: nodes.map((node) => setFailpoint(id, node, failpoint)),
+    undo: nodes.toReversed().map((node) => setFailpoint(id, node, null)),
+  }
 }
 
 /** The same for a failpoint that can end the process: the undo also starts the node. */

@@ -1,4 +1,7 @@
-/** Actions of an operator: leadership transfers, snapshots and changes of the membership. They stay in effect when the fault ends. */
+/**
+ * Actions of an operator: leadership transfers, snapshots and changes of the membership. They stay in effect when the
+ * fault ends.
+ */
 import { factor, flag, integer, optional, text } from '../field'
 import { nearestNode } from '../nearest'
 import type { PlanNode } from '../plan'
@@ -9,7 +12,10 @@ import { restartInTurn, startEmpty, startNode, startWithTimeouts, stopNode } fro
 
 const PERMANENT = 'Not undone when the fault ends; its duration is a time limit'
 
-/** Time for each node to restart while election timeouts change. A cluster that needs longer ones may have no leader to catch up with. */
+/**
+ * Time for each node to restart while election timeouts change. A cluster that needs longer ones may have no leader to
+ * catch up with.
+ */
 const RESTART_MS = 2_000
 
 const forceParameter = flag({ help: 'proceed even if no majority of the voters responds afterwards', initial: false })
@@ -19,7 +25,10 @@ const REPLICAS_MAX = 9
 
 /** Returns the replicas that run while the system is scaled to `to`, but not before. */
 export const addedReplicas = (to: number, nodes: readonly PlanNode[]): string[] =>
-  nodes.filter(({ support }) => !support).slice(0, to).flatMap(({ id, spare }) => (spare ? [id] : []))
+  nodes
+    .filter(({ support }) => !support)
+    .slice(0, to)
+    .flatMap(({ id, spare }) => (spare ? [id] : []))
 
 const define = faultsWith({ family: 'operator', isRemedy: true })
 
@@ -28,13 +37,28 @@ export const operatorFaults = {
     help: 'transfers the leadership; targets other than the leader forward the request',
     everyday: ['another leader', 'planned failover'],
     caution: `The cluster can decline, e.g. if the new leader is down or lags for an election timeout. ${PERMANENT}`,
-    alsoCalled: ['transfer-leadership', 'move-leader', 'leadership', 'step-down', 'stepdown', 'failover', 'switchover', 'failover-db-cluster'],
+    alsoCalled: [
+      'transfer-leadership',
+      'move-leader',
+      'leadership',
+      'step-down',
+      'stepdown',
+      'failover',
+      'switchover',
+      'failover-db-cluster',
+    ],
     parameters: {
-      to: optional(nodeOrFollower('the new leader, as n3 or follower#1; default: the voter with the longest log, then the first by id')),
+      to: optional(
+        nodeOrFollower(
+          'the new leader, as n3 or follower#1; default: the voter with the longest log, then the first by id',
+        ),
+      ),
     },
     misfit: ({ to }, nodes) => (to === null || placeOf(to) >= 0 ? null : unknownNode('to', to, nodes)),
     calls: ({ drawn, values: { to } }) => ({
-      calls: drawn.nodes.slice(0, 1).map((node) => admin(node, { verb: 'transfer', to: to === null ? null : (drawn.roles[to] ?? to) })),
+      calls: drawn.nodes
+        .slice(0, 1)
+        .map((node) => admin(node, { verb: 'transfer', to: to === null ? null : (drawn.roles[to] ?? to) })),
       undo: [],
     }),
   }),
@@ -66,11 +90,27 @@ export const operatorFaults = {
       force: flag({ help: 'add it as a voter at once, even if it lags or does not respond', initial: false }),
       start: flag({ help: 'start its process first', initial: true }),
     },
-    conflict: ({ learner, force }) => (learner && force ? { parameter: 'force', message: 'force adds a voter, and learner: true excludes that', suggestion: 'force: false' } : null),
-    membersChange: ({ learner }, nodes) => ({ kind: 'change', joins: nodes, withVote: !learner, leaves: [], named: 'target' }),
+    conflict: ({ learner, force }) =>
+      learner && force
+        ? {
+            parameter: 'force',
+            message: 'force adds a voter, and learner: true excludes that',
+            suggestion: 'force: false',
+          }
+        : null,
+    membersChange: ({ learner }, nodes) => ({
+      kind: 'change',
+      joins: nodes,
+      withVote: !learner,
+      leaves: [],
+      named: 'target',
+    }),
     calls(scene) {
       const { learner, force, start } = scene.values
-      return { calls: scene.drawn.nodes.flatMap((node) => addition(scene, node, { learner, force, atOnce: force }, start)), undo: [] }
+      return {
+        calls: scene.drawn.nodes.flatMap((node) => addition(scene, node, { learner, force, atOnce: force }, start)),
+        undo: [],
+      }
     },
   }),
 
@@ -83,7 +123,11 @@ export const operatorFaults = {
     membersChange: (_values, nodes) => ({ kind: 'change', joins: [], withVote: true, leaves: nodes, named: 'target' }),
     calls(scene) {
       const { force } = scene.values
-      const calls = scene.drawn.nodes.flatMap((node) => [adminOfLeader(scene, { verb: 'members', remove: node, force }), awaitState(node, 'outside'), stopNode(node)])
+      const calls = scene.drawn.nodes.flatMap((node) => [
+        adminOfLeader(scene, { verb: 'members', remove: node, force }),
+        awaitState(node, 'outside'),
+        stopNode(node),
+      ])
       return { calls, undo: [] }
     },
   }),
@@ -95,7 +139,13 @@ export const operatorFaults = {
     alsoCalled: ['replace', 'swap', 'replace-member'],
     parameters: { with: nodeId('the new node, e.g. with: n6'), force: forceParameter },
     misfit: (values, nodes) => unknownNode('with', values.with, nodes),
-    membersChange: (values, nodes) => ({ kind: 'change', joins: [values.with], withVote: true, leaves: nodes.slice(0, 1), named: 'with' }),
+    membersChange: (values, nodes) => ({
+      kind: 'change',
+      joins: [values.with],
+      withVote: true,
+      leaves: nodes.slice(0, 1),
+      named: 'with',
+    }),
     calls(scene) {
       const { with: added, force } = scene.values
       const removed = scene.drawn.nodes[0]
@@ -125,7 +175,12 @@ export const operatorFaults = {
     revives: true,
     calls: ({ drawn: { nodes }, values: { times } }) => ({
       // It can't wait until a node has caught up: that is impossible without a leader.
-      calls: restartInTurn(nodes, { downMs: 0, pauseMs: RESTART_MS, wait: null, start: (node) => startWithTimeouts(node, times) }),
+      calls: restartInTurn(nodes, {
+        downMs: 0,
+        pauseMs: RESTART_MS,
+        wait: null,
+        start: (node) => startWithTimeouts(node, times),
+      }),
       undo: nodes.toReversed().map(startNode),
     }),
   }),
@@ -157,8 +212,19 @@ export const operatorFaults = {
     misfit({ to }, nodes) {
       const replicas = nodes.filter(({ support }) => !support)
       const running = replicas.filter(({ spare }) => !spare).length
-      if (to <= running) return { parameter: 'to', message: `the cluster starts with ${running} replicas already`, suggestion: running < REPLICAS_MAX ? String(running + 1) : null }
-      return to > replicas.length ? { parameter: 'to', message: `the cluster has room for ${replicas.length} replicas, because it has at most nine nodes`, suggestion: String(replicas.length) } : null
+      if (to <= running)
+        return {
+          parameter: 'to',
+          message: `the cluster starts with ${running} replicas already`,
+          suggestion: running < REPLICAS_MAX ? String(running + 1) : null,
+        }
+      return to > replicas.length
+        ? {
+            parameter: 'to',
+            message: `the cluster has room for ${replicas.length} replicas, because it has at most nine nodes`,
+            suggestion: String(replicas.length),
+          }
+        : null
     },
     calls({ values: { to }, nodes }) {
       const added = addedReplicas(to, nodes)
@@ -180,26 +246,42 @@ export type AdminBody =
 const admin = (node: string, body: AdminBody): Call => ({ method: 'ADMIN', path: node, body })
 
 /** Addresses the node that led when the target was drawn. The engine follows the leadership if it has moved since. */
-const adminOfLeader = ({ drawn }: Pick<Scene, 'drawn'>, body: AdminBody): Call => admin(drawn.roles.leader ?? 'leader', body)
+const adminOfLeader = ({ drawn }: Pick<Scene, 'drawn'>, body: AdminBody): Call =>
+  admin(drawn.roles.leader ?? 'leader', body)
 
-/** Adds a node to the cluster. A member of etcd can start only after it was added. To get a vote it is promoted, which etcd declines until it has caught up. */
-function addition(scene: Pick<Scene, 'drawn' | 'system'>, node: string, how: { learner: boolean; force: boolean; atOnce: boolean }, isStarted: boolean, start = startNode): Call[] {
+/**
+ * Adds a node to the cluster. A member of etcd can start only after it was added. To get a vote it is promoted, which
+ * etcd declines until it has caught up.
+ */
+function addition(
+  scene: Pick<Scene, 'drawn' | 'system'>,
+  node: string,
+  how: { learner: boolean; force: boolean; atOnce: boolean },
+  isStarted: boolean,
+  start = startNode,
+): Call[] {
   const { learner, atOnce } = how
   const starts = isStarted ? [start(node)] : []
   const isThere = awaitState(node, learner ? 'learner' : 'voter')
-  if (scene.system === 'faultline') return [...starts, adminOfLeader(scene, { verb: 'members', add: node, ...how }), isThere]
+  if (scene.system === 'faultline')
+    return [...starts, adminOfLeader(scene, { verb: 'members', add: node, ...how }), isThere]
   const joins = adminOfLeader(scene, { verb: 'members', add: node, ...how, learner: !atOnce })
   const promotes = learner || atOnce ? [] : [adminOfLeader(scene, { verb: 'members', promote: node })]
   return [joins, ...starts, ...promotes, isThere]
 }
 
 /**
- * Replaces nodes that lost their data, one after another. A voter must not simply return without it: it would have forgotten its vote and the
- * entries that it has acknowledged, and the cluster could lose them. So it leaves, and joins as a new node, which first catches up.
+ * Replaces nodes that lost their data, one after another. A voter must not simply return without it: it would have
+ * forgotten its vote and the entries that it has acknowledged, and the cluster could lose them. So it leaves, and joins
+ * as a new node, which first catches up.
  */
 export function replaceInTurn(scene: Pick<Scene, 'drawn' | 'system'>): Call[] {
   const how = { learner: false, force: false, atOnce: false }
-  return scene.drawn.nodes.flatMap((node) => [adminOfLeader(scene, { verb: 'members', remove: node, force: false }), awaitState(node, 'outside'), ...addition(scene, node, how, true, startEmpty)])
+  return scene.drawn.nodes.flatMap((node) => [
+    adminOfLeader(scene, { verb: 'members', remove: node, force: false }),
+    awaitState(node, 'outside'),
+    ...addition(scene, node, how, true, startEmpty),
+  ])
 }
 
 const awaitState = (node: string, state: AwaitedState): Call => ({ method: 'AWAIT', path: node, body: state })
@@ -211,10 +293,17 @@ function nodeId(help: string) {
 
 /** As `nodeId`, or `follower#2`. */
 function nodeOrFollower(help: string) {
-  return text({ help, maxLength: 100, pattern: /^([A-Za-z][A-Za-z0-9_]{0,15}|follower#[1-9]\d?)$/, like: 'the id of a node, or follower#1' })
+  return text({
+    help,
+    maxLength: 100,
+    pattern: /^([A-Za-z][A-Za-z0-9_]{0,15}|follower#[1-9]\d?)$/,
+    like: 'the id of a node, or follower#1',
+  })
 }
 
 function unknownNode(parameter: string, id: string, nodes: readonly PlanNode[]): Conflict | null {
   const ids = nodes.map((node) => node.id)
-  return ids.includes(id) ? null : { parameter, message: `there is no node "${id}" (${ids.join(', ')})`, suggestion: nearestNode(id, ids) }
+  return ids.includes(id)
+    ? null
+    : { parameter, message: `there is no node "${id}" (${ids.join(', ')})`, suggestion: nearestNode(id, ids) }
 }

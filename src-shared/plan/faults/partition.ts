@@ -4,7 +4,10 @@ import type { Call } from '../schedule'
 import { cut, type CutMode, pathFault, pathParameter, PERIODS_MAX, periodsOf } from './proxy-calls'
 import { type Shape, shapes } from './shapes'
 
-/** A shorter cut has no measured size: the calls that make it take as long, and a busy machine causes silences of this length. */
+/**
+ * A shorter cut has no measured size: the calls that make it take as long, and a busy machine causes silences of this
+ * length.
+ */
 export const MEASURED_CUT_MS_MIN = 50
 
 export const partitionFaults = {
@@ -12,12 +15,47 @@ export const partitionFaults = {
     cause: 'partition',
     help: 'cuts links until the fault ends',
     everyday: ['network outage', 'no connection', 'offline', 'cut off'],
-    alsoCalled: ['cut', 'isolate', 'split', 'disconnect', 'blackhole', 'netsplit', 'drop', 'stall', 'refuse', 'down', 'timeout', 'unreachable', 'network-down', 'disrupt-connectivity', 'blackhole-port', 'partition-halves', 'majority-ring', 'split-brain', 'zone-failure', 'zone-outage', 'az-failure', 'az-outage', 'region-failure', 'region-outage'],
+    alsoCalled: [
+      'cut',
+      'isolate',
+      'split',
+      'disconnect',
+      'blackhole',
+      'netsplit',
+      'drop',
+      'stall',
+      'refuse',
+      'down',
+      'timeout',
+      'unreachable',
+      'network-down',
+      'disrupt-connectivity',
+      'blackhole-port',
+      'partition-halves',
+      'majority-ring',
+      'split-brain',
+      'zone-failure',
+      'zone-outage',
+      'az-failure',
+      'az-outage',
+      'region-failure',
+      'region-outage',
+    ],
     parameters: {
       mode: choice<CutMode>({
         help: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)',
         options: ['stall', 'drop', 'refuse'],
-        synonyms: { blackhole: 'drop', lose: 'drop', loss: 'drop', wait: 'stall', hold: 'stall', delay: 'stall', reject: 'refuse', close: 'refuse', reset: 'refuse' },
+        synonyms: {
+          blackhole: 'drop',
+          lose: 'drop',
+          loss: 'drop',
+          wait: 'stall',
+          hold: 'stall',
+          delay: 'stall',
+          reject: 'refuse',
+          close: 'refuse',
+          reset: 'refuse',
+        },
       }),
       shape: choice<Shape>({
         help: 'which links between the target and the other nodes are cut',
@@ -29,7 +67,13 @@ export const partitionFaults = {
     },
     shape: ({ shape }) => shape,
     conflict: ({ shape, path }) =>
-      shape === 'around' || path === 'peer' ? null : { parameter: 'shape', message: 'shape applies to peer links only, not to path: client', suggestion: 'around' },
+      shape === 'around' || path === 'peer'
+        ? null
+        : {
+            parameter: 'shape',
+            message: 'shape applies to peer links only, not to path: client',
+            suggestion: 'around',
+          },
     takesOut: () => 'links',
     calls: (scene) => cut(scene.values.mode, scene),
   }),
@@ -43,7 +87,11 @@ export const partitionFaults = {
     parameters: {
       period: duration({ help: 'time from one cut to the next', min: 200, max: 600_000 }),
       duty: percentage({ help: 'share of the period that is cut', initial: 0.5, min: 0.05, max: 0.95 }),
-      mode: choice<CutMode>({ help: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)', initial: 'drop', options: ['stall', 'drop', 'refuse'] }),
+      mode: choice<CutMode>({
+        help: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)',
+        initial: 'drop',
+        options: ['stall', 'drop', 'refuse'],
+      }),
       path: pathParameter,
     },
     takesOut: () => 'links',
@@ -51,7 +99,8 @@ export const partitionFaults = {
       const { period, duty, mode } = scene.values
       const once = cut(mode, scene)
       const healMs = Math.round(period * duty)
-      const at = (calls: Call[], afterMs: number): Call[] => (afterMs === 0 ? calls : calls.map((call) => ({ ...call, after_ms: afterMs })))
+      const at = (calls: Call[], afterMs: number): Call[] =>
+        afterMs === 0 ? calls : calls.map((call) => ({ ...call, after_ms: afterMs }))
       const calls = periodsOf(period, scene.durationMs).flatMap((startMs) => [
         ...at(once.calls, startMs),
         ...(startMs + healMs < scene.durationMs ? at(once.undo, startMs + healMs) : []),

@@ -11,13 +11,25 @@ const disk = choice<'kept' | 'empty'>({
   help: 'data on return: kept, or empty (a new node replaces it)',
   initial: 'kept',
   options: ['kept', 'empty'],
-  synonyms: { keep: 'kept', full: 'kept', lost: 'empty', new: 'empty', wiped: 'empty', erased: 'empty', blank: 'empty' },
+  synonyms: {
+    keep: 'kept',
+    full: 'kept',
+    lost: 'empty',
+    new: 'empty',
+    wiped: 'empty',
+    erased: 'empty',
+    blank: 'empty',
+  },
 })
 
 /** A node can only be replaced while the others are a majority. */
 function needsOthers({ disk: state }: { disk: 'kept' | 'empty' }, nodes: readonly PlanNode[]): Conflict | null {
   if (state === 'kept' || nodes.filter(({ learner, spare }) => !learner && !spare).length >= 3) return null
-  return { parameter: 'disk', message: 'a node with an empty disk has to be replaced, which needs a majority without it: use at least 3 voters', suggestion: 'kept' }
+  return {
+    parameter: 'disk',
+    message: 'a node with an empty disk has to be replaced, which needs a majority without it: use at least 3 voters',
+    suggestion: 'kept',
+  }
 }
 
 const define = faultsWith({ family: 'process', cause: 'crash' })
@@ -26,23 +38,66 @@ export const processFaults = {
   crash: define({
     help: 'kills the node process with SIGKILL and restarts it when the fault ends, or earlier',
     everyday: ['dead node', 'server dies', 'node goes down'],
-    alsoCalled: ['kill', 'sigkill', 'terminate', 'die', 'delete', 'pod-failure', 'killer', 'process-killer', 'service-kill', 'shutdown', 'poweroff', 'stop-instances', 'terminate-instances', 'stop-task', 'stop-service', 'vm-stop', 'ec2-stop', 'instance-stop', 'node-stop', 'stop-node', 'node-down', 'node-failure'],
+    alsoCalled: [
+      'kill',
+      'sigkill',
+      'terminate',
+      'die',
+      'delete',
+      'pod-failure',
+      'killer',
+      'process-killer',
+      'service-kill',
+      'shutdown',
+      'poweroff',
+      'stop-instances',
+      'terminate-instances',
+      'stop-task',
+      'stop-service',
+      'vm-stop',
+      'ec2-stop',
+      'instance-stop',
+      'node-stop',
+      'stop-node',
+      'node-down',
+      'node-failure',
+    ],
     parameters: {
-      restart: optional(duration({ help: 'time from the kill to the restart; default: the whole fault, or half of it with an empty disk', min: 100, max: 3_600_000, usual: 's' })),
+      restart: optional(
+        duration({
+          help: 'time from the kill to the restart; default: the whole fault, or half of it with an empty disk',
+          min: 100,
+          max: 3_600_000,
+          usual: 's',
+        }),
+      ),
       disk,
     },
     takesOut: () => 'nodes',
     fullAfterMs: ({ restart }) => restart ?? 0,
     misfit: needsOthers,
     calls(scene) {
-      const { drawn: { nodes }, durationMs, values: { restart, disk: state } } = scene
+      const {
+        drawn: { nodes },
+        durationMs,
+        values: { restart, disk: state },
+      } = scene
       if (state === 'empty') {
         const [first, ...others] = replaceInTurn(scene)
         const replaced = first ? [{ ...first, after_ms: restart ?? Math.round(durationMs / 2) }, ...others] : []
-        return { calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...replaced], undo: nodes.toReversed().map(startNode) }
+        return {
+          calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...replaced],
+          undo: nodes.toReversed().map(startNode),
+        }
       }
-      const restarts = restart === null || restart >= durationMs ? [] : nodes.map((node): Call => ({ ...startNode(node), after_ms: restart }))
-      return { calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...restarts], undo: nodes.toReversed().map(startNode) }
+      const restarts =
+        restart === null || restart >= durationMs
+          ? []
+          : nodes.map((node): Call => ({ ...startNode(node), after_ms: restart }))
+      return {
+        calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...restarts],
+        undo: nodes.toReversed().map(startNode),
+      }
     },
   }),
 
@@ -60,9 +115,15 @@ export const processFaults = {
     fullAfterMs: ({ down }) => down,
     misfit: needsOthers,
     calls(scene) {
-      const { drawn: { nodes }, values: { down, disk: state } } = scene
+      const {
+        drawn: { nodes },
+        values: { down, disk: state },
+      } = scene
       const [first, ...others] = state === 'empty' ? replaceInTurn(scene) : nodes.map(startNode)
-      return { calls: [...nodes.map(stopNode), ...(first ? [{ ...first, gap_ms: down }, ...others] : [])], undo: nodes.toReversed().map(startNode) }
+      return {
+        calls: [...nodes.map(stopNode), ...(first ? [{ ...first, gap_ms: down }, ...others] : [])],
+        undo: nodes.toReversed().map(startNode),
+      }
     },
   }),
 
@@ -73,17 +134,29 @@ export const processFaults = {
     alsoCalled: ['crashloop', 'crash-loop-backoff', 'restart-loop'],
     parameters: {
       period: duration({ help: 'time from one kill to the next', min: 500, max: 600_000, usual: 's' }),
-      up: duration({ help: 'time from each start to the next kill; less than period', min: 100, max: 600_000, usual: 's' }),
+      up: duration({
+        help: 'time from each start to the next kill; less than period',
+        min: 100,
+        max: 600_000,
+        usual: 's',
+      }),
     },
     takesOut: () => 'nodes',
     conflict({ period, up }) {
       if (up < period) return null
-      return { parameter: 'up', message: `up ${formatDuration(up)} is not less than period ${formatDuration(period)}`, suggestion: formatDuration(period / 2) }
+      return {
+        parameter: 'up',
+        message: `up ${formatDuration(up)} is not less than period ${formatDuration(period)}`,
+        suggestion: formatDuration(period / 2),
+      }
     },
     calls({ drawn: { nodes }, durationMs, values: { period, up } }) {
       const calls: Call[] = []
       for (let atMs = 0; atMs < durationMs; atMs += period) {
-        const at = (after_ms: number) => (call: Call): Call => (after_ms === 0 ? call : { ...call, after_ms })
+        const at =
+          (after_ms: number) =>
+          (call: Call): Call =>
+            after_ms === 0 ? call : { ...call, after_ms }
         calls.push(...nodes.map((node) => signalNode(node, 'SIGKILL')).map(at(atMs)))
         if (atMs + period < durationMs) calls.push(...nodes.map(startNode).map(at(atMs + period - up)))
       }
@@ -128,7 +201,11 @@ export const processFaults = {
     fullAfterMs: ({ delay }) => delay,
     calls({ id, drawn: { nodes }, values: { delay } }) {
       return {
-        calls: [...nodes.map((node) => setFailpoint(id, node, { kind: 'slow-start', delayMs: delay })), ...nodes.map(stopNode), ...nodes.map(startNode)],
+        calls: [
+          ...nodes.map((node) => setFailpoint(id, node, { kind: 'slow-start', delayMs: delay })),
+          ...nodes.map(stopNode),
+          ...nodes.map(startNode),
+        ],
         undo: nodes.toReversed().flatMap((node) => [startNode(node), setFailpoint(id, node, null)]),
       }
     },

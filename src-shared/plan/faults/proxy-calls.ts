@@ -1,8 +1,8 @@
 /**
  * The calls of network faults to Toxiproxy, and the parameters that these faults share.
  *
- * A peer link has one proxy per direction, so every toxic on it is `upstream`: Toxiproxy's default stream, `downstream`,
- * carries nothing there. A client path carries both directions, so it gets two toxics.
+ * A peer link has one proxy per direction, so every toxic on it is `upstream`: Toxiproxy's default stream,
+ * `downstream`, carries nothing there. A client path carries both directions, so it gets two toxics.
  */
 import { choice, type Field } from '../field'
 import type { Call } from '../schedule'
@@ -25,18 +25,34 @@ export const streamParameter = choice<Stream>({
   help: 'direction on a client path: requests (up), responses (down), or both',
   initial: 'both',
   options: ['both', 'up', 'down'],
-  synonyms: { upstream: 'up', downstream: 'down', request: 'up', requests: 'up', response: 'down', answers: 'down', all: 'both' },
+  synonyms: {
+    upstream: 'up',
+    downstream: 'down',
+    request: 'up',
+    requests: 'up',
+    response: 'down',
+    answers: 'down',
+    all: 'both',
+  },
 })
 
 export function streamConflict({ path, stream }: { path: Path; stream: Stream }): Conflict | null {
   if (path === 'client' || stream === 'both') return null
-  return { parameter: 'stream', message: 'a peer link carries one direction only: stream needs path: client', suggestion: 'both' }
+  return {
+    parameter: 'stream',
+    message: 'a peer link carries one direction only: stream needs path: client',
+    suggestion: 'both',
+  }
 }
 
 export const pathAndStream = { path: pathParameter, stream: streamParameter }
 
 /** Defines a network fault with `pathParameter`. */
-export const pathFault = faultsWith({ family: 'network', targets: 'nodes or links', touches: ({ path }: { path: Path }) => (path === 'client' ? 'clients' : 'links') })
+export const pathFault = faultsWith({
+  family: 'network',
+  targets: 'nodes or links',
+  touches: ({ path }: { path: Path }) => (path === 'client' ? 'clients' : 'links'),
+})
 
 /** Name of the toxics of the plan's standing network. No fault can have this id. */
 export const BASE_TOXIC = 'base'
@@ -58,7 +74,10 @@ export type ToxicKind =
   | { type: 'slicer'; attributes: { average_size: number; size_variation: number; delay: number } }
   | { type: 'limit_data'; attributes: { bytes: number } }
 
-/** Adds one toxic to each peer link, and one per direction to each client path. They are removed in reverse order, as stacked toxics require. */
+/**
+ * Adds one toxic to each peer link, and one per direction to each client path. They are removed in reverse order, as
+ * stacked toxics require.
+ */
 export function toxics(scene: NetworkScene, kind: ToxicKind, stream: Stream = 'both'): FaultCalls {
   const { id, drawn } = scene
   const { up, down } = clientToxics(id)
@@ -72,7 +91,12 @@ export function toxics(scene: NetworkScene, kind: ToxicKind, stream: Stream = 'b
   return { calls: added.map((one) => one.call), undo: added.toReversed().map((one) => one.undo) }
 }
 
-export function addition(proxy: string, name: string, stream: 'upstream' | 'downstream', kind: ToxicKind): { call: Call; undo: Call } {
+export function addition(
+  proxy: string,
+  name: string,
+  stream: 'upstream' | 'downstream',
+  kind: ToxicKind,
+): { call: Call; undo: Call } {
   return {
     call: {
       method: 'POST',
@@ -84,8 +108,8 @@ export function addition(proxy: string, name: string, stream: 'upstream' | 'down
 }
 
 /**
- * How a link is cut. `stall`: bytes wait and arrive when the link heals. `drop`: bytes are lost, and the connection ends when
- * the link heals. `refuse`: connections are closed and refused at once.
+ * How a link is cut. `stall`: bytes wait and arrive when the link heals. `drop`: bytes are lost, and the connection
+ * ends when the link heals. `refuse`: connections are closed and refused at once.
  */
 export type CutMode = 'stall' | 'drop' | 'refuse'
 
@@ -102,22 +126,40 @@ export function cut(mode: CutMode, scene: NetworkScene): FaultCalls {
 
 function disableProxies(scene: NetworkScene): FaultCalls {
   const proxies = [...scene.drawn.links.map(peerProxy), ...clientProxies(scene)]
-  const patch = (proxy: string, enabled: boolean): Call => ({ method: 'PATCH', path: `/proxies/${proxy}`, body: { enabled } })
-  return { calls: proxies.map((proxy) => patch(proxy, false)), undo: proxies.toReversed().map((proxy) => patch(proxy, true)) }
+  const patch = (proxy: string, enabled: boolean): Call => ({
+    method: 'PATCH',
+    path: `/proxies/${proxy}`,
+    body: { enabled },
+  })
+  return {
+    calls: proxies.map((proxy) => patch(proxy, false)),
+    undo: proxies.toReversed().map((proxy) => patch(proxy, true)),
+  }
 }
 
 /** A fault on a node's client path acts on the proxies of all client groups. */
 const clientProxies = ({ drawn, clientGroups }: NetworkScene): string[] =>
   clientGroups.flatMap((group) => drawn.clients.map((node) => clientProxy(group, node)))
 
-/** Returns the field without the value at which nothing gets through, e.g. 100% loss. It suggests a partition instead. */
-export function exceptCut(field: Field<number>, parse: (written: string) => Quantity, cutsAt: number, mode: CutMode): Field<number> {
+/**
+ * Returns the field without the value at which nothing gets through, e.g. 100% loss. It suggests a partition instead.
+ */
+export function exceptCut(
+  field: Field<number>,
+  parse: (written: string) => Quantity,
+  cutsAt: number,
+  mode: CutMode,
+): Field<number> {
   return {
     ...field,
     read(node) {
       const written = parse(writtenText(node) ?? '')
       if (!written.ok || written.value !== cutsAt) return field.read(node)
-      return { ok: false, message: 'with this value nothing gets through: that is a partition', suggestion: `fault: partition, mode: ${mode}` }
+      return {
+        ok: false,
+        message: 'with this value nothing gets through: that is a partition',
+        suggestion: `fault: partition, mode: ${mode}`,
+      }
     },
   }
 }

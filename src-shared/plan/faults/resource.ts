@@ -14,8 +14,25 @@ export const resourceFaults = {
     cause: 'machine', // its burner competes with all nodes
     help: 'keeps processor cores busy for a share of each 100 ms',
     everyday: ['busy processor', 'high CPU usage'],
-    caution: 'It also slows other nodes, proxies and the load generator. If requests are sent too late, the run is INVALID',
-    alsoCalled: ['resource', 'cpu-burn', 'burn', 'stress', 'cpu-stress', 'noisy-neighbour', 'hog', 'cpu-hog', 'stress-cpu', 'cpu-load', 'cpu-pressure', 'stressors', 'stress-ng', 'full-load', 'cpu-fullload'],
+    caution:
+      'It also slows other nodes, proxies and the load generator. If requests are sent too late, the run is INVALID',
+    alsoCalled: [
+      'resource',
+      'cpu-burn',
+      'burn',
+      'stress',
+      'cpu-stress',
+      'noisy-neighbour',
+      'hog',
+      'cpu-hog',
+      'stress-cpu',
+      'cpu-load',
+      'cpu-pressure',
+      'stressors',
+      'stress-ng',
+      'full-load',
+      'cpu-fullload',
+    ],
     parameters: {
       share: percentage({ help: 'busy share of each core, e.g. 80%', min: 0.05, max: 1 }),
       cores: integer({ help: 'number of cores', initial: 1, min: 1, max: 64 }),
@@ -42,14 +59,30 @@ export const resourceFaults = {
       return { parameter: 'period', message, suggestion: formatDuration(Math.ceil(stall * 1.25)) }
     },
     fullAfterMs: ({ stall, period }) => period + stall,
-    calls: (scene) => withFailpoint(scene, { kind: 'loop-stall', stallMs: scene.values.stall, everyMs: scene.values.period }),
+    calls: (scene) =>
+      withFailpoint(scene, { kind: 'loop-stall', stallMs: scene.values.stall, everyMs: scene.values.period }),
   }),
 
   memory: define({
     help: 'makes the node process use additional memory',
     everyday: ['out of memory', 'high memory usage'],
     caution: 'If the machine runs out, the system swaps or kills a process',
-    alsoCalled: ['ram', 'memory-pressure', 'leak', 'memory-leak', 'oom', 'memory-hog', 'memory-stress', 'stress-memory', 'mem', 'stress-mem', 'mem-load', 'vm', 'virtual-memory-pressure', 'physical-memory-pressure'],
+    alsoCalled: [
+      'ram',
+      'memory-pressure',
+      'leak',
+      'memory-leak',
+      'oom',
+      'memory-hog',
+      'memory-stress',
+      'stress-memory',
+      'mem',
+      'stress-mem',
+      'mem-load',
+      'vm',
+      'virtual-memory-pressure',
+      'physical-memory-pressure',
+    ],
     parameters: {
       size: size({ help: 'additional memory, e.g. 200MiB', min: MIB, max: 4096 * MIB }),
     },

@@ -8,7 +8,9 @@ export interface Link {
 
 /** Returns the links from some nodes to others. With `both`, each is followed by the one in the other direction. */
 export const linksBetween = (froms: readonly string[], tos: readonly string[], both = false): Link[] =>
-  froms.flatMap((from) => tos.filter((to) => to !== from).flatMap((to) => [{ from, to }, ...(both ? [{ from: to, to: from }] : [])]))
+  froms.flatMap((from) =>
+    tos.filter((to) => to !== from).flatMap((to) => [{ from, to }, ...(both ? [{ from: to, to: from }] : [])]),
+  )
 
 export interface ShapeParts {
   /** the target */
@@ -37,8 +39,10 @@ const NODES_MIN: Record<Shape, number> = { around: 2, in: 2, out: 2, halves: 2, 
 export function shapeConflict(shape: Shape, targetNodes: number, nodes: number): string | null {
   const isAround = shape === 'around' || shape === 'in' || shape === 'out'
   if (nodes < NODES_MIN[shape]) return `shape ${shape} needs at least ${NODES_MIN[shape]} nodes, and there are ${nodes}`
-  if (shape === 'halves' && targetNodes > nodes / 2) return `the target has ${targetNodes} of ${nodes} nodes, which is more than the smaller half`
-  if (!isAround && shape !== 'halves' && targetNodes !== 1) return `shape ${shape} needs a target of one node, and this one has ${targetNodes}`
+  if (shape === 'halves' && targetNodes > nodes / 2)
+    return `the target has ${targetNodes} of ${nodes} nodes, which is more than the smaller half`
+  if (!isAround && shape !== 'halves' && targetNodes !== 1)
+    return `shape ${shape} needs a target of one node, and this one has ${targetNodes}`
   return null
 }
 

@@ -15,7 +15,18 @@ export const slowLinkFaults = {
     cause: 'latency',
     help: 'delays traffic on a link in one direction, in whole milliseconds',
     everyday: ['slow network', 'high ping', 'far away'],
-    alsoCalled: ['delay', 'slow', 'lag', 'jitter', 'slowdown', 'netem', 'network-chaos', 'slow-network', 'slow-response', 'response-delay'],
+    alsoCalled: [
+      'delay',
+      'slow',
+      'lag',
+      'jitter',
+      'slowdown',
+      'netem',
+      'network-chaos',
+      'slow-network',
+      'slow-response',
+      'response-delay',
+    ],
     parameters: {
       latency: duration({ help: 'one-way delay, e.g. 100ms', min: 1, max: LATENCY_MS_MAX }),
       jitter: duration({ help: 'largest random deviation; at most latency', initial: 0, min: 0, max: LATENCY_MS_MAX }),
@@ -24,7 +35,12 @@ export const slowLinkFaults = {
     delayMs: ({ latency }) => latency,
     fullAfterMs: ({ latency }) => latency,
     conflict: (values) => jitterConflict(values.latency, values.jitter) ?? streamConflict(values),
-    calls: (scene) => toxics(scene, { type: 'latency', attributes: { latency: scene.values.latency, jitter: scene.values.jitter } }, scene.values.stream),
+    calls: (scene) =>
+      toxics(
+        scene,
+        { type: 'latency', attributes: { latency: scene.values.latency, jitter: scene.values.jitter } },
+        scene.values.stream,
+      ),
   }),
 
   // The times of the spikes are fixed, so that a repeated run has the same ones.
@@ -47,7 +63,8 @@ export const slowLinkFaults = {
     calls(scene) {
       const { base, spike, period, width, stream } = scene.values
       const added = toxics(scene, { type: 'latency', attributes: { latency: spike, jitter: 0 } }, stream)
-      const changeTo = (latency: number, afterMs: number): Call[] => added.calls.map((call) => latencyChange(call, latency, afterMs))
+      const changeTo = (latency: number, afterMs: number): Call[] =>
+        added.calls.map((call) => latencyChange(call, latency, afterMs))
       const changes = periodsOf(period, scene.durationMs).flatMap((startMs) => [
         ...(startMs === 0 ? [] : changeTo(spike, startMs)),
         ...(startMs + width < scene.durationMs ? changeTo(base, startMs + width) : []),
@@ -60,13 +77,35 @@ export const slowLinkFaults = {
     cause: 'bandwidth',
     help: 'limits the throughput of each connection on a link; excess traffic waits',
     everyday: ['narrow connection', 'slow transfer'],
-    alsoCalled: ['throttle', 'throughput', 'narrow', 'rate-limit', 'slow-link', 'rate', 'shape', 'limit-rate', 'bandwidth-limit', 'limit-bandwidth'],
+    alsoCalled: [
+      'throttle',
+      'throughput',
+      'narrow',
+      'rate-limit',
+      'slow-link',
+      'rate',
+      'shape',
+      'limit-rate',
+      'bandwidth-limit',
+      'limit-bandwidth',
+    ],
     parameters: {
-      rate: exceptCut(throughput({ help: 'bytes per second in each direction, e.g. 100KB/s', min: BYTES_PER_KB, max: 1e9, whole: BYTES_PER_KB }), parseThroughput, 0, 'stall'),
+      rate: exceptCut(
+        throughput({
+          help: 'bytes per second in each direction, e.g. 100KB/s',
+          min: BYTES_PER_KB,
+          max: 1e9,
+          whole: BYTES_PER_KB,
+        }),
+        parseThroughput,
+        0,
+        'stall',
+      ),
       ...pathAndStream,
     },
     conflict: streamConflict,
-    calls: (scene) => toxics(scene, { type: 'bandwidth', attributes: { rate: scene.values.rate / BYTES_PER_KB } }, scene.values.stream),
+    calls: (scene) =>
+      toxics(scene, { type: 'bandwidth', attributes: { rate: scene.values.rate / BYTES_PER_KB } }, scene.values.stream),
   }),
 }
 
@@ -83,10 +122,25 @@ export function jitterConflict(latencyMs: number, jitterMs: number): Conflict | 
 /** Changes the toxic in place: to remove it and add it again would release waiting traffic twice as often. */
 function latencyChange(addition: Call, latency: number, afterMs: number): Call {
   const body = addition.body as { name: string }
-  return { method: 'PATCH', path: `${addition.path}/${body.name}`, body: { ...body, attributes: { latency, jitter: 0 } }, after_ms: afterMs }
+  return {
+    method: 'PATCH',
+    path: `${addition.path}/${body.name}`,
+    body: { ...body, attributes: { latency, jitter: 0 } },
+    after_ms: afterMs,
+  }
 }
 
-function spikeConflict({ base, spike, period, width }: { base: number; spike: number; period: number; width: number }): Conflict | null {
+function spikeConflict({
+  base,
+  spike,
+  period,
+  width,
+}: {
+  base: number
+  spike: number
+  period: number
+  width: number
+}): Conflict | null {
   if (spike <= base) {
     const message = `spike ${formatDuration(spike)} is not more than base ${formatDuration(base)}`
     return { parameter: 'spike', message, suggestion: formatDuration(Math.min(LATENCY_MS_MAX, 10 * base)) }

@@ -13,13 +13,30 @@ export const storageFaults = {
     help: "delays each fsync of the node's log",
     everyday: ['slow disk', 'slow storage'],
     caution: SCOPE,
-    alsoCalled: ['disk', 'storage', 'slow-disk', 'disk-slow', 'disk-latency', 'io-delay', 'fsync', 'io', 'io-stress', 'io-latency', 'disk-io-pressure', 'io-pressure', 'hdd', 'volume-io-latency', 'disk-burn'],
+    alsoCalled: [
+      'disk',
+      'storage',
+      'slow-disk',
+      'disk-slow',
+      'disk-latency',
+      'io-delay',
+      'fsync',
+      'io',
+      'io-stress',
+      'io-latency',
+      'disk-io-pressure',
+      'io-pressure',
+      'hdd',
+      'volume-io-latency',
+      'disk-burn',
+    ],
     parameters: {
       delay: duration({ help: 'additional time for each fsync, e.g. 100ms', min: 1, max: 60_000 }),
       grow: duration({ help: 'increase of the delay per second', initial: 0, min: 0, max: 10_000 }),
     },
     fullAfterMs: ({ delay }) => delay,
-    calls: (scene) => withFailpoint(scene, { kind: 'fsync-slow', delayMs: scene.values.delay, growMsPerS: scene.values.grow }),
+    calls: (scene) =>
+      withFailpoint(scene, { kind: 'fsync-slow', delayMs: scene.values.delay, growMsPerS: scene.values.grow }),
   }),
 
   'disk-full': define({
@@ -74,7 +91,10 @@ export const storageFaults = {
       const { calls, undo } = withFailpoint(scene, { kind: 'bit-flip', seed: scene.seed })
       const kills = nodes.map((node) => signalNode(node, 'SIGKILL'))
       // A node that has not found the damage yet still runs: it has to stop before it can start with the bit restored.
-      return { calls: [...calls, ...kills, ...nodes.map(startNode)], undo: undo.flatMap((clear) => [clear, stopNode(clear.path), startNode(clear.path)]) }
+      return {
+        calls: [...calls, ...kills, ...nodes.map(startNode)],
+        undo: undo.flatMap((clear) => [clear, stopNode(clear.path), startNode(clear.path)]),
+      }
     },
   }),
 }

@@ -1,4 +1,7 @@
-/** Faults of the load: client groups that send more requests, prefer one key, write larger values, have few connections, are slow, or retry differently. */
+/**
+ * Faults of the load: client groups that send more requests, prefer one key, write larger values, have few connections,
+ * are slow, or retry differently.
+ */
 import type { LoadChange } from '../../run/load-change'
 import { bounded, type Bounds, type Field, integer, percentage, rate, size, throughput } from '../field'
 import { RETRIES_MAX } from '../retries'
@@ -17,11 +20,20 @@ export const trafficFaults = {
     caution: 'If requests are sent too late, the run is INVALID',
     alsoCalled: ['burst', 'surge', 'overload', 'load-spike', 'flash-crowd', 'stampede', 'load', 'stress-load'],
     parameters: {
-      rate: rateOrFactor({ help: 'requests per second, or a multiple of the configured rate, e.g. 3x', min: 0.1, max: 20_000 }),
+      rate: rateOrFactor({
+        help: 'requests per second, or a multiple of the configured rate, e.g. 3x',
+        min: 0.1,
+        max: 20_000,
+      }),
     },
     calls(scene) {
       const { rate: configured } = scene.values
-      return changeLoad(scene, typeof configured === 'number' ? { kind: 'rate', ratePerS: configured } : { kind: 'times', factor: configured.times })
+      return changeLoad(
+        scene,
+        typeof configured === 'number'
+          ? { kind: 'rate', ratePerS: configured }
+          : { kind: 'times', factor: configured.times },
+      )
     },
   }),
 
@@ -93,11 +105,21 @@ export const trafficFaults = {
 }
 
 function changeLoad({ id, drawn: { groups } }: Pick<Scene, 'id' | 'drawn'>, change: LoadChange): FaultCalls {
-  const order = (group: string, of: LoadChange | null): Call => ({ method: 'LOAD', path: group, body: { id, change: of } })
-  return { calls: groups.map((group) => order(group, change)), undo: groups.toReversed().map((group) => order(group, null)) }
+  const order = (group: string, of: LoadChange | null): Call => ({
+    method: 'LOAD',
+    path: group,
+    body: { id, change: of },
+  })
+  return {
+    calls: groups.map((group) => order(group, change)),
+    undo: groups.toReversed().map((group) => order(group, null)),
+  }
 }
 
-/** Reads a rate that is written as such (`500/s`), in requests per second, or as a multiple of the configured one (`3x`). */
+/**
+ * Reads a rate that is written as such (`500/s`), in requests per second, or as a multiple of the configured one
+ * (`3x`).
+ */
 function rateOrFactor(bounds: Bounds): Field<number | { times: number }> {
   const { read, ...field } = rate(bounds)
   const formatTimes = (times: number): string => `${times}x`

@@ -1,4 +1,7 @@
-/** Reads `cluster` (system, nodes, Raft settings, permanent network delays) and `blastRadius` (how many nodes faults may take out). */
+/**
+ * Reads `cluster` (system, nodes, Raft settings, permanent network delays) and `blastRadius` (how many nodes faults may
+ * take out).
+ */
 import { type RaftSettings, SNAPSHOT_DEFAULTS } from '../../raft'
 import { descriptionFor, isFileReference, readSettings, type Systems } from '../../system/in-plan'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '../../system/shipped'
@@ -21,13 +24,28 @@ const fields = {
     }),
     initial: 'faultline' as const,
   },
-  flag: text({ help: 'a flag of etcd', maxLength: 500, pattern: /^--[a-z][a-z0-9-]*(=.*)?$/, like: 'a flag with its value, such as --quota-backend-bytes=16777216' }),
+  flag: text({
+    help: 'a flag of etcd',
+    maxLength: 500,
+    pattern: /^--[a-z][a-z0-9-]*(=.*)?$/,
+    like: 'a flag with its value, such as --quota-backend-bytes=16777216',
+  }),
   allowQuorumLoss: { ...flag({ help: 'whether faults may take out a majority of the voters' }), initial: false },
 }
 
 const networkFields = {
-  latency: { ...duration({ help: 'permanent latency of all peer links, one way', min: 0, max: LATENCY_MS_MAX }), initial: 0 },
-  jitter: { ...duration({ help: 'maximum deviation from the latency, at most the latency itself', min: 0, max: LATENCY_MS_MAX }), initial: 0 },
+  latency: {
+    ...duration({ help: 'permanent latency of all peer links, one way', min: 0, max: LATENCY_MS_MAX }),
+    initial: 0,
+  },
+  jitter: {
+    ...duration({
+      help: 'maximum deviation from the latency, at most the latency itself',
+      min: 0,
+      max: LATENCY_MS_MAX,
+    }),
+    initial: 0,
+  },
 }
 
 export const CLUSTER_KEYS = ['nodes', 'raft', 'network', 'system', 'settings', 'etcd']
@@ -36,10 +54,18 @@ export function readCluster(plan: PlanMap, systems: Systems): Plan['cluster'] {
   const cluster = plan.map('cluster', { known: CLUSTER_KEYS })
   const network = cluster.group('network', networkFields)
   const conflict = jitterConflict(network.latencyMs, network.jitterMs)
-  if (conflict && !plan.source.isBroken('cluster.network')) plan.source.error('cluster.network.jitter', conflict.message, conflict.suggestion)
+  if (conflict && !plan.source.isBroken('cluster.network'))
+    plan.source.error('cluster.network.jitter', conflict.message, conflict.suggestion)
   const { system, described, etcd } = readSystem(cluster, systems)
   const raft = readRaft(cluster)
-  return { system, described, etcd, nodes: readNodes(cluster, descriptionFor({ cluster: { described } }, systems)), raft: system === 'etcd' ? etcdRaft(raft, cluster) : raft, network }
+  return {
+    system,
+    described,
+    etcd,
+    nodes: readNodes(cluster, descriptionFor({ cluster: { described } }, systems)),
+    raft: system === 'etcd' ? etcdRaft(raft, cluster) : raft,
+    network,
+  }
 }
 
 /** Reads `blastRadius`. The default is the largest minority, or all voters with `allowQuorumLoss`. */
@@ -52,23 +78,28 @@ export function readBlastRadius(plan: PlanMap, voters: number): Plan['blastRadiu
 }
 
 /** Flags that the engine needs for itself. */
-const RESERVED = /^--(name|data-dir|wal-dir|config-file|listen-.*|advertise-.*|initial-.*|peer-.*|client-.*|cert-file|key-file|heartbeat-interval|election-timeout|pre-vote)(=|$)/
+const RESERVED =
+  /^--(name|data-dir|wal-dir|config-file|listen-.*|advertise-.*|initial-.*|peer-.*|client-.*|cert-file|key-file|heartbeat-interval|election-timeout|pre-vote)(=|$)/
 
 function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], 'system' | 'described' | 'etcd'> {
   const written = writtenText(cluster.node('system')) ?? ''
   const named = isFileReference(written) ? written : cluster.readOr('system', fields.system)
   const system = SYSTEMS.find((name) => name === named) ?? 'described'
   const settings = system === 'described' ? readSettings(cluster, systems(named)) : {}
-  if (cluster.has('settings') && system !== 'described') cluster.source.error(cluster.at('settings'), 'these are settings of a system that a file describes', 'raft')
-  if (cluster.has('raft') && system === 'described') cluster.source.error(cluster.at('raft'), "these settings are for Faultline's own nodes and etcd", 'settings')
+  if (cluster.has('settings') && system !== 'described')
+    cluster.source.error(cluster.at('settings'), 'these are settings of a system that a file describes', 'raft')
+  if (cluster.has('raft') && system === 'described')
+    cluster.source.error(cluster.at('raft'), "these settings are for Faultline's own nodes and etcd", 'settings')
   const etcd = cluster.map('etcd', { known: ['flags'] })
   const flags = etcd.items('flags').flatMap(({ path, node }) => {
     const reading = fields.flag.read(node)
     if (!reading.ok) cluster.source.error(path, reading.message, reading.suggestion, node)
-    else if (RESERVED.test(reading.value)) cluster.source.error(path, `Faultline sets ${reading.value.split('=')[0]} itself`, insteadOf(reading.value), node)
+    else if (RESERVED.test(reading.value))
+      cluster.source.error(path, `Faultline sets ${reading.value.split('=')[0]} itself`, insteadOf(reading.value), node)
     return reading.ok ? [reading.value] : []
   })
-  if (cluster.has('etcd') && system !== 'etcd') cluster.source.error(etcd.path, 'these settings are for etcd, and the cluster runs another system', 'system: etcd')
+  if (cluster.has('etcd') && system !== 'etcd')
+    cluster.source.error(etcd.path, 'these settings are for etcd, and the cluster runs another system', 'system: etcd')
   return { system, described: system === 'described' ? { reference: named, settings } : null, etcd: { flags } }
 }
 
@@ -84,8 +115,8 @@ const HEARTBEATS_MIN = 5
 const REQUEST_MS = 5_000
 
 /**
- * Returns the settings that etcd will really have. It draws each election timeout between the configured one and twice that, in whole
- * heartbeats, and its leaders always check their quorum.
+ * Returns the settings that etcd will really have. It draws each election timeout between the configured one and twice
+ * that, in whole heartbeats, and its leaders always check their quorum.
  */
 function etcdRaft(raft: RaftSettings, cluster: PlanMap): RaftSettings {
   const { source } = cluster
@@ -94,20 +125,43 @@ function etcdRaft(raft: RaftSettings, cluster: PlanMap): RaftSettings {
   const shortestMs = raft.electionTimeoutMs[0]
   const heartbeatMs = Math.min(raft.heartbeatMs, Math.floor(shortestMs / HEARTBEATS_MIN))
   if (heartbeatMs < raft.heartbeatMs && own.has('heartbeat')) {
-    source.warn(own.at('heartbeat'), `etcd needs ${HEARTBEATS_MIN} heartbeats in the shortest election timeout, so the interval will be ${formatDuration(heartbeatMs)}`, formatDuration(heartbeatMs))
+    source.warn(
+      own.at('heartbeat'),
+      `etcd needs ${HEARTBEATS_MIN} heartbeats in the shortest election timeout, so the interval will be ${formatDuration(heartbeatMs)}`,
+      formatDuration(heartbeatMs),
+    )
   }
   const ticksMs = Math.floor(shortestMs / heartbeatMs) * heartbeatMs
   if (own.has('electionTimeout') && (raft.electionTimeoutMs[1] !== 2 * shortestMs || ticksMs !== shortestMs)) {
     const range = `[${formatDuration(ticksMs)}, ${formatDuration(2 * ticksMs)}]`
-    source.warn(own.at('electionTimeout'), `etcd draws the timeout from whole heartbeats between the shortest and twice that, so it will be ${range}`, range)
+    source.warn(
+      own.at('electionTimeout'),
+      `etcd draws the timeout from whole heartbeats between the shortest and twice that, so it will be ${range}`,
+      range,
+    )
   }
   const requestTimeoutMs = REQUEST_MS + 2 * ticksMs
-  if (own.has('requestTimeout')) source.warn(own.at('requestTimeout'), `etcd always works on a request for up to ${formatDuration(requestTimeoutMs)}`, 'load.client.readTimeout, for the clients')
+  if (own.has('requestTimeout'))
+    source.warn(
+      own.at('requestTimeout'),
+      `etcd always works on a request for up to ${formatDuration(requestTimeoutMs)}`,
+      'load.client.readTimeout, for the clients',
+    )
   if (!raft.checkQuorum) source.error(own.at('checkQuorum'), 'a leader of etcd always checks its quorum', 'true')
   if (raft.reads === 'lease') source.error(own.at('reads'), 'etcd has no lease reads', 'linearizable')
   if (raft.timers.kind !== 'fixed') source.error(own.at('timers'), "etcd's timers are fixed", 'fixed')
-  if (raft.snapshot.ageMs !== SNAPSHOT_DEFAULTS.ageMs) source.error(own.at('snapshot'), 'etcd takes snapshots after a number of entries, not after a time', 'entries')
+  if (raft.snapshot.ageMs !== SNAPSHOT_DEFAULTS.ageMs)
+    source.error(own.at('snapshot'), 'etcd takes snapshots after a number of entries, not after a time', 'entries')
   return { ...raft, heartbeatMs, electionTimeoutMs: [ticksMs, 2 * ticksMs], requestTimeoutMs }
 }
 
-const RAFT_KEYS = ['heartbeat', 'electionTimeout', 'preVote', 'checkQuorum', 'reads', 'requestTimeout', 'timers', 'snapshot']
+const RAFT_KEYS = [
+  'heartbeat',
+  'electionTimeout',
+  'preVote',
+  'checkQuorum',
+  'reads',
+  'requestTimeout',
+  'timers',
+  'snapshot',
+]

@@ -10,15 +10,23 @@ const HINTS_MAX = 3
 /** Returns null if the plan has no such section, or after reporting a problem. */
 export function readDrill(plan: PlanMap, parts: Parts): DrillSection | null {
   if (!plan.has('drill')) return null
-  const map = plan.map('drill', { known: ['service', 'level', 'brief', 'messages', 'hints', 'cause', 'remedy', 'steps', 'lesson'] })
+  const map = plan.map('drill', {
+    known: ['service', 'level', 'brief', 'messages', 'hints', 'cause', 'remedy', 'steps', 'lesson'],
+  })
   const values = map.values(drillFields)
-  const steps = readTimeline(map, { ...parts, named: namedTargets(plan.source, plan.items('timeline')) }, 'steps').entries.map(({ spec }): TimelineEntry => spec)
+  const steps = readTimeline(
+    map,
+    { ...parts, named: namedTargets(plan.source, plan.items('timeline')) },
+    'steps',
+  ).entries.map(({ spec }): TimelineEntry => spec)
   const hints = map.items('hints').flatMap(({ path, node }) => {
     const reading = hintField.read(node)
     if (!reading.ok) plan.source.error(path, reading.message, reading.suggestion, node)
     return reading.ok ? [reading.value] : []
   })
   if (hints.length > HINTS_MAX) plan.source.error(map.at('hints'), `more than ${HINTS_MAX} hints`)
-  const messages = map.maps('messages', Object.keys(messageFields)).flatMap((message) => message.values(messageFields) ?? [])
+  const messages = map
+    .maps('messages', Object.keys(messageFields))
+    .flatMap((message) => message.values(messageFields) ?? [])
   return values && { ...values, messages, hints, steps }
 }

@@ -25,7 +25,12 @@ const targetText = text({ help: 'what the fault acts on, e.g. target: leader', m
 /** A list `[n1, n2]` means the same as `n1 or n2`. */
 export const entryTarget: typeof targetText = {
   ...targetText,
-  read: (node) => targetText.read(isSeq(node) && node.items.every(isScalar) ? new Scalar(node.items.map((item) => String(item.value)).join(' or ')) : node),
+  read: (node) =>
+    targetText.read(
+      isSeq(node) && node.items.every(isScalar)
+        ? new Scalar(node.items.map((item) => String(item.value)).join(' or '))
+        : node,
+    ),
 }
 
 type Item = ReturnType<PlanMap['items']>[number]
@@ -43,21 +48,31 @@ export function namedTargets(source: PlanMap['source'], items: readonly Item[]):
 }
 
 /** Opens an entry. It finds the fault first, because the fault determines which keys are allowed. */
-export function openEntry(plan: PlanMap, item: Item, own: readonly string[]): { map: PlanMap; fault: Fault | null } | null {
+export function openEntry(
+  plan: PlanMap,
+  item: Item,
+  own: readonly string[],
+): { map: PlanMap; fault: Fault | null } | null {
   const fault = faultOfItem(plan, item)
   const parameters = fault ? Object.keys(fault.parameters) : faultKinds.flatMap((kind) => Object.keys(kind.parameters))
   const map = openMap(plan.source, item.path, item.node, { known: [...own, 'fault', 'target', ...parameters] })
-  if (map && !map.has('fault')) plan.source.error(map.at('fault'), 'fault is missing', `fault: ${faultKinds.map((kind) => kind.kind).join(' | ')}`)
+  if (map && !map.has('fault'))
+    plan.source.error(map.at('fault'), 'fault is missing', `fault: ${faultKinds.map((kind) => kind.kind).join(' | ')}`)
   return map && { map, fault }
 }
 
 /** Returns null after reporting a problem. */
-export function readFault(map: PlanMap, fault: Fault | null, parts: Parts): Pick<FaultSpec, 'fault' | 'values' | 'target'> | null {
+export function readFault(
+  map: PlanMap,
+  fault: Fault | null,
+  parts: Parts,
+): Pick<FaultSpec, 'fault' | 'values' | 'target'> | null {
   const target = readTarget(map, fault, parts)
   if (!fault) return null
   const values = Object.fromEntries(Object.entries(fault.parameters).map(([key, field]) => [key, map.read(key, field)]))
   if (map.source.isBroken(map.path) || !target) return null
-  const conflict = fault.conflict(values) ?? (map.source.isBroken('cluster.nodes') ? null : fault.misfit(values, parts.nodes))
+  const conflict =
+    fault.conflict(values) ?? (map.source.isBroken('cluster.nodes') ? null : fault.misfit(values, parts.nodes))
   if (conflict) map.source.error(map.at(conflict.parameter), conflict.message, conflict.suggestion)
   const spec = { fault: fault.kind, values, target }
   checkTarget(map, fault, spec, parts.nodes)
@@ -88,7 +103,12 @@ function readTarget(map: PlanMap, fault: Fault | null, { nodes, groups, named }:
   }
   if (fault?.targets === 'groups') {
     const target = groupTarget(written, groups)
-    if (target.groups.length === 0) map.source.error(map.at('target'), `there is no client group "${written}" (groups are ${groups.join(', ')})`, nearestWord(written, [...groups, 'all']))
+    if (target.groups.length === 0)
+      map.source.error(
+        map.at('target'),
+        `there is no client group "${written}" (groups are ${groups.join(', ')})`,
+        nearestWord(written, [...groups, 'all']),
+      )
     return target
   }
   if (map.source.isBroken('cluster.nodes')) return null
@@ -99,7 +119,12 @@ function readTarget(map: PlanMap, fault: Fault | null, { nodes, groups, named }:
 }
 
 /** Reports targets that the fault can't act on. */
-function checkTarget(map: PlanMap, fault: Fault, { target: written, values }: Pick<FaultSpec, 'values' | 'target'>, nodes: readonly PlanNode[]): void {
+function checkTarget(
+  map: PlanMap,
+  fault: Fault,
+  { target: written, values }: Pick<FaultSpec, 'values' | 'target'>,
+  nodes: readonly PlanNode[],
+): void {
   const target = settled(written)
   if (target.kind === 'groups' || target.kind === 'none') return
   const where = map.at('target')
@@ -107,9 +132,20 @@ function checkTarget(map: PlanMap, fault: Fault, { target: written, values }: Pi
   const shape = fault.shape(values)
   if (target.kind === 'link' || target.kind === 'links') {
     const node = target.kind === 'link' ? ([target.from, target.to].find((side) => side !== '*') ?? null) : null
-    if (fault.targets === 'nodes') map.source.error(where, `${fault.kind} acts on nodes, but "${target.text}" is a link`, node)
-    else if (touched === 'clients') map.source.error(map.at('path'), 'a client path belongs to a node, so the target has to be a node or a role', null)
-    else if (shape !== 'around') map.source.error(map.at('shape'), `"${target.text}" is a link, but a shape needs a node or a role as its target`, 'leader')
+    if (fault.targets === 'nodes')
+      map.source.error(where, `${fault.kind} acts on nodes, but "${target.text}" is a link`, node)
+    else if (touched === 'clients')
+      map.source.error(
+        map.at('path'),
+        'a client path belongs to a node, so the target has to be a node or a role',
+        null,
+      )
+    else if (shape !== 'around')
+      map.source.error(
+        map.at('shape'),
+        `"${target.text}" is a link, but a shape needs a node or a role as its target`,
+        'leader',
+      )
     return
   }
   if (touched !== 'links') return

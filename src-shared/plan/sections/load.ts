@@ -28,8 +28,13 @@ function readLoad(load: PlanMap, nodeIds: readonly string[]): LoadSettings {
   const { source } = load
   const values = load.values(loadFields)
   const { name } = values
-  if (reservedNames.includes(name)) source.error(load.at('name'), `"${name}" has a meaning in targets and can't be the name of a group`)
-  else if (nodeIds.includes(name)) source.error(load.at('name'), `"${name}" is the name of a node, so the group's proxies would have the same names as its links`)
+  if (reservedNames.includes(name))
+    source.error(load.at('name'), `"${name}" has a meaning in targets and can't be the name of a group`)
+  else if (nodeIds.includes(name))
+    source.error(
+      load.at('name'),
+      `"${name}" is the name of a node, so the group's proxies would have the same names as its links`,
+    )
   return { ...values, mix: readMix(load), client: readClient(load) }
 }
 
@@ -43,13 +48,20 @@ function openLoads(plan: PlanMap): PlanMap[] {
 }
 
 /** Opens a client group, which needs a name if there are several. */
-function openNamed(plan: PlanMap, { path, node }: ReturnType<PlanMap['items']>[number], isOneOfSeveral: boolean): PlanMap | null {
+function openNamed(
+  plan: PlanMap,
+  { path, node }: ReturnType<PlanMap['items']>[number],
+  isOneOfSeveral: boolean,
+): PlanMap | null {
   const opened = openMap(plan.source, path, node, keys)
-  if (opened && isOneOfSeveral && !opened.has('name')) plan.source.error(opened.at('name'), 'name is missing: with several client groups, each needs one')
+  if (opened && isOneOfSeveral && !opened.has('name'))
+    plan.source.error(opened.at('name'), 'name is missing: with several client groups, each needs one')
   return opened
 }
 
-/** Reads the weights of operations. Those that are left out have none. Without `mix`, half are puts and half are gets. */
+/**
+ * Reads the weights of operations. Those that are left out have none. Without `mix`, half are puts and half are gets.
+ */
 function readMix(load: PlanMap): LoadSettings['mix'] {
   if (!load.has('mix')) return { put: 50, get: 50, delete: 0, cas: 0, append: 0 }
   const mix = load.group('mix', mixFields)
@@ -61,14 +73,30 @@ function readMix(load: PlanMap): LoadSettings['mix'] {
 
 // `load.client`: timeouts and resilience policies
 
-const known = ['connectTimeout', 'readTimeout', 'pool', 'followLeader', 'retry', 'breaker', 'bulkhead', 'rateLimit', 'hedge', 'fallback']
+const known = [
+  'connectTimeout',
+  'readTimeout',
+  'pool',
+  'followLeader',
+  'retry',
+  'breaker',
+  'bulkhead',
+  'rateLimit',
+  'hedge',
+  'fallback',
+]
 
 /** Policies that the plan leaves out are absent from the result. */
 export function readClient(load: PlanMap): ClientSettings {
   const client = load.map('client', { known })
   const { followLeader, fallback, ...settings } = client.values(settingFields)
-  const read = Object.entries(policyFields).map(([policy, fields]: [string, Fields]) => [policy, client.has(policy) ? client.group(policy, fields) : null])
-  const policies = Object.fromEntries([...read, ['fallback', fallback]].filter(([, policy]) => policy !== null)) as ClientPolicies
+  const read = Object.entries(policyFields).map(([policy, fields]: [string, Fields]) => [
+    policy,
+    client.has(policy) ? client.group(policy, fields) : null,
+  ])
+  const policies = Object.fromEntries(
+    [...read, ['fallback', fallback]].filter(([, policy]) => policy !== null),
+  ) as ClientPolicies
   checkPolicies(client, policies, settings.readTimeoutMs)
   return { ...settings, ...(followLeader && { followLeader }), ...policies }
 }
@@ -77,9 +105,16 @@ export function readClient(load: PlanMap): ClientSettings {
 function checkPolicies({ source, path }: PlanMap, { retry, hedge }: ClientPolicies, readTimeoutMs: number): void {
   if (source.isBroken(path)) return
   if (retry && retry.waitMs > retry.maxWaitMs) {
-    source.error(`${path}.retry.wait`, `${formatDuration(retry.waitMs)} is more than maxWait, ${formatDuration(retry.maxWaitMs)}`, formatDuration(retry.maxWaitMs))
+    source.error(
+      `${path}.retry.wait`,
+      `${formatDuration(retry.waitMs)} is more than maxWait, ${formatDuration(retry.maxWaitMs)}`,
+      formatDuration(retry.maxWaitMs),
+    )
   }
   if (hedge && hedge.afterMs >= readTimeoutMs) {
-    source.warn(`${path}.hedge.after`, `this has no effect, because every read ends within ${formatDuration(readTimeoutMs)} (readTimeout)`)
+    source.warn(
+      `${path}.hedge.after`,
+      `this has no effect, because every read ends within ${formatDuration(readTimeoutMs)} (readTimeout)`,
+    )
   }
 }

@@ -21,7 +21,14 @@ export function numberedNodes(count: number): PlanNode[] {
   return Array.from({ length: count }, (_, index) => nodeCalled(`n${index + 1}`))
 }
 
-const nodeCalled = (id: string, support = false): PlanNode => ({ id, priority: nodeFields.priority.initial, learner: false, zone: null, spare: false, support })
+const nodeCalled = (id: string, support = false): PlanNode => ({
+  id,
+  priority: nodeFields.priority.initial,
+  learner: false,
+  zone: null,
+  spare: false,
+  support,
+})
 
 /** @param system the nodes of the description. A plan can have fewer or more of them, but always all support nodes. */
 export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' | 'support'> | null): PlanNode[] {
@@ -36,15 +43,22 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
   const nodes = new Map<string, PlanNode>()
   for (const item of cluster.items('nodes')) {
     if (isScalar(item.node)) {
-      source.error(item.path, `${described(item.node)} where a map was expected`, `{ id: ${String(item.node.value)} }`, item.node)
+      source.error(
+        item.path,
+        `${described(item.node)} where a map was expected`,
+        `{ id: ${String(item.node.value)} }`,
+        item.node,
+      )
       continue
     }
     const map = openMap(source, item.path, item.node, { known: Object.keys(nodeFields) })
     const read = map?.values(nodeFields)
     if (!map || !read) continue
     const { id, learner } = read
-    if (learner && map.has('priority')) source.error(map.at('priority'), 'a learner never leads, so its priority has no effect')
-    if (reservedNames.includes(id)) source.error(map.at('id'), `"${id}" has a meaning in targets and can't be the id of a node`)
+    if (learner && map.has('priority'))
+      source.error(map.at('priority'), 'a learner never leads, so its priority has no effect')
+    if (reservedNames.includes(id))
+      source.error(map.at('id'), `"${id}" has a meaning in targets and can't be the id of a node`)
     else if (nodes.has(id)) source.error(map.at('id'), `there are two nodes "${id}"`)
     nodes.set(id, read)
   }
@@ -57,22 +71,40 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
 export function withReplicas(nodes: readonly PlanNode[], plan: PlanMap): PlanNode[] {
   const timeline = plan.node('timeline')
   const entries = isSeq(timeline) ? timeline.items.map((item) => valuesIn(plan.source, plan.source.resolve(item))) : []
-  const most = Math.max(0, ...entries.flatMap((entry) => (writtenText(entry.get('fault') ?? null) === 'scale' ? [Number(writtenText(entry.get('to') ?? null)) || 0] : [])))
+  const most = Math.max(
+    0,
+    ...entries.flatMap((entry) =>
+      writtenText(entry.get('fault') ?? null) === 'scale' ? [Number(writtenText(entry.get('to') ?? null)) || 0] : [],
+    ),
+  )
   const replicas = nodes.filter(({ support }) => !support)
   const count = Math.min(most - replicas.length, NODES_MAX - nodes.length)
   const ids = numberedNodes(2 * NODES_MAX).filter(({ id }) => !nodes.some((node) => node.id === id))
-  return [...replicas, ...ids.slice(0, Math.max(0, count)).map((node) => ({ ...node, spare: true })), ...nodes.filter(({ support }) => support)]
+  return [
+    ...replicas,
+    ...ids.slice(0, Math.max(0, count)).map((node) => ({ ...node, spare: true })),
+    ...nodes.filter(({ support }) => support),
+  ]
 }
 
 function checkAll(nodes: readonly PlanNode[], { source }: PlanMap): void {
   if (nodes.length === 0) source.error('cluster.nodes', 'a cluster needs at least one node')
-  else if (votersOf(nodes).length === 0) source.error('cluster.nodes', 'a cluster needs at least one voter, but every node is a learner or a spare')
-  if (nodes.length > NODES_MAX) source.error('cluster.nodes', `the cluster has ${nodes.length} nodes, and the maximum is ${NODES_MAX}`)
+  else if (votersOf(nodes).length === 0)
+    source.error('cluster.nodes', 'a cluster needs at least one voter, but every node is a learner or a spare')
+  if (nodes.length > NODES_MAX)
+    source.error('cluster.nodes', `the cluster has ${nodes.length} nodes, and the maximum is ${NODES_MAX}`)
 }
 
 const zoneFields = {
   latency: duration({ help: 'permanent latency, one way, e.g. latency: 30ms', min: 0, max: LATENCY_MS_MAX }),
-  jitter: { ...duration({ help: 'maximum deviation from the latency, at most the latency itself', min: 0, max: LATENCY_MS_MAX }), initial: 0 },
+  jitter: {
+    ...duration({
+      help: 'maximum deviation from the latency, at most the latency itself',
+      min: 0,
+      max: LATENCY_MS_MAX,
+    }),
+    initial: 0,
+  },
 }
 
 const PAIR = /^\s*([^\s<>-]+)\s*(<->|->)\s*([^\s<>-]+)\s*$/

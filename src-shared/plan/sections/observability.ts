@@ -4,8 +4,19 @@ import type { PlanMap } from '../map'
 import type { Plan } from '../plan'
 
 const fields = {
-  sample: { ...percentage({ help: 'ratio of requests to trace, drawn from the seed, e.g. sample: 1%', min: 0, max: 1 }), initial: 0.01 },
-  slow: { ...duration({ help: 'requests that take longer are always traced, as are failed ones', min: 0.001, max: 600_000, fractional: true }), initial: 100 },
+  sample: {
+    ...percentage({ help: 'ratio of requests to trace, drawn from the seed, e.g. sample: 1%', min: 0, max: 1 }),
+    initial: 0.01,
+  },
+  slow: {
+    ...duration({
+      help: 'requests that take longer are always traced, as are failed ones',
+      min: 0.001,
+      max: 600_000,
+      fractional: true,
+    }),
+    initial: 100,
+  },
 }
 
 export const readTraces = (plan: PlanMap): Plan['traces'] => (plan.has('traces') ? plan.group('traces', fields) : null)
@@ -13,7 +24,10 @@ export const readTraces = (plan: PlanMap): Plan['traces'] => (plan.has('traces')
 export const REPORT_EVERY_MS = 200
 
 const observeFields = {
-  every: { ...duration({ help: 'interval at which each node reports its state, links and disk', min: 100, max: 5_000 }), initial: REPORT_EVERY_MS },
+  every: {
+    ...duration({ help: 'interval at which each node reports its state, links and disk', min: 100, max: 5_000 }),
+    initial: REPORT_EVERY_MS,
+  },
 }
 
 export const readObserve = (plan: PlanMap): Plan['observe'] => plan.group('observe', observeFields)

@@ -25,10 +25,23 @@ const fields = {
 }
 
 const snapshotFields = {
-  entries: orNever(integer({ help: 'log entries between snapshots, or never', initial: SNAPSHOT_DEFAULTS.entries!, min: 1, max: 100_000_000 })),
+  entries: orNever(
+    integer({
+      help: 'log entries between snapshots, or never',
+      initial: SNAPSHOT_DEFAULTS.entries!,
+      min: 1,
+      max: 100_000_000,
+    }),
+  ),
   age: orNever(duration({ help: 'longest time between snapshots, or never', min: 100, max: 86_400_000, usual: 's' })),
-  keep: { ...integer({ help: 'entries before the snapshot that stay in the log', min: 0, max: 100_000_000 }), initial: SNAPSHOT_DEFAULTS.keptEntries },
-  chainMax: { ...integer({ help: 'maximum parts of a snapshot chain, including the full one', min: 1, max: CHAIN_MAX_MOST }), initial: SNAPSHOT_DEFAULTS.chainMax },
+  keep: {
+    ...integer({ help: 'entries before the snapshot that stay in the log', min: 0, max: 100_000_000 }),
+    initial: SNAPSHOT_DEFAULTS.keptEntries,
+  },
+  chainMax: {
+    ...integer({ help: 'maximum parts of a snapshot chain, including the full one', min: 1, max: CHAIN_MAX_MOST }),
+    initial: SNAPSHOT_DEFAULTS.chainMax,
+  },
 }
 
 const ELECTION_TIMEOUT_MS: [number, number] = [150, 300]
@@ -45,7 +58,12 @@ export function readRaft(cluster: PlanMap): RaftSettings {
     known: ['heartbeat', 'electionTimeout', 'preVote', 'checkQuorum', 'reads', 'requestTimeout', 'timers', 'snapshot'],
   })
   const { keep: keptEntries, ...snapshot } = raft.group('snapshot', snapshotFields)
-  return { ...raft.values(fields), electionTimeoutMs: readElectionTimeout(raft), timers: readTimers(raft), snapshot: { ...snapshot, keptEntries } }
+  return {
+    ...raft.values(fields),
+    electionTimeoutMs: readElectionTimeout(raft),
+    timers: readTimers(raft),
+    snapshot: { ...snapshot, keptEntries },
+  }
 }
 
 function readElectionTimeout(raft: PlanMap): [number, number] {
@@ -56,7 +74,9 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
   const node = raft.node('electionTimeout')
   if (!isSeq(node)) {
     const single = timeout.read(node)
-    const suggestion = single.ok ? `[${formatDuration(single.value)}, ${formatDuration(2 * single.value)}]` : '[150ms, 300ms]'
+    const suggestion = single.ok
+      ? `[${formatDuration(single.value)}, ${formatDuration(2 * single.value)}]`
+      : '[150ms, 300ms]'
     source.error(path, `${described(node)} where a range [shortest, longest] was expected`, suggestion, node)
     return ELECTION_TIMEOUT_MS
   }
@@ -73,7 +93,12 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
   })
   if (least == null || most == null) return ELECTION_TIMEOUT_MS
   if (least > most) {
-    source.error(path, `the shortest (${formatDuration(least)}) is more than the longest (${formatDuration(most)})`, `[${formatDuration(most)}, ${formatDuration(least)}]`, node)
+    source.error(
+      path,
+      `the shortest (${formatDuration(least)}) is more than the longest (${formatDuration(most)})`,
+      `[${formatDuration(most)}, ${formatDuration(least)}]`,
+      node,
+    )
   }
   return [least, most]
 }
@@ -83,7 +108,10 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
 const bound = (help: string, initial: number) => ({ ...duration({ help, min: 10, max: 600_000 }), initial })
 
 const backoffFields = { maxProbe: bound('longest interval between heartbeats to a peer that does not respond', 1000) }
-const adaptiveFields = { floor: bound('minimum of the shortest election timeout', 100), ceiling: bound('maximum of the longest election timeout', 1000) }
+const adaptiveFields = {
+  floor: bound('minimum of the shortest election timeout', 100),
+  ceiling: bound('maximum of the longest election timeout', 1000),
+}
 
 /** Examples for error messages, with the default limits. */
 const written: Record<TimerSettings['kind'], string> = {
@@ -109,8 +137,11 @@ export function readTimers(raft: PlanMap): TimerSettings {
   const [kind, ...others] = strategies.filter((strategy) => timers.has(strategy))
   if (kind === undefined || others.length > 0) {
     const message = kind === undefined ? 'no strategy is given' : 'only one strategy is possible'
-    if (!raft.source.isBroken(timers.path)) raft.source.error(timers.path, `${message}: ${strategies.join(' or ')}`, written[kind ?? 'backoff'], node)
+    if (!raft.source.isBroken(timers.path))
+      raft.source.error(timers.path, `${message}: ${strategies.join(' or ')}`, written[kind ?? 'backoff'], node)
     return fixed
   }
-  return kind === 'backoff' ? { kind, ...timers.group(kind, backoffFields) } : { kind, ...timers.group(kind, adaptiveFields) }
+  return kind === 'backoff'
+    ? { kind, ...timers.group(kind, backoffFields) }
+    : { kind, ...timers.group(kind, adaptiveFields) }
 }

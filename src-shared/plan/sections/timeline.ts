@@ -16,24 +16,54 @@ const HOUR_MS = 3_600_000
 const REPEAT_MAX = 100
 
 const fields = {
-  warmup: { ...duration({ help: 'load runs, but nothing counts yet', min: 0, max: HOUR_MS, usual: 's' }), initial: 5000 },
-  baseline: { ...duration({ help: 'steady state for comparison', min: 1000, max: HOUR_MS, usual: 's' }), initial: 10_000 },
+  warmup: {
+    ...duration({ help: 'load runs, but nothing counts yet', min: 0, max: HOUR_MS, usual: 's' }),
+    initial: 5000,
+  },
+  baseline: {
+    ...duration({ help: 'steady state for comparison', min: 1000, max: HOUR_MS, usual: 's' }),
+    initial: 10_000,
+  },
   faults: { ...duration({ help: 'faults are injected', min: 1000, max: HOUR_MS, usual: 's' }), initial: 30_000 },
-  recovery: { ...duration({ help: 'time after the faults in which the cluster recovers', min: 0, max: HOUR_MS, usual: 's' }), initial: 15_000 },
+  recovery: {
+    ...duration({ help: 'time after the faults in which the cluster recovers', min: 0, max: HOUR_MS, usual: 's' }),
+    initial: 15_000,
+  },
 }
 
 /** The keys that all entries have, apart from `fault`, `target` and the parameters of the fault. */
 export const entryFields = {
-  id: text({ help: 'name of this entry', maxLength: 100, pattern: /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, like: 'a name of letters, digits, - and _ (at most 40)' }),
-  phase: { ...choice({ help: 'phase of the fault; `at` counts from its start', options: planPhases }), initial: 'faults' as const },
+  id: text({
+    help: 'name of this entry',
+    maxLength: 100,
+    pattern: /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/,
+    like: 'a name of letters, digits, - and _ (at most 40)',
+  }),
+  phase: {
+    ...choice({ help: 'phase of the fault; `at` counts from its start', options: planPhases }),
+    initial: 'faults' as const,
+  },
   at: duration({ help: 'when the fault begins, e.g. at: 2s', min: 0, max: HOUR_MS, usual: 's' }),
-  for: duration({ help: 'how long the fault lasts; the default is until the phase ends', min: 100, max: HOUR_MS, usual: 's' }),
+  for: duration({
+    help: 'how long the fault lasts; the default is until the phase ends',
+    min: 100,
+    max: HOUR_MS,
+    usual: 's',
+  }),
   until: choice({ help: 'instead of `for`: the fault lasts until the run ends', options: ['end'] }),
   when: text({ help: 'condition to wait for, instead of `at`, e.g. when: leader elected', maxLength: 200 }),
   within: duration({ help: 'with `when`: how long to wait for the condition', min: 100, max: HOUR_MS, usual: 's' }),
   repeat: integer({ help: 'number of repetitions', min: 1, max: REPEAT_MAX }),
   every: duration({ help: 'with `repeat`: interval from start to start', min: 100, max: HOUR_MS, usual: 's' }),
-  spread: { ...duration({ help: 'random delay of each start, up to this, drawn from the seed', min: 0, max: HOUR_MS, usual: 's' }), initial: 0 },
+  spread: {
+    ...duration({
+      help: 'random delay of each start, up to this, drawn from the seed',
+      min: 0,
+      max: HOUR_MS,
+      usual: 's',
+    }),
+    initial: 0,
+  },
 }
 
 export const readPhases = (plan: PlanMap): Plan['phases'] => plan.group('phases', fields)
@@ -43,7 +73,11 @@ export const readPhases = (plan: PlanMap): Plan['phases'] => plan.group('phases'
  *
  * @param key of the list in the map
  */
-export function readTimeline(plan: PlanMap, parts: Parts, key = 'timeline'): { entries: { path: string; spec: TimelineEntry }[]; ids: string[] } {
+export function readTimeline(
+  plan: PlanMap,
+  parts: Parts,
+  key = 'timeline',
+): { entries: { path: string; spec: TimelineEntry }[]; ids: string[] } {
   const entries: { path: string; spec: TimelineEntry }[] = []
   const ids = new Map<string, string>()
   const items = plan.items(key)
@@ -56,7 +90,8 @@ export function readTimeline(plan: PlanMap, parts: Parts, key = 'timeline'): { e
     if (id !== undefined) {
       const earlier = ids.get(id)
       if (earlier !== undefined) plan.source.error(map.at('id'), `"${id}" is used twice (also ${earlier})`)
-      else if (id === BASE_TOXIC) plan.source.error(map.at('id'), `"${id}" is the name of the toxics for permanent delays`)
+      else if (id === BASE_TOXIC)
+        plan.source.error(map.at('id'), `"${id}" is the name of the toxics for permanent delays`)
       else if (isMonkeys(id)) plan.source.error(map.at('id'), `"${id}" is reserved for faults of the monkey`)
       ids.set(id, item.path)
     }
@@ -72,18 +107,28 @@ function readEntry(map: PlanMap, id: string | undefined, fault: Fault | null, pa
   const atMs = map.has('when') ? 0 : map.read('at', entryFields.at)
   const openEnd = openEndOf(map)
   const forMs = openEnd === null ? map.readOptional('for', entryFields.for) : 'end'
-  if (map.has('when') && !map.has('for') && openEnd === null) map.source.error(map.at('for'), 'for is missing: a fault with `when` needs a duration', 'for: 5s')
-  if (openEnd !== null && (map.has('when') || map.has('repeat'))) map.source.error(map.at(openEnd === 'until: end' ? 'until' : 'for'), `${openEnd} can't be combined with when or repeat`, openEnd === 'until: end' ? 'for: 5s' : '5s')
+  if (map.has('when') && !map.has('for') && openEnd === null)
+    map.source.error(map.at('for'), 'for is missing: a fault with `when` needs a duration', 'for: 5s')
+  if (openEnd !== null && (map.has('when') || map.has('repeat')))
+    map.source.error(
+      map.at(openEnd === 'until: end' ? 'until' : 'for'),
+      `${openEnd} can't be combined with when or repeat`,
+      openEnd === 'until: end' ? 'for: 5s' : '5s',
+    )
   const repeat = readRepeat(map, forMs === 'end' ? null : forMs)
   const read = readFault(map, fault, parts)
   if (!read || id === undefined || phase === undefined || atMs === undefined) return null
   return { id, entry: id, phase, atMs, forMs, when, repeat, ...read }
 }
 
-/** Returns how an entry says that its fault lasts until the run ends; `for: good` is the earlier name. Null = it doesn't. */
+/**
+ * Returns how an entry says that its fault lasts until the run ends; `for: good` is the earlier name. Null = it
+ * doesn't.
+ */
 function openEndOf(map: PlanMap): 'until: end' | 'for: good' | null {
   const until = map.readOptional('until', entryFields.until)
-  if (until !== null && map.has('for')) map.source.error(map.at('until'), 'for and until both define the end: use one of them')
+  if (until !== null && map.has('for'))
+    map.source.error(map.at('until'), 'for and until both define the end: use one of them')
   return until !== null ? 'until: end' : writtenText(map.node('for')) === 'good' ? 'for: good' : null
 }
 
@@ -106,18 +151,25 @@ function readRepeat(map: PlanMap, forMs: number | null): Repeat | null {
   const { source } = map
   const spreadMs = map.readOr('spread', entryFields.spread)
   if (!map.has('repeat')) {
-    if (map.has('every')) source.error(map.at('every'), 'every is the interval of repetitions, but there is no `repeat`', 'repeat: 3')
-    if (map.has('when') && map.has('spread')) source.error(map.at('spread'), 'spread can\'t be combined with when')
+    if (map.has('every'))
+      source.error(map.at('every'), 'every is the interval of repetitions, but there is no `repeat`', 'repeat: 3')
+    if (map.has('when') && map.has('spread')) source.error(map.at('spread'), "spread can't be combined with when")
     return spreadMs === 0 ? null : { count: 1, everyMs: 0, spreadMs }
   }
   const count = map.read('repeat', entryFields.repeat)
   const everyMs = map.read('every', entryFields.every)
-  if (map.has('when')) source.error(map.at('repeat'), 'repeat can\'t be combined with when, because such a fault begins only once')
-  else if (!map.has('for')) source.error(map.at('for'), 'for is missing: a fault that repeats needs a duration', 'for: 2s')
+  if (map.has('when'))
+    source.error(map.at('repeat'), "repeat can't be combined with when, because such a fault begins only once")
+  else if (!map.has('for'))
+    source.error(map.at('for'), 'for is missing: a fault that repeats needs a duration', 'for: 2s')
   if (count === undefined || everyMs === undefined) return null
   const lastsMs = (forMs ?? 0) + spreadMs
   if (count > 1 && everyMs < lastsMs) {
-    source.error(map.at('every'), `the interval of ${formatDuration(everyMs)} is too short: each fault may take up to ${formatDuration(lastsMs)} (for + spread)`, formatDuration(lastsMs + 1000))
+    source.error(
+      map.at('every'),
+      `the interval of ${formatDuration(everyMs)} is too short: each fault may take up to ${formatDuration(lastsMs)} (for + spread)`,
+      formatDuration(lastsMs + 1000),
+    )
   }
   return { count, everyMs, spreadMs }
 }
@@ -146,12 +198,21 @@ export function readMonkey(plan: PlanMap, parts: Parts): Monkey | null {
     const read = readFault(opened.map, opened.fault, parts)
     return read ? [{ weight, forMs, ...read }] : []
   })
-  if (faults.length === 0 && !plan.source.isBroken('monkey')) plan.source.error(map.at('faults'), 'faults is missing: the list that the monkey draws from', 'faults: [{ fault: crash, target: any }]')
+  if (faults.length === 0 && !plan.source.isBroken('monkey'))
+    plan.source.error(
+      map.at('faults'),
+      'faults is missing: the list that the monkey draws from',
+      'faults: [{ fault: crash, target: any }]',
+    )
   return { phase: map.readOr('phase', monkeyFields.phase), gapMs: map.readOr('gap', monkeyFields.gap), faults }
 }
 
 /** A duration, or a range with the shortest and the longest. */
-function span(of: { help: string; min: number; initial: [number, number] }): Field<[number, number]> & { initial: [number, number] } {
+function span(of: {
+  help: string
+  min: number
+  initial: [number, number]
+}): Field<[number, number]> & { initial: [number, number] } {
   const one = duration({ help: of.help, min: of.min, max: HOUR_MS, usual: 's' })
   return {
     kind: 'text',
@@ -163,10 +224,20 @@ function span(of: { help: string; min: number; initial: [number, number] }): Fie
         return both.ok ? { ok: true, value: [both.value, both.value] } : both
       }
       const [least, most, more] = node.items.map((item) => one.read(item as Node))
-      if (!least || !most || more) return { ok: false, message: 'a shortest and a longest duration were expected', suggestion: this.format(of.initial) }
+      if (!least || !most || more)
+        return {
+          ok: false,
+          message: 'a shortest and a longest duration were expected',
+          suggestion: this.format(of.initial),
+        }
       if (!least.ok) return least
       if (!most.ok) return most
-      if (least.value > most.value) return { ok: false, message: `the shortest (${one.format(least.value)}) is more than the longest (${one.format(most.value)})`, suggestion: this.format([most.value, least.value]) }
+      if (least.value > most.value)
+        return {
+          ok: false,
+          message: `the shortest (${one.format(least.value)}) is more than the longest (${one.format(most.value)})`,
+          suggestion: this.format([most.value, least.value]),
+        }
       return { ok: true, value: [least.value, most.value] }
     },
   }

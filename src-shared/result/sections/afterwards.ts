@@ -1,4 +1,7 @@
-/** What happened to a run after its result was reported: later versions judged its records again, or somebody deleted them. */
+/**
+ * What happened to a run after its result was reported: later versions judged its records again, or somebody deleted
+ * them.
+ */
 import { words } from '../../languages'
 import type { JudgedAgain, Report, ReportModel } from '../../run/report'
 import { type Cell, columnsOf, paragraph, plain, type Section, section, table, textOf, warning } from '../document'
@@ -7,10 +10,39 @@ import { resultOf } from './summary'
 
 const say = words.judgedAgain
 
-/** Returns the part of a new judgement that is kept beside the reported one, or null if a reader would see no difference. */
+/**
+ * Returns the part of a new judgement that is kept beside the reported one, or null if a reader would see no
+ * difference.
+ */
 export function judgementBeside(reported: Report, today: Report): JudgedAgain | null {
-  const { summary, end, verdict, valid, invalid, expectations, requests, availability, latency_ms, slos, faults, goodput } = today
-  const again: JudgedAgain = { summary, end, verdict, valid, invalid, expectations, requests, availability, latency_ms, slos, faults, goodput }
+  const {
+    summary,
+    end,
+    verdict,
+    valid,
+    invalid,
+    expectations,
+    requests,
+    availability,
+    latency_ms,
+    slos,
+    faults,
+    goodput,
+  } = today
+  const again: JudgedAgain = {
+    summary,
+    end,
+    verdict,
+    valid,
+    invalid,
+    expectations,
+    requests,
+    availability,
+    latency_ms,
+    slos,
+    faults,
+    goodput,
+  }
   return changes(reported, again).length === 0 ? null : again
 }
 
@@ -27,7 +59,9 @@ export function judgedAgain({ report }: ReportModel): Section | null {
   if (again === undefined) return null
   const [was, now] = [headlineOf(report), headlineOf({ ...report, ...again })]
   return section('judged-again', say.title, [
-    was === now ? paragraph(say.figures) : warning(say.verdict(words.headlines[now], words.headlines[was], reasonOf({ ...report, ...again }))),
+    was === now
+      ? paragraph(say.figures)
+      : warning(say.verdict(words.headlines[now], words.headlines[was], reasonOf({ ...report, ...again }))),
     table('judged-again', columnsOf(say.columns, { what: null, reported: null, today: null }), changes(report, again)),
   ])
 }
@@ -43,7 +77,10 @@ function changes(report: Report, again: JudgedAgain): Cell[][] {
 function textsOf(report: Report): Map<string, string> {
   return new Map([
     [words.summary.title, words.headlines[headlineOf(report)]],
-    ...report.expectations.map((one): [string, string] => [`${nameOf(one)} ${one.expected}`, `${observedText(one, report)} ${plain(resultOf(one.held))}`]),
+    ...report.expectations.map((one): [string, string] => [
+      `${nameOf(one)} ${one.expected}`,
+      `${observedText(one, report)} ${plain(resultOf(one.held))}`,
+    ]),
     ...keyFigures(report).map(({ name, value, quantity }): [string, string] => [name, plain(textOf(value, quantity))]),
   ])
 }

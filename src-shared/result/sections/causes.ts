@@ -4,7 +4,24 @@ import { translated } from '../../languages/translated'
 import type { Evidence, Finding, Incident, TruthRow } from '../../run/diagnosis'
 import { layOut, type Violation } from '../../run/lanes'
 import type { ReportModel, Timeline } from '../../run/report'
-import { type Block, type Cell, code, columnsOf, type Details, facts, list, note, paragraph, type Section, section, strong, table, type Table, type Text, toned } from '../document'
+import {
+  type Block,
+  type Cell,
+  code,
+  columnsOf,
+  type Details,
+  facts,
+  list,
+  note,
+  paragraph,
+  type Section,
+  section,
+  strong,
+  table,
+  type Table,
+  type Text,
+  toned,
+} from '../document'
 import { count, duration, moment, PERCENT, seconds } from '../numbers'
 
 /** Advice that is only right for Raft: for Faultline's own nodes and etcd. */
@@ -15,16 +32,24 @@ type Advice = (finding: Finding) => string[]
 export function diagnosis({ diagnosis: found, report }: ReportModel): Section | null {
   if (found === undefined) return null
   const isRaft = report.leaderless_ms !== undefined // other systems don't report it
-  const remediesOf: Advice = (finding) => words.remedies[finding.cause](finding).filter((text) => isRaft || !ABOUT_RAFT.test(text))
+  const remediesOf: Advice = (finding) =>
+    words.remedies[finding.cause](finding).filter((text) => isRaft || !ABOUT_RAFT.test(text))
   const say = words.diagnosis
   const { incidents, truth } = found
-  const causes = new Set(incidents.flatMap(({ findings }) => findings.slice(0, 1).map(({ cause }) => say.causes[cause])))
-  return section('diagnosis', say.title, [
-    incidents.length === 0 && paragraph(say.none),
-    ...incidents.map((incident, index) => incidentDetails(incident, index, remediesOf)),
-    truth.length > 0 && compared(truth),
-    note(say.note),
-  ], { summary: say.summary(incidents.length, [...causes]) })
+  const causes = new Set(
+    incidents.flatMap(({ findings }) => findings.slice(0, 1).map(({ cause }) => say.causes[cause])),
+  )
+  return section(
+    'diagnosis',
+    say.title,
+    [
+      incidents.length === 0 && paragraph(say.none),
+      ...incidents.map((incident, index) => incidentDetails(incident, index, remediesOf)),
+      truth.length > 0 && compared(truth),
+      note(say.note),
+    ],
+    { summary: say.summary(incidents.length, [...causes]) },
+  )
 }
 
 /** "Slow disk: n3" */
@@ -42,14 +67,32 @@ function incidentDetails(incident: Incident, index: number, remediesOf: Advice):
   return {
     kind: 'details',
     id: `incident-${index + 1}`,
-    summary: [{ kind: 'moment', atMs: fromMs }, strong(first ? causeText(first) : say.unexplained), evidence ? evidenceText(evidence) : '', first ? (remediesOf(first)[0] ?? '') : ''],
+    summary: [
+      { kind: 'moment', atMs: fromMs },
+      strong(first ? causeText(first) : say.unexplained),
+      evidence ? evidenceText(evidence) : '',
+      first ? (remediesOf(first)[0] ?? '') : '',
+    ],
     blocks: [
       facts([
-        [say.alert, alert === null ? say.noAlert : [`${translated(alert.text)} `, { kind: 'moment', atMs: alert.atMs }]],
-        [say.symptom, symptom === null ? say.noSymptom : words.clauses([say.symptoms[symptom.kind], words.timeline.interval(moment(symptom.fromMs), moment(symptom.toMs))])],
+        [
+          say.alert,
+          alert === null ? say.noAlert : [`${translated(alert.text)} `, { kind: 'moment', atMs: alert.atMs }],
+        ],
+        [
+          say.symptom,
+          symptom === null
+            ? say.noSymptom
+            : words.clauses([
+                say.symptoms[symptom.kind],
+                words.timeline.interval(moment(symptom.fromMs), moment(symptom.toMs)),
+              ]),
+        ],
       ]),
       ...(symptom === null ? [] : [evidenceList(symptom.evidence)]),
-      ...findings.flatMap((finding, i) => findingBlocks(finding, remediesOf(finding), findings.slice(0, i).flatMap(remediesOf))),
+      ...findings.flatMap((finding, i) =>
+        findingBlocks(finding, remediesOf(finding), findings.slice(0, i).flatMap(remediesOf)),
+      ),
     ],
   }
 }
@@ -58,7 +101,10 @@ function incidentDetails(incident: Incident, index: number, remediesOf: Advice):
 function findingBlocks(finding: Finding, all: readonly string[], earlier: readonly string[]): Block[] {
   const say = words.diagnosis
   const remedies = all.filter((remedy) => !earlier.includes(remedy))
-  const known = say.known(duration(finding.foundMs - finding.fromMs), `${Math.round(finding.agreement * 100)}${PERCENT}`)
+  const known = say.known(
+    duration(finding.foundMs - finding.fromMs),
+    `${Math.round(finding.agreement * 100)}${PERCENT}`,
+  )
   return [
     paragraph([strong(causeText(finding)), { kind: 'note', text: ` ${known}` }]),
     evidenceList(finding.evidence),
@@ -66,12 +112,16 @@ function findingBlocks(finding: Finding, all: readonly string[], earlier: readon
   ]
 }
 
-const evidenceList = (evidence: readonly Evidence[]): Block => list(evidence.map((one): Text => [`${evidenceText(one)} `, { kind: 'moment', atMs: one.atMs }]))
+const evidenceList = (evidence: readonly Evidence[]): Block =>
+  list(evidence.map((one): Text => [`${evidenceText(one)} `, { kind: 'moment', atMs: one.atMs }]))
 
 /** "slowest fsync of n3: 59.4 ms, baseline 2 ms" */
 export function evidenceText({ what, value, usual, unit }: Evidence): string {
   if (value === null) return arrows(translated(what))
-  return words.labelled(arrows(translated(what)), `${figure(value, unit)}${usual === null ? '' : words.diagnosis.baseline(figure(usual, unit))}`)
+  return words.labelled(
+    arrows(translated(what)),
+    `${figure(value, unit)}${usual === null ? '' : words.diagnosis.baseline(figure(usual, unit))}`,
+  )
 }
 
 function figure(value: number, unit: Evidence['unit']): string {
@@ -88,7 +138,10 @@ const PLACES_MAX = 4
 /** Lists the affected nodes and links. Of a long list it names the first ones and the number of the others. */
 export function placeText({ nodes, links, detail }: Pick<Finding, 'nodes' | 'links' | 'detail'>): string {
   const places = [...nodes, ...links]
-  const named = places.length > PLACES_MAX ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1) : places.join(', ')
+  const named =
+    places.length > PLACES_MAX
+      ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1)
+      : places.join(', ')
   return arrows([detail && translated(detail), named].filter(Boolean).join(': '))
 }
 
@@ -102,43 +155,92 @@ function compared(truth: readonly TruthRow[]): Table {
     said?.rank ?? null,
     said && said.afterMs < 0 ? say.earlier : (said?.afterMs ?? null),
   ])
-  return table('compared', columnsOf(say.comparedColumns, { fault: null, right: null, found: null, result: null, rank: 'count', after: 'duration' }), rows, say.compared)
+  return table(
+    'compared',
+    columnsOf(say.comparedColumns, {
+      fault: null,
+      right: null,
+      found: null,
+      result: null,
+      rank: 'count',
+      after: 'duration',
+    }),
+    rows,
+    say.compared,
+  )
 }
 
 export function data({ report, violation, timeline }: ReportModel): Section {
   const say = words.data
   const { verdict, operations, keys, seconds: durationS, reason } = report.linearizable
-  const lost = operations > 0 ? (report.lost_writes === undefined ? words.outcome.notReported : count(report.lost_writes)) : words.outcome.notMeasured
-  return section('data', say.title, [
-    facts([
-      [say.linearizable, say.verdicts[verdict]],
-      [say.lostWrites, lost],
-      [say.operations, count(operations)],
-      keys !== undefined && [say.keys, count(keys)],
-      durationS !== undefined && operations > 0 && [say.time, duration(durationS * 1_000)],
-    ]),
-    note(reason ? `${say.means[verdict]} ${translated(reason)}` : say.means[verdict]),
-    ...(violation === undefined ? [] : violationBlocks(violation, timeline)),
-  ], { summary: say.summary(say.verdicts[verdict], lost) })
+  const lost =
+    operations > 0
+      ? report.lost_writes === undefined
+        ? words.outcome.notReported
+        : count(report.lost_writes)
+      : words.outcome.notMeasured
+  return section(
+    'data',
+    say.title,
+    [
+      facts([
+        [say.linearizable, say.verdicts[verdict]],
+        [say.lostWrites, lost],
+        [say.operations, count(operations)],
+        keys !== undefined && [say.keys, count(keys)],
+        durationS !== undefined && operations > 0 && [say.time, duration(durationS * 1_000)],
+      ]),
+      note(reason ? `${say.means[verdict]} ${translated(reason)}` : say.means[verdict]),
+      ...(violation === undefined ? [] : violationBlocks(violation, timeline)),
+    ],
+    { summary: say.summary(say.verdicts[verdict], lost) },
+  )
 }
 
 /** Shows the operations on lanes, then lists them in the longest order that fits. */
 function violationBlocks(violation: Violation, { faults }: Timeline): Block[] {
   const say = words.data
   const exactly = (ns: number): string => seconds(ns / 1e6, 4)
-  const bars = layOut(violation).lanes.flatMap((lane) => lane.bars.map(({ position, label }) => ({ ...violation.operations[position]!, client: lane.client, label, position })))
+  const bars = layOut(violation).lanes.flatMap((lane) =>
+    lane.bars.map(({ position, label }) => ({
+      ...violation.operations[position]!,
+      client: lane.client,
+      label,
+      position,
+    })),
+  )
   const placeOf = (position: number): number => violation.longest_order.indexOf(position)
   const rank = (position: number): number => (placeOf(position) < 0 ? Infinity : placeOf(position))
   const rows = bars
-    .toSorted((a, b) => (rank(a.position) === rank(b.position) ? a.position - b.position : rank(a.position) - rank(b.position)))
+    .toSorted((a, b) =>
+      rank(a.position) === rank(b.position) ? a.position - b.position : rank(a.position) - rank(b.position),
+    )
     .map((bar): Cell[] => {
       const place = placeOf(bar.position)
       const missing: Cell = bar.end_ns === null ? say.maybeNever : { kind: 'tone', tone: 'bad', text: say.noPlace }
-      return [place < 0 ? missing : String(place + 1), bar.client, code(translated(bar.label)), exactly(bar.start_ns), bar.end_ns === null ? say.noAnswer : exactly(bar.end_ns)]
+      return [
+        place < 0 ? missing : String(place + 1),
+        bar.client,
+        code(translated(bar.label)),
+        exactly(bar.start_ns),
+        bar.end_ns === null ? say.noAnswer : exactly(bar.end_ns),
+      ]
     })
   return [
-    paragraph(say.caption(count(violation.prefix.operations), violation.key, exactly(violation.prefix.until_ns), violation.operations.length)),
+    paragraph(
+      say.caption(
+        count(violation.prefix.operations),
+        violation.key,
+        exactly(violation.prefix.until_ns),
+        violation.operations.length,
+      ),
+    ),
     { kind: 'operations', violation, faults },
-    table('violation', columnsOf(say.columns, { order: null, client: null, operation: null, from: null, to: null }), rows, say.violation),
+    table(
+      'violation',
+      columnsOf(say.columns, { order: null, client: null, operation: null, from: null, to: null }),
+      rows,
+      say.violation,
+    ),
   ]
 }

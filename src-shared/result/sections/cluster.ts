@@ -11,30 +11,53 @@ const CHANGES_MAX = 40
 /** Returns null if no node of the system leads. */
 export function leadership({ report, timeline }: ReportModel): Section | null {
   const say = words.cluster
-  const { leaderless_ms: leaderless, leaderless_nominal_ms: nominal, elections, stale_leader_ms: stale, split_brain_ms: splitBrain } = report
+  const {
+    leaderless_ms: leaderless,
+    leaderless_nominal_ms: nominal,
+    elections,
+    stale_leader_ms: stale,
+    split_brain_ms: splitBrain,
+  } = report
   if (nominal === undefined || elections === undefined) return null
   /** Without requests, zero doesn't mean that all was well. */
   const measured = (text: string): string => (report.requests.total > 0 ? text : words.outcome.notMeasured)
-  const reported = (ms: number | undefined): string => measured(ms === undefined ? words.outcome.notReported : duration(ms))
-  const shown = timeline.leadership.slice(0, CHANGES_MAX).map((span) => [span.fromMs, span.toMs, span.toMs - span.fromMs, leaderIn(timeline, span)])
+  const reported = (ms: number | undefined): string =>
+    measured(ms === undefined ? words.outcome.notReported : duration(ms))
+  const shown = timeline.leadership
+    .slice(0, CHANGES_MAX)
+    .map((span) => [span.fromMs, span.toMs, span.toMs - span.fromMs, leaderIn(timeline, span)])
   const more = timeline.leadership.length - shown.length
-  return section('leadership', say.title, [
-    facts([
-      [say.elections, measured(count(elections))],
-      [say.total, reported(leaderless?.total)],
-      [say.longest, reported(leaderless?.longest)],
-      [say.nominal, measured(duration(nominal.total))],
-      stale && [say.stale, measured(duration(stale.total))],
-      splitBrain && [say.splitBrain, measured(duration(splitBrain.total))],
-    ]),
-    table('leaders', columnsOf(say.columns, { from: 'moment', to: 'moment', time: 'duration', leader: null }), shown),
-    more > 0 && note(say.more(count(more))),
-    note(leaderless ? say.note : say.noteClaimed),
-  ], { summary: measured(say.summary(elections, duration((leaderless ?? nominal).longest))) })
+  return section(
+    'leadership',
+    say.title,
+    [
+      facts([
+        [say.elections, measured(count(elections))],
+        [say.total, reported(leaderless?.total)],
+        [say.longest, reported(leaderless?.longest)],
+        [say.nominal, measured(duration(nominal.total))],
+        stale && [say.stale, measured(duration(stale.total))],
+        splitBrain && [say.splitBrain, measured(duration(splitBrain.total))],
+      ]),
+      table('leaders', columnsOf(say.columns, { from: 'moment', to: 'moment', time: 'duration', leader: null }), shown),
+      more > 0 && note(say.more(count(more))),
+      note(leaderless ? say.note : say.noteClaimed),
+    ],
+    { summary: measured(say.summary(elections, duration((leaderless ?? nominal).longest))) },
+  )
 }
 
 export function events({ timeline }: ReportModel): Section {
   const log = logLines(timeline.log).map((line) => [line.atMs, line.source, line.text])
   const say = words.events
-  return section('events', say.title, [log.length === 0 ? paragraph(say.none) : table('log', columnsOf(say.columns, { at: 'moment', source: null, event: null }), log)], { summary: say.summary(log.length) })
+  return section(
+    'events',
+    say.title,
+    [
+      log.length === 0
+        ? paragraph(say.none)
+        : table('log', columnsOf(say.columns, { at: 'moment', source: null, event: null }), log),
+    ],
+    { summary: say.summary(log.length) },
+  )
 }

@@ -11,19 +11,50 @@ import { moment } from '../numbers'
 import { scoreTone } from '../runs'
 import { evidenceText } from './causes'
 
-const causeText = (cause: Debrief['truth'][number]['cause']): string => (cause === null ? say.unknownCause : words.diagnosis.causes[cause])
+const causeText = (cause: Debrief['truth'][number]['cause']): string =>
+  cause === null ? say.unknownCause : words.diagnosis.causes[cause]
 
 export function debrief({ drill }: ReportModel): Section | null {
   if (!drill) return null
   const { total, why, parts, cause, remedy, lesson } = drill
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
-  const happened = felt.length === 0 ? (drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action') ? say.harmed : say.calm) : felt.map((fault) => say.felt(causeText(fault.cause), listed(fault.nodes), moment(fault.fromMs))).join(' ')
-  const known = ([[say.happened, cause], [say.remedy, remedy], [say.lesson, lesson]] as const).flatMap(([name, value]) => (value === null ? [] : [[name, shipped(value)] as const]))
-  const figures = parts.map(({ part, earned, of }): Figure => ({ name: say.parts[part], quantity: 'count', value: earned, note: earned === null ? say.notMeasured : say.of(of) }))
+  const happened =
+    felt.length === 0
+      ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
+        ? say.harmed
+        : say.calm
+      : felt.map((fault) => say.felt(causeText(fault.cause), listed(fault.nodes), moment(fault.fromMs))).join(' ')
+  const known = (
+    [
+      [say.happened, cause],
+      [say.remedy, remedy],
+      [say.lesson, lesson],
+    ] as const
+  ).flatMap(([name, value]) => (value === null ? [] : [[name, shipped(value)] as const]))
+  const figures = parts.map(({ part, earned, of }): Figure => ({
+    name: say.parts[part],
+    quantity: 'count',
+    value: earned,
+    note: earned === null ? say.notMeasured : say.of(of),
+  }))
   return section('debrief', say.title, [
     total === null
-      ? { kind: 'verdict', headline: say.void, tone: 'invalid', sign: '!', sentence: drill.void?.kind === 'lab' ? say.voidSentence(translated(drill.void.reason)) : say.early, end: '' }
-      : { kind: 'verdict', headline: say.points(total), tone: scoreTone(total), sign: '', sentence: happened, end: say.over[why ?? 'null'] },
+      ? {
+          kind: 'verdict',
+          headline: say.void,
+          tone: 'invalid',
+          sign: '!',
+          sentence: drill.void?.kind === 'lab' ? say.voidSentence(translated(drill.void.reason)) : say.early,
+          end: '',
+        }
+      : {
+          kind: 'verdict',
+          headline: say.points(total),
+          tone: scoreTone(total),
+          sign: '',
+          sentence: happened,
+          end: say.over[why ?? 'null'],
+        },
     drill.void?.kind !== 'early' && { kind: 'figures', figures },
     known.length > 0 && facts(known),
   ])
@@ -32,11 +63,23 @@ export function debrief({ drill }: ReportModel): Section | null {
 export function damage({ drill, report }: ReportModel): Section | null {
   if (!drill || drill.void?.kind === 'early') return null
   const { trainee, reference } = drill.damage
-  const rows: Cell[][] = reference === null ? [] : [[say.damage.nobody, reference.unattended], [say.damage.you, trainee], ...(reference.byTheBook === null ? [] : [[say.damage.byTheBook, reference.byTheBook]])]
-  return section('damage', say.damage.title, [
-    reference && table('damage', [say.damage.who, { name: say.damage.userSeconds, quantity: 'count' }], rows),
-    note(reference ? say.damage.note : say.damage.none(report.run)),
-  ], { isBelow: true })
+  const rows: Cell[][] =
+    reference === null
+      ? []
+      : [
+          [say.damage.nobody, reference.unattended],
+          [say.damage.you, trainee],
+          ...(reference.byTheBook === null ? [] : [[say.damage.byTheBook, reference.byTheBook]]),
+        ]
+  return section(
+    'damage',
+    say.damage.title,
+    [
+      reference && table('damage', [say.damage.who, { name: say.damage.userSeconds, quantity: 'count' }], rows),
+      note(reference ? say.damage.note : say.damage.none(report.run)),
+    ],
+    { isBelow: true },
+  )
 }
 
 interface Moment {
@@ -49,13 +92,28 @@ interface Moment {
 export function story({ drill }: ReportModel): Section | null {
   if (!drill || drill.void?.kind === 'early') return null
   const moments: Moment[] = [
-    ...drill.truth.map(({ fault, nodes, fromMs, id }) => ({ atMs: fromMs, what: [{ kind: 'fault', id }, say.story.fault(fault, listed(nodes))] as Text, question: '' })),
-    ...drill.signals.map(({ atMs, kind, text, evidence }) => ({ atMs, what: say.story.signals[kind](evidence ? evidenceText(evidence) : text), question: '' })),
-    ...drill.entries.flatMap((entry, i) => entryMoment(entry, drill.entries.findIndex(({ what }) => what === entry.what) === i)),
+    ...drill.truth.map(({ fault, nodes, fromMs, id }) => ({
+      atMs: fromMs,
+      what: [{ kind: 'fault', id }, say.story.fault(fault, listed(nodes))] as Text,
+      question: '',
+    })),
+    ...drill.signals.map(({ atMs, kind, text, evidence }) => ({
+      atMs,
+      what: say.story.signals[kind](evidence ? evidenceText(evidence) : text),
+      question: '',
+    })),
+    ...drill.entries.flatMap((entry, i) =>
+      entryMoment(entry, drill.entries.findIndex(({ what }) => what === entry.what) === i),
+    ),
     ...unseen(drill),
   ]
   const rows = moments.toSorted((a, b) => a.atMs - b.atMs).map((one): Cell[] => [one.atMs, one.what, one.question])
-  return section('story', say.story.title, [table('story', columnsOf(say.story.columns, { time: 'moment', what: null, question: null }), rows)], { isBelow: true })
+  return section(
+    'story',
+    say.story.title,
+    [table('story', columnsOf(say.story.columns, { time: 'moment', what: null, question: null }), rows)],
+    { isBelow: true },
+  )
 }
 
 /** Only the first move of each kind has a question. */
@@ -63,7 +121,8 @@ function entryMoment(entry: Debrief['entries'][number], isFirst: boolean): Momen
   const what = entryText(entry)
   if (what === null) return []
   const { questions } = say.story
-  const question = isFirst && entry.what in questions ? questions[entry.what as Exclude<keyof typeof questions, 'unseen'>] : ''
+  const question =
+    isFirst && entry.what in questions ? questions[entry.what as Exclude<keyof typeof questions, 'unseen'>] : ''
   return [{ atMs: entry.atMs, what, question }]
 }
 
@@ -73,6 +132,11 @@ const UNSEEN_MS = 60_000
 function unseen({ signals, entries }: Debrief): Moment[] {
   const first = signals.find(({ kind }) => kind !== 'leader')
   if (!first) return []
-  const reactedMs = entries.find(({ what, atMs }) => atMs >= first.atMs && (what === 'declared' || what === 'hypothesis' || what === 'action'))?.atMs ?? Infinity
-  return reactedMs - first.atMs < UNSEEN_MS ? [] : [{ atMs: first.atMs + UNSEEN_MS, what: '', question: say.story.questions.unseen(moment(first.atMs)) }]
+  const reactedMs =
+    entries.find(
+      ({ what, atMs }) => atMs >= first.atMs && (what === 'declared' || what === 'hypothesis' || what === 'action'),
+    )?.atMs ?? Infinity
+  return reactedMs - first.atMs < UNSEEN_MS
+    ? []
+    : [{ atMs: first.atMs + UNSEEN_MS, what: '', question: say.story.questions.unseen(moment(first.atMs)) }]
 }

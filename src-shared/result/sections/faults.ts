@@ -3,7 +3,24 @@ import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { FaultRecord, FaultResult, Report, ReportModel } from '../../run/report'
 import { meanOf, median } from '../../stats/quantiles'
-import { type Block, type Cell, code, columnsOf, type Details, facts, note, paragraph, plain, present, type Section, section, strong, table, type Table, textOf } from '../document'
+import {
+  type Block,
+  type Cell,
+  code,
+  columnsOf,
+  type Details,
+  facts,
+  note,
+  paragraph,
+  plain,
+  present,
+  type Section,
+  section,
+  strong,
+  table,
+  type Table,
+  textOf,
+} from '../document'
 import { logLines } from '../events'
 import { count, duration, moment, NONE } from '../numbers'
 import { atLeastText, atPrecision, keyFigures, recoveryOf } from '../outcome'
@@ -15,9 +32,18 @@ export function faults(model: ReportModel): Section | null {
   const { report } = model
   if (report.faults.length === 0) return null
   const longest = keyFigures(report)[2]!
-  return section('faults', say.title, [recoveryTable(report), note(say.note), [...kindsOf(report).values()].some(({ length }) => length > 1) && recoveryByKind(report)], {
-    summary: say.summary(report.faults.length, plain(textOf(longest.value, longest.quantity))),
-  })
+  return section(
+    'faults',
+    say.title,
+    [
+      recoveryTable(report),
+      note(say.note),
+      [...kindsOf(report).values()].some(({ length }) => length > 1) && recoveryByKind(report),
+    ],
+    {
+      summary: say.summary(report.faults.length, plain(textOf(longest.value, longest.quantity))),
+    },
+  )
 }
 
 function recoveryTable(report: Report): Table {
@@ -29,22 +55,27 @@ function recoveryTable(report: Report): Table {
     ...(isLed && ({ campaign: 'duration', elected: 'duration' } as const)),
     ...({ restored: 'duration', recovered: 'duration', undone: 'moment' } as const),
   })
-  return table('recovery', columns, report.faults.map((fault): Cell[] => [
-    { kind: 'fault', id: fault.id },
-    fault.fault,
-    targetsText(fault.targets),
-    fault.effective_ms ?? (fault.not_shown ? translated(fault.not_shown) : say.notVerified),
-    impact(fault, report),
-    ...(hasAlerts ? [between(fault.effective_ms, fault.alert_ms ?? null)] : []),
-    ...(isLed ? [between(fault.effective_ms, fault.detected_ms), between(fault.effective_ms, fault.elected_ms)] : []),
-    reached(fault, fault.restored_ms, report),
-    reached(fault, fault.recovered_ms, report),
-    fault.undone_ms,
-  ]))
+  return table(
+    'recovery',
+    columns,
+    report.faults.map((fault): Cell[] => [
+      { kind: 'fault', id: fault.id },
+      fault.fault,
+      targetsText(fault.targets),
+      fault.effective_ms ?? (fault.not_shown ? translated(fault.not_shown) : say.notVerified),
+      impact(fault, report),
+      ...(hasAlerts ? [between(fault.effective_ms, fault.alert_ms ?? null)] : []),
+      ...(isLed ? [between(fault.effective_ms, fault.detected_ms), between(fault.effective_ms, fault.elected_ms)] : []),
+      reached(fault, fault.restored_ms, report),
+      reached(fault, fault.recovered_ms, report),
+      fault.undone_ms,
+    ]),
+  )
 }
 
 /** `->` could break at the end of a line. */
-const targetsText = (targets: readonly string[]): string | null => (targets.length === 0 ? null : targets.join(', ').replaceAll('->', '→'))
+const targetsText = (targets: readonly string[]): string | null =>
+  targets.length === 0 ? null : targets.join(', ').replaceAll('->', '→')
 
 function impact(fault: FaultResult, report: Report): Cell {
   const { kind } = recoveryOf(fault)
@@ -69,7 +100,11 @@ function kindOf({ id, fault }: FaultResult): string {
 }
 
 /** Leaves out faults that never took effect. */
-const kindsOf = ({ faults }: Report): Map<string, FaultResult[]> => Map.groupBy(faults.filter((fault) => recoveryOf(fault).kind !== 'not measured'), kindOf)
+const kindsOf = ({ faults }: Report): Map<string, FaultResult[]> =>
+  Map.groupBy(
+    faults.filter((fault) => recoveryOf(fault).kind !== 'not measured'),
+    kindOf,
+  )
 
 /** Compares the recovery from each kind of fault, over all times that it was injected. */
 export function recoveryByKind(report: Report): Table {
@@ -81,7 +116,9 @@ export function recoveryByKind(report: Report): Table {
     })
     const rounded = (ms: number | null): number | null => (ms === null ? null : atPrecision(ms, report))
     const hasAlerts = results.some(({ alert_ms }) => alert_ms !== undefined)
-    const alertDelaysMs = results.flatMap(({ alert_ms, effective_ms }) => (alert_ms == null || effective_ms === null ? [] : [alert_ms - effective_ms]))
+    const alertDelaysMs = results.flatMap(({ alert_ms, effective_ms }) =>
+      alert_ms == null || effective_ms === null ? [] : [alert_ms - effective_ms],
+    )
     return [
       name,
       targetsText([...new Set(results.flatMap(({ targets }) => targets))]),
@@ -94,7 +131,17 @@ export function recoveryByKind(report: Report): Table {
       median(alertDelaysMs),
     ]
   })
-  const columns = columnsOf(say.byKindColumns, { fault: null, targets: null, times: 'count', mean: 'duration', median: 'duration', max: 'duration', notRecovered: 'count', alerts: null, alertDelay: 'duration' })
+  const columns = columnsOf(say.byKindColumns, {
+    fault: null,
+    targets: null,
+    times: 'count',
+    mean: 'duration',
+    median: 'duration',
+    max: 'duration',
+    notRecovered: 'count',
+    alerts: null,
+    alertDelay: 'duration',
+  })
   return table('recovery-by-kind', columns, rows, say.byKind)
 }
 
@@ -102,7 +149,14 @@ export function recoveryByKind(report: Report): Table {
 export const faultDetailsId = (fault: string): string => `fault-${fault}`
 
 export function faultDetails(model: ReportModel): Section | null {
-  return model.faults.length === 0 ? null : section('fault-details', say.details, model.faults.map((fault) => detailsOf(fault, model)), { summary: say.detailsSummary })
+  return model.faults.length === 0
+    ? null
+    : section(
+        'fault-details',
+        say.details,
+        model.faults.map((fault) => detailsOf(fault, model)),
+        { summary: say.detailsSummary },
+      )
 }
 
 function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Details {
@@ -140,22 +194,43 @@ function anatomy(fault: FaultResult, isLed: boolean): Block[] {
   const detection = detectionOf(fault)
   const noticed = (isLed ? (['client', 'cluster', 'alert'] as const) : (['client', 'alert'] as const)).flatMap((by) => {
     const afterMs = detection[by]
-    return afterMs === undefined ? [] : [[say.noticed[by], afterMs === null ? say.notNoticed : say.after(duration(Math.max(0, afterMs)))] as const]
+    return afterMs === undefined
+      ? []
+      : [[say.noticed[by], afterMs === null ? say.notNoticed : say.after(duration(Math.max(0, afterMs)))] as const]
   })
   const reachedAt = ({ at_ms, not_by_ms, is_needless }: AnatomyStep): Cell => {
     if (is_needless) return say.neverInterrupted
     return not_by_ms === null ? at_ms : say.notBy(moment(not_by_ms))
   }
-  const rows = anatomyOf(fault).filter(({ name }) => isLed || !LED.includes(name)).map((one) => [say.steps[one.name], reachedAt(one), one.from_injection_ms, one.from_heal_ms])
-  return [facts(noticed), table(`steps-${fault.id}`, columnsOf(say.stepColumns, { step: null, at: 'moment', fromInjection: 'duration', fromHeal: 'duration' }), rows)]
+  const rows = anatomyOf(fault)
+    .filter(({ name }) => isLed || !LED.includes(name))
+    .map((one) => [say.steps[one.name], reachedAt(one), one.from_injection_ms, one.from_heal_ms])
+  return [
+    facts(noticed),
+    table(
+      `steps-${fault.id}`,
+      columnsOf(say.stepColumns, { step: null, at: 'moment', fromInjection: 'duration', fromHeal: 'duration' }),
+      rows,
+    ),
+  ]
 }
 
 function stages({ id, moments }: FaultRecord): Table {
-  const rows = moments.map((one, i) => [say.stages[one.name], one.at_ms, i === 0 ? null : one.at_ms - moments[i - 1]!.at_ms, translated(one.detail ?? '')])
-  return table(`stages-${id}`, columnsOf(say.stageColumns, { stage: null, at: 'moment', after: 'duration', detail: null }), rows)
+  const rows = moments.map((one, i) => [
+    say.stages[one.name],
+    one.at_ms,
+    i === 0 ? null : one.at_ms - moments[i - 1]!.at_ms,
+    translated(one.detail ?? ''),
+  ])
+  return table(
+    `stages-${id}`,
+    columnsOf(say.stageColumns, { stage: null, at: 'moment', after: 'duration', detail: null }),
+    rows,
+  )
 }
 
-const calls = (title: string, lines: readonly string[]): Block[] => (lines.length === 0 ? [] : [paragraph(strong(title)), code(lines.join('\n'))])
+const calls = (title: string, lines: readonly string[]): Block[] =>
+  lines.length === 0 ? [] : [paragraph(strong(title)), code(lines.join('\n'))]
 
 /** The steps of a fault from its request to the restored service, and when clients, cluster and alerts noticed it. */
 const anatomySteps = ['requested', 'effective', 'suspected', 'campaign', 'elected', 'committed', 'restored'] as const

@@ -4,41 +4,88 @@ import { translated } from '../../languages/translated'
 import type { Gate } from '../../run/fidelity'
 import type { Report, ReportModel } from '../../run/report'
 import type { Deciles } from '../../stats/quantiles'
-import { type Block, code, columnsOf, facts, list, note, paragraph, type Section, section, table, type Text, toned } from '../document'
+import {
+  type Block,
+  code,
+  columnsOf,
+  facts,
+  list,
+  note,
+  paragraph,
+  type Section,
+  section,
+  table,
+  type Text,
+  toned,
+} from '../document'
 import { count, duration } from '../numbers'
 
 export function validity({ report }: ReportModel): Section {
   const say = words.validity
   const { gates } = report.fidelity
   const value = ({ unit }: Gate, of: number | null): string => (unit === 'ms' ? duration(of) : count(of))
-  const checks = gates.map((gate) => [say.checks[gate.gate], value(gate, gate.measured), value(gate, gate.limit), toned(gate.passed, say.yes, say.no)])
-  return section('validity', say.title, [
-    report.invalid.length > 0 && list(report.invalid.map(translated)),
-    table('checks', columnsOf(say.columns, { check: null, measured: null, limit: null, passed: null }), checks),
-  ], { summary: say.summary(gates.filter((gate) => gate.passed).length, gates.length, report.valid) })
+  const checks = gates.map((gate) => [
+    say.checks[gate.gate],
+    value(gate, gate.measured),
+    value(gate, gate.limit),
+    toned(gate.passed, say.yes, say.no),
+  ])
+  return section(
+    'validity',
+    say.title,
+    [
+      report.invalid.length > 0 && list(report.invalid.map(translated)),
+      table('checks', columnsOf(say.columns, { check: null, measured: null, limit: null, passed: null }), checks),
+    ],
+    { summary: say.summary(gates.filter((gate) => gate.passed).length, gates.length, report.valid) },
+  )
 }
 
 export function overhead({ report: { calibration, cpu } }: ReportModel): Section {
   const say = words.overhead
   const added = calibration?.hops.find(({ path }) => path === 'client')?.added_ms ?? null
   const use = cpu.map((one) => [one.process, one.cores_mean, one.rss_bytes_max])
-  return section('overhead', say.title, [
-    ...(calibration ? overheadBlocks(calibration) : [paragraph(say.none)]),
-    cpu.length > 0 && table('processes', columnsOf(say.processColumns, { process: null, cores: 'factor', memory: 'bytes' }), use, say.processes),
-  ], { summary: added === null ? words.outcome.notMeasured : say.summary(duration(added)) })
+  return section(
+    'overhead',
+    say.title,
+    [
+      ...(calibration ? overheadBlocks(calibration) : [paragraph(say.none)]),
+      cpu.length > 0 &&
+        table(
+          'processes',
+          columnsOf(say.processColumns, { process: null, cores: 'factor', memory: 'bytes' }),
+          use,
+          say.processes,
+        ),
+    ],
+    { summary: added === null ? words.outcome.notMeasured : say.summary(duration(added)) },
+  )
 }
 
 /** Median with the 10th to 90th percentile. */
-const spread = ({ p10, p50, p90 }: Deciles): Text => [duration(p50), { kind: 'note', text: words.overhead.range(duration(p10), duration(p90)) }]
+const spread = ({ p10, p50, p90 }: Deciles): Text => [
+  duration(p50),
+  { kind: 'note', text: words.overhead.range(duration(p10), duration(p90)) },
+]
 
-function overheadBlocks({ hops, fsync_ms, timer_lag_ms, missing }: NonNullable<Report['calibration']>): (Block | false)[] {
+function overheadBlocks({
+  hops,
+  fsync_ms,
+  timer_lag_ms,
+  missing,
+}: NonNullable<Report['calibration']>): (Block | false)[] {
   const say = words.overhead
   const trips = hops.map(({ path, direct_ms, proxied_ms, added_ms, added_spread_ms }) => {
     const added = `${duration(added_ms)}${added_spread_ms === null ? '' : ` ± ${duration(added_spread_ms)}`}`
     return [say.paths[path], spread(direct_ms), spread(proxied_ms), added, direct_ms.n]
   })
   return [
-    hops.length > 0 && table('round-trips', columnsOf(say.columns, { path: null, direct: null, proxied: null, added: null, pairs: 'count' }), trips),
+    hops.length > 0 &&
+      table(
+        'round-trips',
+        columnsOf(say.columns, { path: null, direct: null, proxied: null, added: null, pairs: 'count' }),
+        trips,
+      ),
     facts([fsync_ms && [say.fsync, spread(fsync_ms)], timer_lag_ms && [say.timer, spread(timer_lag_ms)]]),
     note(say.note),
     missing.length > 0 && note(say.missing(missing.map(translated))),
@@ -54,21 +101,26 @@ export function limits({ report: { host } }: ReportModel): Section {
 export function reproduce({ report, startedAt }: ReportModel): Section {
   const say = words.reproduce
   const { host, plan, cleanup } = report
-  return section('reproduce', say.title, [
-    code(`faultline run plan.yaml --seed ${plan.seed}`),
-    note(say.note),
-    facts([
-      [say.run, code(report.run)],
-      [say.started, { kind: 'time', iso: startedAt }],
-      report.load_start != null && [say.loadStart, code(report.load_start)],
-      [say.seed, code(String(plan.seed))],
-      [say.sha, code(plan.sha256)],
-      [say.os, host.os],
-      [say.cpu, say.cores(host.cpu, host.cores)],
-      [say.versions, say.versionsText(host.node, host.toxiproxy, host.system ?? host.raft)],
-      [say.cleanup, say.cleanupText(cleanup.done, cleanup.of)],
-    ]),
-  ], { summary: say.summary(plan.seed) })
+  return section(
+    'reproduce',
+    say.title,
+    [
+      code(`faultline run plan.yaml --seed ${plan.seed}`),
+      note(say.note),
+      facts([
+        [say.run, code(report.run)],
+        [say.started, { kind: 'time', iso: startedAt }],
+        report.load_start != null && [say.loadStart, code(report.load_start)],
+        [say.seed, code(String(plan.seed))],
+        [say.sha, code(plan.sha256)],
+        [say.os, host.os],
+        [say.cpu, say.cores(host.cpu, host.cores)],
+        [say.versions, say.versionsText(host.node, host.toxiproxy, host.system ?? host.raft)],
+        [say.cleanup, say.cleanupText(cleanup.done, cleanup.of)],
+      ]),
+    ],
+    { summary: say.summary(plan.seed) },
+  )
 }
 
 export function plan({ planText }: ReportModel): Section {

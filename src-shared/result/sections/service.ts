@@ -7,15 +7,33 @@ import type { EffortInterval } from '../../run/goodput'
 import type { LatencyMs } from '../../run/latency'
 import type { Report, ReportModel, Timeline } from '../../run/report'
 import { alertText } from '../alert-text'
-import { type Block, type Cell, type Column, columnsOf, list, note, paragraph, type Section, section, table, type Table, toned } from '../document'
+import {
+  type Block,
+  type Cell,
+  type Column,
+  columnsOf,
+  list,
+  note,
+  paragraph,
+  type Section,
+  section,
+  table,
+  type Table,
+  toned,
+} from '../document'
 import { count, duration, factor, moment, share } from '../numbers'
 
 export function service({ report, timeline }: ReportModel): Section {
   const say = words.service
   const { requests } = report
-  return section('service', say.title, [availability(report, timeline), outages(report), outcomes(report), report.groups.length > 1 && groups(report)], {
-    summary: say.summary(share(report.availability.requests), count(requests.total)),
-  })
+  return section(
+    'service',
+    say.title,
+    [availability(report, timeline), outages(report), outcomes(report), report.groups.length > 1 && groups(report)],
+    {
+      summary: say.summary(share(report.availability.requests), count(requests.total)),
+    },
+  )
 }
 
 function availability(report: Report, timeline: Timeline): Table {
@@ -25,15 +43,25 @@ function availability(report: Report, timeline: Timeline): Table {
     [say.ofSeconds, report.availability.slices, say.ofSecondsMeans],
     [say.ofTime, report.availability.uptime ?? null, say.ofTimeMeans],
     [say.worst, worstWindow(timeline), say.over(duration(timeline.availabilityWindowMs))],
-    ...(report.uptime_windows ?? []).map(({ length_ms, from_ms, uptime }): Cell[] => [say.worstOfTime(duration(length_ms)), uptime, say.from(moment(from_ms))]),
+    ...(report.uptime_windows ?? []).map(({ length_ms, from_ms, uptime }): Cell[] => [
+      say.worstOfTime(duration(length_ms)),
+      uptime,
+      say.from(moment(from_ms)),
+    ]),
   ]
-  return table('availability', columnsOf(say.availabilityColumns, { measure: null, achieved: 'share', covers: null }), rows)
+  return table(
+    'availability',
+    columnsOf(say.availabilityColumns, { measure: null, achieved: 'share', covers: null }),
+    rows,
+  )
 }
 
 /** Returns the lowest availability after the warm-up; null = no requests. */
 function worstWindow({ bins, phases }: Timeline): number | null {
   const warmedUpMs = phases.find(({ phase }) => phase === 'warmup')?.toMs ?? 0
-  const known = bins.availability.filter((value, i): value is number => value !== null && (bins.startMs[i] ?? 0) >= warmedUpMs)
+  const known = bins.availability.filter(
+    (value, i): value is number => value !== null && (bins.startMs[i] ?? 0) >= warmedUpMs,
+  )
   return known.length === 0 ? null : known.reduce((worst, value) => Math.min(worst, value), 1)
 }
 
@@ -43,15 +71,26 @@ function outages({ unavailability_ms: gaps, onsets_ms: onsets }: Report): Block 
   if (!gaps || !onsets) return null
   const say = words.service
   const began = say.onsets(onsets.slice(0, ONSETS_MAX).map(moment), Math.max(0, onsets.length - ONSETS_MAX))
-  return paragraph(onsets.length === 0 ? began : together([began, say.gaps(duration(gaps.longest), duration(gaps.total))]))
+  return paragraph(
+    onsets.length === 0 ? began : together([began, say.gaps(duration(gaps.longest), duration(gaps.total))]),
+  )
 }
 
 function outcomes({ requests }: Report): Table {
   const say = words.service
   const ratioOf = (n: number): number | null => (requests.total > 0 ? n / requests.total : null)
-  const rows = (['ok', 'fail', 'unknown'] as const).map((name): Cell[] => [words.timeline.outcomes[name], requests[name], ratioOf(requests[name]), say.outcomes[name]])
+  const rows = (['ok', 'fail', 'unknown'] as const).map((name): Cell[] => [
+    words.timeline.outcomes[name],
+    requests[name],
+    ratioOf(requests[name]),
+    say.outcomes[name],
+  ])
   const all = [say.all, requests.total, ratioOf(requests.total), say.outcomes.all]
-  return table('outcomes', columnsOf(say.outcomeColumns, { outcome: null, requests: 'count', ratio: 'share', means: null }), [...rows, all])
+  return table(
+    'outcomes',
+    columnsOf(say.outcomeColumns, { outcome: null, requests: 'count', ratio: 'share', means: null }),
+    [...rows, all],
+  )
 }
 
 function groups(report: Report): Table {
@@ -79,61 +118,150 @@ export function objectives({ report, timeline }: ReportModel): Section | null {
   if (slos.length === 0) return null
   const say = words.objectives
   const fired = alertsByRule(alerts, timeline.toMs)
-  const columns = columnsOf(say.columns, { objective: null, target: 'share', achieved: 'share', worst: null, budget: 'share', requests: 'count', met: null })
-  return section('objectives', say.title, [
-    table('slos', columns, slos.map((slo) => [slo.name, slo.objective, slo.achieved, worstOf(slo), slo.budget_used ?? (slo.valid > slo.good ? say.noBudget : null), slo.valid, toned(slo.met, say.yes, say.no, say.noRequest)])),
-    fired.length > 0 && alertTable(fired, slos),
-    fired.length === 0 && no_alert.length === 0 && paragraph(say.noAlert),
-    ...no_alert.flatMap(({ slo, reasons }) => [paragraph(say.missing(slo)), list(reasons.map(translated))]),
-    note(say.note),
-  ], { summary: say.summary(slos.filter((slo) => slo.met).length, slos.length, alerts.length) })
+  const columns = columnsOf(say.columns, {
+    objective: null,
+    target: 'share',
+    achieved: 'share',
+    worst: null,
+    budget: 'share',
+    requests: 'count',
+    met: null,
+  })
+  return section(
+    'objectives',
+    say.title,
+    [
+      table(
+        'slos',
+        columns,
+        slos.map((slo) => [
+          slo.name,
+          slo.objective,
+          slo.achieved,
+          worstOf(slo),
+          slo.budget_used ?? (slo.valid > slo.good ? say.noBudget : null),
+          slo.valid,
+          toned(slo.met, say.yes, say.no, say.noRequest),
+        ]),
+      ),
+      fired.length > 0 && alertTable(fired, slos),
+      fired.length === 0 && no_alert.length === 0 && paragraph(say.noAlert),
+      ...no_alert.flatMap(({ slo, reasons }) => [paragraph(say.missing(slo)), list(reasons.map(translated))]),
+      note(say.note),
+    ],
+    { summary: say.summary(slos.filter((slo) => slo.met).length, slos.length, alerts.length) },
+  )
 }
 
 function alertTable(fired: ReturnType<typeof alertsByRule>, slos: readonly SloResult[]): Table {
   const say = words.objectives
-  const rows = fired.map(({ severity, slo, rule, times, first_ms, total_ms }) => [words.timeline.severity[severity], slo, alertText({ rule, objective: slos.find(({ name }) => name === slo)?.objective }), times, first_ms, total_ms])
-  return table('alerts', columnsOf(say.alertColumns, { alert: null, objective: null, rule: null, times: 'count', first: 'moment', total: 'duration' }), rows, say.alerts)
+  const rows = fired.map(({ severity, slo, rule, times, first_ms, total_ms }) => [
+    words.timeline.severity[severity],
+    slo,
+    alertText({ rule, objective: slos.find(({ name }) => name === slo)?.objective }),
+    times,
+    first_ms,
+    total_ms,
+  ])
+  return table(
+    'alerts',
+    columnsOf(say.alertColumns, {
+      alert: null,
+      objective: null,
+      rule: null,
+      times: 'count',
+      first: 'moment',
+      total: 'duration',
+    }),
+    rows,
+    say.alerts,
+  )
 }
 
 function worstOf({ worst_window: worst }: SloResult): Cell {
   if (worst === null) return null
-  return [share(worst.achieved), { kind: 'note', text: words.objectives.worst(duration(worst.length_ms), moment(worst.from_ms)) }]
+  return [
+    share(worst.achieved),
+    { kind: 'note', text: words.objectives.worst(duration(worst.length_ms), moment(worst.from_ms)) },
+  ]
 }
 
-const QUANTILES = { p50: words.latencies.p50, p90: 'p90', p95: 'p95', p99: words.latencies.p99, p999: 'p99.9', max: words.latencies.max } as const
+const QUANTILES = {
+  p50: words.latencies.p50,
+  p90: 'p90',
+  p95: 'p95',
+  p99: words.latencies.p99,
+  p999: 'p99.9',
+  max: words.latencies.max,
+} as const
 
 /** Latency and throughput before, during and after each fault. */
 export function intervals({ report }: ReportModel): Section {
   const say = words.intervals
   const { goodput, latency_ms: latency, degraded, pool } = report
   const parts = goodput?.stretches ?? []
-  return section('intervals', say.title, [
-    latencyTable(parts, latency),
-    note(say.latencyNote),
-    goodput && table(
-      'goodput',
-      columnsOf(say.goodputColumns, { interval: null, due: 'rate', good: 'rate', attempts: 'factor' }),
-      [...parts.map((part) => ({ ...part, name: intervalName(part) })), { ...goodput, name: say.total }].map((row) => [row.name, row.asked_per_s, row.good_per_s, row.attempts_per_operation]),
-      say.goodput,
-    ),
-    goodput && note(say.goodputNote),
-    degraded && paragraph(say.degraded(count(degraded.reads), share(degraded.share), duration(degraded.staleness_ms.p50), duration(degraded.staleness_ms.max))),
-    pool && paragraph(say.pool(count(pool.connections), pool.cores, duration(pool.wait_ms), duration(pool.service_ms), count(pool.requests), factor(pool.busy_mean))),
-  ], { summary: say.summary(duration(latency.p50), duration(latency.p99)) })
+  return section(
+    'intervals',
+    say.title,
+    [
+      latencyTable(parts, latency),
+      note(say.latencyNote),
+      goodput &&
+        table(
+          'goodput',
+          columnsOf(say.goodputColumns, { interval: null, due: 'rate', good: 'rate', attempts: 'factor' }),
+          [...parts.map((part) => ({ ...part, name: intervalName(part) })), { ...goodput, name: say.total }].map(
+            (row) => [row.name, row.asked_per_s, row.good_per_s, row.attempts_per_operation],
+          ),
+          say.goodput,
+        ),
+      goodput && note(say.goodputNote),
+      degraded &&
+        paragraph(
+          say.degraded(
+            count(degraded.reads),
+            share(degraded.share),
+            duration(degraded.staleness_ms.p50),
+            duration(degraded.staleness_ms.max),
+          ),
+        ),
+      pool &&
+        paragraph(
+          say.pool(
+            count(pool.connections),
+            pool.cores,
+            duration(pool.wait_ms),
+            duration(pool.service_ms),
+            count(pool.requests),
+            factor(pool.busy_mean),
+          ),
+        ),
+    ],
+    { summary: say.summary(duration(latency.p50), duration(latency.p99)) },
+  )
 }
 
 function latencyTable(parts: readonly EffortInterval[], whole: LatencyMs): Table {
   const say = words.intervals
   const { interval, from, to, requests, unanswered } = say.latencyColumns
   const quantiles = Object.keys(QUANTILES) as (keyof typeof QUANTILES)[]
-  const row = (name: string, fromMs: number | null, toMs: number | null, of: LatencyMs): Cell[] => [name, fromMs, toMs, ...quantiles.map((quantile) => of[quantile] ?? null), of.requests ?? null, of.unanswered ?? null]
+  const row = (name: string, fromMs: number | null, toMs: number | null, of: LatencyMs): Cell[] => [
+    name,
+    fromMs,
+    toMs,
+    ...quantiles.map((quantile) => of[quantile] ?? null),
+    of.requests ?? null,
+    of.unanswered ?? null,
+  ]
   const columns: (Column | string)[] = [
     interval,
     ...[from, to].map((name): Column => ({ name, quantity: 'moment' })),
     ...quantiles.map((quantile): Column => ({ name: QUANTILES[quantile], quantity: 'duration' })),
     ...[requests, unanswered].map((name): Column => ({ name, quantity: 'count' })),
   ]
-  const rows = parts.flatMap((part) => (part.latency_ms ? [row(intervalName(part), part.from_ms, part.to_ms, part.latency_ms)] : []))
+  const rows = parts.flatMap((part) =>
+    part.latency_ms ? [row(intervalName(part), part.from_ms, part.to_ms, part.latency_ms)] : [],
+  )
   return table('latency', columns, [...rows, row(say.total, null, null, whole)], say.latency)
 }
 

@@ -2,7 +2,19 @@
 import { words } from '../../languages'
 import { shipped } from '../../languages/shipped'
 import type { Report, ReportModel } from '../../run/report'
-import { type Block, type Cell, columnsOf, type Inline, paragraph, type Section, section, strong, table, toned, warning } from '../document'
+import {
+  type Block,
+  type Cell,
+  columnsOf,
+  type Inline,
+  paragraph,
+  type Section,
+  section,
+  strong,
+  table,
+  toned,
+  warning,
+} from '../document'
 import { headlineOf, headlineSigns, headlineTones, keyFigures, nameOf, observedText, reasonOf } from '../outcome'
 import { timelineChart, type TimelineChart } from '../timeline'
 
@@ -13,7 +25,14 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
   if (drill) return null
   const headline = headlineOf(report)
   return section('verdict', say.title, [
-    { kind: 'verdict', headline: words.headlines[headline], tone: headlineTones[headline], sign: headlineSigns[headline], sentence: reasonOf(report), end: say.run(report.end, report.stopped_by) },
+    {
+      kind: 'verdict',
+      headline: words.headlines[headline],
+      tone: headlineTones[headline],
+      sign: headlineSigns[headline],
+      sentence: reasonOf(report),
+      end: say.run(report.end, report.stopped_by),
+    },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
     hypothesis !== null && { kind: 'text', look: 'quote', text: shipped(hypothesis) },
@@ -24,8 +43,17 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
 }
 
 function expectations(report: Report): Block {
-  const rows = report.expectations.map((one): Cell[] => [nameOf(one), one.expected, observedText(one, report), resultOf(one.held)])
-  return table('expectations', columnsOf(say.columns, { metric: null, expected: null, observed: null, result: null }), rows)
+  const rows = report.expectations.map((one): Cell[] => [
+    nameOf(one),
+    one.expected,
+    observedText(one, report),
+    resultOf(one.held),
+  ])
+  return table(
+    'expectations',
+    columnsOf(say.columns, { metric: null, expected: null, observed: null, result: null }),
+    rows,
+  )
 }
 
 export const resultOf = (held: boolean | null): Inline => toned(held, say.met, say.missed, say.open)
@@ -38,11 +66,16 @@ function nextAction(report: Report): string {
   if (report.expectations.some(({ held }) => held === false)) return actions.missed
   if (report.end !== 'COMPLETED') return actions.unfinished
   if (report.faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
-  if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined)) return actions.badBefore
+  if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined))
+    return actions.badBefore
   return report.verdict === 'INCONCLUSIVE' ? actions.inconclusive : actions.none
 }
 
-export const timeline = ({ timeline: recorded, drill }: ReportModel): Section => timelineSection(timelineChart(recorded, drill))
+export const timeline = ({ timeline: recorded, drill }: ReportModel): Section =>
+  timelineSection(timelineChart(recorded, drill))
 
 /** @param chart null = no load was recorded */
-export const timelineSection = (chart: TimelineChart | null): Section => section('timeline', words.timeline.title, [chart === null ? paragraph(words.timeline.empty) : { kind: 'timeline', chart }])
+export const timelineSection = (chart: TimelineChart | null): Section =>
+  section('timeline', words.timeline.title, [
+    chart === null ? paragraph(words.timeline.empty) : { kind: 'timeline', chart },
+  ])

@@ -1,4 +1,6 @@
-/** Runs on record, judged again by the code as it is now: so that a rule can be changed without running anything anew. */
+/**
+ * Runs on record, judged again by the code as it is now: so that a rule can be changed without running anything anew.
+ */
 import { createHash } from 'node:crypto'
 import { parsePlan } from '@shared/plan/parse'
 import type { ReportModel } from '@shared/run/report'
@@ -10,7 +12,9 @@ export interface Recorded {
   seed: number
 }
 
-/** @returns for each the newest valid run of exactly that text and seed, else the newest; null = never run to its end */
+/**
+ * @returns for each the newest valid run of exactly that text and seed, else the newest; null = never run to its end
+ */
 export function recorded(database: string, wanted: readonly Recorded[]): (ReportModel | null)[] {
   const store = openStore(database)
   try {

@@ -8,7 +8,11 @@ import { parseArgs } from 'node:util'
 import { runnerImport } from 'vite'
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
-const options = /** @type {const} */ ({ seed: { type: 'string', default: '43' }, 'hard-seed': { type: 'string', default: '45' }, 'only-recorded': { type: 'boolean' } })
+const options = /** @type {const} */ ({
+  seed: { type: 'string', default: '43' },
+  'hard-seed': { type: 'string', default: '45' },
+  'only-recorded': { type: 'boolean' },
+})
 const { values, positionals } = parseArgs({ allowPositionals: true, options })
 if (positionals.length !== 1) {
   console.error('usage: node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded]')
@@ -17,15 +21,32 @@ if (positionals.length !== 1) {
 const data = resolve(positionals[0])
 const [seed, hard] = [Number(values.seed), Number(values['hard-seed'])]
 const seeds = { scenario: seed, hard, control: hard }
-const { module } = await runnerImport(here('page.ts'), { configFile: false, logLevel: 'error', resolve: { alias: { '@shared': here('../../../src-shared') } } })
+const { module } = await runnerImport(here('page.ts'), {
+  configFile: false,
+  logLevel: 'error',
+  resolve: { alias: { '@shared': here('../../../src-shared') } },
+})
 
 const write = () => module.writePage(join(data, 'faultline.db'), seeds)
 const missing = write()
 for (const plan of values['only-recorded'] ? [] : missing) {
   console.error(`${plan.file}, seed ${plan.seed}`)
-  const args = [here('../../../out/main/cli.js'), 'run', plan.file, ...(plan.variant ? ['--variant', plan.variant] : []), '--seed', String(plan.seed), '--out', join(data, 'last')]
-  const ended = spawnSync(process.execPath, args, { env: { ...process.env, FAULTLINE_DATA: data }, stdio: ['ignore', 'ignore', 'inherit'] })
+  const args = [
+    here('../../../out/main/cli.js'),
+    'run',
+    plan.file,
+    ...(plan.variant ? ['--variant', plan.variant] : []),
+    '--seed',
+    String(plan.seed),
+    '--out',
+    join(data, 'last'),
+  ]
+  const ended = spawnSync(process.execPath, args, {
+    env: { ...process.env, FAULTLINE_DATA: data },
+    stdio: ['ignore', 'ignore', 'inherit'],
+  })
   if (ended.status === 130 || ended.signal) process.exit(130)
 }
 const left = values['only-recorded'] ? missing : write()
-if (left.length > 0) console.error(`not on record: ${left.map((plan) => `${plan.file} (seed ${plan.seed})`).join(', ')}`)
+if (left.length > 0)
+  console.error(`not on record: ${left.map((plan) => `${plan.file} (seed ${plan.seed})`).join(', ')}`)

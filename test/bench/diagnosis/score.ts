@@ -1,6 +1,7 @@
 /**
- * How good the diagnosis is, over many runs: it sees what was injected, the diagnosis never does. A fault counts when the
- * lab saw its effect and one of the causes fits it; faults that overlap are one incident with several right answers.
+ * How good the diagnosis is, over many runs: it sees what was injected, the diagnosis never does. A fault counts when
+ * the lab saw its effect and one of the causes fits it; faults that overlap are one incident with several right
+ * answers.
  */
 import { type Cause, causes, type ScoredDiagnosis, type Finding, type TruthRow } from '@shared/run/diagnosis'
 import { median } from '@shared/stats/quantiles'
@@ -22,16 +23,34 @@ export interface Score {
 }
 
 export function score(runs: readonly ScoredDiagnosis[], counts: (fault: TruthRow) => boolean = () => true): Score {
-  const all = runs.flatMap((run) => incidentsOf(run.truth.filter(({ cause }) => cause !== null)).filter((faults) => faults.some(counts)).map((faults) => judged(faults, run)))
-  const times = runs.flatMap(({ truth }) => truth.filter(counts).flatMap(({ said }) => (said?.isRight ? [said.afterMs] : [])))
+  const all = runs.flatMap((run) =>
+    incidentsOf(run.truth.filter(({ cause }) => cause !== null))
+      .filter((faults) => faults.some(counts))
+      .map((faults) => judged(faults, run)),
+  )
+  const times = runs.flatMap(({ truth }) =>
+    truth.filter(counts).flatMap(({ said }) => (said?.isRight ? [said.afterMs] : [])),
+  )
   const sum = (of: (one: (typeof all)[number]) => number): number => all.reduce((total, one) => total + of(one), 0)
   const ratio = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole)
   return {
     incidents: all.length,
-    first: ratio(sum(({ first }) => first), all.length),
-    firstThree: ratio(sum(({ firstThree }) => firstThree), all.length),
-    precision: ratio(sum(({ common }) => common), sum(({ found }) => found)),
-    recall: ratio(sum(({ common }) => common), sum(({ hit }) => hit)),
+    first: ratio(
+      sum(({ first }) => first),
+      all.length,
+    ),
+    firstThree: ratio(
+      sum(({ firstThree }) => firstThree),
+      all.length,
+    ),
+    precision: ratio(
+      sum(({ common }) => common),
+      sum(({ found }) => found),
+    ),
+    recall: ratio(
+      sum(({ common }) => common),
+      sum(({ hit }) => hit),
+    ),
     medianMs: median(times),
     slowestMs: times.length === 0 ? null : Math.max(...times),
     falseAlarms: runs.reduce((total, run) => total + falseAlarms(run).length, 0),
@@ -41,7 +60,9 @@ export function score(runs: readonly ScoredDiagnosis[], counts: (fault: TruthRow
 /** Findings that no fault accounts for. More load that the cluster copes with accounts for nothing. */
 export function falseAlarms({ incidents, truth }: ScoredDiagnosis): Finding[] {
   const faults = truth.filter(({ cause, nodes, links }) => cause !== null || nodes.length + links.length > 0)
-  return incidents.flatMap(({ findings }) => findings).filter((finding) => !faults.some((fault) => isMeanwhile(finding, fault)))
+  return incidents
+    .flatMap(({ findings }) => findings)
+    .filter((finding) => !faults.some((fault) => isMeanwhile(finding, fault)))
 }
 
 /** Right cause of each fault → what was said of it → how often; '' = nothing was. */
@@ -68,12 +89,24 @@ function incidentsOf(truth: readonly TruthRow[]): TruthRow[][] {
   return groups
 }
 
-function judged(faults: readonly TruthRow[], run: ScoredDiagnosis): { first: number; firstThree: number; common: number; found: number; hit: number } {
+function judged(
+  faults: readonly TruthRow[],
+  run: ScoredDiagnosis,
+): { first: number; firstThree: number; common: number; found: number; hit: number } {
   const right = new Set(faults.map(({ cause }) => cause!))
-  const findings = run.incidents.flatMap(({ findings }) => findings.filter((finding) => faults.some((fault) => isMeanwhile(finding, fault))))
+  const findings = run.incidents.flatMap(({ findings }) =>
+    findings.filter((finding) => faults.some((fault) => isMeanwhile(finding, fault))),
+  )
   const named = [...new Set(findings.map(({ cause }) => cause))]
-  const among = (k: number): number => named.slice(0, k).filter((cause) => right.has(cause)).length / Math.min(k, right.size)
+  const among = (k: number): number =>
+    named.slice(0, k).filter((cause) => right.has(cause)).length / Math.min(k, right.size)
   const hit = new Set(faults.flatMap(({ nodes, links }) => [...nodes, ...links]))
   const found = new Set(findings.flatMap(({ nodes, links }) => [...nodes, ...links]))
-  return { first: among(1), firstThree: among(3), common: [...found].filter((place) => hit.has(place)).length, found: found.size, hit: hit.size }
+  return {
+    first: among(1),
+    firstThree: among(3),
+    common: [...found].filter((place) => hit.has(place)).length,
+    found: found.size,
+    hit: hit.size,
+  }
 }

@@ -35,7 +35,9 @@ export function chart(panels: readonly Panel[], title: string): string {
   const rows = Math.ceil(panels.length / COLUMNS)
   const width = COLUMNS * PANEL.width
   const height = rows * PANEL.height + LEGEND_HEIGHT
-  const drawn = panels.map((panel, i) => drawPanel(panel, (i % COLUMNS) * PANEL.width, Math.floor(i / COLUMNS) * PANEL.height))
+  const drawn = panels.map((panel, i) =>
+    drawPanel(panel, (i % COLUMNS) * PANEL.width, Math.floor(i / COLUMNS) * PANEL.height),
+  )
   const legend = (panels[0]?.curves ?? []).map(
     ({ name, className }, i) => markup`<path class="line ${className}" d="M${PANEL.left + i * 240} ${height - 18}h28"/>
 <text x="${PANEL.left + 34 + i * 240}" y="${height - 14}">${name}</text>`,
@@ -55,11 +57,17 @@ function drawPanel({ title, curves }: Panel, left: number, top: number): Markup 
   const lowest = Math.min(...ended.map(({ sortedMs }) => sortedMs[0]!))
   const highest = Math.max(...ended.map(({ sortedMs }) => quantile(sortedMs, 0.995)!))
   const axis = logScale([lowest, highest])
-  const x = (ms: number): number => left + PANEL.left + (Math.log(ms / axis.min) / Math.log(axis.max / axis.min)) * (PANEL.width - PANEL.left - PANEL.right)
-  const y = (share: number): number => top + PANEL.height - PANEL.bottom - (share / 100) * (PANEL.height - PANEL.top - PANEL.bottom)
+  const x = (ms: number): number =>
+    left +
+    PANEL.left +
+    (Math.log(ms / axis.min) / Math.log(axis.max / axis.min)) * (PANEL.width - PANEL.left - PANEL.right)
+  const y = (share: number): number =>
+    top + PANEL.height - PANEL.bottom - (share / 100) * (PANEL.height - PANEL.top - PANEL.bottom)
   const foot = y(0)
   const across = [0, 50, 100].map(
-    (share) => markup`<path class="grid" d="M${at(left + PANEL.left)} ${at(y(share))}H${at(left + PANEL.width - PANEL.right)}"/>
+    (
+      share,
+    ) => markup`<path class="grid" d="M${at(left + PANEL.left)} ${at(y(share))}H${at(left + PANEL.width - PANEL.right)}"/>
 <text class="tick end" x="${at(left + PANEL.left - 4)}" y="${at(y(share) + 3.5)}">${share}</text>`,
   )
   const up = apart(axis.ticks, x).map(

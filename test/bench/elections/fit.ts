@@ -23,7 +23,9 @@ export function candidates(settings: readonly Setting[]): Fit[] {
   const steps = Math.round((LAST_MS - FIRST_MS) / STEP_MS)
   return Array.from({ length: steps + 1 }, (_, step) => {
     const broadcastMs = FIRST_MS + step * STEP_MS
-    const misses = measured.map(({ setting, paperMs }) => Math.abs(simulatedMedianMs(setting, broadcastMs) / paperMs - 1))
+    const misses = measured.map(({ setting, paperMs }) =>
+      Math.abs(simulatedMedianMs(setting, broadcastMs) / paperMs - 1),
+    )
     return { broadcastMs, worst: Math.max(...misses) }
   })
 }
@@ -34,5 +36,7 @@ export function best(fits: readonly Fit[]): Fit {
 }
 
 function simulatedMedianMs({ timeoutMs }: Setting, broadcastMs: number): number {
-  return median(electionTimes({ nodes: 5, timeoutMs, broadcastMs, trials: CRASHES, seed: SEED, logs: 'handicapped' }).sortedMs)!
+  return median(
+    electionTimes({ nodes: 5, timeoutMs, broadcastMs, trials: CRASHES, seed: SEED, logs: 'handicapped' }).sortedMs,
+  )!
 }

@@ -1,10 +1,16 @@
 /**
- * Writes figures and chart of the handbook's page on elections. The page's sentences are written by hand; what is computed
- * stands between a pair of markers, and only that is replaced.
+ * Writes figures and chart of the handbook's page on elections. The page's sentences are written by hand; what is
+ * computed stands between a pair of markers, and only that is replaced.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { ascending, quantile } from '@shared/stats/quantiles'
-import { type ElectionOptions, type ElectionResult, electionResult, type ElectionTimes, electionTimes } from '../../../src-main/sim/election'
+import {
+  type ElectionOptions,
+  type ElectionResult,
+  electionResult,
+  type ElectionTimes,
+  electionTimes,
+} from '../../../src-main/sim/election'
 import { chart, type Panel } from './chart'
 import { best, candidates, SEED, type Fit } from './fit'
 import { paperTimesMs, settings, type Setting } from './paper'
@@ -57,7 +63,9 @@ function optionsOf({ timeoutMs, trials }: Setting, broadcastMs: number): Electio
 function figuresTable(all: readonly Beside[]): string {
   const rows = all.map(({ setting, paperMs, simulated }) => {
     const paper = [0.5, 0.99].map((q) => figure(quantile(paperMs, q)!))
-    const ours = simulated.flatMap(({ result: { trials, censored, p50_ms, p99_ms } }) => (censored === trials ? ['never', 'never'] : [p50_ms, p99_ms].map(figure)))
+    const ours = simulated.flatMap(({ result: { trials, censored, p50_ms, p99_ms } }) =>
+      censored === trials ? ['never', 'never'] : [p50_ms, p99_ms].map(figure),
+    )
     return line([setting.timeoutMs.join('–'), ...paper, ...ours])
   })
   const names = ['paper', ...all[0]!.simulated.map(({ broadcastMs }) => `${broadcastMs} ms`)]

@@ -1,4 +1,7 @@
-/** Draws gates from recorded runs: some become the baseline, others the runs of a change. `runs.json` has what the gate needs of each run. */
+/**
+ * Draws gates from recorded runs: some become the baseline, others the runs of a change. `runs.json` has what the gate
+ * needs of each run.
+ */
 import { repeatOf } from '@shared/result/repeat-summary'
 import { type Baseline, canChange, type GateAnswer, gatePlan } from '@shared/run/gate'
 import type { Repeat } from '@shared/run/repeat'
@@ -14,7 +17,13 @@ export interface Size {
 }
 
 /** @param before runs for the baseline; `now` may be the same ones, which are then never drawn twice */
-export function drawnGates(before: readonly Report[], now: readonly Report[], gates: number, { baseline: size, gate }: Size, worseBy?: number): Record<GateAnswer, number> & { repeated: number } {
+export function drawnGates(
+  before: readonly Report[],
+  now: readonly Report[],
+  gates: number,
+  { baseline: size, gate }: Size,
+  worseBy?: number,
+): Record<GateAnswer, number> & { repeated: number } {
   const random = seededRandom(1, 'gates')
   const found = { passed: 0, failed: 0, open: 0, repeated: 0 }
   for (let i = 0; i < gates; i++) {
@@ -32,7 +41,11 @@ export function drawnGates(before: readonly Report[], now: readonly Report[], ga
   return found
 }
 
-const repeated = (reports: readonly Report[]): Repeat => repeatOf({ repeat: '', title: '', started: '', end: 'COMPLETED', seeds: reports.map(({ plan }) => plan.seed) }, reports)
+const repeated = (reports: readonly Report[]): Repeat =>
+  repeatOf(
+    { repeat: '', title: '', started: '', end: 'COMPLETED', seeds: reports.map(({ plan }) => plan.seed) },
+    reports,
+  )
 
 function shuffled<T>(items: readonly T[], random: () => number): T[] {
   const drawn = [...items]

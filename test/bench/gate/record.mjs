@@ -1,6 +1,6 @@
 /**
- * Records the runs from which `draw.ts` draws gates: `node test/bench/gate/record.mjs`, half an hour. The plan `gate` runs 60 times beside
- * a busy core as it is, and 30 times with twice the election timeout.
+ * Records the runs from which `draw.ts` draws gates: `node test/bench/gate/record.mjs`, half an hour. The plan `gate`
+ * runs 60 times beside a busy core as it is, and 30 times with twice the election timeout.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -15,18 +15,46 @@ const busy = new Worker('for (;;);', { eval: true })
 
 /** Returns what a gate reads of each run that counts. @param {string[]} words */
 function recorded(...words) {
-  const { stdout, stderr } = spawnSync(process.execPath, [cli, 'run', 'gate', '--json', ...words], { env: { ...process.env, FAULTLINE_DATA: data }, encoding: 'utf8', maxBuffer: 2 ** 28 })
-  if (stdout === '') throw new Error(stderr)
-  return JSON.parse(stdout).runs.filter(({ counts, valid }) => counts && valid).map(({ run }) => {
-    const { end, stopped_by, verdict, valid, plan, expectations, availability, latency_ms, goodput } = JSON.parse(readFileSync(join(data, 'runs', run, 'report.json'), 'utf8'))
-    const figures = { availability: { requests: availability.requests }, latency_ms: { p99: latency_ms.p99 }, faults: [], goodput: { asked_per_s: goodput.asked_per_s } }
-    return JSON.stringify({ run, end, stopped_by, verdict, valid, summary: '', plan: { seed: plan.seed }, expectations, ...figures })
+  const { stdout, stderr } = spawnSync(process.execPath, [cli, 'run', 'gate', '--json', ...words], {
+    env: { ...process.env, FAULTLINE_DATA: data },
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
   })
+  if (stdout === '') throw new Error(stderr)
+  return JSON.parse(stdout)
+    .runs.filter(({ counts, valid }) => counts && valid)
+    .map(({ run }) => {
+      const { end, stopped_by, verdict, valid, plan, expectations, availability, latency_ms, goodput } = JSON.parse(
+        readFileSync(join(data, 'runs', run, 'report.json'), 'utf8'),
+      )
+      const figures = {
+        availability: { requests: availability.requests },
+        latency_ms: { p99: latency_ms.p99 },
+        faults: [],
+        goodput: { asked_per_s: goodput.asked_per_s },
+      }
+      return JSON.stringify({
+        run,
+        end,
+        stopped_by,
+        verdict,
+        valid,
+        summary: '',
+        plan: { seed: plan.seed },
+        expectations,
+        ...figures,
+      })
+    })
 }
 
 try {
-  const runs = { unchanged: recorded('--repeat', '60'), slower: recorded('--repeat', '30', '--seed', '1001', '--set', 'cluster.raft.electionTimeout=[300ms, 600ms]') }
-  const lists = Object.entries(runs).map(([name, lines]) => `  "${name}": [\n${lines.map((line) => `    ${line}`).join(',\n')}\n  ]`)
+  const runs = {
+    unchanged: recorded('--repeat', '60'),
+    slower: recorded('--repeat', '30', '--seed', '1001', '--set', 'cluster.raft.electionTimeout=[300ms, 600ms]'),
+  }
+  const lists = Object.entries(runs).map(
+    ([name, lines]) => `  "${name}": [\n${lines.map((line) => `    ${line}`).join(',\n')}\n  ]`,
+  )
   writeFileSync(new URL('runs.json', import.meta.url), `{\n${lists.join(',\n')}\n}\n`)
 } finally {
   await busy.terminate()

@@ -10,17 +10,28 @@ export const TURN_MS = 6_000
 
 /** Everything that looks, as the sources say it, and how it ends. */
 export const LOOKING = [
-  { file: 'node/sampler.ts', find: 'this.transport.onPingTick = beat', off: 'this.transport.onPingTick = () => undefined' },
+  {
+    file: 'node/sampler.ts',
+    find: 'this.transport.onPingTick = beat',
+    off: 'this.transport.onPingTick = () => undefined',
+  },
   {
     file: 'engine/cluster/cluster.ts',
     find: 'this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) => this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)))',
     off: 'this.prober.release(CONTROL)',
   },
   { file: 'engine/run/process-monitor.ts', find: 'this.loopLag.start()', off: 'this.loopLag.stop()' },
-  { file: 'engine/run/process-monitor.ts', find: 'this.timer = setInterval(() => this.sample(), EVERY_MS)', off: 'clearInterval(this.timer)' },
+  {
+    file: 'engine/run/process-monitor.ts',
+    find: 'this.timer = setInterval(() => this.sample(), EVERY_MS)',
+    off: 'clearInterval(this.timer)',
+  },
 ]
 
-/** An expression that turns something on and off, as long as the process lives; `void`, since it may follow a line that has no end. */
+/**
+ * An expression that turns something on and off, as long as the process lives; `void`, since it may follow a line that
+ * has no end.
+ */
 const byTurns = (on, off) => `void ((on, off) => {
   const turn = () => {
     const nowMs = Number(process.hrtime.bigint()) / 1e6

@@ -43,7 +43,9 @@ function processesOf(data) {
 function cpuOf(pids) {
   return () => {
     let sumNs = 0
-    for (const pid of pids) for (const task of readdirSync(`/proc/${pid}/task`)) sumNs += Number(read(`/proc/${pid}/task/${task}/schedstat`).split(' ')[0])
+    for (const pid of pids)
+      for (const task of readdirSync(`/proc/${pid}/task`))
+        sumNs += Number(read(`/proc/${pid}/task/${task}/schedstat`).split(' ')[0])
     return sumNs / 1e6
   }
 }

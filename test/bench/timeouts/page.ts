@@ -1,6 +1,6 @@
 /**
- * Writes the figures and charts of the handbook's page on timeouts. The page's sentences are written by hand; what is measured stands
- * between a pair of markers, and only that is replaced.
+ * Writes the figures and charts of the handbook's page on timeouts. The page's sentences are written by hand; what is
+ * measured stands between a pair of markers, and only that is replaced.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,7 +20,10 @@ import { paperTimesMs, settings } from '../elections/paper'
 const RESOURCES = new URL('../../../resources/', import.meta.url)
 const HANDBOOK = new URL('handbook/', RESOURCES)
 
-/** @param timeouts, figure16 output folders of `faultline compare --out`; without one, its part of the page stays as it is */
+/**
+ * @param timeouts, figure16 output folders of `faultline compare --out`; without one, its part of the page stays as it
+ *   is
+ */
 export function writePage(timeouts?: string, ...figure16: string[]): void {
   const file = new URL('which-timeout.md', HANDBOOK)
   let page = readFileSync(file, 'utf8')
@@ -45,7 +48,13 @@ function read(dir: string): Measured {
   const time = (text = ''): number | null => (text === '' ? null : Number(text))
   const trials = rows.map((row): Trial => {
     const [name = '', block, order, leaderless, commit] = row.split(',')
-    return { configuration: names.indexOf(name), block: Number(block), order: Number(order), leaderlessMs: time(leaderless), firstCommitMs: time(commit) }
+    return {
+      configuration: names.indexOf(name),
+      block: Number(block),
+      order: Number(order),
+      leaderlessMs: time(leaderless),
+      firstCommitMs: time(commit),
+    }
   })
   return { comparison, trials }
 }
@@ -61,25 +70,39 @@ function timeoutFigures({ comparison, trials }: Measured): string {
   })
   const { recommendation, started, system, difference_ms } = comparison
   const measured = `Measured on ${utcTime(started)} with ${system}. Differences below ${duration(difference_ms)} don’t matter here.`
-  return [`**${recommendation.sentence}**`, measured, table?.kind === 'table' ? markdownTable(table) : '', ...images].join('\n\n')
+  return [
+    `**${recommendation.sentence}**`,
+    measured,
+    table?.kind === 'table' ? markdownTable(table) : '',
+    ...images,
+  ].join('\n\n')
 }
 
 /** Settings are copied from the page, so they keep their lines. */
 function settingText(block: Block): string {
-  if (block.kind === 'code') return `**${block.title?.replace(/, version (\S+) or later$/, ' ($1+)')}**\n\n\`\`\`\n${block.text}\n\`\`\``
+  if (block.kind === 'code')
+    return `**${block.title?.replace(/, version (\S+) or later$/, ' ($1+)')}**\n\n\`\`\`\n${block.text}\n\`\`\``
   return block.kind === 'text' ? plain(block.text) : ''
 }
 
 /** An image has no surroundings that could give it a font or a colour. */
 const standalone = (svg: string): string =>
-  svg.replace(/(<svg[^>]*)font-family="inherit"([^>]*>)/, '$1font-family="system-ui, sans-serif"$2\n<style>svg { color: #1a2027; background: #fff } @media (prefers-color-scheme: dark) { svg { color: #e6e9ec; background: #14171a } }</style>')
+  svg.replace(
+    /(<svg[^>]*)font-family="inherit"([^>]*>)/,
+    '$1font-family="system-ui, sans-serif"$2\n<style>svg { color: #1a2027; background: #fff } @media (prefers-color-scheme: dark) { svg { color: #e6e9ec; background: #14171a } }</style>',
+  )
 
 function besideThePaper(measurements: readonly Measured[]): string {
-  const planned = ['raft-figure-16', 'raft-figure-16-narrow'].flatMap((name) => parsePlan(readFileSync(new URL(`comparisons/${name}.yaml`, RESOURCES), 'utf8')).comparison!.configurations)
+  const planned = ['raft-figure-16', 'raft-figure-16-narrow'].flatMap(
+    (name) =>
+      parsePlan(readFileSync(new URL(`comparisons/${name}.yaml`, RESOURCES), 'utf8')).comparison!.configurations,
+  )
   const limitMs = measurements[0]!.comparison.limit_ms
   const panels = settings.map((setting) => {
     const name = setting.timeoutMs.join('-')
-    const own = measurements.flatMap(({ comparison, trials }) => trials.filter(({ configuration }) => comparison.configurations[configuration]?.name === name))
+    const own = measurements.flatMap(({ comparison, trials }) =>
+      trials.filter(({ configuration }) => comparison.configurations[configuration]?.name === name),
+    )
     const measured = ascending(own.flatMap(({ leaderlessMs }) => leaderlessMs ?? []))
     const all = forecastTimes(planned.find((one) => one.name === name)!.plan, 1_000)
     const simulated = all.filter((ms) => ms < limitMs)
@@ -114,7 +137,15 @@ function besideThePaper(measurements: readonly Measured[]): string {
     const [virtual, real] = [medianOf(simulated), medianOf(measured)]
     return [name, digits(quantile(paper, 0.5)!), text(virtual), measured.trials === 0 ? null : text(real)]
   })
-  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes'].map((name, i) => (i === 0 ? { name } : { name, quantity: 'duration' as const }))
-  const busy = measurements.flatMap(({ comparison }) => [...comparison.invalid, ...comparison.warnings]).map((text) => `Disturbed: ${text}`)
-  return [`![Ten settings, each with the curves of the paper, the simulator and real processes](timeouts-figure-16.svg)`, markdownTable({ kind: 'table', id: 'paper', columns, rows }), ...busy].join('\n\n')
+  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes'].map((name, i) =>
+    i === 0 ? { name } : { name, quantity: 'duration' as const },
+  )
+  const busy = measurements
+    .flatMap(({ comparison }) => [...comparison.invalid, ...comparison.warnings])
+    .map((text) => `Disturbed: ${text}`)
+  return [
+    `![Ten settings, each with the curves of the paper, the simulator and real processes](timeouts-figure-16.svg)`,
+    markdownTable({ kind: 'table', id: 'paper', columns, rows }),
+    ...busy,
+  ].join('\n\n')
 }

@@ -16,38 +16,80 @@ import Database from 'better-sqlite3'
 import { type Command, fieldsOf, HISTORY, placed, type Release } from './release.ts'
 
 const COMMANDS = [
-  'runs', 'runs --search crash --tag nightly', 'runs RUN --set-note kept --set-tags nightly', 'show RUN', 'show COMPARISON',
-  'report RUN --format html,json --out OUT', 'report COMPARISON --out OUT', 'compare RUN RUN --out OUT',
-  'plan check PLAN', 'plan check BAD_PLAN', 'plan expand PLAN --seed 3', 'faults', 'faults latency', 'check HISTORY --budget 5s',
-  'scenarios', 'drill', 'scenarios drill --recorded', 'sim --seeds 1 --nodes 3', 'sim election --trials 3 --nodes 3', 'clean', 'show nothing', 'nothing',
+  'runs',
+  'runs --search crash --tag nightly',
+  'runs RUN --set-note kept --set-tags nightly',
+  'show RUN',
+  'show COMPARISON',
+  'report RUN --format html,json --out OUT',
+  'report COMPARISON --out OUT',
+  'compare RUN RUN --out OUT',
+  'plan check PLAN',
+  'plan check BAD_PLAN',
+  'plan expand PLAN --seed 3',
+  'faults',
+  'faults latency',
+  'check HISTORY --budget 5s',
+  'scenarios',
+  'drill',
+  'scenarios drill --recorded',
+  'sim --seeds 1 --nodes 3',
+  'sim election --trials 3 --nodes 3',
+  'clean',
+  'show nothing',
+  'nothing',
 ]
 
 const [name, checkout, data] = process.argv.slice(2) as [string, string, string]
 const here = import.meta.dirname
 const folder = mkdtempSync(join(tmpdir(), 'faultline-release-'))
-const files = { PLAN: join(folder, 'plan.yaml'), BAD_PLAN: join(folder, 'bad.yaml'), HISTORY: join(folder, 'history.jsonl'), OUT: join(folder, 'out') }
+const files = {
+  PLAN: join(folder, 'plan.yaml'),
+  BAD_PLAN: join(folder, 'bad.yaml'),
+  HISTORY: join(folder, 'history.jsonl'),
+  OUT: join(folder, 'out'),
+}
 
 const compact = join(folder, 'compact.db')
 const database = new Database(join(data, 'faultline.db'), { readonly: true })
-const run = database.prepare<[], string>("SELECT run FROM run WHERE end = 'COMPLETED' AND model IS NOT NULL ORDER BY started_wall_ms DESC").pluck().get()!
+const run = database
+  .prepare<[], string>(
+    "SELECT run FROM run WHERE end = 'COMPLETED' AND model IS NOT NULL ORDER BY started_wall_ms DESC",
+  )
+  .pluck()
+  .get()!
 const hasComparisons = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'comparison'").get() !== undefined
-const comparison = hasComparisons ? database.prepare<[], string>('SELECT comparison FROM comparison').pluck().get() : undefined
+const comparison = hasComparisons
+  ? database.prepare<[], string>('SELECT comparison FROM comparison').pluck().get()
+  : undefined
 database.prepare('VACUUM INTO ?').run(compact)
 database.close()
 writeFileSync(join(here, `${name}.db.br`), brotliCompressSync(readFileSync(compact)))
 
-const plans = execFileSync('git', ['ls-files', 'resources/*.yaml'], { cwd: checkout, encoding: 'utf8' }).trim().split('\n').filter((path) => !path.endsWith('scenario.yaml'))
-writeFileSync(join(here, `${name}.plans.yaml`), plans.map((path) => `# ${path}\n${readFileSync(join(checkout, path), 'utf8').trim()}\n`).join('---\n'))
+const plans = execFileSync('git', ['ls-files', 'resources/*.yaml'], { cwd: checkout, encoding: 'utf8' })
+  .trim()
+  .split('\n')
+  .filter((path) => !path.endsWith('scenario.yaml'))
+writeFileSync(
+  join(here, `${name}.plans.yaml`),
+  plans.map((path) => `# ${path}\n${readFileSync(join(checkout, path), 'utf8').trim()}\n`).join('---\n'),
+)
 writeFileSync(files.PLAN, readFileSync(join(checkout, 'resources/plans/quick.yaml')))
 writeFileSync(files.BAD_PLAN, 'faultline: 1\ntitel: Typo\n')
 writeFileSync(files.HISTORY, HISTORY)
 
 cpSync(data, join(folder, 'data'), { recursive: true })
 const started = (words: string[]) =>
-  spawnSync(process.execPath, [join(checkout, 'out/main/cli.js'), ...words], { cwd: folder, encoding: 'utf8', env: { ...process.env, FAULTLINE_DATA: join(folder, 'data') } })
+  spawnSync(process.execPath, [join(checkout, 'out/main/cli.js'), ...words], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, FAULTLINE_DATA: join(folder, 'data') },
+  })
 const named = { ...files, RUN: run, ...(comparison !== undefined && { COMPARISON: comparison }) }
 const overview = started(['--help']).stdout
-const verbs = [...overview.matchAll(/^ {2}([a-z]+) +[a-zA-Z]/gm)].map(([, verb]) => verb!).filter((verb) => started([verb, '--help']).status === 0 && verb !== 'faultline')
+const verbs = [...overview.matchAll(/^ {2}([a-z]+) +[a-zA-Z]/gm)]
+  .map(([, verb]) => verb!)
+  .filter((verb) => started([verb, '--help']).status === 0 && verb !== 'faultline')
 const flags = Object.fromEntries(verbs.map((verb) => [verb, flagsOf(started([verb, '--help']).stdout)]))
 const commands = COMMANDS.filter((line) => verbs.includes(line.split(' ')[0]!) || line === 'nothing')
   .filter((line) => comparison !== undefined || !line.includes('COMPARISON'))
@@ -57,11 +99,19 @@ const commands = COMMANDS.filter((line) => verbs.includes(line.split(' ')[0]!) |
     if (document.error?.code === 'usage' && !/BAD|nothing/.test(line)) return [] // this release lacks the option
     return [{ line, exit: status!, ...(document.error && { error: document.error.code }), fields: fieldsOf(document) }]
   })
-const release: Release = { run, comparison: comparison ?? null, flags, commands, report: JSON.parse(started(['show', run, '--json']).stdout) as Release['report'] }
+const release: Release = {
+  run,
+  comparison: comparison ?? null,
+  flags,
+  commands,
+  report: JSON.parse(started(['show', run, '--json']).stdout) as Release['report'],
+}
 writeFileSync(join(here, `${name}.json`), `${JSON.stringify(release, null, 1)}\n`)
 rmSync(folder, { recursive: true })
 
 /** Returns the options that a help text lists, and whether each takes a value. */
 function flagsOf(help: string): Record<string, boolean> {
-  return Object.fromEntries([...help.matchAll(/^ {2}(?:-h, )?--([a-z-]+)( [^ ])?/gm)].map(([, flag, value]) => [flag!, value !== undefined]))
+  return Object.fromEntries(
+    [...help.matchAll(/^ {2}(?:-h, )?--([a-z-]+)( [^ ])?/gm)].map(([, flag, value]) => [flag!, value !== undefined]),
+  )
 }

@@ -22,10 +22,15 @@ export interface Command {
   fields: string[]
 }
 
-export const HISTORY = ['{"client":"c1","key":"k","op":"put","value":"1","outcome":"ok","start_ns":1,"end_ns":2}', '{"client":"c2","key":"k","op":"get","result":"1","outcome":"ok","start_ns":3,"end_ns":4}', ''].join('\n')
+export const HISTORY = [
+  '{"client":"c1","key":"k","op":"put","value":"1","outcome":"ok","start_ns":1,"end_ns":2}',
+  '{"client":"c2","key":"k","op":"get","result":"1","outcome":"ok","start_ns":3,"end_ns":4}',
+  '',
+].join('\n')
 
 /** Replaces the words in capitals. */
-export const placed = (line: string, named: Record<string, string>): string[] => line.split(' ').map((word) => named[word] ?? word)
+export const placed = (line: string, named: Record<string, string>): string[] =>
+  line.split(' ').map((word) => named[word] ?? word)
 
 /** Below these keys are names that the content determines. */
 const NAMES = new Set(['coverage', 'settings'])
@@ -33,7 +38,9 @@ const NAMES = new Set(['coverage', 'settings'])
 /** Returns the path of each value, with its type. The type of null and of an empty list is unknown. */
 export function fieldsOf(value: unknown, path = ''): string[] {
   if (value === null || typeof value !== 'object') return [value === null ? path : `${path} ${typeof value}`]
-  const inside = Array.isArray(value) ? value.map((one) => fieldsOf(one, `${path}[]`)) : Object.entries(value).map(([key, one]) => fieldsOf(NAMES.has(key) ? null : one, `${path}.${key}`))
+  const inside = Array.isArray(value)
+    ? value.map((one) => fieldsOf(one, `${path}[]`))
+    : Object.entries(value).map(([key, one]) => fieldsOf(NAMES.has(key) ? null : one, `${path}.${key}`))
   return inside.length === 0 ? [path] : [...new Set(inside.flat())]
 }
 
@@ -41,6 +48,10 @@ export function fieldsOf(value: unknown, path = ''): string[] {
 export function missingIn(document: unknown, fields: readonly string[]): string[] {
   const found = fieldsOf(document).map((field) => field.split(' '))
   const isFound = ([path, type]: string[]): boolean =>
-    found.some(([one, now]) => (one === path ? !type || !now || type === now : !type && [`${path}.`, `${path}[`].some((start) => one!.startsWith(start))))
+    found.some(([one, now]) =>
+      one === path
+        ? !type || !now || type === now
+        : !type && [`${path}.`, `${path}[`].some((start) => one!.startsWith(start)),
+    )
   return fields.filter((field) => !isFound(field.split(' ')))
 }

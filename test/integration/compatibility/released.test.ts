@@ -1,4 +1,7 @@
-/** What users wrote and stored with a release keeps working: verbs, options, exit codes, JSON fields, plans and data folders. */
+/**
+ * What users wrote and stored with a release keeps working: verbs, options, exit codes, JSON fields, plans and data
+ * folders.
+ */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
@@ -13,7 +16,9 @@ import { Sandbox } from '../engine/command-line'
 import { type Command, HISTORY, missingIn, placed, type Release } from './release'
 
 const here = import.meta.dirname
-const releases = readdirSync(here).filter((name) => name.endsWith('.json')).map((name) => name.replace('.json', ''))
+const releases = readdirSync(here)
+  .filter((name) => name.endsWith('.json'))
+  .map((name) => name.replace('.json', ''))
 
 interface Ended {
   code: number | null
@@ -65,7 +70,11 @@ describe.each(releases)('release %s', (name) => {
     expect(await documentOf({ line: 'show RUN', exit: 0 })).toMatchObject(release.report)
     expect(await listed()).toEqual(before)
     const { verdict, valid, availability, latency_ms } = release.report
-    expect(before.find(({ run }) => run === release.run)).toMatchObject({ verdict, valid, figures: { availability: availability.requests, p99_ms: latency_ms.p99 } })
+    expect(before.find(({ run }) => run === release.run)).toMatchObject({
+      verdict,
+      valid,
+      figures: { availability: availability.requests, p99_ms: latency_ms.p99 },
+    })
   })
 
   it('its commands end with the same exit code, and their JSON has the same fields', async () => {
@@ -80,7 +89,12 @@ describe.each(releases)('release %s', (name) => {
   it('its options exist', async () => {
     for (const [verb, flags] of Object.entries(release.flags)) {
       const options = optionsOf(await verbNamed(verb as VerbName))
-      const types = Object.fromEntries(Object.entries(flags).map(([flag, hasValue]) => [flag, expect.objectContaining({ type: hasValue ? 'string' : 'boolean' })]))
+      const types = Object.fromEntries(
+        Object.entries(flags).map(([flag, hasValue]) => [
+          flag,
+          expect.objectContaining({ type: hasValue ? 'string' : 'boolean' }),
+        ]),
+      )
       expect(options, verb).toMatchObject(types)
     }
   })
@@ -89,10 +103,17 @@ describe.each(releases)('release %s', (name) => {
     const store = openStore(join(sandbox.data, 'faultline.db'))
     const records = store.loadRecords(release.run)
     store.close()
-    expect(missingIn(judge(records, parsePlan(records.header.planText).plan!).report, release.commands.find(({ line }) => line === 'show RUN')!.fields)).toEqual([])
+    expect(
+      missingIn(
+        judge(records, parsePlan(records.header.planText).plan!).report,
+        release.commands.find(({ line }) => line === 'show RUN')!.fields,
+      ),
+    ).toEqual([])
   })
 
-  const plans = readFileSync(join(here, `${name}.plans.yaml`), 'utf8').split(/^---\n/m).map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
+  const plans = readFileSync(join(here, `${name}.plans.yaml`), 'utf8')
+    .split(/^---\n/m)
+    .map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
   it.each(plans)('its plan %s is valid', (_, text) => {
     const { plan, problems } = parsePlan(text)
     expect(plan, JSON.stringify(problems)).not.toBeNull()

@@ -1,6 +1,18 @@
-/** Runs the built command line in a data folder of its own, and finds the processes that it started by their environment. */
+/**
+ * Runs the built command line in a data folder of its own, and finds the processes that it started by their
+ * environment.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -86,7 +98,10 @@ export class Sandbox {
     return readdirSync('/proc')
       .filter((name) => /^\d+$/.test(name))
       .map(Number)
-      .filter((pid) => pid !== process.pid && readVariable(pid, 'FAULTLINE_DATA')?.value === this.data && readState(pid) !== null)
+      .filter(
+        (pid) =>
+          pid !== process.pid && readVariable(pid, 'FAULTLINE_DATA')?.value === this.data && readState(pid) !== null,
+      )
   }
 
   /** Returns the pids of the processes whose command contains `entry`, such as `node.js` or `toxiproxy-server`. */
@@ -112,7 +127,8 @@ export class Sandbox {
   async empty(): Promise<void> {
     for (const pid of this.processes()) kill(pid, 'SIGKILL')
     await Promise.all(this.going.splice(0).map((going) => going.ended))
-    for (const name of readdirSync(this.dir)) rmSync(join(this.dir, name), { recursive: true, force: true, maxRetries: 5 })
+    for (const name of readdirSync(this.dir))
+      rmSync(join(this.dir, name), { recursive: true, force: true, maxRetries: 5 })
   }
 
   async close(): Promise<void> {
@@ -141,7 +157,9 @@ export function kill(pid: number, signal: NodeJS.Signals): void {
 function listeningPorts(pid: number): number[] {
   try {
     const sockets = new Set(readdirSync(`/proc/${pid}/fd`).map((fd) => linkOf(`/proc/${pid}/fd/${fd}`)))
-    const lines = readFileSync(`/proc/${pid}/net/tcp`, 'utf8').split('\n').map((line) => line.trim().split(/\s+/))
+    const lines = readFileSync(`/proc/${pid}/net/tcp`, 'utf8')
+      .split('\n')
+      .map((line) => line.trim().split(/\s+/))
     const own = lines.filter((columns) => columns[3] === '0A' && sockets.has(`socket:[${columns[9]}]`))
     return own.map((columns) => Number.parseInt(columns[1]!.split(':')[1]!, 16))
   } catch {
@@ -181,8 +199,18 @@ export interface Answer {
   body: Record<string, unknown>
 }
 
-export async function request(method: string, url: string, body?: string, headers: Record<string, string> = {}): Promise<Answer> {
-  const response = await fetch(url, { method, headers, ...(body === undefined ? {} : { body }), signal: AbortSignal.timeout(60_000) })
+export async function request(
+  method: string,
+  url: string,
+  body?: string,
+  headers: Record<string, string> = {},
+): Promise<Answer> {
+  const response = await fetch(url, {
+    method,
+    headers,
+    ...(body === undefined ? {} : { body }),
+    signal: AbortSignal.timeout(60_000),
+  })
   const text = await response.text()
   return { status: response.status, body: text.startsWith('{') ? (JSON.parse(text) as Record<string, unknown>) : {} }
 }

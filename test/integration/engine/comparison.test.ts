@@ -1,4 +1,7 @@
-/** A comparison on real clusters: it can be interrupted in any way, leaves nothing behind, and continues where it was cut off. */
+/**
+ * A comparison on real clusters: it can be interrupted in any way, leaves nothing behind, and continues where it was
+ * cut off.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
@@ -25,10 +28,14 @@ const sandbox = new Sandbox()
 const words = ['compare', sandbox.file('plan.yaml', PLAN), '--json', '--out', join(sandbox.dir, 'out')]
 afterAll(() => sandbox.close())
 
-/** Starts or continues the comparison, and waits until it has this many trials. The first three may be repeated if something disturbed them. */
+/**
+ * Starts or continues the comparison, and waits until it has this many trials. The first three may be repeated if
+ * something disturbed them.
+ */
 async function startedUntil(trials: number): Promise<{ going: RunningCommand; ports: number[] }> {
   const going = sandbox.start(words)
-  const done = (): number => Math.max(0, ...[...going.stderr().matchAll(/(\d+)\/15 trials/g)].map(([, count]) => Number(count)))
+  const done = (): number =>
+    Math.max(0, ...[...going.stderr().matchAll(/(\d+)\/15 trials/g)].map(([, count]) => Number(count)))
   await until(`${trials} trials are done`, () => done() >= trials || going.child.exitCode !== null, 150_000)
   if (going.child.exitCode !== null) throw new Error(`it ended with ${going.child.exitCode}: ${going.stderr()}`)
   return { going, ports: sandbox.ports() }
@@ -54,11 +61,17 @@ it('continues, also after the engine was killed, and finds that the shorter time
   expect(stderr).toContain('which was cut off')
   const comparison = JSON.parse(stdout) as Comparison
   expect(code).toBe(comparison.valid ? 0 : 98)
-  if (comparison.valid) expect(comparison.recommendation.name, 'the shorter one replaces leaders that only stall').toBe('600–1200 ms')
-  expect(comparison.configurations.map(({ trials, censored }) => [trials, censored])).toEqual([[5, 0], [5, 0]])
+  if (comparison.valid)
+    expect(comparison.recommendation.name, 'the shorter one replaces leaders that only stall').toBe('600–1200 ms')
+  expect(comparison.configurations.map(({ trials, censored }) => [trials, censored])).toEqual([
+    [5, 0],
+    [5, 0],
+  ])
   expect(comparison.pairs).toMatchObject([{ a: '60–120 ms', b: '600–1200 ms', answer: 'different' }])
   expect(comparison.pairs[0]!.difference_ms).toBeLessThan(-300)
-  const [header, ...rows] = readFileSync(join(sandbox.dir, 'out', 'trials.csv'), 'utf8').trimEnd().split('\n')
+  const [header, ...rows] = readFileSync(join(sandbox.dir, 'out', 'trials.csv'), 'utf8')
+    .trimEnd()
+    .split('\n')
   expect(header).toBe('configuration,trial,order,leaderless_ms,first_commit_ms,censored')
   expect(rows.filter((row) => row.startsWith('60–120 ms,'))).toHaveLength(5)
   expect(rows).toHaveLength(10)

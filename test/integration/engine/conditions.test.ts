@@ -53,13 +53,20 @@ describe('a plan with timed, conditional and random faults', () => {
     const going = sandbox.start(['run', file, '--json'])
     const otherEnd = other.run('run', file, '--json')
     await until('the recovery phase begins', () => going.stderr().includes('Phase recovery begins'))
-    leases = ledgerOf(sandbox).text.trim().split('\n').map((line) => JSON.parse(line) as LeaseLine).filter(({ type }) => type === 'lease')
+    leases = ledgerOf(sandbox)
+      .text.trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as LeaseLine)
+      .filter(({ type }) => type === 'lease')
     first = recordedRun(sandbox, await going.ended)
     second = recordedRun(other, await otherEnd)
   })
 
   it('starts a conditional fault when its condition is true, and ends it after its duration', () => {
-    const elected = first.events.find((event) => event.kind === 'role' && event.role === 'leader' && event.atNs > first.event('crash-1', 'requested').atNs)!
+    const elected = first.events.find(
+      (event) =>
+        event.kind === 'role' && event.role === 'leader' && event.atNs > first.event('crash-1', 'requested').atNs,
+    )!
     const planned = first.event('after-1', 'planned')
     expect(planned.detail).toBe('"leader elected" was met: a new leader was elected')
     expect(planned.atNs).toBeGreaterThanOrEqual(elected.atNs)
@@ -73,23 +80,39 @@ describe('a plan with timed, conditional and random faults', () => {
   it('skips a fault whose condition never became true, and is INCONCLUSIVE', () => {
     expect(first.event('never-1', 'failed').detail).toBe('not started: "queue > 100000" was not met before 4.0 s')
     expect(first.report).toMatchObject({ end: 'COMPLETED', verdict: 'INCONCLUSIVE' })
-    expect(first.report.faults.find(({ id }) => id === 'never-1')).toMatchObject({ planned_ms: null, requested_ms: null })
+    expect(first.report.faults.find(({ id }) => id === 'never-1')).toMatchObject({
+      planned_ms: null,
+      requested_ms: null,
+    })
     expect(first.stages('last')).toContain('observed')
   })
 
   it('has the same faults at the same times on the same ranks with the same seed', () => {
     const drawn = ({ report, events }: RecordedRun) =>
-      report.faults.filter(({ id }) => id !== 'after-1').map(({ id, fault, planned_ms, targets }) => {
-        const roles = Object.entries(events.find((event): event is FaultEvent => event.kind === 'fault' && event.id === id && event.roles !== undefined)?.roles ?? {})
-        return { id, fault, planned_ms, targets: targets.map((target) => roles.find(([, node]) => node === target)?.[0] ?? target) }
-      })
+      report.faults
+        .filter(({ id }) => id !== 'after-1')
+        .map(({ id, fault, planned_ms, targets }) => {
+          const roles = Object.entries(
+            events.find(
+              (event): event is FaultEvent => event.kind === 'fault' && event.id === id && event.roles !== undefined,
+            )?.roles ?? {},
+          )
+          return {
+            id,
+            fault,
+            planned_ms,
+            targets: targets.map((target) => roles.find(([, node]) => node === target)?.[0] ?? target),
+          }
+        })
     expect(drawn(first).length).toBeGreaterThan(5)
     expect(drawn(first).map(({ id }) => id)).toContain('monkey-2')
     expect(drawn(second)).toEqual(drawn(first))
   })
 
   it('makes the same calls as the dry run with the recorded roles', async () => {
-    const dry = JSON.parse((await sandbox.run('plan', 'expand', join(sandbox.dir, 'plan.yaml'), '--json')).stdout) as Schedule
+    const dry = JSON.parse(
+      (await sandbox.run('plan', 'expand', join(sandbox.dir, 'plan.yaml'), '--json')).stdout,
+    ) as Schedule
     expect(dry.schedule.map(({ id }) => id).toSorted()).toEqual(first.report.faults.map(({ id }) => id).toSorted())
     const applied = dry.schedule.filter(({ id }) => id !== 'never-1')
     expect(leases.map(({ id }) => id).toSorted()).toEqual(applied.map(({ id }) => id).toSorted())
@@ -114,7 +137,9 @@ describe('a plan with timed, conditional and random faults', () => {
 
 describe('a node that ends by itself', () => {
   it('counts in the blast radius and in guards', async () => {
-    const file = sandbox.file('guarded.yaml', `
+    const file = sandbox.file(
+      'guarded.yaml',
+      `
 faultline: 1
 title: one too many
 cluster: { nodes: 3 }
@@ -126,16 +151,25 @@ expect:
   - { metric: linearizable, is: "ok" }
 guards:
   - { when: "nodes_down >= 1 for 4s", then: stop }
-`)
+`,
+    )
     const going = sandbox.start(['run', file, '--json'])
     await until('load starts', () => going.stderr().includes('Load begins'))
     const n3 = sandbox.byEntry('node.js').find((pid) => going.stderr().includes(`n3 is started (pid ${pid})`))!
     kill(n3, 'SIGKILL')
     const ended = await going.ended
     const { report, events } = recordedRun(sandbox, ended)
-    expect(events.flatMap((event) => (event.kind === 'fault' ? [[event.stage, event.detail]] : []))).toEqual([['failed', 'blast radius: n1, n3 would be out at the same time; the plan allows 1']])
-    expect(report).toMatchObject({ end: 'CANCELED', verdict: 'INCONCLUSIVE', stopped_by: 'guard: nodes_down >= 1 for 4s' })
-    expect(report.faults[0]).toMatchObject({ not_shown: 'blast radius: n1, n3 would be out at the same time; the plan allows 1' })
+    expect(events.flatMap((event) => (event.kind === 'fault' ? [[event.stage, event.detail]] : []))).toEqual([
+      ['failed', 'blast radius: n1, n3 would be out at the same time; the plan allows 1'],
+    ])
+    expect(report).toMatchObject({
+      end: 'CANCELED',
+      verdict: 'INCONCLUSIVE',
+      stopped_by: 'guard: nodes_down >= 1 for 4s',
+    })
+    expect(report.faults[0]).toMatchObject({
+      not_shown: 'blast radius: n1, n3 would be out at the same time; the plan allows 1',
+    })
     expect(events.find(({ kind }) => kind === 'guard')).toMatchObject({ observed: 1, unit: 'count' })
     expect(events.filter(({ kind }) => kind === 'load-end')).toHaveLength(1)
     expect(ended.stderr).toContain('Guard "nodes_down >= 1 for 4s" stops the run (observed 1)')

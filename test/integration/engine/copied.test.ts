@@ -11,7 +11,10 @@ const sandbox = emptySandbox()
 it('a run that was killed half-way and never judged gets the same report on two machines', async () => {
   const { header, events } = records()
   const store = openStore(join(sandbox.data, 'faultline.db'))
-  store.createRun({ ...header, planText: 'faultline: 1\ntitle: Made up\nexpect: [{ metric: linearizable, is: "ok" }]\n' })
+  store.createRun({
+    ...header,
+    planText: 'faultline: 1\ntitle: Made up\nexpect: [{ metric: linearizable, is: "ok" }]\n',
+  })
   store.append(header.run, 'events', [...events, { kind: 'load-start', atNs: 1e9 }])
   store.append(header.run, 'operations', load())
   store.close()

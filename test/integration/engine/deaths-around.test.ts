@@ -31,7 +31,7 @@ describe('the database', () => {
     await expectErrored(sandbox, mid, 'another process kept the database locked')
   })
 
-  it('can\'t grow any more: everything is undone, the error says why, and the run is kept as ERRORED with its records', async () => {
+  it("can't grow any more: everything is undone, the error says why, and the run is kept as ERRORED with its records", async () => {
     openStore(join(sandbox.data, 'faultline.db')).close()
     const other = otherProgram()
     // an open read transaction keeps SQLite's WAL growing, until it is larger than any other file of a run
@@ -42,12 +42,18 @@ describe('the database', () => {
     writer.prepare('INSERT INTO ballast VALUES (zeroblob(?))').run(64 << 20)
     const limitKiB = Math.ceil(statSync(join(sandbox.data, 'faultline.db-wal')).size / 1024) + 1_024 // enough until the load begins, but not for a whole run
     // with SIGXFSZ ignored, a write beyond the limit fails like one on a full disk
-    const going = sandbox.startLimited(`trap '' XFSZ; ulimit -f ${limitKiB}`, ['run', sandbox.file('plan.yaml', PAUSE_PLAN.replace('20/s', '50/s')), '--json'])
+    const going = sandbox.startLimited(`trap '' XFSZ; ulimit -f ${limitKiB}`, [
+      'run',
+      sandbox.file('plan.yaml', PAUSE_PLAN.replace('20/s', '50/s')),
+      '--json',
+    ])
     const mid = await waitForLog(sandbox, going, 'Phase baseline begins')
     const ended = await mid.going.ended
     other.exec('ROLLBACK')
     expect(ended.code).toBe(3)
-    expect(JSON.parse(ended.stdout)).toMatchObject({ error: { code: expect.stringMatching(/^database-(full|unusable)$/) as string } })
+    expect(JSON.parse(ended.stdout)).toMatchObject({
+      error: { code: expect.stringMatching(/^database-(full|unusable)$/) as string },
+    })
     expect(ended.stderr).toContain('records could not be written')
     await expectNothingLeft(sandbox, mid)
     expect(await onlyRun(sandbox)).toMatchObject({ end: 'ERRORED' })
@@ -66,7 +72,12 @@ describe('the disk', () => {
       const ended = await mid.going.ended
       expect(ended.code).toBe(3)
       // the cleanup frees some space: either the last records or the report can't be written
-      expect(JSON.parse(ended.stdout)).toMatchObject({ error: { code: expect.stringMatching(/^(database-full|missing)$/) as string, message: expect.stringMatching(/disk is full|no space left/) as string } })
+      expect(JSON.parse(ended.stdout)).toMatchObject({
+        error: {
+          code: expect.stringMatching(/^(database-full|missing)$/) as string,
+          message: expect.stringMatching(/disk is full|no space left/) as string,
+        },
+      })
       await expectNothingLeft(sandbox, mid)
       rmSync(ballast)
       expect(await onlyRun(sandbox)).toMatchObject({ end: 'ERRORED' })
@@ -102,7 +113,13 @@ describe('the machine was restarted', () => {
       const identity = identify(stranger.pid!)!
       const { path, text } = ledgerOf(sandbox)
       const { pid, startTime } = identity
-      writeFileSync(path, text.replaceAll(/"pid":\d+,"startTime":"[^"]*","bootId":"[^"]*"/g, `"pid":${pid},"startTime":"${startTime}","bootId":"the boot before"`))
+      writeFileSync(
+        path,
+        text.replaceAll(
+          /"pid":\d+,"startTime":"[^"]*","bootId":"[^"]*"/g,
+          `"pid":${pid},"startTime":"${startTime}","bootId":"the boot before"`,
+        ),
+      )
       const cleaned = await sandbox.run('clean', '--json')
       expect(cleaned.code).toBe(0)
       expect(JSON.parse(cleaned.stdout)).toEqual({ undone: [{ kind: 'fault', what: 'pause fault-1' }], failed: [] })

@@ -9,7 +9,10 @@ const sandbox = emptySandbox()
 
 describe('in the middle of a run', () => {
   it('the janitor is killed, and then the engine: another janitor has taken over and ends all processes, and the run is kept as ERRORED with its records', async () => {
-    const burning = PAUSE_PLAN.replace('timeline:\n', 'timeline:\n  - { id: burn, at: 0s, for: 18s, fault: cpu, share: 30%, target: follower }\n')
+    const burning = PAUSE_PLAN.replace(
+      'timeline:\n',
+      'timeline:\n  - { id: burn, at: 0s, for: 18s, fault: cpu, share: 30%, target: follower }\n',
+    )
     const mid = await midRun(sandbox, burning)
     await until('the CPU burner runs', () => sandbox.byEntry('burner.js').length === 1)
     const [janitor] = sandbox.byEntry('janitor.js')
@@ -38,7 +41,9 @@ describe('in the middle of a run', () => {
     const { going, ports } = await midRun(sandbox, slowPlan(7, '0s', '6s'))
     const [killed] = sandbox.byEntry('toxiproxy-server')
     kill(killed!, 'SIGKILL')
-    await until('it is replaced', () => going.stderr().includes('exited unexpectedly (code null, signal SIGKILL): restarted'))
+    await until('it is replaced', () =>
+      going.stderr().includes('exited unexpectedly (code null, signal SIGKILL): restarted'),
+    )
     const [stopped] = sandbox.byEntry('toxiproxy-server')
     expect(stopped).not.toBe(killed)
     kill(stopped!, 'SIGSTOP')

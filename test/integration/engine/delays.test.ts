@@ -29,11 +29,26 @@ let socket: Socket
 
 beforeAll(async () => {
   const [api, link, end] = (await freePorts(3)) as [number, number, number]
-  const lab = { token: 'a-token-of-this-test', logFile: (name: string) => join(dir, `${name}.log`), processStarted: () => undefined, processEnded: () => undefined }
+  const lab = {
+    token: 'a-token-of-this-test',
+    logFile: (name: string) => join(dir, `${name}.log`),
+    processStarted: () => undefined,
+    processEnded: () => undefined,
+  }
   const listener = { replaced: () => undefined, broken: () => undefined }
   proxies = new Proxies(lab, listener, () => performance.now() * 1e6)
-  await proxies.start(api, [{ name: 'n1-n2', listen: `127.0.0.1:${link}`, upstream: `127.0.0.1:${end}` }], [delay('base', 80)])
-  echo = createServer((peer) => void peer.setNoDelay(true).on('error', () => undefined).pipe(peer)).listen(end, '127.0.0.1')
+  await proxies.start(
+    api,
+    [{ name: 'n1-n2', listen: `127.0.0.1:${link}`, upstream: `127.0.0.1:${end}` }],
+    [delay('base', 80)],
+  )
+  echo = createServer(
+    (peer) =>
+      void peer
+        .setNoDelay(true)
+        .on('error', () => undefined)
+        .pipe(peer),
+  ).listen(end, '127.0.0.1')
   socket = connect({ port: link, host: '127.0.0.1', noDelay: true })
   await once(socket, 'connect')
 })
@@ -51,7 +66,8 @@ async function busyTripMs(): Promise<number> {
   let waiting = Buffer.alloc(0)
   const take = (bytes: Buffer): void => {
     waiting = Buffer.concat([waiting, bytes])
-    for (; waiting.length >= MESSAGE_BYTES; waiting = waiting.subarray(MESSAGE_BYTES)) tookMs.push(performance.now() - sentMs[waiting.readUInt32BE()]!)
+    for (; waiting.length >= MESSAGE_BYTES; waiting = waiting.subarray(MESSAGE_BYTES))
+      tookMs.push(performance.now() - sentMs[waiting.readUInt32BE()]!)
   }
   socket.on('data', take)
   const sending = setInterval(() => {

@@ -43,11 +43,17 @@ it('is asked about, used by a client program, crashes, slows down by what was co
   const shipped = join(process.cwd(), 'resources', 'systems')
   const description = readFileSync(join(shipped, 'http-service.yaml'), 'utf8').replace('${home}', shipped)
   sandbox.file('client.mjs', CLIENT)
-  sandbox.file('gossip.mjs', "import { createSocket } from 'node:dgram'\ncreateSocket('udp4').bind(Number(process.argv[2]), '127.0.0.1')\n")
-  sandbox.file('ours.yaml', description
-    .replace('ports: [http]', 'ports: [http, gossip]')
-    .replace('\nready:', '  gossip: node ${home}/gossip.mjs ${gossip.port}\n\nready:')
-    .replace(/^client:.*/ms, 'client: { program: "node ${home}/client.mjs", copies: 1, atOnce: 100 }'))
+  sandbox.file(
+    'gossip.mjs',
+    "import { createSocket } from 'node:dgram'\ncreateSocket('udp4').bind(Number(process.argv[2]), '127.0.0.1')\n",
+  )
+  sandbox.file(
+    'ours.yaml',
+    description
+      .replace('ports: [http]', 'ports: [http, gossip]')
+      .replace('\nready:', '  gossip: node ${home}/gossip.mjs ${gossip.port}\n\nready:')
+      .replace(/^client:.*/ms, 'client: { program: "node ${home}/client.mjs", copies: 1, atOnce: 100 }'),
+  )
   const plan = sandbox.file('plan.yaml', PLAN)
   const refused = await sandbox.run('run', plan)
   expect(refused).toMatchObject({ code: 2 })
@@ -57,7 +63,9 @@ it('is asked about, used by a client program, crashes, slows down by what was co
   const report = JSON.parse(stdout) as Report
   expect(report).toMatchObject({ end: 'COMPLETED', verdict: 'HELD', lost_writes: 0, linearizable: { verdict: 'ok' } })
   expect(report).not.toHaveProperty('leaderless_ms')
-  expect(report.invalid).toContainEqual(expect.stringMatching(/^Nodes listen for UDP: n1 \(node, process \d+\) on port \d+, n2 .*, n3 .*Switch it off/))
+  expect(report.invalid).toContainEqual(
+    expect.stringMatching(/^Nodes listen for UDP: n1 \(node, process \d+\) on port \d+, n2 .*, n3 .*Switch it off/),
+  )
   const [slow, crash] = report.faults
   expect(slow!.size!.isWeaker).toBeUndefined()
   expect(slow!.size!.seen).toBeGreaterThan(50)
@@ -77,12 +85,19 @@ async function pathWithNats(): Promise<string | null> {
 }
 const natsPath = process.platform === 'linux' ? await pathWithNats() : null
 
-it.skipIf(natsPath === null)('NATS JetStream answers as described, its servers use only their public ports, and nothing stays behind (needs nats-server)', async () => {
-  const { stdout, stderr } = await sandbox.start(['system', 'try', 'nats-jetstream', '--json'], { PATH: natsPath! }).ended
-  const { ok, steps } = JSON.parse(stdout) as { ok: boolean; steps: TrialStep[] }
-  expect({ ok, failed: steps.filter((step) => !step.ok || step.step === 'links'), stderr }).toMatchObject({ ok: true, failed: [] })
-  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
-})
+it.skipIf(natsPath === null)(
+  'NATS JetStream answers as described, its servers use only their public ports, and nothing stays behind (needs nats-server)',
+  async () => {
+    const { stdout, stderr } = await sandbox.start(['system', 'try', 'nats-jetstream', '--json'], { PATH: natsPath! })
+      .ended
+    const { ok, steps } = JSON.parse(stdout) as { ok: boolean; steps: TrialStep[] }
+    expect({ ok, failed: steps.filter((step) => !step.ok || step.step === 'links'), stderr }).toMatchObject({
+      ok: true,
+      failed: [],
+    })
+    expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
+  },
+)
 
 const REPLICAS = `
 faultline: 1
@@ -106,18 +121,24 @@ function isInstalled(system: ShippedSystem): boolean {
   }
 }
 
-it.skipIf(!isInstalled('api-behind-haproxy'))('replicas behind HAProxy have no leader, are added and die, and leave nothing behind (needs haproxy)', async () => {
-  const { stdout, stderr } = await sandbox.run('run', sandbox.file('replicas.yaml', REPLICAS), '--json')
-  const report = JSON.parse(stdout) as Report
-  expect(report, stderr).toMatchObject({ end: 'COMPLETED', verdict: 'HELD' })
-  expect(report).not.toHaveProperty('elections')
-  expect(report.faults.find(({ id }) => id === 'crash-1')!.targets[0]).toMatch(/^n[12]$/)
-  expect(stderr).toMatch(/n3 ready, the last one \d+ ms after its start/)
-  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
-})
+it.skipIf(!isInstalled('api-behind-haproxy'))(
+  'replicas behind HAProxy have no leader, are added and die, and leave nothing behind (needs haproxy)',
+  async () => {
+    const { stdout, stderr } = await sandbox.run('run', sandbox.file('replicas.yaml', REPLICAS), '--json')
+    const report = JSON.parse(stdout) as Report
+    expect(report, stderr).toMatchObject({ end: 'COMPLETED', verdict: 'HELD' })
+    expect(report).not.toHaveProperty('elections')
+    expect(report.faults.find(({ id }) => id === 'crash-1')!.targets[0]).toMatch(/^n[12]$/)
+    expect(stderr).toMatch(/n3 ready, the last one \d+ ms after its start/)
+    expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
+  },
+)
 
-it.skipIf(!isInstalled('postgresql-patroni') || process.getuid!() === 0)('PostgreSQL takes writes through its client program (needs patroni, and another user than root)', async () => {
-  const { code, stdout } = await sandbox.run('system', 'try', 'postgresql-patroni')
-  expect(code, stdout).toBe(0)
-  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
-})
+it.skipIf(!isInstalled('postgresql-patroni') || process.getuid!() === 0)(
+  'PostgreSQL takes writes through its client program (needs patroni, and another user than root)',
+  async () => {
+    const { code, stdout } = await sandbox.run('system', 'try', 'postgresql-patroni')
+    expect(code, stdout).toBe(0)
+    expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
+  },
+)

@@ -20,7 +20,9 @@ drill: { service: Orders, brief: The shop stores its orders here., lesson: Two o
 const sandbox = emptySandbox()
 
 it('is found, mended and explained', async () => {
-  const going = sandbox.start(['drill', sandbox.file('plan.yaml', PLAN), '--json'], { FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000' })
+  const going = sandbox.start(['drill', sandbox.file('plan.yaml', PLAN), '--json'], {
+    FAULTLINE_TEST_DRILL_HEALTHY_MS: '3000',
+  })
   const say = (command: string): void => void going.child.stdin!.write(`${command}\n`)
   await until('the outage shows', () => /no answer from n\d, n\d/.test(going.stderr()) || going.child.exitCode !== null)
   const dead = /no answer from (n\d), (n\d)/.exec(going.stderr())!.slice(1)
@@ -30,7 +32,10 @@ it('is found, mended and explained', async () => {
   say(`suspect crash ${dead.join(' ')}`)
   const told = going.stderr().length
   say(`restart ${dead[0]}`)
-  await until('the service is back', () => / s {2}SERVING {2}n/.test(going.stderr().slice(told)) || going.child.exitCode !== null)
+  await until(
+    'the service is back',
+    () => / s {2}SERVING {2}n/.test(going.stderr().slice(told)) || going.child.exitCode !== null,
+  )
   say('done')
   const { stdout, stderr } = await going.ended
   expect(stderr).toContain(`${dead[0]} does not answer`)
@@ -38,6 +43,10 @@ it('is found, mended and explained', async () => {
   const debrief = JSON.parse(stdout) as Debrief
   expect(debrief.truth).toMatchObject([{ id: 'dead-nodes', cause: 'crash', nodes: dead.toSorted(), isFelt: true }])
   expect(debrief.parts.find(({ part }) => part === 'diagnosis')).toEqual({ part: 'diagnosis', earned: 30, of: 30 })
-  expect(debrief.entries.find(({ what }) => what === 'action')).toMatchObject({ action: 'restart', node: dead[0], refused: null })
+  expect(debrief.entries.find(({ what }) => what === 'action')).toMatchObject({
+    action: 'restart',
+    node: dead[0],
+    refused: null,
+  })
   await expectNothingLeft(sandbox, { ports: [] })
 })

@@ -33,9 +33,28 @@ it('a plan is exported, its load and faults reach another cluster, and the verdi
   const plan = sandbox.file('plan.yaml', PLAN)
   const { going, line } = await sandbox.up('--plan', plan)
   const [dir, history] = [join(sandbox.dir, 'toolkit'), join(sandbox.dir, 'history.jsonl')]
-  expect(await sandbox.run('export', plan, '--to', 'chaos-toolkit', '--cluster', sandbox.file('cluster.json', JSON.stringify(line)), '--out', dir)).toMatchObject({ code: 0 })
+  expect(
+    await sandbox.run(
+      'export',
+      plan,
+      '--to',
+      'chaos-toolkit',
+      '--cluster',
+      sandbox.file('cluster.json', JSON.stringify(line)),
+      '--out',
+      dir,
+    ),
+  ).toMatchObject({ code: 0 })
 
-  const load = sandbox.start(['load', '--plan', plan, '--to', ...line.nodes.map(({ client }) => client), '--out', history])
+  const load = sandbox.start([
+    'load',
+    '--plan',
+    plan,
+    '--to',
+    ...line.nodes.map(({ client }) => client),
+    '--out',
+    history,
+  ])
   await until('the load begins', () => load.stdout().includes('The load begins'))
   // As the Chaos Toolkit plays it: pause, call, and write down the times in UTC.
   const { method } = parse(readFileSync(join(dir, 'experiment.yaml'), 'utf8')) as { method: Activity[] }
@@ -43,18 +62,45 @@ it('a plan is exported, its load and faults reach another cluster, and the verdi
   for (const activity of method) {
     await delay(activity.pauses.before * 1_000)
     const start = new Date().toISOString()
-    const { status, stdout, stderr } = spawnSync(activity.provider.path, activity.provider.arguments, { cwd: dir, encoding: 'utf8' })
+    const { status, stdout, stderr } = spawnSync(activity.provider.path, activity.provider.arguments, {
+      cwd: dir,
+      encoding: 'utf8',
+    })
     expect(stderr).toBe('')
-    run.push({ activity, start, end: new Date().toISOString(), status: 'succeeded', output: { status, stdout, stderr } })
+    run.push({
+      activity,
+      start,
+      end: new Date().toISOString(),
+      status: 'succeeded',
+      output: { status, stdout, stderr },
+    })
   }
   expect(await load.ended).toMatchObject({ code: 0 })
   going.child.kill('SIGINT')
   await going.ended
 
-  const judged = await sandbox.run('judge', '--plan', plan, '--history', history, '--journal', sandbox.file('journal.json', JSON.stringify({ run })), '--json')
+  const judged = await sandbox.run(
+    'judge',
+    '--plan',
+    plan,
+    '--history',
+    history,
+    '--journal',
+    sandbox.file('journal.json', JSON.stringify({ run })),
+    '--json',
+  )
   const report = JSON.parse(judged.stdout)
-  expect(report).toMatchObject({ verdict: 'HELD', lost_writes: 0, linearizable: { verdict: 'ok' }, host: { system: 'a cluster elsewhere' } })
-  expect(report.faults[0]).toMatchObject({ id: 'cut-1', targets: [expect.stringMatching(/^n[123]$/)], onset_ms: expect.any(Number) })
+  expect(report).toMatchObject({
+    verdict: 'HELD',
+    lost_writes: 0,
+    linearizable: { verdict: 'ok' },
+    host: { system: 'a cluster elsewhere' },
+  })
+  expect(report.faults[0]).toMatchObject({
+    id: 'cut-1',
+    targets: [expect.stringMatching(/^n[123]$/)],
+    onset_ms: expect.any(Number),
+  })
   // What nobody reported is absent.
   expect(report.elections ?? report.leaderless_ms).toBeUndefined()
 })

@@ -1,4 +1,6 @@
-/** Simulates another machine a month later: with another clock, time zone, language, home, host name and data folder. */
+/**
+ * Simulates another machine a month later: with another clock, time zone, language, home, host name and data folder.
+ */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { textFormats } from '../../../src-main/report/formats'
@@ -19,7 +21,12 @@ require('node:module').syncBuiltinESMExports()
 `
 
 /** Returns the text reports of a run by format, as Latin-1 text: one character per byte. */
-export async function reportsHere(sandbox: Sandbox, run: string, env: Record<string, string> = {}, out = join(sandbox.dir, 'here')): Promise<Record<string, string>> {
+export async function reportsHere(
+  sandbox: Sandbox,
+  run: string,
+  env: Record<string, string> = {},
+  out = join(sandbox.dir, 'here'),
+): Promise<Record<string, string>> {
   const names = Object.keys(textFormats)
   const ended = await sandbox.start(['report', run, '--format', names.join(','), '--out', out, '--json'], env).ended
   if (ended.code !== 0) throw new Error(`report ended with ${ended.code}: ${ended.stderr}`)
@@ -33,6 +40,13 @@ export function reportsElsewhere(sandbox: Sandbox, run: string): Promise<Record<
   mkdirSync(join(home, 'data'), { recursive: true })
   copyFileSync(join(sandbox.data, 'faultline.db'), join(home, 'data', 'faultline.db'))
   writeFileSync(join(home, 'later.cjs'), LATER)
-  const env = { FAULTLINE_DATA: join(home, 'data'), HOME: home, TZ: 'Pacific/Chatham', LANG: 'de_DE.UTF-8', LC_ALL: 'de_DE.UTF-8', NODE_OPTIONS: `--require ${join(home, 'later.cjs')}` }
+  const env = {
+    FAULTLINE_DATA: join(home, 'data'),
+    HOME: home,
+    TZ: 'Pacific/Chatham',
+    LANG: 'de_DE.UTF-8',
+    LC_ALL: 'de_DE.UTF-8',
+    NODE_OPTIONS: `--require ${join(home, 'later.cjs')}`,
+  }
   return reportsHere(sandbox, run, env, join(home, 'out'))
 }

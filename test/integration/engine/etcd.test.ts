@@ -1,4 +1,7 @@
-/** Real etcd members with a proxy on every directed link, checked from outside through etcd's own API. The tests share one cluster. */
+/**
+ * Real etcd members with a proxy on every directed link, checked from outside through etcd's own API. The tests share
+ * one cluster.
+ */
 import { connect } from 'node:http2'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { prepareFault } from '@shared/plan/expand'
@@ -42,7 +45,9 @@ describe.skipIf(!hasEtcd)('real etcd members', () => {
     const heal = await cut(`${leader.id}->${silenced.id}`, leader)
     const before = await applied(silenced)
     await write(leader, 20)
-    await until('the others apply the writes', async () => (await Promise.all(others.map(applied))).every((index) => index >= before + 20))
+    await until('the others apply the writes', async () =>
+      (await Promise.all(others.map(applied))).every((index) => index >= before + 20),
+    )
     expect(await applied(silenced)).toBe(before)
     expect((await status(leader)).leader).toBe((await status(leader)).header.member_id)
     await heal()
@@ -76,16 +81,24 @@ describe.skipIf(!hasEtcd)('real etcd members', () => {
 
   /** Cuts links with the calls that a plan would make. @returns a function that heals them */
   async function cut(target: string, leader: Member): Promise<() => Promise<void>> {
-    const plan = validPlan(`${PLAN}timeline: [{ id: cut-1, at: 0s, for: 5s, fault: partition, mode: drop, target: "${target}" }]`)
+    const plan = validPlan(
+      `${PLAN}timeline: [{ id: cut-1, at: 0s, for: 5s, fault: partition, mode: drop, target: "${target}" }]`,
+    )
     const ids = line.nodes.map(({ id }) => id)
-    const { calls, undo } = prepareFault(plan.timeline[0]!, plan, 1, { ids, leader: leader.id, followers: ids.filter((id) => id !== leader.id) })
+    const { calls, undo } = prepareFault(plan.timeline[0]!, plan, 1, {
+      ids,
+      leader: leader.id,
+      followers: ids.filter((id) => id !== leader.id),
+    })
     await perform(calls)
     return () => perform(undo)
   }
 
   async function perform(calls: Call[]): Promise<void> {
     for (const { method, path, body } of calls) {
-      expect((await request(method, line.toxiproxy + path, body === null ? undefined : JSON.stringify(body))).status).toBeLessThan(300)
+      expect(
+        (await request(method, line.toxiproxy + path, body === null ? undefined : JSON.stringify(body))).status,
+      ).toBeLessThan(300)
     }
   }
 })
@@ -96,7 +109,8 @@ interface Status {
   raftAppliedIndex: string
 }
 
-const status = async ({ http }: Member): Promise<Status> => (await request('POST', `${http}/v3/maintenance/status`, '{}')).body as unknown as Status
+const status = async ({ http }: Member): Promise<Status> =>
+  (await request('POST', `${http}/v3/maintenance/status`, '{}')).body as unknown as Status
 const applied = async (member: Member): Promise<number> => Number((await status(member)).raftAppliedIndex)
 
 async function leaderAmong(members: Member[]): Promise<Member> {
@@ -116,10 +130,12 @@ async function write({ http }: Member, times: number): Promise<void> {
   }
 }
 
-const untilEqual = (members: Member[]): Promise<void> => until('all have applied the same', async () => new Set(await Promise.all(members.map(applied))).size === 1)
+const untilEqual = (members: Member[]): Promise<void> =>
+  until('all have applied the same', async () => new Set(await Promise.all(members.map(applied))).size === 1)
 
 /** A field of a protocol buffer that holds a text of less than 128 bytes. */
-const field = (number: number, text: string): Buffer => Buffer.concat([Buffer.from([(number << 3) | 2, text.length]), Buffer.from(text)])
+const field = (number: number, text: string): Buffer =>
+  Buffer.concat([Buffer.from([(number << 3) | 2, text.length]), Buffer.from(text)])
 
 /** Makes a gRPC call to etcd's key-value service. @returns the message of the answer */
 function grpc(url: string, method: string, fields: Buffer[]): Promise<Buffer> {
@@ -128,10 +144,19 @@ function grpc(url: string, method: string, fields: Buffer[]): Promise<Buffer> {
   head.writeUInt32BE(message.length, 1)
   const session = connect(url)
   return new Promise<Buffer>((resolve, reject) => {
-    const call = session.request({ ':method': 'POST', ':path': `/etcdserverpb.KV/${method}`, 'content-type': 'application/grpc', te: 'trailers' })
+    const call = session.request({
+      ':method': 'POST',
+      ':path': `/etcdserverpb.KV/${method}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    })
     const parts: Buffer[] = []
     call.on('data', (part: Buffer) => parts.push(part))
-    call.on('trailers', (trailers) => (trailers['grpc-status'] === '0' ? resolve(Buffer.concat(parts)) : reject(new Error(String(trailers['grpc-message'])))))
+    call.on('trailers', (trailers) =>
+      trailers['grpc-status'] === '0'
+        ? resolve(Buffer.concat(parts))
+        : reject(new Error(String(trailers['grpc-message']))),
+    )
     call.on('error', reject)
     call.end(Buffer.concat([head, message]))
   }).finally(() => session.close())

@@ -1,4 +1,7 @@
-/** The command as people get it with `npm install`, in a folder that is not a checkout. `test/packages.mjs` also tries the desktop app. */
+/**
+ * The command as people get it with `npm install`, in a folder that is not a checkout. `test/packages.mjs` also tries
+ * the desktop app.
+ */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +19,8 @@ let home: string
 beforeAll(() => {
   home = join(sandbox.dir, 'home')
   mkdirSync(home)
-  const npm = (args: string[], cwd: string) => execFileSync('npm', [...args, '--ignore-scripts'], { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })
+  const npm = (args: string[], cwd: string) =>
+    execFileSync('npm', [...args, '--ignore-scripts'], { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })
   packed = (JSON.parse(npm(['pack', '--json', '--pack-destination', sandbox.dir], CHECKOUT)) as [typeof packed])[0]
   npm(['install', '--prefer-offline', '--prefix', home, join(sandbox.dir, packed.filename)], home)
 })
@@ -28,7 +32,12 @@ describe('the npm package', () => {
   it('is small, and holds only what runs', () => {
     expect(packed.size / 1e6).toBeLessThan(PACKAGE_MB_MAX)
     const folders = new Set(packed.files.map(({ path }) => path.split('/').slice(0, 2).join('/')))
-    expect([...folders].filter((folder) => !/^(out\/(main|preload|renderer)|resources\/.*|src-main\/setup|package.json|README.md|LICENSE)$/.test(folder))).toEqual([])
+    expect(
+      [...folders].filter(
+        (folder) =>
+          !/^(out\/(main|preload|renderer)|resources\/.*|src-main\/setup|package.json|README.md|LICENSE)$/.test(folder),
+      ),
+    ).toEqual([])
   })
 })
 

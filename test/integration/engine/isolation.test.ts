@@ -58,7 +58,9 @@ async function isolateLeader(line: UpLine, mode: string): Promise<void> {
 
   const { calls, undo } = isolationCalls(mode, old.id)
   await perform(line.toxiproxy!, calls)
-  const lost = Promise.all(Array.from({ length: 5 }, (_, i) => request('PUT', `${old.http}/kv/${mode}-lost-${i}`, 'never committed')))
+  const lost = Promise.all(
+    Array.from({ length: 5 }, (_, i) => request('PUT', `${old.http}/kv/${mode}-lost-${i}`, 'never committed')),
+  )
   await until('the old leader steps down', async () => (await status(old)).role !== 'leader')
   for (const answer of await lost) expect([421, 503, 504]).toContain(answer.status)
   expect((await request('GET', `${old.http}/kv/${mode}-before`)).status).toBeGreaterThanOrEqual(421)
@@ -72,7 +74,9 @@ async function isolateLeader(line: UpLine, mode: string): Promise<void> {
   await perform(line.toxiproxy!, undo)
   await until('the old leader follows the new one', async () => {
     const [mine, its] = await Promise.all([status(old), status(next)])
-    return mine.role === 'follower' && mine.last === its.last && mine.applied === its.applied && its.applied === its.commit
+    return (
+      mine.role === 'follower' && mine.last === its.last && mine.applied === its.applied && its.applied === its.commit
+    )
   })
   const local = (key: string): Promise<Answer> => request('GET', `${old.http}/kv/${key}?consistency=local`)
   expect((await local(`${mode}-after`)).body.value).toBe('the majority goes on')

@@ -45,23 +45,37 @@ it('votes, learners, timers and snapshots follow the plan, leadership moves to t
   const leader = await leaderOf(line)
   const to = leader.id === 'b' ? 'c' : 'b'
   const headers = { authorization: `Bearer ${line.token}` }
-  expect((await request('POST', `${leader.http}/admin/transfer`, JSON.stringify({ to: 'd' }), headers)).status).toBe(409)
-  expect(await request('POST', `${leader.http}/admin/transfer`, JSON.stringify({ to }), headers)).toMatchObject({ status: 200, body: { leader: to } })
+  expect((await request('POST', `${leader.http}/admin/transfer`, JSON.stringify({ to: 'd' }), headers)).status).toBe(
+    409,
+  )
+  expect(await request('POST', `${leader.http}/admin/transfer`, JSON.stringify({ to }), headers)).toMatchObject({
+    status: 200,
+    body: { leader: to },
+  })
   expect((await leaderOf(line)).id).toBe(to)
 
   const next = named(line, to)
   for (let i = 0; i < 25; i++) {
     let status = 0
-    await until(`write ${i} is done`, async () => (status = (await request('PUT', `${next.client}/kv/k${i}`, 'v')).status) === 200)
+    await until(
+      `write ${i} is done`,
+      async () => (status = (await request('PUT', `${next.client}/kv/k${i}`, 'v')).status) === 200,
+    )
     expect(status).toBe(200)
   }
   expect(await request('GET', `${next.client}/kv/k24`)).toMatchObject({ status: 200, body: { value: 'v' } })
-  await until('the learner has what was written', async () => (await request('GET', `${named(line, 'd').http}/kv/k24?consistency=local`)).body.value === 'v')
+  await until(
+    'the learner has what was written',
+    async () => (await request('GET', `${named(line, 'd').http}/kv/k24?consistency=local`)).body.value === 'v',
+  )
   await until('the learner made a snapshot', async () => Number((await statusOf(named(line, 'd'))).snapshot) >= 20)
 
   const d = named(line, 'd')
   process.kill(d.pid, 'SIGKILL')
-  await until('it can be started again', async () => (await request('POST', `${line.admin}/nodes/d/start`, undefined, headers)).status === 200)
+  await until(
+    'it can be started again',
+    async () => (await request('POST', `${line.admin}/nodes/d/start`, undefined, headers)).status === 200,
+  )
   await until('it follows as a learner', async () => {
     const { role, leader } = await statusOf(d)
     return role === 'learner' && leader !== null

@@ -1,4 +1,6 @@
-/** Brings a run to the middle of its fault, where tests kill its processes, and checks that nothing is left afterwards. */
+/**
+ * Brings a run to the middle of its fault, where tests kill its processes, and checks that nothing is left afterwards.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
@@ -9,7 +11,10 @@ import { openStore } from '../../../src-main/store/store'
 import { type Sandbox, type RunningCommand } from './command-line'
 import { until } from '../../until'
 
-/** The leader is paused when a process is killed. This is the hardest case for the cleanup: a paused node can't end itself. */
+/**
+ * The leader is paused when a process is killed. This is the hardest case for the cleanup: a paused node can't end
+ * itself.
+ */
 export const PAUSE_PLAN = `
 faultline: 1
 title: a bad moment
@@ -60,7 +65,8 @@ export const NOTHING = { processes: [], labs: [] }
 /** Expects no process, no lab folder and no open port. Without a Toxiproxy process there is no toxic either. */
 export async function expectNothingLeft(sandbox: Sandbox, { ports }: Pick<MidRun, 'ports'>): Promise<void> {
   expect(sandbox.leftovers()).toEqual(NOTHING)
-  const open = async (): Promise<number[]> => (await Promise.all(ports.map(async (port) => ((await isOpen(port)) ? [port] : [])))).flat()
+  const open = async (): Promise<number[]> =>
+    (await Promise.all(ports.map(async (port) => ((await isOpen(port)) ? [port] : [])))).flat()
   // a killed process leaves /proc before its sockets are closed
   await expect.poll(open).toEqual([])
 }
@@ -93,7 +99,9 @@ export async function stagesOf(sandbox: Sandbox, fault = 'fault-1'): Promise<Fau
   const store = openStore(join(sandbox.data, 'faultline.db'))
   const { events } = store.loadRecords((await onlyRun(sandbox)).run)
   store.close()
-  return events.filter((event): event is RunEvent & { kind: 'fault' } => event.kind === 'fault' && event.id === fault).map(({ stage }) => stage)
+  return events
+    .filter((event): event is RunEvent & { kind: 'fault' } => event.kind === 'fault' && event.id === fault)
+    .map(({ stage }) => stage)
 }
 
 /** Returns path and text of the ledger of the only lab. */

@@ -1,4 +1,6 @@
-/** If something that a lab needs is missing, the error names the remedy, the exit code is 3, and nothing is left behind. */
+/**
+ * If something that a lab needs is missing, the error names the remedy, the exit code is 3, and nothing is left behind.
+ */
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -22,7 +24,10 @@ describe('Toxiproxy', () => {
     expect(error.remedy).toContain('FAULTLINE_TOXIPROXY')
     const doctor = await sandbox.start(['doctor', '--json'], env).ended
     expect(doctor.code).toBe(3)
-    const { ok, checks } = JSON.parse(doctor.stdout) as { ok: boolean; checks: { name: string; ok: boolean; remedy: string | null }[] }
+    const { ok, checks } = JSON.parse(doctor.stdout) as {
+      ok: boolean
+      checks: { name: string; ok: boolean; remedy: string | null }[]
+    }
     expect(ok).toBe(false)
     expect(checks.filter((check) => !check.ok).map(({ name }) => name)).toContain('Toxiproxy')
     expect(sandbox.leftovers()).toEqual(NOTHING)
@@ -33,9 +38,9 @@ describe('Toxiproxy', () => {
     const other = createServer((_, response) => response.end('{"version": "2.12.0"}'))
     await new Promise<void>((resolve) => other.listen(port, '127.0.0.1', resolve))
     try {
-      await expect(startToxiproxy(port!, { token: 'token-of-this-test', logFile: join(sandbox.dir, 'toxiproxy.log') })).rejects.toThrow(
-        `another program uses port ${port}`,
-      )
+      await expect(
+        startToxiproxy(port!, { token: 'token-of-this-test', logFile: join(sandbox.dir, 'toxiproxy.log') }),
+      ).rejects.toThrow(`another program uses port ${port}`)
     } finally {
       other.close()
     }
@@ -47,6 +52,9 @@ it('a data folder that the system refuses fails one check of doctor, and the oth
   const doctor = await sandbox.start(['doctor', '--json'], env).ended
   expect(doctor.code).toBe(3)
   const { checks } = JSON.parse(doctor.stdout) as { checks: { name: string; ok: boolean; remedy: string | null }[] }
-  expect(checks.find(({ name }) => name === 'fsync p99')).toMatchObject({ ok: false, remedy: expect.stringContaining('FAULTLINE_DATA') })
+  expect(checks.find(({ name }) => name === 'fsync p99')).toMatchObject({
+    ok: false,
+    remedy: expect.stringContaining('FAULTLINE_DATA'),
+  })
   expect(checks.find(({ name }) => name === 'load')).toMatchObject({ ok: true })
 })

@@ -16,5 +16,8 @@ it.each(['--help', 'faults'])('%s lists them in Chinese as in English', async (l
 
 it('--json may stand before the verb, but does not replace it', async () => {
   expect(JSON.parse((await sandbox.run('--json', 'runs')).stdout)).toEqual({ runs: [] })
-  expect(await sandbox.run('--json', '--json')).toMatchObject({ code: 2, stderr: expect.stringContaining('Unknown verb "--json"') })
+  expect(await sandbox.run('--json', '--json')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('Unknown verb "--json"'),
+  })
 })

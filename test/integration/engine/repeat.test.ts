@@ -23,14 +23,22 @@ it('a repeat that was stopped leaves nothing behind, continues with the same com
   const going = sandbox.start(words)
   await until('the first run ends', () => going.stderr().includes('Run 1 of 2'))
   kill(going.pid, 'SIGINT')
-  expect(await going.ended).toMatchObject({ code: 130, stderr: expect.stringContaining('The same command continues the repeat.') })
+  expect(await going.ended).toMatchObject({
+    code: 130,
+    stderr: expect.stringContaining('The same command continues the repeat.'),
+  })
   expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
 
   const { code, stdout, stderr } = await sandbox.run(...words)
   expect(code, stderr).toBe(0)
   const result = JSON.parse(stdout) as Repeat
   expect(stderr).toContain(`Continuing repeat ${result.repeat}, which was stopped after 1 of 2 runs.`)
-  expect(result).toMatchObject({ title: 'Quiet', held: 2, of: 2, expectations: [{ metric: 'availability', held: 2, of: 2 }] })
+  expect(result).toMatchObject({
+    title: 'Quiet',
+    held: 2,
+    of: 2,
+    expectations: [{ metric: 'availability', held: 2, of: 2 }],
+  })
   expect(result.runs.filter(({ counts }) => counts).map(({ seed }) => seed)).toEqual([42, 43])
 
   const { runs } = JSON.parse((await sandbox.run('runs', '--json')).stdout) as { runs: RunSummary[] }
@@ -39,15 +47,33 @@ it('a repeat that was stopped leaves nothing behind, continues with the same com
 })
 
 it('a gate compares a plan with its baseline, and writes its files', async () => {
-  const [plan, baseline, out] = [sandbox.file('plan.yaml', PLAN), join(sandbox.dir, 'baseline.json'), join(sandbox.dir, 'out')]
+  const [plan, baseline, out] = [
+    sandbox.file('plan.yaml', PLAN),
+    join(sandbox.dir, 'baseline.json'),
+    join(sandbox.dir, 'out'),
+  ]
   expect(await sandbox.run('baseline', 'save', plan, '--repeat', '4', '--out', baseline)).toMatchObject({ code: 0 })
 
-  const { code, stdout, stderr } = await sandbox.run('gate', plan, '--baseline', baseline, '--repeat', '3', '--out', out, '--json')
+  const { code, stdout, stderr } = await sandbox.run(
+    'gate',
+    plan,
+    '--baseline',
+    baseline,
+    '--repeat',
+    '3',
+    '--out',
+    out,
+    '--json',
+  )
   expect(code, stderr).toBe(0)
   const gate = JSON.parse(stdout) as Gate
-  expect(gate).toMatchObject({ answer: 'passed', plans: [{ plan, held: 3, of: 3, expectations: [{ metric: 'availability', baseline: { answer: 'not worse' } }] }] })
+  expect(gate).toMatchObject({
+    answer: 'passed',
+    plans: [{ plan, held: 3, of: 3, expectations: [{ metric: 'availability', baseline: { answer: 'not worse' } }] }],
+  })
   expect(JSON.parse(readFileSync(join(out, 'gate.json'), 'utf8'))).toEqual(gate)
-  for (const name of ['summary.md', 'junit.xml', 'Quiet/report.html', 'Quiet/repeat.json']) expect(existsSync(join(out, name)), name).toBe(true)
+  for (const name of ['summary.md', 'junit.xml', 'Quiet/report.html', 'Quiet/repeat.json'])
+    expect(existsSync(join(out, name)), name).toBe(true)
 
   // A plan that does not pass runs as often again, in the same repeat.
   const missed = await sandbox.run('gate', plan, '--set', 'expect[0].is="<= 50%"', '--repeat', '1', '--json')

@@ -41,7 +41,9 @@ it.skipIf(!electron.ok)(`a PDF has them too${electron.ok ? '' : ' (skipped: no E
 })
 
 it('a missing Electron is reported with a remedy, before anything is written', async () => {
-  const ended = await sandbox.start(['report', RUN, '--format', 'html,pdf', '--out', sandbox.dir], { ELECTRON_OVERRIDE_DIST_PATH: join(sandbox.dir, 'none') }).ended
+  const ended = await sandbox.start(['report', RUN, '--format', 'html,pdf', '--out', sandbox.dir], {
+    ELECTRON_OVERRIDE_DIST_PATH: join(sandbox.dir, 'none'),
+  }).ended
   expect(ended.code).toBe(3)
   expect(ended.stderr).toContain('A PDF report needs Electron.')
   expect(ended.stderr).toContain('export HTML and print it in a browser')

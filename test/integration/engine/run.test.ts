@@ -65,19 +65,40 @@ describe('run', () => {
     // all failed requests are traced, and a sample of the others; each acknowledged write can be followed to the disks
     const traces = readTraces(join(out, 'traces.jsonl'))
     const clients = traces.map((spans) => spans.find(({ service }) => service === 'client')!.attributes)
-    const failed = readFileSync(history, 'utf8').split('\n').filter((line) => /"outcome":"(fail|unknown)"/.test(line))
+    const failed = readFileSync(history, 'utf8')
+      .split('\n')
+      .filter((line) => /"outcome":"(fail|unknown)"/.test(line))
     expect(clients.filter((client) => client['faultline.kept'] === 'error')).toHaveLength(failed.length)
-    const followed = traces.flatMap((spans) => spans.filter(({ name, attributes }) => name === 'put' && attributes['faultline.answer'] === 'done').map(({ service }) => misfits(spans, service)))
+    const followed = traces.flatMap((spans) =>
+      spans
+        .filter(({ name, attributes }) => name === 'put' && attributes['faultline.answer'] === 'done')
+        .map(({ service }) => misfits(spans, service)),
+    )
     expect(followed.length).toBeGreaterThan(20)
     expect(followed.filter((problems) => problems.length > 0)).toEqual([])
 
     const listed = JSON.parse((await sandbox.run('runs', '--json')).stdout) as { runs: { run: string }[] }
     expect(listed.runs.map(({ run }) => run)).toEqual([report.run])
     expect(JSON.parse((await sandbox.run('show', report.run, '--json')).stdout)).toEqual(report)
-    const written = await sandbox.run('report', report.run, '--format', 'html,json', '--out', join(sandbox.dir, 'again'), '--json')
+    const written = await sandbox.run(
+      'report',
+      report.run,
+      '--format',
+      'html,json',
+      '--out',
+      join(sandbox.dir, 'again'),
+      '--json',
+    )
     const { files } = JSON.parse(written.stdout) as { files: string[] }
     expect(files.filter((file) => file.includes(report.run))).toHaveLength(2)
-    expect(JSON.parse(readFileSync(files.find((file) => file.endsWith('.json'))!, 'utf8'))).toEqual(report)
+    expect(
+      JSON.parse(
+        readFileSync(
+          files.find((file) => file.endsWith('.json'))!,
+          'utf8',
+        ),
+      ),
+    ).toEqual(report)
     // a copy of the database gives the same reports a month later on another machine, byte for byte
     expect(await reportsElsewhere(sandbox, report.run)).toEqual(await reportsHere(sandbox, report.run))
 
@@ -96,21 +117,31 @@ describe('run', () => {
     // the alert fired during the run, at the same time as in the report
     expect(fault!.alert_ms).toBeGreaterThanOrEqual(fault!.effective_ms!)
     const loadStartNs = events.find(({ kind }) => kind === 'load-start')!.atNs
-    const firedMs = events.flatMap((event) => (event.kind === 'alert' && event.state === 'fired' ? Math.round((event.atNs - loadStartNs) / 1e6) : []))
+    const firedMs = events.flatMap((event) =>
+      event.kind === 'alert' && event.state === 'fired' ? Math.round((event.atNs - loadStartNs) / 1e6) : [],
+    )
     if (report.valid) expect(firedMs).toEqual(report.alerts!.map(({ fired_ms }) => fired_ms))
-    const requested = events.find((event): event is RunEvent & { kind: 'fault' } => event.kind === 'fault' && event.stage === 'requested')!
+    const requested = events.find(
+      (event): event is RunEvent & { kind: 'fault' } => event.kind === 'fault' && event.stage === 'requested',
+    )!
     expect(requested.calls).toEqual([{ method: 'SIGNAL', path: fault!.targets[0], body: 'SIGKILL' }])
     expect(substitute(dry.schedule[0]!.calls, requested.roles!)).toEqual(requested.calls)
     expect(substitute(dry.schedule[0]!.undo, requested.roles!)).toEqual(requested.undo)
 
-    // each node is probed once per second over a direct connection; these probes and the nodes' own reports are enough to diagnose the crash
-    expect(probes.filter(({ node, way }) => node === fault!.targets[0] && way === 'straight').map(({ failure }) => failure)).toContain('refused')
+    // each node is probed once per second over a direct connection; these probes and the nodes' own reports are enough
+    // to diagnose the crash
+    expect(
+      probes.filter(({ node, way }) => node === fault!.targets[0] && way === 'straight').map(({ failure }) => failure),
+    ).toContain('refused')
     expect(diagnosis!.truth).toMatchObject([{ id: 'crash-1', cause: 'crash', said: { cause: 'crash', isRight: true } }])
   })
 
   it('is refused beside another run, and with --allow-concurrent both are invalid; Ctrl-C ends it with everything undone', async () => {
     const { going, ports } = await midRun(sandbox, slowPlan(120, '0s', '118s'))
-    const file = sandbox.file('beside.yaml', 'faultline: 1\ntitle: beside\ncluster: { nodes: 1 }\nload: { rate: 20/s }\nphases: { warmup: 0s, baseline: 1s, faults: 1s, recovery: 0s }\n')
+    const file = sandbox.file(
+      'beside.yaml',
+      'faultline: 1\ntitle: beside\ncluster: { nodes: 1 }\nload: { rate: 20/s }\nphases: { warmup: 0s, baseline: 1s, faults: 1s, recovery: 0s }\n',
+    )
     const refused = await sandbox.run('run', file, '--json')
     expect(refused.code).toBe(3)
     expect(JSON.parse(refused.stdout)).toMatchObject({ error: { code: 'busy' } })
@@ -136,7 +167,10 @@ describe('bad input', () => {
     const file = sandbox.file('plan.yaml', PLAN.replace('fault: crash, target: leader', 'fault: crush, target: leader'))
     const checked = await sandbox.run('plan', 'check', file, '--json')
     expect(checked.code).toBe(2)
-    const { ok, problems } = JSON.parse(checked.stdout) as { ok: boolean; problems: { line: number; column: number; suggestion: string }[] }
+    const { ok, problems } = JSON.parse(checked.stdout) as {
+      ok: boolean
+      problems: { line: number; column: number; suggestion: string }[]
+    }
     expect(ok).toBe(false)
     expect(problems).toHaveLength(1)
     expect(problems[0]).toMatchObject({ line: 10, path: 'timeline[0].fault' })

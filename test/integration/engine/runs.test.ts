@@ -13,7 +13,10 @@ const { report } = model
 const sandbox = emptySandbox()
 beforeEach(() => {
   const store = openStore(join(sandbox.data, 'faultline.db'))
-  for (const [run, elections] of [['run-a', 103], ['run-b', 0]] as const) {
+  for (const [run, elections] of [
+    ['run-a', 103],
+    ['run-b', 0],
+  ] as const) {
     store.createRun(header(run))
     store.closeRun(run, closing)
     store.saveModel(run, { ...model, report: { ...report, run, elections } })
@@ -29,7 +32,9 @@ async function listed(...words: string[]): Promise<RunSummary[]> {
 
 it('a note and tags are set, kept separately, and found again', async () => {
   await listed('run-a', '--set-note', 'after the upgrade', '--set-tags', 'nightly, weekly')
-  expect(await listed('run-a', '--set-tags', 'nightly')).toMatchObject([{ note: 'after the upgrade', tags: ['nightly'], figures: { availability: 0.9931, p99_ms: 31.8, recovery_ms: 310 } }])
+  expect(await listed('run-a', '--set-tags', 'nightly')).toMatchObject([
+    { note: 'after the upgrade', tags: ['nightly'], figures: { availability: 0.9931, p99_ms: 31.8, recovery_ms: 310 } },
+  ])
   expect((await listed('--tag', 'nightly')).map(({ run }) => run)).toEqual(['run-a'])
   expect((await listed('--search', 'upgrade crash')).map(({ run }) => run)).toEqual(['run-a'])
   expect(await listed('--verdict', 'not-held')).toEqual([])
@@ -39,12 +44,21 @@ it('a deleted run is gone', async () => {
   const ended = await sandbox.run('runs', 'run-a', '--delete')
   expect(ended).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Deleted run run-a/) })
   expect((await listed()).map(({ run }) => run)).toEqual(['run-b'])
-  expect(await sandbox.run('runs', 'run-a', '--delete')).toMatchObject({ code: 2, stderr: expect.stringContaining('There is no run "run-a"') })
+  expect(await sandbox.run('runs', 'run-a', '--delete')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('There is no run "run-a"'),
+  })
 })
 
 it('several runs are deleted at once, by id or by age, with or without their results', async () => {
-  expect(await sandbox.run('runs', '--delete')).toMatchObject({ code: 2, stderr: expect.stringContaining('The run to change is missing.') })
-  expect(await sandbox.run('runs', '--delete', '--older-than', '30')).toMatchObject({ code: 2, stderr: expect.stringContaining('such as 30d') })
+  expect(await sandbox.run('runs', '--delete')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('The run to change is missing.'),
+  })
+  expect(await sandbox.run('runs', '--delete', '--older-than', '30')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('such as 30d'),
+  })
   expect(await listed('--older-than', '10000d')).toEqual([])
   const kept = await sandbox.run('runs', 'run-a', 'run-b', '--delete', '--keep-results', '--json')
   expect(JSON.parse(kept.stdout)).toEqual({ deleted: ['run-b', 'run-a'], freed_bytes: expect.any(Number) })
@@ -56,7 +70,12 @@ it('several runs are deleted at once, by id or by age, with or without their res
 it('two runs are compared, and the comparison is exported', async () => {
   const ended = await sandbox.run('compare', 'run-a', 'run-b', '--out', sandbox.dir, '--json')
   expect(ended.code, ended.stderr).toBe(0)
-  expect(JSON.parse(ended.stdout)).toMatchObject({ runs: ['run-a', 'run-b'], summary: 'Same plan and seed: 103 → 0 elections', differences: [], warnings: [] })
+  expect(JSON.parse(ended.stdout)).toMatchObject({
+    runs: ['run-a', 'run-b'],
+    summary: 'Same plan and seed: 103 → 0 elections',
+    differences: [],
+    warnings: [],
+  })
   expect(JSON.parse(readFileSync(join(sandbox.dir, 'comparison.json'), 'utf8'))).toEqual(JSON.parse(ended.stdout))
   expect(readFileSync(join(sandbox.dir, 'comparison.html'), 'utf8')).toContain('103 → 0 elections')
 })

@@ -1,4 +1,7 @@
-/** Runs the commands of the handbook and the READMEs that end at once, as a reader would: one after another, in one folder. */
+/**
+ * Runs the commands of the handbook and the READMEs that end at once, as a reader would: one after another, in one
+ * folder.
+ */
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
 import { shownCommands } from '../../shown-commands'
@@ -8,8 +11,17 @@ const CLI = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url))
 /** They start no cluster. */
 const QUICK = /^(new|faults|handbook|plans|plan \w+ \S|export|completion|runs|sim election|drill$|scenarios$)/
 
-/** The first one writes the plan that the others use. Words in capitals stand for something that the reader fills in. */
-const commands = [...new Set(['new my-plan.yaml', ...shownCommands().filter(({ file }) => file.endsWith('.md')).map(({ words }) => words.join(' '))])]
+/**
+ * The first one writes the plan that the others use. Words in capitals stand for something that the reader fills in.
+ */
+const commands = [
+  ...new Set([
+    'new my-plan.yaml',
+    ...shownCommands()
+      .filter(({ file }) => file.endsWith('.md'))
+      .map(({ words }) => words.join(' ')),
+  ]),
+]
   .map((command) => command.split(' '))
   .filter((words) => QUICK.test(words.join(' ')) && !words.some((word) => /^[A-Z]{2,}$/.test(word)))
 

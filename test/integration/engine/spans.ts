@@ -11,7 +11,10 @@ interface JsonSpan {
   attributes: { key: string; value: { stringValue?: string } }[]
 }
 interface Line {
-  resourceSpans: { resource: { attributes: { key: string; value: { stringValue: string } }[] }; scopeSpans: { spans: JsonSpan[] }[] }[]
+  resourceSpans: {
+    resource: { attributes: { key: string; value: { stringValue: string } }[] }
+    scopeSpans: { spans: JsonSpan[] }[]
+  }[]
 }
 
 export interface ReadSpan {
@@ -47,8 +50,11 @@ export function readTraces(path: string): ReadSpan[][] {
 
 /** Returns the inconsistencies in the trace of a write; none if every stage follows from the one before. */
 export function misfits(spans: readonly ReadSpan[], leader: string): string[] {
-  const below = (parent: ReadSpan | undefined, name: string): ReadSpan | undefined => spans.find((span) => span.name === name && span.parent === parent?.id)
-  const request = spans.find(({ service, parent, name }) => service === leader && name === 'put' && parent !== undefined)
+  const below = (parent: ReadSpan | undefined, name: string): ReadSpan | undefined =>
+    spans.find((span) => span.name === name && span.parent === parent?.id)
+  const request = spans.find(
+    ({ service, parent, name }) => service === leader && name === 'put' && parent !== undefined,
+  )
   const [gather, quorum, apply] = ['gather', 'reach a quorum', 'apply'].map((name) => below(request, name))
   const disk = below(quorum, 'write and sync the log')
   const replicas = spans.filter(({ name, service }) => name === 'append' && service !== leader)
@@ -69,8 +75,15 @@ export function misfits(spans: readonly ReadSpan[], leader: string): string[] {
   if (disk && quorum && disk.end > quorum.end) problems.push('applied before it was durable at the leader')
   for (const replica of replicas) {
     const [link, own] = [spans.find(({ id }) => id === replica.parent), below(replica, 'write and sync the log')]
-    const isWhole = link && own && gather!.end <= link.start && link.start <= replica.start && replica.start <= own.start && own.end === replica.end
-    if (!isWhole || (link.name.startsWith('replicate') && replica.end > link.end)) problems.push(`${replica.service} does not fit`)
+    const isWhole =
+      link &&
+      own &&
+      gather!.end <= link.start &&
+      link.start <= replica.start &&
+      replica.start <= own.start &&
+      own.end === replica.end
+    if (!isWhole || (link.name.startsWith('replicate') && replica.end > link.end))
+      problems.push(`${replica.service} does not fit`)
   }
   const inTime = replicas.filter(({ end }) => quorum && end <= quorum.end)
   if (inTime.length === 0) problems.push('no follower had it when it was committed')

@@ -34,9 +34,20 @@ afterAll(async () => {
 async function runWith(reads: Parameters<typeof planWith>[0]) {
   const sandbox = new Sandbox()
   sandboxes.push(sandbox)
-  const ended = await sandbox.run('run', sandbox.file('plan.yaml', planWith(reads)), '--out', join(sandbox.dir, 'out'), '--json')
+  const ended = await sandbox.run(
+    'run',
+    sandbox.file('plan.yaml', planWith(reads)),
+    '--out',
+    join(sandbox.dir, 'out'),
+    '--json',
+  )
   expect(ended.stdout, ended.stderr).not.toBe('')
-  return { sandbox, code: ended.code, report: JSON.parse(ended.stdout) as Report, history: join(sandbox.dir, 'out', 'history.jsonl') }
+  return {
+    sandbox,
+    code: ended.code,
+    report: JSON.parse(ended.stdout) as Report,
+    history: join(sandbox.dir, 'out', 'history.jsonl'),
+  }
 }
 
 it('stale reads are detected, with the operations that prove it', async () => {
@@ -50,7 +61,9 @@ it('stale reads are detected, with the operations that prove it', async () => {
   const { violation } = JSON.parse(checked.stdout) as { violation: Violation }
   expect(violation.operations.some(({ op, outcome }) => op === 'get' && outcome === 'ok')).toBe(true)
   expect(violation.operations.length).toBeLessThanOrEqual(violation.prefix.operations)
-  expect(checked.stderr).toContain(`no order explains the first ${violation.prefix.operations} operations on key "${violation.key}"`)
+  expect(checked.stderr).toContain(
+    `no order explains the first ${violation.prefix.operations} operations on key "${violation.key}"`,
+  )
 })
 
 it('the same readers find no violation at nodes that confirm their leadership', () => {

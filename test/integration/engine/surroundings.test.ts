@@ -1,4 +1,6 @@
-/** The command line in unusual environments: with an HTTP proxy, in another folder, or under an account with few rights. */
+/**
+ * The command line in unusual environments: with an HTTP proxy, in another folder, or under an account with few rights.
+ */
 import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -10,8 +12,10 @@ import { emptySandbox, type Ended } from './command-line'
 
 const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
 const CLI = join(CHECKOUT, 'out/main/cli.js')
-const PLAN = 'faultline: 1\ntitle: Short\ncluster: { nodes: 3 }\nload: { rate: 20/s }\nphases: { warmup: 1s, baseline: 1s, faults: 3s, recovery: 0s }\n'
-const TRANSFER = 'timeline:\n  - { id: transfer-1, at: 1s, for: 1s, fault: transfer, target: follower }\n  - { id: latency-1, at: 1s, for: 1s, fault: latency, latency: 5ms, target: leader }\n'
+const PLAN =
+  'faultline: 1\ntitle: Short\ncluster: { nodes: 3 }\nload: { rate: 20/s }\nphases: { warmup: 1s, baseline: 1s, faults: 3s, recovery: 0s }\n'
+const TRANSFER =
+  'timeline:\n  - { id: transfer-1, at: 1s, for: 1s, fault: transfer, target: follower }\n  - { id: latency-1, at: 1s, for: 1s, fault: latency, latency: 5ms, target: leader }\n'
 
 const sandbox = emptySandbox()
 
@@ -30,8 +34,16 @@ describe('an HTTP proxy in the environment', () => {
     try {
       const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`
       const names = ['HTTP_PROXY', 'http_proxy', 'HTTPS_PROXY', 'https_proxy', 'ALL_PROXY', 'all_proxy']
-      const env = { ...Object.fromEntries(names.map((name) => [name, url])), NODE_USE_ENV_PROXY: '1', NO_PROXY: 'example.org', no_proxy: '' }
-      const run = await sandbox.start(['run', sandbox.file('plan.yaml', PLAN.replace('recovery: 0s', 'recovery: 7s') + TRANSFER), '--json'], env).ended
+      const env = {
+        ...Object.fromEntries(names.map((name) => [name, url])),
+        NODE_USE_ENV_PROXY: '1',
+        NO_PROXY: 'example.org',
+        no_proxy: '',
+      }
+      const run = await sandbox.start(
+        ['run', sandbox.file('plan.yaml', PLAN.replace('recovery: 0s', 'recovery: 7s') + TRANSFER), '--json'],
+        env,
+      ).ended
       expect(proxied).toEqual([])
       expect(JSON.parse(run.stdout)).toMatchObject({ end: 'COMPLETED' })
     } finally {
@@ -43,8 +55,13 @@ describe('an HTTP proxy in the environment', () => {
 describe('paths', () => {
   it('are relative to the folder where the user typed the command, although npm starts it in the checkout', async () => {
     sandbox.file('plan.yaml', PLAN)
-    sandbox.file('history.jsonl', '{"client":"c1","key":"k","op":"put","value":"a","outcome":"ok","start_ns":0,"end_ns":5}\n')
-    const typed = (words: string) => sandbox.launch('/bin/bash', ['-c', `cd ${sandbox.dir} && npm --prefix ${CHECKOUT} run -s faultline -- ${words}`]).ended
+    sandbox.file(
+      'history.jsonl',
+      '{"client":"c1","key":"k","op":"put","value":"a","outcome":"ok","start_ns":0,"end_ns":5}\n',
+    )
+    const typed = (words: string) =>
+      sandbox.launch('/bin/bash', ['-c', `cd ${sandbox.dir} && npm --prefix ${CHECKOUT} run -s faultline -- ${words}`])
+        .ended
     expect(await typed('plan check plan.yaml')).toMatchObject({ code: 0 })
     expect(await typed('check ./history.jsonl')).toMatchObject({ code: 0 })
     const missing = await typed('plan check missing.yaml')
@@ -65,16 +82,38 @@ describe.runIf(process.getuid?.() === 0)('a user without home, cache and runtime
     mkdirSync(locked, { recursive: true, mode: 0o700 })
     const all = { PATH: `${locked}:/usr/bin:/bin`, TMPDIR: locked, XDG_RUNTIME_DIR: locked, ...env }
     const settings = Object.entries(all).map(([name, value]) => `${name}=${value}`)
-    return sandbox.launch('setpriv', [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, '--clear-groups', 'env', '-i', ...settings, process.execPath, CLI, ...words]).ended
+    return sandbox.launch('setpriv', [
+      `--reuid=${NOBODY}`,
+      `--regid=${NOBODY}`,
+      '--clear-groups',
+      'env',
+      '-i',
+      ...settings,
+      process.execPath,
+      CLI,
+      ...words,
+    ]).ended
   }
 
   it('is told which folder to configure, without a stack trace', async () => {
     const plan = sandbox.file('plan.yaml', PLAN)
-    for (const words of [['runs'], ['doctor'], ['clean'], ['up', '--nodes', '1'], ['run', plan], ['scenarios', 'run', '1']]) {
+    for (const words of [
+      ['runs'],
+      ['doctor'],
+      ['clean'],
+      ['up', '--nodes', '1'],
+      ['run', plan],
+      ['scenarios', 'run', '1'],
+    ]) {
       const { code, stdout, stderr } = await asNobody(words)
       expect(`${stdout}${stderr}`).not.toMatch(/^ {4}at |Internal error/m)
       if (words[0] === 'clean') expect(code).toBe(0)
-      else expect({ words, code, hasRemedy: /FAULTLINE_DATA|XDG_CACHE_HOME/.test(`${stdout}${stderr}`) }).toEqual({ words, code: 3, hasRemedy: true })
+      else
+        expect({ words, code, hasRemedy: /FAULTLINE_DATA|XDG_CACHE_HOME/.test(`${stdout}${stderr}`) }).toEqual({
+          words,
+          code: 3,
+          hasRemedy: true,
+        })
     }
   })
 
@@ -86,7 +125,10 @@ describe.runIf(process.getuid?.() === 0)('a user without home, cache and runtime
     mkdirSync(join(sandbox.data, 'labs', 'lab-of-root'), { recursive: true, mode: 0o755 })
     for (const folder of [sandbox.data, join(sandbox.data, 'labs')]) chownSync(folder, NOBODY, NOBODY)
     writeFileSync(join(sandbox.data, 'labs', 'lab-of-root', 'lab.lock'), '', { mode: 0o600 })
-    const run = await asNobody(['run', sandbox.file('plan.yaml', PLAN), '--json'], { FAULTLINE_DATA: sandbox.data, FAULTLINE_TOXIPROXY: join(sandbox.dir, 'toxiproxy-server') })
+    const run = await asNobody(['run', sandbox.file('plan.yaml', PLAN), '--json'], {
+      FAULTLINE_DATA: sandbox.data,
+      FAULTLINE_TOXIPROXY: join(sandbox.dir, 'toxiproxy-server'),
+    })
     expect(run.stderr).not.toContain('    at ')
     expect(JSON.parse(run.stdout)).toMatchObject({ end: 'COMPLETED' })
   })

@@ -15,7 +15,11 @@ const add = (name: string, type: string, attributes: Record<string, number>): Ca
   body: { name, type, stream: 'upstream', toxicity: 1, attributes },
 })
 const remove = (name: string): Call => ({ method: 'DELETE', path: `/proxies/n1-n2/toxics/${name}`, body: null })
-const open = (proxy: string, enabled: boolean): Call => ({ method: 'PATCH', path: `/proxies/${proxy}`, body: { enabled } })
+const open = (proxy: string, enabled: boolean): Call => ({
+  method: 'PATCH',
+  path: `/proxies/${proxy}`,
+  body: { enabled },
+})
 
 /** Accepts connections and reads nothing, like a stopped process. */
 class DeafReceiver {
@@ -62,13 +66,26 @@ beforeEach(async () => {
   replaced = []
   broken = []
   ports = await freePorts(5)
-  const lab = { token: 'a-token-of-this-test', logFile: (name: string) => join(dir, `${name}.log`), processStarted: () => undefined, processEnded: () => undefined }
-  proxies = new Proxies(lab, { replaced: (what) => replaced.push(what), broken: (what) => broken.push(what) }, () => performance.now() * 1e6)
+  const lab = {
+    token: 'a-token-of-this-test',
+    logFile: (name: string) => join(dir, `${name}.log`),
+    processStarted: () => undefined,
+    processEnded: () => undefined,
+  }
+  proxies = new Proxies(
+    lab,
+    { replaced: (what) => replaced.push(what), broken: (what) => broken.push(what) },
+    () => performance.now() * 1e6,
+  )
   const [api, link, linkEnd, other, otherEnd] = ports as [number, number, number, number, number]
-  await proxies.start(api, [
-    { name: 'n1-n2', listen: `127.0.0.1:${link}`, upstream: `127.0.0.1:${linkEnd}` },
-    { name: 'n2-n1', listen: `127.0.0.1:${other}`, upstream: `127.0.0.1:${otherEnd}` },
-  ], [add('base', 'latency', { latency: 1, jitter: 0 })])
+  await proxies.start(
+    api,
+    [
+      { name: 'n1-n2', listen: `127.0.0.1:${link}`, upstream: `127.0.0.1:${linkEnd}` },
+      { name: 'n2-n1', listen: `127.0.0.1:${other}`, upstream: `127.0.0.1:${otherEnd}` },
+    ],
+    [add('base', 'latency', { latency: 1, jitter: 0 })],
+  )
 })
 afterEach(async () => {
   expect(await proxies.stop()).toBe(true)
@@ -89,7 +106,9 @@ describe('Toxiproxy', () => {
     sender.destroy()
     receiver.close()
     expect(replaced).toHaveLength(1)
-    expect(replaced[0]).toMatch(/^Toxiproxy hung \(toxiproxy: (PATCH|DELETE|GET) .* took longer than 2 s\): restarted within \d+ ms/)
+    expect(replaced[0]).toMatch(
+      /^Toxiproxy hung \(toxiproxy: (PATCH|DELETE|GET) .* took longer than 2 s\): restarted within \d+ ms/,
+    )
     expect(broken).toEqual([])
     expect(proxies.running!.child.pid).not.toBe(before)
     expect(await toxicsOf('n1-n2')).toEqual(['base', 'stays'])
@@ -99,7 +118,11 @@ describe('Toxiproxy', () => {
   it('is replaced when it is stopped, and the next process completes the pending calls in order', async () => {
     const before = proxies.running!.child.pid!
     kill(before, 'SIGSTOP')
-    await Promise.all([proxies.perform(add('a', 'latency', { latency: 5, jitter: 0 })), proxies.perform(open('n2-n1', false)), proxies.undo(open('n2-n1', true))])
+    await Promise.all([
+      proxies.perform(add('a', 'latency', { latency: 5, jitter: 0 })),
+      proxies.perform(open('n2-n1', false)),
+      proxies.undo(open('n2-n1', true)),
+    ])
     expect(replaced).toHaveLength(1)
     expect(await toxicsOf('n1-n2')).toEqual(['base', 'a'])
     expect((await stateOf('n2-n1')).enabled).toBe(true)

@@ -12,8 +12,12 @@ afterAll(() => sandbox.close())
 async function leaderOf(line: UpLine, among = line.nodes): Promise<UpLine['nodes'][number]> {
   let leader: UpLine['nodes'][number] | undefined
   await until('one node leads', async () => {
-    const roles = await Promise.all(among.map(async (node) => ({ node, status: (await request('GET', `${node.http}/status`)).body })))
-    leader = roles.filter(({ status }) => status.role === 'leader').sort((a, b) => Number(b.status.term) - Number(a.status.term))[0]?.node
+    const roles = await Promise.all(
+      among.map(async (node) => ({ node, status: (await request('GET', `${node.http}/status`)).body })),
+    )
+    leader = roles
+      .filter(({ status }) => status.role === 'leader')
+      .sort((a, b) => Number(b.status.term) - Number(a.status.term))[0]?.node
     return leader !== undefined
   })
   return leader!
@@ -33,7 +37,17 @@ describe('up', () => {
     expect(await request('PUT', `${leader.client}/kv/k`, 'v')).toMatchObject({ status: 200, body: { prior: null } })
     expect(await request('GET', `${leader.client}/kv/k`)).toMatchObject({ status: 200, body: { value: 'v' } })
     const proxies = (await request('GET', `${line.toxiproxy}/proxies`)).body
-    expect(Object.keys(proxies).sort()).toEqual(['client-n1', 'client-n2', 'client-n3', 'n1-n2', 'n1-n3', 'n2-n1', 'n2-n3', 'n3-n1', 'n3-n2'])
+    expect(Object.keys(proxies).sort()).toEqual([
+      'client-n1',
+      'client-n2',
+      'client-n3',
+      'n1-n2',
+      'n1-n3',
+      'n2-n1',
+      'n2-n3',
+      'n3-n1',
+      'n3-n2',
+    ])
     expect(existsSync(join(line.data, 'n1'))).toBe(true)
   })
 
@@ -52,7 +66,10 @@ describe('up', () => {
     expect((await request('POST', `${line.admin}/nodes/n9/start`, undefined, headers)).status).toBe(404)
     expect((await request('POST', start, undefined, headers)).status).toBe(200)
     expect((await request('POST', start, undefined, headers)).status).toBe(409)
-    await until('it caught up', async () => (await request('GET', `${leader.http}/kv/k?consistency=local`)).body.value === 'kept')
+    await until(
+      'it caught up',
+      async () => (await request('GET', `${leader.http}/kv/k?consistency=local`)).body.value === 'kept',
+    )
   })
 
   it('leaves nothing behind when it is ended', async () => {
@@ -62,7 +79,8 @@ describe('up', () => {
     expect(ended.code).toBe(0)
     expect(ended.stdout.trim().split('\n')).toHaveLength(1)
     expect(sandbox.leftovers()).toEqual(NOTHING)
-    for (const url of [line.nodes[0]!.http, line.nodes[0]!.client, line.toxiproxy!, line.admin]) expect(await isServed(url)).toBe(false)
+    for (const url of [line.nodes[0]!.http, line.nodes[0]!.client, line.toxiproxy!, line.admin])
+      expect(await isServed(url)).toBe(false)
   })
 
   it('rejects invalid arguments', async () => {
@@ -82,7 +100,8 @@ describe('a cluster without Toxiproxy, whose data is kept', () => {
     const [node] = first.line.nodes
     expect(first.line.toxiproxy).toBeNull()
     expect(node!.client).toBe(node!.http)
-    for (let i = 0; i < 20; i++) expect((await request('PUT', `${node!.http}/kv/k${i}`, `${i}${'v'.repeat(500)}`)).status).toBe(200)
+    for (let i = 0; i < 20; i++)
+      expect((await request('PUT', `${node!.http}/kv/k${i}`, `${i}${'v'.repeat(500)}`)).status).toBe(200)
     first.going.child.kill('SIGTERM')
     expect((await first.going.ended).code).toBe(0)
     const again = await sandbox.up(...words)
@@ -90,7 +109,9 @@ describe('a cluster without Toxiproxy, whose data is kept', () => {
     again.going.child.kill('SIGTERM')
     await again.going.ended
 
-    const [log] = readdirSync(join(kept, 'n1'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile() && /wal|log/.test(entry.name))
+    const [log] = readdirSync(join(kept, 'n1'), { recursive: true, withFileTypes: true }).filter(
+      (entry) => entry.isFile() && /wal|log/.test(entry.name),
+    )
     const file = join(log!.parentPath, log!.name)
     const bytes = readFileSync(file)
     bytes[Math.floor(bytes.length / 2)]! ^= 0xff

@@ -24,8 +24,21 @@ expect:
 
 const run = runPlanOnce(PLAN)
 
-it.each([['leader', 50], ['named', 80], ['third', 40], ['long', 3_000], ['second', 2_000]])('%s is as long as configured, whatever other faults are on the link', (id, configuredMs) => {
-  expect(run.stages(id).filter((stage) => stage !== 'measured')).toEqual(['requested', 'acknowledged', 'observed', 'undo-requested', 'undone', 'observed-gone'])
+it.each([
+  ['leader', 50],
+  ['named', 80],
+  ['third', 40],
+  ['long', 3_000],
+  ['second', 2_000],
+])('%s is as long as configured, whatever other faults are on the link', (id, configuredMs) => {
+  expect(run.stages(id).filter((stage) => stage !== 'measured')).toEqual([
+    'requested',
+    'acknowledged',
+    'observed',
+    'undo-requested',
+    'undone',
+    'observed-gone',
+  ])
   const { seen, isWeaker } = run.size(id)
   expect(isWeaker).toBeUndefined()
   expect(seen / configuredMs).toBeGreaterThan(0.7)

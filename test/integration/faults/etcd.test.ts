@@ -32,7 +32,11 @@ expect:
 `)
 
   it('holds, names the system, and leaves nothing behind', () => {
-    expect(run.report, JSON.stringify(run.report.expectations)).toMatchObject({ end: 'COMPLETED', verdict: 'HELD', host: { system: expect.stringMatching(/^etcd \d+\.\d+/) } })
+    expect(run.report, JSON.stringify(run.report.expectations)).toMatchObject({
+      end: 'COMPLETED',
+      verdict: 'HELD',
+      host: { system: expect.stringMatching(/^etcd \d+\.\d+/) },
+    })
     expectNothingLeft(run)
   })
   it.each(FAULTS)('observes the effect of %s', (id) => {

@@ -22,7 +22,14 @@ expect:
 const run = runPlanOnce(PLAN)
 
 it('the survivor is the only voter, leads, and serves again', () => {
-  expect(run.stages('forced')).toEqual(['requested', 'acknowledged', 'observed', 'undo-requested', 'undone', 'observed-gone'])
+  expect(run.stages('forced')).toEqual([
+    'requested',
+    'acknowledged',
+    'observed',
+    'undo-requested',
+    'undone',
+    'observed-gone',
+  ])
   const words = run.events.filter((event) => event.kind === 'membership' && event.stage === 'forced')
   expect(words.map((event) => 'voters' in event && event.voters)).toEqual([['d']])
   const fault = run.report.faults.find(({ id }) => id === 'forced')!

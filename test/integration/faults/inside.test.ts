@@ -1,4 +1,6 @@
-/** Faults inside the processes of nodes: clocks, resources and disks. Each is measured from the reports of the nodes. */
+/**
+ * Faults inside the processes of nodes: clocks, resources and disks. Each is measured from the reports of the nodes.
+ */
 import { describe, expect, it } from 'vitest'
 import type { NodeSample } from '@shared/run/event'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
@@ -46,12 +48,17 @@ describe('clocks:', () => {
   const within = (from: number, to: number, node: string): NodeSample[] =>
     run.samples.filter((sample) => sample.node === node && sample.atNs > from && sample.atNs < to)
   const during = (id: string): NodeSample[] =>
-    within(run.event(id, 'acknowledged').atNs, run.event(id, 'undo-requested').atNs, run.event(id, 'requested').targets[0]!)
+    within(
+      run.event(id, 'acknowledged').atNs,
+      run.event(id, 'undo-requested').atNs,
+      run.event(id, 'requested').targets[0]!,
+    )
 
   it('a clock step changes the wall clock only', () => {
     expect(run.size('step')).toMatchObject({ asked: -3_600_000, unit: 'ms' })
     expect(Math.abs(run.size('step').seen + 3_600_000)).toBeLessThan(500)
-    for (const sample of during('step')) expect([sample.monotonicNs, sample.timersNs]).toEqual([sample.atNs, sample.atNs])
+    for (const sample of during('step'))
+      expect([sample.monotonicNs, sample.timersNs]).toEqual([sample.atNs, sample.atNs])
     expect(run.within('step', 'role')).toEqual([]) // it causes no election
   })
 
@@ -79,7 +86,9 @@ describe('clocks:', () => {
       const sent = (sample: NodeSample): number => Math.min(...sample.links.map((link) => link.sent))
       return (sent(last) - sent(first)) / ((last.atNs - first.atNs) / 1e9)
     }
-    const before = roundsPerS(within(run.event('rate', 'requested').atNs - 2e9, run.event('rate', 'requested').atNs, leader!))
+    const before = roundsPerS(
+      within(run.event('rate', 'requested').atNs - 2e9, run.event('rate', 'requested').atNs, leader!),
+    )
     // heartbeats are 20 a second; every write of the load adds a message that is none
     expect(roundsPerS(during('rate')) - before).toBeGreaterThan(5)
   })
@@ -91,7 +100,9 @@ describe('resources:', () => {
     expect([asked, n > 2]).toEqual([200, true])
     expect(seen).toBeGreaterThan(170) // the measurement may miss up to 20 ms
     const [fromNs, toNs] = [run.event('stall', 'acknowledged').atNs, run.event('stall', 'undo-requested').atNs]
-    const cpuMs = run.samples.filter(({ node, atNs }) => node === 'n1' && atNs > fromNs && atNs < toNs).map((sample) => sample.cpuMs)
+    const cpuMs = run.samples
+      .filter(({ node, atNs }) => node === 'n1' && atNs > fromNs && atNs < toNs)
+      .map((sample) => sample.cpuMs)
     expect(cpuMs.at(-1)! - cpuMs[0]!).toBeGreaterThan(100) // the process is busy, not asleep
   })
 
@@ -119,14 +130,18 @@ describe('disks:', () => {
       expect(n).toBeGreaterThan(3)
       expect(asked).toBeGreaterThanOrEqual(id === 'slow' ? 40 : 20)
       expect(seen).toBeGreaterThanOrEqual(asked * 0.8)
-      const beforeMs = run.samples.filter(({ atNs }) => atNs < run.event(id, 'requested').atNs).map(({ fsyncMsMax }) => fsyncMsMax)
+      const beforeMs = run.samples
+        .filter(({ atNs }) => atNs < run.event(id, 'requested').atNs)
+        .map(({ fsyncMsMax }) => fsyncMsMax)
       expect(seen).toBeGreaterThan(beforeMs.toSorted((a, b) => a - b)[Math.floor(beforeMs.length / 2)]!)
     })
   })
 
   it('a full or broken disk ends the node with code 74 at its next write, and the message of the system is recorded', () => {
     expect(exitsIn('full')).toEqual([['n1', 74, null]])
-    expect(run.event('full', 'observed').detail).toMatch(/wal-\d+\.log: write of batch \d+ at offset \d+ failed: .*ENOSPC: no space left on device/)
+    expect(run.event('full', 'observed').detail).toMatch(
+      /wal-\d+\.log: write of batch \d+ at offset \d+ failed: .*ENOSPC: no space left on device/,
+    )
     expect(exitsIn('broken')).toEqual([['n2', 74, null]])
     expect(run.event('broken', 'observed').detail).toContain('EIO: i/o error')
   })
@@ -142,12 +157,17 @@ describe('disks:', () => {
 
   it('a torn write is found and cut off at the next start', () => {
     expect(exitsIn('torn')).toEqual([['n3', null, 'SIGKILL']])
-    expect(Number(/torn bytes cut from the logs: (\d+)$/.exec(run.event('torn', 'observed-gone').detail!)![1])).toBeGreaterThan(0)
+    expect(
+      Number(/torn bytes cut from the logs: (\d+)$/.exec(run.event('torn', 'observed-gone').detail!)![1]),
+    ).toBeGreaterThan(0)
     expect(notesIn('torn').join()).toMatch(/the log ended in \d+ bytes that were never synced; the node removed them/)
   })
 
   it('a flipped bit keeps the node from starting until it is corrected; the error names file and offset', () => {
-    expect(exitsIn('flipped')).toEqual([['n1', null, 'SIGKILL'], ['n1', 65, null]])
+    expect(exitsIn('flipped')).toEqual([
+      ['n1', null, 'SIGKILL'],
+      ['n1', 65, null],
+    ])
     expect(run.event('flipped', 'observed').detail).toMatch(/wal-\d{8}\.log: a damaged record.* at offset \d+/)
     expect(notesIn('flipped').join()).toMatch(/the flipped bit in the byte at \d+ of wal-\d{8}\.log was restored/)
   })

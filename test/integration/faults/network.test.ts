@@ -47,7 +47,12 @@ it('all faults are undone, no acknowledged write is lost, and no toxic or proces
 
 it.each(FAULTS)('%s has a measured effect, and it ends with the fault', (id) => {
   expect(run.stages(id).filter((stage) => stage !== 'measured')).toEqual([
-    'requested', 'acknowledged', 'observed', 'undo-requested', 'undone', 'observed-gone',
+    'requested',
+    'acknowledged',
+    'observed',
+    'undo-requested',
+    'undone',
+    'observed-gone',
   ])
 })
 

@@ -26,7 +26,10 @@ expect:
 const run = runPlanOnce(PLAN)
 
 const votersAfter = (id: string): string[] =>
-  run.within(id, 'membership').findLast(({ stage }) => stage === 'final')!.voters.toSorted()
+  run
+    .within(id, 'membership')
+    .findLast(({ stage }) => stage === 'final')!
+    .voters.toSorted()
 
 it('each operation takes effect and is not undone', () => {
   for (const id of ['moved', 'kept', 'added', 'removed', 'replaced', 'forced']) {
@@ -53,11 +56,16 @@ it('a spare runs only once it is added, and votes once it has caught up', () => 
 
 it('a removed node has no vote, and its process exits with code 0', () => {
   expect(votersAfter('removed')).toEqual(['n1', 'n2', 'n4'])
-  expect(run.within('removed', 'node-exited').map(({ node, code, expected }) => [node, code, expected])).toEqual([['n3', 0, true]])
+  expect(run.within('removed', 'node-exited').map(({ node, code, expected }) => [node, code, expected])).toEqual([
+    ['n3', 0, true],
+  ])
 })
 
 it('a replacement joins before the old node leaves', () => {
-  const sizes = run.within('replaced', 'membership').filter(({ stage }) => stage === 'final').map(({ voters }) => voters.length)
+  const sizes = run
+    .within('replaced', 'membership')
+    .filter(({ stage }) => stage === 'final')
+    .map(({ voters }) => voters.length)
   expect(Math.min(...sizes)).toBe(3)
   expect(Math.max(...sizes)).toBe(4)
   expect(votersAfter('replaced')).toEqual(['n1', 'n2', 'n3'])
@@ -70,20 +78,27 @@ it('an operation that the cluster rejects is reported, and does not affect the v
 
 /** Events that can leave a write without a response: the leader changes, or a process ends. */
 const upsets = (): number[] =>
-  run.events.flatMap((event) => ((event.kind === 'role' && event.role === 'leader') || event.kind === 'node-exited' ? [event.atNs] : []))
+  run.events.flatMap((event) =>
+    (event.kind === 'role' && event.role === 'leader') || event.kind === 'node-exited' ? [event.atNs] : [],
+  )
 
 it('during a membership change each failed write has a reason, and the next write of its client succeeds', () => {
   const [fromNs, toNs] = [run.event('moved', 'requested').atNs, run.event('down', 'requested').atNs]
   const writes = run.operations.filter(({ op, sentNs }) => op !== 'get' && sentNs >= fromNs)
   const under = writes.filter(({ settledNs }) => settledNs < toNs)
   expect(under.length).toBeGreaterThan(60)
-  const isUpset = ({ sentNs, settledNs }: (typeof writes)[number]): boolean => upsets().some((atNs) => atNs > sentNs - 1e9 && atNs < settledNs + 1e9)
+  const isUpset = ({ sentNs, settledNs }: (typeof writes)[number]): boolean =>
+    upsets().some((atNs) => atNs > sentNs - 1e9 && atNs < settledNs + 1e9)
   const unexplained = under
     .filter(({ outcome }) => outcome !== 'ok')
     .filter((write) => {
       const next = writes.find((later) => later.client === write.client && later.sentNs >= write.settledNs)
-      // after an unknown outcome the client id is not used again; a write that fails in the same election is checked separately
-      const goesOn = write.outcome === 'unknown' ? next === undefined : next !== undefined && (next.outcome === 'ok' || isUpset(next))
+      // after an unknown outcome the client id is not used again; a write that fails in the same election is checked
+      // separately
+      const goesOn =
+        write.outcome === 'unknown'
+          ? next === undefined
+          : next !== undefined && (next.outcome === 'ok' || isUpset(next))
       return !isUpset(write) || write.error === undefined || !goesOn
     })
   expect(unexplained).toEqual([])
@@ -95,8 +110,12 @@ it('an unreachable voter, added while another one is down, blocks all commits un
   expect(committed.length).toBeGreaterThan(5)
   expect(new Set(committed).size).toBe(1)
   const writes = run.operations.filter(({ op }) => op !== 'get')
-  expect(writes.filter(({ sentNs, settledNs, outcome }) => sentNs >= fromNs && settledNs < toNs && outcome === 'ok')).toEqual([])
+  expect(
+    writes.filter(({ sentNs, settledNs, outcome }) => sentNs >= fromNs && settledNs < toNs && outcome === 'ok'),
+  ).toEqual([])
   // three of four voters are needed, so the commit waits for the one that was down
   expect(votersAfter('forced')).toEqual(['n1', 'n2', 'n3', 'n5'])
-  expect(writes.filter(({ sentNs, outcome }) => sentNs > run.event('forced', 'undone').atNs && outcome === 'ok').length).toBeGreaterThan(20)
+  expect(
+    writes.filter(({ sentNs, outcome }) => sentNs > run.event('forced', 'undone').atNs && outcome === 'ok').length,
+  ).toBeGreaterThan(20)
 })

@@ -1,8 +1,14 @@
-/** Faults on real processes, measured from the times at which they exit, start and serve. Some return without their data. */
+/**
+ * Faults on real processes, measured from the times at which they exit, start and serve. Some return without their
+ * data.
+ */
 import { describe, expect, it } from 'vitest'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 
-/** On a busy machine a node takes a second or two to come back. Each fault leaves it that time, a rolling restart three times. */
+/**
+ * On a busy machine a node takes a second or two to come back. Each fault leaves it that time, a rolling restart three
+ * times.
+ */
 const PLAN = `
 faultline: 1
 title: processes end and come back
@@ -34,7 +40,8 @@ const ALL_STAGES = ['requested', 'acknowledged', 'observed', 'measured', 'undo-r
 
 it('all faults have an effect and end, no acknowledged write is lost, and nothing is left behind', () => {
   expect(run.report).toMatchObject({ end: 'COMPLETED', verdict: 'HELD' })
-  for (const id of ['crash', 'restart', 'loop', 'slow', 'rolling']) expect([id, ...run.stages(id)]).toEqual([id, ...ALL_STAGES])
+  for (const id of ['crash', 'restart', 'loop', 'slow', 'rolling'])
+    expect([id, ...run.stages(id)]).toEqual([id, ...ALL_STAGES])
   expect(run.events.filter((event) => event.kind === 'node-exited' && !event.expected)).toEqual([])
   expectNothingLeft(run)
 })
@@ -54,12 +61,18 @@ describe('measured from the exit of a process to its next start:', () => {
 
   it('a crash is a SIGKILL; a restart lets the process exit with code 0', () => {
     expect(run.within('crash', 'node-exited').map(({ node, signal }) => [node, signal])).toEqual([['n1', 'SIGKILL']])
-    expect(run.within('restart', 'node-exited').map(({ node, code, signal }) => [node, code, signal])).toEqual([['n2', 0, null]])
+    expect(run.within('restart', 'node-exited').map(({ node, code, signal }) => [node, code, signal])).toEqual([
+      ['n2', 0, null],
+    ])
   })
 
   it('a crash loop kills the process once per period', () => {
     const kills = run.within('loop', 'node-exited')
-    expect(kills.map(({ node, signal }) => [node, signal])).toEqual([['n3', 'SIGKILL'], ['n3', 'SIGKILL'], ['n3', 'SIGKILL']])
+    expect(kills.map(({ node, signal }) => [node, signal])).toEqual([
+      ['n3', 'SIGKILL'],
+      ['n3', 'SIGKILL'],
+      ['n3', 'SIGKILL'],
+    ])
     const size = run.size('loop')
     expect(size).toMatchObject({ asked: 700, n: 2 })
     expect(Math.abs(size.seen - 700)).toBeLessThan(300)
@@ -75,7 +88,9 @@ describe('measured from the exit of a process to its next start:', () => {
   })
 
   it('a rolling restart waits until a node has caught up before it stops the next one', () => {
-    const steps = run.events.flatMap((event) => (event.kind === 'node-exited' || event.kind === 'node-ready' ? [event] : []))
+    const steps = run.events.flatMap((event) =>
+      event.kind === 'node-exited' || event.kind === 'node-ready' ? [event] : [],
+    )
     const [from, to] = [run.event('rolling', 'requested').atNs, run.event('rolling', 'undone').atNs]
     expect(steps.filter(({ atNs }) => atNs >= from && atNs <= to).map(({ kind, node }) => `${node} ${kind}`)).toEqual(
       ['n1', 'n2', 'n3'].flatMap((node) => [`${node} node-exited`, `${node} node-ready`]),
@@ -84,8 +99,12 @@ describe('measured from the exit of a process to its next start:', () => {
       const exit = run.within('rolling', 'node-exited').find(({ node }) => node === next)!
       const before = next === 'n2' ? 'n1' : 'n2'
       const ready = run.within('rolling', 'node-ready').find(({ node }) => node === before)!
-      const committed = run.samples.filter(({ atNs }) => atNs <= ready.atNs).reduce((most, { commit }) => Math.max(most, commit), 0)
-      const applied = run.samples.filter(({ node, atNs }) => node === before && atNs > ready.atNs && atNs <= exit.atNs).at(-1)!.applied
+      const committed = run.samples
+        .filter(({ atNs }) => atNs <= ready.atNs)
+        .reduce((most, { commit }) => Math.max(most, commit), 0)
+      const applied = run.samples
+        .filter(({ node, atNs }) => node === before && atNs > ready.atNs && atNs <= exit.atNs)
+        .at(-1)!.applied
       expect(applied).toBeGreaterThanOrEqual(committed)
     }
   })
@@ -93,32 +112,54 @@ describe('measured from the exit of a process to its next start:', () => {
 
 /** Returns the time from the last start of a node within a fault until it served. */
 function startMs(id: string, node: string): number {
-  const [started, ready] = [run.within(id, 'node-started'), run.within(id, 'node-ready')].map((all) => all.findLast((event) => event.node === node)!.atNs)
+  const [started, ready] = [run.within(id, 'node-started'), run.within(id, 'node-ready')].map(
+    (all) => all.findLast((event) => event.node === node)!.atNs,
+  )
   return (ready! - started!) / 1e6
 }
 
 it('a restart helps a node that is suspended and one that is down, and the faults that held them still end', () => {
   expect(run.within('resumed', 'node-exited').map(({ node, signal }) => [node, signal])).toEqual([['n2', 'SIGKILL']])
   expect(run.within('revived', 'node-exited')).toEqual([])
-  for (const [id, node] of [['resumed', 'n2'], ['revived', 'n3']] as const) {
+  for (const [id, node] of [
+    ['resumed', 'n2'],
+    ['revived', 'n3'],
+  ] as const) {
     const { atNs } = run.event(id, 'requested')
     expect(run.events.find((event) => event.kind === 'node-ready' && event.atNs > atNs)).toMatchObject({ node })
   }
-  for (const id of ['held', 'killed']) expect([id, ...run.stages(id).slice(-2)]).toEqual([id, 'undone', 'observed-gone'])
+  for (const id of ['held', 'killed'])
+    expect([id, ...run.stages(id).slice(-2)]).toEqual([id, 'undone', 'observed-gone'])
 })
 
 it('longer election timeouts come with one restart of each node, and stay', () => {
-  expect(run.stages('patient')).toEqual(['requested', 'acknowledged', 'observed', 'undo-requested', 'undone', 'observed-gone'])
-  const steps = [...run.within('patient', 'node-exited'), ...run.within('patient', 'node-ready')].toSorted((a, b) => a.atNs - b.atNs)
-  expect(steps.map(({ kind, node }) => `${node} ${kind}`)).toEqual(['n1', 'n2', 'n3'].flatMap((node) => [`${node} node-exited`, `${node} node-ready`]))
-  expect(run.within('patient', 'timeout-changed').map(({ node, fromMs, toMs }) => [node, fromMs, toMs])).toEqual(['n1', 'n2', 'n3'].map((node) => [node, 300, 600]))
+  expect(run.stages('patient')).toEqual([
+    'requested',
+    'acknowledged',
+    'observed',
+    'undo-requested',
+    'undone',
+    'observed-gone',
+  ])
+  const steps = [...run.within('patient', 'node-exited'), ...run.within('patient', 'node-ready')].toSorted(
+    (a, b) => a.atNs - b.atNs,
+  )
+  expect(steps.map(({ kind, node }) => `${node} ${kind}`)).toEqual(
+    ['n1', 'n2', 'n3'].flatMap((node) => [`${node} node-exited`, `${node} node-ready`]),
+  )
+  expect(run.within('patient', 'timeout-changed').map(({ node, fromMs, toMs }) => [node, fromMs, toMs])).toEqual(
+    ['n1', 'n2', 'n3'].map((node) => [node, 300, 600]),
+  )
 })
 
 /** As an operator would do it. The run's expectations state that no acknowledged write is lost. */
 describe('a node that returns without its data is replaced:', () => {
   it.each(['lost', 'former'])('%s: the node leaves, starts with an empty disk, and gets its vote back', (id) => {
     const [node] = run.event(id, 'requested').targets
-    const voters = run.within(id, 'membership').filter(({ stage }) => stage === 'final').map((event) => event.voters)
+    const voters = run
+      .within(id, 'membership')
+      .filter(({ stage }) => stage === 'final')
+      .map((event) => event.voters)
     expect(voters.some((ids) => ids.length === 2 && !ids.includes(node!))).toBe(true)
     expect(voters.at(-1)!.toSorted()).toEqual(['n1', 'n2', 'n3'])
     expect(run.within(id, 'node-started').map((event) => event.node)).toEqual([node])
@@ -131,5 +172,8 @@ describe('a node that returns without its data is replaced:', () => {
 })
 
 it('a run records the calls of its faults', () => {
-  expect(run.calls('crash').map(({ method, path, after_ms }) => [method, path, after_ms])).toEqual([['SIGNAL', 'n1', undefined], ['START', 'n1', 500]])
+  expect(run.calls('crash').map(({ method, path, after_ms }) => [method, path, after_ms])).toEqual([
+    ['SIGNAL', 'n1', undefined],
+    ['START', 'n1', 500],
+  ])
 })

@@ -26,7 +26,12 @@ export interface RecordedRun {
   /** the calls that injected a fault */
   calls(id: string): Call[]
   /** the events of a kind between two stages of a fault */
-  within<K extends RunEvent['kind']>(id: string, kind: K, from?: FaultStage, to?: FaultStage): Extract<RunEvent, { kind: K }>[]
+  within<K extends RunEvent['kind']>(
+    id: string,
+    kind: K,
+    from?: FaultStage,
+    to?: FaultStage,
+  ): Extract<RunEvent, { kind: K }>[]
 }
 
 /** A run, with the data folder and processes of its lab. */
@@ -37,7 +42,10 @@ export function runPlanOnce(plan: string): SandboxedRun {
   const run = {} as SandboxedRun
   beforeAll(async () => {
     run.sandbox = new Sandbox()
-    Object.assign(run, recordedRun(run.sandbox, await run.sandbox.run('run', run.sandbox.file('plan.yaml', plan), '--json')))
+    Object.assign(
+      run,
+      recordedRun(run.sandbox, await run.sandbox.run('run', run.sandbox.file('plan.yaml', plan), '--json')),
+    )
   })
   afterAll(() => run.sandbox.close())
   return run
@@ -50,16 +58,19 @@ export function expectNothingLeft({ report: { cleanup }, sandbox }: SandboxedRun
 
 /** Reads the run that a command with `--json` has made. */
 export function recordedRun(sandbox: Sandbox, ended: Ended): RecordedRun {
-  if (!ended.stdout.startsWith('{') || 'error' in (JSON.parse(ended.stdout) as object)) throw new Error(`exit ${ended.code}: ${ended.stdout}${ended.stderr}`)
+  if (!ended.stdout.startsWith('{') || 'error' in (JSON.parse(ended.stdout) as object))
+    throw new Error(`exit ${ended.code}: ${ended.stdout}${ended.stderr}`)
   const report = JSON.parse(ended.stdout) as Report
   const store = openStore(join(sandbox.data, 'faultline.db'))
   const { events, nodeSamples: samples, operations } = store.loadRecords(report.run)
   store.close()
   const startNs = events.find(({ kind }) => kind === 'load-start')!.atNs
-  const ofFault = (id: string): FaultEvent[] => events.filter((event): event is FaultEvent => event.kind === 'fault' && event.id === id)
+  const ofFault = (id: string): FaultEvent[] =>
+    events.filter((event): event is FaultEvent => event.kind === 'fault' && event.id === id)
   const event = (id: string, stage: FaultStage): FaultEvent => {
     const found = ofFault(id).find((one) => one.stage === stage)
-    if (!found) throw new Error(`${id} was never ${stage}: ${JSON.stringify(ofFault(id).map((one) => [one.stage, one.detail]))}`)
+    if (!found)
+      throw new Error(`${id} was never ${stage}: ${JSON.stringify(ofFault(id).map((one) => [one.stage, one.detail]))}`)
     return found
   }
   return {
@@ -67,7 +78,11 @@ export function recordedRun(sandbox: Sandbox, ended: Ended): RecordedRun {
     stderr: ended.stderr,
     events: [...events],
     samples,
-    operations: operations.map((operation) => ({ ...operation, sentNs: startNs + operation.start_ns, settledNs: startNs + operation.settled_ns })),
+    operations: operations.map((operation) => ({
+      ...operation,
+      sentNs: startNs + operation.start_ns,
+      settledNs: startNs + operation.settled_ns,
+    })),
     stages: (id) => ofFault(id).map(({ stage }) => stage),
     event,
     size(id) {
@@ -78,7 +93,10 @@ export function recordedRun(sandbox: Sandbox, ended: Ended): RecordedRun {
     calls: (id) => event(id, 'requested').calls!,
     within: (id, kind, from = 'requested', to = 'undone') => {
       const [fromNs, toNs] = [event(id, from).atNs, event(id, to).atNs]
-      return events.filter((one): one is Extract<RunEvent, { kind: typeof kind }> => one.kind === kind && one.atNs >= fromNs && one.atNs <= toNs)
+      return events.filter(
+        (one): one is Extract<RunEvent, { kind: typeof kind }> =>
+          one.kind === kind && one.atNs >= fromNs && one.atNs <= toNs,
+      )
     },
   }
 }

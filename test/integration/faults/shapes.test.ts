@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 
 /**
- * Shape, mode, and the number of cut links; five nodes have twenty links. Two shapes cut one direction, and one also cuts links between nodes that
- * are no targets. `unit/plan/shapes.test.ts` checks which links each shape cuts.
+ * Shape, mode, and the number of cut links; five nodes have twenty links. Two shapes cut one direction, and one also
+ * cuts links between nodes that are no targets. `unit/plan/shapes.test.ts` checks which links each shape cuts.
  */
 const SHAPES = [
   ['in', 'drop', 4],
@@ -48,7 +48,12 @@ function arrived(id: string, from: string, to: string): number {
 describe.each(SHAPES)('%s by %s', (id, _mode, cut) => {
   it('has a measured effect, and it ends with the fault', () => {
     expect(run.stages(id).filter((stage) => stage !== 'measured')).toEqual([
-      'requested', 'acknowledged', 'observed', 'undo-requested', 'undone', 'observed-gone',
+      'requested',
+      'acknowledged',
+      'observed',
+      'undo-requested',
+      'undone',
+      'observed-gone',
     ])
   })
 

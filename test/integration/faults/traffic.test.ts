@@ -31,17 +31,32 @@ const run = runPlanOnce(PLAN)
 /** Returns the operations of a group that were due while the fault was active. */
 function during(id: string, group: string): OperationRecord[] {
   const loadStartNs = run.events.find(({ kind }) => kind === 'load-start')!.atNs
-  const [fromNs, toNs] = [run.event(id, 'acknowledged').atNs - loadStartNs, run.event(id, 'undo-requested').atNs - loadStartNs]
-  return run.operations.filter(({ client, intended_ns: atNs }) => client.startsWith(`${group}/`) && atNs > fromNs && atNs < toNs)
+  const [fromNs, toNs] = [
+    run.event(id, 'acknowledged').atNs - loadStartNs,
+    run.event(id, 'undo-requested').atNs - loadStartNs,
+  ]
+  return run.operations.filter(
+    ({ client, intended_ns: atNs }) => client.startsWith(`${group}/`) && atNs > fromNs && atNs < toNs,
+  )
 }
 
 /** Returns how many requests of a group were due per second while the fault was active. */
-const ratePerS = (id: string, group: string): number => during(id, group).length / ((run.event(id, 'undo-requested').atNs - run.event(id, 'acknowledged').atNs) / 1e9)
+const ratePerS = (id: string, group: string): number =>
+  during(id, group).length / ((run.event(id, 'undo-requested').atNs - run.event(id, 'acknowledged').atNs) / 1e9)
 
 it('all faults have an effect, end, and leave nothing behind', () => {
   expect(run.report).toMatchObject({ end: 'COMPLETED', lost_writes: 0 })
   for (const id of ['spike', 'large', 'ramp', 'hot', 'sluggish', 'pool', 'storm']) {
-    expect([id, ...run.stages(id)]).toEqual([id, 'requested', 'acknowledged', 'observed', 'measured', 'undo-requested', 'undone', 'observed-gone'])
+    expect([id, ...run.stages(id)]).toEqual([
+      id,
+      'requested',
+      'acknowledged',
+      'observed',
+      'measured',
+      'undo-requested',
+      'undone',
+      'observed-gone',
+    ])
   }
   expectNothingLeft(run)
 })

@@ -1,4 +1,7 @@
-/** A stand-in for the engine: it locks a lab, starts the janitor and two nodes, stops one of them, and waits to be killed. */
+/**
+ * A stand-in for the engine: it locks a lab, starts the janitor and two nodes, stops one of them, and waits to be
+ * killed.
+ */
 import { fork, spawn } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'

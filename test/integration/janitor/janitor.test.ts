@@ -15,7 +15,10 @@ let pids: number[]
 let janitorPid: number
 
 beforeAll(async () => {
-  built = await buildEntries({ janitor: 'src-main/janitor/main.ts', engine: 'test/integration/janitor/engine-stand-in.ts' })
+  built = await buildEntries({
+    janitor: 'src-main/janitor/main.ts',
+    engine: 'test/integration/janitor/engine-stand-in.ts',
+  })
 })
 afterAll(() => built.remove())
 

@@ -52,7 +52,13 @@ describe('sweep', () => {
       { type: 'process-started', name: 'n1', identity: node },
       { type: 'process-started', name: 'n2', identity: paused },
       { type: 'process-started', name: 'toxiproxy', identity: deaf },
-      { type: 'lease', id: 'pause-1', fault: 'pause', undo: [{ method: 'SIGNAL', path: 'n2', body: 'SIGCONT' }], until: 0 },
+      {
+        type: 'lease',
+        id: 'pause-1',
+        fault: 'pause',
+        undo: [{ method: 'SIGNAL', path: 'n2', body: 'SIGCONT' }],
+        until: 0,
+      },
     )
     const swept = await sweepAll(lab.dataDir)
     expect(swept.failed).toEqual([])
@@ -92,7 +98,9 @@ describe('sweep', () => {
   it('a process that is missing in the ledger is found by its token', async () => {
     const [unrecorded, other] = await Promise.all([sleeper(), sleeper('a token of another lab')])
     write({ type: 'lab', token: TOKEN })
-    expect((await sweep(lab.labDir)).undone).toEqual([{ kind: 'process', what: `unrecorded process (pid ${unrecorded.pid})` }])
+    expect((await sweep(lab.labDir)).undone).toEqual([
+      { kind: 'process', what: `unrecorded process (pid ${unrecorded.pid})` },
+    ])
     expect(isAlive(other.pid)).toBe(true)
   })
 

@@ -53,11 +53,7 @@ export class NodeProcesses {
   ) {}
 
   /** Prepares a cluster without starting it. */
-  static async prepare(
-    entry: string,
-    nodes: number,
-    options: ClusterOptions = {},
-  ): Promise<NodeProcesses> {
+  static async prepare(entry: string, nodes: number, options: ClusterOptions = {}): Promise<NodeProcesses> {
     const { voters = nodes, learners = 0 } = options
     const cluster = new NodeProcesses(entry, await mkdtemp(join(tmpdir(), 'faultline-node-')))
     const ids = Array.from({ length: nodes }, (_, i) => `n${i + 1}`)
@@ -153,19 +149,29 @@ export class NodeProcesses {
     await rm(this.dir, { recursive: true, force: true })
   }
 
-  request(id: string, method: string, path: string, body?: string | Buffer, headers: Record<string, string> = {}): Promise<Answer> {
+  request(
+    id: string,
+    method: string,
+    path: string,
+    body?: string | Buffer,
+    headers: Record<string, string> = {},
+  ): Promise<Answer> {
     return new Promise((resolve, reject) => {
       const { httpPort: port } = this.config(id)
-      const request = httpRequest({ host: '127.0.0.1', port, method, path, headers, agent: this.agent, timeout: 30_000 }, (response) => {
-        let text = ''
-        response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk))
-        response.on('error', reject)
-        response.on('end', () => {
-          const { headers } = response
-          const body = headers['content-type'] === 'application/json' ? (JSON.parse(text) as Record<string, unknown>) : {}
-          resolve({ status: response.statusCode!, body, text, headers })
-        })
-      })
+      const request = httpRequest(
+        { host: '127.0.0.1', port, method, path, headers, agent: this.agent, timeout: 30_000 },
+        (response) => {
+          let text = ''
+          response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk))
+          response.on('error', reject)
+          response.on('end', () => {
+            const { headers } = response
+            const body =
+              headers['content-type'] === 'application/json' ? (JSON.parse(text) as Record<string, unknown>) : {}
+            resolve({ status: response.statusCode!, body, text, headers })
+          })
+        },
+      )
       request.on('timeout', () => request.destroy(new Error(`${method} ${path}: no answer within 30 s`)))
       request.on('error', reject)
       request.end(body)
@@ -174,7 +180,10 @@ export class NodeProcesses {
 
   /** Resolves when the node has replayed its log. */
   serves(id: string): Promise<void> {
-    return until(`${id} serves`, async () => (await this.request(id, 'GET', '/healthz').catch(() => null))?.status === 200)
+    return until(
+      `${id} serves`,
+      async () => (await this.request(id, 'GET', '/healthz').catch(() => null))?.status === 200,
+    )
   }
 
   /** Returns the node that all given nodes name as leader, once it serves. */
@@ -183,7 +192,8 @@ export class NodeProcesses {
     await until(`a leader that ${among.join(', ')} agree on`, async () => {
       const seen = await Promise.all(among.map((id) => this.request(id, 'GET', '/status').catch(() => null)))
       const [first] = seen
-      if (!first || !seen.every((answer) => answer?.status === 200 && answer.body.leader === first.body.leader)) return false
+      if (!first || !seen.every((answer) => answer?.status === 200 && answer.body.leader === first.body.leader))
+        return false
       agreed = first.body.leader as string | null
       if (agreed === null || !among.includes(agreed)) return false
       return (await this.request(agreed, 'GET', '/kv/probe')).status === 404

@@ -23,9 +23,11 @@ export function nodeSuite() {
     return item
   }
   /** Prepares a cluster for several tests; the caller closes it. */
-  const lasting = (nodes: number, options?: ClusterOptions): Promise<NodeProcesses> => NodeProcesses.prepare(ENTRY, nodes, options)
+  const lasting = (nodes: number, options?: ClusterOptions): Promise<NodeProcesses> =>
+    NodeProcesses.prepare(ENTRY, nodes, options)
   /** Prepares a cluster for this test, without starting its nodes. */
-  const prepared = async (nodes: number, options?: ClusterOptions): Promise<NodeProcesses> => keep(await lasting(nodes, options))
+  const prepared = async (nodes: number, options?: ClusterOptions): Promise<NodeProcesses> =>
+    keep(await lasting(nodes, options))
   const started = async (nodes: number, options?: ClusterOptions): Promise<NodeProcesses> => {
     const cluster = await prepared(nodes, options)
     cluster.start()

@@ -69,7 +69,12 @@ it('engines that create a database at the same time can all write to it', async 
   await first
   for (const writer of started) writer.kill('SIGKILL')
   const store = openStore(path)
-  expect(store.listRuns(() => false).map(({ run }) => run).toSorted()).toEqual(runs)
+  expect(
+    store
+      .listRuns(() => false)
+      .map(({ run }) => run)
+      .toSorted(),
+  ).toEqual(runs)
   for (const run of runs) expect(store.loadRecords(run).events.length).toBeGreaterThanOrEqual(50)
   store.close()
 })

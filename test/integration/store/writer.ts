@@ -1,4 +1,7 @@
-/** Appends events to a run until it is killed, and reports its progress after each batch. It waits for a message before it opens the store. */
+/**
+ * Appends events to a run until it is killed, and reports its progress after each batch. It waits for a message before
+ * it opens the store.
+ */
 import { openStore } from '../../../src-main/store/store'
 import { header } from '../../unit/store/records'
 
@@ -12,7 +15,11 @@ process.once('message', () => {
   let appended = 0
   const append = (): void => {
     const texts = Array.from({ length: BATCH }, (_, i) => appended + i)
-    store.append(run, 'events', texts.map((i) => ({ atNs: i, kind: 'note', level: 'info', text: `event ${i}` })))
+    store.append(
+      run,
+      'events',
+      texts.map((i) => ({ atNs: i, kind: 'note', level: 'info', text: `event ${i}` })),
+    )
     appended += BATCH
     process.send?.(appended, () => setImmediate(append))
   }

@@ -9,14 +9,17 @@ import type { Collected, Totals } from './generatorProcess'
 /** Every request has exactly one record, and every record is a valid line of the public history. */
 export function expectNothingLost({ operations, intervals }: Collected, { intended, notSent }: Totals): void {
   expect(operations.length + notSent).toBe(intended)
-  const sum = (pick: 'intended' | 'ok' | 'fail' | 'unknown') => intervals.reduce((total, interval) => total + interval[pick], 0)
+  const sum = (pick: 'intended' | 'ok' | 'fail' | 'unknown') =>
+    intervals.reduce((total, interval) => total + interval[pick], 0)
   expect(sum('intended')).toBe(intended)
   for (const outcome of ['ok', 'fail', 'unknown'] as const) {
     expect(sum(outcome)).toBe(operations.filter((op) => op.outcome === outcome).length)
   }
   expect(intervals.map(({ second }) => second).sort((a, b) => a - b)).toEqual(intervals.map((_, i) => i))
   expect(countIn(intervals.map(({ sendLagHistogram }) => sendLagHistogram))).toBe(operations.length)
-  expect(parseHistory(operations.map(formatOperation).join('\n'))).toMatchObject({ operations: { length: operations.length } })
+  expect(parseHistory(operations.map(formatOperation).join('\n'))).toMatchObject({
+    operations: { length: operations.length },
+  })
   for (const op of operations) {
     expect(op.start_ns).toBeGreaterThanOrEqual(op.intended_ns)
     expect(op.settled_ns).toBeGreaterThanOrEqual(op.start_ns)

@@ -4,7 +4,13 @@ import { fileURLToPath } from 'node:url'
 import type { LoadSettings } from '@shared/plan/plan'
 import type { LoadInterval } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
-import { type GroupConfig, WORKLOAD_CONFIG_ENV, type WorkloadCommand, type WorkloadConfig, type WorkloadReport } from '../../../src-main/workload/protocol'
+import {
+  type GroupConfig,
+  WORKLOAD_CONFIG_ENV,
+  type WorkloadCommand,
+  type WorkloadConfig,
+  type WorkloadReport,
+} from '../../../src-main/workload/protocol'
 
 /** The load generator as `npm run build` made it. */
 const ENTRY = fileURLToPath(new URL('../../../out/main/workload.js', import.meta.url))
@@ -45,7 +51,16 @@ export function startGenerator(config: string | undefined): Running {
     execArgv: [],
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   })
-  const collected: Collected = { isReady: false, operations: [], intervals: [], batches: [], done: null, fatal: null, changed: [], stderr: '' }
+  const collected: Collected = {
+    isReady: false,
+    operations: [],
+    intervals: [],
+    batches: [],
+    done: null,
+    fatal: null,
+    changed: [],
+    stderr: '',
+  }
   const waiting = new Set<() => void>()
   const look = (): void => waiting.forEach((check) => check())
   const exited = new Promise<number | string | null>((resolve) =>
@@ -76,14 +91,21 @@ export function startGenerator(config: string | undefined): Running {
       }
       const check = (): void => {
         if (holds(collected)) end()
-        else if (child.exitCode !== null || child.signalCode) end(new Error(`generator gone before ${what}: ${collected.stderr}`))
+        else if (child.exitCode !== null || child.signalCode)
+          end(new Error(`generator gone before ${what}: ${collected.stderr}`))
       }
-      const late = (): Error => new Error(`no ${what} within ${deadlineMs} ms; ${collected.operations.length} operations`)
+      const late = (): Error =>
+        new Error(`no ${what} within ${deadlineMs} ms; ${collected.operations.length} operations`)
       const timer = setTimeout(() => end(late()), deadlineMs)
       waiting.add(check)
       check()
     })
-  return Object.assign(collected, { child, send: (command: WorkloadCommand) => void child.send(command), until, exited })
+  return Object.assign(collected, {
+    child,
+    send: (command: WorkloadCommand) => void child.send(command),
+    until,
+    exited,
+  })
 }
 
 export const originNs = process.hrtime.bigint()
@@ -94,7 +116,16 @@ type LoadPart = Partial<WorkloadConfig> & { load?: Partial<LoadSettings>; nodes?
 /** Returns a configuration with one client group, unless `part` has groups of its own. */
 export function configOf({ load, nodes = [], ...part }: LoadPart): WorkloadConfig {
   const groups = [{ load: { ...LOAD, ...load }, clientPrefix: '', nodes }]
-  return { system: 'faultline', reads: 'linearizable', seed: 42, groups, originNs: String(originNs), goodWithinMs: null, durationMs: 500, ...part }
+  return {
+    system: 'faultline',
+    reads: 'linearizable',
+    seed: 42,
+    groups,
+    originNs: String(originNs),
+    goodWithinMs: null,
+    durationMs: 500,
+    ...part,
+  }
 }
 
 export interface Totals {

@@ -34,7 +34,9 @@ export async function freePort(): Promise<number> {
 }
 
 /** @param answer is called when the request has been read completely */
-export async function serve(answer: (call: Call, response: ServerResponse, socket: Socket) => void): Promise<TestServer> {
+export async function serve(
+  answer: (call: Call, response: ServerResponse, socket: Socket) => void,
+): Promise<TestServer> {
   const calls: Call[] = []
   const server = createHttpServer((request, response) => void receive(request, response))
   const receive = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {

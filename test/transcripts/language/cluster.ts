@@ -1,7 +1,9 @@
 /** The settings of a `cluster` command, e.g. `cluster 5 prevote checkquorum timeout=150..300 batch=64`. */
 import type { NodeId, RaftConfig } from '../../../src-main/raft/types'
 
-/** Election timeouts are not random: n1 uses the shortest one, and each further node this much more, up to the longest. */
+/**
+ * Election timeouts are not random: n1 uses the shortest one, and each further node this much more, up to the longest.
+ */
 const TIMEOUT_STEP_MS = 25
 
 type Plain = 'preVote' | 'checkQuorum' | 'heartbeatMs' | 'maxEntriesPerMessage' | 'maxInflight'
@@ -55,7 +57,9 @@ function set(settings: Settings, word: string): void {
   else {
     const [name = '', value = ''] = word.split('=')
     const [from = 0, to = from] = value.split('..').map(Number)
-    const known = Object.keys(NUMBERS).map((name) => `${name}=…`).join(', ')
+    const known = Object.keys(NUMBERS)
+      .map((name) => `${name}=…`)
+      .join(', ')
     const isNumber = value !== '' && from >= 0 && to >= from
     if (isNumber && /^n\d+$/.test(name)) settings.priorities[name] = from
     else if (isNumber && NUMBERS[name]) NUMBERS[name](settings, from, to)

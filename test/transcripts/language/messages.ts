@@ -29,7 +29,13 @@ function contents(parcel: Parcel): string {
   }
 }
 
-function answer({ accepted, match, round, conflictIndex, conflictTerm }: Extract<Message, { type: 'appendReply' }>): string {
+function answer({
+  accepted,
+  match,
+  round,
+  conflictIndex,
+  conflictTerm,
+}: Extract<Message, { type: 'appendReply' }>): string {
   if (accepted) return `has up to ${match}`
   if (round === 0) return 'knows a newer term'
   return `refuses after ${match}, look at ${conflictIndex}${conflictTerm > 0 ? ` (term ${conflictTerm})` : ''}`

@@ -10,7 +10,9 @@ export function nodesIn(word: string | undefined, known: readonly NodeId[]): Nod
   return ids
 }
 
-/** Parses links such as `n1->n2`. A group `n1,n2,n3` stands for the links among its nodes, a missing word for all links. */
+/**
+ * Parses links such as `n1->n2`. A group `n1,n2,n3` stands for the links among its nodes, a missing word for all links.
+ */
 export function linksIn(word: string | undefined, known: readonly NodeId[]): Links {
   const [left, right, ...more] = (word ?? '*').split(/<?->/)
   if (more.length > 0) throw new Error(`${word} is no link`)
@@ -23,5 +25,7 @@ export function linksIn(word: string | undefined, known: readonly NodeId[]): Lin
 
 /** Returns each of these directed links. */
 export function eachLink(links: Links, known: readonly NodeId[]): [NodeId, NodeId][] {
-  return known.flatMap((from) => known.filter((to) => to !== from && links(from, to)).map((to): [NodeId, NodeId] => [from, to]))
+  return known.flatMap((from) =>
+    known.filter((to) => to !== from && links(from, to)).map((to): [NodeId, NodeId] => [from, to]),
+  )
 }

@@ -26,7 +26,8 @@ export const NOTHING = 'nothing'
 /** @throws if the first line is not a sentence, or if commands have no `----` */
 export function parseTranscript(text: string): Part[] {
   const lines = text.replace(/\n$/, '').split('\n')
-  if (!/^# \S/.test(lines[0] ?? '')) throw new Error('line 1: a transcript opens with `# ` and a sentence on what it shows')
+  if (!/^# \S/.test(lines[0] ?? ''))
+    throw new Error('line 1: a transcript opens with `# ` and a sentence on what it shows')
   const parts: Part[] = []
   let at = 0
   while (at < lines.length) {
@@ -48,7 +49,9 @@ export function parseTranscript(text: string): Part[] {
 
 /** Returns the text of the file with this output. */
 export function printTranscript(parts: readonly Part[]): string {
-  const lines = parts.flatMap((part) => (part.kind === 'prose' ? part.lines : [...part.lines, SEPARATOR, ...part.outcome]))
+  const lines = parts.flatMap((part) =>
+    part.kind === 'prose' ? part.lines : [...part.lines, SEPARATOR, ...part.outcome],
+  )
   return `${lines.join('\n')}\n`
 }
 

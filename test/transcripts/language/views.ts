@@ -66,5 +66,7 @@ export function membersLine({ id, raft }: ScriptedNode): string {
 export function progressLines({ alive }: ScriptedNode): string[] {
   const { role, progress } = alive.status()
   if (role !== 'leader') return ['not a leader']
-  return Object.entries(progress).map(([id, { match, next, mode }]) => `${id}  ${mode}, has ${match}, gets ${next} next`)
+  return Object.entries(progress).map(
+    ([id, { match, next, mode }]) => `${id}  ${mode}, has ${match}, gets ${next} next`,
+  )
 }

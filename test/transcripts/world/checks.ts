@@ -27,10 +27,14 @@ export class Checks {
   commits(node: NodeId, log: readonly Entry[], from: LogIndex, to: LogIndex): void {
     if (to < from) violated('commit never falls', `${node} from ${from} to ${to}`)
     for (let index = from + 1; index <= to; index++) {
-      const entry = entryAt(log, index) ?? violated('commit within the log', `${node} commits ${index}, which it does not have`)
+      const entry =
+        entryAt(log, index) ?? violated('commit within the log', `${node} commits ${index}, which it does not have`)
       const known = this.#committed.get(index)
       if (known && known.term !== entry.term) {
-        violated('committed stays committed', `entry ${index}: ${node} commits term ${entry.term}, term ${known.term} was`)
+        violated(
+          'committed stays committed',
+          `entry ${index}: ${node} commits term ${entry.term}, term ${known.term} was`,
+        )
       }
       this.#committed.set(index, entry)
     }
@@ -40,7 +44,10 @@ export class Checks {
   restores(node: NodeId, { index, term }: SnapshotMeta): void {
     const known = this.#committed.get(index)
     if (known?.term === term) return
-    violated('committed stays committed', `${node} restores ${index}/${term}, ${known?.term ?? 'nothing'} was committed there`)
+    violated(
+      'committed stays committed',
+      `${node} restores ${index}/${term}, ${known?.term ?? 'nothing'} was committed there`,
+    )
   }
 
   /** A message is sent only after its promise is durable at the sender. A node votes once per term. */
@@ -57,11 +64,15 @@ export class Checks {
 
   #promisesVote(voter: NodeId, term: Term, candidate: NodeId, { hardState }: Disk): void {
     if (hardState.term < term || (hardState.term === term && hardState.vote !== candidate)) {
-      violated('durable before sent', `${voter} votes for ${candidate} in term ${term}, its disk says ${hardState.vote}`)
+      violated(
+        'durable before sent',
+        `${voter} votes for ${candidate} in term ${term}, its disk says ${hardState.vote}`,
+      )
     }
     const key = `${voter} ${term}`
     const former = this.#votes.get(key)
-    if (former !== undefined && former !== candidate) violated('one vote a term', `${voter} in ${term}: ${former}, ${candidate}`)
+    if (former !== undefined && former !== candidate)
+      violated('one vote a term', `${voter} in ${term}: ${former}, ${candidate}`)
     this.#votes.set(key, candidate)
   }
 }

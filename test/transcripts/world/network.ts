@@ -1,4 +1,6 @@
-/** Messages in transit. They arrive when the script says so. A cut link loses the messages on it, and those sent to it. */
+/**
+ * Messages in transit. They arrive when the script says so. A cut link loses the messages on it, and those sent to it.
+ */
 import type { Message, NodeId, Term } from '../../../src-main/raft/types'
 import type { Snapshot } from './disk'
 

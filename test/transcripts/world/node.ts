@@ -57,7 +57,11 @@ export class ScriptedNode {
     this.#commit = this.#applied = snapshot?.meta.index ?? 0
     this.state = snapshot?.state ?? new Map()
     const meta = snapshot?.meta ?? null
-    this.raft = createRaft(this.config, { hardState: { ...hardState }, snapshot: meta, entries: entries.slice() }, this.clockMs)
+    this.raft = createRaft(
+      this.config,
+      { hardState: { ...hardState }, snapshot: meta, entries: entries.slice() },
+      this.clockMs,
+    )
     const { first, last } = this.raft.status() // a snapshot may cover entries that are no longer in the log
     this.log = entries.filter(({ index }) => index >= first && index <= last)
     this.pump()
@@ -71,7 +75,10 @@ export class ScriptedNode {
     this.log = this.disk.entries.slice()
   }
 
-  /** Advances the node's clock by `ms`. Each timer runs at its own time. Only the clock of a stopped or paused node advances. */
+  /**
+   * Advances the node's clock by `ms`. Each timer runs at its own time. Only the clock of a stopped or paused node
+   * advances.
+   */
   advance(ms: number): void {
     const untilMs = this.clockMs + ms
     while (this.raft && !this.isPaused && this.raft.nextTickMs() <= untilMs) {
@@ -99,7 +106,8 @@ export class ScriptedNode {
 
   /** Drops the entries up to `index`, which a snapshot on the disk must cover. */
   compact(index: LogIndex): void {
-    if ((this.disk.snapshot?.meta.index ?? 0) < index) throw new Error(`${this.id} has no snapshot that covers ${index}`)
+    if ((this.disk.snapshot?.meta.index ?? 0) < index)
+      throw new Error(`${this.id} has no snapshot that covers ${index}`)
     this.alive.compact(index)
     cutTo(this.disk.entries, index)
     cutTo(this.log, index)

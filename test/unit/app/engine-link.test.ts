@@ -47,7 +47,10 @@ const ANSWERING = `
 
 describe('the link to the engine', () => {
   it('delivers responses and frames', async () => {
-    expect(await linkTo(ANSWERING).call('run:current', {})).toEqual({ ok: true, value: { run: 'r1', isComparing: false } })
+    expect(await linkTo(ANSWERING).call('run:current', {})).toEqual({
+      ok: true,
+      value: { run: 'r1', isComparing: false },
+    })
     expect(seen.live).toEqual([{ v: 1 }])
   })
   it('rejects a response that does not match its schema', async () => {
@@ -56,7 +59,9 @@ describe('the link to the engine', () => {
   it('settles open requests when the engine dies, reports its last output, and can start a new one', async () => {
     const engine = linkTo(ANSWERING)
     expect(await engine.call('plans:list', {})).toMatchObject({ ok: false, error: { code: 'engine-gone' } })
-    await expect.poll(() => engine.status).toMatchObject({ state: 'gone', code: 3, signal: null, lastLines: ['out of plans'] })
+    await expect
+      .poll(() => engine.status)
+      .toMatchObject({ state: 'gone', code: 3, signal: null, lastLines: ['out of plans'] })
     expect(engine.start()).toMatchObject({ state: 'running', code: null, lastLines: [] })
     expect(await engine.call('run:current', {})).toMatchObject({ ok: true })
   })

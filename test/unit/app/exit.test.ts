@@ -3,10 +3,21 @@ import { expect, it } from 'vitest'
 import { Exit } from '../../../src-main/app/exit'
 
 /** @param run the run in progress; 'hung' = the engine does not respond */
-function appWith({ run, isComparing = false, agrees = true }: { run: string | null | 'hung'; isComparing?: boolean; agrees?: boolean }) {
+function appWith({
+  run,
+  isComparing = false,
+  agrees = true,
+}: {
+  run: string | null | 'hung'
+  isComparing?: boolean
+  agrees?: boolean
+}) {
   const steps: string[] = []
   const event = { preventDefault: () => void steps.push('held back') }
-  const answer = run === 'hung' ? { ok: false, error: { code: 'timeout', message: '', remedy: null } } : { ok: true, value: { run, isComparing } }
+  const answer =
+    run === 'hung'
+      ? { ok: false, error: { code: 'timeout', message: '', remedy: null } }
+      : { ok: true, value: { run, isComparing } }
   const exit: Exit = new Exit({
     engine: { call: async () => answer as never, shutdown: async () => void steps.push('cleaned up') },
     confirm: async (what) => (steps.push(`asked about the ${what}`), agrees),
@@ -17,8 +28,16 @@ function appWith({ run, isComparing = false, agrees = true }: { run: string | nu
 
 it.each([
   ['there is no run', { run: null }, ['held back', 'cleaned up', 'quit']],
-  ['a run is in progress and the user agrees', { run: 'r1' }, ['held back', 'asked about the run', 'cleaned up', 'quit']],
-  ['a comparison is in progress and the user agrees', { run: null, isComparing: true }, ['held back', 'asked about the comparison', 'cleaned up', 'quit']],
+  [
+    'a run is in progress and the user agrees',
+    { run: 'r1' },
+    ['held back', 'asked about the run', 'cleaned up', 'quit'],
+  ],
+  [
+    'a comparison is in progress and the user agrees',
+    { run: null, isComparing: true },
+    ['held back', 'asked about the comparison', 'cleaned up', 'quit'],
+  ],
   ['the engine does not respond', { run: 'hung' }, ['held back', 'asked about the run', 'cleaned up', 'quit']],
 ])('when %s, the app ends in this order', async (_when, given, order) => {
   const { steps, close } = appWith(given)

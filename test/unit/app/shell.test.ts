@@ -19,10 +19,7 @@ describe('the custom protocol', () => {
     'app://lab/data.db',
     'app://lab/%',
     'nonsense',
-  ])(
-    'refuses %s',
-    (address) => expect(locate(address, root)).toBeNull(),
-  )
+  ])('refuses %s', (address) => expect(locate(address, root)).toBeNull())
   it('refuses a folder whose name only starts like its own', () => {
     expect(locate('app://lab/..%2frenderer-evil%2fx.js', root)).toBeNull()
   })
@@ -31,11 +28,17 @@ describe('the custom protocol', () => {
 describe('the engine’s Node', () => {
   const env = { ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: '--inspect', PATH: '/bin' }
   it('is Electron itself, started as Node, if its version is new enough', () => {
-    expect(engineRuntime(env, '24.11.0', '/electron', '/app')).toEqual({ execPath: '/electron', env: { PATH: '/bin', ELECTRON_RUN_AS_NODE: '1' } })
+    expect(engineRuntime(env, '24.11.0', '/electron', '/app')).toEqual({
+      execPath: '/electron',
+      env: { PATH: '/bin', ELECTRON_RUN_AS_NODE: '1' },
+    })
   })
   it('is the one set by the user, without inherited Node options', () => {
     const named = { ...env, FAULTLINE_NODE_PATH: '/my/node' }
-    expect(engineRuntime(named, '20.18.0', '/electron', '/app')).toEqual({ execPath: '/my/node', env: { PATH: '/bin', FAULTLINE_NODE_PATH: '/my/node' } })
+    expect(engineRuntime(named, '20.18.0', '/electron', '/app')).toEqual({
+      execPath: '/my/node',
+      env: { PATH: '/bin', FAULTLINE_NODE_PATH: '/my/node' },
+    })
   })
   it('is missing if there is only an old Electron', () => {
     expect(engineRuntime(env, '20.18.0', '/electron', '/nowhere')).toBeNull()

@@ -1,4 +1,7 @@
-/** Every command that a text of the product recommends has to be accepted as it stands there. `integration/engine/shown-commands.test.ts` runs those that end at once. */
+/**
+ * Every command that a text of the product recommends has to be accepted as it stands there.
+ * `integration/engine/shown-commands.test.ts` runs those that end at once.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { commandOf } from '../../../src-main/cli/command'
@@ -10,22 +13,31 @@ const found = shownCommands()
 const verbs = await allVerbs()
 
 it('the search finds the commands of all kinds of texts', () => {
-  for (const [folder, least] of [['README.md', 1], ['resources/ci', 8], ['resources/handbook', 30], ['src-shared/languages', 3], ['src-main', 8]] as const) {
+  for (const [folder, least] of [
+    ['README.md', 1],
+    ['resources/ci', 8],
+    ['resources/handbook', 30],
+    ['src-shared/languages', 3],
+    ['src-main', 8],
+  ] as const) {
     expect(found.filter(({ file }) => file.startsWith(folder)).length, folder).toBeGreaterThanOrEqual(least)
   }
 })
 
 it('is accepted by the command line, and names existing files and actions', async () => {
-  const problems = await Promise.all(found.map(async (one) => {
-    const { file, command, words } = one
-    const problem = await problemWith(isName(one) ? [words[0]!, '--help'] : words)
-    return problem === null ? [] : [`${file}: faultline ${command}: ${problem}`]
-  }))
+  const problems = await Promise.all(
+    found.map(async (one) => {
+      const { file, command, words } = one
+      const problem = await problemWith(isName(one) ? [words[0]!, '--help'] : words)
+      return problem === null ? [] : [`${file}: faultline ${command}: ${problem}`]
+    }),
+  )
   expect(problems.flat()).toEqual([])
 })
 
 /** Texts also speak of a verb without its arguments, such as `faultline run`. */
-const isName = ({ file, words }: ShownCommand): boolean => /\.(md|yaml)$/.test(file) && words.length <= 2 && words.every((word) => /^[a-z]+$/.test(word))
+const isName = ({ file, words }: ShownCommand): boolean =>
+  /\.(md|yaml)$/.test(file) && words.length <= 2 && words.every((word) => /^[a-z]+$/.test(word))
 
 async function problemWith(words: readonly string[]): Promise<string | null> {
   try {
@@ -47,7 +59,9 @@ it('names existing scripts of npm and files of node', () => {
   const { scripts } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8')) as { scripts: Record<string, string> }
   for (const file of ['README.md', 'test/README.md', ...filesIn('resources/handbook')]) {
     const text = readFileSync(inRoot(file), 'utf8')
-    for (const [, script = ''] of text.matchAll(/\bnpm run (?:-s )?([a-z][\w:]*)/g)) expect(scripts, file).toHaveProperty([script])
-    for (const [, program = ''] of text.matchAll(/\bnode ([\w./-]+\.mjs)/g)) expect(existsSync(inRoot(program)), `${file}: node ${program}`).toBe(true)
+    for (const [, script = ''] of text.matchAll(/\bnpm run (?:-s )?([a-z][\w:]*)/g))
+      expect(scripts, file).toHaveProperty([script])
+    for (const [, program = ''] of text.matchAll(/\bnode ([\w./-]+\.mjs)/g))
+      expect(existsSync(inRoot(program)), `${file}: node ${program}`).toBe(true)
   }
 })

@@ -4,7 +4,14 @@ import { completions, type Names } from '../../../src-main/cli/verbs/completion'
 import { allVerbs } from '../../../src-main/cli/verbs'
 
 const verbs = await allVerbs()
-const names: Names = { plan: () => ['quick', 'steady'], run: () => ['20261223-1'], comparison: () => ['20261224-1'], fault: () => ['crash'], page: () => ['plans'], format: () => ['html', 'pdf'] }
+const names: Names = {
+  plan: () => ['quick', 'steady'],
+  run: () => ['20261223-1'],
+  comparison: () => ['20261224-1'],
+  fault: () => ['crash'],
+  page: () => ['plans'],
+  format: () => ['html', 'pdf'],
+}
 const offered = (line: string): string[] => completions(line.split(' '), verbs, names)
 
 it.each([

@@ -12,7 +12,19 @@ it.each([
   ['restart n2', { kind: 'act', action: 'restart', node: 'n2' }],
   ['stop-retries', { kind: 'act', action: 'stop-retries', node: '' }],
   ['suspect nothing', { kind: 'hypothesis', hypothesis: { causes: [], text: '' } }],
-  ['suspect crash n3 and slow-disk n1, n2', { kind: 'hypothesis', hypothesis: { causes: [{ cause: 'crash', nodes: ['n3'] }, { cause: 'slow-disk', nodes: ['n1', 'n2'] }], text: '' } }],
+  [
+    'suspect crash n3 and slow-disk n1, n2',
+    {
+      kind: 'hypothesis',
+      hypothesis: {
+        causes: [
+          { cause: 'crash', nodes: ['n3'] },
+          { cause: 'slow-disk', nodes: ['n1', 'n2'] },
+        ],
+        text: '',
+      },
+    },
+  ],
 ])('understands "%s"', (line, move) => {
   expect(moveOf(line)).toEqual(move)
 })
@@ -27,7 +39,10 @@ it.each([
 
 describe('a recorded run', () => {
   const text = readFileSync(inRoot('resources/plans/leader-crash.yaml'), 'utf8')
-  const archiveWith = (recorded: { text: string; drill: string | null }) => ({ store: { hasRun: (id: string) => id === 'RUN' }, planOf: () => recorded })
+  const archiveWith = (recorded: { text: string; drill: string | null }) => ({
+    store: { hasRun: (id: string) => id === 'RUN' },
+    planOf: () => recorded,
+  })
   const asWritten = (plan: string): string => plan
 
   it('can be played, and what is shown before tells no fault', () => {
@@ -44,6 +59,8 @@ describe('a recorded run', () => {
   })
 
   it('is missing: the message names what there is', () => {
-    expect(() => findDrill('RUN-2', archiveWith({ text, drill: null }), asWritten)).toThrow('There is no drill, no file and no run "RUN-2".')
+    expect(() => findDrill('RUN-2', archiveWith({ text, drill: null }), asWritten)).toThrow(
+      'There is no drill, no file and no run "RUN-2".',
+    )
   })
 })

@@ -1,4 +1,7 @@
-/** The pipelines in `resources/ci`: what their scripts make of the gate's exit codes, and how `faultline new --ci` writes them. */
+/**
+ * The pipelines in `resources/ci`: what their scripts make of the gate's exit codes, and how `faultline new --ci`
+ * writes them.
+ */
 import { spawnSync } from 'node:child_process'
 import { chmodSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +15,10 @@ import { newFolder } from '../../folder'
 
 const template = (name: string): string => readFileSync(inRoot('resources', 'ci', name), 'utf8')
 const github = parse(template('github.yml')) as { jobs: { gate: { steps: { if?: string; run?: string }[] } } }
-const gitlab = parse(template('gitlab.yml')) as Record<string, { script: string[]; allow_failure: { exit_codes: number } }>
+const gitlab = parse(template('gitlab.yml')) as Record<
+  string,
+  { script: string[]; allow_failure: { exit_codes: number } }
+>
 
 const home = process.cwd()
 const folder = realpathSync(newFolder())
@@ -24,19 +30,40 @@ describe('the script of a gate', () => {
     gitlab: gitlab['faultline-gate']!.script.find(isGate)!,
   }
 
-  /** Runs it with a `faultline` that ends with these codes, one after another. @returns the code of the job, and the arguments of each call */
+  /**
+   * Runs it with a `faultline` that ends with these codes, one after another.
+   * @returns the code of the job, and the arguments of each call
+   */
   function run(script: string, codes: number[]): { code: number | null; calls: string[] } {
     const calls = join(folder, 'calls')
     writeFileSync(calls, '')
-    writeFileSync(join(folder, 'faultline'), `#!/bin/sh\necho "$@" >> ${calls}\nset -- ${codes.join(' ')}\nshift $(($(wc -l < ${calls}) - 1))\nexit "$1"\n`)
+    writeFileSync(
+      join(folder, 'faultline'),
+      `#!/bin/sh\necho "$@" >> ${calls}\nset -- ${codes.join(' ')}\nshift $(($(wc -l < ${calls}) - 1))\nexit "$1"\n`,
+    )
     chmodSync(join(folder, 'faultline'), 0o755)
-    const { status } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script], { cwd: folder, env: { PATH: `${folder}:${process.env['PATH']}` } })
+    const { status } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script], {
+      cwd: folder,
+      env: { PATH: `${folder}:${process.env['PATH']}` },
+    })
     return { code: status, calls: readFileSync(calls, 'utf8').trim().split('\n') }
   }
 
-  it.each([[0, 0, 0], [99, 99, 99], [98, 0, 98], [3, 3, 3], [1, 1, 1]])('ends with exit code %i: GitHub gets %i, and GitLab %i', (code, onGitHub, onGitLab) => {
-    expect(run(scripts.github, [code])).toEqual({ code: onGitHub, calls: [expect.stringContaining('--baseline baseline.json')] })
-    expect(run(scripts.gitlab, [code])).toEqual({ code: onGitLab, calls: [expect.stringContaining('--baseline baseline.json')] })
+  it.each([
+    [0, 0, 0],
+    [99, 99, 99],
+    [98, 0, 98],
+    [3, 3, 3],
+    [1, 1, 1],
+  ])('ends with exit code %i: GitHub gets %i, and GitLab %i', (code, onGitHub, onGitLab) => {
+    expect(run(scripts.github, [code])).toEqual({
+      code: onGitHub,
+      calls: [expect.stringContaining('--baseline baseline.json')],
+    })
+    expect(run(scripts.gitlab, [code])).toEqual({
+      code: onGitLab,
+      calls: [expect.stringContaining('--baseline baseline.json')],
+    })
   })
 
   it.each(Object.entries(scripts))('runs again without a baseline that is missing or refused: %s', (_name, script) => {
@@ -46,7 +73,8 @@ describe('the script of a gate', () => {
     expect(run(script, [2, 2])).toEqual({ code: 2, calls: [withBaseline, without] })
   })
 
-  it('lets GitLab show a gate without an answer as a warning', () => expect(gitlab['faultline-gate']!.allow_failure).toEqual({ exit_codes: 98 }))
+  it('lets GitLab show a gate without an answer as a warning', () =>
+    expect(gitlab['faultline-gate']!.allow_failure).toEqual({ exit_codes: 98 }))
 })
 
 describe('faultline new --ci', () => {
@@ -60,9 +88,14 @@ describe('faultline new --ci', () => {
     vi.restoreAllMocks()
     process.chdir(home)
   })
-  const create = async (ci: string, ...positionals: string[]): Promise<number> => (await newPlan.run({ positionals, values: { ci }, sets: [], out: outputOf(false) })) ?? EXIT.held
+  const create = async (ci: string, ...positionals: string[]): Promise<number> =>
+    (await newPlan.run({ positionals, values: { ci }, sets: [], out: outputOf(false) })) ?? EXIT.held
 
-  it.each([['github', '.github/workflows/faultline.yml', 'github.yml'], ['gitlab', '.gitlab-ci.yml', 'gitlab.yml'], ['container', 'Containerfile', 'Containerfile']])('%s writes %s, and never replaces it', async (ci, file, name) => {
+  it.each([
+    ['github', '.github/workflows/faultline.yml', 'github.yml'],
+    ['gitlab', '.gitlab-ci.yml', 'gitlab.yml'],
+    ['container', 'Containerfile', 'Containerfile'],
+  ])('%s writes %s, and never replaces it', async (ci, file, name) => {
     expect(await create(ci)).toBe(0)
     expect(readFileSync(file, 'utf8')).toBe(template(name))
     expect(printed).toContain(`Wrote ${file}. Next:\n  Set FAULTLINE_PACKAGE`)
@@ -73,12 +106,18 @@ describe('faultline new --ci', () => {
 
   it('says how to include the jobs in an existing .gitlab-ci.yml', async () => {
     writeFileSync('.gitlab-ci.yml', 'mine')
-    await expect(create('gitlab')).rejects.toMatchObject({ remedy: expect.stringContaining('faultline new --ci gitlab .gitlab/faultline.yml') })
+    await expect(create('gitlab')).rejects.toMatchObject({
+      remedy: expect.stringContaining('faultline new --ci gitlab .gitlab/faultline.yml'),
+    })
     await create('gitlab', '.gitlab/faultline.yml')
     expect(printed).toContain('include: [{ local: .gitlab/faultline.yml }]')
   })
 
-  it('names the valid values', () => expect(create('jenkins')).rejects.toMatchObject({ remedy: 'Valid values: github, gitlab, container.' }))
+  it('names the valid values', () =>
+    expect(create('jenkins')).rejects.toMatchObject({ remedy: 'Valid values: github, gitlab, container.' }))
 })
 
-it('faultline new needs a file for a plan', () => expect(newPlan.run({ positionals: [], values: {}, sets: [], out: outputOf(false) })).rejects.toThrow('An argument is missing.'))
+it('faultline new needs a file for a plan', () =>
+  expect(newPlan.run({ positionals: [], values: {}, sets: [], out: outputOf(false) })).rejects.toThrow(
+    'An argument is missing.',
+  ))

@@ -21,7 +21,8 @@ describe('a text file named on the command line', () => {
     expect(read(Buffer.from(PLAN, 'latin1'))).toBe(PLAN)
   })
 
-  it('is refused if letters could be others', () => expect(() => read(Buffer.from([0x50, 0xf8, 0xed, 0x6c, 0x69, 0x9a]))).toThrow(/is not in UTF-8\.$/))
+  it('is refused if letters could be others', () =>
+    expect(() => read(Buffer.from([0x50, 0xf8, 0xed, 0x6c, 0x69, 0x9a]))).toThrow(/is not in UTF-8\.$/))
 })
 
 describe('a file that is too long for one string', () => {

@@ -1,4 +1,5 @@
-// Nine seconds of a real run of `resources/scenarios/01-partial-partition/plan.yaml`, variant `bad`. The cut begins after 4 s.
+// Nine seconds of a real run of `resources/scenarios/01-partial-partition/plan.yaml`, variant `bad`. The cut begins
+// after 4 s.
 import { expect, it } from 'vitest'
 import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
 import type { Observed } from '../../../src-main/analysis/diagnosis/observed'

@@ -11,9 +11,26 @@ import { model } from '../report/model'
 import { atNs, records } from '../judge/run'
 
 const finding = (cause: Finding['cause'], fromMs: number, places: Partial<Finding>): Finding => ({
-  ...{ cause, nodes: [], links: [], detail: null, fromMs, toMs: fromMs + 3_000, foundMs: fromMs + 3_000, agreement: 1, evidence: [], ...places },
+  ...{
+    cause,
+    nodes: [],
+    links: [],
+    detail: null,
+    fromMs,
+    toMs: fromMs + 3_000,
+    foundMs: fromMs + 3_000,
+    agreement: 1,
+    evidence: [],
+    ...places,
+  },
 })
-const incident = (...findings: Finding[]): Incident => ({ fromMs: findings[0]!.fromMs, toMs: findings.at(-1)!.toMs, alert: null, symptom: null, findings })
+const incident = (...findings: Finding[]): Incident => ({
+  fromMs: findings[0]!.fromMs,
+  toMs: findings.at(-1)!.toMs,
+  alert: null,
+  symptom: null,
+  findings,
+})
 
 describe('the input of the diagnosis', () => {
   it('contains no fault, no stage of a fault and no message of the engine', () => {
@@ -27,12 +44,22 @@ describe('the input of the diagnosis', () => {
         { atNs: atNs(1_400), kind: 'last-words', node: 'n2', text: 'its own words' },
       ],
     })
-    const { plan } = parsePlan(`faultline: 1\ntitle: ${secret}\nseed: 1\ntimeline:\n  - { id: ${secret}, at: 1s, for: 2s, fault: crash, target: n2 }\n`)
+    const { plan } = parsePlan(
+      `faultline: 1\ntitle: ${secret}\nseed: 1\ntimeline:\n  - { id: ${secret}, at: 1s, for: 2s, fault: crash, target: n2 }\n`,
+    )
     const told = JSON.stringify(operatorView(timedRun(run, plan!), plan!, goodOf(plan!)))
     expect(told).not.toContain(secret)
     expect(told).toContain('its own words')
-    const alert = { slo: 'availability', rule: '14.4x over 5s', severity: 'page' as const, fired_ms: 1_700, resolved_ms: null }
-    expect(operatorView(timedRun(run, plan!), plan!, goodOf(plan!), [alert]).alerts).toEqual([{ atMs: 1_700, text: 'availability: the error budget was used 14.4 times too fast over 5 s' }])
+    const alert = {
+      slo: 'availability',
+      rule: '14.4x over 5s',
+      severity: 'page' as const,
+      fired_ms: 1_700,
+      resolved_ms: null,
+    }
+    expect(operatorView(timedRun(run, plan!), plan!, goodOf(plan!), [alert]).alerts).toEqual([
+      { atMs: 1_700, text: 'availability: the error budget was used 14.4 times too fast over 5 s' },
+    ])
   })
 })
 
@@ -45,20 +72,42 @@ describe('the truth', () => {
     ])
   })
   it('is compared with the finding of the right cause, or else with the first one about that place', () => {
-    const incidents = [incident(finding('slow-disk', 17_000, { nodes: ['n2'] }), finding('crash', 18_000, { nodes: ['n2'] })), incident(finding('partition', 31_000, { links: ['n4->n5'] }))]
+    const incidents = [
+      incident(finding('slow-disk', 17_000, { nodes: ['n2'] }), finding('crash', 18_000, { nodes: ['n2'] })),
+      incident(finding('partition', 31_000, { links: ['n4->n5'] })),
+    ]
     expect(compare(truth, incidents).map(({ said }) => said)).toEqual([
       { cause: 'crash', isRight: true, rank: 2, afterMs: 3_980 },
       { cause: 'partition', isRight: false, rank: 1, afterMs: 3_990 },
     ])
-    expect(compare(truth, [incident(finding('crash', 17_000, { nodes: ['n3'] }))]).map(({ said }) => said)).toEqual([null, null])
+    expect(compare(truth, [incident(finding('crash', 17_000, { nodes: ['n3'] }))]).map(({ said }) => said)).toEqual([
+      null,
+      null,
+    ])
   })
   it('is scored by the first cause, the first three, and by nodes and links', () => {
-    const incidents = [incident(finding('slow-disk', 17_000, { nodes: ['n3'] }), finding('crash', 18_000, { nodes: ['n2'] })), incident(finding('pause', 50_000, { nodes: ['n5'] }))]
+    const incidents = [
+      incident(finding('slow-disk', 17_000, { nodes: ['n3'] }), finding('crash', 18_000, { nodes: ['n2'] })),
+      incident(finding('pause', 50_000, { nodes: ['n5'] })),
+    ]
     const run = { incidents, truth: compare(truth, incidents) }
-    expect(score([run])).toMatchObject({ incidents: 2, first: 0, firstThree: 0.5, precision: 0.5, recall: 0.5, medianMs: 3_980, falseAlarms: 1 })
+    expect(score([run])).toMatchObject({
+      incidents: 2,
+      first: 0,
+      firstThree: 0.5,
+      precision: 0.5,
+      recall: 0.5,
+      medianMs: 3_980,
+      falseAlarms: 1,
+    })
     expect(score([run], ({ isFelt }) => isFelt)).toMatchObject({ incidents: 1, firstThree: 1 })
     const coped = { ...truth[0]!, cause: null, nodes: [], fault: 'spike', said: null }
-    expect(score([{ incidents: [incident(finding('jitter', 18_000, { links: ['n1->n2'] }))], truth: [coped] }])).toMatchObject({ incidents: 0, falseAlarms: 1 })
-    expect([...confusion([run])].map(([was, said]) => [was, ...said])).toEqual([['crash', ['crash', 1]], ['latency', ['', 1]]])
+    expect(
+      score([{ incidents: [incident(finding('jitter', 18_000, { links: ['n1->n2'] }))], truth: [coped] }]),
+    ).toMatchObject({ incidents: 0, falseAlarms: 1 })
+    expect([...confusion([run])].map(([was, said]) => [was, ...said])).toEqual([
+      ['crash', ['crash', 1]],
+      ['latency', ['', 1]],
+    ])
   })
 })

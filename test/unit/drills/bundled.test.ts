@@ -1,4 +1,7 @@
-/** The drills that ship with Faultline: each is complete, and its measured references show that there is something to learn. */
+/**
+ * The drills that ship with Faultline: each is complete, and its measured references show that there is something to
+ * learn.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { drillActions } from '@shared/plan/drill'
@@ -9,11 +12,13 @@ import type { DrillReference } from '@shared/run/drill'
 const folder = 'resources/drills/'
 const references = JSON.parse(readFileSync(`${folder}references.json`, 'utf8')) as Record<string, DrillReference[]>
 
-const drills = readdirSync(folder).filter((name) => name.endsWith('.yaml')).map((name) => {
-  const { plan, problems } = parsePlan(readFileSync(folder + name, 'utf8'))
-  expect(problems, name).toEqual([])
-  return { id: name.replace('.yaml', ''), plan: plan!, drill: plan!.drill! }
-})
+const drills = readdirSync(folder)
+  .filter((name) => name.endsWith('.yaml'))
+  .map((name) => {
+    const { plan, problems } = parsePlan(readFileSync(folder + name, 'utf8'))
+    expect(problems, name).toEqual([])
+    return { id: name.replace('.yaml', ''), plan: plan!, drill: plan!.drill! }
+  })
 const needAction = drills.filter(({ drill }) => drill.steps.length > 0)
 
 /** Faults that a trainee can use. */
@@ -51,21 +56,33 @@ describe.each(drills)('$id', ({ plan, drill }) => {
 })
 
 describe('the references', () => {
-  const measured = drills.flatMap((one) => (references[one.id] ?? []).map((reference) => ({ ...one, reference, outageS: reference.unattended / totalRatePerS(one.plan) })))
+  const measured = drills.flatMap((one) =>
+    (references[one.id] ?? []).map((reference) => ({
+      ...one,
+      reference,
+      outageS: reference.unattended / totalRatePerS(one.plan),
+    })),
+  )
 
   it('exist for at least twelve drills, and for no others', () => {
     expect(new Set(measured.map(({ id }) => id)).size).toBeGreaterThanOrEqual(12)
     expect(drills.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(references)))
   })
 
-  it.each(measured.filter(({ drill }) => drill.steps.length > 0))('$id: clients feel it soon, and the remedy avoids most of the damage', ({ reference, outageS }) => {
-    expect(outageS).toBeGreaterThan(30)
-    expect(reference.byTheBook).toBeLessThan(reference.unattended / 4)
-    expect(reference.visibleMs).toBeLessThan(10_000)
-    expect(reference.pageMs).toBeLessThan(20_000)
-  })
+  it.each(measured.filter(({ drill }) => drill.steps.length > 0))(
+    '$id: clients feel it soon, and the remedy avoids most of the damage',
+    ({ reference, outageS }) => {
+      expect(outageS).toBeGreaterThan(30)
+      expect(reference.byTheBook).toBeLessThan(reference.unattended / 4)
+      expect(reference.visibleMs).toBeLessThan(10_000)
+      expect(reference.pageMs).toBeLessThan(20_000)
+    },
+  )
 
-  it.each(measured.filter(({ drill }) => drill.steps.length === 0))('$id: clients are well without help', ({ outageS }) => {
-    expect(outageS).toBeLessThan(5)
-  })
+  it.each(measured.filter(({ drill }) => drill.steps.length === 0))(
+    '$id: clients are well without help',
+    ({ outageS }) => {
+      expect(outageS).toBeLessThan(5)
+    },
+  )
 })

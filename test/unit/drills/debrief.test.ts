@@ -1,4 +1,7 @@
-/** The debrief of a drill, from made-up records: the leader’s disk is slow from 20 s on, and requests fail until the trainee acts. */
+/**
+ * The debrief of a drill, from made-up records: the leader’s disk is slow from 20 s on, and requests fail until the
+ * trainee acts.
+ */
 import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
 import { blocksOf, plain } from '@shared/result/document'
@@ -10,27 +13,47 @@ import { atNs, crash, fault, load, plan, records, REFUSED, role } from '../judge
 
 const reference: DrillReference = { seed: 1, unattended: 1_500, byTheBook: 300, visibleMs: 0, pageMs: null }
 const entry = (ms: number, of: DrillEntry): RunEvent => ({ kind: 'drill', atNs: atNs(ms), entry: of })
-const begun = (more: Partial<Extract<DrillEntry, { what: 'begun' }>> = {}) => entry(100, { what: 'begun', drill: '01', service: 'Orders', level: 1, onsetMs: 20_000, reference, ...more })
-const suspects = (ms: number, cause: 'slow-disk' | 'disk-full' | 'latency', nodes: string[]) => entry(ms, { what: 'hypothesis', hypothesis: { causes: [{ cause, nodes }], text: '' } })
+const begun = (more: Partial<Extract<DrillEntry, { what: 'begun' }>> = {}) =>
+  entry(100, { what: 'begun', drill: '01', service: 'Orders', level: 1, onsetMs: 20_000, reference, ...more })
+const suspects = (ms: number, cause: 'slow-disk' | 'disk-full' | 'latency', nodes: string[]) =>
+  entry(ms, { what: 'hypothesis', hypothesis: { causes: [{ cause, nodes }], text: '' } })
 const declared = (ms: number) => entry(ms, { what: 'declared' })
-const acts = (ms: number) => entry(ms, { what: 'action', id: 'action-transfer-1', action: 'transfer', node: 'n2', refused: null })
+const acts = (ms: number) =>
+  entry(ms, { what: 'action', id: 'action-transfer-1', action: 'transfer', node: 'n2', refused: null })
 
 /** Requests fail from 20 s until `mendedMs`. */
-function debrief(entries: readonly RunEvent[], mendedMs: number, isFaulty = true): { drill: Debrief; points: Record<string, number | null> } {
+function debrief(
+  entries: readonly RunEvent[],
+  mendedMs: number,
+  isFaulty = true,
+): { drill: Debrief; points: Record<string, number | null> } {
   const slow = { ...crash('slow', 5_000, null), fault: 'fsync-slow', values: { delayMs: 700 } }
-  const events = [role(-500, 'n1', 'leader', 1, 'n1'), ...(isFaulty ? fault('slow', { requested: 20_000, acknowledged: 20_000, observed: 20_050 }, ['n1'], 'fsync-slow') : []), ...entries, entry(45_000, { what: 'over', why: 'held' })]
+  const events = [
+    role(-500, 'n1', 'leader', 1, 'n1'),
+    ...(isFaulty
+      ? fault('slow', { requested: 20_000, acknowledged: 20_000, observed: 20_050 }, ['n1'], 'fsync-slow')
+      : []),
+    ...entries,
+    entry(45_000, { what: 'over', why: 'held' }),
+  ]
   const operations = load((_operation, ms) => (isFaulty && ms >= 20_000 && ms < mendedMs ? REFUSED : {}))
   const model = judge(records({ events, operations }), plan({ timeline: isFaulty ? [slow] : [] }))
   const document = describeRun(model)
   expect(document.parts[0]!.sections.map(({ id }) => id)).toEqual(['debrief', 'timeline', 'damage', 'story'])
   expect(blocksOf(document).some((block) => block.kind === 'table' && block.id === 'story')).toBe(true)
   expect(plain(document.title)).not.toBe('')
-  return { drill: model.drill!, points: Object.fromEntries(model.drill!.parts.map(({ part, earned }) => [part, earned])) }
+  return {
+    drill: model.drill!,
+    points: Object.fromEntries(model.drill!.parts.map(({ part, earned }) => [part, earned])),
+  }
 }
 
 describe('a debrief', () => {
   it('gives all points for a quick and right remedy', () => {
-    const { drill, points } = debrief([begun(), declared(22_000), suspects(22_500, 'slow-disk', ['n1']), acts(22_900)], 23_000)
+    const { drill, points } = debrief(
+      [begun(), declared(22_000), suspects(22_500, 'slow-disk', ['n1']), acts(22_900)],
+      23_000,
+    )
     expect(drill.truth).toMatchObject([{ id: 'slow', cause: 'slow-disk', nodes: ['n1'], isFelt: true }])
     expect(drill.damage.trainee).toBe(300)
     expect(points).toEqual({ declare: 20, diagnosis: 30, damage: 40, process: 10 })
@@ -43,25 +66,36 @@ describe('a debrief', () => {
   })
 
   it('counts what was lost until the remedy, and an action without a thought', () => {
-    const { drill, points } = debrief([begun(), acts(28_000), entry(29_000, { what: 'hint', number: 1, text: 'Look at the disks.' })], 29_000)
+    const { drill, points } = debrief(
+      [begun(), acts(28_000), entry(29_000, { what: 'hint', number: 1, text: 'Look at the disks.' })],
+      29_000,
+    )
     expect(drill.damage.trainee).toBe(900)
     expect(points).toEqual({ declare: 0, diagnosis: 0, damage: 20, process: -5 })
   })
 
   it('shows an action that harms below zero', () => {
-    expect(debrief([begun({ reference: { ...reference, unattended: 1_900 } }), declared(22_000)], 45_000).points['damage']).toBe(-15) // 2,500 instead of 1,900 user-seconds
+    expect(
+      debrief([begun({ reference: { ...reference, unattended: 1_900 } }), declared(22_000)], 45_000).points['damage'],
+    ).toBe(-15) // 2,500 instead of 1,900 user-seconds
   })
 
   it('rewards who keeps calm when nothing is wrong', () => {
     const calm = { onsetMs: null, reference: { ...reference, unattended: 0, byTheBook: null } }
     const nothing = entry(40_000, { what: 'hypothesis', hypothesis: { causes: [], text: '' } })
     expect(debrief([begun(calm), nothing], 0, false).drill.total).toBe(100)
-    expect(debrief([begun(calm), declared(30_000), suspects(31_000, 'latency', ['n1'])], 0, false).points).toMatchObject({ declare: 0, diagnosis: 0, damage: 40 })
+    expect(
+      debrief([begun(calm), declared(30_000), suspects(31_000, 'latency', ['n1'])], 0, false).points,
+    ).toMatchObject({ declare: 0, diagnosis: 0, damage: 40 })
   })
 
   it('can be saved like any report', () => {
-    const model = judge(records({ events: [begun(), declared(22_000), entry(45_000, { what: 'over', why: 'held' })] }), plan())
-    for (const format of ['html', 'md', 'csv'] as const) expect(textFormats[format](model)).toContain('What told you that it was real?')
+    const model = judge(
+      records({ events: [begun(), declared(22_000), entry(45_000, { what: 'over', why: 'held' })] }),
+      plan(),
+    )
+    for (const format of ['html', 'md', 'csv'] as const)
+      expect(textFormats[format](model)).toContain('What told you that it was real?')
     expect(JSON.parse(textFormats.json(model))).toMatchObject({ drill: { drill: '01', service: 'Orders' } })
   })
 
@@ -76,7 +110,10 @@ describe('a debrief', () => {
   })
 
   it('leaves the damage out without a reference', () => {
-    const { drill, points } = debrief([begun({ reference: null }), declared(22_000), suspects(22_500, 'slow-disk', ['n1'])], 23_000)
+    const { drill, points } = debrief(
+      [begun({ reference: null }), declared(22_000), suspects(22_500, 'slow-disk', ['n1'])],
+      23_000,
+    )
     expect(points['damage']).toBeNull()
     expect(drill.total).toBe(100)
   })

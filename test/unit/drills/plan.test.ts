@@ -32,7 +32,10 @@ describe('a plan as a drill', () => {
 
   it('keeps its faults until somebody acts, even if they cost the majority', () => {
     const { plan } = drillPlan(OWN, 1)!
-    expect(plan.timeline.map(({ id, forMs }) => [id, forMs])).toEqual([['crash-1', null], ['flap', 2_000]])
+    expect(plan.timeline.map(({ id, forMs }) => [id, forMs])).toEqual([
+      ['crash-1', null],
+      ['flap', 2_000],
+    ])
     expect(plan.phases.faultsMs).toBe(240_000)
     expect(plan.blastRadius).toEqual({ nodes: 5, allowQuorumLoss: true })
   })
@@ -59,7 +62,10 @@ describe('a plan as a drill', () => {
 })
 
 it.each(Object.keys(drillActions) as DrillAction[])('the action %s consists of faults that fit any plan', (action) => {
-  const { text } = drillPlan(OWN.replace('nodes: 5', 'nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4, spare: true }]'), 1)!
+  const { text } = drillPlan(
+    OWN.replace('nodes: 5', 'nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4, spare: true }]'),
+    1,
+  )!
   const node = drillActions[action].on !== 'node' ? '' : action === 'add' ? 'n4' : 'n2'
   for (const fault of drillActions[action].faults(node)) {
     const added = withFault(text, fault, 'action-1', 70_000, 'end')

@@ -9,13 +9,19 @@ const add = (name: string, latency: number, jitter = 0, stream = 'upstream'): Ca
   body: { name, type: 'latency', stream, toxicity: 1, attributes: { latency, jitter } },
 })
 const remove = (name: string): Call => ({ method: 'DELETE', path: `/proxies/n1-n2/toxics/${name}`, body: null })
-const change = (name: string, latency: number): Call => ({ method: 'PATCH', path: `/proxies/n1-n2/toxics/${name}`, body: { ...(add(name, latency).body as object) } })
+const change = (name: string, latency: number): Call => ({
+  method: 'PATCH',
+  path: `/proxies/n1-n2/toxics/${name}`,
+  body: { ...(add(name, latency).body as object) },
+})
 
 /** A call as `POST base 60±5`: method, toxic and delay. */
 const words = (calls: Call[]): string[] =>
   calls.map(({ method, path, body }) => {
     const toxic = body as { name: string; attributes: { latency: number; jitter: number } } | null
-    return toxic ? `${method} ${toxic.name} ${toxic.attributes.latency}±${toxic.attributes.jitter}` : `${method} ${path.split('/').at(-1)}`
+    return toxic
+      ? `${method} ${toxic.name} ${toxic.attributes.latency}±${toxic.attributes.jitter}`
+      : `${method} ${path.split('/').at(-1)}`
   })
 
 function toxics(...before: Call[]): ActiveToxics {
@@ -47,7 +53,11 @@ describe('delays on one stream', () => {
   it('follow a jitter spike', () => {
     const made = toxics(add('base', 60), add('spikes', 100))
     expect(words(made.take(change('spikes', 5)))).toEqual(['PATCH spikes 5±0', 'PATCH spikes 0±0', 'PATCH base 65±0'])
-    expect(words(made.take(change('spikes', 100)))).toEqual(['PATCH spikes 100±0', 'PATCH spikes 0±0', 'PATCH base 160±0'])
+    expect(words(made.take(change('spikes', 100)))).toEqual([
+      'PATCH spikes 100±0',
+      'PATCH spikes 0±0',
+      'PATCH base 160±0',
+    ])
   })
 
   it('are not added to those of the other stream', () => {
@@ -55,7 +65,10 @@ describe('delays on one stream', () => {
   })
 
   it('are the same after a restart of Toxiproxy', () => {
-    expect(words(toxics(add('base', 60), add('a', 50), add('b', 40), remove('a')).calls())).toEqual(['POST base 100±0', 'POST b 0±0'])
+    expect(words(toxics(add('base', 60), add('a', 50), add('b', 40), remove('a')).calls())).toEqual([
+      'POST base 100±0',
+      'POST b 0±0',
+    ])
   })
 })
 
@@ -63,7 +76,13 @@ describe('the delay of everything except one fault', () => {
   it('is known for any period in which it did not change', () => {
     let nowNs = 0
     const made = new ActiveToxics(() => nowNs)
-    const steps: [number, Call][] = [[0, add('base', 60)], [10, add('a', 50)], [20, add('b-up', 40)], [20, add('b-down', 40, 0, 'downstream')], [30, remove('a')]]
+    const steps: [number, Call][] = [
+      [0, add('base', 60)],
+      [10, add('a', 50)],
+      [20, add('b-up', 40)],
+      [20, add('b-down', 40, 0, 'downstream')],
+      [30, remove('a')],
+    ]
     for (const [atNs, call] of steps) {
       nowNs = atNs
       made.take(call)

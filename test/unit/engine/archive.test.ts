@@ -1,4 +1,7 @@
-/** A damaged run is reported, and the others stay usable. Runs are deleted with their files, but never during a measurement. */
+/**
+ * A damaged run is reported, and the others stay usable. Runs are deleted with their files, but never during a
+ * measurement.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -34,15 +37,24 @@ it('a damaged lab folder is reported, and the runs can still be listed', async (
   utimesSync(lab, 0, 0)
   recordTwo(lab)
   const archive = await Archive.open(data)
-  expect(archive.swept.failed).toEqual([{ kind: 'folder', what: lab, why: expect.stringContaining('delete the folder') }])
-  expect(archive.list().map(({ run, end }) => [run, end])).toEqual([['good', 'CANCELED'], ['bad', 'ERRORED']])
+  expect(archive.swept.failed).toEqual([
+    { kind: 'folder', what: lab, why: expect.stringContaining('delete the folder') },
+  ])
+  expect(archive.list().map(({ run, end }) => [run, end])).toEqual([
+    ['good', 'CANCELED'],
+    ['bad', 'ERRORED'],
+  ])
   archive.close()
 })
 
 it('a run with a plan that this version does not accept is reported, and the others open', async () => {
   recordTwo('')
   const archive = await Archive.open(data)
-  await expect(archive.model('bad')).rejects.toMatchObject({ code: 'missing', message: expect.stringContaining('does not accept its plan (line '), remedy: expect.stringContaining('0.1.0') })
+  await expect(archive.model('bad')).rejects.toMatchObject({
+    code: 'missing',
+    message: expect.stringContaining('does not accept its plan (line '),
+    remedy: expect.stringContaining('0.1.0'),
+  })
   expect(await archive.model('good')).toEqual(model)
   archive.close()
 })
@@ -100,7 +112,11 @@ describe('an old run', () => {
     expect(await archive.judgeAgain('old')).toBe(true)
     expect(judge).toHaveBeenCalledOnce()
     const { report } = await archive.model('old')
-    expect(report).toMatchObject({ verdict: 'HELD', expectations: model.report.expectations, judged_again: { verdict: 'NOT_HELD' } })
+    expect(report).toMatchObject({
+      verdict: 'HELD',
+      expectations: model.report.expectations,
+      judged_again: { verdict: 'NOT_HELD' },
+    })
     expect(archive.list()).toEqual(listed)
     archive.close()
     const opened = await openedAgain('old')
@@ -151,7 +167,10 @@ describe('an old run', () => {
 
   it('opens without waiting for a judge that takes long', async () => {
     recordOld()
-    const judge = vi.fn((_run: unknown, _plan: unknown, { signal }: { signal?: AbortSignal } = {}) => new Promise<ReportModel>((_, reject) => signal!.addEventListener('abort', () => reject(new Error('ended')))))
+    const judge = vi.fn(
+      (_run: unknown, _plan: unknown, { signal }: { signal?: AbortSignal } = {}) =>
+        new Promise<ReportModel>((_, reject) => signal!.addEventListener('abort', () => reject(new Error('ended')))),
+    )
     const archive = await Archive.open(data, judge, () => 'today')
     expect(await archive.judgeAgain('old', 1)).toBe(false)
     expect(await archive.model('old')).toEqual(model)
@@ -165,7 +184,12 @@ describe('a run whose records were deleted', () => {
     const store = openStore(data.database)
     for (const run of ['kept', 'old']) {
       store.createRun(header(run, run === 'old' ? 1 : 2))
-      for (let i = 0; i < 100; i++) store.append(run, 'operations', operations.map((operation) => ({ ...operation, value: 'x'.repeat(1_000) })))
+      for (let i = 0; i < 100; i++)
+        store.append(
+          run,
+          'operations',
+          operations.map((operation) => ({ ...operation, value: 'x'.repeat(1_000) })),
+        )
       store.append(run, 'events', [event(1, 'started')])
       store.closeRun(run, closing)
       store.saveModel(run, { ...model, report: { ...model.report, run } })

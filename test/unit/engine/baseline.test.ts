@@ -16,11 +16,20 @@ expect: [{ metric: recovery, is: "<= 2s" }]
 `
 const host = hostWith('', `faultline ${VERSION}`)
 const saved: Baseline = { title: 'Crash', saved: '', host, planText: TEXT, expectations: [] }
-const find = (baseline: Baseline, text = TEXT, onNote: (note: string) => void = () => undefined): Promise<Baseline | null> => baselineFor({ plan: parsePlan(text).plan!, text }, [baseline], onNote)
+const find = (
+  baseline: Baseline,
+  text = TEXT,
+  onNote: (note: string) => void = () => undefined,
+): Promise<Baseline | null> => baselineFor({ plan: parsePlan(text).plan!, text }, [baseline], onNote)
 
 it('a change of the cluster or of a limit is what a gate judges', async () => {
   expect(await find(saved)).toBe(saved)
-  expect(await find(saved, TEXT.replace('{ nodes: 3 }', '{ nodes: 3, raft: { electionTimeout: [300ms, 600ms] } }').replace('2s" }', '1s" }'))).toBe(saved)
+  expect(
+    await find(
+      saved,
+      TEXT.replace('{ nodes: 3 }', '{ nodes: 3, raft: { electionTimeout: [300ms, 600ms] } }').replace('2s" }', '1s" }'),
+    ),
+  ).toBe(saved)
 })
 
 it.each([
@@ -37,5 +46,8 @@ it('a plan without one is judged by its limits, and another processor is only na
   const note = vi.fn()
   expect(await find({ ...saved, title: 'Another' }, TEXT, note)).toBeNull()
   expect(await find({ ...saved, host: { ...host, cpu: 'fast' } }, TEXT, note)).not.toBeNull()
-  expect(note.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('no plan "Crash"'), expect.stringContaining('another processor')])
+  expect(note.mock.calls.map(([text]) => text)).toEqual([
+    expect.stringContaining('no plan "Crash"'),
+    expect.stringContaining('another processor'),
+  ])
 })

@@ -41,18 +41,28 @@ it('estimates the time from how long earlier comparisons of the same system took
 })
 
 it('explains why a plan has no forecast', () => {
-  expect(() => comparisons.forecast(plan('{ trials: 3 }'))).toThrow('These settings have an error: there is nothing to compare')
+  expect(() => comparisons.forecast(plan('{ trials: 3 }'))).toThrow(
+    'These settings have an error: there is nothing to compare',
+  )
   expect(() => comparisons.forecast('faultline: 1\ntitle: T\n')).toThrow('nothing to compare')
   expect(() => comparisons.result('c1')).toThrow('There is no comparison "c1"')
 })
 
 it('estimates a described system only after it was measured here, from the time that its trials took', () => {
-  const text = (trials: number): string => `${plan(`{ vary: { cluster.settings.timeout: [500ms, 1s] }, trials: ${trials} }`)}cluster: { system: ${inRoot('resources', 'systems', 'http-service.yaml')} }\n`
+  const text = (trials: number): string =>
+    `${plan(`{ vary: { cluster.settings.timeout: [500ms, 1s] }, trials: ${trials} }`)}cluster: { system: ${inRoot('resources', 'systems', 'http-service.yaml')} }\n`
   const { configurations, durationMs, warnings } = comparisons.forecast(text(4))
   expect(configurations).toMatchObject([{ name: 'timeout 500ms', timesMs: [] }, { name: 'timeout 1s' }])
   expect(durationMs).toBeNull()
   expect(warnings).toEqual(['With 4 trials of each, only a difference that shows in nearly every trial can be proven.'])
-  store.comparisons.create({ comparison: 'service', title: 'T', planText: text(4), seed: 1, trials: 4, startedWallMs: 1 })
+  store.comparisons.create({
+    comparison: 'service',
+    title: 'T',
+    planText: text(4),
+    seed: 1,
+    trials: 4,
+    startedWallMs: 1,
+  })
   store.comparisons.close('service', 'COMPLETED', 120, { valid: true } as Comparison)
   expect(comparisons.forecast(text(8)).durationMs).toBe(240_000)
 })

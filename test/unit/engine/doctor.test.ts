@@ -11,5 +11,7 @@ it('the estimated number of open files covers what Toxiproxy needed while all no
 it('the check uses the defaults of a plan', () => {
   const { plan } = parsePlan('faultline: 1\ntitle: T\n')
   const { connectTimeoutMs, readTimeoutMs } = plan!.loads[0]!.client
-  expect([plan!.cluster.nodes.length, plan!.loads[0]!.ratePerS, connectTimeoutMs + readTimeoutMs]).toEqual([5, 200, 4_000])
+  expect([plan!.cluster.nodes.length, plan!.loads[0]!.ratePerS, connectTimeoutMs + readTimeoutMs]).toEqual([
+    5, 200, 4_000,
+  ])
 })

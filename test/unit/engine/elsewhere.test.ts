@@ -15,8 +15,14 @@ timeline:
 expect: [{ metric: linearizable, is: "ok" }]
 `
 const plan = parsePlan(planText).plan!
-const began = (id: string, atMs: number) => ({ id, requestedMs: 1_000_000 + atMs, effectiveMs: 1_000_100 + atMs, endedMs: null })
-const ran = (...faults: ReturnType<typeof began>[]) => asItRan({ plan, planText, seed: 1, operations: [], startedWallMs: 1_000_000, faults })
+const began = (id: string, atMs: number) => ({
+  id,
+  requestedMs: 1_000_000 + atMs,
+  effectiveMs: 1_000_100 + atMs,
+  endedMs: null,
+})
+const ran = (...faults: ReturnType<typeof began>[]) =>
+  asItRan({ plan, planText, seed: 1, operations: [], startedWallMs: 1_000_000, faults })
 
 it('the baseline is longer by the delay of the fault that was least late', () => {
   const { plan: moved, planText: text } = ran(began('cut-1', 6_600), began('cut-2', 8_500))

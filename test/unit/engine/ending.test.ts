@@ -32,6 +32,8 @@ describe('faults that end at the same time', () => {
 
   it('all end even if one of them throws, and that one is reported', async () => {
     const steps: string[] = []
-    expect(await endTogether([lease('a', false, steps), lease('b', true, steps, true), lease('c', false, steps)])).toEqual([true, false, true])
+    expect(
+      await endTogether([lease('a', false, steps), lease('b', true, steps, true), lease('c', false, steps)]),
+    ).toEqual([true, false, true])
   })
 })

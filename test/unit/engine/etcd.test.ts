@@ -1,18 +1,35 @@
 // What the engine derives from an etcd member's status, metrics and traffic.
 import { describe, expect, it } from 'vitest'
 import { Answers } from '../../../src-main/engine/systems/links/traffic'
-import { changesBetween, longestFsyncMs, type MemberStatus, metricsIn } from '../../../src-main/engine/systems/etcd/member-status'
+import {
+  changesBetween,
+  longestFsyncMs,
+  type MemberStatus,
+  metricsIn,
+} from '../../../src-main/engine/systems/etcd/member-status'
 
-const status = (role: MemberStatus['role'], term: number, leader: string | null): MemberStatus => ({ role, term, leader, commit: 9, applied: 9 })
+const status = (role: MemberStatus['role'], term: number, leader: string | null): MemberStatus => ({
+  role,
+  term,
+  leader,
+  commit: 9,
+  applied: 9,
+})
 
 describe('a changed status', () => {
   it('is a change of the role, and the loss of the leader is a campaign', () => {
-    expect(changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('follower', 2, 'n2'), 5)).toEqual([])
-    expect(changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('candidate', 2, null), 5)).toEqual([
+    expect(
+      changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('follower', 2, 'n2'), 5),
+    ).toEqual([])
+    expect(
+      changesBetween({ id: 'n1', preVote: true }, status('follower', 2, 'n2'), status('candidate', 2, null), 5),
+    ).toEqual([
       { atNs: 5, kind: 'campaign', node: 'n1', term: 3, pre: true },
       { atNs: 5, kind: 'role', node: 'n1', role: 'candidate', term: 2, leader: null },
     ])
-    expect(changesBetween({ id: 'n1', preVote: true }, status('candidate', 3, null), status('leader', 3, 'n1'), 5)).toEqual([{ atNs: 5, kind: 'role', node: 'n1', role: 'leader', term: 3, leader: 'n1' }])
+    expect(
+      changesBetween({ id: 'n1', preVote: true }, status('candidate', 3, null), status('leader', 3, 'n1'), 5),
+    ).toEqual([{ atNs: 5, kind: 'role', node: 'n1', role: 'leader', term: 3, leader: 'n1' }])
   })
 })
 
@@ -25,16 +42,28 @@ describe('the answers between members', () => {
       answers.arrived(from, to)
       return answers.answeredNs.map((row) => [...row])
     }
-    expect(arrive(1, 'n1', 'n2')).toEqual([[0, 0], [0, 0]])
-    expect(arrive(2, 'n2', 'n1')).toEqual([[0, 2], [0, 0]])
-    expect(arrive(3, 'n2', 'n1')).toEqual([[0, 2], [0, 0]]) // n1 was not heard again: a link that is cut in one direction
+    expect(arrive(1, 'n1', 'n2')).toEqual([
+      [0, 0],
+      [0, 0],
+    ])
+    expect(arrive(2, 'n2', 'n1')).toEqual([
+      [0, 2],
+      [0, 0],
+    ])
+    expect(arrive(3, 'n2', 'n1')).toEqual([
+      [0, 2],
+      [0, 0],
+    ]) // n1 was not heard again: a link that is cut in one direction
     expect(arrive(4, 'n1', 'n2')[0]).toEqual([0, 2])
     expect(arrive(5, 'n2', 'n1')[0]).toEqual([0, 5])
   })
 })
 
 describe('the metrics', () => {
-  const text = (short: number, long: number): string => `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} ${short}
+  const text = (
+    short: number,
+    long: number,
+  ): string => `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} ${short}
 etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128"} ${short + long}
 etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} ${short + long}
 etcd_disk_wal_fsync_duration_seconds_sum 0.25

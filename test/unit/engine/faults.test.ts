@@ -1,4 +1,7 @@
-/** The two halves of a fault, its definition and its observer, are tied together by type: `npm run typecheck` is the test. */
+/**
+ * The two halves of a fault, its definition and its observer, are tied together by type: `npm run typecheck` is the
+ * test.
+ */
 import { describe, expect, it } from 'vitest'
 import { faultKinds } from '@shared/plan/faults'
 import type { clockFaults } from '@shared/plan/faults/clock'
@@ -6,7 +9,11 @@ import { observerOf } from '../../../src-main/engine/faults'
 import type { FaultObserver, ObserversOf } from '../../../src-main/engine/faults/fault'
 
 const observer: FaultObserver<unknown> = { withinMs: () => 1, isThere: () => null, isGone: () => null }
-const complete: ObserversOf<typeof clockFaults> = { 'clock-step': observer, 'clock-drift': observer, 'timer-rate': observer }
+const complete: ObserversOf<typeof clockFaults> = {
+  'clock-step': observer,
+  'clock-drift': observer,
+  'timer-rate': observer,
+}
 
 describe('the observers of a record of faults', () => {
   it('do not compile if one is missing, misnamed or reads a parameter that its fault does not have', () => {

@@ -4,10 +4,12 @@ import { parsePlan } from '@shared/plan/parse'
 import type { OperationRecord } from '@shared/run/operation'
 import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/engine/run/live-load'
 
-const planWith = (slos: string) => parsePlan(`faultline: 1\ntitle: T\nload: { rate: 60/s, client: { readTimeout: 2s } }\nslos: ${slos}\n`).plan!
+const planWith = (slos: string) =>
+  parsePlan(`faultline: 1\ntitle: T\nload: { rate: 60/s, client: { readTimeout: 2s } }\nslos: ${slos}\n`).plan!
 const SERVED = '[{ name: served, objective: 99%, good: { outcome: ok, within: 500ms } }]'
 const none: Backlog = { inFlight: 0, overdue: 0, late: 0, oldestMs: null, waiting: 0 }
-const settled = (ms: number, outcome: OperationRecord['outcome'] = 'ok') => ({ client: 'c1', outcome, censored: false, checked: true, intended_ns: 0, settled_ns: ms * 1e6 }) as OperationRecord
+const settled = (ms: number, outcome: OperationRecord['outcome'] = 'ok') =>
+  ({ client: 'c1', outcome, censored: false, checked: true, intended_ns: 0, settled_ns: ms * 1e6 }) as OperationRecord
 
 class Load {
   readonly window: LoadWindow
@@ -45,13 +47,20 @@ describe('latencies', () => {
   })
 
   it('count a request without an answer at the time limit of its client', () => {
-    expect(new Load('[]').run(1_000, [...times(30, settled(5)), settled(1, 'fail')])).toMatchObject({ p50: 5, p99: 2_000, max: 2_000 })
+    expect(new Load('[]').run(1_000, [...times(30, settled(5)), settled(1, 'fail')])).toMatchObject({
+      p50: 5,
+      p99: 2_000,
+      max: 2_000,
+    })
   })
 
   it('of a service that is stuck include what requests have waited so far', () => {
     const load = new Load('[]')
     load.run(5_000, times(12, settled(5)))
-    expect(load.run(1_400, [], { ...none, inFlight: 84, overdue: 24, oldestMs: 1_400 })).toMatchObject({ p99: 1_000, max: 1_400 })
+    expect(load.run(1_400, [], { ...none, inFlight: 84, overdue: 24, oldestMs: 1_400 })).toMatchObject({
+      p99: 1_000,
+      max: 1_400,
+    })
   })
 })
 
@@ -62,7 +71,9 @@ describe('the availability', () => {
   })
 
   it('includes requests in flight as soon as they are late for the objective', () => {
-    expect(new Load(SERVED).run(1_000, [settled(5)], { ...none, inFlight: 9, late: 5, oldestMs: 700 }).availability).toBe(0.5)
+    expect(
+      new Load(SERVED).run(1_000, [settled(5)], { ...none, inFlight: 9, late: 5, oldestMs: 700 }).availability,
+    ).toBe(0.5)
   })
 
   it('without an objective is not reduced by slow requests, except if none ends', () => {

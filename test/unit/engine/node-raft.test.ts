@@ -4,13 +4,16 @@ import { freshNode, raftWith } from '../../../src-main/engine/cluster/node-proce
 import type { ClusterContext } from '../../../src-main/engine/cluster/system'
 import { nodeConfig, nodeRaft } from '../../../src-main/engine/systems/faultline/system'
 
-const raftOf = (cluster: string, id: string) => nodeRaft(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}`).plan!.cluster, id)
+const raftOf = (cluster: string, id: string) =>
+  nodeRaft(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}`).plan!.cluster, id)
 
 describe('the Raft settings of a node', () => {
   it('have no priorities if all voters have the same one, whatever the learners have', () => {
     expect(raftOf('{ nodes: 3 }', 'n1')).not.toHaveProperty('priority')
     expect(raftOf('{ nodes: 3 }', 'n1')).not.toHaveProperty('peerPriorities')
-    expect(raftOf('{ nodes: [{ id: a, priority: 5 }, { id: b, priority: 5 }, { id: c, learner: true }] }', 'a')).not.toHaveProperty('peerPriorities')
+    expect(
+      raftOf('{ nodes: [{ id: a, priority: 5 }, { id: b, priority: 5 }, { id: c, learner: true }] }', 'a'),
+    ).not.toHaveProperty('peerPriorities')
   })
 
   it('have the priorities of all voters if they differ', () => {
@@ -21,16 +24,29 @@ describe('the Raft settings of a node', () => {
   })
 
   it('reach the process with the election timeout that an operator has set', () => {
-    const { nodes, raft } = parsePlan('faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms] } }').plan!.cluster
+    const { nodes, raft } = parsePlan('faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms] } }')
+      .plan!.cluster
     const node = { ...freshNode('n1', { http: 1, peer: 2, client: 3 }, true), timeouts: 3 }
     const settings = { nodes, raft, reportEveryMs: 200 }
-    const cluster = { lab: { nodesDir: '', token: '' }, clock: { originNs: '0' }, mesh: { nodes: [] }, nodes: [], settings } as unknown as ClusterContext
+    const cluster = {
+      lab: { nodesDir: '', token: '' },
+      clock: { originNs: '0' },
+      mesh: { nodes: [] },
+      nodes: [],
+      settings,
+    } as unknown as ClusterContext
     expect(nodeConfig(node, cluster).raft.electionTimeoutMs).toEqual([600, 900])
   })
 
   it('have a multiple of the election timeout, also of an adaptive one, and the planned heartbeat', () => {
-    const { raft } = parsePlan('faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms], timers: { adaptive: { floor: 100ms, ceiling: 2s } } } }').plan!.cluster
-    expect(raftWith(raft, 3)).toMatchObject({ heartbeatMs: raft.heartbeatMs, electionTimeoutMs: [600, 900], timers: { floorMs: 300, ceilingMs: 6_000 } })
+    const { raft } = parsePlan(
+      'faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms], timers: { adaptive: { floor: 100ms, ceiling: 2s } } } }',
+    ).plan!.cluster
+    expect(raftWith(raft, 3)).toMatchObject({
+      heartbeatMs: raft.heartbeatMs,
+      electionTimeoutMs: [600, 900],
+      timers: { floorMs: 300, ceilingMs: 6_000 },
+    })
     expect(raftWith(raft, 1)).toEqual(raft)
   })
 

@@ -56,21 +56,29 @@ it('a plan with errors and a file that is no text are listed', () => {
   library.create('broken', 'faultline: [')
   const { id } = library.create('binary', TEXT)
   writeFileSync(join(root, 'plans', id), 'a\0b')
-  expect(library.list().map(({ name, errors, unreadable }) => [name, errors > 0, unreadable !== null]).toSorted()).toEqual([
+  expect(
+    library
+      .list()
+      .map(({ name, errors, unreadable }) => [name, errors > 0, unreadable !== null])
+      .toSorted(),
+  ).toEqual([
     ['binary', false, true],
     ['broken', true, false],
   ])
 })
 
-it.each(['latin1', 'utf16le'] as const)('a file in another encoding (%s) is shown and saved with all its letters', (encoding) => {
-  const path = join(root, 'elsewhere.yaml')
-  const text = TEXT.replace('Mine', 'Müde Knoten')
-  writeFileSync(path, Buffer.from(text, encoding))
-  const opened = library.open(path)
-  expect(opened).toMatchObject({ text, title: 'Müde Knoten' })
-  library.save(opened.id, `${opened.text}seed: 7\n`, opened.version)
-  expect(readFileSync(path, 'utf8')).toBe(`${text}seed: 7\n`)
-})
+it.each(['latin1', 'utf16le'] as const)(
+  'a file in another encoding (%s) is shown and saved with all its letters',
+  (encoding) => {
+    const path = join(root, 'elsewhere.yaml')
+    const text = TEXT.replace('Mine', 'Müde Knoten')
+    writeFileSync(path, Buffer.from(text, encoding))
+    const opened = library.open(path)
+    expect(opened).toMatchObject({ text, title: 'Müde Knoten' })
+    library.save(opened.id, `${opened.text}seed: 7\n`, opened.version)
+    expect(readFileSync(path, 'utf8')).toBe(`${text}seed: 7\n`)
+  },
+)
 
 it('a file whose letters are uncertain is refused, and stays as it is', () => {
   const path = join(root, 'elsewhere.yaml')

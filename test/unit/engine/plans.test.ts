@@ -15,16 +15,28 @@ beforeEach(() => (folder = newFolder()))
 describe('the list of plans', () => {
   const unusable: [string, RegExp, (path: string) => void][] = [
     ['a plan with a syntax error', /^line \d+: /, (path) => writeFileSync(path, 'faultline: 1\ntitle: "open\n')],
-    ['a plan with errors', /^line \d+: .*and \d+ more/, (path) => writeFileSync(path, 'faultline: 1\ntitel: x\nphasen: 1\n')],
+    [
+      'a plan with errors',
+      /^line \d+: .*and \d+ more/,
+      (path) => writeFileSync(path, 'faultline: 1\ntitel: x\nphasen: 1\n'),
+    ],
     ['an empty file', /empty/, (path) => writeFileSync(path, '')],
     ['a folder with the name of a plan', /not a file/, (path) => mkdirSync(path)],
-    ['a binary file', /not a text file/, (path) => writeFileSync(path, Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 0xff]))],
+    [
+      'a binary file',
+      /not a text file/,
+      (path) => writeFileSync(path, Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 0xff])),
+    ],
     ['a link to a deleted file', /does not exist/, (path) => symlinkSync(join(folder, 'deleted'), path)],
   ]
   if (process.platform !== 'win32') {
     unusable.push(['a pipe, which would never end', /not a file/, (path) => execFileSync('mkfifo', [path])])
     if (process.getuid?.() !== 0) {
-      unusable.push(['a file without read permission', /no permission/, (path) => (writeFileSync(path, ''), chmodSync(path, 0))])
+      unusable.push([
+        'a file without read permission',
+        /no permission/,
+        (path) => (writeFileSync(path, ''), chmodSync(path, 0)),
+      ])
     }
   }
 

@@ -6,23 +6,37 @@ import { freshNode, type NodeProcess, remember } from '../../../src-main/engine/
 import { Leaders, type Moment, readings } from '../../../src-main/engine/run/conditions'
 import { LoadWindow } from '../../../src-main/engine/run/live-load'
 
-const { plan } = parsePlan('faultline: 1\ntitle: T\nslos: [{ name: served, objective: 99%, good: { outcome: ok, within: 80ms } }]\n')
+const { plan } = parsePlan(
+  'faultline: 1\ntitle: T\nslos: [{ name: served, objective: 99%, good: { outcome: ok, within: 80ms } }]\n',
+)
 const MS = 1e6
 const NOW_NS = 10_000 * MS
 
 function node(id: string, state: NodeProcess['state'], samples: Partial<NodeSample>[]): NodeProcess {
   const made: NodeProcess = { ...freshNode(id, { http: 1, peer: 2, client: 3 }, true), state }
   made.lives.started(0)
-  for (const sample of samples) remember(made, { node: id, commit: 0, pending: 0, fsyncMsMax: 0, loopLagMsMax: 0, ...sample } as NodeSample)
+  for (const sample of samples)
+    remember(made, { node: id, commit: 0, pending: 0, fsyncMsMax: 0, loopLagMsMax: 0, ...sample } as NodeSample)
   return made
 }
 
-/** n1 is the leader; n2 reported 50 ms earlier and lags; n3 has been paused for 3 s; n4 is down; n5 was never started. */
+/**
+ * n1 is the leader; n2 reported 50 ms earlier and lags; n3 has been paused for 3 s; n4 is down; n5 was never started.
+ */
 function frame(): Moment {
   const load = new LoadWindow(plan!)
   const settled = { client: 'c1', intended_ns: 0, censored: false, checked: true }
-  const ok = Array.from({ length: 100 }, (_, index) => ({ ...settled, outcome: 'ok', settled_ns: (index + 1) * MS }) as never)
-  load.add([...ok, { ...settled, outcome: 'fail', settled_ns: 500 * MS } as never], { inFlight: 12, overdue: 10, late: 11, oldestMs: 2_000, waiting: 4 })
+  const ok = Array.from(
+    { length: 100 },
+    (_, index) => ({ ...settled, outcome: 'ok', settled_ns: (index + 1) * MS }) as never,
+  )
+  load.add([...ok, { ...settled, outcome: 'fail', settled_ns: 500 * MS } as never], {
+    inFlight: 12,
+    overdue: 10,
+    late: 11,
+    oldestMs: 2_000,
+    waiting: 4,
+  })
   load.turn(0)
   return {
     nowNs: NOW_NS,
@@ -44,7 +58,8 @@ function frame(): Moment {
   }
 }
 
-const value = (metric: (typeof liveMetricNames)[number], change: Partial<Moment> = {}) => readings[metric]({ ...frame(), ...change })
+const value = (metric: (typeof liveMetricNames)[number], change: Partial<Moment> = {}) =>
+  readings[metric]({ ...frame(), ...change })
 
 describe('the metrics for guards and `when`', () => {
   it.each([
@@ -76,8 +91,21 @@ describe('the metrics for guards and `when`', () => {
   })
 
   it('have no value without a report', () => {
-    const none = { nodes: [freshNode('n1', { http: 1, peer: 2, client: 3 }, true)], lastAckNs: null, load: new LoadWindow(plan!).now() }
-    for (const metric of ['availability', 'latency.p50', 'latency.p99', 'queue', 'commit_lag', 'fsync', 'loop_lag', 'leaderless'] as const) {
+    const none = {
+      nodes: [freshNode('n1', { http: 1, peer: 2, client: 3 }, true)],
+      lastAckNs: null,
+      load: new LoadWindow(plan!).now(),
+    }
+    for (const metric of [
+      'availability',
+      'latency.p50',
+      'latency.p99',
+      'queue',
+      'commit_lag',
+      'fsync',
+      'loop_lag',
+      'leaderless',
+    ] as const) {
       expect(value(metric, none)).toBeNull()
     }
   })
@@ -86,7 +114,8 @@ describe('the metrics for guards and `when`', () => {
 describe('leaders', () => {
   it('count once per term, and the last acknowledgement stays when its node restarts', () => {
     const leaders = new Leaders()
-    const role = (atNs: number, term: number, as: 'leader' | 'follower') => leaders.addEvent({ kind: 'role', atNs, node: 'n1', role: as, term, leader: null })
+    const role = (atNs: number, term: number, as: 'leader' | 'follower') =>
+      leaders.addEvent({ kind: 'role', atNs, node: 'n1', role: as, term, leader: null })
     role(10, 1, 'leader')
     role(20, 1, 'leader')
     role(30, 2, 'follower')

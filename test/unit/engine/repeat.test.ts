@@ -12,8 +12,16 @@ it.each<[string, Partial<Conditions>, string[]]>([
   ['a comment', { planText: `# note\n${planText}` }, ['text of the plan']],
   ['the first seed', { seeds: [1, 2, 3] }, ['seed']],
   ['the number of runs', { seeds: [42, 43] }, ['number of runs']],
-  ['another system, whose version the name contains', { conditions: { system: 'etcd 3.7.0', cores: 2 } }, ['version of the system']],
-  ['a description that is new', { conditions: { ...stopped.conditions, description: 'ab' } }, ['description of the system']],
+  [
+    'another system, whose version the name contains',
+    { conditions: { system: 'etcd 3.7.0', cores: 2 } },
+    ['version of the system'],
+  ],
+  [
+    'a description that is new',
+    { conditions: { ...stopped.conditions, description: 'ab' } },
+    ['description of the system'],
+  ],
 ])('a stopped repeat continues only if it is the same one: %s differs', (_, change, differences) => {
   expect(differencesOf(stopped, { ...stopped, ...change })).toEqual(differences)
 })

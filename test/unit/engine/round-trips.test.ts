@@ -25,5 +25,7 @@ it('round trips come in pairs, and the delay of the proxy shows in each', async 
 })
 
 it('round trips without a response end with an error', async () => {
-  await expect(pairedRoundTrips(healthPing, { direct: await answering(0), proxied: await answering(null) }, 200)).rejects.toThrow('no answer within 500 ms')
+  await expect(
+    pairedRoundTrips(healthPing, { direct: await answering(0), proxied: await answering(null) }, 200),
+  ).rejects.toThrow('no answer within 500 ms')
 })

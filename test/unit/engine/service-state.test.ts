@@ -1,12 +1,27 @@
 /** Whether the cluster serves its clients, why not, and how long a state is held. */
 import { describe, expect, it } from 'vitest'
-import { ElectionSeries, HeldServiceState, type ServiceReadings, type ServiceState, serviceStateOf, stateWithoutLeader } from '../../../src-main/engine/run/service-state'
+import {
+  ElectionSeries,
+  HeldServiceState,
+  type ServiceReadings,
+  type ServiceState,
+  serviceStateOf,
+  stateWithoutLeader,
+} from '../../../src-main/engine/run/service-state'
 
 const well: ServiceReadings = {
-  voters: 5, running: 5, reachable: 5, leader: { node: 'n1', isCutFromClients: false }, leaderlessMs: 0,
-  elections: { count: 0, forMs: 0 }, availability: 1, unservedMs: 0, objective: 0.99,
+  voters: 5,
+  running: 5,
+  reachable: 5,
+  leader: { node: 'n1', isCutFromClients: false },
+  leaderlessMs: 0,
+  elections: { count: 0, forMs: 0 },
+  availability: 1,
+  unservedMs: 0,
+  objective: 0.99,
 }
-const stateOf = (change: Partial<ServiceReadings>): string => Object.values(serviceStateOf({ ...well, ...change })).join(': ')
+const stateOf = (change: Partial<ServiceReadings>): string =>
+  Object.values(serviceStateOf({ ...well, ...change })).join(': ')
 
 describe('the service state', () => {
   it('is SERVING without a reason while the objective is met', () => {
@@ -18,17 +33,29 @@ describe('the service state', () => {
   it('is NOT SERVING at an availability of 0 %, whatever the cause', () => {
     const out = { availability: 0, unservedMs: 1_400 }
     expect(stateOf(out)).toBe('NOT SERVING: n1 leads, but all requests failed or are late, for 1.4 s')
-    expect(stateOf({ ...out, leader: { node: 'n1', isCutFromClients: true } })).toBe('NOT SERVING: clients can’t reach the leader, n1')
+    expect(stateOf({ ...out, leader: { node: 'n1', isCutFromClients: true } })).toBe(
+      'NOT SERVING: clients can’t reach the leader, n1',
+    )
     expect(stateOf({ ...out, leader: null, leaderlessMs: 2_400 })).toBe('NOT SERVING: no leader for 2.4 s')
-    expect(stateOf({ ...out, leader: null, running: 2, reachable: 2 })).toBe('NOT SERVING: no quorum: 2 of 5 voters are running')
-    expect(stateOf({ ...out, leader: null, reachable: 2 })).toBe('NOT SERVING: no quorum: no node reaches more than 1 of the 4 others')
-    expect(stateOf({ ...out, leader: null, elections: { count: 36, forMs: 11_200 } })).toBe('NOT SERVING: unstable: 36 elections in 11 s')
+    expect(stateOf({ ...out, leader: null, running: 2, reachable: 2 })).toBe(
+      'NOT SERVING: no quorum: 2 of 5 voters are running',
+    )
+    expect(stateOf({ ...out, leader: null, reachable: 2 })).toBe(
+      'NOT SERVING: no quorum: no node reaches more than 1 of the 4 others',
+    )
+    expect(stateOf({ ...out, leader: null, elections: { count: 36, forMs: 11_200 } })).toBe(
+      'NOT SERVING: unstable: 36 elections in 11 s',
+    )
   })
 
   it('is NOT SERVING within half a second when the cause is known', () => {
     expect(stateOf({ availability: 1, unservedMs: 400, leader: null, reachable: 1 })).toMatch(/^NOT SERVING: no quorum/)
-    expect(stateOf({ availability: 1, unservedMs: 500, leader: null, leaderlessMs: 500 })).toBe('NOT SERVING: no leader for 0.5 s')
-    expect(stateOf({ unservedMs: 400, leader: { node: 'n1', isCutFromClients: true } })).toBe('NOT SERVING: clients can’t reach the leader, n1')
+    expect(stateOf({ availability: 1, unservedMs: 500, leader: null, leaderlessMs: 500 })).toBe(
+      'NOT SERVING: no leader for 0.5 s',
+    )
+    expect(stateOf({ unservedMs: 400, leader: { node: 'n1', isCutFromClients: true } })).toBe(
+      'NOT SERVING: clients can’t reach the leader, n1',
+    )
   })
 
   it('is DEGRADED while some requests succeed, and during a short election', () => {
@@ -60,7 +87,10 @@ describe('the held state', () => {
     for (let nowMs = 200; nowMs <= 11_200; nowMs += 200) {
       const hasLeader = nowMs % 400 === 0
       const now = serviceStateOf({
-        ...well, availability: 0.6, leader: hasLeader ? well.leader : null, leaderlessMs: hasLeader ? 0 : 200,
+        ...well,
+        availability: 0.6,
+        leader: hasLeader ? well.leader : null,
+        leaderlessMs: hasLeader ? 0 : 200,
         elections: elections.update(nowMs, 1 + Math.round((nowMs / 11_200) * 36)),
       })
       const { state, reason: why } = held.update(nowMs, now)
@@ -73,7 +103,8 @@ describe('the held state', () => {
 })
 
 it('without a leader, the state follows the requests, and the reason names nodes that are down', () => {
-  const stateOf = (change: Partial<ServiceReadings>): string => Object.values(stateWithoutLeader({ ...well, voters: 3, running: 3, ...change })).join(': ')
+  const stateOf = (change: Partial<ServiceReadings>): string =>
+    Object.values(stateWithoutLeader({ ...well, voters: 3, running: 3, ...change })).join(': ')
   expect(stateOf({ running: 2 })).toBe('SERVING: ')
   expect(stateOf({ running: 2, availability: 0.7 })).toBe('DEGRADED: 2 of 3 nodes are running')
   expect(stateOf({ availability: 0.75 })).toBe('DEGRADED: 25 % of requests failed or are late')

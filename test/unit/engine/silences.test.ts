@@ -18,7 +18,14 @@ describe('silences between arrivals', () => {
     ['stalled', false],
     ['lost', true],
   ])('are as long as the cut, give or take one beat, if the data sent meanwhile is %s', (_what, isLost) => {
-    const silent = noted([[1_000, 1_400], [2_000, 2_400], [3_000, 3_400]], isLost).filter(([, ms]) => ms > 0)
+    const silent = noted(
+      [
+        [1_000, 1_400],
+        [2_000, 2_400],
+        [3_000, 3_400],
+      ],
+      isLost,
+    ).filter(([, ms]) => ms > 0)
     expect(silent).toHaveLength(3)
     for (const [, ms] of silent) expect(Math.abs(ms - 400)).toBeLessThanOrEqual(20)
     const [first, second] = silent.map(([atMs]) => atMs)

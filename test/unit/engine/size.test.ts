@@ -25,8 +25,18 @@ it.each([
   ['2 of 60, which can be chance', 2, 60, false],
   ['50 of 1,000', 50, 1_000, true],
 ])('a loss of 10 %% that lost %s', (_, gaps, frames, isWeaker) => {
-  const reportOf = (atNs: number, lost: number, sent: number) => ({ atNs, boot: 'a', links: [{ peer: 'n1', received: sent - lost, duplicates: 0, gaps: lost }] }) as unknown as NodeSample
+  const reportOf = (atNs: number, lost: number, sent: number) =>
+    ({
+      atNs,
+      boot: 'a',
+      links: [{ peer: 'n1', received: sent - lost, duplicates: 0, gaps: lost }],
+    }) as unknown as NodeSample
   const node = { state: 'running', history: [reportOf(1, 0, 0), reportOf(2, gaps, frames)] }
-  const observation = { cluster: { node: () => node }, drawn: { links: [{ from: 'n1', to: 'n2' }] }, values: { share: 0.1 }, acknowledgedNs: 0 } as unknown as Observation
+  const observation = {
+    cluster: { node: () => node },
+    drawn: { links: [{ from: 'n1', to: 'n2' }] },
+    values: { share: 0.1 },
+    acknowledgedNs: 0,
+  } as unknown as Observation
   expect(observerOf('loss').size!(observation)!.isWeaker === true).toBe(isWeaker)
 })

@@ -18,7 +18,11 @@ describe('steps', () => {
   it('are shown and performed in order, and undone in reverse order', async () => {
     const { log, list } = steps()
     const shown: string[] = []
-    await performSteps(list, () => false, (text) => shown.push(text))
+    await performSteps(
+      list,
+      () => false,
+      (text) => shown.push(text),
+    )
     const reported: string[] = []
     const items = await undoSteps(list, ({ what }) => reported.push(what))
     expect(shown).toEqual(['starting nodes', 'starting load', 'starting faults'])
@@ -46,7 +50,11 @@ describe('steps', () => {
     { name: 'hangs', act: () => new Promise<null>(() => undefined), detail: 'not done after 0.02 s' },
   ])('are undone although the undo of one $name, which is reported', async ({ act, detail }) => {
     const { log, list } = steps({ undo: () => [{ what: 'load ended', act }] })
-    expect(await undoSteps(list, undefined, 20)).toEqual([{ what: 'faults ended', ok: true }, { what: 'load ended', ok: false, detail }, { what: 'nodes ended', ok: true }])
+    expect(await undoSteps(list, undefined, 20)).toEqual([
+      { what: 'faults ended', ok: true },
+      { what: 'load ended', ok: false, detail },
+      { what: 'nodes ended', ok: true },
+    ])
     expect(log).toEqual(['no faults', 'no nodes'])
   })
 })

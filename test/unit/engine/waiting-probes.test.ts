@@ -8,7 +8,8 @@ import { type Outcome, type Probe, Prober } from '../../../src-main/engine/probe
 const unanswered: Probe = {
   target: 'client-n1',
   everyMs: 1,
-  take: (signal) => new Promise<Outcome>((resolve) => signal.addEventListener('abort', () => resolve({ failure: 'closed' }))),
+  take: (signal) =>
+    new Promise<Outcome>((resolve) => signal.addEventListener('abort', () => resolve({ failure: 'closed' }))),
 }
 
 describe('a slow probe', () => {
@@ -16,9 +17,17 @@ describe('a slow probe', () => {
   const prober = new Prober(() => nowMs * 1e6)
   afterEach(() => prober.stop())
 
-  it.each([[0, 1], [4, 5], [5_000, 20]])('starts again before it ends, up to a limit: %i ms, %i at a time', async (takesMs, atOnce) => {
+  it.each([
+    [0, 1],
+    [4, 5],
+    [5_000, 20],
+  ])('starts again before it ends, up to a limit: %i ms, %i at a time', async (takesMs, atOnce) => {
     nowMs = 10
-    const scene = { cluster: { node: () => ({ client: 1 }) }, drawn: { links: [], clients: ['n1'] }, values: {} } as unknown as Observation
+    const scene = {
+      cluster: { node: () => ({ client: 1 }) },
+      drawn: { links: [], clients: ['n1'] },
+      values: {},
+    } as unknown as Observation
     prober.start('late', probesOf(scene, { onLink: () => unanswered, onClientPath: () => unanswered }, takesMs))
     await expect.poll(() => prober.waitingMs('late', 'client-n1', 0).length).toBe(atOnce)
     nowMs = 60

@@ -28,7 +28,8 @@ function runWith(state: (ms: number) => At, electedMs: number[] = []): RunCondit
   }
 }
 
-const begins = async (text: string, run: RunConditions, fromMs = 0, toMs = 10_000) => (await untilMet(condition(text), fromMs, toMs, run))?.atMs ?? null
+const begins = async (text: string, run: RunConditions, fromMs = 0, toMs = 10_000) =>
+  (await untilMet(condition(text), fromMs, toMs, run))?.atMs ?? null
 
 describe('a fault with `when`', () => {
   it('begins when its metric has met the condition for long enough without a break', async () => {
@@ -39,14 +40,41 @@ describe('a fault with `when`', () => {
   })
 
   it('"leader elected" counts elections since its phase began, and needs a current leader', async () => {
-    expect(await begins('leader elected', runWith(() => ({}), [500]), 1_000)).toBeNull()
-    expect(await begins('leader elected', runWith(() => ({}), [500, 4_000]), 1_000)).toBe(4_000)
-    expect(await begins('leader elected', runWith((ms) => ({ leads: ms >= 5_000 }), [4_000]))).toBe(5_000)
+    expect(
+      await begins(
+        'leader elected',
+        runWith(() => ({}), [500]),
+        1_000,
+      ),
+    ).toBeNull()
+    expect(
+      await begins(
+        'leader elected',
+        runWith(() => ({}), [500, 4_000]),
+        1_000,
+      ),
+    ).toBe(4_000)
+    expect(
+      await begins(
+        'leader elected',
+        runWith((ms) => ({ leads: ms >= 5_000 }), [4_000]),
+      ),
+    ).toBe(5_000)
   })
 
   it('"leader lost" needs a leader first', async () => {
-    expect(await begins('leader lost', runWith(() => ({ leads: false })))).toBeNull()
-    expect(await begins('leader lost', runWith((ms) => ({ leads: ms > 1_000 && ms < 2_000 })))).toBe(2_000)
+    expect(
+      await begins(
+        'leader lost',
+        runWith(() => ({ leads: false })),
+      ),
+    ).toBeNull()
+    expect(
+      await begins(
+        'leader lost',
+        runWith((ms) => ({ leads: ms > 1_000 && ms < 2_000 })),
+      ),
+    ).toBe(2_000)
   })
 
   it('is given up when its time is over, and at once when the run is halted', async () => {

@@ -17,9 +17,13 @@ const planOf = (text: string): Plan => {
   return plan!
 }
 const withTimeline = (timeline: string): Plan =>
-  planOf(`faultline: 1\ntitle: T\ncluster: { nodes: [{ id: n1, zone: a }, { id: n2, zone: a }, { id: n3, zone: b }] }\nblastRadius: { nodes: 2, allowQuorumLoss: true }\ntimeline:\n${timeline}`)
-const workflowOf = (plan: Plan) => chaosMeshWorkflow(plan, 1, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD')
-const experimentOf = (plan: Plan) => chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(null)).value!, '', null)
+  planOf(
+    `faultline: 1\ntitle: T\ncluster: { nodes: [{ id: n1, zone: a }, { id: n2, zone: a }, { id: n3, zone: b }] }\nblastRadius: { nodes: 2, allowQuorumLoss: true }\ntimeline:\n${timeline}`,
+  )
+const workflowOf = (plan: Plan) =>
+  chaosMeshWorkflow(plan, 1, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD')
+const experimentOf = (plan: Plan) =>
+  chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(null)).value!, '', null)
 
 interface Template {
   name: string
@@ -27,7 +31,8 @@ interface Template {
   children?: string[]
   [chaos: string]: unknown
 }
-const templatesOf = (plan: Plan): Map<string, Template> => new Map((parse(workflowOf(plan).files['workflow.yaml']!).spec.templates as Template[]).map((one) => [one.name, one]))
+const templatesOf = (plan: Plan): Map<string, Template> =>
+  new Map((parse(workflowOf(plan).files['workflow.yaml']!).spec.templates as Template[]).map((one) => [one.name, one]))
 
 describe('an export to Chaos Mesh', () => {
   it('waits as long as the plan, finds the leader, and then injects the fault for its duration', () => {
@@ -35,20 +40,70 @@ describe('an export to Chaos Mesh', () => {
     const templates = templatesOf(plan)
     expect(templates.get('crash-1')!.children).toEqual(['crash-1-wait', 'find-leader', 'crash-1-fault'])
     expect(templates.get('crash-1-wait')!.deadline).toBe(`${expand(plan, 1).schedule[0]!.at_ms! / 1000}s`)
-    expect(templates.get('crash-1-fault')).toMatchObject({ deadline: '5s', podChaos: { mode: 'one', selector: { namespaces: ['staging'], labelSelectors: { app: 'etcd', 'faultline-role': 'leader' } } } })
+    expect(templates.get('crash-1-fault')).toMatchObject({
+      deadline: '5s',
+      podChaos: {
+        mode: 'one',
+        selector: { namespaces: ['staging'], labelSelectors: { app: 'etcd', 'faultline-role': 'leader' } },
+      },
+    })
   })
 
   it.each([
-    ['latency, latency: 80ms, jitter: 5ms', 'n1->n2', { direction: 'to', selector: { pods: { staging: ['etcd-0'] } }, target: { selector: { pods: { staging: ['etcd-1'] } } }, delay: { latency: '80ms', jitter: '5ms' } }],
-    ['partition, mode: stall', 'zone(b)', { direction: 'both', selector: { pods: { staging: ['etcd-2'] } }, target: { selector: { pods: { staging: ['etcd-0', 'etcd-1'] } } }, action: 'partition' }],
-    ['partition, mode: refuse', 'zone(a)->zone(b)', { direction: 'to', selector: { pods: { staging: ['etcd-0', 'etcd-1'] } }, target: { selector: { pods: { staging: ['etcd-2'] } } }, partitionBehavior: 'reject' }],
-    ['bandwidth, rate: 100KB/s', '1 of followers', { mode: 'fixed', value: '1', selector: { expressionSelectors: [{ key: 'faultline-role', operator: 'NotIn', values: ['leader'] }] }, bandwidth: { rate: '100kbps' } }],
+    [
+      'latency, latency: 80ms, jitter: 5ms',
+      'n1->n2',
+      {
+        direction: 'to',
+        selector: { pods: { staging: ['etcd-0'] } },
+        target: { selector: { pods: { staging: ['etcd-1'] } } },
+        delay: { latency: '80ms', jitter: '5ms' },
+      },
+    ],
+    [
+      'partition, mode: stall',
+      'zone(b)',
+      {
+        direction: 'both',
+        selector: { pods: { staging: ['etcd-2'] } },
+        target: { selector: { pods: { staging: ['etcd-0', 'etcd-1'] } } },
+        action: 'partition',
+      },
+    ],
+    [
+      'partition, mode: refuse',
+      'zone(a)->zone(b)',
+      {
+        direction: 'to',
+        selector: { pods: { staging: ['etcd-0', 'etcd-1'] } },
+        target: { selector: { pods: { staging: ['etcd-2'] } } },
+        partitionBehavior: 'reject',
+      },
+    ],
+    [
+      'bandwidth, rate: 100KB/s',
+      '1 of followers',
+      {
+        mode: 'fixed',
+        value: '1',
+        selector: { expressionSelectors: [{ key: 'faultline-role', operator: 'NotIn', values: ['leader'] }] },
+        bandwidth: { rate: '100kbps' },
+      },
+    ],
   ])('translates %s on %s', (fault, target, chaos) => {
-    expect(templatesOf(withTimeline(`  - { id: f, at: 1s, for: 1s, fault: ${fault}, target: "${target}" }`)).get('f-fault')!['networkChaos']).toMatchObject(chaos)
+    expect(
+      templatesOf(withTimeline(`  - { id: f, at: 1s, for: 1s, fault: ${fault}, target: "${target}" }`)).get('f-fault')![
+        'networkChaos'
+      ],
+    ).toMatchObject(chaos)
   })
 
   it('lists what it leaves out first, at the top of the file', () => {
-    const { notes, files } = workflowOf(withTimeline('  - { id: crash-1, at: 1s, for: 1s, fault: crash, target: leader }\n  - { id: pause-1, at: 3s, for: 1s, fault: pause, target: n1 }'))
+    const { notes, files } = workflowOf(
+      withTimeline(
+        '  - { id: crash-1, at: 1s, for: 1s, fault: crash, target: leader }\n  - { id: pause-1, at: 3s, for: 1s, fault: pause, target: n1 }',
+      ),
+    )
     expect(noteLines(notes)).toEqual([
       'not exported: pause-1: pause: Chaos Mesh has no such fault',
       'not exported: load: Chaos Mesh sends no load and judges nothing',
@@ -60,14 +115,25 @@ describe('an export to Chaos Mesh', () => {
 
   it('explains errors in the target with their position', () => {
     const plan = withTimeline('')
-    const { problems } = parseKubernetesTarget(newKubernetesTarget(plan).replace('namespace: staging', 'namespace: Staging!').replace('n3: etcd-2', 'n4: etcd-2'), plan)
-    expect(problems.map(({ line, path, suggestion }) => [line, path, suggestion])).toEqual([[3, 'namespace', null], [5, 'pods.n4', 'n3']])
+    const { problems } = parseKubernetesTarget(
+      newKubernetesTarget(plan)
+        .replace('namespace: staging', 'namespace: Staging!')
+        .replace('n3: etcd-2', 'n4: etcd-2'),
+      plan,
+    )
+    expect(problems.map(({ line, path, suggestion }) => [line, path, suggestion])).toEqual([
+      [3, 'namespace', null],
+      [5, 'pods.n4', 'n3'],
+    ])
   })
 })
 
 it('a pod stands for one node', () => {
   const plan = withTimeline('  - { id: crash-1, at: 1s, for: 1s, fault: crash, target: n3 }')
-  const problemsOf = (from: string, to: string): string[] => parseKubernetesTarget(newKubernetesTarget(plan).replace(from, to), plan).problems.map(({ message, suggestion }) => `${message} (${suggestion})`)
+  const problemsOf = (from: string, to: string): string[] =>
+    parseKubernetesTarget(newKubernetesTarget(plan).replace(from, to), plan).problems.map(
+      ({ message, suggestion }) => `${message} (${suggestion})`,
+    )
   expect(problemsOf('n3: etcd-2', 'n3: etcd-0')).toEqual(['etcd-0 already stands for n1 (null)'])
   expect(problemsOf(', n3: etcd-2', '')).toEqual([expect.stringMatching(/^n3 is missing: .* \(n3: etcd-2\)$/)])
 })
@@ -77,18 +143,33 @@ describe('an export to the Chaos Toolkit', () => {
     const plan = withTimeline('  - { id: cut-1, at: 2s, for: 5s, fault: partition, mode: drop, target: leader }')
     const [fault] = expand(plan, 1).schedule
     const { files } = experimentOf(plan)
-    const { method } = parse(files['experiment.yaml']!) as { method: { provider: { arguments: string[] }; pauses: { before: number } }[] }
-    expect(method.map(({ provider, pauses }) => [provider.arguments.slice(1).join(' '), pauses.before])).toEqual([['begin cut-1 0', fault!.at_ms! / 1000], ['end cut-1', 5]])
-    expect(JSON.parse(files['faults.json']!)).toMatchObject({ nodes: ['n1', 'n2', 'n3'], faults: { 'cut-1': { needsLeader: true, steps: [{ calls: fault!.calls }], undo: fault!.undo } } })
+    const { method } = parse(files['experiment.yaml']!) as {
+      method: { provider: { arguments: string[] }; pauses: { before: number } }[]
+    }
+    expect(method.map(({ provider, pauses }) => [provider.arguments.slice(1).join(' '), pauses.before])).toEqual([
+      ['begin cut-1 0', fault!.at_ms! / 1000],
+      ['end cut-1', 5],
+    ])
+    expect(JSON.parse(files['faults.json']!)).toMatchObject({
+      nodes: ['n1', 'n2', 'n3'],
+      faults: { 'cut-1': { needsLeader: true, steps: [{ calls: fault!.calls }], undo: fault!.undo } },
+    })
   })
 })
 
 it('exports every plan that ships, or says why a fault is missing', () => {
-  for (const file of [...readdirSync('resources/plans').map((name) => `resources/plans/${name}`), ...readdirSync('resources/scenarios').filter((name) => /^\d/.test(name)).map((name) => `resources/scenarios/${name}/plan.yaml`)]) {
+  for (const file of [
+    ...readdirSync('resources/plans').map((name) => `resources/plans/${name}`),
+    ...readdirSync('resources/scenarios')
+      .filter((name) => /^\d/.test(name))
+      .map((name) => `resources/scenarios/${name}/plan.yaml`),
+  ]) {
     const { plan } = parseTemplate(readFileSync(file, 'utf8'))
     for (const { faults, notes } of plan ? [workflowOf(plan), experimentOf(plan)] : []) {
       const missing = new Set(notes.filter(({ isLost }) => isLost).map(({ what }) => what))
-      expect(faults + expand(plan!, 1).schedule.filter(({ id }) => missing.has(id)).length, file).toBe(expand(plan!, 1).schedule.length)
+      expect(faults + expand(plan!, 1).schedule.filter(({ id }) => missing.has(id)).length, file).toBe(
+        expand(plan!, 1).schedule.length,
+      )
     }
   }
 })

@@ -1,6 +1,6 @@
 /**
- * A brute-force check by the definition of linearizability, for tiny histories only: it tries every subset of the unknown operations in every
- * order, with its own register. It shares no code with the search that it is compared with.
+ * A brute-force check by the definition of linearizability, for tiny histories only: it tries every subset of the
+ * unknown operations in every order, with its own register. It shares no code with the search that it is compared with.
  */
 import type { Operation } from '@shared/run/operation'
 
@@ -8,7 +8,10 @@ export function isLinearizable(history: readonly Operation[]): boolean {
   return findOrder(history) !== null
 }
 
-/** Returns one key's operations in a legal order, with only those unknown ones that took effect; null when there is none. */
+/**
+ * Returns one key's operations in a legal order, with only those unknown ones that took effect; null when there is
+ * none.
+ */
 export function findOrder(history: readonly Operation[]): Operation[] | null {
   const answered = history.filter(({ outcome }) => outcome === 'ok')
   const open = history.filter(({ outcome }) => outcome === 'unknown')

@@ -16,11 +16,21 @@ const stall = (process: string, ms: number, loopLagMsMax: number): LabSample => 
   rssBytes: 0,
   loopLagMsMax,
 })
-const skewed = (...looks: [ms: number, skewMs: number][]): LabSample[] => looks.map(([ms, skewMs]) => ({ ...stall('engine', ms, 0), skewMs }))
-const within = (withinMs: number): Slo => ({ name: 'a', objective: 0.99, good: { outcome: 'ok', withinMs, check: null }, alerts: null })
+const skewed = (...looks: [ms: number, skewMs: number][]): LabSample[] =>
+  looks.map(([ms, skewMs]) => ({ ...stall('engine', ms, 0), skewMs }))
+const within = (withinMs: number): Slo => ({
+  name: 'a',
+  objective: 0.99,
+  good: { outcome: 'ok', withinMs, check: null },
+  alerts: null,
+})
 
 function interval(second: number, lagUs: number): LoadInterval {
-  const histogram = build({ lowestDiscernibleValue: 1, highestTrackableValue: 60_000_000, numberOfSignificantValueDigits: 3 })
+  const histogram = build({
+    lowestDiscernibleValue: 1,
+    highestTrackableValue: 60_000_000,
+    numberOfSignificantValueDigits: 3,
+  })
   for (let i = 0; i < 100; i++) histogram.recordValue(lagUs)
   return {
     second,
@@ -93,7 +103,12 @@ describe('a run is valid', () => {
 
 describe('a run is invalid, and gives the reason', () => {
   it.each([
-    ['sent late', { intervals: [interval(10, 25_100)] }, {}, `Too many requests were sent late: by 25.1 ms or more, limit 25 ms. ${CALM}`],
+    [
+      'sent late',
+      { intervals: [interval(10, 25_100)] },
+      {},
+      `Too many requests were sent late: by 25.1 ms or more, limit 25 ms. ${CALM}`,
+    ],
     [
       'late beside the SLO',
       { intervals: [interval(10, 31_000)] },
@@ -106,8 +121,18 @@ describe('a run is invalid, and gives the reason', () => {
       {},
       `Too many requests were sent late: by 30.0 ms or more, limit 25 ms. ${CALM}`,
     ],
-    ['not sent', { closing: { notSent: 7 } }, {}, '7 requests were never sent, limit 0. The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.'],
-    ['engine stalled', { labSamples: [stall('engine', 9_000, 251)] }, {}, `The engine stalled for 251 ms, limit 250 ms. ${CALM}`],
+    [
+      'not sent',
+      { closing: { notSent: 7 } },
+      {},
+      '7 requests were never sent, limit 0. The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
+    ],
+    [
+      'engine stalled',
+      { labSamples: [stall('engine', 9_000, 251)] },
+      {},
+      `The engine stalled for 251 ms, limit 250 ms. ${CALM}`,
+    ],
     [
       'generator stalled',
       { labSamples: [stall('generator', 9_000, 400)] },
@@ -126,7 +151,12 @@ describe('a run is invalid, and gives the reason', () => {
       {},
       'Toxiproxy hung and was replaced.',
     ],
-    ['traffic that passes no proxy, with slow links', { events: [leak] }, { cluster: { ...plan().cluster, network: { latencyMs: 5, jitterMs: 0 } } }, leak.what],
+    [
+      'traffic that passes no proxy, with slow links',
+      { events: [leak] },
+      { cluster: { ...plan().cluster, network: { latencyMs: 5, jitterMs: 0 } } },
+      leak.what,
+    ],
     [
       'concurrent',
       { closing: { invalid: ['Another run was measuring at the same time.'] } },
@@ -135,7 +165,15 @@ describe('a run is invalid, and gives the reason', () => {
     ],
     [
       'not sent for a while',
-      { closing: { notSent: 70 }, intervals: [interval(10, 0), { ...interval(11, 0), intended: 150 }, { ...interval(12, 0), intended: 120 }, interval(13, 0)] },
+      {
+        closing: { notSent: 70 },
+        intervals: [
+          interval(10, 0),
+          { ...interval(11, 0), intended: 150 },
+          { ...interval(12, 0), intended: 120 },
+          interval(13, 0),
+        ],
+      },
       {},
       '70 requests were never sent, limit 0. They were due between 11 s and 13 s. The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
     ],
@@ -144,6 +182,9 @@ describe('a run is invalid, and gives the reason', () => {
   })
   it('and names each remedy once', () => {
     const { invalid } = gate({ labSamples: [stall('engine', 9_000, 400), stall('generator', 9_000, 400)] })
-    expect(invalid).toEqual([`The load generator stalled for 400 ms, limit 250 ms. ${CALM}`, 'The engine stalled for 400 ms, limit 250 ms.'])
+    expect(invalid).toEqual([
+      `The load generator stalled for 400 ms, limit 250 ms. ${CALM}`,
+      'The engine stalled for 400 ms, limit 250 ms.',
+    ])
   })
 })

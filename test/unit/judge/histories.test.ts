@@ -37,20 +37,26 @@ function shuffled(history: Operation[], seed: number): Operation[] {
 const endOf = ({ end_ns }: Operation): number => end_ns ?? Infinity
 
 describe('the verdict on a history that is', () => {
-  it.each(KNOWN_HISTORIES.map((known) => [known.verdict, known.claim, known] as const))('%s: %s', (verdict, _, { history }) => {
-    expect(check(history).verdict, 'without an index').toBe(verdict)
-    const orders: [string, Operation[]][] = [
-      ['of their starts', [...history].sort((a, b) => a.start_ns - b.start_ns)],
-      ['of their ends', [...history].sort((a, b) => endOf(a) - endOf(b))],
-      ['of their ends, backwards', [...history].sort((a, b) => endOf(b) - endOf(a))],
-      ...[1, 2, 3].map((seed): [string, Operation[]] => [`drawn from seed ${seed}`, shuffled(history, seed)]),
-    ]
-    for (const [name, order] of orders) {
-      const withIndex = indexed(history, order)
-      expect(check(withIndex).verdict, `with indexes in the order ${name}`).toBe(verdict)
-      expect(check(withIndex, false), 'where the index is not to be used').toMatchObject({ verdict, keys_by_index: 0 })
-    }
-  })
+  it.each(KNOWN_HISTORIES.map((known) => [known.verdict, known.claim, known] as const))(
+    '%s: %s',
+    (verdict, _, { history }) => {
+      expect(check(history).verdict, 'without an index').toBe(verdict)
+      const orders: [string, Operation[]][] = [
+        ['of their starts', [...history].sort((a, b) => a.start_ns - b.start_ns)],
+        ['of their ends', [...history].sort((a, b) => endOf(a) - endOf(b))],
+        ['of their ends, backwards', [...history].sort((a, b) => endOf(b) - endOf(a))],
+        ...[1, 2, 3].map((seed): [string, Operation[]] => [`drawn from seed ${seed}`, shuffled(history, seed)]),
+      ]
+      for (const [name, order] of orders) {
+        const withIndex = indexed(history, order)
+        expect(check(withIndex).verdict, `with indexes in the order ${name}`).toBe(verdict)
+        expect(check(withIndex, false), 'where the index is not to be used').toMatchObject({
+          verdict,
+          keys_by_index: 0,
+        })
+      }
+    },
+  )
 })
 
 it('brute force agrees on every small history', () => {
@@ -61,7 +67,9 @@ it('brute force agrees on every small history', () => {
 
 it('correct indexes explain a legal history without a search, except after two consecutive writes with unknown outcomes', () => {
   const searched: string[] = []
-  for (const { claim, history } of KNOWN_HISTORIES.filter((known) => known.verdict === 'ok' && isSmall(known.history))) {
+  for (const { claim, history } of KNOWN_HISTORIES.filter(
+    (known) => known.verdict === 'ok' && isSmall(known.history),
+  )) {
     const { keys, keys_by_index } = check(indexed(history, trueOrder(history)!))
     if (keys_by_index < keys) searched.push(claim)
   }

@@ -11,9 +11,16 @@ describe('verdict', () => {
   const noValue = expectation('recovery', '<= 2s', 2_000)
 
   it('HELD if every expectation is met', () =>
-    expect(report({}, { expect: [held] })).toMatchObject({ verdict: 'HELD', end: 'COMPLETED', valid: true, invalid: [] }))
-  it('NOT_HELD if one expectation is false', () => expect(report({}, { expect: [held, noValue, broken] }).verdict).toBe('NOT_HELD'))
-  it('INCONCLUSIVE if one expectation has no value', () => expect(report({}, { expect: [held, noValue] }).verdict).toBe('INCONCLUSIVE'))
+    expect(report({}, { expect: [held] })).toMatchObject({
+      verdict: 'HELD',
+      end: 'COMPLETED',
+      valid: true,
+      invalid: [],
+    }))
+  it('NOT_HELD if one expectation is false', () =>
+    expect(report({}, { expect: [held, noValue, broken] }).verdict).toBe('NOT_HELD'))
+  it('INCONCLUSIVE if one expectation has no value', () =>
+    expect(report({}, { expect: [held, noValue] }).verdict).toBe('INCONCLUSIVE'))
   it('INCONCLUSIVE without expectations', () => expect(report({}).verdict).toBe('INCONCLUSIVE'))
   it('INCONCLUSIVE if the effect of a fault was not verified', () =>
     expect(report({}, { expect: [held], timeline: [crash('a', 0)] }).verdict).toBe('INCONCLUSIVE'))
@@ -25,7 +32,10 @@ describe('verdict', () => {
     })
   })
   it('names the moments of the run and of its load, which is 0 for all others', () => {
-    expect(report({})).toMatchObject({ started: '1970-01-01T00:00:00.000Z', load_start: new Date(atNs(0) / 1e6).toISOString() })
+    expect(report({})).toMatchObject({
+      started: '1970-01-01T00:00:00.000Z',
+      load_start: new Date(atNs(0) / 1e6).toISOString(),
+    })
   })
   it('shows an expectation as it was written', () => {
     expect(report({}, { expect: [{ ...held, phase: 'faults', op: 'write' }] }).expectations).toEqual([
@@ -50,13 +60,20 @@ describe('verdict', () => {
 
 describe('client groups', () => {
   const only = plan().loads[0]!
-  const loads = [{ ...only, name: 'web' }, { ...only, name: 'batch' }]
+  const loads = [
+    { ...only, name: 'web' },
+    { ...only, name: 'batch' },
+  ]
   // Every fifth request belongs to the group `batch`, and half of these are refused.
-  const operations = load((_, ms) => (ms % 50 > 0 ? { client: 'web/c1' } : { client: 'batch/c1', ...(ms % 100 === 0 ? REFUSED : {}) }))
+  const operations = load((_, ms) =>
+    ms % 50 > 0 ? { client: 'web/c1' } : { client: 'batch/c1', ...(ms % 100 === 0 ? REFUSED : {}) },
+  )
 
   it('each has its own results, which add up', () => {
     const { requests, groups } = report({ operations }, { loads })
-    expect(groups.map(({ name, requests: { total, ok }, availability }) => [name, total, ok, availability.requests])).toEqual([
+    expect(
+      groups.map(({ name, requests: { total, ok }, availability }) => [name, total, ok, availability.requests]),
+    ).toEqual([
       ['web', 3_600, 3_600, 1],
       ['batch', 900, 450, 0.5],
     ])
@@ -76,11 +93,17 @@ describe('integrity', () => {
     const operations = load((_, ms) =>
       ms === 40_000 ? { op: 'get', value: undefined, prior: undefined, result: 'v0', index: 4_000 } : {},
     )
-    const { report, violation } = judge(records({ operations }), plan({ expect: [expectation('linearizable', '== ok', 'ok')] }))
+    const { report, violation } = judge(
+      records({ operations }),
+      plan({ expect: [expectation('linearizable', '== ok', 'ok')] }),
+    )
     const { linearizable, expectations, verdict } = report
     expect(linearizable).toMatchObject({ verdict: 'violated', operations: 5_000, keys: 10 })
     expect(linearizable.reason).toContain(`the ${violation!.prefix.operations} operations on k0`)
-    expect(violation).toMatchObject({ key: 'k0', operations: [{ op: 'put', value: 'v0' }, { op: 'put' }, { op: 'get', result: 'v0' }] })
+    expect(violation).toMatchObject({
+      key: 'k0',
+      operations: [{ op: 'put', value: 'v0' }, { op: 'put' }, { op: 'get', result: 'v0' }],
+    })
     expect([expectations[0]!.held, verdict]).toEqual([false, 'NOT_HELD'])
   })
 
@@ -92,7 +115,8 @@ describe('integrity', () => {
 })
 
 describe('an incomplete history', () => {
-  // The write at 19,900 was in flight when all processes died, so it was not recorded. The read that returned its value was.
+  // The write at 19,900 was in flight when all processes died, so it was not recorded. The read that returned its value
+  // was.
   const brokenOff = (seenAt: number) =>
     load((_, ms) => {
       if (ms === seenAt - 100) return null
@@ -116,7 +140,10 @@ describe('an incomplete history', () => {
   })
 
   it('can’t result from a run that ended normally, so any violation counts', () => {
-    expect(report({ operations: brokenOff(19_900) })).toMatchObject({ linearizable: { verdict: 'violated' }, lost_writes: 1 })
+    expect(report({ operations: brokenOff(19_900) })).toMatchObject({
+      linearizable: { verdict: 'violated' },
+      lost_writes: 1,
+    })
   })
 })
 
@@ -220,7 +247,12 @@ it('CPU use is the difference of the counters over the running time, separately 
     links: [],
   })
   // before the restart 500 ms of CPU in 10 s, after it 250 ms in 10 s: 750/20,000
-  const nodeSamples = [sample(1_000, 'a', 100), sample(11_000, 'a', 600), sample(20_000, 'b', 50), sample(30_000, 'b', 300)]
+  const nodeSamples = [
+    sample(1_000, 'a', 100),
+    sample(11_000, 'a', 600),
+    sample(20_000, 'b', 50),
+    sample(30_000, 'b', 300),
+  ]
   expect(report({ nodeSamples }).cpu).toEqual([{ process: 'n1', cores_mean: 0.0375, rss_bytes_max: 6_000 }])
 })
 

@@ -3,7 +3,8 @@ import type { RunEvent } from '@shared/run/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { acks, atNs, crash, expectation, fault, plan, records, role } from './run'
 
-const model = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) => judge(records(parts), plan(more))
+const model = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) =>
+  judge(records(parts), plan(more))
 const exited = (ms: number, node: string): RunEvent => ({
   kind: 'node-exited',
   atNs: atNs(ms),
@@ -17,7 +18,10 @@ const started = (ms: number, node: string): RunEvent => ({ kind: 'node-started',
 const lane = (built: ReturnType<typeof model>, node: string) =>
   built.timeline.nodes.find(({ id }) => id === node)!.spans.map(({ fromMs, toMs, state }) => [state, fromMs, toMs])
 
-/** n1 leads term 1 and is killed at 20,000. n2 leads term 2 from 20,250. n1 returns at 25,000. Last ack of n1 at 19,950, first of n2 at 20,300. */
+/**
+ * n1 leads term 1 and is killed at 20,000. n2 leads term 2 from 20,250. n1 returns at 25,000. Last ack of n1 at 19,950,
+ * first of n2 at 20,300.
+ */
 const CRASH = {
   events: [
     role(-500, 'n1', 'leader', 1, 'n1'),
@@ -90,7 +94,10 @@ describe('a leader is killed and replaced', () => {
   })
 })
 
-/** After a restart, the node is a follower of an unknown term until its first report. That is a new span with a new label. */
+/**
+ * After a restart, the node is a follower of an unknown term until its first report. That is a new span with a new
+ * label.
+ */
 function splitAt25100([state, fromMs, toMs]: (string | number)[]): (string | number)[][] {
   return fromMs === 25_000
     ? [
@@ -103,12 +110,23 @@ function splitAt25100([state, fromMs, toMs]: (string | number)[]): (string | num
 describe('effective leadership', () => {
   it('a gap within one leadership counts once it passes the minimum election timeout', () => {
     // 150 ms is not longer than 150 ms
-    expect(model({ acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_150, 50_000)] }).report.leaderless_ms!.total).toBe(0)
-    expect(model({ acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_200, 50_000)] }).report.leaderless_ms!.total).toBe(200)
+    expect(
+      model({ acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_150, 50_000)] }).report.leaderless_ms!.total,
+    ).toBe(0)
+    expect(
+      model({ acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_200, 50_000)] }).report.leaderless_ms!.total,
+    ).toBe(200)
   })
 
   it('the limit is the shortest timeout of a running voter at the start of the gap', () => {
-    const changed = (ms: number, node: string, fromMs: number, toMs: number): RunEvent => ({ kind: 'timeout-changed', atNs: atNs(ms), node, fromMs, toMs, reason: 'link' })
+    const changed = (ms: number, node: string, fromMs: number, toMs: number): RunEvent => ({
+      kind: 'timeout-changed',
+      atNs: atNs(ms),
+      node,
+      fromMs,
+      toMs,
+      reason: 'link',
+    })
     const others = ['n1', 'n2', 'n3', 'n4'].map((node, i) => changed(10_000 + i, node, 150, 400))
     const gap = [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_300, 50_000)]
     const leaderlessMs = (events: RunEvent[]): number => model({ events, acks: gap }).report.leaderless_ms!.total
@@ -119,12 +137,18 @@ describe('effective leadership', () => {
     expect(leaderlessMs([...others, exited(19_000, 'n5')])).toBe(0)
     expect(leaderlessMs([...others, exited(19_000, 'n5'), started(19_500, 'n5')])).toBe(300)
     const tight = changed(10_010, 'n5', 150, 100)
-    expect(model({ events: [tight], acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_120, 50_000)] }).report.leaderless_ms!.total).toBe(120)
+    expect(
+      model({ events: [tight], acks: [...acks('n1', 1, 0, 20_000), ...acks('n1', 1, 20_120, 50_000)] }).report
+        .leaderless_ms!.total,
+    ).toBe(120)
   })
 
   it('acknowledgements of an old term after a newer one are ignored', () => {
     const late = acks('n1', 1, 20_400, 21_000)
-    expect(model({ ...CRASH, acks: [...CRASH.acks, ...late] }).report.leaderless_ms!).toEqual({ total: 350, longest: 350 })
+    expect(model({ ...CRASH, acks: [...CRASH.acks, ...late] }).report.leaderless_ms!).toEqual({
+      total: 350,
+      longest: 350,
+    })
   })
 
   it('without further acknowledgements, the rest of the run is leaderless', () => {
@@ -137,14 +161,19 @@ describe('effective leadership', () => {
     expect(model({ acks: acks('n1', 1, 6_000, 50_000) }).report.leaderless_ms!.total).toBe(1_000)
   })
 
-  it('without any acknowledgement, all of the time is leaderless', () => expect(model({ acks: [] }).report.leaderless_ms!.total).toBe(45_000))
+  it('without any acknowledgement, all of the time is leaderless', () =>
+    expect(model({ acks: [] }).report.leaderless_ms!.total).toBe(45_000))
 })
 
 describe('two nodes that claim to lead', () => {
   /** n1 is isolated at 20,000 and claims to lead term 1 until 20,600. n2 leads term 2 from 20,250. */
   const CUT = {
     ...CRASH,
-    events: [role(-500, 'n1', 'leader', 1, 'n1'), role(20_250, 'n2', 'leader', 2, 'n2'), role(20_600, 'n1', 'follower', 1)],
+    events: [
+      role(-500, 'n1', 'leader', 1, 'n1'),
+      role(20_250, 'n2', 'leader', 2, 'n2'),
+      role(20_600, 'n1', 'follower', 1),
+    ],
   }
 
   it('the one in the older term is a stale leader', () => {
@@ -194,9 +223,19 @@ it('a report that arrives after its node died doesn’t make it a leader again',
 })
 
 it('in a system without a leader, what concerns leaders is absent, and nodes are running or down', () => {
-  const events = [started(-500, 'n1'), role(-400, 'n1', 'running', 0, null), exited(20_000, 'n1'), started(25_000, 'n1'), role(25_100, 'n1', 'running', 0, null)]
-  const { report, timeline } = model({ events, acks: [] }, { cluster: { ...plan().cluster, system: 'described' }, expect: [expectation('elections', '== 0', 0)] })
-  for (const key of ['elections', 'leaderless_ms', 'leaderless_nominal_ms', 'stale_leader_ms', 'split_brain_ms']) expect(report).not.toHaveProperty(key)
+  const events = [
+    started(-500, 'n1'),
+    role(-400, 'n1', 'running', 0, null),
+    exited(20_000, 'n1'),
+    started(25_000, 'n1'),
+    role(25_100, 'n1', 'running', 0, null),
+  ]
+  const { report, timeline } = model(
+    { events, acks: [] },
+    { cluster: { ...plan().cluster, system: 'described' }, expect: [expectation('elections', '== 0', 0)] },
+  )
+  for (const key of ['elections', 'leaderless_ms', 'leaderless_nominal_ms', 'stale_leader_ms', 'split_brain_ms'])
+    expect(report).not.toHaveProperty(key)
   expect(report.expectations[0]).toMatchObject({ observed: null, held: null })
   expect(timeline.leadership).toEqual([])
   expect(timeline.nodes[0]!.spans.map(({ fromMs, toMs, state, label }) => [state, fromMs, toMs, label])).toEqual([

@@ -10,7 +10,12 @@ const check = (history: Operation[], usesIndex = true) =>
   checkLinearizable(history, { budgetMs: 1, now: () => 0, usesIndex })
 
 /** A register with concurrent clients. Each operation takes effect at a random time between call and return. */
-function simulate(seed: number, count: number, keys: number, options: { priors: boolean; unknownShare: number }): Operation[] {
+function simulate(
+  seed: number,
+  count: number,
+  keys: number,
+  options: { priors: boolean; unknownShare: number },
+): Operation[] {
   const random = seededRandom(seed, 'register')
   const kinds: OperationKind[] = ['get', 'get', 'put', 'put', 'delete', 'cas', 'append']
   const planned = Array.from({ length: count }, (_, i) => {
@@ -19,7 +24,15 @@ function simulate(seed: number, count: number, keys: number, options: { priors: 
     const end = start + 1 + drawIndex(random, 45)
     // an operation without an answer may take effect much later, or never
     const effect = isUnknown ? (random() < 0.5 ? Infinity : start + random() * 500) : start + random() * (end - start)
-    return { i, start, end, effect, isUnknown, op: kinds[drawIndex(random, kinds.length)]!, key: `k${drawIndex(random, keys)}` }
+    return {
+      i,
+      start,
+      end,
+      effect,
+      isUnknown,
+      op: kinds[drawIndex(random, kinds.length)]!,
+      key: `k${drawIndex(random, keys)}`,
+    }
   })
   const store = new Map<string, string>()
   const lately = new Map<string, string | null>()
@@ -42,7 +55,9 @@ function simulate(seed: number, count: number, keys: number, options: { priors: 
     if (isUnknown) history.push({ ...asked, ...written, outcome: 'unknown', end_ns: null })
     else {
       const answer =
-        op === 'get' ? { result: before } : { ...(options.priors && { prior: before }), ...(op === 'cas' && { swapped }) }
+        op === 'get'
+          ? { result: before }
+          : { ...(options.priors && { prior: before }), ...(op === 'cas' && { swapped }) }
       history.push({ ...asked, ...written, ...answer, outcome: 'ok', index, end_ns: end })
     }
   }
@@ -53,14 +68,16 @@ describe('the history of a correct register', () => {
   it('is linearizable, with priors', () => {
     for (let seed = 0; seed < 60; seed++) {
       const history = simulate(seed, 300, 3, { priors: true, unknownShare: 0.05 })
-      for (const usesIndex of [true, false]) expect([seed, usesIndex, check(history, usesIndex).verdict]).toEqual([seed, usesIndex, 'ok'])
+      for (const usesIndex of [true, false])
+        expect([seed, usesIndex, check(history, usesIndex).verdict]).toEqual([seed, usesIndex, 'ok'])
     }
   })
 
   it('is linearizable, without priors', () => {
     for (let seed = 0; seed < 40; seed++) {
       const history = simulate(seed, 120, 3, { priors: false, unknownShare: 0.03 })
-      for (const usesIndex of [true, false]) expect([seed, usesIndex, check(history, usesIndex).verdict]).toEqual([seed, usesIndex, 'ok'])
+      for (const usesIndex of [true, false])
+        expect([seed, usesIndex, check(history, usesIndex).verdict]).toEqual([seed, usesIndex, 'ok'])
     }
   })
 
@@ -68,7 +85,9 @@ describe('the history of a correct register', () => {
     let mutated = 0
     for (let seed = 0; seed < 60; seed++) {
       const history = simulate(seed, 300, 3, { priors: true, unknownShare: 0.05 })
-      const read = history.findLast(({ op, outcome, result }) => op === 'get' && outcome === 'ok' && typeof result === 'string')
+      const read = history.findLast(
+        ({ op, outcome, result }) => op === 'get' && outcome === 'ok' && typeof result === 'string',
+      )
       const stale = history.find(({ op, key, outcome }) => op === 'put' && outcome === 'ok' && key === read?.key)
       if (read === undefined || stale?.value === undefined || read.result!.includes(stale.value)) continue
       if (history.indexOf(read) - history.indexOf(stale) < 100) continue
@@ -88,7 +107,10 @@ function changeOne(history: readonly Operation[], random: () => number): Operati
   const seen = random() < 0.4 ? null : (other.value ?? other.result ?? 'v0;')
   const shiftNs = drawIndex(random, 80) - 40
   const changes: Partial<Operation>[] = [
-    { start_ns: Math.max(0, one.start_ns + Math.min(0, shiftNs)), ...(one.end_ns !== null && { end_ns: Math.max(one.start_ns, one.end_ns + shiftNs) }) },
+    {
+      start_ns: Math.max(0, one.start_ns + Math.min(0, shiftNs)),
+      ...(one.end_ns !== null && { end_ns: Math.max(one.start_ns, one.end_ns + shiftNs) }),
+    },
     { op: 'put', value: other.value ?? 'v0;' },
   ]
   if (one.outcome === 'ok') {
@@ -105,7 +127,10 @@ it('agrees with brute force on histories of a correct register with one change',
   const verdicts = { ok: 0, violated: 0, unknown: 0 }
   let searched = 0
   for (let seed = 0; seed < 3_000; seed++) {
-    const changed = changeOne(simulate(seed, 7, 1, { priors: seed % 2 === 0, unknownShare: 0.1 }), seededRandom(seed, 'change'))
+    const changed = changeOne(
+      simulate(seed, 7, 1, { priors: seed % 2 === 0, unknownShare: 0.1 }),
+      seededRandom(seed, 'change'),
+    )
     const expected = isLinearizable(changed) ? 'ok' : 'violated'
     const { verdict, keys_by_index } = check(changed)
     expect([seed, verdict, check(changed, false).verdict]).toEqual([seed, expected, expected])

@@ -35,15 +35,26 @@ it('a wrong index is no violation: the search finds another order', () => {
 
 it('a write with an unknown outcome is placed where an answer shows its effect', () => {
   for (const lost of [unknown(put(2, 3, 'u')), unknown(cas(2, 3, 'a', 'u', true))]) {
-    expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), lost, at(3, put(4, 5, 'b', { prior: 'u' })), at(3, get(6, 7, 'b'))])).toBe(true)
+    expect(
+      isLogOrderLinearization([
+        at(1, put(0, 1, 'a')),
+        lost,
+        at(3, put(4, 5, 'b', { prior: 'u' })),
+        at(3, get(6, 7, 'b')),
+      ]),
+    ).toBe(true)
   }
   expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), unknown(del(2, 3)), at(2, get(4, 5, null))])).toBe(true)
-  expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), unknown(append(2, 3, 'u')), at(2, get(4, 5, 'au'))])).toBe(true)
+  expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), unknown(append(2, 3, 'u')), at(2, get(4, 5, 'au'))])).toBe(
+    true,
+  )
 })
 
 it('a write with an unknown outcome takes effect at most once, and not before it was sent', () => {
   const lost = unknown(append(4, 5, 'u'))
-  expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), lost, at(3, get(6, 7, 'au')), at(3, get(8, 9, 'auu'))])).toBe(false)
+  expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), lost, at(3, get(6, 7, 'au')), at(3, get(8, 9, 'auu'))])).toBe(
+    false,
+  )
   expect(isLogOrderLinearization([at(1, put(0, 1, 'a')), at(2, get(2, 3, 'au')), lost])).toBe(false)
 })
 

@@ -11,7 +11,10 @@ function lostOf(history: readonly Operation[], cuts: readonly LogCut[] = []): (s
   const writes = new LostWrites(cuts)
   for (const operations of keys) writes.add(operations)
   const lost = writes.find()
-  return keys.flat().filter((_, place) => lost.has(place)).map(({ value }) => value)
+  return keys
+    .flat()
+    .filter((_, place) => lost.has(place))
+    .map(({ value }) => value)
 }
 const lost = (...history: Operation[]) => lostOf(history)
 const A = put(0, 1, 'a', { index: 5, prior: null })
@@ -19,11 +22,14 @@ const A = put(0, 1, 'a', { index: 5, prior: null })
 describe('lost', () => {
   it('a later write returned another previous value', () =>
     expect(lost(A, put(2, 3, 'b', { index: 6, prior: null }))).toEqual(['a']))
-  it('a later read returned the value from before the write', () => expect(lost(A, get(2, 3, null, { index: 6 }))).toEqual(['a']))
+  it('a later read returned the value from before the write', () =>
+    expect(lost(A, get(2, 3, null, { index: 6 }))).toEqual(['a']))
   it('a cas that did not swap returned another previous value', () =>
     expect(lost(A, cas(2, 3, 'a', 'x', false, { index: 7, prior: null }))).toEqual(['a']))
   it('the next previous value lacks an append', () =>
-    expect(lost(A, append(2, 3, 'b', { index: 6, prior: 'a' }), put(4, 5, 'c', { index: 7, prior: 'a' }))).toEqual(['b']))
+    expect(lost(A, append(2, 3, 'b', { index: 6, prior: 'a' }), put(4, 5, 'c', { index: 7, prior: 'a' }))).toEqual([
+      'b',
+    ]))
   it('two writes were acknowledged at one log index', () =>
     expect(lost(A, put(2, 3, 'b', { index: 5, key: 'other', prior: null }))).toEqual(['a']))
   it('each lost write counts once, however many answers show the loss', () =>
@@ -36,25 +42,55 @@ describe('lost', () => {
 
 describe('after an operator forced a new set of voters', () => {
   const forced = (node: string, atMs: number, index: number): TimedEvent => ({
-    atMs, kind: 'membership', node, term: 4, index, stage: 'forced', voters: ['d', 'e'], outgoing: [], learners: [],
+    atMs,
+    kind: 'membership',
+    node,
+    term: 4,
+    index,
+    stage: 'forced',
+    voters: ['d', 'e'],
+    outgoing: [],
+    learners: [],
   })
-  const leads = (node: string, atMs: number): TimedEvent => ({ atMs, kind: 'role', node, role: 'leader', term: 5, leader: node })
+  const leads = (node: string, atMs: number): TimedEvent => ({
+    atMs,
+    kind: 'role',
+    node,
+    role: 'leader',
+    term: 5,
+    leader: node,
+  })
 
   it('every write beyond the end of the remaining log is lost, even if nothing reads it', () => {
     const cuts = logCuts([forced('d', 100, 5), forced('e', 102, 4), leads('d', 110), leads('e', 490)])
     expect(cuts).toEqual([{ atMs: 100, lastIndex: 5 }])
-    const operations = [put(0, 1, 'kept', { index: 5 }), put(2, 3, 'gone', { index: 6, key: 'other' }), put(200, 210, 'new', { index: 8 })]
+    const operations = [
+      put(0, 1, 'kept', { index: 5 }),
+      put(2, 3, 'gone', { index: 6, key: 'other' }),
+      put(200, 210, 'new', { index: 8 }),
+    ]
     expect(lostOf(operations, cuts)).toEqual(['gone'])
   })
 
   it('writes that reuse the lost indices are not lost', () => {
     const cut = [{ atMs: 100, lastIndex: 5 }]
-    const before = [put(0, 1, 'a', { index: 5 }), put(2, 3, 'b', { index: 6, prior: 'a' }), get(3, 4, 'b', { index: 5 }), put(5, 6, 'c', { index: 9, prior: 'b' }), get(7, 8, 'c', { index: 9 })]
-    const after = [put(200, 201, 'd', { index: 8, prior: 'a' }), get(202, 203, 'd', { index: 8 }), put(204, 205, 'e', { index: 9, prior: 'd' })]
+    const before = [
+      put(0, 1, 'a', { index: 5 }),
+      put(2, 3, 'b', { index: 6, prior: 'a' }),
+      get(3, 4, 'b', { index: 5 }),
+      put(5, 6, 'c', { index: 9, prior: 'b' }),
+      get(7, 8, 'c', { index: 9 }),
+    ]
+    const after = [
+      put(200, 201, 'd', { index: 8, prior: 'a' }),
+      get(202, 203, 'd', { index: 8 }),
+      put(204, 205, 'e', { index: 9, prior: 'd' }),
+    ]
     expect(lostOf([...before, ...after], cut)).toEqual(['b', 'c'])
   })
 
-  it('the log is not cut until one of those voters leads', () => expect(logCuts([leads('d', 1), forced('d', 2, 5)])).toEqual([]))
+  it('the log is not cut until one of those voters leads', () =>
+    expect(logCuts([leads('d', 1), forced('d', 2, 5)])).toEqual([]))
 })
 
 describe('not lost', () => {
@@ -70,8 +106,7 @@ describe('not lost', () => {
   })
   it('a write that a failed write may have overwritten, which is another kind of violation', () =>
     expect(lost(A, failed(put(1, 2, 'u')), get(4, 5, 'u', { index: 9 }))).toEqual([]))
-  it('a write that a stale read didn’t return', () =>
-    expect(lost(A, get(2, 3, null, { index: 4 }))).toEqual([]))
+  it('a write that a stale read didn’t return', () => expect(lost(A, get(2, 3, null, { index: 4 }))).toEqual([]))
   it('a write that a read with a lower index already shows as overwritten', () =>
     expect(lost(A, put(2, 3, 'b', { index: 9, prior: 'a' }), get(4, 5, 'b', { index: 6 }))).toEqual([]))
   it('a write without an index, or followed by answers without a previous value', () =>

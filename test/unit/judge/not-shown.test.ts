@@ -5,8 +5,17 @@ import { renderHtml } from '../../../src-main/report/html'
 import { atNs, crash, expectation, fault, plan, records } from './run'
 
 const size = { what: 'round trip', asked: 100, seen: 101.34, spread: 0.82, n: 40, unit: 'ms' }
-const failed = (id: string, atMs: number, detail: string): RunEvent => ({ kind: 'fault', atNs: atNs(atMs), id, fault: 'crash', stage: 'failed', targets: ['leader'], detail })
-const stages = (...names: FaultStage[]) => fault('a', Object.fromEntries(names.map((stage, index) => [stage, 16_000 + index])))
+const failed = (id: string, atMs: number, detail: string): RunEvent => ({
+  kind: 'fault',
+  atNs: atNs(atMs),
+  id,
+  fault: 'crash',
+  stage: 'failed',
+  targets: ['leader'],
+  detail,
+})
+const stages = (...names: FaultStage[]) =>
+  fault('a', Object.fromEntries(names.map((stage, index) => [stage, 16_000 + index])))
 
 function judged(events: RunEvent[]) {
   const held = expectation('availability', '>= 95%', 0.95)
@@ -15,7 +24,10 @@ function judged(events: RunEvent[]) {
 
 describe('a fault without an observed effect', () => {
   it.each([
-    [[failed('a', 16_000, 'blast radius: n1, n2, n3 would be out at once, the plan allows 2')], 'blast radius: n1, n2, n3 would be out at once, the plan allows 2'],
+    [
+      [failed('a', 16_000, 'blast radius: n1, n2, n3 would be out at once, the plan allows 2')],
+      'blast radius: n1, n2, n3 would be out at once, the plan allows 2',
+    ],
     [[failed('a', 16_000, 'never started: leader elected')], 'never started: leader elected'],
     [stages('requested', 'acknowledged', 'undo-requested', 'undone'), 'its effect was not observed'],
     [stages('requested'), 'its calls were never acknowledged'],
@@ -34,10 +46,21 @@ describe('a fault without an observed effect', () => {
 })
 
 describe('a fault that was weaker than configured', () => {
-  const weak = { what: 'delay one way, median', asked: 50, seen: 25.1, spread: 0.2, n: 40, unit: 'ms', isWeaker: true as const }
+  const weak = {
+    what: 'delay one way, median',
+    asked: 50,
+    seen: 25.1,
+    spread: 0.2,
+    n: 40,
+    unit: 'ms',
+    isWeaker: true as const,
+  }
   const events = stages('requested', 'acknowledged', 'observed', 'measured', 'undo-requested', 'undone')
-  const measured = events.map((event) => (event.kind === 'fault' && event.stage === 'measured' ? { ...event, size: weak } : event))
-  const verdictOn = (expect: ReturnType<typeof expectation>) => judge(records({ events: measured }), plan({ timeline: [crash('a', 0)], expect: [expect] })).report
+  const measured = events.map((event) =>
+    event.kind === 'fault' && event.stage === 'measured' ? { ...event, size: weak } : event,
+  )
+  const verdictOn = (expect: ReturnType<typeof expectation>) =>
+    judge(records({ events: measured }), plan({ timeline: [crash('a', 0)], expect: [expect] })).report
 
   it('never makes a run HELD, and the report gives the reason', () => {
     const report = verdictOn(expectation('availability', '>= 95%', 0.95))
@@ -46,14 +69,19 @@ describe('a fault that was weaker than configured', () => {
   })
 
   it('gives an expectation about it no value', () => {
-    expect(verdictOn({ ...expectation('availability', '>= 95%', 0.95), fault: 'a' }).expectations[0]).toMatchObject({ observed: null, held: null })
+    expect(verdictOn({ ...expectation('availability', '>= 95%', 0.95), fault: 'a' }).expectations[0]).toMatchObject({
+      observed: null,
+      held: null,
+    })
   })
 })
 
 describe('the size of a fault', () => {
   it('is in report.json, and in the report next to the configured size', () => {
     const events = stages('requested', 'acknowledged', 'observed', 'measured', 'undo-requested', 'undone')
-    const model = judged(events.map((event) => (event.kind === 'fault' && event.stage === 'measured' ? { ...event, size } : event)))
+    const model = judged(
+      events.map((event) => (event.kind === 'fault' && event.stage === 'measured' ? { ...event, size } : event)),
+    )
     expect(model.report.faults[0]!.size).toEqual(size)
     expect(renderHtml(model)).toContain('configured 100 ms, measured 101.3 ± 0.8 ms')
   })

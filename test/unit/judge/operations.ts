@@ -13,7 +13,8 @@ export const get = (startMs: number, endMs: number, result: string | null, extra
   answered('get', startMs, endMs, { result, ...extra })
 export const put = (startMs: number, endMs: number, value: string, extra: Extra = {}): Operation =>
   answered('put', startMs, endMs, { value, ...extra })
-export const del = (startMs: number, endMs: number, extra: Extra = {}): Operation => answered('delete', startMs, endMs, extra)
+export const del = (startMs: number, endMs: number, extra: Extra = {}): Operation =>
+  answered('delete', startMs, endMs, extra)
 export const append = (startMs: number, endMs: number, value: string, extra: Extra = {}): Operation =>
   answered('append', startMs, endMs, { value, ...extra })
 export const cas = (

@@ -1,4 +1,7 @@
-/** Short outages have an impact at every rate, and scattered failures have none. The same crash takes effect at 17,010 ms in all runs. */
+/**
+ * Short outages have an impact at every rate, and scattered failures have none. The same crash takes effect at 17,010
+ * ms in all runs.
+ */
 import { describe, expect, it } from 'vitest'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { outageRequestsMin } from '../../../src-main/analysis/judge/recovery'
@@ -15,7 +18,12 @@ function judgedAt(ratePerS: number, change: Parameters<typeof load>[0]) {
       expect: [expectation('recovery', '<= 50ms', 50, { fault: 'c1' })],
     }),
   )
-  return { found: report.faults[0]!, onsets: report.onsets_ms!, held: report.expectations[0]!.held, observed: report.expectations[0]!.observed }
+  return {
+    found: report.faults[0]!,
+    onsets: report.onsets_ms!,
+    held: report.expectations[0]!.held,
+    observed: report.expectations[0]!.observed,
+  }
 }
 
 describe.each([20, 30, 50, 100, 500])('at %i requests per second', (rate) => {
@@ -34,18 +42,24 @@ describe.each([20, 30, 50, 100, 500])('at %i requests per second', (rate) => {
   })
 
   it('five failures in a row have an impact, and end with the next good answer', () => {
-    const { found, onsets } = judgedAt(rate, (_, ms) => (ms >= 17_400 && ms < 17_400 + 5 * intervalMs - 0.001 ? REFUSED : {}))
+    const { found, onsets } = judgedAt(rate, (_, ms) =>
+      ms >= 17_400 && ms < 17_400 + 5 * intervalMs - 0.001 ? REFUSED : {},
+    )
     expect(onsets).toEqual([found.onset_ms])
     expect([found.onset_ms, found.restored_ms]).toEqual([17_400, expect.closeTo(17_402 + 5 * intervalMs, 2)])
   })
 
   it('single failures, one in 25 requests, have no impact', () => {
-    const { found, onsets, held, observed } = judgedAt(rate, (_, ms) => (ms >= 17_020 && Math.round(ms / intervalMs) % 25 === 0 ? REFUSED : {}))
+    const { found, onsets, held, observed } = judgedAt(rate, (_, ms) =>
+      ms >= 17_020 && Math.round(ms / intervalMs) % 25 === 0 ? REFUSED : {},
+    )
     expect([found.onset_ms, found.censored_at_ms, onsets, observed, held]).toEqual([null, null, [], 0, true])
   })
 
   it('the impact is not measured if hardly any request was sent after the fault', () => {
-    const { found, held, observed } = judgedAt(rate, (_, ms) => (ms < 17_000 || Math.round(ms / intervalMs) % 10 === 0 ? {} : null))
+    const { found, held, observed } = judgedAt(rate, (_, ms) =>
+      ms < 17_000 || Math.round(ms / intervalMs) % 10 === 0 ? {} : null,
+    )
     expect([found.onset_ms, observed, held]).toEqual([null, null, null])
     expect(found.censored_at_ms).toBeGreaterThan(17_010)
   })
@@ -59,7 +73,12 @@ describe('a fault whose calls take seconds', () => {
   }
 
   it('takes effect when an outage begins during these calls', () => {
-    expect(judged(18_000, 18_300)).toMatchObject({ requested_ms: 17_000, effective_ms: 18_000, onset_ms: 18_000, restored_ms: 18_302 })
+    expect(judged(18_000, 18_300)).toMatchObject({
+      requested_ms: 17_000,
+      effective_ms: 18_000,
+      onset_ms: 18_000,
+      restored_ms: 18_302,
+    })
   })
 
   it('takes effect when all are acknowledged if the outage begins before or after them', () => {

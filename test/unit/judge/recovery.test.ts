@@ -61,7 +61,11 @@ describe('one fault', () => {
 
   it('has no recovery time if the run ended before an impact could show', () => {
     // canceled 150 ms after the effect: less than two bins
-    const stopped = judged({ operations: load(() => ({}), 17_160), events: [...fault('crash-1', STAGES), { kind: 'load-end', atNs: atNs(17_160) }], closing: { end: 'CANCELED', endedNs: atNs(18_000) } })
+    const stopped = judged({
+      operations: load(() => ({}), 17_160),
+      events: [...fault('crash-1', STAGES), { kind: 'load-end', atNs: atNs(17_160) }],
+      closing: { end: 'CANCELED', endedNs: atNs(18_000) },
+    })
     expect(stopped).toMatchObject({ fault: { onset_ms: null, censored_at_ms: 17_160 }, observed: null, held: null })
   })
 
@@ -73,14 +77,16 @@ describe('one fault', () => {
 
   it('one bad bin without an outage is not an onset, two are', () => {
     // every fourth request fails, so none in a row
-    const partly = (fromMs: number, toMs: number) => load((_, ms) => (ms >= fromMs && ms < toMs && ms % 40 === 0 ? REFUSED : {}))
+    const partly = (fromMs: number, toMs: number) =>
+      load((_, ms) => (ms >= fromMs && ms < toMs && ms % 40 === 0 ? REFUSED : {}))
     expect(judged({ operations: partly(18_000, 18_200) }).fault.onset_ms).toBeNull()
     expect(judged({ operations: partly(18_000, 18_400) }).fault.onset_ms).toBe(18_000)
   })
 
   it('a bin at g₀ − 0.1 succeeds, one below does not', () => {
     // 2 of 20 bad is 0.9; 3 of 20 is 0.85
-    const badPerBin = (count: number) => load((_, ms) => (ms >= 18_000 && ms < 19_000 && ms % 200 < count * 10 ? REFUSED : {}))
+    const badPerBin = (count: number) =>
+      load((_, ms) => (ms >= 18_000 && ms < 19_000 && ms % 200 < count * 10 ? REFUSED : {}))
     expect(judged({ operations: badPerBin(2) }).fault.onset_ms).toBeNull()
     expect(judged({ operations: badPerBin(3) }).fault.onset_ms).toBe(18_000)
   })
@@ -98,7 +104,9 @@ describe('one fault', () => {
     const operations = load((_, ms) => ((ms >= 17_200 && ms < 18_000) || (ms >= 22_800 && ms < 23_000) ? REFUSED : {}))
     // success from 18 000, broken at 22 800 (4.8 s < 5 s)
     expect(judged({ operations }).fault).toMatchObject({ onset_ms: 17_200, restored_ms: 23_002 })
-    const justLongEnough = load((_, ms) => ((ms >= 17_200 && ms < 18_000) || (ms >= 23_000 && ms < 23_200) ? REFUSED : {}))
+    const justLongEnough = load((_, ms) =>
+      (ms >= 17_200 && ms < 18_000) || (ms >= 23_000 && ms < 23_200) ? REFUSED : {},
+    )
     expect(judged({ operations: justLongEnough }).fault.restored_ms).toBe(18_002)
   })
 
@@ -106,9 +114,14 @@ describe('one fault', () => {
     // 3 × 2 s = 6 s: success from 18 000 to 23 500 is not enough
     const operations = load((_, ms) => ((ms >= 17_200 && ms < 18_000) || (ms >= 23_400 && ms < 23_600) ? REFUSED : {}))
     const base = plan()
-    const slow = { ...base.cluster, raft: { ...base.cluster.raft, electionTimeoutMs: [1_000, 2_000] as [number, number] } }
+    const slow = {
+      ...base.cluster,
+      raft: { ...base.cluster.raft, electionTimeoutMs: [1_000, 2_000] as [number, number] },
+    }
     const made = records({ events: fault('crash-1', STAGES), operations })
-    expect(judge(made, plan({ timeline: [crash('crash-1', 2_000)], cluster: slow })).report.faults[0]!.restored_ms).toBe(23_602)
+    expect(
+      judge(made, plan({ timeline: [crash('crash-1', 2_000)], cluster: slow })).report.faults[0]!.restored_ms,
+    ).toBe(23_602)
     expect(judge(made, plan({ timeline: [crash('crash-1', 2_000)] })).report.faults[0]!.restored_ms).toBe(18_002)
   })
 
@@ -128,17 +141,27 @@ describe('one fault', () => {
   })
 
   it('a run that ends before the limit decides nothing', () => {
-    expect(judged({ operations: outage(17_200, 60_000) }, 40_000)).toMatchObject({ held: null, verdict: 'INCONCLUSIVE' })
+    expect(judged({ operations: outage(17_200, 60_000) }, 40_000)).toMatchObject({
+      held: null,
+      verdict: 'INCONCLUSIVE',
+    })
   })
 
   it('a hold that the end of the run interrupts is censored', () => {
     // success from 46 000 on: only 4 s of 5 are left
-    expect(judged({ operations: outage(17_200, 46_000) }).fault).toMatchObject({ restored_ms: null, censored_at_ms: 50_000 })
-    expect(judged({ operations: outage(17_200, 45_000) }).fault).toMatchObject({ restored_ms: 45_002, censored_at_ms: null })
+    expect(judged({ operations: outage(17_200, 46_000) }).fault).toMatchObject({
+      restored_ms: null,
+      censored_at_ms: 50_000,
+    })
+    expect(judged({ operations: outage(17_200, 45_000) }).fault).toMatchObject({
+      restored_ms: 45_002,
+      censored_at_ms: null,
+    })
   })
 
   it('the next fault doesn’t make a short outage violate a limit', () => {
-    // out for 350 ms each; the second fault begins in the middle of a bin, with a request that was due shortly before it
+    // out for 350 ms each; the second fault begins in the middle of a bin, with a request that was due shortly before
+    // it
     const operations = load((_, ms) => ((ms >= 17_050 && ms < 17_400) || (ms >= 20_040 && ms < 20_400) ? REFUSED : {}))
     const next = { requested: 20_045, acknowledged: 20_050, observed: 20_070, undone: 21_000 }
     const { report } = judge(
@@ -153,21 +176,30 @@ describe('one fault', () => {
     const operations = load((_, ms) => (ms >= 17_200 && ms < 18_000 ? REFUSED : {}), 20_000)
     const stopped = judged({ operations, closing: { end: 'CANCELED', endedNs: atNs(26_000) } })
     // the last request was intended at 19 990; nothing is known beyond its bin
-    expect(stopped).toMatchObject({ fault: { restored_ms: null, censored_at_ms: 20_190 }, held: null, verdict: 'INCONCLUSIVE' })
+    expect(stopped).toMatchObject({
+      fault: { restored_ms: null, censored_at_ms: 20_190 },
+      held: null,
+      verdict: 'INCONCLUSIVE',
+    })
   })
 
   it('a stopped run is observed until its load ended, not into the clean-up', () => {
     const operations = load((_, ms) => (ms >= 17_200 ? REFUSED : {}), 20_000)
     const events: RunEvent[] = [...fault('crash-1', STAGES), { kind: 'load-end', atNs: atNs(20_050) }]
-    expect(judged({ operations, events, closing: { end: 'CANCELED', endedNs: atNs(26_000) } }).fault).toMatchObject({ censored_at_ms: 20_050 })
+    expect(judged({ operations, events, closing: { end: 'CANCELED', endedNs: atNs(26_000) } }).fault).toMatchObject({
+      censored_at_ms: 20_050,
+    })
   })
 
   it('fully recovered waits for P99 too', () => {
-    // ok but slow until 21 000: P99₀ = 2 ms, limit max(3, 7) = 7 ms. Windows of max(1 s, 3 s) = 3 s; P99 of 300 is the 297th:
+    // ok but slow until 21 000: P99₀ = 2 ms, limit max(3, 7) = 7 ms. Windows of max(1 s, 3 s) = 3 s; P99 of 300 is the
+    // 297th:
     // a window may hold 3 slow requests, so the first good window starts at the bin 21 000
     const operations = load((operation, ms) => {
       if (ms >= 17_200 && ms < 18_000) return REFUSED
-      return ms >= 18_000 && ms < 21_000 ? { settled_ns: operation.start_ns + 50e6, end_ns: operation.start_ns + 50e6 } : {}
+      return ms >= 18_000 && ms < 21_000
+        ? { settled_ns: operation.start_ns + 50e6, end_ns: operation.start_ns + 50e6 }
+        : {}
     })
     expect(judged({ operations }).fault).toMatchObject({ restored_ms: 18_050, recovered_ms: 21_002 })
   })
@@ -176,7 +208,9 @@ describe('one fault', () => {
     // calm from 18 000 for the hold of 5 s; slow from 23 000 on
     const operations = load((operation, ms) => {
       if (ms >= 17_200 && ms < 18_000) return REFUSED
-      return ms >= 23_000 && ms < 30_000 ? { settled_ns: operation.start_ns + 50e6, end_ns: operation.start_ns + 50e6 } : {}
+      return ms >= 23_000 && ms < 30_000
+        ? { settled_ns: operation.start_ns + 50e6, end_ns: operation.start_ns + 50e6 }
+        : {}
     })
     expect(judged({ operations }).fault.recovered_ms).toBe(18_002)
   })
@@ -186,7 +220,11 @@ describe('one fault', () => {
       if (ms >= 17_200 && ms < 18_000) return REFUSED
       return ms >= 18_000 ? { settled_ns: operation.start_ns + 50e6, end_ns: operation.start_ns + 50e6 } : {}
     })
-    expect(judged({ operations }).fault).toMatchObject({ restored_ms: 18_050, recovered_ms: null, censored_at_ms: null })
+    expect(judged({ operations }).fault).toMatchObject({
+      restored_ms: 18_050,
+      recovered_ms: null,
+      censored_at_ms: null,
+    })
   })
 
   it('a fault that was never observed has no recovery time', () => {
@@ -240,15 +278,28 @@ describe('one fault', () => {
 
 describe('a service that was bad before the fault', () => {
   const summary = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) => {
-    const { report } = judge(records({ events: fault('crash-1', STAGES), ...parts }), plan({ timeline: [crash('crash-1', 2_000)], expect: [limit(2_000)], ...more }))
+    const { report } = judge(
+      records({ events: fault('crash-1', STAGES), ...parts }),
+      plan({ timeline: [crash('crash-1', 2_000)], expect: [limit(2_000)], ...more }),
+    )
     return { verdict: report.verdict, text: report.summary, fault: report.faults[0]! }
   }
 
   it('has no recovery and is not HELD, however the plan defines good', () => {
-    const slow = { name: 'fast', objective: 0.99, good: { outcome: 'ok' as const, withinMs: 1, check: null }, alerts: null }
+    const slow = {
+      name: 'fast',
+      objective: 0.99,
+      good: { outcome: 'ok' as const, withinMs: 1, check: null },
+      alerts: null,
+    }
     for (const found of [summary({ operations: load(() => REFUSED) }), summary({}, { slos: [slow] })]) {
-      expect(found).toMatchObject({ verdict: 'INCONCLUSIVE', fault: { onset_ms: null, restored_ms: null, good_before: 0 } })
-      expect(found.text).toContain('INCONCLUSIVE: No expectation could be decided: no value for recovery of crash-1; the service was bad before the fault crash-1 (0.00 % of the requests were good).')
+      expect(found).toMatchObject({
+        verdict: 'INCONCLUSIVE',
+        fault: { onset_ms: null, restored_ms: null, good_before: 0 },
+      })
+      expect(found.text).toContain(
+        'INCONCLUSIVE: No expectation could be decided: no value for recovery of crash-1; the service was bad before the fault crash-1 (0.00 % of the requests were good).',
+      )
     }
   })
 
@@ -258,26 +309,48 @@ describe('a service that was bad before the fault', () => {
     expect(summary({ operations: partly })).toMatchObject({ verdict: 'INCONCLUSIVE', fault: { good_before: 0.667 } })
     expect(summary({ operations: early })).toMatchObject({ verdict: 'INCONCLUSIVE', fault: { good_before: 0.6 } })
     // other expectations don't make the run HELD either
-    expect(summary({ operations: partly }, { expect: [expectation('elections', '<= 1', 1)] }).verdict).toBe('INCONCLUSIVE')
+    expect(summary({ operations: partly }, { expect: [expectation('elections', '<= 1', 1)] }).verdict).toBe(
+      'INCONCLUSIVE',
+    )
   })
 
   it('is normal if it reaches an objective below 90 %', () => {
-    const half = { name: 'half', objective: 0.5, good: { outcome: 'ok' as const, withinMs: null, check: null }, alerts: null }
-    expect(summary({ operations: load((_, ms) => (ms % 30 === 0 ? REFUSED : {})) }, { slos: [half] })).toMatchObject({ verdict: 'HELD' })
+    const half = {
+      name: 'half',
+      objective: 0.5,
+      good: { outcome: 'ok' as const, withinMs: null, check: null },
+      alerts: null,
+    }
+    expect(summary({ operations: load((_, ms) => (ms % 30 === 0 ? REFUSED : {})) }, { slos: [half] })).toMatchObject({
+      verdict: 'HELD',
+    })
   })
 
   it('began to fail on its own, shortly before', () => {
-    expect(summary({ operations: outage(16_000, 18_000) })).toMatchObject({ verdict: 'INCONCLUSIVE', fault: { good_before: 0 } })
-    expect(summary({ operations: outage(15_500, 16_500) })).toMatchObject({ verdict: 'HELD', fault: { onset_ms: null } })
+    expect(summary({ operations: outage(16_000, 18_000) })).toMatchObject({
+      verdict: 'INCONCLUSIVE',
+      fault: { good_before: 0 },
+    })
+    expect(summary({ operations: outage(15_500, 16_500) })).toMatchObject({
+      verdict: 'HELD',
+      fault: { onset_ms: null },
+    })
   })
 })
 
 describe('an operator’s action', () => {
   const at = (ms: number) => ({ requested: ms, acknowledged: ms, observed: ms, undone: ms + 1_000 })
-  const judgedWith = (kind: 'transfer' | 'force-members' | 'restart', actedMs: number, operations: RunRecords['operations']) => {
+  const judgedWith = (
+    kind: 'transfer' | 'force-members' | 'restart',
+    actedMs: number,
+    operations: RunRecords['operations'],
+  ) => {
     const action = { ...crash('action', actedMs - 15_000, 1_000), fault: kind, values: defaultValues(kind) }
     const events = [...fault('a', at(17_000)), ...fault('action', at(actedMs), ['n2'], kind)]
-    const { report } = judge(records({ events, operations }), plan({ timeline: [crash('a', 2_000), action], expect: [limit(12_000, 'a'), limit(12_000, 'action')] }))
+    const { report } = judge(
+      records({ events, operations }),
+      plan({ timeline: [crash('a', 2_000), action], expect: [limit(12_000, 'a'), limit(12_000, 'action')] }),
+    )
     return { faults: report.faults, observed: report.expectations.map(({ observed }) => observed) }
   }
 
@@ -325,12 +398,22 @@ describe('two faults', () => {
 
   it('of one repeating entry share an expectation: the longest recovery, and all their windows', () => {
     const entry = { ...crash('a', 2_000), repeat: { count: 2, everyMs: 10_000, spreadMs: 0 } }
-    const named = (id: string): typeof events => events.map((event) => ({ ...event, id: event.kind === 'fault' && event.id === 'a' ? `${id}.1` : `${id}.2` }))
+    const named = (id: string): typeof events =>
+      events.map((event) => ({ ...event, id: event.kind === 'fault' && event.id === 'a' ? `${id}.1` : `${id}.2` }))
     const operations = load((_, ms) => ((ms >= 17_200 && ms < 18_000) || (ms >= 27_200 && ms < 29_000) ? REFUSED : {}))
     const availability = expectation('availability', '>= 90%', 0.9, { fault: 'a' })
-    const { report } = judge(records({ events: named('a'), operations }), plan({ timeline: [entry], expect: [limit(2_500, 'a'), limit(1_000, 'a'), availability] }))
-    expect(report.faults.map(({ id, planned_ms }) => [id, planned_ms])).toEqual([['a.1', 17_000], ['a.2', 27_000]])
-    expect(report.expectations.slice(0, 2).map(({ observed, held }) => [observed, held])).toEqual([[2_002, true], [2_002, false]])
+    const { report } = judge(
+      records({ events: named('a'), operations }),
+      plan({ timeline: [entry], expect: [limit(2_500, 'a'), limit(1_000, 'a'), availability] }),
+    )
+    expect(report.faults.map(({ id, planned_ms }) => [id, planned_ms])).toEqual([
+      ['a.1', 17_000],
+      ['a.2', 27_000],
+    ])
+    expect(report.expectations.slice(0, 2).map(({ observed, held }) => [observed, held])).toEqual([
+      [2_002, true],
+      [2_002, false],
+    ])
     // 33 s of windows, of which 0.8 s and 1.8 s were refused
     expect(report.expectations[2]!.observed).toBeCloseTo(1 - 2.6 / 33, 6)
   })
@@ -338,7 +421,13 @@ describe('two faults', () => {
   it('the effects of the second are not attributed to the first', () => {
     const { report } = judge(records({ events, operations: outage(27_200, 29_000) }), twoFaults)
     expect(report.faults.map(({ onset_ms }) => onset_ms)).toEqual([null, 27_200])
-    const campaign: RunRecords['events'][number] = { kind: 'campaign', atNs: atNs(27_150), node: 'n2', term: 2, pre: true }
+    const campaign: RunRecords['events'][number] = {
+      kind: 'campaign',
+      atNs: atNs(27_150),
+      node: 'n2',
+      term: 2,
+      pre: true,
+    }
     const detected = judge(records({ events: [...events, campaign] }), twoFaults).report.faults.map(
       ({ detected_ms }) => detected_ms,
     )
@@ -355,7 +444,12 @@ describe('two faults', () => {
 
   it('the outage of the first isn’t blamed on a second that begins while it lasts', () => {
     const { report } = judge(records({ events, operations: outage(17_200, 29_000) }), twoFaults)
-    expect(report.faults.map(({ onset_ms, restored_ms, good_before }) => [onset_ms, restored_ms, good_before])).toEqual([[17_200, null, undefined], [null, null, 0]])
+    expect(report.faults.map(({ onset_ms, restored_ms, good_before }) => [onset_ms, restored_ms, good_before])).toEqual(
+      [
+        [17_200, null, undefined],
+        [null, null, 0],
+      ],
+    )
     expect(report.expectations[1]).toMatchObject({ observed: null, held: null })
   })
 

@@ -1,6 +1,7 @@
 /**
  * A synthetic run whose results can be calculated by hand: 100 requests per second at constant intervals, answered
- * after 2 ms, five nodes, n1 leads term 1 from the start. Times in ms since load start; load starts 1 s after the origin.
+ * after 2 ms, five nodes, n1 leads term 1 from the start. Times in ms since load start; load starts 1 s after the
+ * origin.
  */
 import type { FaultStage, QuorumAck, Role, RunEvent } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
@@ -18,7 +19,18 @@ export const RATE_PER_S = 100
 export const atNs = (ms: number): number => (ms + LOAD_START_MS) * 1e6
 
 export function crash(id: string, atMs: number, forMs: number | null = 5_000): TimelineEntry {
-  return { id, entry: id, when: null, repeat: null, phase: 'faults', atMs, forMs, target: { text: 'leader', kind: 'leader' }, fault: 'crash', values: defaultValues('crash') }
+  return {
+    id,
+    entry: id,
+    when: null,
+    repeat: null,
+    phase: 'faults',
+    atMs,
+    forMs,
+    target: { text: 'leader', kind: 'leader' },
+    fault: 'crash',
+    values: defaultValues('crash'),
+  }
 }
 
 export function expectation(
@@ -28,7 +40,19 @@ export function expectation(
   more: Partial<Expectation> = {},
 ): Expectation {
   const relation = is.split(' ')[0] as Expectation['relation']
-  return { metric, slo: null, fault: null, during: null, phase: null, op: null, group: null, is, relation, value, ...more }
+  return {
+    metric,
+    slo: null,
+    fault: null,
+    during: null,
+    phase: null,
+    op: null,
+    group: null,
+    is,
+    relation,
+    value,
+    ...more,
+  }
 }
 
 /** Everything that the text doesn't name has its default. */
@@ -42,7 +66,10 @@ phases: { warmup: 5s, baseline: 10s, faults: 20s, recovery: 15s }
 
 export const plan = (more: Partial<Plan> = {}): Plan => ({ ...PLAN, ...more })
 
-/** Puts at constant intervals with consistent index, prior and value. `change` can override an operation, or leave it out with null. */
+/**
+ * Puts at constant intervals with consistent index, prior and value. `change` can override an operation, or leave it
+ * out with null.
+ */
 export function load(
   change: (operation: OperationRecord, ms: number) => Partial<OperationRecord> | null = () => ({}),
   untilMs = TOTAL_MS,
@@ -107,13 +134,7 @@ export function fault(
   }))
 }
 
-export function role(
-  ms: number,
-  node: string,
-  as: Role,
-  term: number,
-  leader: string | null = null,
-): RunEvent {
+export function role(ms: number, node: string, as: Role, term: number, leader: string | null = null): RunEvent {
   return { kind: 'role', atNs: atNs(ms), node, role: as, term, leader }
 }
 
@@ -135,7 +156,9 @@ export const STARTED: RunEvent[] = ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, i) 
 }))
 
 export function records(
-  parts: { events?: RunEvent[]; closing?: Partial<RunClosing> | null } & Partial<Omit<RunRecords, 'events' | 'closing'>> = {},
+  parts: { events?: RunEvent[]; closing?: Partial<RunClosing> | null } & Partial<
+    Omit<RunRecords, 'events' | 'closing'>
+  > = {},
 ): RunRecords {
   const { events = [role(-500, 'n1', 'leader', 1, 'n1')], closing = {}, ...rest } = parts
   return {

@@ -28,7 +28,13 @@ it('shows an operation that had not returned at the end of the prefix without it
 })
 
 it('leaves out writes that no answer shows, and their previous values', () => {
-  const history = [put(0, 1, 'a'), put(2, 3, 'b', { prior: 'a' }), put(4, 5, 'c', { prior: 'b' }), put(6, 7, 'd', { prior: 'c' }), get(8, 9, 'a')]
+  const history = [
+    put(0, 1, 'a'),
+    put(2, 3, 'b', { prior: 'a' }),
+    put(4, 5, 'c', { prior: 'b' }),
+    put(6, 7, 'd', { prior: 'c' }),
+    get(8, 9, 'a'),
+  ]
   const violation = violationOf(history)!
   expect(violation.prefix.operations).toBe(5)
   expect(violation.operations).toHaveLength(3)
@@ -56,7 +62,9 @@ it('is a violation by definition, but not with one read less', () => {
       expect([claim, isLinearizable(operations.filter((operation) => operation !== read))]).toEqual([claim, true])
     }
     // what the longest order explains is explained, also by the definition
-    const explained = operations.filter((operation, position) => operation.outcome === 'unknown' || longest_order.includes(position))
+    const explained = operations.filter(
+      (operation, position) => operation.outcome === 'unknown' || longest_order.includes(position),
+    )
     expect([claim, new Set(longest_order).size]).toEqual([claim, longest_order.length])
     expect(longest_order.length).toBeLessThan(operations.length)
     expect([claim, findOrder(explained) !== null]).toEqual([claim, true])
@@ -109,7 +117,12 @@ it('never turns a legal history into a violation', () => {
 })
 
 it('keeps writes that may have caused a cas without a previous value not to swap', () => {
-  const history = [put(0, 1, 'a'), unknown(put(2, 3, 'u')), cas(4, 5, 'a', 'b', false), append(6, 7, 'c', { prior: 'zz' })]
+  const history = [
+    put(0, 1, 'a'),
+    unknown(put(2, 3, 'u')),
+    cas(4, 5, 'a', 'b', false),
+    append(6, 7, 'c', { prior: 'zz' }),
+  ]
   const [, , withoutUnseenWrites] = WEAKENINGS
   expect(withoutUnseenWrites!.apply(history, new Set([history[1]!]))).toBeNull()
 })

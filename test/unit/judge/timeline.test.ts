@@ -7,7 +7,10 @@ import { REFUSED, TOTAL_MS, atNs, crash, fault, load, plan, records, role } from
 const timeline = (parts: Parameters<typeof records>[0], more: Parameters<typeof plan>[0] = {}) =>
   judge(records(parts), plan(more)).timeline
 /** those after five started nodes */
-const texts = (events: RunEvent[]) => logLines(timeline({ events }).log).map(({ text }) => text).slice(5)
+const texts = (events: RunEvent[]) =>
+  logLines(timeline({ events }).log)
+    .map(({ text }) => text)
+    .slice(5)
 
 it('starts and ends with the load, and has the planned phases', () => {
   expect(timeline({})).toMatchObject({
@@ -31,7 +34,14 @@ it('a fault has a planned and an effective interval', () => {
   const events = fault('a', { requested: 17_000, acknowledged: 17_010, observed: 17_030, undone: 22_100 })
   const built = timeline({ events }, { timeline: [crash('a', 2_000), crash('b', 10_000, null)] })
   expect(built.faults).toEqual([
-    { id: 'a', fault: 'crash', family: 'process', targets: ['n1'], planned: [17_000, 22_000], effective: [17_010, 22_100] },
+    {
+      id: 'a',
+      fault: 'crash',
+      family: 'process',
+      targets: ['n1'],
+      planned: [17_000, 22_000],
+      effective: [17_010, 22_100],
+    },
     { id: 'b', fault: 'crash', family: 'process', targets: ['leader'], planned: [25_000, 35_000], effective: null },
   ])
 })
@@ -61,15 +71,22 @@ describe('bins', () => {
 
   it('a P99 never exceeds the maximum of the same bin, because both cover the same window', () => {
     // 20 of the 100 requests a second are slow, all of them in one bin
-    const { bins } = timeline({ operations: load((operation, ms) => (ms % 1_000 < 200 ? { settled_ns: operation.intended_ns + 31e6 } : {})) })
-    const beyond = bins.startMs.filter((_, bin) => (bins.p99[bin] ?? 0) > (bins.max[bin] ?? 0) || (bins.p50[bin] ?? 0) > (bins.p99[bin] ?? Infinity))
+    const { bins } = timeline({
+      operations: load((operation, ms) => (ms % 1_000 < 200 ? { settled_ns: operation.intended_ns + 31e6 } : {})),
+    })
+    const beyond = bins.startMs.filter(
+      (_, bin) => (bins.p99[bin] ?? 0) > (bins.max[bin] ?? 0) || (bins.p50[bin] ?? 0) > (bins.p99[bin] ?? Infinity),
+    )
     expect(beyond).toEqual([])
     expect(bins.p99[250]).toBe(31)
   })
 
   it('are never more than 600', () => {
     const phases = { warmupMs: 0, baselineMs: 600_000, faultsMs: 0, recoveryMs: 0 }
-    const { bins } = timeline({ operations: load(() => ({}), 600_000), closing: { endedNs: atNs(601_000) } }, { phases })
+    const { bins } = timeline(
+      { operations: load(() => ({}), 600_000), closing: { endedNs: atNs(601_000) } },
+      { phases },
+    )
     expect([bins.widthMs, bins.startMs.length]).toEqual([1_000, 600])
   })
 })
@@ -104,8 +121,13 @@ describe('the log', () => {
   })
 
   it('has the effect of a fault at its own time, however late it was confirmed', () => {
-    const events = [...fault('a', { requested: 17_000, acknowledged: 17_010, observed: 18_500, undone: 20_000 }), role(17_300, 'n2', 'leader', 2, 'n2')]
-    const log = logLines(timeline({ events }, { timeline: [crash('a', 2_000)] }).log).filter(({ atMs }) => atMs > 17_000)
+    const events = [
+      ...fault('a', { requested: 17_000, acknowledged: 17_010, observed: 18_500, undone: 20_000 }),
+      role(17_300, 'n2', 'leader', 2, 'n2'),
+    ]
+    const log = logLines(timeline({ events }, { timeline: [crash('a', 2_000)] }).log).filter(
+      ({ atMs }) => atMs > 17_000,
+    )
     expect(log.map(({ atMs, text }) => [atMs, text])).toEqual([
       [17_010, 'Crash a is effective on n1 (confirmed after 1.49 s).'],
       [17_300, 'n2 is elected leader of term 2.'],
@@ -120,7 +142,14 @@ describe('the log', () => {
       texts([
         { kind: 'suspected', atNs: atNs(1), node: 'n2', term: 1, leader: 'n1', silentMs: 160.4 },
         { kind: 'checked', atNs: atNs(2), node: 'n2', term: 1, leader: 'n1', isGone: true, silentMs: 165 },
-        { kind: 'timeout-changed', atNs: atNs(3), node: 'n2', fromMs: 150, toMs: 406.2, reason: 'link to n1: 8.9 ± 7.9 ms' },
+        {
+          kind: 'timeout-changed',
+          atNs: atNs(3),
+          node: 'n2',
+          fromMs: 150,
+          toMs: 406.2,
+          reason: 'link to n1: 8.9 ± 7.9 ms',
+        },
         { kind: 'transfer', atNs: atNs(4), node: 'n1', term: 1, to: 'n2', stage: 'given-up' },
         { kind: 'membership', atNs: atNs(5), node: 'n3', term: 1, index: 7, stage: 'learner', ...sets },
         { kind: 'membership', atNs: atNs(6), node: 'n3', term: 1, index: 9, stage: 'joint', ...changed },
@@ -143,7 +172,14 @@ describe('the log', () => {
 
   it('is limited, and leaves out repetitive events of nodes first', () => {
     const chatter = Array.from({ length: 3_000 }, (_, i) => role(10_000 + i, 'n2', i % 2 ? 'candidate' : 'follower', i))
-    const restless = chatter.map((_, i): RunEvent => ({ kind: 'timeout-changed', atNs: atNs(10_000 + i), node: 'n3', fromMs: 150, toMs: 300, reason: 'link to n1' }))
+    const restless = chatter.map((_, i): RunEvent => ({
+      kind: 'timeout-changed',
+      atNs: atNs(10_000 + i),
+      node: 'n3',
+      fromMs: 150,
+      toMs: 300,
+      reason: 'link to n1',
+    }))
     const events = [...chatter, ...restless].toSorted((x, y) => x.atNs - y.atNs)
     const built = timeline({ events: [...events, ...fault('a', { requested: 17_000, observed: 17_001 })] })
     expect(built.log).toHaveLength(1_000)

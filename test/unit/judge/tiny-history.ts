@@ -1,4 +1,6 @@
-/** Random histories of a few operations on one key, with all values that the format allows. Some are legal, some aren't. */
+/**
+ * Random histories of a few operations on one key, with all values that the format allows. Some are legal, some aren't.
+ */
 import fc from 'fast-check'
 import type { Operation, OperationKind } from '@shared/run/operation'
 

@@ -1,26 +1,43 @@
 import { describe, expect, it } from 'vitest'
-import { requestAvailability, uptimeWindows, userSegments, userUptime } from '../../../src-main/analysis/judge/availability'
+import {
+  requestAvailability,
+  uptimeWindows,
+  userSegments,
+  userUptime,
+} from '../../../src-main/analysis/judge/availability'
 import { type Request, requestReader } from '../../../src-main/analysis/judge/requests'
 import { load, plan } from './run'
 
 const MINUTE_MS = 60_000
 const good = ({ outcome }: Request): boolean => outcome === 'ok'
 const request = (atMs: number, isGood = true, client = 'c1'): Request =>
-  requestReader(plan())({ ...load(() => ({}), 10)[0]!, client, intended_ns: atMs * 1e6, outcome: isGood ? 'ok' : 'fail' })
+  requestReader(plan())({
+    ...load(() => ({}), 10)[0]!,
+    client,
+    intended_ns: atMs * 1e6,
+    outcome: isGood ? 'ok' : 'fail',
+  })
 const every = (stepMs: number, fromMs: number, toMs: number, isGood = true, client = 'c1') =>
   Array.from({ length: Math.ceil((toMs - fromMs) / stepMs) }, (_, i) => request(fromMs + i * stepMs, isGood, client))
 
 describe('user-uptime', () => {
   // Hauer et al., NSDI'20, §6: an outage of 15 minutes in an hour, during which users retry repeatedly
   it('is 75 % for an hour with a quarter of an hour of outage, however often users retry in it', () => {
-    const hour = [...every(MINUTE_MS, 0, 15 * MINUTE_MS), ...every(10_000, 15 * MINUTE_MS, 30 * MINUTE_MS, false), ...every(MINUTE_MS, 30 * MINUTE_MS, 61 * MINUTE_MS)]
+    const hour = [
+      ...every(MINUTE_MS, 0, 15 * MINUTE_MS),
+      ...every(10_000, 15 * MINUTE_MS, 30 * MINUTE_MS, false),
+      ...every(MINUTE_MS, 30 * MINUTE_MS, 61 * MINUTE_MS),
+    ]
     expect(userUptime(userSegments(hour, good, plan()))).toBe(0.75)
     expect(requestAvailability(hour, good)).toBeCloseTo(46 / 136)
   })
 
   it('counts a segment by its first request', () => {
     const three = [request(0), request(100, false), request(400)]
-    expect(userSegments(three, good, plan())).toEqual([{ fromMs: 0, toMs: 100, isUp: true }, { fromMs: 100, toMs: 400, isUp: false }])
+    expect(userSegments(three, good, plan())).toEqual([
+      { fromMs: 0, toMs: 100, isUp: true },
+      { fromMs: 100, toMs: 400, isUp: false },
+    ])
     expect(userUptime(userSegments(three, good, plan()))).toBe(0.25)
   })
 
@@ -31,7 +48,12 @@ describe('user-uptime', () => {
 
   it('gives each client group its own time', () => {
     const [one] = plan().loads
-    const two = plan({ loads: [{ ...one!, name: 'web' }, { ...one!, name: 'batch' }] })
+    const two = plan({
+      loads: [
+        { ...one!, name: 'web' },
+        { ...one!, name: 'batch' },
+      ],
+    })
     const both = [...every(10, 0, 1_010, true, 'web/c1'), ...every(100, 0, 1_100, false, 'batch/c1')]
     expect(userUptime(userSegments(both, good, two))).toBe(0.5)
   })
@@ -44,7 +66,8 @@ describe('user-uptime', () => {
 describe('windowed user-uptime', () => {
   const outage = [...every(100, 0, 10_000), ...every(100, 10_000, 12_000, false), ...every(100, 12_000, 30_100)]
   const many = Array.from({ length: 301 }, (_, i) => request(i * 100, i % 15 !== 14))
-  const windows = (requests: Request[]) => uptimeWindows(userSegments(requests, good, plan()), { fromMs: 0, toMs: 30_000 })
+  const windows = (requests: Request[]) =>
+    uptimeWindows(userSegments(requests, good, plan()), { fromMs: 0, toMs: 30_000 })
 
   it('is that of the worst window of each length', () => {
     expect(windows(outage)).toEqual([

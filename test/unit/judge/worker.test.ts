@@ -23,7 +23,9 @@ it('the thread returns the same result as the function', async () => {
   histogram.recordValue(700)
   const counts = { intended: 100, ok: 100, fail: 0, unknown: 0, responseHistogram: '' }
   // Only the decoding of histograms could differ in the bundled library.
-  const { header, closing, events, acks, operations, intervals } = records({ intervals: [{ second: 10, ...counts, sendLagHistogram: encodeIntoCompressedBase64(histogram) }] })
+  const { header, closing, events, acks, operations, intervals } = records({
+    intervals: [{ second: 10, ...counts, sendLagHistogram: encodeIntoCompressedBase64(histogram) }],
+  })
   const recorded = { database: join(dir, 'faultline.db'), run: header.run }
   const store = openStore(recorded.database)
   store.createRun(header)
@@ -46,7 +48,11 @@ it('the thread returns the same result as the function', async () => {
 it('judges a run whose operations don’t fit into memory at once', async () => {
   const long = (text: string | null | undefined) => text && text.padEnd(4_000, '.')
   const { header, closing, events, acks } = records({ operations: [] })
-  const operations = load(() => ({}), TOTAL_MS, 200).map((operation) => ({ ...operation, value: long(operation.value)!, prior: long(operation.prior) }))
+  const operations = load(() => ({}), TOTAL_MS, 200).map((operation) => ({
+    ...operation,
+    value: long(operation.value)!,
+    prior: long(operation.prior),
+  }))
   const recorded = { database: join(dir, 'long.db'), run: header.run }
   const store = openStore(recorded.database)
   store.createRun(header)
@@ -55,9 +61,17 @@ it('judges a run whose operations don’t fit into memory at once', async () => 
   store.append(header.run, 'operations', operations)
   store.closeRun(header.run, closing!)
   store.close()
-  const worker = new Worker(join(built.dir, 'judge.js'), { workerData: { ...recorded, plan: plan() }, resourceLimits: { maxOldGenerationSizeMb: 64 } })
-  const { report } = await new Promise<Awaited<ReturnType<typeof judgeInWorker>>>((resolve, reject) => worker.once('message', resolve).once('error', reject))
-  expect(report).toMatchObject({ lost_writes: 0, linearizable: { verdict: 'ok', operations: 10_000, keys_by_index: 10 } })
+  const worker = new Worker(join(built.dir, 'judge.js'), {
+    workerData: { ...recorded, plan: plan() },
+    resourceLimits: { maxOldGenerationSizeMb: 64 },
+  })
+  const { report } = await new Promise<Awaited<ReturnType<typeof judgeInWorker>>>((resolve, reject) =>
+    worker.once('message', resolve).once('error', reject),
+  )
+  expect(report).toMatchObject({
+    lost_writes: 0,
+    linearizable: { verdict: 'ok', operations: 10_000, keys_by_index: 10 },
+  })
 })
 
 const NO_RUN = { database: '', run: '' }
@@ -68,5 +82,7 @@ it('a failing thread rejects the promise', async () => {
   await expect(judgeInWorker(NO_RUN, plan(), { entry: pathToFileURL(broken) })).rejects.toThrow('planted')
   const silent = join(dir, 'silent.mjs')
   writeFileSync(silent, 'process.exitCode = 0')
-  await expect(judgeInWorker(NO_RUN, plan(), { entry: pathToFileURL(silent) })).rejects.toThrow('before it sent a result')
+  await expect(judgeInWorker(NO_RUN, plan(), { entry: pathToFileURL(silent) })).rejects.toThrow(
+    'before it sent a result',
+  )
 })

@@ -17,7 +17,9 @@ async function writeLog(batches: number): Promise<void> {
   for (let seq = 1; seq <= batches; seq++) {
     await new Promise<void>((resolve, reject) => {
       wal.start({ onDurable: () => resolve(), onFailure: reject, onSync: () => undefined })
-      wal.append(seq, { term: 1, vote: 'n1' }, [{ index: seq, term: 1, type: 'command', data: Buffer.from(`value ${seq}`) }])
+      wal.append(seq, { term: 1, vote: 'n1' }, [
+        { index: seq, term: 1, type: 'command', data: Buffer.from(`value ${seq}`) },
+      ])
     })
   }
   await wal.close()
@@ -25,21 +27,26 @@ async function writeLog(batches: number): Promise<void> {
 
 async function content(): Promise<Record<string, string>> {
   const names = (await readdir(dir)).toSorted()
-  return Object.fromEntries(await Promise.all(names.map(async (name) => [name, (await readFile(join(dir, name))).toString('hex')])))
+  return Object.fromEntries(
+    await Promise.all(names.map(async (name) => [name, (await readFile(join(dir, name))).toString('hex')])),
+  )
 }
 
-it.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %i: a log with a flipped bit is rejected, and ending the fault restores its bytes', async (seed) => {
-  await writeLog(20)
-  const before = await content()
-  expect(Object.keys(before).length).toBeGreaterThan(1)
-  expect(await flipBit(dir, seed)).toMatch(/^bit \d of the byte at \d+ of wal-\d{8}.log was flipped$/)
-  await expect(openWal(dir)).rejects.toThrow(/is damaged|damaged record/)
-  expect(await flipBit(dir, seed)).toBeNull() // a second flip could undo the first one
-  await expect(openWal(dir)).rejects.toThrow(/is damaged|damaged record/)
-  expect(await flipBit(dir, null)).toMatch(/was restored$/)
-  expect(await content()).toEqual(before)
-  expect(await flipBit(dir, null)).toBeNull()
-})
+it.each([1, 2, 3, 4, 5, 6, 7, 8])(
+  'seed %i: a log with a flipped bit is rejected, and ending the fault restores its bytes',
+  async (seed) => {
+    await writeLog(20)
+    const before = await content()
+    expect(Object.keys(before).length).toBeGreaterThan(1)
+    expect(await flipBit(dir, seed)).toMatch(/^bit \d of the byte at \d+ of wal-\d{8}.log was flipped$/)
+    await expect(openWal(dir)).rejects.toThrow(/is damaged|damaged record/)
+    expect(await flipBit(dir, seed)).toBeNull() // a second flip could undo the first one
+    await expect(openWal(dir)).rejects.toThrow(/is damaged|damaged record/)
+    expect(await flipBit(dir, null)).toMatch(/was restored$/)
+    expect(await content()).toEqual(before)
+    expect(await flipBit(dir, null)).toBeNull()
+  },
+)
 
 it('a start that ended before the bit was flipped is made up for, so that no node runs with a log that a later start would change', async () => {
   await writeLog(20)

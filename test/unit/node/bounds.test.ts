@@ -35,13 +35,26 @@ it('the log stays short although one key is overwritten with large values', asyn
 
 it('a small value does not keep the frame in memory with which it arrived, nor the snapshot from which it was read', () => {
   const machine = new StateMachine()
-  const put = (index: number, key: string, bytes: number): Entry => ({ index, term: 1, type: 'command', data: commandOf(key, Buffer.alloc(bytes, 'x')) })
+  const put = (index: number, key: string, bytes: number): Entry => ({
+    index,
+    term: 1,
+    type: 'command',
+    data: commandOf(key, Buffer.alloc(bytes, 'x')),
+  })
   const entries = [put(1, 'small', 100), put(2, 'large', 60_000)]
-  const frame = encodeMessage({ type: 'append', from: 'n1', to: 'n2', term: 1, prevIndex: 0, prevTerm: 0, commit: 0, round: 1, entries }, 0)
+  const frame = encodeMessage(
+    { type: 'append', from: 'n1', to: 'n2', term: 1, prevIndex: 0, prevTerm: 0, commit: 0, round: 1, entries },
+    0,
+  )
   const message = decodeMessage(frame, 0, 'n1', 'n2')
   if (message?.type !== 'append') throw new Error('not an append')
   for (const entry of message.entries) machine.apply(entry)
-  machine.apply({ index: 3, term: 1, type: 'command', data: encodeCommand({ op: 'append', key: 'small', value: Buffer.from('x'), expect: null, session: null }) })
+  machine.apply({
+    index: 3,
+    term: 1,
+    type: 'command',
+    data: encodeCommand({ op: 'append', key: 'small', value: Buffer.from('x'), expect: null, session: null }),
+  })
   const part = decodePart(Buffer.concat([...encodePart(machine.capture('full'))]))
   if (typeof part === 'string') throw new Error(part)
   for (const state of [machine, StateMachine.from([part])]) {
@@ -53,7 +66,8 @@ it('a small value does not keep the frame in memory with which it arrived, nor t
 it('stored answers have a bound in bytes: the least recently used sessions are dropped, equally on each node', () => {
   const machine = new StateMachine()
   const value = Buffer.alloc(MIB, 'x')
-  const write = (index: number, client: string) => machine.apply({ index, term: 1, type: 'command', data: commandOf('k', value, client) })
+  const write = (index: number, client: string) =>
+    machine.apply({ index, term: 1, type: 'command', data: commandOf('k', value, client) })
   const clients = ANSWER_BYTES_MAX / MIB + 20
   for (let i = 1; i <= clients; i++) write(i, `c${i}`)
   const { sessions } = machine.capture('full')
@@ -64,7 +78,14 @@ it('stored answers have a bound in bytes: the least recently used sessions are d
 
 it('messages that wait for a disk that hangs have a bound', () => {
   const held = new HeldMessages()
-  const message = (term: number): Message => ({ type: 'voteReply', from: 'n1', to: 'n2', term, pre: false, granted: true })
+  const message = (term: number): Message => ({
+    type: 'voteReply',
+    from: 'n1',
+    to: 'n2',
+    term,
+    pre: false,
+    granted: true,
+  })
   for (let term = 1; term <= 5_000; term++) held.hold(1, [message(term)])
   const sent: number[] = []
   held.release(1, 0, ({ term }) => void sent.push(term))

@@ -17,7 +17,10 @@ beforeEach(() => {
 
 describe('a clock whose rate changes', () => {
   it('never jumps when the rate changes, and converts its own past times to true time', () => {
-    const change = fc.record({ afterMs: fc.integer({ min: 0, max: 5_000 }), rate: fc.double({ min: 0.1, max: 10, noNaN: true }) })
+    const change = fc.record({
+      afterMs: fc.integer({ min: 0, max: 5_000 }),
+      rate: fc.double({ min: 0.1, max: 10, noNaN: true }),
+    })
     fc.assert(
       fc.property(fc.array(change, { maxLength: 8 }), (changes) => {
         nowNs = 0

@@ -5,8 +5,12 @@ import type { Entry, MembershipChange, Message } from '../../../src-main/raft/ty
 import { SimulatedNodes } from '../../../src-main/sim/nodes'
 
 const SEEDS = [1, 2, 3]
-const writes = (ms: number) => (operation: string): number => (operation === 'write' ? ms : 0.1)
-const commandOf = (key: string, bytes: number): Uint8Array => encodeCommand({ op: 'put', key, value: Buffer.alloc(bytes, 'x'), expect: null, session: null })
+const writes =
+  (ms: number) =>
+  (operation: string): number =>
+    operation === 'write' ? ms : 0.1
+const commandOf = (key: string, bytes: number): Uint8Array =>
+  encodeCommand({ op: 'put', key, value: Buffer.alloc(bytes, 'x'), expect: null, session: null })
 const elections = (nodes: SimulatedNodes, sinceMs: number): number =>
   nodes.events.filter((event) => event.kind === 'role' && event.role === 'leader' && event.atMs > sinceMs).length
 
@@ -51,7 +55,11 @@ it('a cluster soon replaces a leader whose disk hangs', async () => {
   const first = await nodes.leader()
   nodes.disk(first).delayMs = writes(1e9)
   void nodes.put(first, 'k', 'hangs')
-  await nodes.until('another node leads', () => nodes.ids.some((id) => id !== first && nodes.status(id).role === 'leader'), 1_500)
+  await nodes.until(
+    'another node leads',
+    () => nodes.ids.some((id) => id !== first && nodes.status(id).role === 'leader'),
+    1_500,
+  )
   const next = nodes.ids.find((id) => id !== first && nodes.status(id).role === 'leader')!
   expect(await nodes.put(next, 'k', 'goes on')).toMatchObject({ kind: 'done' })
 })
@@ -63,7 +71,11 @@ it.each([1, 8])('a disk that hangs is still noticed if the timers run at rate %i
   nodes.failpoints(leader).set('fast', { kind: 'timer-rate', factor })
   nodes.disk(leader).delayMs = (operation) => (operation === 'write' ? 30_000 : 0.1)
   void nodes.put(leader, 'k', 'v')
-  await nodes.until('the disk counts as stalled', () => nodes.events.some(({ kind, node }) => kind === 'diskStalled' && node === leader), 5_000)
+  await nodes.until(
+    'the disk counts as stalled',
+    () => nodes.events.some(({ kind, node }) => kind === 'diskStalled' && node === leader),
+    5_000,
+  )
 })
 
 it('a request right after a pause of the process does not make it blame the disk for that time', async () => {
@@ -84,7 +96,9 @@ it('a request right after a pause of the process does not make it blame the disk
 
 it('a preferred node with a slow disk gets the leadership only when the disk is fast again', async () => {
   const peerPriorities = { n1: 100, n2: 50, n3: 50 }
-  const nodes = new SimulatedNodes({ config: (id) => ({ raft: { priority: peerPriorities[id as 'n1'], peerPriorities } as never }) })
+  const nodes = new SimulatedNodes({
+    config: (id) => ({ raft: { priority: peerPriorities[id as 'n1'], peerPriorities } as never }),
+  })
   nodes.disk('n1').delayMs = writes(450)
   nodes.start()
   const write = async (untilMs: number): Promise<void> => {
@@ -144,37 +158,48 @@ it('a leader that becomes a learner hands over the leadership first', async () =
   nodes.start()
   const first = await nodes.leader()
   nodes.parts(first).driver.changeMembership({ add: first, asLearner: true }, false)
-  await nodes.until('another node leads', () => nodes.ids.some((id) => id !== first && nodes.status(id).role === 'leader'), 1_000)
-  await nodes.until('the former leader knows', () => nodes.status(first).membership.learners.includes(first) && nodes.status(first).role === 'follower')
+  await nodes.until(
+    'another node leads',
+    () => nodes.ids.some((id) => id !== first && nodes.status(id).role === 'leader'),
+    1_000,
+  )
+  await nodes.until(
+    'the former leader knows',
+    () => nodes.status(first).membership.learners.includes(first) && nodes.status(first).role === 'follower',
+  )
 })
 
 it.each<[string, Partial<MembershipChange>]>([
   ['learner', {}],
   ['voter', { atOnce: true }],
-])('a node whose addition as a %s was lost with its leader learns that it is no member, and disturbs nobody', async (_step, how) => {
-  for (const seed of SEEDS) {
-    const nodes = new SimulatedNodes({ seed, ids: ['n1', 'n2', 'n3', 'n4'], voters: ['n1', 'n2', 'n3'] })
-    nodes.start()
-    const first = await nodes.leader()
-    const others = ['n1', 'n2', 'n3'].filter((id) => id !== first)
-    for (const id of others) nodes.link(first, id).cut()
-    nodes.parts(first).driver.changeMembership({ add: 'n4', ...how }, true)
-    await nodes.until('n4 has the entry', () => nodes.status('n4').last > 1)
-    nodes.crash(first)
-    for (const id of others) {
-      nodes.network.reset(first, id)
-      nodes.link(first, id).mend()
+])(
+  'a node whose addition as a %s was lost with its leader learns that it is no member, and disturbs nobody',
+  async (_step, how) => {
+    for (const seed of SEEDS) {
+      const nodes = new SimulatedNodes({ seed, ids: ['n1', 'n2', 'n3', 'n4'], voters: ['n1', 'n2', 'n3'] })
+      nodes.start()
+      const first = await nodes.leader()
+      const others = ['n1', 'n2', 'n3'].filter((id) => id !== first)
+      for (const id of others) nodes.link(first, id).cut()
+      nodes.parts(first).driver.changeMembership({ add: 'n4', ...how }, true)
+      await nodes.until('n4 has the entry', () => nodes.status('n4').last > 1)
+      nodes.crash(first)
+      for (const id of others) {
+        nodes.network.reset(first, id)
+        nodes.link(first, id).mend()
+      }
+      // As a voter, n4 may also win with its longer log, and complete its addition.
+      const isMember = (id: string): boolean =>
+        [...nodes.status(id).membership.voters, ...nodes.status(id).membership.learners].includes('n4')
+      await nodes.leader()
+      await nodes.until('n4 agrees with the leader', () => others.every((id) => isMember(id) === isMember('n4')), 5_000)
+      await nodes.pass(1_000)
+      const sinceMs = nodes.nowMs
+      await nodes.pass(5_000)
+      expect(elections(nodes, sinceMs)).toBe(0)
     }
-    // As a voter, n4 may also win with its longer log, and complete its addition.
-    const isMember = (id: string): boolean => [...nodes.status(id).membership.voters, ...nodes.status(id).membership.learners].includes('n4')
-    await nodes.leader()
-    await nodes.until('n4 agrees with the leader', () => others.every((id) => isMember(id) === isMember('n4')), 5_000)
-    await nodes.pass(1_000)
-    const sinceMs = nodes.nowMs
-    await nodes.pass(5_000)
-    expect(elections(nodes, sinceMs)).toBe(0)
-  }
-})
+  },
+)
 
 it('a follower whose disk is slow promises nothing to an older leader once a newer one has replaced the entries', async () => {
   const nodes = new SimulatedNodes()
@@ -191,7 +216,17 @@ it('a follower whose disk is slow promises nothing to an older leader once a new
   }
   nodes.disk(id).delayMs = writes(100)
   const entry = (index: number, of: number): Entry => ({ index, term: of, type: 'noop', data: new Uint8Array(0) })
-  const append = (of: number, prevIndex: number, prevTerm: number, entries: Entry[]): Message => ({ type: 'append', from: leader, to: id, term: of, round: 1, commit: 0, prevIndex, prevTerm, entries })
+  const append = (of: number, prevIndex: number, prevTerm: number, entries: Entry[]): Message => ({
+    type: 'append',
+    from: leader,
+    to: id,
+    term: of,
+    round: 1,
+    commit: 0,
+    prevIndex,
+    prevTerm,
+    entries,
+  })
   driver.receive(append(term, last, term, [entry(last + 1, term)]))
   await nodes.pass(10) // the disk works on this entry, and the next ones wait
   driver.receive(append(term, last + 1, term, [entry(last + 2, term), entry(last + 3, term)]))
@@ -205,13 +240,17 @@ describe('a follower behind a narrow link', () => {
   const VALUE_BYTES = 2_000
 
   /** Writes half of what the link can carry until n3 has caught up. */
-  async function catchUp(snapshotEvery: number | null, entries: number): Promise<{ nodes: SimulatedNodes; leader: string; sinceMs: number }> {
+  async function catchUp(
+    snapshotEvery: number | null,
+    entries: number,
+  ): Promise<{ nodes: SimulatedNodes; leader: string; sinceMs: number }> {
     const snapshot = { entries: snapshotEvery, keptEntries: 5 }
     const nodes = new SimulatedNodes({ raft: { snapshot, electionTimeoutMs: [600, 1_200], requestTimeoutMs: 10_000 } })
     nodes.start('n1', 'n2')
     const leader = await nodes.leader()
     let written = 0
-    const write = (): void => nodes.parts(leader).driver.write(commandOf(`k${written++ % 400}`, VALUE_BYTES), () => undefined)
+    const write = (): void =>
+      nodes.parts(leader).driver.write(commandOf(`k${written++ % 400}`, VALUE_BYTES), () => undefined)
     for (let i = 0; i < entries; i++) {
       write()
       if (i % 10 === 0) await nodes.pass(5)
@@ -219,7 +258,8 @@ describe('a follower behind a narrow link', () => {
     nodes.link(leader, 'n3').bytesPerMs = 200
     nodes.start('n3')
     const sinceMs = nodes.nowMs
-    const lag = (): number => (nodes.isServing('n3') ? nodes.status(leader).last - nodes.status('n3').applied : Infinity)
+    const lag = (): number =>
+      nodes.isServing('n3') ? nodes.status(leader).last - nodes.status('n3').applied : Infinity
     while (lag() > 10) {
       write()
       await nodes.pass(20)
@@ -236,11 +276,13 @@ describe('a follower behind a narrow link', () => {
 
   it('catches up from the log, and gets nothing twice', async () => {
     const { nodes, sinceMs } = await catchUp(null, 1_000)
-    expect(nodes.nowMs - sinceMs).toBeLessThan(1.2 * (nodes.status('n3').last * VALUE_BYTES) / 200 + 1_000)
+    expect(nodes.nowMs - sinceMs).toBeLessThan((1.2 * (nodes.status('n3').last * VALUE_BYTES)) / 200 + 1_000)
   })
 
   it('continues an interrupted transfer where it stopped, also after a kill, while the others serve', async () => {
-    const nodes = new SimulatedNodes({ raft: { snapshot: { entries: null, keptEntries: 5 }, requestTimeoutMs: 10_000 } })
+    const nodes = new SimulatedNodes({
+      raft: { snapshot: { entries: null, keptEntries: 5 }, requestTimeoutMs: 10_000 },
+    })
     nodes.start('n1', 'n2')
     const leader = await nodes.leader()
     for (let i = 0; i < 250; i++) await nodes.put(leader, `k${i}`, 'x'.repeat(4_000))

@@ -30,11 +30,15 @@ it.each<[string, (nodes: SimulatedNodes, leader: string) => void]>([
       }
     },
   ],
-])('a new follower gets a snapshot although the leader\'s %s', async (_, damage) => {
+])("a new follower gets a snapshot although the leader's %s", async (_, damage) => {
   const { nodes, leader } = await withSnapshots()
   damage(nodes, leader)
   nodes.start('n3')
-  await nodes.until('n3 has everything', () => nodes.isServing('n3') && nodes.status('n3').applied === nodes.status(leader).last, 10_000)
+  await nodes.until(
+    'n3 has everything',
+    () => nodes.isServing('n3') && nodes.status('n3').applied === nodes.status(leader).last,
+    10_000,
+  )
   expect(nodes.failures).toEqual([])
   nodes.crash(leader) // the snapshot on its disk is whole again
   nodes.start(leader)
@@ -42,15 +46,19 @@ it.each<[string, (nodes: SimulatedNodes, leader: string) => void]>([
   expect(nodes.failures).toEqual([])
 })
 
-it('a new follower gets a snapshot although the leader\'s is damaged and so small that it fits into one message', async () => {
+it("a new follower gets a snapshot although the leader's is damaged and so small that it fits into one message", async () => {
   const { nodes, leader } = await withSnapshots(10)
   const { content } = partOf(nodes, leader)
   content[content.length - 1]! ^= 1
   nodes.start('n3')
-  await nodes.until('n3 has everything', () => nodes.isServing('n3') && nodes.status('n3').applied === nodes.status(leader).last, 10_000)
+  await nodes.until(
+    'n3 has everything',
+    () => nodes.isServing('n3') && nodes.status('n3').applied === nodes.status(leader).last,
+    10_000,
+  )
 })
 
-it('an operator\'s snapshot replaces a damaged one although nothing was written since', async () => {
+it("an operator's snapshot replaces a damaged one although nothing was written since", async () => {
   const { nodes, leader } = await withSnapshots()
   expect(await nodes.snapshot(leader)).toMatchObject({ isNew: false })
   partOf(nodes, leader).content[20_000]! ^= 1
@@ -58,23 +66,27 @@ it('an operator\'s snapshot replaces a damaged one although nothing was written 
   expect(await nodes.snapshot(leader)).toMatchObject({ isNew: false })
 })
 
-it.each(['manifest.json.new', 'snapshots'])('a snapshot that fails at %s leaves no part on the disk, and the node can start again', async (name) => {
-  const { nodes, leader } = await withSnapshots()
-  await nodes.put(leader, 'k0', 'x'.repeat(50_000))
-  const disk = nodes.disk(leader)
-  const usedBytes = disk.find('.snap').reduce((sum, { content }) => sum + content.length, 0)
-  let isFull = true
-  disk.beforeEach = (operation, path) => {
-    if (isFull && operation === (name === 'snapshots' ? 'sync' : 'write') && path.endsWith(name)) throw new Error('ENOSPC: no space left on device')
-  }
-  await expect(nodes.snapshot(leader)).rejects.toThrow('ENOSPC')
-  isFull = false
-  expect(disk.find('.snap').reduce((sum, { content }) => sum + content.length, 0)).toBe(usedBytes)
-  nodes.kill(leader)
-  nodes.start(leader)
-  await nodes.settled()
-  expect(nodes.failures).toEqual([])
-})
+it.each(['manifest.json.new', 'snapshots'])(
+  'a snapshot that fails at %s leaves no part on the disk, and the node can start again',
+  async (name) => {
+    const { nodes, leader } = await withSnapshots()
+    await nodes.put(leader, 'k0', 'x'.repeat(50_000))
+    const disk = nodes.disk(leader)
+    const usedBytes = disk.find('.snap').reduce((sum, { content }) => sum + content.length, 0)
+    let isFull = true
+    disk.beforeEach = (operation, path) => {
+      if (isFull && operation === (name === 'snapshots' ? 'sync' : 'write') && path.endsWith(name))
+        throw new Error('ENOSPC: no space left on device')
+    }
+    await expect(nodes.snapshot(leader)).rejects.toThrow('ENOSPC')
+    isFull = false
+    expect(disk.find('.snap').reduce((sum, { content }) => sum + content.length, 0)).toBe(usedBytes)
+    nodes.kill(leader)
+    nodes.start(leader)
+    await nodes.settled()
+    expect(nodes.failures).toEqual([])
+  },
+)
 
 it('a snapshot whose last sync fails keeps its parts, also when the next one fails', async () => {
   const { nodes, leader } = await withSnapshots()
@@ -104,7 +116,11 @@ it('a damaged file with forced members is named, and forcing the members again r
     await saveForcedMembers(dir, { id: 'first', voters: ['n1'] }, 4)
     await writeFile(join(dir, 'forced-members.json'), '{"id":"fir')
     await expect(readForcedMembers(dir)).rejects.toThrow(/forced-members.json is damaged. Force the members again/)
-    expect(await saveForcedMembers(dir, { id: 'second', voters: ['n1', 'n2'] }, 5)).toEqual({ id: 'second', term: 1_005, voters: ['n1', 'n2'] })
+    expect(await saveForcedMembers(dir, { id: 'second', voters: ['n1', 'n2'] }, 5)).toEqual({
+      id: 'second',
+      term: 1_005,
+      voters: ['n1', 'n2'],
+    })
     expect(await readForcedMembers(dir)).toMatchObject({ id: 'second' })
   } finally {
     await rm(dir, { recursive: true, force: true })

@@ -13,7 +13,8 @@ import { createRaft } from '../../../src-main/raft/raft'
 import type { Message } from '../../../src-main/raft/types'
 import { until } from '../../until'
 
-const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value: Buffer.from(value), expect: null, session: null })
+const put = (value: string) =>
+  encodeCommand({ op: 'put', key: 'k', value: Buffer.from(value), expect: null, session: null })
 const cleanUps: (() => Promise<void>)[] = []
 
 afterEach(async () => {
@@ -47,7 +48,10 @@ describe('a leader that waits for its disk or its quorum', () => {
     voter.isAway = true
     clock.freeze() // otherwise a slow disk could use up the time for collecting
     write('first')
-    await until('the first write is on the leader\'s disk', () => appendsWithEntries(sent, before).length === 1 && driver.status().durable === driver.status().last)
+    await until(
+      "the first write is on the leader's disk",
+      () => appendsWithEntries(sent, before).length === 1 && driver.status().durable === driver.status().last,
+    )
     for (let i = 0; i < 20; i++) {
       write(`later ${i}`)
       await new Promise((resolve) => setImmediate(resolve))
@@ -81,7 +85,17 @@ describe('a leader that waits for its disk or its quorum', () => {
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
     driver.write(put('gathered'), (answer) => answers.push(answer))
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
-    driver.receive({ type: 'append', from: 'n2', to: 'n1', term: 9, prevIndex: 0, prevTerm: 0, entries: [], commit: 0, round: 1 } as Message)
+    driver.receive({
+      type: 'append',
+      from: 'n2',
+      to: 'n1',
+      term: 9,
+      prevIndex: 0,
+      prevTerm: 0,
+      entries: [],
+      commit: 0,
+      round: 1,
+    } as Message)
     await until('both are answered', () => answers.length === 2)
     expect(answers.map(({ kind }) => kind).sort()).toEqual(['not-leader', 'unknown'])
     failpoints.set('hang', null)
@@ -92,47 +106,80 @@ describe('a leader that waits for its disk or its quorum', () => {
 function appendsWithEntries(sent: Message[], from: number): number[] {
   return sent
     .slice(from)
-    .flatMap((message) => (message.type === 'append' && message.to === 'n2' && message.entries.length > 0 ? [message.entries.length] : []))
+    .flatMap((message) =>
+      message.type === 'append' && message.to === 'n2' && message.entries.length > 0 ? [message.entries.length] : [],
+    )
 }
 
-/** A leader with a real core and a real log. The other voter is simulated: it accepts everything, but not while it is away. */
+/**
+ * A leader with a real core and a real log. The other voter is simulated: it accepts everything, but not while it is
+ * away.
+ */
 async function leader() {
   const dir = await mkdtemp(join(tmpdir(), 'faultline-driver-'))
   const failpoints = new Failpoints()
   const { wal, durable } = await openWal(dir, { failpoints })
   const running = monotonicClock(process.hrtime.bigint())
   let frozenMs: number | null = null
-  const clock = { nowNs: running.nowNs, nowMs: () => frozenMs ?? running.nowMs(), realMs: running.realMs, freeze: () => void (frozenMs = running.nowMs()) }
+  const clock = {
+    nowNs: running.nowNs,
+    nowMs: () => frozenMs ?? running.nowMs(),
+    realMs: running.realMs,
+    freeze: () => void (frozenMs = running.nowMs()),
+  }
   const voter = { isAway: false }
   const raft = createRaft(
     {
-      id: 'n1', voters: ['n1', 'n2'], heartbeatMs: 50, electionTimeoutMs: [400, 420], preVote: false, checkQuorum: false, random: Math.random,
-      maxEntriesPerMessage: 1_000, maxBytesPerMessage: 1_000_000, maxInflight: 16,
+      id: 'n1',
+      voters: ['n1', 'n2'],
+      heartbeatMs: 50,
+      electionTimeoutMs: [400, 420],
+      preVote: false,
+      checkQuorum: false,
+      random: Math.random,
+      maxEntriesPerMessage: 1_000,
+      maxBytesPerMessage: 1_000_000,
+      maxInflight: 16,
     },
     durable,
     clock.nowMs(),
   )
   const sent: Message[] = []
   const driver = new Driver({
-    raft, wal, clock, machine: new StateMachine(), requestTimeoutMs: 5_000,
+    raft,
+    wal,
+    clock,
+    machine: new StateMachine(),
+    requestTimeoutMs: 5_000,
     send(message) {
       sent.push(message)
       const back = { from: 'n2', to: 'n1', term: message.term }
       const reply: Message | null =
-        message.type === 'vote' ? { ...back, type: 'voteReply', pre: message.pre, granted: true }
-        : message.type === 'append' ? {
-            ...back, type: 'appendReply', round: message.round, accepted: true, match: message.prevIndex + message.entries.length,
-            conflictIndex: 0, conflictTerm: 0,
-          }
-        : null
+        message.type === 'vote'
+          ? { ...back, type: 'voteReply', pre: message.pre, granted: true }
+          : message.type === 'append'
+            ? {
+                ...back,
+                type: 'appendReply',
+                round: message.round,
+                accepted: true,
+                match: message.prevIndex + message.entries.length,
+                conflictIndex: 0,
+                conflictTerm: 0,
+              }
+            : null
       const answer = (): unknown => (voter.isAway ? setTimeout(answer, 1) : driver.receive(reply!))
       if (reply !== null) setImmediate(answer)
     },
     onEvent: () => undefined,
     onSnapshotWanted: () => undefined,
     onSync: () => undefined,
-    onDiskFailure: (error) => { throw error },
-    onBug: (error) => { throw error },
+    onDiskFailure: (error) => {
+      throw error
+    },
+    onBug: (error) => {
+      throw error
+    },
   })
   cleanUps.push(async () => {
     driver.stop()
@@ -140,7 +187,10 @@ async function leader() {
     await rm(dir, { recursive: true, force: true })
   })
   driver.start()
-  await until('n1 leads and its no-op is committed', () => driver.status().role === 'leader' && driver.status().commit >= 1)
+  await until(
+    'n1 leads and its no-op is committed',
+    () => driver.status().role === 'leader' && driver.status().commit >= 1,
+  )
   await until('its disk is idle', () => driver.status().durable === driver.status().last)
   return { driver, sent, voter, clock, failpoints }
 }

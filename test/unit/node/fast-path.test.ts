@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { parseSimpleRequest } from '../../../src-main/node/http/fast-path'
 
-const text = (requestLine: string, headers: string[] = ['host: n'], body = ''): string => `${[requestLine, ...headers].join('\r\n')}\r\n\r\n${body}`
+const text = (requestLine: string, headers: string[] = ['host: n'], body = ''): string =>
+  `${[requestLine, ...headers].join('\r\n')}\r\n\r\n${body}`
 const parsed = (bytes: string) => parseSimpleRequest(Buffer.from(bytes))
 
 describe('the fast parser of requests', () => {
   it('returns the encoded key, the query, headers in lower case and the body', () => {
-    const request = parsed(text('POST /kv/a%2Fb/append?x=1 HTTP/1.1', ['Host: n', 'Faultline-Client:  c 1 ', 'Content-Length: 3'], '漢'))
+    const request = parsed(
+      text('POST /kv/a%2Fb/append?x=1 HTTP/1.1', ['Host: n', 'Faultline-Client:  c 1 ', 'Content-Length: 3'], '漢'),
+    )
     expect(request).toMatchObject({ op: 'append', key: 'a%2Fb', query: 'x=1', body: Buffer.from('漢') })
     expect(request?.headers.get('faultline-client')).toBe('c 1')
   })
@@ -15,7 +18,9 @@ describe('the fast parser of requests', () => {
     ['GET', 'get'],
     ['PUT', 'put'],
     ['DELETE', 'delete'],
-  ])('reads %s of a key as %s', (method, op) => expect(parsed(text(`${method} /kv/a HTTP/1.1`))).toMatchObject({ op, key: 'a', query: '' }))
+  ])('reads %s of a key as %s', (method, op) =>
+    expect(parsed(text(`${method} /kv/a HTTP/1.1`))).toMatchObject({ op, key: 'a', query: '' }),
+  )
 
   it.each([
     ['the end of the head is missing', 'PUT /kv/a HTTP/1.1\r\nhost: n\r\n'],

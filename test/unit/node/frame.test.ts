@@ -1,9 +1,20 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { FRAGMENT_BYTES_MAX, FRAME_HEADER_BYTES, FrameReader, FrameType, FrameWriter } from '../../../src-main/node/peers/frame'
+import {
+  FRAGMENT_BYTES_MAX,
+  FRAME_HEADER_BYTES,
+  FrameReader,
+  FrameType,
+  FrameWriter,
+} from '../../../src-main/node/peers/frame'
 import { decodeMessage } from '../../../src-main/node/peers/message'
 import type { Manifest } from '../../../src-main/node/snapshots/manifest'
-import { decodeSnapshotFrame, encodeSnapshotFrame, idOf, type SnapshotFrame } from '../../../src-main/node/snapshots/wire'
+import {
+  decodeSnapshotFrame,
+  encodeSnapshotFrame,
+  idOf,
+  type SnapshotFrame,
+} from '../../../src-main/node/snapshots/wire'
 
 type Mutation = { kind: 'flip' | 'drop' | 'repeat' | 'insert' | 'swap'; at: number; length: number; noise: Uint8Array }
 
@@ -15,16 +26,25 @@ const mutation = fc.record<Mutation>({
 })
 
 /** Payloads that contain their own number. */
-const texts = fc.integer({ min: 1, max: 12 }).map((count) => Array.from({ length: count }, (_, i) => `payload ${i} `.repeat(1 + (i % 4))))
+const texts = fc
+  .integer({ min: 1, max: 12 })
+  .map((count) => Array.from({ length: count }, (_, i) => `payload ${i} `.repeat(1 + (i % 4))))
 
 const payloads = fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 8 })
 
 describe('frames', () => {
   it('arrive as they were sent, however the stream is divided', () => {
     fc.assert(
-      fc.property(payloads, fc.array(fc.integer({ min: 1, max: 97 }), { minLength: 1, maxLength: 20 }), (sent, cuts) => {
-        expect(read(cut(write(sent), cuts))).toEqual({ fault: null, payloads: sent.map((bytes) => Buffer.from(bytes)) })
-      }),
+      fc.property(
+        payloads,
+        fc.array(fc.integer({ min: 1, max: 97 }), { minLength: 1, maxLength: 20 }),
+        (sent, cuts) => {
+          expect(read(cut(write(sent), cuts))).toEqual({
+            fault: null,
+            payloads: sent.map((bytes) => Buffer.from(bytes)),
+          })
+        },
+      ),
     )
   })
 
@@ -69,7 +89,9 @@ describe('frames', () => {
 
   it('reveal a missing frame by the number of the next one', () => {
     const writer = new FrameWriter()
-    const [first, , third] = ['a', 'b', 'c'].map((text) => Buffer.concat(writer.seal(FrameType.message, room(Buffer.from(text)))))
+    const [first, , third] = ['a', 'b', 'c'].map((text) =>
+      Buffer.concat(writer.seal(FrameType.message, room(Buffer.from(text)))),
+    )
     expect(read([first!, third!])).toEqual({ fault: 'frame 2 instead of 1', payloads: [Buffer.from('a')] })
   })
 
@@ -83,11 +105,16 @@ describe('frames', () => {
 describe('a damaged stream of frames', () => {
   it('delivers each frame once and in order up to the first damage, and never throws', () => {
     fc.assert(
-      fc.property(texts, fc.array(mutation, { minLength: 1, maxLength: 4 }), fc.integer({ min: 1, max: 500 }), (sent, mutations, cut) => {
-        const bytes = mutations.reduce(mangled, Buffer.concat(frames(sent).flat()))
-        const got = delivered(bytes, cut)
-        expect(got).toEqual(sent.slice(0, got.length))
-      }),
+      fc.property(
+        texts,
+        fc.array(mutation, { minLength: 1, maxLength: 4 }),
+        fc.integer({ min: 1, max: 500 }),
+        (sent, mutations, cut) => {
+          const bytes = mutations.reduce(mangled, Buffer.concat(frames(sent).flat()))
+          const got = delivered(bytes, cut)
+          expect(got).toEqual(sent.slice(0, got.length))
+        },
+      ),
       { numRuns: 1_000 },
     )
   })
@@ -96,7 +123,10 @@ describe('a damaged stream of frames', () => {
     fc.assert(
       fc.property(texts, fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), (sent, again) => {
         const stream = frames(sent).map((pieces) => Buffer.concat(pieces))
-        const withRepeats = stream.flatMap((frame, i) => [frame, ...again.filter((n) => n % sent.length === i).map((n) => stream[n % (i + 1)]!)])
+        const withRepeats = stream.flatMap((frame, i) => [
+          frame,
+          ...again.filter((n) => n % sent.length === i).map((n) => stream[n % (i + 1)]!),
+        ])
         expect(delivered(Buffer.concat(withRepeats), 1_000)).toEqual(sent)
       }),
     )
@@ -115,7 +145,8 @@ describe('a payload of 1 MiB', () => {
 
   it('is sent in fragments of limited size and reassembled', () => {
     expect(fragments().length).toBe(16)
-    for (const fragment of fragments()) expect(fragment.length).toBeLessThanOrEqual(FRAGMENT_BYTES_MAX + FRAME_HEADER_BYTES)
+    for (const fragment of fragments())
+      expect(fragment.length).toBeLessThanOrEqual(FRAGMENT_BYTES_MAX + FRAME_HEADER_BYTES)
     expect(isWhole(read(fragments()).payloads)).toBe(true)
   })
 
@@ -148,7 +179,9 @@ describe('payloads of random bytes', () => {
 
   it('snapshot frames are decoded as they were encoded', () => {
     const manifest: Manifest = {
-      index: 9, term: 2, membership: { voters: ['n1'], outgoing: [], learners: [] },
+      index: 9,
+      term: 2,
+      membership: { voters: ['n1'], outgoing: [], learners: [] },
       parts: [{ file: 'part-9-00000000.snap', kind: 'full', index: 9, bytes: 100, crc: 1 }],
     }
     const id = idOf(manifest)
@@ -197,7 +230,9 @@ function frameOf(sent: Uint8Array[], at: number): number {
 
 function frames(sent: string[]): Buffer[][] {
   const writer = new FrameWriter()
-  return sent.map((text) => writer.seal(FrameType.message, Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), Buffer.from(text)])))
+  return sent.map((text) =>
+    writer.seal(FrameType.message, Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), Buffer.from(text)])),
+  )
 }
 
 function delivered(bytes: Buffer, cut: number): string[] {

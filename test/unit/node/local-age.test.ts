@@ -14,7 +14,10 @@ it('is a few milliseconds in a healthy cluster', async () => {
 })
 
 it('is not understated while a follower hears only a leader that was replaced', async () => {
-  const nodes = new SimulatedNodes({ ids: ['n1', 'n2', 'n3', 'n4', 'n5'], raft: { requestTimeoutMs: 100, checkQuorum: false } })
+  const nodes = new SimulatedNodes({
+    ids: ['n1', 'n2', 'n3', 'n4', 'n5'],
+    raft: { requestTimeoutMs: 100, checkQuorum: false },
+  })
   nodes.start()
   const former = await nodes.leader()
   const [follower, ...others] = nodes.ids.filter((id) => id !== former)

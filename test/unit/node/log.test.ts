@@ -11,7 +11,8 @@ function started() {
     write: (text, done) => written.push({ text, done }),
     writeNow: (text) => written.push({ text, done: () => {} }),
   })
-  const lines = () => written.flatMap(({ text }) => text.trimEnd().split('\n')).map((line) => JSON.parse(line) as Record<string, unknown>)
+  const lines = () =>
+    written.flatMap(({ text }) => text.trimEnd().split('\n')).map((line) => JSON.parse(line) as Record<string, unknown>)
   return { log, clock, written, lines }
 }
 
@@ -20,7 +21,9 @@ describe('the log of a node', () => {
     const { log, lines } = started()
     log.line('warning', 'slow-sync', { ms: 1_500 })
     log.flushNow()
-    expect(lines()).toEqual([{ ts: '1970-01-01T00:00:00.000Z', at_ns: 0, level: 'warning', msg: 'slow-sync', node: 'n1', ms: 1_500 }])
+    expect(lines()).toEqual([
+      { ts: '1970-01-01T00:00:00.000Z', at_ns: 0, level: 'warning', msg: 'slow-sync', node: 'n1', ms: 1_500 },
+    ])
   })
 
   it('collects lines and writes them together', () => {

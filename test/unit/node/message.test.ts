@@ -5,23 +5,52 @@ import type { Entry, Message } from '../../../src-main/raft/types'
 
 const whole = fc.maxSafeNat()
 const envelope = { from: fc.constant('n1'), to: fc.constant('n2'), term: whole }
-const entries = fc.array(fc.record({ term: whole, type: fc.constantFrom('noop', 'command', 'config'), data: fc.uint8Array({ maxLength: 50 }) }), { maxLength: 6 })
+const entries = fc.array(
+  fc.record({
+    term: whole,
+    type: fc.constantFrom('noop', 'command', 'config'),
+    data: fc.uint8Array({ maxLength: 50 }),
+  }),
+  { maxLength: 6 },
+)
 const ids = fc.uniqueArray(fc.string({ minLength: 1 }), { maxLength: 5 })
-const membership = fc.record({ voters: fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 1 }), outgoing: ids, learners: ids })
+const membership = fc.record({
+  voters: fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 1 }),
+  outgoing: ids,
+  learners: ids,
+})
 
 const messages: fc.Arbitrary<Message> = fc.oneof(
-  fc.record({ ...envelope, type: fc.constant('vote' as const), pre: fc.boolean(), transfer: fc.boolean(), lastIndex: whole, lastTerm: whole }),
+  fc.record({
+    ...envelope,
+    type: fc.constant('vote' as const),
+    pre: fc.boolean(),
+    transfer: fc.boolean(),
+    lastIndex: whole,
+    lastTerm: whole,
+  }),
   fc.record({ ...envelope, type: fc.constant('timeoutNow' as const) }),
   fc.record({ ...envelope, type: fc.constant('logLost' as const), match: whole }),
   fc.record({ ...envelope, type: fc.constant('members' as const), index: whole, entryTerm: whole, membership }),
   fc.record({ ...envelope, type: fc.constant('voteReply' as const), pre: fc.boolean(), granted: fc.boolean() }),
   fc
-    .record({ ...envelope, type: fc.constant('append' as const), prevIndex: fc.nat(), prevTerm: whole, entries, commit: whole, round: whole })
+    .record({
+      ...envelope,
+      type: fc.constant('append' as const),
+      prevIndex: fc.nat(),
+      prevTerm: whole,
+      entries,
+      commit: whole,
+      round: whole,
+    })
     .map((message) => ({
       ...message,
-      entries: message.entries.map(
-        ({ term, type, data }, i): Entry => ({ index: message.prevIndex + 1 + i, term, type, data }),
-      ),
+      entries: message.entries.map(({ term, type, data }, i): Entry => ({
+        index: message.prevIndex + 1 + i,
+        term,
+        type,
+        data,
+      })),
     })),
   fc.record({
     ...envelope,
@@ -54,7 +83,9 @@ describe('peer messages', () => {
   })
 
   it('of random bytes never make the decoder throw', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => void decodeMessage(Buffer.from(bytes), 0, 'n1', 'n2')))
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => void decodeMessage(Buffer.from(bytes), 0, 'n1', 'n2')),
+    )
   })
 
   it('with numbers beyond 2^53 are rejected, not rounded', () => {

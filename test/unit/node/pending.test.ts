@@ -7,7 +7,8 @@ import { StateMachine } from '../../../src-main/node/state/machine'
 import { createRaft } from '../../../src-main/raft/raft'
 import type { Entry, Raft } from '../../../src-main/raft/types'
 
-const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value: Buffer.from(value), expect: null, session: null })
+const put = (value: string) =>
+  encodeCommand({ op: 'put', key: 'k', value: Buffer.from(value), expect: null, session: null })
 
 describe('pending writes', () => {
   it('are proposed as one batch and answered in its order', () => {
@@ -78,7 +79,10 @@ describe('pending writes', () => {
     const { writes, answers, add } = pending()
     add('a', 'b')
     writes.propose(raft, 1_000)
-    writes.applied({ index: 2, term: 9, type: 'command', data: put('other') }, { kind: 'done', index: 2, term: 9, prior: null, swapped: null })
+    writes.applied(
+      { index: 2, term: 9, type: 'command', data: put('other') },
+      { kind: 'done', index: 2, term: 9, prior: null, swapped: null },
+    )
     expect(answers).toMatchObject([{ kind: 'unknown' }])
     writes.steppedDown(null)
     expect(answers).toMatchObject([{ kind: 'unknown' }, { kind: 'unknown' }])
@@ -86,16 +90,25 @@ describe('pending writes', () => {
 
   it('become unknown from the index that newer writes replace, and the newer ones are answered', () => {
     const { writes, answers, add } = pending()
-    const proposeAt = (index: number, term: number) => writes.propose({ propose: () => ({ ok: true, index, term }) }, 1_000)
+    const proposeAt = (index: number, term: number) =>
+      writes.propose({ propose: () => ({ ok: true, index, term }) }, 1_000)
     const apply = (index: number, term: number) =>
-      writes.applied({ index, term, type: 'command', data: put('x') }, { kind: 'done', index, term, prior: null, swapped: null })
+      writes.applied(
+        { index, term, type: 'command', data: put('x') },
+        { kind: 'done', index, term, prior: null, swapped: null },
+      )
     add('a', 'b', 'c')
     proposeAt(2, 1)
     add('d', 'e')
     proposeAt(3, 3)
     expect(answers).toMatchObject([{ kind: 'unknown' }, { kind: 'unknown' }])
     expect(writes.size).toBe(3)
-    for (const [index, term] of [[2, 1], [3, 3], [4, 3]] as const) apply(index, term)
+    for (const [index, term] of [
+      [2, 1],
+      [3, 3],
+      [4, 3],
+    ] as const)
+      apply(index, term)
     expect(answers.slice(2)).toMatchObject([{ index: 2 }, { index: 3 }, { index: 4 }])
     expect(writes.size).toBe(0)
   })
@@ -169,7 +182,8 @@ function pending() {
   const writes = new PendingWrites(2_000)
   const answers: WriteAnswer[] = []
   const clock = { nowMs: 1_000 }
-  const add = (...values: string[]) => values.forEach((value) => writes.add(put(value), (answer) => answers.push(answer), clock.nowMs))
+  const add = (...values: string[]) =>
+    values.forEach((value) => writes.add(put(value), (answer) => answers.push(answer), clock.nowMs))
   return { writes, answers, add, clock }
 }
 
@@ -177,8 +191,16 @@ function pending() {
 function leaderAlone() {
   const raft: Raft = createRaft(
     {
-      id: 'n1', voters: ['n1'], heartbeatMs: 50, electionTimeoutMs: [150, 300], preVote: true, checkQuorum: true, random: () => 0.5,
-      maxEntriesPerMessage: 100, maxBytesPerMessage: 1_000_000, maxInflight: 10,
+      id: 'n1',
+      voters: ['n1'],
+      heartbeatMs: 50,
+      electionTimeoutMs: [150, 300],
+      preVote: true,
+      checkQuorum: true,
+      random: () => 0.5,
+      maxEntriesPerMessage: 100,
+      maxBytesPerMessage: 1_000_000,
+      maxInflight: 10,
     },
     { hardState: { term: 0, vote: null }, entries: [] },
     0,

@@ -95,7 +95,8 @@ describe('an encoded part', () => {
   const part = () => {
     const machine = new StateMachine()
     const value = 'x'.repeat(300_000)
-    for (let i = 1; i <= 5; i++) machine.apply(entryOf({ op: 'put', key: `k${i % 3}`, value, expect: null, client: `c${i}`, seq: 1 }, i))
+    for (let i = 1; i <= 5; i++)
+      machine.apply(entryOf({ op: 'put', key: `k${i % 3}`, value, expect: null, client: `c${i}`, seq: 1 }, i))
     return [...encodePart(machine.capture('full'))]
   }
 
@@ -112,7 +113,11 @@ describe('an encoded part', () => {
 
   it('with random content after a valid header never makes the decoder throw', () => {
     const head = Buffer.concat(part()).subarray(0, 26)
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => ['string', 'object'].includes(typeof decodePart(Buffer.concat([head, bytes])))))
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) =>
+        ['string', 'object'].includes(typeof decodePart(Buffer.concat([head, bytes]))),
+      ),
+    )
   })
 })
 
@@ -122,7 +127,11 @@ function sorted({ kind: _, ...capture }: Capture): unknown {
 }
 
 function plain(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value, (_key, item: unknown) => (item instanceof Uint8Array ? Buffer.from(item).toString('hex') : bufferJson(item))))
+  return JSON.parse(
+    JSON.stringify(value, (_key, item: unknown) =>
+      item instanceof Uint8Array ? Buffer.from(item).toString('hex') : bufferJson(item),
+    ),
+  )
 }
 
 /** Converts buffers, which are already JSON when the replacer gets them. */

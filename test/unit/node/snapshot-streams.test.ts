@@ -91,7 +91,9 @@ describe('a snapshot transfer', () => {
     while (leader.sending().length > 0) await new Promise((resolve) => setImmediate(resolve))
     expect(digest(installed.get('n2')!)).toBe(digest(machine))
     const chunks = chunksTo(frames, 'n2')
-    expect(chunks.reduce((sum, { data }) => sum + data.length, 0)).toBe(store.manifest!.parts.reduce((sum, { bytes }) => sum + bytes, 0))
+    expect(chunks.reduce((sum, { data }) => sum + data.length, 0)).toBe(
+      store.manifest!.parts.reduce((sum, { bytes }) => sum + bytes, 0),
+    )
     expect(Math.max(...chunks.map(({ data }) => data.length))).toBeLessThanOrEqual(16 * 1024)
   })
 
@@ -136,14 +138,18 @@ describe('a snapshot transfer', () => {
     leader.start('n2', 1)
     await until('the transfer ends', () => leader.sending().length === 0 && installed.has('n2'))
     const { incomingDir } = store
-    for (const name of ['5-0000abcd', `${store.manifest!.index}-0000abcd`, 'whatever', '999-0000abcd']) await mkdir(join(incomingDir, name), { recursive: true })
+    for (const name of ['5-0000abcd', `${store.manifest!.index}-0000abcd`, 'whatever', '999-0000abcd'])
+      await mkdir(join(incomingDir, name), { recursive: true })
     await add('leader')
     expect(await readdir(incomingDir)).toEqual(['999-0000abcd'])
   })
 
   it('to one follower does not wait for another one', async () => {
     let isN3Silent = true
-    const { leader, installed } = await cluster(['n2', 'n3'], ({ type }, from) => !(isN3Silent && from === 'n3' && type === 'ack'))
+    const { leader, installed } = await cluster(
+      ['n2', 'n3'],
+      ({ type }, from) => !(isN3Silent && from === 'n3' && type === 'ack'),
+    )
     leader.start('n3', 1)
     leader.start('n2', 1)
     await until('n2 has the snapshot', () => installed.has('n2'))

@@ -43,7 +43,13 @@ async function world(changed: Partial<SnapshotSettings> = {}) {
     onFailure: (error) => failures.push(error),
   })
   const put = (key: string, value = 'value'): void => {
-    const data = encodeCommand({ op: 'put', key, value: Buffer.from(value), expect: null, session: { client: `c${machine.applied}`, seq: 1 } })
+    const data = encodeCommand({
+      op: 'put',
+      key,
+      value: Buffer.from(value),
+      expect: null,
+      session: { client: `c${machine.applied}`, seq: 1 },
+    })
     machine.apply({ index: machine.applied + 1, term: 3, type: 'command', data })
   }
   if (found === null) for (let i = 0; i < 10; i++) put(`k${i}`)
@@ -62,7 +68,15 @@ describe('snapshots', () => {
     expect(await snapshotter.make()).toEqual({ index: 12, isNew: false, kind: null })
     expect(cuts).toEqual([10, 12])
     const { store, machine } = await SnapshotStore.open(dir)
-    expect(store.manifest).toMatchObject({ index: 12, term: 3, membership, parts: [{ kind: 'full', index: 10 }, { kind: 'changes', index: 12 }] })
+    expect(store.manifest).toMatchObject({
+      index: 12,
+      term: 3,
+      membership,
+      parts: [
+        { kind: 'full', index: 10 },
+        { kind: 'changes', index: 12 },
+      ],
+    })
     expect(Buffer.from(machine!.get('k3')!).toString()).toBe('newer')
     expect(machine!.size.keys).toBe(11)
   })
@@ -109,21 +123,34 @@ describe('snapshots', () => {
     expect(['k3', 'k4'].map((key) => Buffer.from(machine!.get(key)!).toString())).toEqual(['acknowledged', 'later'])
   })
 
-  it('hold the same expired sessions as on other nodes if the leader\'s snapshot arrived late', async () => {
+  it("hold the same expired sessions as on other nodes if the leader's snapshot arrived late", async () => {
     const { machine, snapshotter, store } = await world()
     const leader = StateMachine.from([machine.capture('full')])
     const writeUntil = (last: number): void => {
       while (machine.applied < last) {
         const index = machine.applied + 1
         const session = { client: `client ${index}`, seq: 1 }
-        const data = encodeCommand({ op: 'put', key: `k${index % 100}`, value: Buffer.from('v'), expect: null, session })
+        const data = encodeCommand({
+          op: 'put',
+          key: `k${index % 100}`,
+          value: Buffer.from('v'),
+          expect: null,
+          session,
+        })
         for (const one of [machine, leader]) one.apply({ index, term: 3, type: 'command', data })
       }
     }
     writeUntil(109_990)
     await snapshotter.make()
     writeUntil(110_010) // meanwhile the 100,000th session expires, and a new generation of expired sessions begins
-    const parts = [{ file: 'part-110010-00000000.snap', kind: 'full' as const, index: 110_010, ...(await writePart(realHost(), join(dir, 'received'), leader.capture('full'))) }]
+    const parts = [
+      {
+        file: 'part-110010-00000000.snap',
+        kind: 'full' as const,
+        index: 110_010,
+        ...(await writePart(realHost(), join(dir, 'received'), leader.capture('full'))),
+      },
+    ]
     const manifest = { index: 110_010, term: 3, membership, parts }
     const folder = partialDir(store.incomingDir, idOf(manifest))
     await mkdir(folder, { recursive: true })
@@ -234,12 +261,21 @@ describe('a received snapshot', () => {
 })
 
 describe('a manifest', () => {
-  const manifest = { index: 5, term: 2, membership, parts: [{ file: 'part-5-0123abcd.snap', kind: 'full' as const, index: 5, bytes: 10, crc: 7 }] }
+  const manifest = {
+    index: 5,
+    term: 2,
+    membership,
+    parts: [{ file: 'part-5-0123abcd.snap', kind: 'full' as const, index: 5, bytes: 10, crc: 7 }],
+  }
   it('is decoded as it was encoded', () => expect(decodeManifest(encodeManifest(manifest))).toEqual(manifest))
 
   it('may have one part more than the longest chain that a node begins to extend', () => {
     const part = manifest.parts[0]!
-    const parts = Array.from({ length: CHAIN_MAX_MOST + 1 }, (_, i) => ({ ...part, file: `part-${i}-00000000.snap`, kind: i === 0 ? ('full' as const) : ('changes' as const) }))
+    const parts = Array.from({ length: CHAIN_MAX_MOST + 1 }, (_, i) => ({
+      ...part,
+      file: `part-${i}-00000000.snap`,
+      kind: i === 0 ? ('full' as const) : ('changes' as const),
+    }))
     expect(decodeManifest(encodeManifest({ ...manifest, parts }))).toEqual({ ...manifest, parts })
   })
   it('is rejected if any byte is changed', () => {
@@ -252,7 +288,11 @@ describe('a manifest', () => {
   })
   it('is rejected if it names a file outside its folder, begins with changes, or has a negative size', () => {
     const [part] = manifest.parts
-    for (const wrong of [{ ...part!, file: '../../etc/passwd' }, { ...part!, kind: 'changes' as const }, { ...part!, bytes: -1 }]) {
+    for (const wrong of [
+      { ...part!, file: '../../etc/passwd' },
+      { ...part!, kind: 'changes' as const },
+      { ...part!, bytes: -1 },
+    ]) {
       expect(decodeManifest(encodeManifest({ ...manifest, parts: [wrong] }))).toBe('it lacks required fields')
     }
   })

@@ -27,7 +27,12 @@ describe('commands', () => {
   })
 
   it('of random bytes have no effect', () => {
-    fc.assert(fc.property(bytes, (garbage) => void new StateMachine().apply({ index: 1, term: 1, type: 'command', data: garbage })))
+    fc.assert(
+      fc.property(
+        bytes,
+        (garbage) => void new StateMachine().apply({ index: 1, term: 1, type: 'command', data: garbage }),
+      ),
+    )
     expect(decodeCommand(Buffer.alloc(4))).toBeNull()
     expect(decodeCommand(Buffer.alloc(64, 0xff))).toBeNull()
   })
@@ -135,7 +140,9 @@ describe('a client session', () => {
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const [one, two] = [machine(2), machine(2)]
         for (const { op, client, seq } of steps) {
-          expect(one.write(op, 'k', `${client}${seq}`, { client, seq })).toEqual(two.write(op, 'k', `${client}${seq}`, { client, seq }))
+          expect(one.write(op, 'k', `${client}${seq}`, { client, seq })).toEqual(
+            two.write(op, 'k', `${client}${seq}`, { client, seq }),
+          )
         }
         expect(one.get('k')).toEqual(two.get('k'))
       }),
@@ -144,7 +151,11 @@ describe('a client session', () => {
 })
 
 it('the store behaves like a map, and a view keeps the content of its moment', () => {
-  const step = fc.record({ op: fc.constantFrom('set', 'delete', 'view'), key: fc.string({ maxLength: 2 }), value: fc.nat(250) })
+  const step = fc.record({
+    op: fc.constantFrom('set', 'delete', 'view'),
+    key: fc.string({ maxLength: 2 }),
+    value: fc.nat(250),
+  })
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const [values, model] = [new KeyValues(), new Map<string, Uint8Array>()]
@@ -168,8 +179,20 @@ it('the store behaves like a map, and a view keeps the content of its moment', (
 
 function machine(sessionsMax?: number) {
   const state = new StateMachine(sessionsMax)
-  const write = (op: Command['op'], key: string, value = '', session: Session | null = null, expected: string | null = null) => {
-    const data = encodeCommand({ op, key, value: Buffer.from(value), expect: expected === null ? null : Buffer.from(expected), session })
+  const write = (
+    op: Command['op'],
+    key: string,
+    value = '',
+    session: Session | null = null,
+    expected: string | null = null,
+  ) => {
+    const data = encodeCommand({
+      op,
+      key,
+      value: Buffer.from(value),
+      expect: expected === null ? null : Buffer.from(expected),
+      session,
+    })
     return readable(state.apply({ index: state.applied + 1, term: 7, type: 'command', data }))
   }
   const get = (key: string) => text(state.get(key))

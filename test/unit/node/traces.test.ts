@@ -12,22 +12,48 @@ afterEach(() => traces?.stop())
 
 /** The leader of two voters on the real core. The test controls the disk and the other voter. */
 function leader(): { raft: Raft; report: () => TraceReport; step: (reply?: boolean) => void } {
-  const raft = createRaft({
-    id: 'a', voters: ['a', 'b'], heartbeatMs: 50, electionTimeoutMs: [150, 300], preVote: false, checkQuorum: false, random: () => 0,
-    maxEntriesPerMessage: 100, maxBytesPerMessage: 1e6, maxInflight: 10,
-  }, { hardState: { term: 0, vote: null }, entries: [] }, 0)
+  const raft = createRaft(
+    {
+      id: 'a',
+      voters: ['a', 'b'],
+      heartbeatMs: 50,
+      electionTimeoutMs: [150, 300],
+      preVote: false,
+      checkQuorum: false,
+      random: () => 0,
+      maxEntriesPerMessage: 100,
+      maxBytesPerMessage: 1e6,
+      maxInflight: 10,
+    },
+    { hardState: { term: 0, vote: null }, entries: [] },
+    0,
+  )
   const whole: TraceReport = { requests: [], moments: [], leftOut: 0 }
   let nowNs = 0
-  traces = new Traces(() => ++nowNs, ({ requests, moments }) => {
-    whole.requests.push(...requests)
-    whole.moments.push(...moments)
-  })
+  traces = new Traces(
+    () => ++nowNs,
+    ({ requests, moments }) => {
+      whole.requests.push(...requests)
+      whole.moments.push(...moments)
+    },
+  )
   traces.watch(raft)
   const answer = (message: Message): void => {
     const from = { from: 'b', to: 'a', term: message.term }
     if (message.type === 'vote') raft.receive({ ...from, type: 'voteReply', pre: false, granted: true }, 400)
     if (message.type !== 'append') return
-    raft.receive({ ...from, type: 'appendReply', round: message.round, accepted: true, match: message.prevIndex + message.entries.length, conflictIndex: 0, conflictTerm: 0 }, 400)
+    raft.receive(
+      {
+        ...from,
+        type: 'appendReply',
+        round: message.round,
+        accepted: true,
+        match: message.prevIndex + message.entries.length,
+        conflictIndex: 0,
+        conflictTerm: 0,
+      },
+      400,
+    )
   }
   const step = (isAnswered = true): void => {
     while (raft.hasReady()) {
@@ -56,8 +82,18 @@ describe('a request with a sampled traceparent', () => {
     raft.propose([bytes('one'), command], 400)
     step()
     settle({ kind: 'done', index: 3, term: 1, prior: null, swapped: null })
-    const { requests: [request], moments } = report()
-    expect(request).toMatchObject({ trace: '0af7651916cd43dd8448eb211c80319c', parent: 'b7ad6b7169203331', op: 'put', answer: 'done', index: 3, term: 1 })
+    const {
+      requests: [request],
+      moments,
+    } = report()
+    expect(request).toMatchObject({
+      trace: '0af7651916cd43dd8448eb211c80319c',
+      parent: 'b7ad6b7169203331',
+      op: 'put',
+      answer: 'done',
+      index: 3,
+      term: 1,
+    })
     const own = moments.filter(({ first, last }) => first <= 3 && last >= 3)
     expect(own.map(({ what }) => what)).toEqual(['proposed', 'sent', 'durable', 'stored', 'committed'])
     expect(own.find(({ what }) => what === 'durable')).toMatchObject({ first: 2, last: 3, diskMs: 1.5 })
@@ -73,7 +109,9 @@ describe('a request with a sampled traceparent', () => {
     step(false)
     settle({ kind: 'unknown', reason: 'not known to be committed within 2000 ms' })
     const { requests, moments } = report()
-    expect(requests).toMatchObject([{ answer: 'unknown', reason: 'not known to be committed within 2000 ms', index: 2, term: 1 }])
+    expect(requests).toMatchObject([
+      { answer: 'unknown', reason: 'not known to be committed within 2000 ms', index: 2, term: 1 },
+    ])
     expect(moments.filter(({ first }) => first === 2).map(({ what }) => what)).toEqual(['proposed', 'sent', 'durable'])
   })
 

@@ -35,7 +35,10 @@ describe('a connection between peers', () => {
     one.node.send(vote(4))
     await until('the message arrives', () => two.got.length === 1)
     expect(two.got[0]).toEqual(vote(4))
-    await until('both ends have a round trip', () => one.node.state()[0]!.rttMs !== null && two.node.state()[0]!.rttMs !== null)
+    await until(
+      'both ends have a round trip',
+      () => one.node.state()[0]!.rttMs !== null && two.node.state()[0]!.rttMs !== null,
+    )
     expect(one.got).toEqual([])
     expect(two.node.state()[0]).toMatchObject({ peer: 'n1', connected: true })
     expect(two.node.state()[0]!.received).toBeGreaterThan(0)
@@ -64,7 +67,14 @@ describe('a connection between peers', () => {
     await until('n1 is connected', () => one.node.state()[0]!.connected)
     const data = Buffer.alloc(1024 * 1024)
     const append = (index: number): Message => ({
-      type: 'append', from: 'n1', to: 'n2', term: 1, prevIndex: index - 1, prevTerm: 1, commit: 0, round: index,
+      type: 'append',
+      from: 'n1',
+      to: 'n2',
+      term: 1,
+      prevIndex: index - 1,
+      prevTerm: 1,
+      commit: 0,
+      round: index,
       entries: [{ index, term: 1, type: 'command', data }],
     })
     const before = process.memoryUsage().arrayBuffers
@@ -109,7 +119,9 @@ describe('frame faults', () => {
 
   it('depend on the seed and the link', () => {
     const drawn = (self: string, peer: string, seed = 7): string => {
-      const fate = new FrameFailpoints(self, peer).drawFrom([{ ...frames, to: ['n1', 'n2', 'n3'], loss: 0.2, duplicate: 0.2, reorder: 0.2, seed }])!
+      const fate = new FrameFailpoints(self, peer).drawFrom([
+        { ...frames, to: ['n1', 'n2', 'n3'], loss: 0.2, duplicate: 0.2, reorder: 0.2, seed },
+      ])!
       return JSON.stringify(Array.from({ length: 50 }, fate))
     }
     expect(drawn('n1', 'n2')).toBe(drawn('n1', 'n2'))
@@ -117,8 +129,13 @@ describe('frame faults', () => {
     expect(new FrameFailpoints('n1', 'n3').drawFrom([frames])).toBeNull()
   })
 
-  it.each([['loss', 'duplicate', 'reorder'], ['reorder', 'duplicate', 'loss']])('on the same link each affect their own share: %s, %s, %s', (...kinds) => {
-    const drawFate = new FrameFailpoints('n1', 'n2').drawFrom(kinds.map((kind, seed) => ({ ...frames, [kind]: 0.5, seed })))!
+  it.each([
+    ['loss', 'duplicate', 'reorder'],
+    ['reorder', 'duplicate', 'loss'],
+  ])('on the same link each affect their own share: %s, %s, %s', (...kinds) => {
+    const drawFate = new FrameFailpoints('n1', 'n2').drawFrom(
+      kinds.map((kind, seed) => ({ ...frames, [kind]: 0.5, seed })),
+    )!
     const fates = Array.from({ length: 10_000 }, drawFate)
     const arrived = fates.filter(({ isLost }) => !isLost)
     expect(arrived.length / fates.length).toBeCloseTo(0.5, 1)
@@ -138,7 +155,11 @@ describe('frame faults', () => {
       }).join(' ')
     }
     const undisturbed = sequence(() => undefined)
-    expect(sequence((failpoints) => failpoints.set('f-2', failpoints.has('clock-step') ? null : { kind: 'clock-step', stepMs: 5 }))).toBe(undisturbed)
+    expect(
+      sequence((failpoints) =>
+        failpoints.set('f-2', failpoints.has('clock-step') ? null : { kind: 'clock-step', stepMs: 5 }),
+      ),
+    ).toBe(undisturbed)
     expect(sequence((failpoints) => failpoints.set('f-3', frames))).toBe(undisturbed)
   })
 
@@ -190,7 +211,11 @@ describe('the listener', () => {
     ['a hello of another cluster', hello('other token', 'n2', 'n1'), 'its first frame is not a hello of this cluster'],
     ['a hello for another node', hello('token', 'n2', 'n9'), 'its hello is for n9'],
     ['a hello from an unknown node', hello('token', 'n7', 'n1'), 'its hello is from n7, which is not a peer'],
-    ['a message before the hello', sealed(FrameType.message, Buffer.alloc(40)), 'its first frame is not a hello of this cluster'],
+    [
+      'a message before the hello',
+      sealed(FrameType.message, Buffer.alloc(40)),
+      'its first frame is not a hello of this cluster',
+    ],
   ])('closes a connection that sends %s, and counts it', async (_name, bytes, reason) => {
     const port = await freePort()
     const one = await started('n1', 'n2', port, await freePort())
@@ -263,7 +288,12 @@ function sealed(type: FrameType, payload: Buffer): Buffer {
 }
 
 function hello(token: string, from: string, to: string): Buffer {
-  return Buffer.concat(new FrameWriter().seal(FrameType.hello, encodeHello(clusterHash(token), { from, to, boot: 'b' }, FRAME_HEADER_BYTES)))
+  return Buffer.concat(
+    new FrameWriter().seal(
+      FrameType.hello,
+      encodeHello(clusterHash(token), { from, to, boot: 'b' }, FRAME_HEADER_BYTES),
+    ),
+  )
 }
 
 /** Returns a free port below the ephemeral range, so that no outgoing connection takes it before it is used. */

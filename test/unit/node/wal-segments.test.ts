@@ -14,8 +14,14 @@ beforeEach(async () => {
 })
 afterEach(() => rm(dir, { recursive: true, force: true }))
 
-const entry = (index: number, term = 1, bytes = 40): Entry => ({ index, term, type: 'command', data: Buffer.alloc(bytes, index % 251) })
-const range = (from: number, to: number, term = 1): Entry[] => Array.from({ length: to - from + 1 }, (_, i) => entry(from + i, term))
+const entry = (index: number, term = 1, bytes = 40): Entry => ({
+  index,
+  term,
+  type: 'command',
+  data: Buffer.alloc(bytes, index % 251),
+})
+const range = (from: number, to: number, term = 1): Entry[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => entry(from + i, term))
 const small = { segmentBytes: 400 }
 const names = async () => (await readdir(dir)).toSorted()
 const file = (number: number) => join(dir, `wal-${String(number).padStart(8, '0')}.log`)
@@ -61,13 +67,20 @@ describe('a log in segments', () => {
     expect(durable.entries.map(({ index }) => index)).toEqual([31, 32, 33, 34, 35, 36])
     await wal.close()
     await expect(openWal(dir, small)).rejects.toThrow(/begins after entry \d+, but there is no snapshot/)
-    await expect(openWal(dir, small, { index: 3, term: 1 })).rejects.toThrow(/begins after entry \d+, but the snapshot ends at 3/)
+    await expect(openWal(dir, small, { index: 3, term: 1 })).rejects.toThrow(
+      /begins after entry \d+, but the snapshot ends at 3/,
+    )
   })
 
   it('returns the requested entries from before the snapshot if it still has them', async () => {
     await filled()
     const indexes = async (keptEntries: number): Promise<number[]> => {
-      const { durable, wal } = await openWal(dir, small, { index: 30, term: 1 }, { entries: keptEntries, bytes: Infinity })
+      const { durable, wal } = await openWal(
+        dir,
+        small,
+        { index: 30, term: 1 },
+        { entries: keptEntries, bytes: Infinity },
+      )
       await wal.close()
       return durable.entries.map(({ index }) => index)
     }
@@ -139,7 +152,9 @@ describe('a log in segments', () => {
     await first.wal.close()
     expect(await names()).not.toContain('wal-00000001.log')
     const { durable, wal } = await openWal(dir, small, { index: 15, term: 2 })
-    expect(durable.entries.map(({ index, term }) => `${index}@${term}`)).toEqual(range(16, 22).map(({ index }) => `${index}@2`))
+    expect(durable.entries.map(({ index, term }) => `${index}@${term}`)).toEqual(
+      range(16, 22).map(({ index }) => `${index}@2`),
+    )
     await wal.close()
   })
 
@@ -147,7 +162,9 @@ describe('a log in segments', () => {
     await filled()
     const bytes = await readFile(file(2))
     await truncate(file(2), bytes.length - 1)
-    await expect(openWal(dir, small)).rejects.toThrow(/wal-00000002.log: batch \d+ of \d+ is damaged or missing, but segment 3 follows, at offset \d+/)
+    await expect(openWal(dir, small)).rejects.toThrow(
+      /wal-00000002.log: batch \d+ of \d+ is damaged or missing, but segment 3 follows, at offset \d+/,
+    )
     const ends = [...bytes.keys()].filter((at) => at > FILE_HEADER_BYTES && at < bytes.length)
     for (const length of ends.filter((at) => at % 7 === 0)) {
       await writeFile(file(2), bytes.subarray(0, length))
@@ -162,7 +179,10 @@ describe('a log in segments', () => {
     const header = (segment: number, previousBatches: number, previousIndex: number) =>
       encodeFileHeader({ segment, salt, previousBatches, previousIndex, previousTerm: previousIndex && 1 })
     const second = Buffer.concat([header(2, 2, 2), encodeBatch({ term: 1, vote: null }, [entry(3)], 1, salt)!])
-    await writeFile(file(1), Buffer.concat([header(1, 0, 0), encodeBatch({ term: 1, vote: null }, [entry(1)], 1, salt)!]))
+    await writeFile(
+      file(1),
+      Buffer.concat([header(1, 0, 0), encodeBatch({ term: 1, vote: null }, [entry(1)], 1, salt)!]),
+    )
     await writeFile(file(2), second)
     await expect(openWal(dir)).rejects.toThrow(/batch 2 of 2 is damaged or missing/)
   })
@@ -208,7 +228,12 @@ describe('the write queue', () => {
 
   it('limits the bytes of a batch, but accepts a single larger entry', () => {
     const queue = new WriteQueue()
-    const large = (index: number): Entry => ({ index, term: 1, type: 'command', data: Buffer.alloc(BATCH_BYTES_MAX - 1) })
+    const large = (index: number): Entry => ({
+      index,
+      term: 1,
+      type: 'command',
+      data: Buffer.alloc(BATCH_BYTES_MAX - 1),
+    })
     queue.add(1, null, [large(1), large(2)])
     queue.add(2, { term: 7, vote: null }, [entry(3)])
     expect(queue.take()).toMatchObject({ seq: null, hardState: null, entries: [{ index: 1 }] })
@@ -225,6 +250,9 @@ describe('the write queue', () => {
     expect(queue.size).toBe(5)
     queue.add(3, null, range(BATCH_ENTRIES_MAX - 5, BATCH_ENTRIES_MAX - 4, 3))
     const { seq, entries } = queue.take()
-    expect({ seq, entries: entries.map(({ index, term }) => `${index - BATCH_ENTRIES_MAX}@${term}`) }).toEqual({ seq: 3, entries: ['-5@3', '-4@3'] })
+    expect({ seq, entries: entries.map(({ index, term }) => `${index - BATCH_ENTRIES_MAX}@${term}`) }).toEqual({
+      seq: 3,
+      entries: ['-5@3', '-4@3'],
+    })
   })
 })

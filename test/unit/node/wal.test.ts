@@ -17,12 +17,22 @@ beforeEach(async () => {
 })
 afterEach(() => rm(dir, { recursive: true, force: true }))
 
-const entry = (index: number, term: number, text = `value ${index}`): Entry => ({ index, term, type: 'command', data: Buffer.from(text) })
-const texts = (entries: readonly Entry[]) => entries.map(({ index, term, data }) => `${index}@${term} ${Buffer.from(data).toString()}`)
+const entry = (index: number, term: number, text = `value ${index}`): Entry => ({
+  index,
+  term,
+  type: 'command',
+  data: Buffer.from(text),
+})
+const texts = (entries: readonly Entry[]) =>
+  entries.map(({ index, term, data }) => `${index}@${term} ${Buffer.from(data).toString()}`)
 
 describe('the write-ahead log', () => {
   it('returns all durable entries after a restart', async () => {
-    await write(dir, [[{ term: 1, vote: 'n2' }, [entry(1, 1), entry(2, 1)]], [null, [entry(3, 1)]], [{ term: 2, vote: null }, []]])
+    await write(dir, [
+      [{ term: 1, vote: 'n2' }, [entry(1, 1), entry(2, 1)]],
+      [null, [entry(3, 1)]],
+      [{ term: 2, vote: null }, []],
+    ])
     const { durable, wal, tornBytes } = await openWal(dir)
     expect(durable.hardState).toEqual({ term: 2, vote: null })
     expect(texts(durable.entries)).toEqual(['1@1 value 1', '2@1 value 2', '3@1 value 3'])
@@ -31,7 +41,10 @@ describe('the write-ahead log', () => {
   })
 
   it('replaces all entries from the index of a new one', async () => {
-    await write(dir, [[null, [entry(1, 1), entry(2, 1), entry(3, 1)]], [{ term: 2, vote: null }, [entry(2, 2, 'newer')]]])
+    await write(dir, [
+      [null, [entry(1, 1), entry(2, 1), entry(3, 1)]],
+      [{ term: 2, vote: null }, [entry(2, 2, 'newer')]],
+    ])
     const { durable, wal } = await openWal(dir)
     expect(texts(durable.entries)).toEqual(['1@1 value 1', '2@2 newer'])
     await wal.close()
@@ -134,7 +147,10 @@ describe('recovery of a log', () => {
   it('ignores records of another file', async () => {
     const { bytes } = image(2, 7)
     const stranger = encodeBatch(null, [entry(9, 9)], 5, 8)!
-    expect(await recoverSegment(Buffer.concat([bytes, Buffer.alloc(3), stranger]), 'log')).toMatchObject({ batch: 2, tornBytes: 3 + stranger.length })
+    expect(await recoverSegment(Buffer.concat([bytes, Buffer.alloc(3), stranger]), 'log')).toMatchObject({
+      batch: 2,
+      tornBytes: 3 + stranger.length,
+    })
     const own = encodeBatch(null, [entry(9, 9)], 5, 7)!
     await expect(recoverSegment(Buffer.concat([bytes, Buffer.alloc(3), own]), 'log')).rejects.toThrow(CorruptLog)
   })
@@ -146,16 +162,19 @@ describe('recovery of a log', () => {
   })
 })
 
-it.runIf(process.platform === 'linux')('each write of the log syncs the device, and no temporary file stays', async () => {
-  const path = join(dir, 'file')
-  const file = await openLogFile(path)
-  const numbers = await readdir('/proc/self/fd')
-  const links = await Promise.all(numbers.map((number) => readlink(`/proc/self/fd/${number}`).catch(() => '')))
-  const info = await readFile(`/proc/self/fdinfo/${numbers[links.indexOf(path)]}`, 'utf8')
-  await file.close()
-  expect(Number.parseInt(/flags:\s+(\d+)/.exec(info)![1]!, 8) & constants.O_DSYNC).not.toBe(0)
-  expect(await readdir(dir)).toEqual(['file'])
-})
+it.runIf(process.platform === 'linux')(
+  'each write of the log syncs the device, and no temporary file stays',
+  async () => {
+    const path = join(dir, 'file')
+    const file = await openLogFile(path)
+    const numbers = await readdir('/proc/self/fd')
+    const links = await Promise.all(numbers.map((number) => readlink(`/proc/self/fd/${number}`).catch(() => '')))
+    const info = await readFile(`/proc/self/fdinfo/${numbers[links.indexOf(path)]}`, 'utf8')
+    await file.close()
+    expect(Number.parseInt(/flags:\s+(\d+)/.exec(info)![1]!, 8) & constants.O_DSYNC).not.toBe(0)
+    expect(await readdir(dir)).toEqual(['file'])
+  },
+)
 
 describe('a preallocated log', () => {
   let path: string
@@ -237,7 +256,9 @@ function image(batches: number, salt = 12345): { bytes: Buffer; ends: number[] }
   const parts = [encodeFileHeader({ segment: 1, salt, previousBatches: 0, previousIndex: 0, previousTerm: 0 })]
   const ends: number[] = []
   for (let batch = 1; batch <= batches; batch++) {
-    parts.push(encodeBatch({ term: batch, vote: 'n1' }, [entry(2 * batch - 1, batch), entry(2 * batch, batch)], batch, salt)!)
+    parts.push(
+      encodeBatch({ term: batch, vote: 'n1' }, [entry(2 * batch - 1, batch), entry(2 * batch, batch)], batch, salt)!,
+    )
     ends.push(parts.reduce((sum, part) => sum + part.length, 0))
   }
   return { bytes: Buffer.concat(parts), ends }

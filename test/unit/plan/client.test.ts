@@ -17,7 +17,11 @@ describe('the policies of a client group', () => {
   })
 
   it('have default parameters', () => {
-    expect(clientOf('{ retry: {}, breaker: {}, bulkhead: { size: 8 }, rateLimit: { rate: 50/s }, hedge: { after: 40ms }, fallback: local }')).toMatchObject({
+    expect(
+      clientOf(
+        '{ retry: {}, breaker: {}, bulkhead: { size: 8 }, rateLimit: { rate: 50/s }, hedge: { after: 40ms }, fallback: local }',
+      ),
+    ).toMatchObject({
       retry: { times: 2, backoff: 'exponential', waitMs: 100, maxWaitMs: 5000, jitter: 'full', budget: null },
       breaker: { failures: 0.5, of: 20, openMs: 2000 },
       bulkhead: { size: 8, queue: 0 },
@@ -25,7 +29,9 @@ describe('the policies of a client group', () => {
       hedge: { afterMs: 40 },
       fallback: 'local',
     })
-    expect(clientOf('{ retry: { times: 5, backoff: fixed, wait: 1s, jitter: none, budget: 10% } }')?.retry).toMatchObject({ times: 5, backoff: 'fixed', waitMs: 1000, jitter: 'none', budget: 0.1 })
+    expect(
+      clientOf('{ retry: { times: 5, backoff: fixed, wait: 1s, jitter: none, budget: 10% } }')?.retry,
+    ).toMatchObject({ times: 5, backoff: 'fixed', waitMs: 1000, jitter: 'none', budget: 0.1 })
   })
 })
 
@@ -35,7 +41,9 @@ describe('the page of client policies in the handbook', () => {
   it('lists the parameters of each policy', () => {
     let wanted = readFileSync(file, 'utf8')
     for (const [policy, fields] of Object.entries(clientFields)) {
-      const parameters = Object.entries(fields as Record<string, Field<unknown>>).map(([name, field]) => describeParameter(name, field))
+      const parameters = Object.entries(fields as Record<string, Field<unknown>>).map(([name, field]) =>
+        describeParameter(name, field),
+      )
       const [begin, end] = [`<!-- begin ${policy} -->\n`, '<!-- end -->']
       const from = wanted.indexOf(begin) + begin.length
       expect(from, policy).toBeGreaterThan(begin.length)
@@ -46,7 +54,9 @@ describe('the page of client policies in the handbook', () => {
   })
 
   it('shows valid plans', () => {
-    const examples = [...readFileSync(file, 'utf8').matchAll(/^ {2}client: (\{.*\})/gm)].map(([, example = '']) => example)
+    const examples = [...readFileSync(file, 'utf8').matchAll(/^ {2}client: (\{.*\})/gm)].map(
+      ([, example = '']) => example,
+    )
     expect(examples.length).toBeGreaterThanOrEqual(1)
     for (const example of examples) expect(parse(example).problems, example).toEqual([])
   })

@@ -12,19 +12,25 @@ import type { Plan } from '@shared/plan/plan'
 import { seededRandom } from '@shared/stats/random'
 
 function read(cluster: string, rest = ''): Plan {
-  const { plan, problems } = parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n${rest}`)
+  const { plan, problems } = parsePlan(
+    `faultline: 1\ntitle: T\ncluster: ${cluster}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n${rest}`,
+  )
   expect(problems).toEqual([])
   return plan!
 }
 const raftOf = (raft: string): Plan['cluster']['raft'] => read(`{ raft: { ${raft} } }`).cluster.raft
 
 /** Three voters and two learners. */
-const MIXED = '{ nodes: [{ id: a }, { id: b, learner: true }, { id: c, priority: 20 }, { id: d, learner: false }, { id: e, learner: true }] }'
+const MIXED =
+  '{ nodes: [{ id: a }, { id: b, learner: true }, { id: c, priority: 20 }, { id: d, learner: false }, { id: e, learner: true }] }'
 const LINES = 'timeline:\n  - { id: f, at: 1s, for: 1s, '
 
 describe('nodes', () => {
   it('are voters with equal priority by default', () => {
-    expect(read('{ nodes: 2 }').cluster.nodes).toEqual([{ id: 'n1', priority: 100, learner: false, zone: null, spare: false, support: false }, { id: 'n2', priority: 100, learner: false, zone: null, spare: false, support: false }])
+    expect(read('{ nodes: 2 }').cluster.nodes).toEqual([
+      { id: 'n1', priority: 100, learner: false, zone: null, spare: false, support: false },
+      { id: 'n2', priority: 100, learner: false, zone: null, spare: false, support: false },
+    ])
   })
 
   it('can have a priority or be learners', () => {
@@ -48,16 +54,22 @@ describe('timers', () => {
   it('that adapt have a longest timeout, and the recovery phase must hold three of these', () => {
     expect(longestElectionTimeoutMs(raftOf('timers: { adaptive: { ceiling: 1800ms } }'))).toBe(1800)
     expect(longestElectionTimeoutMs(raftOf('electionTimeout: [1s, 1900ms], timers: { adaptive: {} }'))).toBe(1900)
-    const text = 'faultline: 1\ntitle: T\ncluster: { raft: { requestTimeout: 5s, timers: { adaptive: { ceiling: 3s } } } }\nphases: { recovery: 8s }\n'
+    const text =
+      'faultline: 1\ntitle: T\ncluster: { raft: { requestTimeout: 5s, timers: { adaptive: { ceiling: 3s } } } }\nphases: { recovery: 8s }\n'
     const { problems } = parsePlan(`${text}timeline: [{ id: f, at: 1s, for: 1s, fault: crash, target: leader }]`)
-    expect(problems).toContainEqual(expect.objectContaining({ severity: 'error', path: 'phases.recovery', suggestion: '11s' }))
+    expect(problems).toContainEqual(
+      expect.objectContaining({ severity: 'error', path: 'phases.recovery', suggestion: '11s' }),
+    )
   })
 })
 
 describe('snapshots', () => {
   it.each([
     ['reads: local', { entries: 10_000, ageMs: null, keptEntries: 5000, chainMax: 8 }],
-    ['snapshot: { entries: 500, age: 5m, keep: 0, chainMax: 1 }', { entries: 500, ageMs: 300_000, keptEntries: 0, chainMax: 1 }],
+    [
+      'snapshot: { entries: 500, age: 5m, keep: 0, chainMax: 1 }',
+      { entries: 500, ageMs: 300_000, keptEntries: 0, chainMax: 1 },
+    ],
     ['snapshot: { entries: never, age: never }', { entries: null, ageMs: null, keptEntries: 5000, chainMax: 8 }],
   ])('%s', (text, snapshot) => expect(raftOf(text).snapshot).toEqual(snapshot))
 
@@ -67,7 +79,8 @@ describe('snapshots', () => {
     [orNever(integer({ help: '', min: 1, max: 1e6 })), [1, 1000, null]],
     [orNever(duration({ help: '', min: 1, max: 1e6 })), [250, 60_000, null]],
   ])('a limit is formatted as it is written in a plan', (field, values) => {
-    for (const value of values) expect(field.read(parseDocument(field.format(value)).contents as never)).toEqual({ ok: true, value })
+    for (const value of values)
+      expect(field.read(parseDocument(field.format(value)).contents as never)).toEqual({ ok: true, value })
   })
 })
 
@@ -76,7 +89,10 @@ describe('a learner', () => {
     const plan = read(MIXED, `${LINES}fault: crash, target: b }\n`)
     expect(plan.blastRadius.nodes).toBe(1)
     expect(worstMoments(plan).map((moment) => moment.out)).toEqual([0])
-    expect(worstMoments(read(MIXED, `blastRadius: { allowQuorumLoss: true }\n${LINES}fault: crash, target: all }\n`))[0]!.out).toBe(3)
+    expect(
+      worstMoments(read(MIXED, `blastRadius: { allowQuorumLoss: true }\n${LINES}fault: crash, target: all }\n`))[0]!
+        .out,
+    ).toBe(3)
   })
 
   it.each(['leader', 'follower', 'minority', 'majority'])('is never a target of %s', (target) => {

@@ -4,7 +4,9 @@ import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 
 const read = (text: string) => {
-  const { comparison, problems } = parsePlan(`faultline: 1\ntitle: Timeouts\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`)
+  const { comparison, problems } = parsePlan(
+    `faultline: 1\ntitle: Timeouts\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`,
+  )
   expect(problems).toEqual([])
   return comparison
 }
@@ -20,7 +22,9 @@ compare:
   difference: 5ms
 `)
   expect(comparison).toMatchObject({ trials: 30, differenceMs: 5 })
-  expect(comparison!.configurations.map(({ name, settings, plan }) => [name, settings, plan.cluster.raft.heartbeatMs])).toEqual([
+  expect(
+    comparison!.configurations.map(({ name, settings, plan }) => [name, settings, plan.cluster.raft.heartbeatMs]),
+  ).toEqual([
     ['50–100 ms', { 'cluster.raft.electionTimeout': ['50ms', '100ms'], 'cluster.raft.heartbeat': '16ms' }, 16],
     ['150–300 ms', { 'cluster.raft.electionTimeout': ['150ms', '300ms'] }, 50],
     ['5000–10000 ms', { 'cluster.raft.electionTimeout': ['5s', '10s'] }, 50],
@@ -39,15 +43,26 @@ it('combines several paths to a grid', () => {
 })
 
 it('names equal configurations apart, and warns about them however they are written', () => {
-  const warningsOf = (text: string) => parsePlan(`faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`).problems.map(({ line, severity, message }) => `${line} ${severity}: ${message}`)
+  const warningsOf = (text: string) =>
+    parsePlan(`faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`).problems.map(
+      ({ line, severity, message }) => `${line} ${severity}: ${message}`,
+    )
   const because = 'so any difference between them is chance'
-  expect(warningsOf('compare: { vary: { cluster.raft.heartbeat: [20ms, 20ms] } }')).toEqual([`4 warning: "heartbeat 20ms (2)" has the same cluster settings as "heartbeat 20ms", ${because}`])
-  expect(warningsOf('compare:\n  vary:\n    - { cluster.raft.electionTimeout: [1s, 2s] }\n    - { cluster.raft.electionTimeout: [1000ms, 2000ms], cluster.raft.preVote: true }')).toEqual([
-    `7 warning: "1000–2000 ms · preVote true" has the same cluster settings as "1000–2000 ms", ${because}`,
+  expect(warningsOf('compare: { vary: { cluster.raft.heartbeat: [20ms, 20ms] } }')).toEqual([
+    `4 warning: "heartbeat 20ms (2)" has the same cluster settings as "heartbeat 20ms", ${because}`,
   ])
+  expect(
+    warningsOf(
+      'compare:\n  vary:\n    - { cluster.raft.electionTimeout: [1s, 2s] }\n    - { cluster.raft.electionTimeout: [1000ms, 2000ms], cluster.raft.preVote: true }',
+    ),
+  ).toEqual([`7 warning: "1000–2000 ms · preVote true" has the same cluster settings as "1000–2000 ms", ${because}`])
   expect(warningsOf('variants: { a: { load.rate: 50/s }, b: { load.rate: 60/s } }')).toEqual([])
-  expect(warningsOf('variants: { a: { load.rate: 50/s }, b: { load.rate: 60/s } }\ncompare: { trials: 9 }')).toEqual([`4 warning: "b" has the same cluster settings as "a", ${because}`])
-  expect(warningsOf('variants: { a: {}, b: { cluster.nodes: 5 } }')).toEqual([`4 warning: "b" has the same values as "a", ${because}`])
+  expect(warningsOf('variants: { a: { load.rate: 50/s }, b: { load.rate: 60/s } }\ncompare: { trials: 9 }')).toEqual([
+    `4 warning: "b" has the same cluster settings as "a", ${because}`,
+  ])
+  expect(warningsOf('variants: { a: {}, b: { cluster.nodes: 5 } }')).toEqual([
+    `4 warning: "b" has the same values as "a", ${because}`,
+  ])
 })
 
 it('takes a list of configurations as it is written', () => {
@@ -58,7 +73,13 @@ compare:
     - { cluster.raft.electionTimeout: [1s, 2s], cluster.raft.heartbeat: 200ms }
     - { cluster.nodes: 3 }
 `)
-  expect(comparison!.configurations.map(({ name, plan }) => [name, plan.cluster.raft.heartbeatMs, plan.cluster.nodes.length])).toEqual([
+  expect(
+    comparison!.configurations.map(({ name, plan }) => [
+      name,
+      plan.cluster.raft.heartbeatMs,
+      plan.cluster.nodes.length,
+    ]),
+  ).toEqual([
     ['50–100 ms · heartbeat 10ms', 10, 5],
     ['1000–2000 ms · heartbeat 200ms', 200, 5],
     ['nodes 3', 50, 3],
@@ -67,19 +88,30 @@ compare:
 
 it('takes the variants of a plan without `vary`', () => {
   const variants = 'variants: { bad: { cluster.raft.preVote: false }, good: {} }'
-  expect(read(`${variants}\ncompare: { trials: 6 }`)).toMatchObject({ trials: 6, configurations: [{ name: 'bad', settings: { 'cluster.raft.preVote': false } }, { name: 'good', settings: {} }] })
+  expect(read(`${variants}\ncompare: { trials: 6 }`)).toMatchObject({
+    trials: 6,
+    configurations: [
+      { name: 'bad', settings: { 'cluster.raft.preVote': false } },
+      { name: 'good', settings: {} },
+    ],
+  })
   expect(read(variants)).toMatchObject({ trials: 10 })
   expect(read('variants: { good: {} }')).toBeUndefined()
 })
 
 it('is valid in the comparisons that ship, without expectations', () => {
-  const shipped = (name: string) => parsePlan(readFileSync(new URL(`../../../resources/comparisons/${name}`, import.meta.url), 'utf8'))
+  const shipped = (name: string) =>
+    parsePlan(readFileSync(new URL(`../../../resources/comparisons/${name}`, import.meta.url), 'utf8'))
   expect(shipped('timeouts.yaml')).toMatchObject({ problems: [], comparison: { trials: 30 } })
   const systems = shipped('etcd.yaml')
   expect(systems.problems).toEqual([])
-  expect(systems.comparison!.configurations.map(({ plan }) => plan.cluster.raft)).toEqual(Array(2).fill(expect.objectContaining({ heartbeatMs: 50, electionTimeoutMs: [500, 1_000] })))
+  expect(systems.comparison!.configurations.map(({ plan }) => plan.cluster.raft)).toEqual(
+    Array(2).fill(expect.objectContaining({ heartbeatMs: 50, electionTimeoutMs: [500, 1_000] })),
+  )
   const [wide, narrow] = [shipped('raft-figure-16.yaml'), shipped('raft-figure-16-narrow.yaml')]
   expect([wide, narrow].map(({ comparison }) => comparison!.configurations.length)).toEqual([7, 3])
   // Two of the paper's settings are unsuitable on purpose.
-  expect([...wide.problems, ...narrow.problems].map(({ severity, message }) => `${severity}: ${message.split(':')[0]}`)).toEqual(['warning: variant 12-24', 'warning: variant 150-150'])
+  expect(
+    [...wide.problems, ...narrow.problems].map(({ severity, message }) => `${severity}: ${message.split(':')[0]}`),
+  ).toEqual(['warning: variant 12-24', 'warning: variant 150-150'])
 })

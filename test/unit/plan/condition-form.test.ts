@@ -5,17 +5,27 @@ import { exampleOf, partsOf, subjects, textOf } from '@shared/plan/condition-for
 import type { Metric } from '@shared/plan/plan'
 
 it.each(subjects.expect)('an expectation about %s begins with a valid condition', (metric) => {
-  expect(parseCondition(textOf(exampleOf(metric, 'expect'), 'expect'), measuredOf(metric as Metric))).toMatchObject({ ok: true })
+  expect(parseCondition(textOf(exampleOf(metric, 'expect'), 'expect'), measuredOf(metric as Metric))).toMatchObject({
+    ok: true,
+  })
 })
 
 it('a guard and a condition of a fault begin valid, whatever they are about', () => {
-  for (const metric of subjects.guard) expect(parseLiveCondition(textOf(exampleOf(metric, 'guard'), 'guard')), metric).toMatchObject({ ok: true })
-  for (const subject of subjects.when) expect(parseStart(textOf(exampleOf(subject, 'when'), 'when')), subject).toMatchObject({ ok: true })
+  for (const metric of subjects.guard)
+    expect(parseLiveCondition(textOf(exampleOf(metric, 'guard'), 'guard')), metric).toMatchObject({ ok: true })
+  for (const subject of subjects.when)
+    expect(parseStart(textOf(exampleOf(subject, 'when'), 'when')), subject).toMatchObject({ ok: true })
 })
 
 it.each([
-  ['>= 95%', 'availability', 'expect'], ['ok', 'linearizable', 'expect'], ['!= violated', 'linearizable', 'expect'], ['< -500ms', 'recovery.from_heal', 'expect'],
-  ['availability < 20% for 20s', null, 'guard'], ['queue > 500', null, 'when'], ['leader elected', null, 'when'], ['leader lost for 2s', null, 'when'],
+  ['>= 95%', 'availability', 'expect'],
+  ['ok', 'linearizable', 'expect'],
+  ['!= violated', 'linearizable', 'expect'],
+  ['< -500ms', 'recovery.from_heal', 'expect'],
+  ['availability < 20% for 20s', null, 'guard'],
+  ['queue > 500', null, 'when'],
+  ['leader elected', null, 'when'],
+  ['leader lost for 2s', null, 'when'],
 ] as const)('%s is the same after it was shown in parts', (text, metric, subject) => {
   expect(textOf(partsOf(text, metric), subject)).toBe(text)
 })

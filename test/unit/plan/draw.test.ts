@@ -11,20 +11,38 @@ import { seededRandom } from '@shared/stats/random'
 import { defaultValues } from './default-values'
 
 const idsOf = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${index + 1}`)
-const viewOf = (ids: string[], leader: string, down: string[] = []): RoleView => ({ ids, leader, followers: ids.filter((id) => id !== leader), down })
+const viewOf = (ids: string[], leader: string, down: string[] = []): RoleView => ({
+  ids,
+  leader,
+  followers: ids.filter((id) => id !== leader),
+  down,
+})
 
 /** Assigns the zones a, b and c in turn. */
 const nodesOf = (ids: readonly string[]): PlanNode[] =>
   ids.map((id, index) => ({ id, priority: 100, learner: false, zone: 'abc'[index % 3]!, spare: false, support: false }))
 
-function specOf(text: string, ids: string[], { id = 'f-1', fault = 'partition', ...values }: Record<string, unknown> = {}): FaultSpec {
+function specOf(
+  text: string,
+  ids: string[],
+  { id = 'f-1', fault = 'partition', ...values }: Record<string, unknown> = {},
+): FaultSpec {
   const target = parseTarget(text, nodesOf(ids))
   if (!target.ok) throw new Error(target.message)
-  const base: FaultBase = { id: String(id), entry: String(id), when: null, phase: 'faults', atMs: 0, forMs: null, target: target.value }
+  const base: FaultBase = {
+    id: String(id),
+    entry: String(id),
+    when: null,
+    phase: 'faults',
+    atMs: 0,
+    forMs: null,
+    target: target.value,
+  }
   return { ...base, fault: String(fault), values: { mode: 'stall', ...defaultValues(String(fault)), ...values } }
 }
 
-const draw = (spec: FaultSpec, view: RoleView, seed = 1): DrawnTarget => drawTarget(spec, view, seededRandom(seed, targetStream(spec.id)))
+const draw = (spec: FaultSpec, view: RoleView, seed = 1): DrawnTarget =>
+  drawTarget(spec, view, seededRandom(seed, targetStream(spec.id)))
 
 const anySeed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 const anyCluster = fc.integer({ min: 3, max: 9 }).chain((count) =>
@@ -32,30 +50,88 @@ const anyCluster = fc.integer({ min: 3, max: 9 }).chain((count) =>
     ids: fc.constant(idsOf(count)),
     leader: fc.integer({ min: 0, max: count - 1 }).map((index) => `n${index + 1}`),
     down: fc.subarray(idsOf(count), { maxLength: count - 1 }),
-  }))
+  }),
+)
 const setTargets = [
-  'followers', 'voters', 'n1 or n3', '2 of followers', '2 of all', 'not leader', 'zone(b)', '1 of zone(a)', 'leader or 1 of followers', 'leader and not n3',
-  '1 of (followers and zone(a))', '1 of (followers and zone(a)), 1 of (followers and zone(b))', 'all and not n2', 'leader and (n1 or zone(b))',
+  'followers',
+  'voters',
+  'n1 or n3',
+  '2 of followers',
+  '2 of all',
+  'not leader',
+  'zone(b)',
+  '1 of zone(a)',
+  'leader or 1 of followers',
+  'leader and not n3',
+  '1 of (followers and zone(a))',
+  '1 of (followers and zone(a)), 1 of (followers and zone(b))',
+  'all and not n2',
+  'leader and (n1 or zone(b))',
 ]
 const nodeTargets = ['leader', 'follower', 'follower#2', 'any', 'all', 'n2', 'minority', 'majority', ...setTargets]
-const linkTargets = ['leader<->follower#1', 'follower#2->follower#1', '*->follower#2', 'zone(a)->zone(b)', 'zone(b)<->*', 'n1->n2', 'n1<->n2', 'leader->*', '*->leader', 'leader<->*', 'n3->*', '*->n3']
+const linkTargets = [
+  'leader<->follower#1',
+  'follower#2->follower#1',
+  '*->follower#2',
+  'zone(a)->zone(b)',
+  'zone(b)<->*',
+  'n1->n2',
+  'n1<->n2',
+  'leader->*',
+  '*->leader',
+  'leader<->*',
+  'n3->*',
+  '*->n3',
+]
 const networkTargets = [...nodeTargets.filter((target) => target !== 'all' && target !== 'voters'), ...linkTargets]
 const anySpec = fc.oneof(
   fc.record({ fault: fc.constantFrom('crash', 'pause'), text: fc.constantFrom(...nodeTargets) }),
-  fc.record({ fault: fc.constant('transfer'), to: fc.constantFrom(null, 'n2', 'follower#2'), text: fc.constantFrom('leader', 'n1') }),
-  fc.record({ fault: fc.constant('latency'), latency: fc.constant(20), jitter: fc.constant(5), path: fc.constant('peer'), text: fc.constantFrom(...networkTargets) }),
-  fc.record({ fault: fc.constant('partition'), mode: fc.constantFrom('stall', 'drop', 'refuse'), path: fc.constant('peer'), text: fc.constantFrom(...networkTargets) }),
-  fc.record({ fault: fc.constant('partition'), mode: fc.constantFrom('stall', 'refuse'), path: fc.constant('client'), text: fc.constantFrom(...nodeTargets) }),
+  fc.record({
+    fault: fc.constant('transfer'),
+    to: fc.constantFrom(null, 'n2', 'follower#2'),
+    text: fc.constantFrom('leader', 'n1'),
+  }),
+  fc.record({
+    fault: fc.constant('latency'),
+    latency: fc.constant(20),
+    jitter: fc.constant(5),
+    path: fc.constant('peer'),
+    text: fc.constantFrom(...networkTargets),
+  }),
+  fc.record({
+    fault: fc.constant('partition'),
+    mode: fc.constantFrom('stall', 'drop', 'refuse'),
+    path: fc.constant('peer'),
+    text: fc.constantFrom(...networkTargets),
+  }),
+  fc.record({
+    fault: fc.constant('partition'),
+    mode: fc.constantFrom('stall', 'refuse'),
+    path: fc.constant('client'),
+    text: fc.constantFrom(...nodeTargets),
+  }),
 )
 
 describe('a dry run with the roles filled in', () => {
   it('has exactly the calls of the run, for any leader and any nodes that are down', () => {
     fc.assert(
       fc.property(anyCluster, anySpec, anySeed, ({ ids, leader, down }, { text, ...rest }, seed) => {
-        const plan: Plan = { ...parsePlan('faultline: 1\ntitle: T').plan!, cluster: { ...parsePlan('faultline: 1\ntitle: T').plan!.cluster, nodes: nodesOf(ids) } }
+        const plan: Plan = {
+          ...parsePlan('faultline: 1\ntitle: T').plan!,
+          cluster: { ...parsePlan('faultline: 1\ntitle: T').plan!.cluster, nodes: nodesOf(ids) },
+        }
         const spec = specOf(text, ids, rest)
         const dry = prepareFault(spec, plan, seed, symbolicView(ids))
-        const run = prepareFault(spec, plan, seed, viewOf(ids, leader, down.filter((id) => id !== leader)))
+        const run = prepareFault(
+          spec,
+          plan,
+          seed,
+          viewOf(
+            ids,
+            leader,
+            down.filter((id) => id !== leader),
+          ),
+        )
         if (run.drawn.refusal !== undefined) return // the run makes no calls
         expect(substitute(dry.calls, run.drawn.roles)).toEqual(run.calls)
         expect(substitute(dry.undo, run.drawn.roles)).toEqual(run.undo)
@@ -73,14 +149,17 @@ describe('a dry run with the roles filled in', () => {
     const ids = idsOf(5)
     const plan = parsePlan('faultline: 1\ntitle: T').plan!
     const spec = specOf('leader', ids)
-    expect(prepareFault(spec, plan, 1, symbolicView(ids)).calls).not.toEqual(prepareFault(spec, plan, 1, viewOf(ids, 'n1')).calls)
+    expect(prepareFault(spec, plan, 1, symbolicView(ids)).calls).not.toEqual(
+      prepareFault(spec, plan, 1, viewOf(ids, 'n1')).calls,
+    )
   })
 })
 
 describe('a drawn target', () => {
   it('depends only on the seed and the id of the fault', () => {
     const ids = idsOf(7)
-    const draws = (seed: number, id: string): string => draw(specOf('minority', ids, { id }), symbolicView(ids), seed).nodes.join()
+    const draws = (seed: number, id: string): string =>
+      draw(specOf('minority', ids, { id }), symbolicView(ids), seed).nodes.join()
     expect(draws(5, 'a')).toBe(draws(5, 'a'))
     const seeds = Array.from({ length: 30 }, (_, seed) => draws(seed, 'a'))
     expect(new Set(seeds).size).toBeGreaterThan(3)
@@ -90,7 +169,10 @@ describe('a drawn target', () => {
   it('can be every node for any, and every node except the leader for follower', () => {
     const ids = idsOf(5)
     const reached = (text: string): string[] => {
-      const seen = Array.from({ length: 200 }, (_, seed) => draw(specOf(text, ids, { fault: 'crash' }), viewOf(ids, 'n3'), seed).nodes[0]!)
+      const seen = Array.from(
+        { length: 200 },
+        (_, seed) => draw(specOf(text, ids, { fault: 'crash' }), viewOf(ids, 'n3'), seed).nodes[0]!,
+      )
       return [...new Set(seen)].toSorted()
     }
     expect(reached('any')).toEqual(ids)
@@ -98,31 +180,38 @@ describe('a drawn target', () => {
   })
 
   it('has ⌊(n−1)/2⌋ nodes including the leader for minority, and the others for majority', () => {
-    fc.assert(fc.property(anyCluster, anySeed, ({ ids, leader }, seed) => {
-      const minority = draw(specOf('minority', ids), viewOf(ids, leader), seed).nodes
-      const majority = draw(specOf('majority', ids), viewOf(ids, leader), seed).nodes
-      expect(minority).toHaveLength(largestMinority(ids.length))
-      expect(minority).toContain(leader)
-      expect([...minority, ...majority].toSorted()).toEqual(ids)
-    }))
+    fc.assert(
+      fc.property(anyCluster, anySeed, ({ ids, leader }, seed) => {
+        const minority = draw(specOf('minority', ids), viewOf(ids, leader), seed).nodes
+        const majority = draw(specOf('majority', ids), viewOf(ids, leader), seed).nodes
+        expect(minority).toHaveLength(largestMinority(ids.length))
+        expect(minority).toContain(leader)
+        expect([...minority, ...majority].toSorted()).toEqual(ids)
+      }),
+    )
   })
 
   it('is a running follower, if there is one', () => {
-    fc.assert(fc.property(anyCluster, anySeed, ({ ids, leader, down }, seed) => {
-      const held = down.filter((id) => id !== leader)
-      const drawn = draw(specOf('follower', ids), viewOf(ids, leader, held), seed)
-      const isEveryoneDown = held.length === ids.length - 1
-      expect(held.includes(drawn.nodes[0]!)).toBe(isEveryoneDown)
-      expect(drawn.nodes[0]).not.toBe(leader)
-      // cut off from all others, both ways, each link once
-      expect(new Set(drawn.links.map((link) => `${link.from}-${link.to}`)).size).toBe(2 * (ids.length - 1))
-    }))
+    fc.assert(
+      fc.property(anyCluster, anySeed, ({ ids, leader, down }, seed) => {
+        const held = down.filter((id) => id !== leader)
+        const drawn = draw(specOf('follower', ids), viewOf(ids, leader, held), seed)
+        const isEveryoneDown = held.length === ids.length - 1
+        expect(held.includes(drawn.nodes[0]!)).toBe(isEveryoneDown)
+        expect(drawn.nodes[0]).not.toBe(leader)
+        // cut off from all others, both ways, each link once
+        expect(new Set(drawn.links.map((link) => `${link.from}-${link.to}`)).size).toBe(2 * (ids.length - 1))
+      }),
+    )
   })
 
   it('has all links to and from a node for a network fault', () => {
     const ids = idsOf(3)
     expect(draw(specOf('n2', ids), viewOf(ids, 'n1')).links).toEqual([
-      { from: 'n2', to: 'n1' }, { from: 'n1', to: 'n2' }, { from: 'n2', to: 'n3' }, { from: 'n3', to: 'n2' },
+      { from: 'n2', to: 'n1' },
+      { from: 'n1', to: 'n2' },
+      { from: 'n2', to: 'n3' },
+      { from: 'n3', to: 'n2' },
     ])
     expect(draw(specOf('n2', ids, { path: 'client' }), viewOf(ids, 'n1'))).toMatchObject({ links: [], clients: ['n2'] })
   })
@@ -142,7 +231,8 @@ describe('a drawn target', () => {
 
 describe('a target expression', () => {
   const IDS = idsOf(6) // zones: a = n1 n4, b = n2 n5, c = n3 n6
-  const named = (text: string, leader: string, seed = 1, down: string[] = []): string[] => draw(specOf(text, IDS, { fault: 'crash' }), viewOf(IDS, leader, down), seed).nodes.toSorted()
+  const named = (text: string, leader: string, seed = 1, down: string[] = []): string[] =>
+    draw(specOf(text, IDS, { fault: 'crash' }), viewOf(IDS, leader, down), seed).nodes.toSorted()
 
   it.each<[string, string, string[]]>([
     ['n1, n2', 'n1', ['n1', 'n2']],
@@ -159,17 +249,21 @@ describe('a target expression', () => {
 
   it('selects the given number of matching nodes, without duplicates', () => {
     const anyLeader = fc.constantFrom(...IDS)
-    fc.assert(fc.property(anyLeader, anySeed, (leader, seed) => {
-      const two = named('2 of followers', leader, seed)
-      expect(new Set(two).size).toBe(2)
-      expect(two).not.toContain(leader)
-      expect(named('leader or 2 of followers', leader, seed)).toHaveLength(3)
-      expect(named('leader or 2 of followers', leader, seed)).toContain(leader)
-      const inB = named('1 of (followers and zone(b))', leader, seed)
-      expect(['n2', 'n5'].filter((id) => id !== leader)).toContain(inB[0])
-      const [b, c] = named('1 of (followers and zone(b)), 1 of (followers and zone(c))', leader, seed).map((id) => (['n2', 'n5'].includes(id) ? 'b' : 'c')).toSorted()
-      expect([b, c]).toEqual(['b', 'c'])
-    }))
+    fc.assert(
+      fc.property(anyLeader, anySeed, (leader, seed) => {
+        const two = named('2 of followers', leader, seed)
+        expect(new Set(two).size).toBe(2)
+        expect(two).not.toContain(leader)
+        expect(named('leader or 2 of followers', leader, seed)).toHaveLength(3)
+        expect(named('leader or 2 of followers', leader, seed)).toContain(leader)
+        const inB = named('1 of (followers and zone(b))', leader, seed)
+        expect(['n2', 'n5'].filter((id) => id !== leader)).toContain(inB[0])
+        const [b, c] = named('1 of (followers and zone(b)), 1 of (followers and zone(c))', leader, seed)
+          .map((id) => (['n2', 'n5'].includes(id) ? 'b' : 'c'))
+          .toSorted()
+        expect([b, c]).toEqual(['b', 'c'])
+      }),
+    )
   })
 
   it('skips nodes that are down if another one matches', () => {
@@ -181,7 +275,8 @@ describe('a target expression', () => {
   })
 
   it('is refused with the reason if no node matches now', () => {
-    const refusal = (text: string, leader: string): string | undefined => draw(specOf(text, IDS, { fault: 'crash' }), viewOf(IDS, leader)).refusal
+    const refusal = (text: string, leader: string): string | undefined =>
+      draw(specOf(text, IDS, { fault: 'crash' }), viewOf(IDS, leader)).refusal
     expect(refusal('leader and not n3', 'n3')).toContain('n3 leads')
     expect(refusal('leader and not n3', 'n2')).toBeUndefined()
     expect(refusal('2 of (followers and zone(b))', 'n2')).toContain('not enough nodes match')
@@ -189,7 +284,10 @@ describe('a target expression', () => {
   })
 
   it('selects every link between the nodes of two zones', () => {
-    const links = (text: string): string[] => draw(specOf(text, IDS), viewOf(IDS, 'n1')).links.map(({ from, to }) => `${from}-${to}`).toSorted()
+    const links = (text: string): string[] =>
+      draw(specOf(text, IDS), viewOf(IDS, 'n1'))
+        .links.map(({ from, to }) => `${from}-${to}`)
+        .toSorted()
     expect(links('zone(a)->zone(b)')).toEqual(['n1-n2', 'n1-n5', 'n4-n2', 'n4-n5'])
     expect(links('zone(a)<->n2')).toEqual(['n1-n2', 'n2-n1', 'n2-n4', 'n4-n2'])
     expect(links('zone(a)->*')).toHaveLength(8)

@@ -11,7 +11,23 @@ import type { RoleView } from '@shared/plan/schedule'
 
 const IDS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const SETS = ['2 of followers', 'leader or 1 of followers', 'leader and not n3', 'not leader']
-const TARGETS = [...SETS, 'leader', 'follower', 'any', 'n2', 'n6', 'minority', 'majority', 'all', 'n1->n2', 'n3<->n4', 'leader->*', '*->leader', 'client', null]
+const TARGETS = [
+  ...SETS,
+  'leader',
+  'follower',
+  'any',
+  'n2',
+  'n6',
+  'minority',
+  'majority',
+  'all',
+  'n1->n2',
+  'n3<->n4',
+  'leader->*',
+  '*->leader',
+  'client',
+  null,
+]
 
 function anyValue(field: Field<unknown>): fc.Arbitrary<string | null> {
   const { min = 0, max = 1, options } = field
@@ -24,9 +40,16 @@ function anyValue(field: Field<unknown>): fc.Arbitrary<string | null> {
     case 'text':
       return fc.constantFrom(null, ...IDS, 'n6', ...IDS.map((id) => `[${id}]`))
     case 'percentage':
-      return written(fc.integer({ min: Math.ceil(min * 100), max: Math.floor(max * 100) }).map((percent) => percent / 100))
+      return written(
+        fc.integer({ min: Math.ceil(min * 100), max: Math.floor(max * 100) }).map((percent) => percent / 100),
+      )
     default:
-      return written(fc.oneof(fc.constantFrom(min, max), fc.integer({ min: Math.ceil(min), max: Math.floor(Math.min(max, Math.max(min, 1) * 1000)) })))
+      return written(
+        fc.oneof(
+          fc.constantFrom(min, max),
+          fc.integer({ min: Math.ceil(min), max: Math.floor(Math.min(max, Math.max(min, 1) * 1000)) }),
+        ),
+      )
   }
 }
 
@@ -44,19 +67,32 @@ timeline:
 function targetsOf({ kind, onlyOn }: Fault): (string | null)[] {
   const { example } = catalogue().find(({ fault }) => fault === kind)!
   const bare = example.replace(/, target: ("[^"]*"|[^,}]*[^,} ])/, '')
-  return TARGETS.filter((target) => planWith(bare.replace(/ }$/, target === null ? ' }' : `, target: "${target}" }`), onlyOn ?? undefined) !== null)
+  return TARGETS.filter(
+    (target) =>
+      planWith(bare.replace(/ }$/, target === null ? ' }' : `, target: "${target}" }`), onlyOn ?? undefined) !== null,
+  )
 }
 
 /** Returns a plan with this one fault, or null if the plan language rejects its parameters. */
 function anyPlan(fault: Fault, targets: readonly (string | null)[]): fc.Arbitrary<Plan | null> {
   const names = Object.keys(fault.parameters)
-  return fc.tuple(fc.constantFrom(...targets), ...names.map((name) => fc.option(anyValue(fault.parameters[name]!), { freq: 4 }))).map(([target, ...values]) => {
-    const written = names.flatMap((name, index) => (values[index] === null ? [] : [`, ${name}: ${values[index]}`]))
-    return planWith(`{ id: f-1, at: 1s, for: 20s, fault: ${fault.kind}${target === null ? '' : `, target: "${target}"`}${written.join('')} }`, fault.onlyOn ?? undefined)
-  })
+  return fc
+    .tuple(
+      fc.constantFrom(...targets),
+      ...names.map((name) => fc.option(anyValue(fault.parameters[name]!), { freq: 4 })),
+    )
+    .map(([target, ...values]) => {
+      const written = names.flatMap((name, index) => (values[index] === null ? [] : [`, ${name}: ${values[index]}`]))
+      return planWith(
+        `{ id: f-1, at: 1s, for: 20s, fault: ${fault.kind}${target === null ? '' : `, target: "${target}"`}${written.join('')} }`,
+        fault.onlyOn ?? undefined,
+      )
+    })
 }
 
-const anyView: fc.Arbitrary<RoleView> = fc.constantFrom(...IDS).map((leader) => ({ ids: IDS, leader, followers: IDS.filter((id) => id !== leader) }))
+const anyView: fc.Arbitrary<RoleView> = fc
+  .constantFrom(...IDS)
+  .map((leader) => ({ ids: IDS, leader, followers: IDS.filter((id) => id !== leader) }))
 const anySeed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
 
 describe.each(faultKinds.map((fault) => [fault.kind, fault] as const))('the dry run of %s', (_kind, fault) => {
@@ -74,8 +110,12 @@ describe.each(faultKinds.map((fault) => [fault.kind, fault] as const))('the dry 
         expect(substitute(dry.calls, drawn.roles)).toEqual(calls)
         expect(substitute(dry.undo, drawn.roles)).toEqual(undo)
         // an operator's request goes to the leader of that moment, which isn't drawn in advance
-        const drawnCalls = calls.map((call) => (call.method === 'ADMIN' && call.path === 'leader' ? { ...call, path: '' } : call))
-        expect(JSON.stringify([drawnCalls, undo])).not.toMatch(/"(leader|follower#\d)|\/(leader|follower#\d)|-(leader|follower#\d)/)
+        const drawnCalls = calls.map((call) =>
+          call.method === 'ADMIN' && call.path === 'leader' ? { ...call, path: '' } : call,
+        )
+        expect(JSON.stringify([drawnCalls, undo])).not.toMatch(
+          /"(leader|follower#\d)|\/(leader|follower#\d)|-(leader|follower#\d)/,
+        )
         expect(calls.length).toBeGreaterThan(0)
       }),
       { numRuns: 40 },
@@ -87,7 +127,11 @@ describe.each(faultKinds.map((fault) => [fault.kind, fault] as const))('the dry 
       fc.property(anyPlan(fault, targets), anySeed, (plan, seed) => {
         fc.pre(plan !== null)
         const drawnFor = IDS.map((leader) => {
-          const { drawn } = prepareFault(plan.timeline[0]!, plan, seed, { ids: IDS, leader, followers: IDS.filter((id) => id !== leader) })
+          const { drawn } = prepareFault(plan.timeline[0]!, plan, seed, {
+            ids: IDS,
+            leader,
+            followers: IDS.filter((id) => id !== leader),
+          })
           const ranks = new Map(Object.entries(drawn.roles).map(([rank, node]) => [node, rank]))
           const { at_ms, until_ms } = expand(plan, seed).schedule[0]!
           return { at_ms, until_ms, nodes: drawn.nodes.map((node) => ranks.get(node) ?? node) }

@@ -35,7 +35,12 @@ describe('an edit changes only the value', () => {
     ['timeline[1].at', '14s', 'at: 12s   # late', 'at: 14s   # late'],
     ['cluster.raft.heartbeat', '20ms', 'heartbeat: 50ms', 'heartbeat: 20ms'],
     ['title', 'Other', 'title: Cut   # kept', 'title: Other   # kept'],
-    ['cluster.raft.electionTimeout', '[200ms, 400ms]', 'preVote: true }', 'preVote: true, electionTimeout: [200ms, 400ms] }'],
+    [
+      'cluster.raft.electionTimeout',
+      '[200ms, 400ms]',
+      'preVote: true }',
+      'preVote: true, electionTimeout: [200ms, 400ms] }',
+    ],
     ['timeline[1].for', '5s', '    target: follower\n', '    target: follower\n    for: 5s\n'],
     ['cluster.network.latency', '10ms', '# flow\n', '# flow\n  network: { latency: 10ms }\n'],
     ['load.rate', '300/s', 'load:\n', 'load: { rate: 300/s }\n'],
@@ -57,12 +62,18 @@ describe('items of a list', () => {
   const item = '{ id: pause-1, at: 20s, fault: pause, target: any }'
 
   it('are added after the last one, with its indentation', () => {
-    expect(edited(PLAN, addItem(PLAN, 'timeline', item))).toBe(PLAN.replace('    target: follower\n', `    target: follower\n  - ${item}\n`))
+    expect(edited(PLAN, addItem(PLAN, 'timeline', item))).toBe(
+      PLAN.replace('    target: follower\n', `    target: follower\n  - ${item}\n`),
+    )
   })
 
   it('are added to an empty and to a missing list', () => {
-    expect(parse(edited(PLAN, addItem(PLAN, 'expect', '{ metric: elections, is: "== 0" }'))).expect).toEqual([{ metric: 'elections', is: '== 0' }])
-    expect(parse(edited(PLAN, addItem(PLAN, 'guards', '{ when: x, then: stop }'))).guards).toEqual([{ when: 'x', then: 'stop' }])
+    expect(parse(edited(PLAN, addItem(PLAN, 'expect', '{ metric: elections, is: "== 0" }'))).expect).toEqual([
+      { metric: 'elections', is: '== 0' },
+    ])
+    expect(parse(edited(PLAN, addItem(PLAN, 'guards', '{ when: x, then: stop }'))).guards).toEqual([
+      { when: 'x', then: 'stop' },
+    ])
   })
 
   it('are removed with their lines', () => {
@@ -81,13 +92,18 @@ describe('items of a list', () => {
 
 it('a value from an anchor is refused with the name of the anchor', () => {
   const text = 'x-base: &base { rate: 100/s }\nload: *base\n'
-  expect(setValue(text, 'load.rate', '200/s')).toEqual({ refused: 'load.rate comes from the anchor &base. Change it there, in the text.' })
+  expect(setValue(text, 'load.rate', '200/s')).toEqual({
+    refused: 'load.rate comes from the anchor &base. Change it there, in the text.',
+  })
 })
 
 /** Every path of a document with a scalar value. */
 function pathsIn(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return value.flatMap((item, i) => pathsIn(item, `${path}[${i}]`))
-  if (typeof value === 'object' && value !== null) return Object.entries(value).flatMap(([key, inner]) => (/[.[\]]/.test(key) ? [] : pathsIn(inner, path === '' ? key : `${path}.${key}`)))
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([key, inner]) =>
+      /[.[\]]/.test(key) ? [] : pathsIn(inner, path === '' ? key : `${path}.${key}`),
+    )
   return [path]
 }
 

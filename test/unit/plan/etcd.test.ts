@@ -13,21 +13,30 @@ cluster: { system: etcd, nodes: 3${cluster} }
 timeline: [${fault === '' ? '' : `{ id: f-1, at: 1s, for: 3s, ${fault} }`}]
 expect: [{ metric: linearizable, is: "ok" }]
 `
-const problemsOf = (text: string) => parsePlan(text).problems.map(({ severity, path, message, suggestion }) => ({ severity, path, message, suggestion }))
-const textOf = ({ method, path, body }: Call): string => `${method} ${path}${body === null ? '' : ` ${(body as { name: string; stream: string }).name} ${(body as { stream: string }).stream}`}`
+const problemsOf = (text: string) =>
+  parsePlan(text).problems.map(({ severity, path, message, suggestion }) => ({ severity, path, message, suggestion }))
+const textOf = ({ method, path, body }: Call): string =>
+  `${method} ${path}${body === null ? '' : ` ${(body as { name: string; stream: string }).name} ${(body as { stream: string }).stream}`}`
 
 describe('the calls for a peer link', () => {
   const [cut] = expand(parsePlan(planOf('', 'fault: partition, mode: drop, target: "n1->n2"')).plan!, 1).schedule
 
   it('also act on the connection that the receiver opened, in the direction of the answers', () => {
-    expect(cut!.calls.map(textOf)).toEqual(['POST /proxies/n1-n2/toxics f-1 upstream', 'POST /proxies/n2-n1/toxics f-1-down downstream'])
+    expect(cut!.calls.map(textOf)).toEqual([
+      'POST /proxies/n1-n2/toxics f-1 upstream',
+      'POST /proxies/n2-n1/toxics f-1-down downstream',
+    ])
     expect(cut!.undo.map(textOf)).toEqual(['DELETE /proxies/n1-n2/toxics/f-1', 'DELETE /proxies/n2-n1/toxics/f-1-down'])
   })
   it('are the same for a standing delay, and client paths stay as they are', () => {
     const delayed = baseToxics(parsePlan(planOf(', network: { latency: 20ms }')).plan!)
     expect(delayed).toHaveLength(12)
-    const client = expand(parsePlan(planOf('', 'fault: partition, mode: drop, path: client, target: n1')).plan!, 1).schedule[0]!
-    expect(client.calls.map(textOf)).toEqual(['POST /proxies/client-n1/toxics f-1-up upstream', 'POST /proxies/client-n1/toxics f-1-down downstream'])
+    const client = expand(parsePlan(planOf('', 'fault: partition, mode: drop, path: client, target: n1')).plan!, 1)
+      .schedule[0]!
+    expect(client.calls.map(textOf)).toEqual([
+      'POST /proxies/client-n1/toxics f-1-up upstream',
+      'POST /proxies/client-n1/toxics f-1-down downstream',
+    ])
   })
 })
 
@@ -39,22 +48,31 @@ describe('a fault that etcd does not support', () => {
     ['fault: force-members, target: minority', 'replace-node'],
   ])('is an error with the nearest one that it supports: %s', (fault, suggestion) => {
     const text = planOf('', fault).replace('timeline', 'blastRadius: { nodes: 3, allowQuorumLoss: true }\ntimeline')
-    expect(problemsOf(text)).toContainEqual(expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion }))
+    expect(problemsOf(text)).toContainEqual(
+      expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion }),
+    )
     expect(parsePlan(text.replace('system: etcd, ', '')).plan).not.toBeNull()
   })
-  it.each(catalogue().map(({ fault, example }) => [fault, example]))('is not offered in a menu: %s', (fault, example) => {
-    const text = `faultline: 1
+  it.each(catalogue().map(({ fault, example }) => [fault, example]))(
+    'is not offered in a menu: %s',
+    (fault, example) => {
+      const text = `faultline: 1
 title: T
 blastRadius: { nodes: 5, allowQuorumLoss: true }
 cluster: { system: etcd, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4 }, { id: n5 }, { id: n6, spare: true }] }
 timeline: [${example}]
 `
-    const refusals = parsePlan(text).problems.filter(({ message }) => message.includes("acts inside Faultline's own nodes"))
-    expect(refusals).toHaveLength(runsOnEtcd(fault) ? 0 : 1)
-  })
+      const refusals = parsePlan(text).problems.filter(({ message }) =>
+        message.includes("acts inside Faultline's own nodes"),
+      )
+      expect(refusals).toHaveLength(runsOnEtcd(fault) ? 0 : 1)
+    },
+  )
   it('can be a single direction that refuses connections', () => {
     const refused = problemsOf(planOf('', 'fault: partition, mode: refuse, target: "n1->n2"'))
-    expect(refused).toEqual([expect.objectContaining({ severity: 'error', path: 'timeline[0].mode', suggestion: 'drop' })])
+    expect(refused).toEqual([
+      expect.objectContaining({ severity: 'error', path: 'timeline[0].mode', suggestion: 'drop' }),
+    ])
     expect(parsePlan(planOf('', 'fault: partition, mode: refuse, target: n1')).plan).not.toBeNull()
   })
 })
@@ -63,7 +81,10 @@ describe('the Raft settings', () => {
   it('are those that etcd will really have, and a difference is a warning', () => {
     const { plan, problems } = parsePlan(planOf(', raft: { heartbeat: 50ms, electionTimeout: [200ms, 300ms] }'))
     expect(plan!.cluster.raft).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [200, 400] })
-    expect(problems.map(({ severity, path }) => [severity, path])).toEqual([['warning', 'cluster.raft.heartbeat'], ['warning', 'cluster.raft.electionTimeout']])
+    expect(problems.map(({ severity, path }) => [severity, path])).toEqual([
+      ['warning', 'cluster.raft.heartbeat'],
+      ['warning', 'cluster.raft.electionTimeout'],
+    ])
     expect(parsePlan(planOf('')).plan!.cluster.raft).toMatchObject({ heartbeatMs: 30, electionTimeoutMs: [150, 300] })
   })
   it.each([
@@ -71,19 +92,30 @@ describe('the Raft settings', () => {
     ['reads: lease', 'reads'],
     ['timers: { backoff: {} }', 'timers'],
   ])('%s is an error', (setting, key) => {
-    expect(problemsOf(planOf(`, raft: { ${setting} }`))).toContainEqual(expect.objectContaining({ severity: 'error', path: `cluster.raft.${key}` }))
+    expect(problemsOf(planOf(`, raft: { ${setting} }`))).toContainEqual(
+      expect.objectContaining({ severity: 'error', path: `cluster.raft.${key}` }),
+    )
   })
 })
 
 it('an operation of etcd is an error on another system', () => {
   const text = planOf('', 'fault: defragment, target: leader')
   expect(parsePlan(text).plan).not.toBeNull()
-  expect(problemsOf(text.replace('system: etcd, ', ''))).toEqual([expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion: 'cluster.system: etcd' })])
+  expect(problemsOf(text.replace('system: etcd, ', ''))).toEqual([
+    expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion: 'cluster.system: etcd' }),
+  ])
 })
 
 it("etcd's flags are taken as written, except those that the engine sets", () => {
-  expect(parsePlan(planOf(', etcd: { flags: ["--snapshot-count=1000"] }')).plan!.cluster.etcd.flags).toEqual(['--snapshot-count=1000'])
+  expect(parsePlan(planOf(', etcd: { flags: ["--snapshot-count=1000"] }')).plan!.cluster.etcd.flags).toEqual([
+    '--snapshot-count=1000',
+  ])
   const flags = problemsOf(planOf(', etcd: { flags: ["--election-timeout=500", "quota"] }'))
-  expect(flags.map(({ path, suggestion }) => [path, suggestion])).toEqual([['cluster.etcd.flags[0]', 'cluster.raft.electionTimeout'], ['cluster.etcd.flags[1]', null]])
-  expect(problemsOf(planOf(', etcd: { flags: ["--snapshot-count=1000"] }').replace('system: etcd, ', ''))).toContainEqual(expect.objectContaining({ severity: 'error', path: 'cluster.etcd' }))
+  expect(flags.map(({ path, suggestion }) => [path, suggestion])).toEqual([
+    ['cluster.etcd.flags[0]', 'cluster.raft.electionTimeout'],
+    ['cluster.etcd.flags[1]', null],
+  ])
+  expect(
+    problemsOf(planOf(', etcd: { flags: ["--snapshot-count=1000"] }').replace('system: etcd, ', '')),
+  ).toContainEqual(expect.objectContaining({ severity: 'error', path: 'cluster.etcd' }))
 })

@@ -1,4 +1,5 @@
-// Every suggestion that can be applied with one click really corrects its problem. The plans are those with known mistakes.
+// Every suggestion that can be applied with one click really corrects its problem. The plans are those with known
+// mistakes.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { applyEdit } from '@shared/plan/edit'
@@ -21,7 +22,8 @@ it('each fix removes its problem', () => {
       fixes++
       const left = parsePlan(applyEdit(plan, fix)).problems
       const isLeft = left.some(({ path, message }) => path === problem.path && message === problem.message)
-      if (isLeft || left.some(({ message }) => message.startsWith('this is not valid YAML'))) failed.push(`${name}: ${problem.path}: ${problem.message} → ${problem.suggestion}`)
+      if (isLeft || left.some(({ message }) => message.startsWith('this is not valid YAML')))
+        failed.push(`${name}: ${problem.path}: ${problem.message} → ${problem.suggestion}`)
     }
   }
   expect(failed).toEqual([])

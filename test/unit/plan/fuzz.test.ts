@@ -1,4 +1,7 @@
-/** For any text, `parsePlan` returns a plan that expands, or problems with positions in the text. It never injects a fault. */
+/**
+ * For any text, `parsePlan` returns a plan that expands, or problems with positions in the text. It never injects a
+ * fault.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 import fc from 'fast-check'
@@ -11,7 +14,9 @@ import { unfold } from '@shared/plan/unfold'
 import { problemsWithSeed } from '@shared/plan/check'
 
 const folder = new URL('../../../resources/', import.meta.url)
-const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /^(plans|scenarios.(05|13|23)).*\.yaml$/.test(name) && !name.endsWith('scenario.yaml'))
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+  (name) => /^(plans|scenarios.(05|13|23)).*\.yaml$/.test(name) && !name.endsWith('scenario.yaml'),
+)
 
 /** Contains every fault of Faultline's own clusters, and every way to write times, targets and repetitions. */
 const WIDE = `faultline: 1
@@ -29,7 +34,12 @@ timeline:
   - { id: r-1, at: 40s, for: 1s, repeat: 3, every: 10s, spread: 2s, fault: crash, target: "1 of (followers and zone(b))" }
   - { id: s-1, at: 80s, for: 1s, fault: partition, mode: refuse, shape: bridge, target: leader }
   - { id: s-2, at: 85s, for: 1s, fault: partition, mode: drop, target: zone(a)->zone(b) }
-${catalogue().filter(({ fault }) => faultOf(fault).onlyOn === null).map(({ example }, index) => `  - ${example.replace('at: 2s', `at: ${90 + index}s`).replace('for: 5s', 'for: 500ms')}`).join('\n')}
+${catalogue()
+  .filter(({ fault }) => faultOf(fault).onlyOn === null)
+  .map(
+    ({ example }, index) => `  - ${example.replace('at: 2s', `at: ${90 + index}s`).replace('for: 5s', 'for: 500ms')}`,
+  )
+  .join('\n')}
 monkey: { phase: recovery, gap: [1s, 2s], faults: [{ weight: 3, for: [1s, 2s], fault: latency, latency: 5ms, target: any }, { fault: pause, for: 1s, target: n1 or n2 }] }
 slos: [{ name: a, objective: 99.9%, good: { outcome: ok, within: 500ms } }]
 expect: [{ metric: recovery, fault: r-1, is: "<= 2s" }, { metric: linearizable, is: "ok" }]
@@ -45,13 +55,16 @@ function expectAnswer(text: string): void {
     const isInside = line >= 1 && line <= rows.length && column >= 1 && column <= rows[line - 1]!.length + 2
     if (!isInside || message === '') expect.fail(`problem at ${line}:${column} "${message}" in\n${text}`)
   }
-  if ((plan === null) !== problems.some((problem) => problem.severity === 'error')) expect.fail(`a plan despite errors, or no plan without an error, for\n${text}`)
+  if ((plan === null) !== problems.some((problem) => problem.severity === 'error'))
+    expect.fail(`a plan despite errors, or no plan without an error, for\n${text}`)
   for (const variant of variants) {
-    if (JSON.stringify(parsePlan(variant.text).plan) !== JSON.stringify(variant.plan)) expect.fail(`variant ${variant.name} has another plan than its text\n${variant.text}\nof\n${text}`)
+    if (JSON.stringify(parsePlan(variant.text).plan) !== JSON.stringify(variant.plan))
+      expect.fail(`variant ${variant.name} has another plan than its text\n${variant.text}\nof\n${text}`)
   }
   if (!plan) return
   usable++
-  if (expand(plan, plan.seed).schedule.length !== unfold(plan, plan.seed).length) expect.fail(`faults are missing in the schedule of\n${text}`)
+  if (expand(plan, plan.seed).schedule.length !== unfold(plan, plan.seed).length)
+    expect.fail(`faults are missing in the schedule of\n${text}`)
   problemsWithSeed(plan, plan.seed + 1)
 }
 
@@ -59,13 +72,79 @@ function expectAnswer(text: string): void {
 let usable = 0
 
 const words = [
-  'leader', 'n9', '[', ']', '{', '}', ': ', '- ', '"', "'", '&a ', '*a', '!x ', '|', '>', '#', '\n', '\t', '  ', '0', '-1', '1e999', '99999999999999999999', '.inf', '.nan',
-  'null', 'true', '~', '5s', '%', '__proto__', 'constructor', '\u0000', 'é', '😀', '<<: *a', '---\n', '...', '%YAML 1.1\n---\n', '? ', ',', 'crash', 'all', 'n1->n2', '0x10', '1:30',
-  'not ', '2 of ', '(', ')', 'zone(a)', 'followers', ' and ', ' or ', 'when: leader lost', 'repeat: 100', 'every: 1s', 'spread: 1h', 'for: 0s', 'monkey', 'learners', '<->', '->*', 'shape: ring', 'spare: true',
+  'leader',
+  'n9',
+  '[',
+  ']',
+  '{',
+  '}',
+  ': ',
+  '- ',
+  '"',
+  "'",
+  '&a ',
+  '*a',
+  '!x ',
+  '|',
+  '>',
+  '#',
+  '\n',
+  '\t',
+  '  ',
+  '0',
+  '-1',
+  '1e999',
+  '99999999999999999999',
+  '.inf',
+  '.nan',
+  'null',
+  'true',
+  '~',
+  '5s',
+  '%',
+  '__proto__',
+  'constructor',
+  '\u0000',
+  'é',
+  '😀',
+  '<<: *a',
+  '---\n',
+  '...',
+  '%YAML 1.1\n---\n',
+  '? ',
+  ',',
+  'crash',
+  'all',
+  'n1->n2',
+  '0x10',
+  '1:30',
+  'not ',
+  '2 of ',
+  '(',
+  ')',
+  'zone(a)',
+  'followers',
+  ' and ',
+  ' or ',
+  'when: leader lost',
+  'repeat: 100',
+  'every: 1s',
+  'spread: 1h',
+  'for: 0s',
+  'monkey',
+  'learners',
+  '<->',
+  '->*',
+  'shape: ring',
+  'spare: true',
 ]
 
 /** Spies on everything that could inject a fault. */
-const ways = (): ReturnType<typeof vi.spyOn>[] => [vi.spyOn(Socket.prototype, 'connect'), vi.spyOn(process, 'kill'), vi.spyOn(globalThis, 'fetch')]
+const ways = (): ReturnType<typeof vi.spyOn>[] => [
+  vi.spyOn(Socket.prototype, 'connect'),
+  vi.spyOn(process, 'kill'),
+  vi.spyOn(globalThis, 'fetch'),
+]
 
 describe('parsePlan', () => {
   let spies: ReturnType<typeof ways> = []
@@ -79,7 +158,8 @@ describe('parsePlan', () => {
   })
 
   it('accepts the plans that the mutations start from', () => {
-    for (const text of plans) expect(parsePlan(text).problems.filter(({ severity }) => severity === 'error')).toEqual([])
+    for (const text of plans)
+      expect(parsePlan(text).problems.filter(({ severity }) => severity === 'error')).toEqual([])
   })
 
   it('returns for any text', () => {
@@ -87,7 +167,11 @@ describe('parsePlan', () => {
   })
 
   it('returns for plans with replaced, removed and inserted pieces', () => {
-    const edit = fc.record({ at: fc.double({ min: 0, max: 1, noNaN: true }), cut: fc.integer({ min: 0, max: 12 }), put: fc.constantFrom('', ...words) })
+    const edit = fc.record({
+      at: fc.double({ min: 0, max: 1, noNaN: true }),
+      cut: fc.integer({ min: 0, max: 12 }),
+      put: fc.constantFrom('', ...words),
+    })
     fc.assert(
       fc.property(fc.constantFrom(...plans), fc.array(edit, { minLength: 1, maxLength: 3 }), (text, edits) => {
         let mutated = text
@@ -103,20 +187,48 @@ describe('parsePlan', () => {
   })
 
   it('returns for plans with any value in place of another', () => {
-    const value = fc.oneof(fc.constantFrom(...words.filter((word) => !word.includes('\n'))), fc.integer().map(String), fc.double().map(String), fc.json({ maxDepth: 3 }))
-    const places = plans.flatMap((text) => [...text.matchAll(/: ([^\s,{}[\]][^,}\]\n]*)/g)].map((match) => ({ text, from: match.index + 2, to: match.index + match[0].length })))
+    const value = fc.oneof(
+      fc.constantFrom(...words.filter((word) => !word.includes('\n'))),
+      fc.integer().map(String),
+      fc.double().map(String),
+      fc.json({ maxDepth: 3 }),
+    )
+    const places = plans.flatMap((text) =>
+      [...text.matchAll(/: ([^\s,{}[\]][^,}\]\n]*)/g)].map((match) => ({
+        text,
+        from: match.index + 2,
+        to: match.index + match[0].length,
+      })),
+    )
     fc.assert(
-      fc.property(fc.constantFrom(...places), value, ({ text, from, to }, put) => expectAnswer(text.slice(0, from) + put + text.slice(to))),
+      fc.property(fc.constantFrom(...places), value, ({ text, from, to }, put) =>
+        expectAnswer(text.slice(0, from) + put + text.slice(to)),
+      ),
       { numRuns: 500 },
     )
     expect(usable).toBeGreaterThan(10)
   })
 
   it('returns for plans with a value, key or entry of another plan', () => {
-    const pieces = [...new Set(plans.flatMap((text) => text.match(/[\w.-]+: (?:\[[^\]\n]*\]|"[^"\n]*"|[^,{}[\]\n]+)|"[^"\n]*"|\w+(?=:)|\d\w*|- \{.*\}/g) ?? []))]
-    const places = plans.flatMap((text) => [...text.matchAll(/[\w.-]+: (?:\[[^\]\n]*\]|"[^"\n]*"|[^,{}[\]\n]+)|\d\w*|- \{.*\}/g)].map((match) => ({ text, from: match.index, to: match.index + match[0].length })))
+    const pieces = [
+      ...new Set(
+        plans.flatMap(
+          (text) =>
+            text.match(/[\w.-]+: (?:\[[^\]\n]*\]|"[^"\n]*"|[^,{}[\]\n]+)|"[^"\n]*"|\w+(?=:)|\d\w*|- \{.*\}/g) ?? [],
+        ),
+      ),
+    ]
+    const places = plans.flatMap((text) =>
+      [...text.matchAll(/[\w.-]+: (?:\[[^\]\n]*\]|"[^"\n]*"|[^,{}[\]\n]+)|\d\w*|- \{.*\}/g)].map((match) => ({
+        text,
+        from: match.index,
+        to: match.index + match[0].length,
+      })),
+    )
     fc.assert(
-      fc.property(fc.constantFrom(...places), fc.constantFrom(...pieces), ({ text, from, to }, put) => expectAnswer(text.slice(0, from) + put + text.slice(to))),
+      fc.property(fc.constantFrom(...places), fc.constantFrom(...pieces), ({ text, from, to }, put) =>
+        expectAnswer(text.slice(0, from) + put + text.slice(to)),
+      ),
       { numRuns: 500 },
     )
     expect(usable).toBeGreaterThan(12)
@@ -128,7 +240,11 @@ describe('parsePlan', () => {
     ['too many aliases', `faultline: 1\ntitle: T\nexpect: &a [${'*a,'.repeat(1_000)}]`, 'aliases'],
     ['deeply nested lists', `faultline: 1\ntitle: T\ntimeline: ${'['.repeat(20_000)}${']'.repeat(20_000)}`, ''],
     ['a list of ten thousand', `faultline: 1\ntitle: T\ntimeline: [${'{},'.repeat(10_000)}]`, 'more than 500'],
-    ['a map of ten thousand', `faultline: 1\ntitle: T\n${Array.from({ length: 10_000 }, (_, k) => `key${k}: 1`).join('\n')}`, 'unknown key'],
+    [
+      'a map of ten thousand',
+      `faultline: 1\ntitle: T\n${Array.from({ length: 10_000 }, (_, k) => `key${k}: 1`).join('\n')}`,
+      'unknown key',
+    ],
   ])('refuses %s', (_name, text, message) => {
     const { plan, problems } = parsePlan(text)
     expect(plan).toBeNull()
@@ -143,7 +259,9 @@ describe('parsePlan', () => {
 
   it('an empty section is the same as a missing one', () => {
     const bare = parsePlan('faultline: 1\ntitle: T\n').plan
-    expect(parsePlan('faultline: 1\ntitle: T\ncluster:\nload: # {}\ntimeline:\n  # - { id: a }\nexpect: ~\n').plan).toEqual(bare)
+    expect(
+      parsePlan('faultline: 1\ntitle: T\ncluster:\nload: # {}\ntimeline:\n  # - { id: a }\nexpect: ~\n').plan,
+    ).toEqual(bare)
   })
 
   it('reads lines that end in CR LF', () => {

@@ -26,7 +26,12 @@ timeline:
   - { <<: [*short, *slower], id: a, at: 1s }
 `)
     expect(problems).toEqual([])
-    expect(plan?.timeline[0]).toMatchObject({ fault: 'latency', forMs: 1_000, target: { text: 'follower' }, values: { latency: 40 } })
+    expect(plan?.timeline[0]).toMatchObject({
+      fault: 'latency',
+      forMs: 1_000,
+      target: { text: 'follower' },
+      values: { latency: 40 },
+    })
   })
 
   it('report a wrong value once, at the anchor, and a duplicate id at the entry', () => {
@@ -34,12 +39,16 @@ timeline:
   - &crash { id: crash-1, at: 1s, for: 2, fault: crash, target: leader }
   - { <<: *crash, id: crash-2, at: 6s }
 `)
-    expect(problems.map(({ line, column, path }) => ({ line, column, path }))).toEqual([{ line: 6, column: 40, path: 'timeline[0].for' }])
+    expect(problems.map(({ line, column, path }) => ({ line, column, path }))).toEqual([
+      { line: 6, column: 40, path: 'timeline[0].for' },
+    ])
     const twice = parsePlan(`${HEAD}timeline:
   - &crash { id: crash-1, at: 1s, for: 2s, fault: crash, target: leader }
   - { <<: *crash, at: 6s }
 `)
-    expect(twice.problems).toMatchObject([{ line: 7, path: 'timeline[1].id', message: '"crash-1" is used twice (also timeline[0])' }])
+    expect(twice.problems).toMatchObject([
+      { line: 7, path: 'timeline[1].id', message: '"crash-1" is used twice (also timeline[0])' },
+    ])
   })
 
   it('that are circular or grow exponentially are read in limited time', () => {

@@ -36,7 +36,9 @@ describe('the included plans', () => {
     expect(schedule.schedule.length > 0).toBe(name !== 'steady.yaml')
     for (const fault of schedule.schedule) {
       expect(fault.calls.length).toBeGreaterThan(0)
-      expect(fault.undo).toHaveLength(faultOf(fault.fault).family === 'operator' && fault.fault !== 'scale' ? 0 : fault.calls.length)
+      expect(fault.undo).toHaveLength(
+        faultOf(fault.fault).family === 'operator' && fault.fault !== 'scale' ? 0 : fault.calls.length,
+      )
     }
   })
 
@@ -55,7 +57,14 @@ describe('the included plans', () => {
         system: 'faultline',
         described: null,
         etcd: { flags: [] },
-        nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, priority: 100, learner: false, zone: null, spare: false, support: false })),
+        nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({
+          id,
+          priority: 100,
+          learner: false,
+          zone: null,
+          spare: false,
+          support: false,
+        })),
         raft: {
           heartbeatMs: 50,
           electionTimeoutMs: [150, 300],
@@ -70,28 +79,98 @@ describe('the included plans', () => {
       },
       zones: [],
       blastRadius: { nodes: 2, allowQuorumLoss: false },
-      loads: [{
-        name: 'client',
-        ratePerS: 200,
-        arrivals: 'poisson',
-        mix: { put: 50, get: 50, delete: 0, cas: 0, append: 0 },
-        keys: 100,
-        valueSizeBytes: 128,
-        client: { connectTimeoutMs: 1000, readTimeoutMs: 3000, pool: null },
-        keyPrefix: '',
-      }],
+      loads: [
+        {
+          name: 'client',
+          ratePerS: 200,
+          arrivals: 'poisson',
+          mix: { put: 50, get: 50, delete: 0, cas: 0, append: 0 },
+          keys: 100,
+          valueSizeBytes: 128,
+          client: { connectTimeoutMs: 1000, readTimeoutMs: 3000, pool: null },
+          keyPrefix: '',
+        },
+      ],
       phases: { warmupMs: 5000, baselineMs: 10_000, faultsMs: 30_000, recoveryMs: 15_000 },
-      timeline: [{ id: 'crash-1', entry: 'crash-1', phase: 'faults', atMs: 2000, forMs: 5000, when: null, repeat: null, fault: 'crash', values: { restart: null, disk: 'kept' }, target: { text: 'leader', kind: 'leader' } }],
+      timeline: [
+        {
+          id: 'crash-1',
+          entry: 'crash-1',
+          phase: 'faults',
+          atMs: 2000,
+          forMs: 5000,
+          when: null,
+          repeat: null,
+          fault: 'crash',
+          values: { restart: null, disk: 'kept' },
+          target: { text: 'leader', kind: 'leader' },
+        },
+      ],
       monkey: null,
-      slos: [{ name: 'availability', objective: 0.99, good: { outcome: 'ok', withinMs: 500, check: 'value' }, alerts: null }],
+      slos: [
+        { name: 'availability', objective: 0.99, good: { outcome: 'ok', withinMs: 500, check: 'value' }, alerts: null },
+      ],
       alerts: null,
       expect: [
-        { metric: 'availability', slo: null, fault: null, during: null, phase: null, op: null, group: null, is: '>= 95%', relation: '>=', value: 0.95 },
-        { metric: 'recovery', slo: null, fault: 'crash-1', during: null, phase: null, op: null, group: null, is: '<= 2s', relation: '<=', value: 2000 },
-        { metric: 'lost_writes', slo: null, fault: null, during: null, phase: null, op: null, group: null, is: '== 0', relation: '==', value: 0 },
-        { metric: 'linearizable', slo: null, fault: null, during: null, phase: null, op: null, group: null, is: 'ok', relation: '==', value: 'ok' },
+        {
+          metric: 'availability',
+          slo: null,
+          fault: null,
+          during: null,
+          phase: null,
+          op: null,
+          group: null,
+          is: '>= 95%',
+          relation: '>=',
+          value: 0.95,
+        },
+        {
+          metric: 'recovery',
+          slo: null,
+          fault: 'crash-1',
+          during: null,
+          phase: null,
+          op: null,
+          group: null,
+          is: '<= 2s',
+          relation: '<=',
+          value: 2000,
+        },
+        {
+          metric: 'lost_writes',
+          slo: null,
+          fault: null,
+          during: null,
+          phase: null,
+          op: null,
+          group: null,
+          is: '== 0',
+          relation: '==',
+          value: 0,
+        },
+        {
+          metric: 'linearizable',
+          slo: null,
+          fault: null,
+          during: null,
+          phase: null,
+          op: null,
+          group: null,
+          is: 'ok',
+          relation: '==',
+          value: 'ok',
+        },
       ],
-      guards: [{ when: 'availability < 20% for 20s', metric: 'availability', relation: '<', value: 0.2, forMs: 20_000, then: 'stop' }],
+      guards: [
+        {
+          when: 'availability < 20% for 20s',
+          metric: 'availability',
+          relation: '<',
+          value: 0.2,
+          forMs: 20_000,
+          then: 'stop',
+        },
+      ],
       observe: { everyMs: 200 },
       traces: null,
       drill: null,
@@ -101,7 +180,24 @@ describe('the included plans', () => {
   it('leader-crash has the default settings', () => {
     const sample = parsePlan(read('leader-crash.yaml')).plan!
     const bare = parsePlan('faultline: 1\ntitle: Bare\n').plan!
-    const { title: _title, hypothesis: _hypothesis, timeline: _timeline, slos: _slos, expect: _expect, guards: _guards, ...settings } = sample
-    expect(bare).toEqual({ ...settings, title: 'Bare', hypothesis: null, timeline: [], monkey: null, slos: [], expect: [], guards: [] })
+    const {
+      title: _title,
+      hypothesis: _hypothesis,
+      timeline: _timeline,
+      slos: _slos,
+      expect: _expect,
+      guards: _guards,
+      ...settings
+    } = sample
+    expect(bare).toEqual({
+      ...settings,
+      title: 'Bare',
+      hypothesis: null,
+      timeline: [],
+      monkey: null,
+      slos: [],
+      expect: [],
+      guards: [],
+    })
   })
 })

@@ -15,7 +15,14 @@ function added(text: string, ...more: [Parameters<typeof withFault>[1], string, 
 }
 
 it('faults injected by hand become a plan with the same faults at the same times', () => {
-  const text = endedAt(added(playgroundPlan({ nodes: 3, system: 'faultline' }), [crash, 'crash-1', 8_000, 4_000], [cut, 'partition-1', 15_500, null]), 20_040)
+  const text = endedAt(
+    added(
+      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      [crash, 'crash-1', 8_000, 4_000],
+      [cut, 'partition-1', 15_500, null],
+    ),
+    20_040,
+  )
   const { plan, problems } = parsePlan(text)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   expect(plan!.timeline.map(({ id, atMs, forMs, target }) => [id, atMs, forMs, target.text])).toEqual([
@@ -26,23 +33,57 @@ it('faults injected by hand become a plan with the same faults at the same times
 })
 
 it('a fault that does not fit is refused with the reason of the plan check', () => {
-  expect(withFault(playgroundPlan({ nodes: 3, system: 'faultline' }), { fault: 'crash', target: 'n9', values: {} }, 'crash-1', 5_000, null)).toMatchObject({ refused: expect.stringContaining('n9') })
-  expect(withFault(playgroundPlan({ nodes: 3, system: 'faultline' }), { fault: 'partition', target: 'n1', values: {} }, 'cut-1', 5_000, null)).toMatchObject({ refused: expect.stringContaining('mode') })
+  expect(
+    withFault(
+      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      { fault: 'crash', target: 'n9', values: {} },
+      'crash-1',
+      5_000,
+      null,
+    ),
+  ).toMatchObject({ refused: expect.stringContaining('n9') })
+  expect(
+    withFault(
+      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      { fault: 'partition', target: 'n1', values: {} },
+      'cut-1',
+      5_000,
+      null,
+    ),
+  ).toMatchObject({ refused: expect.stringContaining('mode') })
 })
 
 it.each([
   ['the leader', 'pause', 'n3', {}, 'leader', 'n3', 'n1'],
   ['a running follower', 'pause', 'n2', {}, 'follower#1', 'n2 while n3 led', 'n2'],
   ['a follower that is down', 'latency', 'n1', { latency: '50ms' }, 'follower#2', 'n1 while n3 led', 'n3'],
-  ['the link to the leader', 'partition', 'n3<->n2', { mode: 'drop' }, 'leader<->follower#1', 'n3<->n2 while n3 led', 'n1,n2'],
+  [
+    'the link to the leader',
+    'partition',
+    'n3<->n2',
+    { mode: 'drop' },
+    'leader<->follower#1',
+    'n3<->n2 while n3 led',
+    'n1,n2',
+  ],
   ['a new leader', 'transfer', 'n3', { to: 'n2' }, 'leader', 'n3 to n2 while n3 led', 'n1'],
-])('%s is hit by role when the playground is repeated, and a comment says which node it was', (_, fault, target, values, role, note, hitLater) => {
-  const recorded = byRole({ fault, target, values: values as Record<string, string> }, { ids: ['n1', 'n2', 'n3'], leader: 'n3', followers: ['n1', 'n2'], down: ['n1'] })
-  const added = withFault(playgroundPlan({ nodes: 3, system: 'faultline' }), recorded, 'f-1', 5_000, 1_000)
-  if ('refused' in added) throw new Error(added.refused)
-  expect(added.text).toContain(` } # ${note}\n`)
-  expect(added.entry.target.text).toBe(role)
-  // In the repeated run n1 leads, and the node that was stopped before is n3.
-  const drawn = drawTarget(added.entry, { ids: ['n1', 'n2', 'n3'], leader: 'n1', followers: ['n2', 'n3'], down: ['n3'] }, () => 0)
-  expect(drawn.nodes.join()).toBe(hitLater)
-})
+])(
+  '%s is hit by role when the playground is repeated, and a comment says which node it was',
+  (_, fault, target, values, role, note, hitLater) => {
+    const recorded = byRole(
+      { fault, target, values: values as Record<string, string> },
+      { ids: ['n1', 'n2', 'n3'], leader: 'n3', followers: ['n1', 'n2'], down: ['n1'] },
+    )
+    const added = withFault(playgroundPlan({ nodes: 3, system: 'faultline' }), recorded, 'f-1', 5_000, 1_000)
+    if ('refused' in added) throw new Error(added.refused)
+    expect(added.text).toContain(` } # ${note}\n`)
+    expect(added.entry.target.text).toBe(role)
+    // In the repeated run n1 leads, and the node that was stopped before is n3.
+    const drawn = drawTarget(
+      added.entry,
+      { ids: ['n1', 'n2', 'n3'], leader: 'n1', followers: ['n2', 'n3'], down: ['n3'] },
+      () => 0,
+    )
+    expect(drawn.nodes.join()).toBe(hitLater)
+  },
+)

@@ -1,7 +1,7 @@
 /**
- * Problems that `parsePlan` reports. Plans with mistakes are in `bad/`. Each file holds several, separated by `---`. Under a
- * wrong line, a comment gives the expected problem and suggestion; its ^ marks the column. `vitest --update` rewrites these
- * comments after a change of a message.
+ * Problems that `parsePlan` reports. Plans with mistakes are in `bad/`. Each file holds several, separated by `---`.
+ * Under a wrong line, a comment gives the expected problem and suggestion; its ^ marks the column. `vitest --update`
+ * rewrites these comments after a change of a message.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
@@ -15,14 +15,19 @@ const ANNOTATION = /^#.*\^ (error|warning): .*\n/gm
 const REQUIRED = { faultline: '1', title: 'Bad', expect: '[{ metric: lost_writes, is: "== 0" }]' }
 
 it.each(readdirSync(folder))('reports each mistake in %s at its place, with a suggestion', async (name) => {
-  const plans = readFileSync(`${folder}${name}`, 'utf8').replace(ANNOTATION, '').split(/^---\n/m)
+  const plans = readFileSync(`${folder}${name}`, 'utf8')
+    .replace(ANNOTATION, '')
+    .split(/^---\n/m)
   await expect(plans.map(annotated).join('---\n')).toMatchFileSnapshot(`${folder}${name}`)
 })
 
 function annotated(plan: string): string {
   const missing = Object.entries(REQUIRED).filter(([key]) => !new RegExp(`^${key}:`, 'm').test(plan))
   const { problems } = parsePlan(plan + missing.map(([key, value]) => `${key}: ${value}\n`).join(''))
-  return plan.split('\n').flatMap((line, index) => [line, ...problems.filter((problem) => problem.line === index + 1).map(annotation)]).join('\n')
+  return plan
+    .split('\n')
+    .flatMap((line, index) => [line, ...problems.filter((problem) => problem.line === index + 1).map(annotation)])
+    .join('\n')
 }
 
 /** For the first column, the ^ follows the #. */
@@ -34,16 +39,35 @@ it('reports only the version if it is unknown', () => {
   expect(parsePlan('faultline: 2\nnovelty: true')).toEqual({
     plan: null,
     variants: [],
-    problems: [{ severity: 'error', line: 1, column: 12, path: 'faultline', message: expect.stringContaining('only 1 is'), suggestion: '1' }],
+    problems: [
+      {
+        severity: 'error',
+        line: 1,
+        column: 12,
+        path: 'faultline',
+        message: expect.stringContaining('only 1 is'),
+        suggestion: '1',
+      },
+    ],
   })
 })
 
-it.each(['', '# nothing\n', 'null', '[]', 'hello', '---\nseed: 1\n---\nseed: 2\n'])('refuses a text that is not a plan (%j)', (text) => {
-  expect(parsePlan(text)).toMatchObject({ plan: null, problems: [{ severity: 'error', line: expect.any(Number), column: expect.any(Number) }] })
-})
+it.each(['', '# nothing\n', 'null', '[]', 'hello', '---\nseed: 1\n---\nseed: 2\n'])(
+  'refuses a text that is not a plan (%j)',
+  (text) => {
+    expect(parsePlan(text)).toMatchObject({
+      plan: null,
+      problems: [{ severity: 'error', line: expect.any(Number), column: expect.any(Number) }],
+    })
+  },
+)
 
 it('requires faultline and title', () => {
-  expect(parsePlan('seed: 1').problems.filter(({ severity }) => severity === 'error').map(({ path }) => path)).toEqual(['faultline', 'title'])
+  expect(
+    parsePlan('seed: 1')
+      .problems.filter(({ severity }) => severity === 'error')
+      .map(({ path }) => path),
+  ).toEqual(['faultline', 'title'])
 })
 
 it('reports several mistakes once each, in the order of the text', () => {
@@ -54,7 +78,12 @@ timeline:
   - { id: a, at: 1, fault: crsh, target: n9 }
 guards: [{ when: "x", then: go }]`)
   expect(problems.map(({ line, path }) => [line, path])).toEqual([
-    [3, 'load.rate'], [5, 'timeline[0].at'], [5, 'timeline[0].fault'], [5, 'timeline[0].target'], [6, 'guards[0].when'], [6, 'guards[0].then'],
+    [3, 'load.rate'],
+    [5, 'timeline[0].at'],
+    [5, 'timeline[0].fault'],
+    [5, 'timeline[0].target'],
+    [6, 'guards[0].when'],
+    [6, 'guards[0].then'],
   ])
 })
 
@@ -80,7 +109,9 @@ describe('a load above the capacity of the machine', () => {
     const before = (HEAD + marked).split('^')[0]!.split('\n')
     const { plan, problems } = parsePlan((HEAD + marked).replace('^', ''), CAPACITY_PER_S)
     expect(plan).not.toBeNull()
-    expect(problems).toMatchObject([{ severity: 'warning', path, line: before.length, column: before.at(-1)!.length + 1 }])
+    expect(problems).toMatchObject([
+      { severity: 'warning', path, line: before.length, column: before.at(-1)!.length + 1 },
+    ])
     expect(problems[0]!.message).toContain(message)
   })
   it('has no warning without a measured capacity, or if it equals the capacity', () => {

@@ -7,8 +7,12 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { validPlan } from './valid-plan'
 
-const text = (timeline: string, more = ''): string => `faultline: 1\ntitle: t\n${more}expect: [{ metric: elections, is: ">= 0" }]\ntimeline:\n${timeline}`
-const errorsOf = (timeline: string): string[] => parsePlan(text(timeline)).problems.filter(({ severity }) => severity === 'error').map(({ message, suggestion }) => (suggestion === null ? message : `${message} → ${suggestion}`))
+const text = (timeline: string, more = ''): string =>
+  `faultline: 1\ntitle: t\n${more}expect: [{ metric: elections, is: ">= 0" }]\ntimeline:\n${timeline}`
+const errorsOf = (timeline: string): string[] =>
+  parsePlan(text(timeline))
+    .problems.filter(({ severity }) => severity === 'error')
+    .map(({ message, suggestion }) => (suggestion === null ? message : `${message} → ${suggestion}`))
 
 const planOf = (timeline: string, more = ''): Plan => validPlan(text(timeline, more))
 
@@ -27,14 +31,24 @@ const CUT_AGAIN = `
 `
 
 describe('a dry run with the recorded roles equals the run', () => {
-  it.each([['isolate, then freeze', ISOLATE_THEN_FREEZE], ['hand over, then restart', RESTART_FORMER_LEADER], ['a chain of links', CUT_AGAIN], ['a named node', CUT_AGAIN.replace('2 of followers', 'n2 or n4')]])('%s', (_name, timeline) => {
+  it.each([
+    ['isolate, then freeze', ISOLATE_THEN_FREEZE],
+    ['hand over, then restart', RESTART_FORMER_LEADER],
+    ['a chain of links', CUT_AGAIN],
+    ['a named node', CUT_AGAIN.replace('2 of followers', 'n2 or n4')],
+  ])('%s', (_name, timeline) => {
     const plan = planOf(timeline)
     const { schedule } = expand(plan, 7)
     const ids = plan.cluster.nodes.map(({ id }) => id)
     const earlier: Record<string, readonly string[]> = {}
     plan.timeline.forEach((spec, turn) => {
       const leader = ids[(turn + 2) % ids.length]! // another one each time
-      const { drawn, calls, undo } = prepareFault(spec, plan, 7, { ids, leader, followers: ids.filter((id) => id !== leader), earlier })
+      const { drawn, calls, undo } = prepareFault(spec, plan, 7, {
+        ids,
+        leader,
+        followers: ids.filter((id) => id !== leader),
+        earlier,
+      })
       expect(drawn.refusal).toBeUndefined()
       if (turn > 0) expect(drawn.nodes).toEqual(earlier[plan.timeline[0]!.id])
       earlier[spec.id] = drawn.nodes
@@ -47,18 +61,24 @@ describe('a dry run with the recorded roles equals the run', () => {
 it('is refused during the run when the earlier fault has hit nothing', () => {
   const plan = planOf(ISOLATE_THEN_FREEZE)
   const view = { ids: ['n1', 'n2', 'n3'], leader: 'n1', followers: ['n2', 'n3'] }
-  expect(prepareFault(plan.timeline[1]!, plan, 1, view).drawn.refusal).toBe('"same as cut-1": cut-1 has hit no node so far')
+  expect(prepareFault(plan.timeline[1]!, plan, 1, view).drawn.refusal).toBe(
+    '"same as cut-1": cut-1 has hit no node so far',
+  )
 })
 
 it('takes out no second node while the first fault lasts, and may once it has ended', () => {
-  const worst = (timeline: string): number => Math.max(...worstMoments(planOf(timeline, 'blastRadius: { nodes: 2 }\n')).map(({ out }) => out))
+  const worst = (timeline: string): number =>
+    Math.max(...worstMoments(planOf(timeline, 'blastRadius: { nodes: 2 }\n')).map(({ out }) => out))
   expect(worst(ISOLATE_THEN_FREEZE)).toBe(1)
   expect(worst(ISOLATE_THEN_FREEZE.replace('same as cut-1', 'follower'))).toBe(2)
-  expect(worst(`${CUT_AGAIN}  - { id: crash-2, at: 11s, for: 1s, fault: crash, target: same as cut-2, restart: 200ms }\n`)).toBe(2)
+  expect(
+    worst(`${CUT_AGAIN}  - { id: crash-2, at: 11s, for: 1s, fault: crash, target: same as cut-2, restart: 200ms }\n`),
+  ).toBe(2)
 })
 
 describe('plan check', () => {
-  const follow = (target: string, at = '9s'): string => `  - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }\n  - { id: spike-1, at: 1s, for: 1s, fault: spike, rate: 2x }\n  - { id: cut-1, at: 1s, for: 500ms, fault: partition, mode: drop, target: n1<->n2 }\n  - { id: p, at: ${at}, for: 2s, fault: pause, target: ${target} }\n`
+  const follow = (target: string, at = '9s'): string =>
+    `  - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }\n  - { id: spike-1, at: 1s, for: 1s, fault: spike, rate: 2x }\n  - { id: cut-1, at: 1s, for: 500ms, fault: partition, mode: drop, target: n1<->n2 }\n  - { id: p, at: ${at}, for: 2s, fault: pause, target: ${target} }\n`
   it.each([
     ['same as crash-2', '9s', 'the timeline has no fault "crash-2" (crash-1, spike-1, cut-1, p) → same as crash-1'],
     ['same as p', '9s', '"same as p" leads back to itself'],

@@ -15,7 +15,10 @@ timeline:
 expect:
   - ${expectation}
 `
-const errorsOf = (text: string): string[] => parsePlan(text).problems.filter(({ severity }) => severity === 'error').map(({ message }) => message)
+const errorsOf = (text: string): string[] =>
+  parsePlan(text)
+    .problems.filter(({ severity }) => severity === 'error')
+    .map(({ message }) => message)
 
 it('every time that the form offers is valid, and is shown as it was chosen', () => {
   for (const metric of metricNames.filter((name) => name !== 'slo')) {
@@ -31,14 +34,28 @@ it('every time that the form offers is valid, and is shown as it was chosen', ()
 it.each([
   ['recovery belongs to the fault that it is about', '{ metric: availability, is: ">= 99%" }', 'recovery', 'crash-1'],
   ['another metric stays with its fault', '{ metric: recovery, is: "<= 2s", fault: slow-1 }', 'latency.p99', 'slow-1'],
-  ['a metric of the whole run has no fault', '{ metric: availability, is: ">= 99%", fault: slow-1, during: fault, op: write }', 'linearizable', null],
+  [
+    'a metric of the whole run has no fault',
+    '{ metric: availability, is: ">= 99%", fault: slow-1, during: fault, op: write }',
+    'linearizable',
+    null,
+  ],
 ])('%s', (_, before, metric, fault) => {
-  const text = applyEdits(plan(before), [...setMetric(plan(before), 'expect[0]', metric, 'crash-1'), (now) => setIs(now, metric)])
+  const text = applyEdits(plan(before), [
+    ...setMetric(plan(before), 'expect[0]', metric, 'crash-1'),
+    (now) => setIs(now, metric),
+  ])
   expect(valueAt(text, 'expect[0].fault')).toBe(fault)
   expect(errorsOf(text)).toEqual([])
 })
 
 const setIs = (text: string, metric: string): EditResult => {
   const from = text.indexOf('is: ') + 4
-  return { edit: { from, to: text.indexOf('"', from + 1) + 1, insert: JSON.stringify(textOf(exampleOf(metric, 'expect'), 'expect')) } }
+  return {
+    edit: {
+      from,
+      to: text.indexOf('"', from + 1) + 1,
+      insert: JSON.stringify(textOf(exampleOf(metric, 'expect'), 'expect')),
+    },
+  }
 }

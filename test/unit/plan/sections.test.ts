@@ -25,11 +25,17 @@ slos:
   - { name: a, objective: 99% }
   - { name: b, objective: 99%, alerts: [{ burn: 5x, long: 2s, short: 400ms, severity: ticket }] }
   - { name: c, objective: 99%, alerts: [] }`)
-    expect(found.map(({ slo, rule, severity }) => `${slo} ${rule} ${severity}`)).toEqual(['a 2x over 10s page', 'b 5x over 2s ticket'])
+    expect(found.map(({ slo, rule, severity }) => `${slo} ${rule} ${severity}`)).toEqual([
+      'a 2x over 10s page',
+      'b 5x over 2s ticket',
+    ])
   })
 
   it('with a window longer than the run detect nothing', () => {
-    expect(sight('slos: [{ name: a, objective: 99% }]').at(-1)).toMatchObject({ sees_outage_ms: null, blind: expect.stringContaining('window of 6m is longer') })
+    expect(sight('slos: [{ name: a, objective: 99% }]').at(-1)).toMatchObject({
+      sees_outage_ms: null,
+      blind: expect.stringContaining('window of 6m is longer'),
+    })
   })
 })
 

@@ -29,7 +29,11 @@ describe('--set', () => {
     ['expect[0].is=>= 99%', '">= 95%"', '">= 99%"'],
     ['variants.bad["cluster.raft.preVote"]=true', 'preVote: false', 'preVote: true'],
     ["variants.bad.'cluster.raft.preVote'=true", 'preVote: false', 'preVote: true'],
-    ['timeline[1]={ id: pause-1, at: 9s, for: 1s, fault: pause, target: any }', 'target: leader }\n', 'target: leader }\n  - { id: pause-1, at: 9s, for: 1s, fault: pause, target: any }\n'],
+    [
+      'timeline[1]={ id: pause-1, at: 9s, for: 1s, fault: pause, target: any }',
+      'target: leader }\n',
+      'target: leader }\n  - { id: pause-1, at: 9s, for: 1s, fault: pause, target: any }\n',
+    ],
     ['x-note.mine=2', 'mine: 1', 'mine: 2'],
   ])('%s changes only this value', (setting, before, after) => {
     expect(set(PLAN, setting)).toBe(PLAN.replace(before, after))
@@ -42,7 +46,10 @@ describe('--set', () => {
 
   it('changes one place where several share an anchor, and keeps what the anchor brings', () => {
     const shared = `${PLAN}x-load: &load { rate: 50/s, client: { connectTimeout: 1s, readTimeout: 3s } }\nload: { <<: *load, keys: 10 }\n`
-    const changed = parse(set(shared, 'load.client.readTimeout=4s'), { merge: true }) as { load: { client: unknown }; 'x-load': { client: unknown } }
+    const changed = parse(set(shared, 'load.client.readTimeout=4s'), { merge: true }) as {
+      load: { client: unknown }
+      'x-load': { client: unknown }
+    }
     expect(changed.load.client).toEqual({ connectTimeout: '1s', readTimeout: '4s' })
     expect(changed['x-load'].client).toEqual({ connectTimeout: '1s', readTimeout: '3s' })
   })
@@ -61,7 +68,9 @@ describe('--set', () => {
   })
 
   it('refuses an item that a list does not have', () => {
-    expect(setValues(PLAN, ['timeline[7].at=3s'])).toMatchObject({ refused: expect.stringContaining('timeline[7].at does not exist') })
+    expect(setValues(PLAN, ['timeline[7].at=3s'])).toMatchObject({
+      refused: expect.stringContaining('timeline[7].at does not exist'),
+    })
   })
 })
 

@@ -10,13 +10,24 @@ import { movedFault, type NewFault, newFault } from '@shared/plan/timeline-edit'
 const add = (text: string, fault: string, how: Omit<NewFault, 'fault'> = {}): string =>
   applyEdits(text, newFault(text, { fault: catalogue().find((one) => one.fault === fault)!, ...how }).edits)
 
-const errorsOf = (text: string): string[] => parsePlan(text).problems.filter(({ severity }) => severity === 'error').map(({ message }) => message)
+const errorsOf = (text: string): string[] =>
+  parsePlan(text)
+    .problems.filter(({ severity }) => severity === 'error')
+    .map(({ message }) => message)
 
 /** Moves the last fault of a plan, as a drag of its bar does. */
 function move(text: string, fromMs: number, toMs: number): string {
   const { bars, phases } = previewOf(parsePlan(text).plan!)
   const bar = bars.at(-1)!
-  return applyEdits(text, movedFault(bar, fromMs, toMs, phases.find(({ phase }) => phase === bar.phase)!))
+  return applyEdits(
+    text,
+    movedFault(
+      bar,
+      fromMs,
+      toMs,
+      phases.find(({ phase }) => phase === bar.phase)!,
+    ),
+  )
 }
 
 it('the empty plan of the window has no errors, and any fault can be added to it', () => {
@@ -27,7 +38,11 @@ it('the empty plan of the window has no errors, and any fault can be added to it
 
 it('a fault is added after the last one, and its phase gets longer if there is no room', () => {
   const text = add(add(add(emptyPlan(), 'latency'), 'crash', { target: 'follower' }), 'crash')
-  expect(parsePlan(text).plan!.timeline.map(({ id, atMs, target }) => [id, atMs, target.text])).toEqual([['latency-1', 2_000, 'leader'], ['crash-1', 9_000, 'follower'], ['crash-2', 16_000, 'leader']])
+  expect(parsePlan(text).plan!.timeline.map(({ id, atMs, target }) => [id, atMs, target.text])).toEqual([
+    ['latency-1', 2_000, 'leader'],
+    ['crash-1', 9_000, 'follower'],
+    ['crash-2', 16_000, 'leader'],
+  ])
   expect(valueAt(text, 'phases.faults')).toBe('21s')
 })
 
@@ -38,7 +53,11 @@ it('a fault that is dropped on the timeline begins there, and in the phase for f
 
 it('a fault that is moved past the end of its phase keeps its length, and the phase gets longer', () => {
   const text = move(add(emptyPlan(), 'crash'), 14_200, 19_200)
-  expect([valueAt(text, 'timeline[0].at'), valueAt(text, 'timeline[0].for'), valueAt(text, 'phases.faults')]).toEqual(['9200ms', '5s', '15s'])
+  expect([valueAt(text, 'timeline[0].at'), valueAt(text, 'timeline[0].for'), valueAt(text, 'phases.faults')]).toEqual([
+    '9200ms',
+    '5s',
+    '15s',
+  ])
   expect(errorsOf(text)).toEqual([])
 })
 

@@ -1,6 +1,8 @@
 /**
- * Numbers as people type them, in every field of a plan: without a unit, with separators of thousands, with a decimal comma.
- * Each is read as the only thing that it can mean, or refused. Each correction that is offered is valid, and means what was typed.
+ * Numbers as people type them, in every field of a plan: without a unit, with separators of thousands, with a decimal
+ * comma.
+ * Each is read as the only thing that it can mean, or refused. Each correction that is offered is valid, and means what
+ * was typed.
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -17,7 +19,10 @@ import { outlineOf, parsePlan } from '@shared/plan/parse'
 import { readYaml } from '@shared/plan/yaml'
 
 const SETTINGS = readFileSync(new URL('every-setting.yaml', import.meta.url), 'utf8')
-const FAULTS = catalogue().filter(({ fault }) => faultOf(fault).onlyOn === null).map(({ example }, index) => `  - ${example.replace('at: 2s', `at: ${2 + 5 * index}s`)}\n`).join('')
+const FAULTS = catalogue()
+  .filter(({ fault }) => faultOf(fault).onlyOn === null)
+  .map(({ example }, index) => `  - ${example.replace('at: 2s', `at: ${2 + 5 * index}s`)}\n`)
+  .join('')
 const PLAN = `${SETTINGS}timeline:\n${FAULTS}`
 
 /** What one of each unit is, in the unit of the field's values. */
@@ -33,8 +38,21 @@ const UNITS: Record<string, Record<string, number>> = {
 
 /** Each number as typed, and everything that it can mean. */
 const NUMBERS: [string, number[]][] = [
-  ['2', [2]], ['40', [40]], ['250', [250]], ['3000', [3000]], ['0.3', [0.3]], ['0.999', [0.999]], ['2.5', [2.5]], ['2,5', [2.5]],
-  ['1.000', [1000, 1]], ['1,000', [1000, 1]], ['1 000', [1000]], ["1'000", [1000]], ['12.125', [12_125, 12.125]], ['1.000.000', [1_000_000]], ['1,234.5', [1234.5]],
+  ['2', [2]],
+  ['40', [40]],
+  ['250', [250]],
+  ['3000', [3000]],
+  ['0.3', [0.3]],
+  ['0.999', [0.999]],
+  ['2.5', [2.5]],
+  ['2,5', [2.5]],
+  ['1.000', [1000, 1]],
+  ['1,000', [1000, 1]],
+  ['1 000', [1000]],
+  ["1'000", [1000]],
+  ['12.125', [12_125, 12.125]],
+  ['1.000.000', [1_000_000]],
+  ['1,234.5', [1234.5]],
 ]
 
 const near = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a))
@@ -51,7 +69,10 @@ function readAs(field: Field<number>, typed: string): Reading {
   return field.read(node)
 }
 
-const fields = [...outlineOf(PLAN)!.source.values].filter(([, { kind }]) => Object.hasOwn(UNITS, kind)) as [string, Field<number>][]
+const fields = [...outlineOf(PLAN)!.source.values].filter(([, { kind }]) => Object.hasOwn(UNITS, kind)) as [
+  string,
+  Field<number>,
+][]
 
 it('knows every kind of value', () => {
   expect(parsePlan(PLAN).problems.filter(({ severity }) => severity === 'error')).toEqual([])
@@ -70,18 +91,24 @@ it('reads numbers as they are meant, or suggests values that are valid and mean 
       for (const unit of new Set(['', ...Object.keys(units)])) {
         const typed = `${number}${unit}`
         const factors = unit === '' ? Object.values(units) : [units[unit]!]
-        const possible = meanings.flatMap((meaning) => [...factors.map((factor) => meaning * factor), ...(field.kind === 'percentage' && unit === '' ? [meaning] : [])])
+        const possible = meanings.flatMap((meaning) => [
+          ...factors.map((factor) => meaning * factor),
+          ...(field.kind === 'percentage' && unit === '' ? [meaning] : []),
+        ])
         const isMeant = (reading: Reading): boolean => reading.ok && possible.some((one) => near(one, reading.value))
         const reading = readAs(field, typed)
         if (reading.ok) {
-          const isClear = meanings.length === 1 || (['duration', 'percentage', 'factor'].includes(field.kind) && !number.includes(','))
+          const isClear =
+            meanings.length === 1 ||
+            (['duration', 'percentage', 'factor'].includes(field.kind) && !number.includes(','))
           if (!isClear || !isMeant(reading)) wrong.push(`${path}: ${typed} was read as ${reading.value}`)
           continue
         }
         for (const choice of choicesOf(reading.suggestion)) {
           suggested++
           const corrected = readAs(field, choice)
-          if (!corrected.ok || !(isMeant(corrected) || namesLimit(reading.message))) wrong.push(`${path}: ${typed} → ${choice}: ${reading.message}`)
+          if (!corrected.ok || !(isMeant(corrected) || namesLimit(reading.message)))
+            wrong.push(`${path}: ${typed} → ${choice}: ${reading.message}`)
         }
       }
     }
@@ -100,9 +127,12 @@ it.each(['1,000', '0.3'])('each correction of %s can be applied in the text of a
     const reading = readAs(field, typed)
     if (reading.ok || !problem) continue
     const fixes = fixesOf(text, problem)
-    if (fixes.length !== choicesOf(reading.suggestion).length) wrong.push(`${path}: ${problem.message} → ${problem.suggestion}`)
+    if (fixes.length !== choicesOf(reading.suggestion).length)
+      wrong.push(`${path}: ${problem.message} → ${problem.suggestion}`)
     for (const { edit } of fixes) {
-      const left = parsePlan(applyEdit(text, edit)).problems.find((one) => (one.path === path && one.message === problem.message) || one.path === '')
+      const left = parsePlan(applyEdit(text, edit)).problems.find(
+        (one) => (one.path === path && one.message === problem.message) || one.path === '',
+      )
       if (left) wrong.push(`${path}: ${problem.message} → ${left.message}`)
     }
   }
@@ -110,11 +140,17 @@ it.each(['1,000', '0.3'])('each correction of %s can be applied in the text of a
 })
 
 it('each suggested condition is valid, for every metric', () => {
-  const typed = ['99', '0.3', '1,000', '2,5', '150%', '2,000ms', '1.000/s', '=> 99', '>= 99', 'soon'].flatMap((value) => [value, `<= ${value}`])
-  const wrong = metricNames.flatMap((metric) => typed.flatMap((text) => {
-    const reading = parseCondition(text, measuredOf(metric))
-    const choices = reading.ok ? [] : choicesOf(reading.suggestion)
-    return choices.filter((choice) => !parseCondition(choice.replaceAll('"', ''), measuredOf(metric)).ok).map((choice) => `${metric}: ${text} → ${choice}`)
-  }))
+  const typed = ['99', '0.3', '1,000', '2,5', '150%', '2,000ms', '1.000/s', '=> 99', '>= 99', 'soon'].flatMap(
+    (value) => [value, `<= ${value}`],
+  )
+  const wrong = metricNames.flatMap((metric) =>
+    typed.flatMap((text) => {
+      const reading = parseCondition(text, measuredOf(metric))
+      const choices = reading.ok ? [] : choicesOf(reading.suggestion)
+      return choices
+        .filter((choice) => !parseCondition(choice.replaceAll('"', ''), measuredOf(metric)).ok)
+        .map((choice) => `${metric}: ${text} → ${choice}`)
+    }),
+  )
   expect(wrong).toEqual([])
 })

@@ -39,11 +39,15 @@ it.each([
 ])('%s takes %s as %s', (path, typed, understood) => {
   expect(typedInto(path, typed)).toBe(understood)
   const set = setTyped(PLAN, path, typed)
-  expect('edit' in set && parsePlan(applyEdit(PLAN, set.edit)).problems.filter((problem) => problem.path === path)).toEqual([])
+  expect(
+    'edit' in set && parsePlan(applyEdit(PLAN, set.edit)).problems.filter((problem) => problem.path === path),
+  ).toEqual([])
 })
 
 it.each([
   ['a number with two readings', 'load.rate', '1.000/s', '1.000/s'],
   ['a number above the limit', 'cluster.nodes', '1000', '1000'],
   ['another word', 'timeline[0].target', 'ledaer', 'ledaer'],
-])('%s stays as typed, for a person to correct', (_name, path, typed, kept) => expect(typedInto(path, typed)).toBe(kept))
+])('%s stays as typed, for a person to correct', (_name, path, typed, kept) =>
+  expect(typedInto(path, typed)).toBe(kept),
+)

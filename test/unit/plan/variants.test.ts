@@ -23,12 +23,21 @@ describe('a plan with variants', () => {
   it('is read as it is written, and once with the values of each variant', () => {
     const { plan, variants, problems } = parsePlan(PLAN)
     expect(problems).toEqual([])
-    expect(plan).toMatchObject({ title: 'Elections', cluster: { raft: { preVote: true } }, timeline: [{ forMs: 6000 }] })
+    expect(plan).toMatchObject({
+      title: 'Elections',
+      cluster: { raft: { preVote: true } },
+      timeline: [{ forMs: 6000 }],
+    })
     const [bad, good] = variants
     expect(bad).toMatchObject({
       name: 'bad',
       paths: ['cluster.raft.preVote', 'timeline[0].for', 'timeline[1]', 'phases.recovery'],
-      plan: { title: 'Elections (bad)', cluster: { raft: { preVote: false, heartbeatMs: 50 } }, timeline: [{ forMs: 2000 }, { id: 'crash' }], phases: { recoveryMs: 20_000 } },
+      plan: {
+        title: 'Elections (bad)',
+        cluster: { raft: { preVote: false, heartbeatMs: 50 } },
+        timeline: [{ forMs: 2000 }, { id: 'crash' }],
+        phases: { recoveryMs: 20_000 },
+      },
     })
     expect(good).toMatchObject({ name: 'good', paths: [], plan: { ...plan, title: 'Elections (good)' } })
   })

@@ -96,7 +96,12 @@ describe('a higher term', () => {
     n1.win()
     n1.append({ from: 'n3', term: 2 })
     expect(n1.raft.status()).toMatchObject({ role: 'follower', term: 2, leader: 'n3' })
-    expect(n1.raft.propose([new Uint8Array(1)], n1.nowMs)).toEqual({ ok: false, reason: 'not-leader', leader: 'n3', term: 2 })
+    expect(n1.raft.propose([new Uint8Array(1)], n1.nowMs)).toEqual({
+      ok: false,
+      reason: 'not-leader',
+      leader: 'n3',
+      term: 2,
+    })
   })
 
   it('is reported to a leader of an older term, and its append has no effect', () => {

@@ -1,4 +1,6 @@
-/** A node that returns under its old id without entries that it had confirmed, because its disk was emptied or replaced. */
+/**
+ * A node that returns under its old id without entries that it had confirmed, because its disk was emptied or replaced.
+ */
 import { describe, expect, it } from 'vitest'
 import { LostLog } from '../../../src-main/raft/invariant'
 import { ofType, Solo } from './solo'

@@ -74,7 +74,9 @@ describe('adding a voter', () => {
     n1.appendReply({ match: 2 })
     n1.appendReply({ from: 'n4', match: 2 })
     expect(membership(n1)).toEqual({ ...membersOf(...three), learners: ['n4'] })
-    expect(n1.raft.changeMembership({ add: 'n4', asLearner: true }, {}, n1.nowMs)).toMatchObject({ reason: 'already-member' })
+    expect(n1.raft.changeMembership({ add: 'n4', asLearner: true }, {}, n1.nowMs)).toMatchObject({
+      reason: 'already-member',
+    })
     expect(n1.raft.changeMembership({ add: 'n4' }, {}, n1.nowMs)).toMatchObject({ ok: true })
   })
 })
@@ -100,7 +102,10 @@ describe('a voter that becomes a learner', () => {
     expect(membership(n1)).toEqual(membersOf(...three))
     const alone = new Solo({ voters: ['n1'] })
     alone.win()
-    expect(alone.raft.changeMembership({ add: 'n1', asLearner: true }, {}, alone.nowMs)).toEqual({ ok: false, reason: 'last-voter' })
+    expect(alone.raft.changeMembership({ add: 'n1', asLearner: true }, {}, alone.nowMs)).toEqual({
+      ok: false,
+      reason: 'last-voter',
+    })
   })
 })
 
@@ -127,7 +132,11 @@ describe('changes', () => {
     n1.appendReply({ match: 1 })
     n1.appendReply({ from: 'n3', match: 1 })
     n1.raft.changeMembership({ add: 'n4' }, {}, n1.nowMs)
-    expect(n1.raft.changeMembership({ remove: 'n3' }, {}, n1.nowMs)).toEqual({ ok: false, reason: 'busy', inProgress: { kind: 'add', node: 'n4' } })
+    expect(n1.raft.changeMembership({ remove: 'n3' }, {}, n1.nowMs)).toEqual({
+      ok: false,
+      reason: 'busy',
+      inProgress: { kind: 'add', node: 'n4' },
+    })
     expect(n1.raft.transfer('n2', n1.nowMs)).toEqual({ ok: false, reason: 'busy' })
   })
 
@@ -181,13 +190,26 @@ describe('a node that was removed', () => {
   it('stops campaigning when it is told, whether or not its log has the entry, and reports the current members', () => {
     for (const lastIndex of [2, 3]) {
       const n1 = new Solo({ log: [1], ...plain })
-      const config = (index: number, membership: Membership): Entry => ({ index, term: 1, type: 'config', data: encodeMembership(membership) })
+      const config = (index: number, membership: Membership): Entry => ({
+        index,
+        term: 1,
+        type: 'config',
+        data: encodeMembership(membership),
+      })
       const entries = [config(2, joint(['n2', 'n3'], three)), config(3, membersOf('n2', 'n3'))].slice(0, lastIndex - 1)
       n1.append({ term: 1, prevIndex: 1, prevTerm: 1, commit: 2, entries })
       n1.pass(150)
       n1.settle()
       expect(n1.raft.status()).toMatchObject({ role: 'candidate', term: 2 })
-      n1.receive({ type: 'members', from: 'n2', to: 'n1', term: 1, index: 3, entryTerm: 1, membership: membersOf('n2', 'n3') })
+      n1.receive({
+        type: 'members',
+        from: 'n2',
+        to: 'n1',
+        term: 1,
+        index: 3,
+        entryTerm: 1,
+        membership: membersOf('n2', 'n3'),
+      })
       n1.pass(10_000)
       expect(n1.raft.status()).toMatchObject({ role: 'follower', term: 2, membership: membersOf('n2', 'n3') })
     }
@@ -195,10 +217,29 @@ describe('a node that was removed', () => {
 
   it('can be added again, and then uses the membership in its log', () => {
     const n1 = new Solo({ log: [1], ...plain })
-    n1.receive({ type: 'members', from: 'n2', to: 'n1', term: 1, index: 3, entryTerm: 1, membership: membersOf('n2', 'n3') })
-    const config = (index: number, membership: Membership): Entry => ({ index, term: 1, type: 'config', data: encodeMembership(membership) })
+    n1.receive({
+      type: 'members',
+      from: 'n2',
+      to: 'n1',
+      term: 1,
+      index: 3,
+      entryTerm: 1,
+      membership: membersOf('n2', 'n3'),
+    })
+    const config = (index: number, membership: Membership): Entry => ({
+      index,
+      term: 1,
+      type: 'config',
+      data: encodeMembership(membership),
+    })
     const entries = [joint(['n2', 'n3'], three), membersOf('n2', 'n3'), joint(three, ['n2', 'n3']), membersOf(...three)]
-    n1.append({ term: 1, prevIndex: 1, prevTerm: 1, commit: 5, entries: entries.map((members, i) => config(2 + i, members)) })
+    n1.append({
+      term: 1,
+      prevIndex: 1,
+      prevTerm: 1,
+      commit: 5,
+      entries: entries.map((members, i) => config(2 + i, members)),
+    })
     expect(membership(n1)).toEqual(membersOf(...three))
     n1.settle()
     n1.pass(300)
@@ -228,7 +269,12 @@ describe('a node without a vote', () => {
 
   it('that was removed campaigns while it may be the only one with that entry, and leads until others have it', () => {
     const n1 = new Solo({ log: [1], voters: ['n1', 'n2'] })
-    const config = (index: number, membership: Membership): Entry => ({ index, term: 1, type: 'config', data: encodeMembership(membership) })
+    const config = (index: number, membership: Membership): Entry => ({
+      index,
+      term: 1,
+      type: 'config',
+      data: encodeMembership(membership),
+    })
     const entries = [config(2, joint(['n2'], ['n1', 'n2'])), config(3, membersOf('n2'))]
     n1.append({ term: 1, prevIndex: 1, prevTerm: 1, commit: 2, entries })
     n1.settle()
@@ -276,10 +322,22 @@ describe('the parts', () => {
   })
 
   it('a membership can be encoded and decoded, and other data is rejected', () => {
-    const all: Membership = { voters: three, outgoing: ['n1'], learners: ['n4', 'n5'], joining: 'n4', learnersBefore: ['n5'] }
+    const all: Membership = {
+      voters: three,
+      outgoing: ['n1'],
+      learners: ['n4', 'n5'],
+      joining: 'n4',
+      learnersBefore: ['n5'],
+    }
     expect(decodeMembership(encodeMembership(all))).toEqual(all)
     expect(decodeMembership(encodeMembership(membersOf('n1')))).toEqual(membersOf('n1'))
-    const wrong = ['', '{}', '[1]', '{"voters":[],"outgoing":[],"learners":[]}', '{"voters":["a","a"],"outgoing":[],"learners":[]}']
+    const wrong = [
+      '',
+      '{}',
+      '[1]',
+      '{"voters":[],"outgoing":[],"learners":[]}',
+      '{"voters":["a","a"],"outgoing":[],"learners":[]}',
+    ]
     for (const text of wrong) expect(() => decodeMembership(new TextEncoder().encode(text))).toThrow(BrokenInvariant)
   })
 
@@ -288,7 +346,12 @@ describe('the parts', () => {
     history.append(3, 1, membersOf('b'))
     history.append(6, 1, membersOf('c'))
     expect([0, 2, 3, 5, 6, 9].map((index) => history.at(index).voters[0])).toEqual(['a', 'a', 'b', 'b', 'c', 'c'])
-    expect([history.truncate(7), history.truncate(6), history.current.voters[0], history.index]).toEqual([false, true, 'b', 3])
+    expect([history.truncate(7), history.truncate(6), history.current.voters[0], history.index]).toEqual([
+      false,
+      true,
+      'b',
+      3,
+    ])
     history.compact(4)
     expect(history.at(4).voters).toEqual(['b'])
     expect(() => history.at(2)).toThrow(BrokenInvariant)

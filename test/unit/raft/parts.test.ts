@@ -20,7 +20,8 @@ describe('a majority', () => {
         const reached = reachedByMajority([...values])
         const count = (value: number): number => values.filter((other) => other >= value).length
         expect(count(reached) * 2).toBeGreaterThan(values.length)
-        for (const higher of values.filter((value) => value > reached)) expect(count(higher) * 2).toBeLessThanOrEqual(values.length)
+        for (const higher of values.filter((value) => value > reached))
+          expect(count(higher) * 2).toBeLessThanOrEqual(values.length)
       }),
     )
   })

@@ -127,7 +127,13 @@ describe('a core', () => {
     ['a log newer than its hard state', { hardState: { term: 1, vote: null }, entries: logOf([2]) }],
   ])('refuses a disk with %s', async (_, durable) => {
     const { createRaft } = await import('../../../src-main/raft/raft')
-    const timing = { heartbeatMs: 50, electionTimeoutMs: [150, 300] as const, preVote: true, checkQuorum: true, random: () => 0 }
+    const timing = {
+      heartbeatMs: 50,
+      electionTimeoutMs: [150, 300] as const,
+      preVote: true,
+      checkQuorum: true,
+      random: () => 0,
+    }
     const bounds = { maxEntriesPerMessage: 1, maxBytesPerMessage: 1, maxInflight: 1 }
     expect(() => createRaft({ id: 'n1', voters: ['n1'], ...timing, ...bounds }, durable, 0)).toThrow(BrokenInvariant)
   })

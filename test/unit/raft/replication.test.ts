@@ -78,7 +78,12 @@ describe('a leader', () => {
     n1.voteReply({})
     const appends = ofType(n1.settle().sendNow, 'append')
     expect(appends.map(({ to }) => to)).toEqual(['n2', 'n3'])
-    expect(appends[0]).toMatchObject({ term: 2, prevIndex: 2, prevTerm: 1, entries: [{ index: 3, term: 2, type: 'noop' }] })
+    expect(appends[0]).toMatchObject({
+      term: 2,
+      prevIndex: 2,
+      prevTerm: 1,
+      entries: [{ index: 3, term: 2, type: 'noop' }],
+    })
   })
 
   it('does not move nextIndex after a rejection that is late or from an older term', () => {
@@ -115,7 +120,10 @@ describe('a leader', () => {
     expect(n1.raft.propose([value('a')], n1.nowMs)).toEqual({ ok: true, index: 2, term: 1 })
     expect(n1.raft.propose([value('b'), value('c')], n1.nowMs)).toEqual({ ok: true, index: 3, term: 1 })
     const first = ofType(n1.take().sendNow, 'append')
-    expect(first.map(({ to, entries }) => [to, entries.length])).toEqual([['n2', 3], ['n3', 3]])
+    expect(first.map(({ to, entries }) => [to, entries.length])).toEqual([
+      ['n2', 3],
+      ['n3', 3],
+    ])
     expect(first[0]!.entries).toBe(first[1]!.entries)
     n1.raft.propose([value('d')], n1.nowMs)
     expect(ofType(n1.take().sendNow, 'append')[0]).toMatchObject({ prevIndex: 4, entries: [{ index: 5 }] })
@@ -127,7 +135,10 @@ describe('a leader', () => {
     n1.appendReply({ match: 1 })
     n1.settle()
     const sizes = [60, 60, ...Array.from({ length: 9 }, () => 1), 500]
-    n1.raft.propose(sizes.map((bytes) => new Uint8Array(bytes)), n1.nowMs)
+    n1.raft.propose(
+      sizes.map((bytes) => new Uint8Array(bytes)),
+      n1.nowMs,
+    )
     const toN2 = () => ofType(n1.settle().sent, 'append').filter(({ to }) => to === 'n2')
     const lengths = (): number[] => toN2().map(({ entries }) => entries.length)
     expect(lengths()).toEqual([1, 3])
@@ -144,8 +155,14 @@ describe('a leader', () => {
     n1.win()
     n1.appendReply({ match: 1 })
     n1.settle()
-    n1.raft.propose(Array.from({ length: 9 }, () => new Uint8Array(100)), n1.nowMs)
-    const indexes = (): number[] => ofType(n1.settle().sent, 'append').flatMap(({ to, entries }) => (to === 'n2' ? entries.map(({ index }) => index) : []))
+    n1.raft.propose(
+      Array.from({ length: 9 }, () => new Uint8Array(100)),
+      n1.nowMs,
+    )
+    const indexes = (): number[] =>
+      ofType(n1.settle().sent, 'append').flatMap(({ to, entries }) =>
+        to === 'n2' ? entries.map(({ index }) => index) : [],
+      )
     expect(indexes()).toEqual([2, 3, 4])
     n1.appendReply({ match: 2 })
     expect(indexes()).toEqual([5])
@@ -162,7 +179,10 @@ describe('a leader', () => {
     n1.appendReply({ match: 1 })
     n1.appendReply({ from: 'n3', match: 1 })
     n1.settle()
-    const sentTo = (id: string): number[] => ofType(n1.settle().sent, 'append').flatMap(({ to, entries }) => (to === id && entries.length > 0 ? [entries[0]!.index] : []))
+    const sentTo = (id: string): number[] =>
+      ofType(n1.settle().sent, 'append').flatMap(({ to, entries }) =>
+        to === id && entries.length > 0 ? [entries[0]!.index] : [],
+      )
     const write = (): void => void n1.raft.propose([value('x')], n1.nowMs)
     for (let beat = 0; beat < 4; beat++) {
       write()
@@ -191,7 +211,10 @@ describe('a leader', () => {
     n1.win()
     n1.appendReply({ match: 1 })
     n1.settle()
-    n1.raft.propose(Array.from({ length: 2000 }, () => new Uint8Array(1000)), n1.nowMs)
+    n1.raft.propose(
+      Array.from({ length: 2000 }, () => new Uint8Array(1000)),
+      n1.nowMs,
+    )
     let [sent, confirmed, round] = [1, 1, 1]
     /** Sends what is allowed, and returns how many entries that was. */
     const send = (): number => {
@@ -253,7 +276,12 @@ describe('a leader', () => {
   it('refuses proposals while too much is uncommitted, and accepts them again after a commit', () => {
     const many = new Solo()
     many.win()
-    expect(many.raft.propose(Array.from({ length: 9_999 }, () => value('')), 0)).toMatchObject({ ok: true })
+    expect(
+      many.raft.propose(
+        Array.from({ length: 9_999 }, () => value('')),
+        0,
+      ),
+    ).toMatchObject({ ok: true })
     expect(many.raft.propose([value('')], 0)).toEqual({ ok: false, reason: 'overloaded' })
     many.settle()
     many.appendReply({ match: 10_000 })

@@ -1,4 +1,7 @@
-/** Log compaction (Raft §7): followers that need compacted entries get a snapshot, and the entries it covers count as present. */
+/**
+ * Log compaction (Raft §7): followers that need compacted entries get a snapshot, and the entries it covers count as
+ * present.
+ */
 import { describe, expect, it } from 'vitest'
 import { BrokenInvariant } from '../../../src-main/raft/invariant'
 import { createRaft } from '../../../src-main/raft/raft'
@@ -72,7 +75,9 @@ describe('a follower that needs compacted entries', () => {
       n1.pass(50)
       const { sent, snapshots } = n1.settle()
       expect(snapshots).toEqual([])
-      expect(ofType(sent, 'append').filter(({ to }) => to === 'n3')).toMatchObject([{ prevIndex: 3, prevTerm: 1, entries: [] }])
+      expect(ofType(sent, 'append').filter(({ to }) => to === 'n3')).toMatchObject([
+        { prevIndex: 3, prevTerm: 1, entries: [] },
+      ])
       n1.appendReply({ from: 'n3', accepted: false, match: 3, conflictIndex: 1 })
       n1.appendReply({ from: 'n2', match: 4 })
     }
@@ -102,7 +107,10 @@ describe('a follower that needs compacted entries', () => {
 
   /** Adds entries that n2 stores, too, and compacts the log up to the last one. */
   function goOn(n1: Solo, ...sizesBytes: number[]): void {
-    n1.raft.propose(sizesBytes.map((bytes) => new Uint8Array(bytes)), n1.nowMs)
+    n1.raft.propose(
+      sizesBytes.map((bytes) => new Uint8Array(bytes)),
+      n1.nowMs,
+    )
     n1.settle()
     const { last } = n1.raft.status()
     n1.appendReply({ from: 'n2', match: last })
@@ -198,8 +206,16 @@ describe('a received snapshot', () => {
     const ready = n1.take()
     expect(ready.persist).toMatchObject({ restored: { index: 8, term: 3 }, entries: [] })
     expect(ready.apply).toEqual([])
-    expect(ofType(ready.sendAfterPersist, 'appendReply')).toMatchObject([{ to: 'n2', accepted: true, match: 8, round: 7 }])
-    expect(n1.raft.status()).toMatchObject({ first: 9, last: 8, commit: 8, applied: 8, membership: { voters: ['n1', 'n2', 'n3', 'n4'] } })
+    expect(ofType(ready.sendAfterPersist, 'appendReply')).toMatchObject([
+      { to: 'n2', accepted: true, match: 8, round: 7 },
+    ])
+    expect(n1.raft.status()).toMatchObject({
+      first: 9,
+      last: 8,
+      commit: 8,
+      applied: 8,
+      membership: { voters: ['n1', 'n2', 'n3', 'n4'] },
+    })
   })
 
   it('keeps the entries after it if the log reaches it', () => {
@@ -259,7 +275,17 @@ describe('a disk after a crash between the writes of snapshot and log', () => {
     const vote = { type: 'voteReply', from: 'n2', to: 'n1', term: 3, pre: false, granted: true } as const
     raft.receive(vote, 1_000)
     raft.persisted(raft.takeReady().persist!.seq, 1_000)
-    const behind = { type: 'appendReply', from: 'n2', to: 'n1', term: 3, round: 1, accepted: false, match: 4, conflictIndex: 1, conflictTerm: 0 } as const
+    const behind = {
+      type: 'appendReply',
+      from: 'n2',
+      to: 'n1',
+      term: 3,
+      round: 1,
+      accepted: false,
+      match: 4,
+      conflictIndex: 1,
+      conflictTerm: 0,
+    } as const
     raft.receive(behind, 1_000)
     const { sendNow, snapshots } = raft.takeReady()
     expect(snapshots).toEqual([])
@@ -269,7 +295,11 @@ describe('a disk after a crash between the writes of snapshot and log', () => {
   it('provides the membership of log and snapshot', () => {
     const n1 = new Solo()
     const data = encodeMembership(membersOf('n1', 'n2'))
-    const raft = createRaft({ ...n1.config }, { hardState: { term: 2, vote: null }, snapshot: meta, entries: [{ index: 4, term: 2, type: 'config', data }] }, 0)
+    const raft = createRaft(
+      { ...n1.config },
+      { hardState: { term: 2, vote: null }, snapshot: meta, entries: [{ index: 4, term: 2, type: 'config', data }] },
+      0,
+    )
     expect(raft.status()).toMatchObject({ membership: membersOf('n1', 'n2'), membershipIndex: 4 })
   })
 })

@@ -1,6 +1,16 @@
 /** One core. The test plays the other nodes, message by message. */
 import { createRaft } from '../../../src-main/raft/raft'
-import type { Entry, HardState, Membership, Message, NodeId, Raft, RaftConfig, Ready, SnapshotMeta } from '../../../src-main/raft/types'
+import type {
+  Entry,
+  HardState,
+  Membership,
+  Message,
+  NodeId,
+  Raft,
+  RaftConfig,
+  Ready,
+  SnapshotMeta,
+} from '../../../src-main/raft/types'
 
 /** The fields of a message that a test sets; the others have defaults. */
 type Said<T extends Message['type']> = Partial<Extract<Message, { type: T }>>
@@ -13,7 +23,11 @@ export function logOf(terms: number[], first = 1): Entry[] {
 
 export const membersOf = (...voters: NodeId[]): Membership => ({ voters, outgoing: [], learners: [] })
 
-export const snapshotAt = (index: number, term: number, membership = membersOf('n1', 'n2', 'n3')): SnapshotMeta => ({ index, term, membership })
+export const snapshotAt = (index: number, term: number, membership = membersOf('n1', 'n2', 'n3')): SnapshotMeta => ({
+  index,
+  term,
+  membership,
+})
 
 export interface SoloOptions {
   voters?: NodeId[]
@@ -72,7 +86,16 @@ export class Solo {
 
   /** Carries out everything that the core has ready, on a disk that takes no time. Returns all of it as one. */
   settle(): Omit<Ready, 'persist'> & { sent: Message[] } {
-    const all: ReturnType<Solo['settle']> = { sendNow: [], sendAfterPersist: [], snapshots: [], apply: [], reads: [], failedReads: [], events: [], sent: [] }
+    const all: ReturnType<Solo['settle']> = {
+      sendNow: [],
+      sendAfterPersist: [],
+      snapshots: [],
+      apply: [],
+      reads: [],
+      failedReads: [],
+      events: [],
+      sent: [],
+    }
     while (this.raft.hasReady()) {
       const ready = this.take()
       if (ready.persist) this.persist()
@@ -89,7 +112,17 @@ export class Solo {
   }
 
   vote(said: Said<'vote'>): void {
-    this.receive({ type: 'vote', from: 'n2', to: 'n1', term: 1, pre: false, transfer: false, lastIndex: 0, lastTerm: 0, ...said })
+    this.receive({
+      type: 'vote',
+      from: 'n2',
+      to: 'n1',
+      term: 1,
+      pre: false,
+      transfer: false,
+      lastIndex: 0,
+      lastTerm: 0,
+      ...said,
+    })
   }
 
   voteReply(said: Said<'voteReply'>): void {
@@ -99,7 +132,18 @@ export class Solo {
 
   append(said: Said<'append'>): void {
     const { term } = this.raft.status()
-    this.receive({ type: 'append', from: 'n2', to: 'n1', term, prevIndex: 0, prevTerm: 0, entries: [], commit: 0, round: 1, ...said })
+    this.receive({
+      type: 'append',
+      from: 'n2',
+      to: 'n1',
+      term,
+      prevIndex: 0,
+      prevTerm: 0,
+      entries: [],
+      commit: 0,
+      round: 1,
+      ...said,
+    })
   }
 
   appendReply(said: Said<'appendReply'>): void {
@@ -122,6 +166,9 @@ export class Solo {
   }
 }
 
-export function ofType<T extends Message['type']>(messages: readonly Message[], type: T): Extract<Message, { type: T }>[] {
+export function ofType<T extends Message['type']>(
+  messages: readonly Message[],
+  type: T,
+): Extract<Message, { type: T }>[] {
   return messages.filter((message): message is Extract<Message, { type: T }> => message.type === type)
 }

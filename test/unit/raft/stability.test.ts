@@ -12,7 +12,10 @@ describe('PreVote', () => {
     n1.pass(150)
     const ready = n1.take()
     expect(ready.persist).toBe(null)
-    expect(ofType(ready.sendNow, 'vote')).toMatchObject([{ pre: true, term: 1 }, { pre: true, term: 1 }])
+    expect(ofType(ready.sendNow, 'vote')).toMatchObject([
+      { pre: true, term: 1 },
+      { pre: true, term: 1 },
+    ])
     expect(n1.raft.status()).toMatchObject({ role: 'candidate', term: 0, vote: null })
   })
 
@@ -37,7 +40,10 @@ describe('PreVote', () => {
     n1.vote({ pre: true, from: 'n3', term: 2, lastTerm: 1, lastIndex: 1 })
     const ready = n1.take()
     expect(ready.persist).toBe(null)
-    expect(ofType(ready.sendNow, 'voteReply')).toMatchObject([{ granted: true, term: 2 }, { granted: true, term: 2 }])
+    expect(ofType(ready.sendNow, 'voteReply')).toMatchObject([
+      { granted: true, term: 2 },
+      { granted: true, term: 2 },
+    ])
     expect(n1.raft.status()).toMatchObject({ term: 1, vote: null })
   })
 

@@ -63,7 +63,12 @@ describe('adaptive timeouts', () => {
     expect(n1.raft.nextTickMs()).toBe(n1.nowMs + 150)
     n1.settle()
     n1.pass(150)
-    expect(n1.settle().events).toContainEqual({ kind: 'timeoutChanged', fromMs: 1000, toMs: 150, reason: 'the leader is silent' })
+    expect(n1.settle().events).toContainEqual({
+      kind: 'timeoutChanged',
+      fromMs: 1000,
+      toMs: 150,
+      reason: 'the leader is silent',
+    })
     expect(n1.raft.nextTickMs()).toBe(n1.nowMs + 150)
   })
 
@@ -72,7 +77,11 @@ describe('adaptive timeouts', () => {
     const reported = (smoothedMs: number): string[] => {
       n1.append({ from: 'n2', term: 1 })
       n1.raft.observeRtt('n2', smoothedMs, 0, n1.nowMs)
-      return n1.settle().events.flatMap((event) => (event.kind === 'timeoutChanged' ? [`${event.fromMs} ${event.toMs} ${event.reason}`] : []))
+      return n1
+        .settle()
+        .events.flatMap((event) =>
+          event.kind === 'timeoutChanged' ? [`${event.fromMs} ${event.toMs} ${event.reason}`] : [],
+        )
     }
     expect(reported(40)).toEqual(['150 400 link to n2: 40.0 ± 0.0 ms'])
     const wanted = [20, 25, 39, 20, ...Array.from({ length: 14 }, (_, i) => (i === 5 ? 30 : 20))]
@@ -84,7 +93,9 @@ describe('adaptive timeouts', () => {
   })
 
   it('do not change by less than 5 ms', () => {
-    const n1 = new Solo({ raft: { timers: { kind: 'adaptive', floorMs: 10, ceilingMs: 2000 }, electionTimeoutMs: [30, 60], heartbeatMs: 5 } })
+    const n1 = new Solo({
+      raft: { timers: { kind: 'adaptive', floorMs: 10, ceilingMs: 2000 }, electionTimeoutMs: [30, 60], heartbeatMs: 5 },
+    })
     n1.append({ from: 'n2', term: 1 })
     n1.raft.observeRtt('n2', 3.4, 0, n1.nowMs)
     expect(n1.settle().events.filter(({ kind }) => kind === 'timeoutChanged')).toEqual([])
@@ -99,7 +110,12 @@ describe('adaptive timeouts', () => {
     n1.raft.observeRtt('n3', 40, 0, n1.nowMs)
     n1.settle()
     n1.pass(150)
-    expect(n1.settle().events).toContainEqual({ kind: 'timeoutChanged', fromMs: 1000, toMs: 400, reason: 'link to n3: 40.0 ± 0.0 ms' })
+    expect(n1.settle().events).toContainEqual({
+      kind: 'timeoutChanged',
+      fromMs: 1000,
+      toMs: 400,
+      reason: 'link to n3: 40.0 ± 0.0 ms',
+    })
     n1.raft.observeRtt('n3', 80, 0, n1.nowMs)
     expect(n1.settle().events).toMatchObject([{ kind: 'timeoutChanged', fromMs: 400, toMs: 800 }])
   })

@@ -28,7 +28,10 @@ describe('a transfer', () => {
   })
 
   it('is done when the target leads, and given up when another node does', () => {
-    for (const [from, stage] of [['n2', 'done'], ['n3', 'given-up']]) {
+    for (const [from, stage] of [
+      ['n2', 'done'],
+      ['n3', 'given-up'],
+    ]) {
       const n1 = leading()
       n1.raft.transfer('n2', n1.nowMs)
       n1.append({ from: from!, term: 2, prevIndex: 1, prevTerm: 1 })
@@ -52,7 +55,13 @@ describe('a node told to campaign', () => {
 
 describe('priority', () => {
   it('pauses twice as long after each further attempt to yield that follows at once', () => {
-    expect([yieldPause(0, 50), yieldPause(10, 10), yieldPause(20, 21), yieldPause(1000, 1000), yieldPause(80, 161)]).toEqual([10, 20, 40, 1000, 10])
+    expect([
+      yieldPause(0, 50),
+      yieldPause(10, 10),
+      yieldPause(20, 21),
+      yieldPause(1000, 1000),
+      yieldPause(80, 161),
+    ]).toEqual([10, 20, 40, 1000, 10])
   })
 
   it('lengthens timeouts up to twice', () => {

@@ -1,4 +1,6 @@
-/** Compares the judge's results for recorded runs with `test/recompute`, which was written from the definitions alone. */
+/**
+ * Compares the judge's results for recorded runs with `test/recompute`, which was written from the definitions alone.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
@@ -42,7 +44,9 @@ describe('every figure of report.json is recomputed from the history and the rec
 })
 
 it.each(recorded)('service is never restored before a new leader acknowledged its first write: %s', (name) => {
-  const early = judgedAgain(name).report.faults.filter(({ restored_ms, committed_ms }) => restored_ms !== null && committed_ms != null && restored_ms < committed_ms)
+  const early = judgedAgain(name).report.faults.filter(
+    ({ restored_ms, committed_ms }) => restored_ms !== null && committed_ms != null && restored_ms < committed_ms,
+  )
   expect(early).toEqual([])
 })
 

@@ -1,6 +1,14 @@
 /** The time axis, lanes and charts that the window draws. */
 import { describe, expect, it } from 'vitest'
-import { latencyChart, logScale, type Points, rateAxis, requestsChart, timeLabel, timeTicks } from '@shared/result/chart'
+import {
+  latencyChart,
+  logScale,
+  type Points,
+  rateAxis,
+  requestsChart,
+  timeLabel,
+  timeTicks,
+} from '@shared/result/chart'
 import { chartsOf, faultLanes } from '@shared/result/timeline'
 import type { Timeline } from '@shared/run/report'
 import { compressedAxis } from '../../../src-renderer/charts/axis'
@@ -41,8 +49,22 @@ describe('axes', () => {
 })
 
 it('the points of live bins are sums of columns, and gaps where a latency is missing', () => {
-  const bins = [2, 3, 4].map((ok) => ({ atMs: ok * 200, ok, good: ok, fail: 1, unknown: 2, p50: 1, p99: null, max: 9, inFlight: 0, overdue: 0 }))
-  expect(pointsOf(bins, ['ok'], 600, 5)).toEqual([[600, 15], [800, 20]])
+  const bins = [2, 3, 4].map((ok) => ({
+    atMs: ok * 200,
+    ok,
+    good: ok,
+    fail: 1,
+    unknown: 2,
+    p50: 1,
+    p99: null,
+    max: 9,
+    inFlight: 0,
+    overdue: 0,
+  }))
+  expect(pointsOf(bins, ['ok'], 600, 5)).toEqual([
+    [600, 15],
+    [800, 20],
+  ])
   expect(pointsOf(bins, ['ok', 'fail', 'unknown'], 800)).toEqual([[800, 7]])
   expect(pointsOf(bins, ['p99'], 800)).toEqual([[800, Number.NaN]])
 })
@@ -51,23 +73,42 @@ describe('the chart of requests', () => {
   const valuesOf = (points: Points): number[] => points.map(([, value]) => value)
 
   it('draws failures only where there are some, each for its whole bin', () => {
-    const { series } = requestsChart({ ok: at([9, 9, 0, 9, 9]), withFail: at([9, 9, 4, 9, 9]), withUnknown: at([9, 9, 4, 9, 9]) })
+    const { series } = requestsChart({
+      ok: at([9, 9, 0, 9, 9]),
+      withFail: at([9, 9, 4, 9, 9]),
+      withUnknown: at([9, 9, 4, 9, 9]),
+    })
     const [unknown, fail] = series.map(({ points }) => valuesOf(points))
     expect(fail).toEqual([Number.NaN, Number.NaN, 4, 9, Number.NaN])
     expect(unknown!.every(Number.isNaN)).toBe(true)
   })
   it('joins bins over long intervals without losing a request', () => {
-    const bins = { widthMs: 100, startMs: [0, 100, 200], ok: [10, 20, 30], fail: [1, 0, 0], unknown: [0, 0, 2], availability: [1, 0.5, 1], p50: [1, 1, 1], p99: [1, 7, 1], max: [1, 1, null] }
+    const bins = {
+      widthMs: 100,
+      startMs: [0, 100, 200],
+      ok: [10, 20, 30],
+      fail: [1, 0, 0],
+      unknown: [0, 0, 2],
+      availability: [1, 0.5, 1],
+      p50: [1, 1, 1],
+      p99: [1, 7, 1],
+      max: [1, 1, null],
+    }
     const timeline = { bins, availabilityWindowMs: 1_000 } as unknown as Timeline
     const [requests, availability] = chartsOf(timeline, { fromMs: 0, toMs: 60_000 })
-    expect(requests!.series[2]!.points).toEqual([[0, 150], [200, 300], [300, 300]])
+    expect(requests!.series[2]!.points).toEqual([
+      [0, 150],
+      [200, 300],
+      [300, 300],
+    ])
     expect(requests!.series[0]!.points.at(-1)).toEqual([300, 320])
     expect(availability!.series[0]!.points[0]).toEqual([0, 0.5])
   })
 })
 
 describe('the values at the cursor', () => {
-  const valuesAt = (atMs: number): Record<string, string> => Object.fromEntries(readout(model.timeline, atMs).map(({ name, value }) => [name, value]))
+  const valuesAt = (atMs: number): Record<string, string> =>
+    Object.fromEntries(readout(model.timeline, atMs).map(({ name, value }) => [name, value]))
 
   it('name the leader and the active faults', () => {
     expect(valuesAt(17_100)).toMatchObject({ Leader: 'no leader', Faults: 'crash-1' })
@@ -79,15 +120,29 @@ describe('the values at the cursor', () => {
 })
 
 describe('lanes of faults', () => {
-  const fault = (id: string, planned: [number, number] | null, effective: [number, number] | null) => ({ id, fault: 'latency', family: 'network' as const, targets: ['n1'], planned, effective })
+  const fault = (id: string, planned: [number, number] | null, effective: [number, number] | null) => ({
+    id,
+    fault: 'latency',
+    family: 'network' as const,
+    targets: ['n1'],
+    planned,
+    effective,
+  })
 
   it('never overlap, planned or effective, while there are lanes left', () => {
-    const lanes = faultLanes([fault('a', [0, 800], [100, 900]), fault('b', [500, 600], [500, 700]), fault('c', [900, 999], null)])
+    const lanes = faultLanes([
+      fault('a', [0, 800], [100, 900]),
+      fault('b', [500, 600], [500, 700]),
+      fault('c', [900, 999], null),
+    ])
     expect(lanes.map((lane) => lane.outlines.map(({ key }) => key))).toEqual([['a', 'c'], ['b']])
     expect(lanes.map((lane) => lane.spans.map(({ key }) => key))).toEqual([['a'], ['b']])
   })
   it('are limited, and the last one holds the remaining faults', () => {
-    const lanes = faultLanes(Array.from({ length: 20 }, (_, i) => fault(`f${i}`, [i, 1_000], null)), 3)
+    const lanes = faultLanes(
+      Array.from({ length: 20 }, (_, i) => fault(`f${i}`, [i, 1_000], null)),
+      3,
+    )
     expect([lanes.length, lanes.flatMap((lane) => lane.outlines).length]).toEqual([3, 20])
   })
 })

@@ -2,9 +2,28 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { heatmapPlot } from '@shared/result/plot'
-import { addColumn, addRow, combinations, comparisonPlan, HEARTBEAT, removeColumn, ROWS_MAX, setValue, type Setup, TIMEOUT } from '../../../src-renderer/stores/comparisonSetup'
+import {
+  addColumn,
+  addRow,
+  combinations,
+  comparisonPlan,
+  HEARTBEAT,
+  removeColumn,
+  ROWS_MAX,
+  setValue,
+  type Setup,
+  TIMEOUT,
+} from '../../../src-renderer/stores/comparisonSetup'
 
-const table = (): Setup => ({ paths: [TIMEOUT], rows: [['[50ms, 100ms]'], ['[150ms, 300ms]']], system: 'faultline', nodes: 5, latencyMs: 0, trials: 10, differenceMs: 20 })
+const table = (): Setup => ({
+  paths: [TIMEOUT],
+  rows: [['[50ms, 100ms]'], ['[150ms, 300ms]']],
+  system: 'faultline',
+  nodes: 5,
+  latencyMs: 0,
+  trials: 10,
+  differenceMs: 20,
+})
 
 function configurationsOf(setup: Setup) {
   const { comparison, problems } = parsePlan(comparisonPlan(setup, 'Title'))
@@ -17,7 +36,11 @@ it('gives each row its own values', () => {
   addRow(setup)
   addColumn(setup, HEARTBEAT)
   setValue(setup, 2, 1, '100ms')
-  expect(configurationsOf(setup).map(({ name }) => name)).toEqual(['50–100 ms · heartbeat 25ms', '150–300 ms · heartbeat 50ms', '300–600 ms · heartbeat 100ms'])
+  expect(configurationsOf(setup).map(({ name }) => name)).toEqual([
+    '50–100 ms · heartbeat 25ms',
+    '150–300 ms · heartbeat 50ms',
+    '300–600 ms · heartbeat 100ms',
+  ])
 })
 
 it('adds only configurations that the table lacks', () => {
@@ -41,7 +64,8 @@ it('completes two varied values to a grid, which has a heatmap', () => {
   addColumn(setup, 'cluster.raft.preVote')
   expect(combinations(setup)).toEqual(setup.rows)
   setValue(setup, 1, 1, 'false')
-  const heatmap = () => heatmapPlot(configurationsOf(setup).map(({ name, settings }) => ({ name, settings, trials: 1, medianMs: 1 })))
+  const heatmap = () =>
+    heatmapPlot(configurationsOf(setup).map(({ name, settings }) => ({ name, settings, trials: 1, medianMs: 1 })))
   expect(heatmap()).toBeNull()
   setup.rows = combinations(setup)
   expect(heatmap()?.marks).toHaveLength(4)
@@ -53,7 +77,11 @@ it('leaves out combinations with too long a heartbeat interval', () => {
   const setup = table()
   addColumn(setup, HEARTBEAT)
   setup.rows = combinations(setup)
-  expect(setup.rows.map((row) => row.join(' '))).toEqual(['[50ms, 100ms] 25ms', '[150ms, 300ms] 25ms', '[150ms, 300ms] 50ms'])
+  expect(setup.rows.map((row) => row.join(' '))).toEqual([
+    '[50ms, 100ms] 25ms',
+    '[150ms, 300ms] 25ms',
+    '[150ms, 300ms] 50ms',
+  ])
   expect(configurationsOf(setup)).toHaveLength(3)
 })
 

@@ -3,11 +3,17 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { loadable } from '../../../src-renderer/stores/engine'
 
 const pending: ((title: string) => void)[] = []
-const plans = (name: string) => [{ id: name, name, title: null, durationMs: null, errors: 0, changedMs: 0, outside: null, unreadable: null }]
+const plans = (name: string) => [
+  { id: name, name, title: null, durationMs: null, errors: 0, changedMs: 0, outside: null, unreadable: null },
+]
 
 beforeEach(() => {
   pending.splice(0)
-  vi.stubGlobal('window', { faultline: { call: () => new Promise((resolve) => pending.push((name) => resolve({ ok: true, value: plans(name) }))) } })
+  vi.stubGlobal('window', {
+    faultline: {
+      call: () => new Promise((resolve) => pending.push((name) => resolve({ ok: true, value: plans(name) }))),
+    },
+  })
 })
 afterEach(() => vi.unstubAllGlobals())
 

@@ -13,16 +13,53 @@ import { newFolder } from '../../folder'
 const EDITS = 300
 /** after this many edits the text begins again, since few edits apply to a text that has become invalid */
 const EDITS_OF_A_TEXT = 25
-const SNIPPETS = ['\n', '  ', '#', '"', ': ', '{', '}', '[', '- { id: x-1, at: 1s, fault: crash, target: any }\n', 'é', '\t', '&a', '*a', '---\n', '1e999', '']
-const PATHS = ['timeline[0].at', 'timeline[0].for', 'timeline[1].at', 'timeline[0].target', 'cluster.nodes', 'cluster.raft.electionTimeout', 'load.rate', 'phases.faults', 'title', 'expect[0]', 'nothing.here']
+const SNIPPETS = [
+  '\n',
+  '  ',
+  '#',
+  '"',
+  ': ',
+  '{',
+  '}',
+  '[',
+  '- { id: x-1, at: 1s, fault: crash, target: any }\n',
+  'é',
+  '\t',
+  '&a',
+  '*a',
+  '---\n',
+  '1e999',
+  '',
+]
+const PATHS = [
+  'timeline[0].at',
+  'timeline[0].for',
+  'timeline[1].at',
+  'timeline[0].target',
+  'cluster.nodes',
+  'cluster.raft.electionTimeout',
+  'load.rate',
+  'phases.faults',
+  'title',
+  'expect[0]',
+  'nothing.here',
+]
 const VALUES = ['1s', '250ms', '5', 'leader', '[200ms, 400ms]', '300/s', 'a: b', '"', '']
 
 const place = fc.double({ min: 0, max: 1, noNaN: true })
 const anyEdit = fc.oneof(
-  fc.record({ kind: fc.constant('text' as const), at: place, length: fc.nat(12), insert: fc.constantFrom(...SNIPPETS) }),
+  fc.record({
+    kind: fc.constant('text' as const),
+    at: place,
+    length: fc.nat(12),
+    insert: fc.constantFrom(...SNIPPETS),
+  }),
   fc.record({ kind: fc.constant('set' as const), path: fc.constantFrom(...PATHS), value: fc.constantFrom(...VALUES) }),
   fc.record({ kind: fc.constant('remove' as const), path: fc.constantFrom(...PATHS) }),
-  fc.record({ kind: fc.constant('add' as const), item: fc.constantFrom('{ id: new-1, at: 3s, fault: pause, target: follower }', ': [') }),
+  fc.record({
+    kind: fc.constant('add' as const),
+    item: fc.constantFrom('{ id: new-1, at: 3s, fault: pause, target: follower }', ': ['),
+  }),
   fc.record({ kind: fc.constant('undo' as const) }),
   fc.record({ kind: fc.constant('redo' as const) }),
 )
@@ -32,7 +69,10 @@ let folder: string
 let library: PlanLibrary
 
 /** Answers the planner's requests from a real library. */
-const answers: Record<string, (request: { id: string; name: string; text: string; version: string | null }) => unknown> = {
+const answers: Record<
+  string,
+  (request: { id: string; name: string; text: string; version: string | null }) => unknown
+> = {
   'library:read': ({ id }) => library.read(id),
   'library:create': ({ name, text }) => library.create(name, text),
   'library:save': ({ id, text, version }) => library.save(id, text, version),
@@ -42,7 +82,11 @@ beforeEach(() => {
   folder = newFolder()
   library = new PlanLibrary(folder)
   const kept = new Map<string, string>()
-  vi.stubGlobal('localStorage', { getItem: (key: string) => kept.get(key) ?? null, setItem: (key: string, value: string) => kept.set(key, value), removeItem: (key: string) => kept.delete(key) })
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => kept.set(key, value),
+    removeItem: (key: string) => kept.delete(key),
+  })
   vi.stubGlobal('addEventListener', () => {})
   const answer = async (channel: string, request: never): Promise<unknown> => {
     try {
@@ -79,7 +123,12 @@ it('survives 300 random edits', async () => {
     }
     if (edit.kind === 'text') {
       const from = Math.floor(edit.at * before.length)
-      planner.dispatch(planner.state!.update({ changes: { from, to: Math.min(before.length, from + edit.length), insert: edit.insert }, userEvent: 'input.paste' }))
+      planner.dispatch(
+        planner.state!.update({
+          changes: { from, to: Math.min(before.length, from + edit.length), insert: edit.insert },
+          userEvent: 'input.paste',
+        }),
+      )
     } else if (edit.kind === 'set') planner.edit((text) => setValue(text, edit.path, edit.value))
     else if (edit.kind === 'remove') planner.edit((text) => removeValue(text, edit.path))
     else planner.edit((text) => addItem(text, 'timeline', edit.item))

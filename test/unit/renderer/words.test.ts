@@ -21,14 +21,22 @@ describe('numbers', () => {
 })
 
 it('every text of the window is used', () => {
-  const sources = readdirSync(ROOT, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(vue|ts)$/.test(name)).map((name) => readFileSync(join(ROOT, name), 'utf8')).join('\n')
+  const sources = readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.(vue|ts)$/.test(name))
+    .map((name) => readFileSync(join(ROOT, name), 'utf8'))
+    .join('\n')
   const named = new Set([...sources.matchAll(/['`]([a-zA-Z]+\.[\w.-]*)['`$]/g)].map((match) => match[1]!)) // `live.state.` for `live.state.${state}`
-  const isUsed = (key: string): boolean => named.has(key) || named.has(key.replace(/[^.]+$/, '')) || sources.includes(`window.${key.split('.').slice(0, -1).join('.')}`)
+  const isUsed = (key: string): boolean =>
+    named.has(key) ||
+    named.has(key.replace(/[^.]+$/, '')) ||
+    sources.includes(`window.${key.split('.').slice(0, -1).join('.')}`)
   const keys = flatten(window, '')
   expect(keys.length).toBeGreaterThan(400)
   expect(keys.filter((key) => !isUsed(key))).toEqual([])
 })
 
 function flatten(node: object, path: string): string[] {
-  return Object.entries(node).flatMap(([name, value]) => (typeof value === 'string' ? [path + name] : flatten(value as object, `${path}${name}.`)))
+  return Object.entries(node).flatMap(([name, value]) =>
+    typeof value === 'string' ? [path + name] : flatten(value as object, `${path}${name}.`),
+  )
 }

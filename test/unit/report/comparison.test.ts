@@ -22,10 +22,16 @@ variants:
 `
 const variant = (name: string): string => parsePlan(PLAN).variants.find((one) => one.name === name)!.text
 
-const run = (planText: string, report: Partial<Report> = {}): ReportModel => ({ ...model, planText, report: { ...model.report, ...report } })
+const run = (planText: string, report: Partial<Report> = {}): ReportModel => ({
+  ...model,
+  planText,
+  report: { ...model.report, ...report },
+})
 
 it('finds the values that a variant sets, with their paths', () => {
-  expect(planDifferences([PLAN, variant('slow')])).toEqual([{ path: 'cluster.raft.electionTimeout', values: ['[50ms, 100ms]', '[150ms, 300ms]'], initial: '[150ms, 300ms]' }])
+  expect(planDifferences([PLAN, variant('slow')])).toEqual([
+    { path: 'cluster.raft.electionTimeout', values: ['[50ms, 100ms]', '[150ms, 300ms]'], initial: '[150ms, 300ms]' },
+  ])
   expect(planDifferences([PLAN, variant('far')])).toEqual([
     { path: 'load.rate', values: ['100/s', '200/s'], initial: '200/s' },
     { path: 'timeline[0].for', values: ['1s', '2s'], initial: null },
@@ -42,29 +48,49 @@ it('names a value even if the other plan lacks its whole section', () => {
 })
 
 it('ignores defaults that only one plan spells out, and other ways to write a value', () => {
-  const spelledOut = PLAN.replace('nodes: 3, raft: {', 'nodes: 3, raft: { preVote: true, ').replace('warmup: 1s', 'warmup: 1000ms')
+  const spelledOut = PLAN.replace('nodes: 3, raft: {', 'nodes: 3, raft: { preVote: true, ').replace(
+    'warmup: 1s',
+    'warmup: 1000ms',
+  )
   expect(parsePlan(spelledOut).plan).not.toBeNull()
   expect(planDifferences([PLAN, spelledOut])).toEqual([])
-  expect(planDifferences([PLAN, spelledOut.replace('preVote: true', 'preVote: false')])).toMatchObject([{ path: 'cluster.raft.preVote', values: [null, 'false'], initial: 'true' }])
+  expect(planDifferences([PLAN, spelledOut.replace('preVote: true', 'preVote: false')])).toMatchObject([
+    { path: 'cluster.raft.preVote', values: [null, 'false'], initial: 'true' },
+  ])
 })
 
 it('begins with what differs and what changed most', () => {
   const a = run(PLAN, { elections: 103, availability: { requests: 0.519, slices: 0.5 } })
   const b = run(variant('slow'), { elections: 0, availability: { requests: 1, slices: 1 } })
-  expect(describeSideBySide([a, b]).title).toBe('Only electionTimeout differs: 103 → 0 elections, availability 51.90 % → 100 %')
+  expect(describeSideBySide([a, b]).title).toBe(
+    'Only electionTimeout differs: 103 → 0 elections, availability 51.90 % → 100 %',
+  )
   expect(compareRuns([a, a]).summary).toBe('Same plan and seed: no clear change of the key metrics')
 })
 
 it('shows beside a latency how many requests had no answer', () => {
   const { latency_ms } = model.report
-  const [broken, whole] = [{ ...latency_ms, p99: 3_000, unanswered: 480 }, { ...latency_ms, p99: 367, unanswered: 0 }].map((of) => run(PLAN, { latency_ms: of }))
+  const [broken, whole] = [
+    { ...latency_ms, p99: 3_000, unanswered: 480 },
+    { ...latency_ms, p99: 367, unanswered: 0 },
+  ].map((of) => run(PLAN, { latency_ms: of }))
   const metrics = blocksOf(describeSideBySide([broken!, whole!])).find((block) => block.kind === 'table')!
-  expect(metrics.rows).toContainEqual(['P99 latency', '3 s (480 without an answer, at their time limit)', '367 ms', '−2.63 s'])
+  expect(metrics.rows).toContainEqual([
+    'P99 latency',
+    '3 s (480 without an answer, at their time limit)',
+    '367 ms',
+    '−2.63 s',
+  ])
 })
 
 it('warns about other reasons for a difference', () => {
   const { plan, host } = model.report
-  const b = run(variant('far'), { plan: { ...plan, seed: 7 }, host: { ...host, cores: 64, raft: 'faultline 0.9' }, valid: false, invalid: ['It stalled.'] })
+  const b = run(variant('far'), {
+    plan: { ...plan, seed: 7 },
+    host: { ...host, cores: 64, raft: 'faultline 0.9' },
+    valid: false,
+    invalid: ['It stalled.'],
+  })
   expect(compareRuns([run(PLAN), b]).warnings).toEqual([
     expect.stringMatching(/^B is invalid/),
     expect.stringMatching(/^The load differs: load.rate/),
@@ -81,12 +107,18 @@ it('draws both runs on one axis that covers the longer one', () => {
   expect([block.chart.timeline.fromMs, block.chart.timeline.toMs]).toEqual([0, 90_000])
   expect(new Set(block.chart.lanes.map(({ id }) => id)).size).toBe(block.chart.lanes.length)
   expect(legend(block.chart).map(({ text }) => text.replaceAll(/<[^>]*>/g, ''))).toEqual(['A', 'B'])
-  for (const chart of chartsIn(block.chart, { fromMs: 10_000, toMs: 20_000 })) expect(chart.series.map(({ name, points }) => [name, points.length > 50])).toEqual([['A', true], ['B', true]])
+  for (const chart of chartsIn(block.chart, { fromMs: 10_000, toMs: 20_000 }))
+    expect(chart.series.map(({ name, points }) => [name, points.length > 50])).toEqual([
+      ['A', true],
+      ['B', true],
+    ])
 })
 
 it('names the default where a plan has no value, and the difference of each metric', () => {
   const bare = PLAN.replace(/, raft: \{[^}]*\}/, '')
-  const tables = blocksOf(describeSideBySide([run(bare, { elections: 1 }), run(PLAN, { elections: 4 })])).filter((block) => block.kind === 'table')
+  const tables = blocksOf(describeSideBySide([run(bare, { elections: 1 }), run(PLAN, { elections: 4 })])).filter(
+    (block) => block.kind === 'table',
+  )
   expect(tables[0]!.rows).toContainEqual(['Elections', '1', '4', '+3'])
   expect(tables[1]!.rows).toContainEqual([{ kind: 'code', text: 'cluster.raft.heartbeat' }, '50ms (default)', '16ms'])
 })
@@ -95,7 +127,13 @@ it('compares up to six runs on one axis', () => {
   const runs = [PLAN, variant('slow'), variant('far')].map((text, i) => run(text, { elections: 3 * i, run: `r${i}` }))
   const { summary, differences } = compareRuns(runs)
   expect(summary).toBe('Only electionTimeout, rate and for differ: 0 to 6 elections')
-  expect(differences[1]).toEqual({ path: 'load.rate', a: '100/s', b: '100/s', values: ['100/s', '100/s', '200/s'], default: '200/s' })
+  expect(differences[1]).toEqual({
+    path: 'load.rate',
+    a: '100/s',
+    b: '100/s',
+    values: ['100/s', '100/s', '200/s'],
+    default: '200/s',
+  })
   const blocks = blocksOf(describeSideBySide(runs))
   expect(blocks.find((block) => block.kind === 'table')!.rows).toContainEqual(['Elections', '0', '3', '6', '6'])
   const { chart } = blocks.find((block) => block.kind === 'timeline')!

@@ -9,13 +9,21 @@ import { changed, model } from './model'
 import { textOfHtml, withoutScripts } from './read-back'
 
 const film = filmOf(model, [17_000, 0, 17_300, 17_000, 99_000])
-const linkAt = (of: typeof film, atMs: number, name: string) => stateAt(of, atMs).links.find(({ from, to }) => `${from}->${to}` === name)!.fault
+const linkAt = (of: typeof film, atMs: number, name: string) =>
+  stateAt(of, atMs).links.find(({ from, to }) => `${from}->${to}` === name)!.fault
 
 describe('the state of the cluster in a film', () => {
   it('has the leader, or how long there has been none', () => {
     expect(stateAt(film, 16_999)).toMatchObject({ leader: { node: 'n2', term: 'term 1' }, leaderlessMs: 0, faults: [] })
-    expect(stateAt(film, 17_100)).toMatchObject({ leader: null, leaderlessMs: 100, faults: [{ id: 'crash-1', text: 'crash · n2' }] })
-    expect(stateAt(film, 17_100).nodes.find(({ id }) => id === 'n2')).toMatchObject({ state: 'down', faults: [{ id: 'crash-1' }] })
+    expect(stateAt(film, 17_100)).toMatchObject({
+      leader: null,
+      leaderlessMs: 100,
+      faults: [{ id: 'crash-1', text: 'crash · n2' }],
+    })
+    expect(stateAt(film, 17_100).nodes.find(({ id }) => id === 'n2')).toMatchObject({
+      state: 'down',
+      faults: [{ id: 'crash-1' }],
+    })
     expect(stateAt(film, 17_300).leader).toEqual({ node: 'n3', term: 'term 2' })
   })
 
@@ -28,7 +36,14 @@ describe('the state of the cluster in a film', () => {
   it('shows a fault only on the links that its calls name, with what it does there', () => {
     const cut = filmOf(
       changed(({ timeline, faults }) => {
-        timeline.faults.push({ id: 'cut-1', fault: 'partition', family: 'network', targets: ['n1'], planned: null, effective: [31_000, 32_000] })
+        timeline.faults.push({
+          id: 'cut-1',
+          fault: 'partition',
+          family: 'network',
+          targets: ['n1'],
+          planned: null,
+          effective: [31_000, 32_000],
+        })
         const calls = ['POST /proxies/n1-n4/toxics', 'POST /proxies/client-n1/toxics']
         faults.push({ ...faults[0]!, id: 'cut-1', fault: 'partition', parameters: [], calls })
       }),
@@ -37,7 +52,11 @@ describe('the state of the cluster in a film', () => {
     expect(linkAt(cut, 30_500, 'n1->n4')).toMatchObject({ id: 'slow-1' })
     expect(linkAt(cut, 31_500, 'n1->n4')).toMatchObject({ id: 'cut-1', effect: 'cut' })
     expect(linkAt(cut, 31_500, 'n1->n3')).toBeNull()
-    expect(stateAt(cut, 31_500).nodes.filter(({ faults }) => faults.length > 0).map(({ id }) => id)).toEqual(['n1'])
+    expect(
+      stateAt(cut, 31_500)
+        .nodes.filter(({ faults }) => faults.length > 0)
+        .map(({ id }) => id),
+    ).toEqual(['n1'])
   })
 })
 
@@ -55,10 +74,21 @@ describe('moving through a film', () => {
     const told: string[] = []
     const tell = (name: string) => (direction?: number) => void told.push(`${name} ${direction ?? ''}`.trim())
     const moves: FilmMoves = { play: tell('play'), event: tell('event'), fault: tell('fault'), speed: tell('speed') }
-    const pressed = (key: string, focused = '') => ({ key, ctrlKey: false, metaKey: false, altKey: false, target: { matches: (selectors: string) => selectors.split(', ').includes(focused) } as unknown as EventTarget })
+    const pressed = (key: string, focused = '') => ({
+      key,
+      ctrlKey: false,
+      metaKey: false,
+      altKey: false,
+      target: { matches: (selectors: string) => selectors.split(', ').includes(focused) } as unknown as EventTarget,
+    })
     for (const key of [' ', ',', ']', '>']) moveOf(pressed(key))!(moves)
     expect(told).toEqual(['play', 'event -1', 'fault 1', 'speed 1'])
-    expect([moveOf(pressed(' ', 'button')), moveOf(pressed('.', 'textarea')), moveOf(pressed('x')), moveOf({ ...pressed(','), ctrlKey: true })]).toEqual([null, null, null, null])
+    expect([
+      moveOf(pressed(' ', 'button')),
+      moveOf(pressed('.', 'textarea')),
+      moveOf(pressed('x')),
+      moveOf({ ...pressed(','), ctrlKey: true }),
+    ]).toEqual([null, null, null, null])
     expect([speedFrom(1, 1), speedFrom(0.1, -1)]).toEqual([2, 0.1])
   })
 
@@ -74,7 +104,9 @@ describe('the file of a film', () => {
 
   it('allows only its own script and no request, and is small', () => {
     const [, script] = /<script>([^]*?)<\/script>/.exec(html)!
-    expect(html.replaceAll('&#39;', "'")).toContain(`content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'sha256-${createHash('sha256').update(script!).digest('base64')}'"`)
+    expect(html.replaceAll('&#39;', "'")).toContain(
+      `content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'sha256-${createHash('sha256').update(script!).digest('base64')}'"`,
+    )
     expect(html.match(/<script>/g)).toHaveLength(1)
     expect(html).not.toMatch(/(src|href)="(?!#|data:)/)
     expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)

@@ -32,9 +32,22 @@ describe('every text format', () => {
   it.each(names)('%s can be made from the stored result of the first version', (format) => {
     const first = changed((copy) => {
       const { report, timeline } = copy
-      const later = ['summary', 'slos', 'alerts', 'uptime_windows', 'onsets_ms', 'unavailability_ms', 'stale_leader_ms', 'split_brain_ms', 'calibration', 'goodput', 'groups'] as const
+      const later = [
+        'summary',
+        'slos',
+        'alerts',
+        'uptime_windows',
+        'onsets_ms',
+        'unavailability_ms',
+        'stale_leader_ms',
+        'split_brain_ms',
+        'calibration',
+        'goodput',
+        'groups',
+      ] as const
       for (const key of later) delete (report as Partial<Report>)[key]
-      for (const fault of report.faults) for (const key of ['suspected_ms', 'committed_ms', 'alert_ms'] as const) delete fault[key]
+      for (const fault of report.faults)
+        for (const key of ['suspected_ms', 'committed_ms', 'alert_ms'] as const) delete fault[key]
       for (const fault of timeline.faults) delete (fault as Partial<typeof fault>).family
       for (const key of ['requests', 'failed'] as const) delete report.latency_ms[key]
       delete (report.fidelity as Partial<Report['fidelity']>).gates
@@ -50,7 +63,11 @@ describe('every text format', () => {
 describe('Markdown', () => {
   it('begins with the verdict, and stays below the limit of a comment by leaving out whole sections', () => {
     const long = changed(({ timeline }) => {
-      timeline.log = Array.from({ length: 1_000 }, (_, i) => ({ atMs: i, source: 'n1', text: `something happened, and this is its long description (${i})` }))
+      timeline.log = Array.from({ length: 1_000 }, (_, i) => ({
+        atMs: i,
+        source: 'n1',
+        text: `something happened, and this is its long description (${i})`,
+      }))
     })
     const text = renderMarkdown(long)
     expect(text.indexOf('HELD')).toBeLessThan(200)
@@ -64,14 +81,18 @@ describe('Markdown', () => {
     const many = changed((copy) => {
       copy.faults = Array.from({ length: 200 }, (_, i) => ({ ...copy.faults[0]!, id: `crash.${i + 1}` }))
     })
-    expect(renderMarkdown(many)).toMatch(/<b>Validity checks<\/b>[^]*\n\nLeft out, because GitHub refuses longer texts: Fault details\. /)
+    expect(renderMarkdown(many)).toMatch(
+      /<b>Validity checks<\/b>[^]*\n\nLeft out, because GitHub refuses longer texts: Fault details\. /,
+    )
   })
 
   it('shows a text from the plan as it was written', () => {
-    const text = renderMarkdown(changed((copy) => {
-      copy.report.plan.title = 'a | b <img> *c* #7'
-      copy.planText = 'title: "```"'
-    }))
+    const text = renderMarkdown(
+      changed((copy) => {
+        copy.report.plan.title = 'a | b <img> *c* #7'
+        copy.planText = 'title: "```"'
+      }),
+    )
     expect(text).toContain('# a \\| b \\<img\\> \\*c\\* \\#7\n')
     expect(text).toContain('````\ntitle: "```"\n````')
   })
@@ -89,35 +110,63 @@ describe('CSV', () => {
 
   it('lets a spreadsheet execute nothing', () => {
     const expectation = { metric: 'elections', expected: '== 0', observed: 0, held: true }
-    const text = renderCsv(changed(({ report }) => Object.assign(report, { expectations: [expectation, { ...expectation, expected: '=HYPERLINK("x,y")' }] })))
+    const text = renderCsv(
+      changed(({ report }) =>
+        Object.assign(report, { expectations: [expectation, { ...expectation, expected: '=HYPERLINK("x,y")' }] }),
+      ),
+    )
     expect(text).toContain("elections,'== 0,0,")
     expect(text).toContain(`elections,"'=HYPERLINK(""x,y"")",0,`)
   })
 })
 
 describe('JUnit XML', () => {
-  const casesOf = (of: ReportModel) => [...renderJunit(of).matchAll(/<testcase classname="([^"]*)" name="([^"]*)" time="[\d.]+">(?:<(\w+) message="([^"]*)"[^>]*>([^<]*)<)?/g)].map(([, ...found]) => found)
+  const casesOf = (of: ReportModel) =>
+    [
+      ...renderJunit(of).matchAll(
+        /<testcase classname="([^"]*)" name="([^"]*)" time="[\d.]+">(?:<(\w+) message="([^"]*)"[^>]*>([^<]*)<)?/g,
+      ),
+    ].map(([, ...found]) => found)
 
   it('has a case for each expectation, and gives a missed one its whole sentence twice', () => {
     const [first, second] = casesOf(missed)
-    expect(first).toEqual(['faultline.Leader crash under load', 'availability &gt;= 95%', undefined, undefined, undefined])
-    const sentence = 'recovery of crash-1: expected &lt;= 2s, observed 3.21 s, n = 1. Report: faultline report 20261123-213805-k3f9'
-    expect(second).toEqual(['faultline.Leader crash under load', 'recovery of crash-1 &lt;= 2s', 'failure', sentence, sentence])
+    expect(first).toEqual([
+      'faultline.Leader crash under load',
+      'availability &gt;= 95%',
+      undefined,
+      undefined,
+      undefined,
+    ])
+    const sentence =
+      'recovery of crash-1: expected &lt;= 2s, observed 3.21 s, n = 1. Report: faultline report 20261123-213805-k3f9'
+    expect(second).toEqual([
+      'faultline.Leader crash under load',
+      'recovery of crash-1 &lt;= 2s',
+      'failure',
+      sentence,
+      sentence,
+    ])
   })
 
   it('marks every case of an invalid run as an error, and an expectation without a value as skipped', () => {
-    const invalid = casesOf(changed(({ report }) => Object.assign(report, { valid: false, invalid: ['the host slept'] })))
+    const invalid = casesOf(
+      changed(({ report }) => Object.assign(report, { valid: false, invalid: ['the host slept'] })),
+    )
     expect(invalid.map(([, , outcome]) => outcome)).toEqual(['error', 'error', 'error', 'error'])
     expect(invalid[0]![3]).toContain('INVALID: The host slept.')
-    const open = casesOf(changed(({ report }) => {
-      report.verdict = 'INCONCLUSIVE'
-      report.expectations[0] = { ...report.expectations[0]!, observed: null, held: null }
-    }))
+    const open = casesOf(
+      changed(({ report }) => {
+        report.verdict = 'INCONCLUSIVE'
+        report.expectations[0] = { ...report.expectations[0]!, observed: null, held: null }
+      }),
+    )
     expect(open.map(([, , outcome]) => outcome)).toEqual(['skipped', undefined, undefined, undefined])
   })
 
   it('is never green without a verdict', () => {
-    const inconclusive = casesOf(changed(({ report }) => Object.assign(report, { verdict: 'INCONCLUSIVE', expectations: [] })))
+    const inconclusive = casesOf(
+      changed(({ report }) => Object.assign(report, { verdict: 'INCONCLUSIVE', expectations: [] })),
+    )
     expect(inconclusive.map(([, name, outcome]) => [name, outcome])).toEqual([['verdict', 'skipped']])
   })
 
@@ -125,7 +174,10 @@ describe('JUnit XML', () => {
     ['held', model],
     ['not held', missed],
     ['invalid', changed(({ report }) => Object.assign(report, { valid: false, invalid: ['the host slept'] }))],
-    ['without expectations', changed(({ report }) => Object.assign(report, { verdict: 'INCONCLUSIVE', expectations: [] }))],
+    [
+      'without expectations',
+      changed(({ report }) => Object.assign(report, { verdict: 'INCONCLUSIVE', expectations: [] })),
+    ],
     ['an odd length', changed(({ timeline }) => Object.assign(timeline, { toMs: 59_999.987_654 }))],
     ['an odd title', changed(({ report }) => Object.assign(report.plan, { title: '"<&>\'' }))],
   ])('is valid for the schema of Jenkins: %s', (_name, of) => {
@@ -137,7 +189,10 @@ describe('JUnit XML', () => {
       report.plan.title = 'v1.2\u0007'
       report.expectations = [report.expectations[0]!, report.expectations[0]!]
     })
-    expect(casesOf(twice).map(([group, name]) => [group, name])).toEqual([['faultline.v1_2\uFFFD', 'availability &gt;= 95%'], ['faultline.v1_2\uFFFD', 'availability &gt;= 95% (2)']])
+    expect(casesOf(twice).map(([group, name]) => [group, name])).toEqual([
+      ['faultline.v1_2\uFFFD', 'availability &gt;= 95%'],
+      ['faultline.v1_2\uFFFD', 'availability &gt;= 95% (2)'],
+    ])
   })
 })
 
@@ -166,7 +221,14 @@ describe('files', () => {
 
   it('of the run before are removed, and nothing else', async () => {
     const other = changed(({ report }) => Object.assign(report, { run: '20260101-000000-abcd' }))
-    const mine = ['notes.md', 'k3f9.md', 'Leader-crash-under-load.md', 'Leader-crash-under-load-20261123-213805-k3f9.md.bak', 'Leader-crash-under-load-20261123-213805-k3f9.txt', 'results.xml']
+    const mine = [
+      'notes.md',
+      'k3f9.md',
+      'Leader-crash-under-load.md',
+      'Leader-crash-under-load-20261123-213805-k3f9.md.bak',
+      'Leader-crash-under-load-20261123-213805-k3f9.txt',
+      'results.xml',
+    ]
     for (const name of mine) writeFileSync(join(dir, name), 'mine')
     const kept = [...mine, basename(await saveCopy(other, 'md', dir, print))]
     saveReport(model, 'json', dir)
@@ -194,7 +256,10 @@ describe('files', () => {
     expect(name).toBe('Leader-crash-under-load-20261123-213805-k3f9.pdf')
     writeFileSync(join(dir, name), 'mine')
     const copies = [await saveCopy(model, 'pdf', dir, print), await saveCopy(model, 'pdf', dir, print)]
-    expect(copies.map((path) => basename(path))).toEqual([name.replace('.pdf', '-2.pdf'), name.replace('.pdf', '-3.pdf')])
+    expect(copies.map((path) => basename(path))).toEqual([
+      name.replace('.pdf', '-2.pdf'),
+      name.replace('.pdf', '-3.pdf'),
+    ])
     expect(basename(proposedPath(name, dir))).toBe(name.replace('.pdf', '-4.pdf'))
     expect(readFileSync(join(dir, name), 'utf8')).toBe('mine')
     expect(readFileSync(copies[1]!, 'utf8')).toMatch(/^%PDF \d+$/)
@@ -203,7 +268,10 @@ describe('files', () => {
 
   it('a PDF that can’t be printed offers HTML instead, and leaves no file', async () => {
     const failed = saveCopy(model, 'pdf', dir, () => Promise.reject(new Error('GPU process crashed')))
-    await expect(failed).rejects.toMatchObject({ message: 'The PDF could not be printed: GPU process crashed', remedy: expect.stringContaining('HTML') })
+    await expect(failed).rejects.toMatchObject({
+      message: 'The PDF could not be printed: GPU process crashed',
+      remedy: expect.stringContaining('HTML'),
+    })
     expect(readdirSync(dir)).toEqual([])
   })
 

@@ -14,21 +14,48 @@ import { schemaProblems } from './junit-schema'
 import { repeated, runOf } from './repeated'
 import { newFolder } from '../../folder'
 
-const host = { os: 'Linux 6', cpu: 'a', cores: 2, node: '24', toxiproxy: '2', raft: 'faultline 1', system: 'faultline 1' }
-const recoveries = (ms: readonly (number | null)[], more?: Partial<Report>): RepeatModel => repeated(ms.map((one, i) => runOf(i + 1, one, more)))
-const around = (ms: number, count: number): number[] => Array.from({ length: count }, (_, i) => ms + 10 * (i - count / 2))
+const host = {
+  os: 'Linux 6',
+  cpu: 'a',
+  cores: 2,
+  node: '24',
+  toxiproxy: '2',
+  raft: 'faultline 1',
+  system: 'faultline 1',
+}
+const recoveries = (ms: readonly (number | null)[], more?: Partial<Report>): RepeatModel =>
+  repeated(ms.map((one, i) => runOf(i + 1, one, more)))
+const around = (ms: number, count: number): number[] =>
+  Array.from({ length: count }, (_, i) => ms + 10 * (i - count / 2))
 const baseline: Baseline = baselineOf(recoveries(around(200, 20)), host)
-const gated = (model: RepeatModel, before: Baseline | null = baseline): GatedPlan => gatePlan('plan.yaml', model.result, before)
+const gated = (model: RepeatModel, before: Baseline | null = baseline): GatedPlan =>
+  gatePlan('plan.yaml', model.result, before)
 
 describe('compared with a baseline, a plan', () => {
   it('whose service takes twice as long to recover fails, although it meets its limit', () => {
     const plan = gated(recoveries(around(400, 5)))
-    expect(plan).toMatchObject({ answer: 'failed', expectations: [{ limit: 'passed', baseline: { answer: 'worse', median: 195, margin: 97.5 } }, { answer: 'passed' }, { answer: 'passed', baseline: null }] })
+    expect(plan).toMatchObject({
+      answer: 'failed',
+      expectations: [
+        { limit: 'passed', baseline: { answer: 'worse', median: 195, margin: 97.5 } },
+        { answer: 'passed' },
+        { answer: 'passed', baseline: null },
+      ],
+    })
     expect(plan.expectations[0]!.baseline!.difference).toBeCloseTo(200, 0)
-    expect(reasonsOf(plan)).toEqual([{ expectation: 0, text: expect.stringMatching(/^recovery of crash-1 is worse than the baseline: 395 ms, before 195 ms\./) }])
+    expect(reasonsOf(plan)).toEqual([
+      {
+        expectation: 0,
+        text: expect.stringMatching(/^recovery of crash-1 is worse than the baseline: 395 ms, before 195 ms\./),
+      },
+    ])
   })
 
-  it.each([['as good', 200], ['worse by less than the margin', 240], ['better', 50]])('that is %s passes', (_what, ms) => {
+  it.each([
+    ['as good', 200],
+    ['worse by less than the margin', 240],
+    ['better', 50],
+  ])('that is %s passes', (_what, ms) => {
     expect(gated(recoveries(around(ms, 5))).answer).toBe('passed')
   })
 
@@ -38,21 +65,29 @@ describe('compared with a baseline, a plan', () => {
 
   it('with too few runs has no answer, and says how many would decide', () => {
     const plan = gated(recoveries([150, 400]))
-    expect(plan).toMatchObject({ answer: 'open', expectations: [{ baseline: { answer: 'unclear', runs_needed: expect.any(Number) } }, {}, {}] })
+    expect(plan).toMatchObject({
+      answer: 'open',
+      expectations: [{ baseline: { answer: 'unclear', runs_needed: expect.any(Number) } }, {}, {}],
+    })
     expect(canChange(plan)).toBe(true)
   })
 
   it('whose availability falls fails: larger values are better there', () => {
     const runs = Array.from({ length: 6 }, (_, i) => runOf(i + 1, 200))
     for (const { report } of runs) report.expectations[1]!.observed = 0.96 - report.plan.seed / 1_000
-    expect(gated(repeated(runs))).toMatchObject({ expectations: [{ answer: 'passed' }, { answer: 'failed', baseline: { answer: 'worse' } }, {}] })
+    expect(gated(repeated(runs))).toMatchObject({
+      expectations: [{ answer: 'passed' }, { answer: 'failed', baseline: { answer: 'worse' } }, {}],
+    })
   })
 })
 
 describe('without a baseline', () => {
   it('the median run decides about a limit', () => {
     expect(gated(recoveries([100, 100, 100, 100, 3_000]), null).answer).toBe('passed')
-    expect(gated(recoveries([100, 100, 3_000, 3_000, 3_000]), null)).toMatchObject({ answer: 'failed', expectations: [{ limit: 'failed' }, {}, {}] })
+    expect(gated(recoveries([100, 100, 3_000, 3_000, 3_000]), null)).toMatchObject({
+      answer: 'failed',
+      expectations: [{ limit: 'failed' }, {}, {}],
+    })
   })
 
   it('one history that is not linearizable is enough, and no more runs follow', () => {
@@ -93,7 +128,9 @@ describe('a gate of two plans', () => {
   })
 
   it('names the plan that failed first, and gives the reason', () => {
-    expect(markdownOf(describeGate(gate))).toMatch(/^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\.\*\*[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| recovery of crash-1 is worse/)
+    expect(markdownOf(describeGate(gate))).toMatch(
+      /^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\.\*\*[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| recovery of crash-1 is worse/,
+    )
   })
 
   it('has a suite for each plan in JUnit', () => {
@@ -106,11 +143,21 @@ describe('a gate of two plans', () => {
   it('appears on GitHub in the summary, and beside the line of the plan', () => {
     const file = join(dir, 'plan.yaml')
     const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-    for (const [name, value] of Object.entries({ GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: `${dir}-summary.md`, GITHUB_WORKSPACE: dir })) vi.stubEnv(name, value)
+    for (const [name, value] of Object.entries({
+      GITHUB_ACTIONS: 'true',
+      GITHUB_STEP_SUMMARY: `${dir}-summary.md`,
+      GITHUB_WORKSPACE: dir,
+    }))
+      vi.stubEnv(name, value)
     const text = 'title: x\nexpect:\n  - { metric: recovery }\n'
-    tellGitHub(gate, plans.map(() => ({ name: file, text, plan: null as never })))
+    tellGitHub(
+      gate,
+      plans.map(() => ({ name: file, text, plan: null as never })),
+    )
     expect(existsSync(`${dir}-summary.md`) && readFileSync(`${dir}-summary.md`, 'utf8')).toContain('FAILED')
     rmSync(`${dir}-summary.md`)
-    expect(written.mock.calls.map(([line]) => line)).toEqual([expect.stringMatching(/^::error::Leader crash: recovery of crash-1 is worse.*95 %25/)])
+    expect(written.mock.calls.map(([line]) => line)).toEqual([
+      expect.stringMatching(/^::error::Leader crash: recovery of crash-1 is worse.*95 %25/),
+    ])
   })
 })

@@ -13,10 +13,24 @@ const diagnosis: ScoredDiagnosis = {
       fromMs: 17_000,
       toMs: 22_000,
       alert: { atMs: 18_000, text: 'burns too fast' },
-      symptom: { kind: 'errors', fromMs: 17_000, toMs: 18_000, evidence: [{ what: 'requests not answered well', value: 20, usual: null, unit: '%', atMs: 17_500 }] },
+      symptom: {
+        kind: 'errors',
+        fromMs: 17_000,
+        toMs: 18_000,
+        evidence: [{ what: 'requests not answered well', value: 20, usual: null, unit: '%', atMs: 17_500 }],
+      },
       findings: [
         {
-          ...{ cause: 'crash', nodes: ['n2'], links: [], detail: null, fromMs: 17_000, toMs: 22_000, foundMs: 20_000, agreement: 1 },
+          ...{
+            cause: 'crash',
+            nodes: ['n2'],
+            links: [],
+            detail: null,
+            fromMs: 17_000,
+            toMs: 22_000,
+            foundMs: 20_000,
+            agreement: 1,
+          },
           evidence: [{ what: `n2 refuses ${EVIL}`, value: null, usual: null, unit: '', atMs: 19_000 }],
         },
       ],
@@ -39,9 +53,13 @@ describe('HTML report', () => {
   const html = renderHtml({ ...model, diagnosis, violation })
 
   it('has every section in the order of the document, and collapses all but the first part', () => {
-    const ids = [...html.matchAll(/<(section|details class="section") id="([^"]+)"/g)].map(([, element, id]) => `${element!.slice(0, 7)} ${id}`)
+    const ids = [...html.matchAll(/<(section|details class="section") id="([^"]+)"/g)].map(
+      ([, element, id]) => `${element!.slice(0, 7)} ${id}`,
+    )
     const expected = describeRun({ ...model, diagnosis, violation }).parts.flatMap(({ id, question, sections }) =>
-      question === null ? sections.map((section) => `section ${section.id}`) : [`section ${id}`, ...sections.map((section) => `details ${section.id}`)],
+      question === null
+        ? sections.map((section) => `section ${section.id}`)
+        : [`section ${id}`, ...sections.map((section) => `details ${section.id}`)],
     )
     expect(ids).toEqual(expected)
     expect(html).not.toMatch(/<details[^>]* open>/)
@@ -88,7 +106,12 @@ describe('HTML report', () => {
       timeline.log[0] = { atMs: 0, source: EVIL, text: EVIL }
       copy.hypothesis = EVIL
       copy.planText = EVIL
-      copy.violation = { ...violation, key: EVIL, operations: [{ ...violation.operations[1]!, client: EVIL, result: EVIL }], longest_order: [] }
+      copy.violation = {
+        ...violation,
+        key: EVIL,
+        operations: [{ ...violation.operations[1]!, client: EVIL, result: EVIL }],
+        longest_order: [],
+      }
     })
     const rendered = renderHtml({ ...nasty, diagnosis })
     expect(rendered).not.toContain('<script')
@@ -102,7 +125,17 @@ describe('HTML report', () => {
       report.latency_ms = { p50: null, p90: null, p99: null, p999: null, max: null }
       report.availability = { requests: null, slices: null }
       report.requests = { total: 0, ok: 0, fail: 0, unknown: 0 }
-      const bins = { ...timeline.bins, startMs: [], ok: [], fail: [], unknown: [], availability: [], p50: [], p99: [], max: [] }
+      const bins = {
+        ...timeline.bins,
+        startMs: [],
+        ok: [],
+        fail: [],
+        unknown: [],
+        availability: [],
+        p50: [],
+        p99: [],
+        max: [],
+      }
       Object.assign(timeline, { toMs: 0, phases: [], faults: [], nodes: [], leadership: [], log: [], bins })
     })
     const silent = changed(({ timeline: { bins } }) => {
@@ -120,7 +153,9 @@ describe('HTML report', () => {
   })
 
   it('an invalid run says so and why, above its numbers', () => {
-    const invalid = renderHtml(changed(({ report }) => Object.assign(report, { valid: false, invalid: ['send lag p99 was 4.1 ms'] })))
+    const invalid = renderHtml(
+      changed(({ report }) => Object.assign(report, { valid: false, invalid: ['send lag p99 was 4.1 ms'] })),
+    )
     const text = textOfHtml(invalid)
     expect(invalid).toContain('<title>INVALID: Leader crash under load</title>')
     expect(text).toContain('INVALID run COMPLETED Send lag p99 was 4.1 ms.')

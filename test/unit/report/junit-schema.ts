@@ -1,6 +1,6 @@
 /**
- * Checks JUnit XML by the rules of `junit-10.xsd`, with which Jenkins' xunit plugin validates a file before it reads it. All versions of that
- * schema are covered: older ones accept times with up to three decimals only.
+ * Checks JUnit XML by the rules of `junit-10.xsd`, with which Jenkins' xunit plugin validates a file before it reads
+ * it. All versions of that schema are covered: older ones accept times with up to three decimals only.
  */
 interface Rule {
   required: string[]
@@ -18,7 +18,11 @@ const rules: Record<string, Rule> = {
     optional: ['group', 'time', 'skipped', 'timestamp', 'hostname', 'id', 'package', 'file', 'log', 'url'],
     children: ['testsuite', 'properties', 'testcase', 'system-out', 'system-err'],
   },
-  testcase: { required: ['name'], optional: ['time', 'classname', 'group'], children: ['skipped', 'error', 'failure', 'system-out', 'system-err'] },
+  testcase: {
+    required: ['name'],
+    optional: ['time', 'classname', 'group'],
+    children: ['skipped', 'error', 'failure', 'system-out', 'system-err'],
+  },
   properties: { required: [], optional: [], children: ['property'] },
   property: { required: ['name', 'value'], optional: [], children: [] },
   skipped: TEXT,
@@ -32,7 +36,9 @@ const TIME = /^\d+(\.\d{0,3})?$/
 export function schemaProblems(xml: string): string[] {
   const problems: string[] = []
   const open: string[] = []
-  for (const [, text, closing, name, attributes, empty] of xml.replace(/^<\?xml[^>]*\?>/, '').matchAll(/([^<]*)<(\/?)([\w-]+)((?:\s+[\w-]+="[^"<]*")*)\s*(\/?)>/g)) {
+  for (const [, text, closing, name, attributes, empty] of xml
+    .replace(/^<\?xml[^>]*\?>/, '')
+    .matchAll(/([^<]*)<(\/?)([\w-]+)((?:\s+[\w-]+="[^"<]*")*)\s*(\/?)>/g)) {
     const parent = open.at(-1)
     if (text!.trim() !== '' && rules[parent ?? '']?.hasText !== true) problems.push(`text in ${parent}: ${text}`)
     if (closing !== '') {
@@ -40,11 +46,14 @@ export function schemaProblems(xml: string): string[] {
       continue
     }
     const rule = rules[name!]
-    if (!rule || (parent === undefined ? name !== 'testsuites' : !rules[parent]?.children.includes(name!))) problems.push(`${name} in ${parent}`)
+    if (!rule || (parent === undefined ? name !== 'testsuites' : !rules[parent]?.children.includes(name!)))
+      problems.push(`${name} in ${parent}`)
     const present = new Map([...attributes!.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, key, value]) => [key!, value!]))
     for (const key of rule?.required ?? []) if (!present.has(key)) problems.push(`${name} without ${key}`)
-    for (const key of present.keys()) if (rule && ![...rule.required, ...rule.optional].includes(key)) problems.push(`${name} with ${key}`)
-    if (present.has('time') && !TIME.test(present.get('time')!)) problems.push(`${name} with time="${present.get('time')}"`)
+    for (const key of present.keys())
+      if (rule && ![...rule.required, ...rule.optional].includes(key)) problems.push(`${name} with ${key}`)
+    if (present.has('time') && !TIME.test(present.get('time')!))
+      problems.push(`${name} with time="${present.get('time')}"`)
     if (empty === '') open.push(name!)
   }
   return [...problems, ...open.map((name) => `${name} is not closed`)]

@@ -11,7 +11,12 @@ const violation = (operations: Violation['operations'], longest_order: number[] 
 
 it('a violation is drawn as one lane a client, by what came before what', () => {
   const seen = violation(
-    [put(0, 1, 'a', { client: 'A' }), unknown(put(2, 3, 'b', { client: 'B' })), get(4, 5, 'b', { client: 'A' }), get(6, 5000, 'a', { client: 'C' })],
+    [
+      put(0, 1, 'a', { client: 'A' }),
+      unknown(put(2, 3, 'b', { client: 'B' })),
+      get(4, 5, 'b', { client: 'A' }),
+      get(6, 5000, 'a', { client: 'C' }),
+    ],
     [0, 1, 2],
   )
   expect(violationLines(seen)).toEqual([
@@ -32,7 +37,14 @@ it('a violation is drawn as one lane a client, by what came before what', () => 
 })
 
 it('a client with two operations at once has two lanes, one below the other', () => {
-  const { lanes } = layOut(violation([put(0, 9, 'a', { client: 'A' }), get(1, 2, null, { client: 'B' }), put(3, 5, 'b', { client: 'A' }), put(10, 11, 'c', { client: 'A' })]))
+  const { lanes } = layOut(
+    violation([
+      put(0, 9, 'a', { client: 'A' }),
+      get(1, 2, null, { client: 'B' }),
+      put(3, 5, 'b', { client: 'A' }),
+      put(10, 11, 'c', { client: 'A' }),
+    ]),
+  )
   expect(lanes.map(({ client, bars }) => [client, bars.map(({ position }) => position)])).toEqual([
     ['A', [0, 3]],
     ['A', [2]],
@@ -41,13 +53,15 @@ it('a client with two operations at once has two lanes, one below the other', ()
 })
 
 it('a bar says what was asked and answered', () => {
-  const { lanes } = layOut(violation([
-    put(0, 1, '', { prior: null }),
-    cas(2, 3, null, 'b', false, { prior: '' }),
-    unknown(cas(4, 5, 'b', 'c', true)),
-    { ...del(6, 7), client: 'c2' },
-    { ...get(8, 9, null), client: 'c2' },
-  ]))
+  const { lanes } = layOut(
+    violation([
+      put(0, 1, '', { prior: null }),
+      cas(2, 3, null, 'b', false, { prior: '' }),
+      unknown(cas(4, 5, 'b', 'c', true)),
+      { ...del(6, 7), client: 'c2' },
+      { ...get(8, 9, null), client: 'c2' },
+    ]),
+  )
   expect(lanes.flatMap(({ bars }) => bars.map(({ label }) => label))).toEqual([
     'put "", before it absent',
     'cas absent to "b" → left as it was, before it ""',

@@ -23,7 +23,11 @@ const figure = (name: string, of: Report) => {
 const terminalText = (of: Report) => summaryOfModel({ ...model, report: of }, 200)
 
 describe('an invalid run', () => {
-  const invalid: Report = { ...report, valid: false, invalid: ['Requests were sent late: send-lag p99 4.1 ms, limit 2 ms.', 'the host slept'] }
+  const invalid: Report = {
+    ...report,
+    valid: false,
+    invalid: ['Requests were sent late: send-lag p99 4.1 ms, limit 2 ms.', 'the host slept'],
+  }
 
   it('opens with INVALID and the reasons, never with its verdict', () => {
     const opening = 'INVALID: Requests were sent late: send-lag p99 4.1 ms, limit 2 ms. The host slept.'
@@ -41,23 +45,36 @@ describe('an invalid run', () => {
 })
 
 it('a run that did not hold says which expectations were not met, with both values', () => {
-  const expectations = report.expectations.map((one, i) => (i === 0 ? { ...one, observed: 0.9, held: false } : i === 1 ? { ...one, observed: null, held: null } : one))
-  expect(summaryOf({ ...report, verdict: 'NOT_HELD', expectations })).toMatch(/^NOT HELD: 1 of 4 expectations was not met: availability was 90\.00 %, expected >= 95%\./)
+  const expectations = report.expectations.map((one, i) =>
+    i === 0 ? { ...one, observed: 0.9, held: false } : i === 1 ? { ...one, observed: null, held: null } : one,
+  )
+  expect(summaryOf({ ...report, verdict: 'NOT_HELD', expectations })).toMatch(
+    /^NOT HELD: 1 of 4 expectations was not met: availability was 90\.00 %, expected >= 95%\./,
+  )
 })
 
 it('an observed value has the unit of its metric', () => {
-  const text = (metric: string, observed: number): string => observedText({ metric, expected: '', observed, held: true }, report)
-  const units = metricNames.filter((name) => metrics[name].unit !== 'word').map((name) => [metrics[name].unit, /[\d,.]+(.*)/.exec(text(name, 1_234))![1]])
+  const text = (metric: string, observed: number): string =>
+    observedText({ metric, expected: '', observed, held: true }, report)
+  const units = metricNames
+    .filter((name) => metrics[name].unit !== 'word')
+    .map((name) => [metrics[name].unit, /[\d,.]+(.*)/.exec(text(name, 1_234))![1]])
   expect(new Set(units.map(String))).toEqual(new Set(['ratio, %', 'duration, s', 'count,', 'rate,/s']))
   expect(text('attempts', 1.08)).toBe('1.08')
 })
 
 describe('an objective that was missed, although the plan holds', () => {
-  const writes = { name: 'writes', objective: 0.99, good: { outcome: 'ok' as const, withinMs: null, check: null }, alerts: null }
+  const writes = {
+    name: 'writes',
+    objective: 0.99,
+    good: { outcome: 'ok' as const, withinMs: null, check: null },
+    alerts: null,
+  }
   // 60 of 4,500 requests are refused, and 45 may be
   const broken = records({ operations: load((_, ms) => (ms >= 20_000 && ms < 20_600 ? REFUSED : {})) })
   const judged = judge(broken, plan({ slos: [writes], expect: [expectation('availability', '>= 95%', 0.95)] }))
-  const sentence = 'The objective writes was missed: 98.66 % of the requests were good, and 99.00 % should be, which is 133 % of its error budget.'
+  const sentence =
+    'The objective writes was missed: 98.66 % of the requests were good, and 99.00 % should be, which is 133 % of its error budget.'
 
   it('stands beside the verdict in every format, and leaves it as it is', () => {
     expect(judged.report).toMatchObject({ verdict: 'HELD', summary: `HELD: The one expectation was met. ${sentence}` })
@@ -66,29 +83,48 @@ describe('an objective that was missed, although the plan holds', () => {
   })
 
   it('is not repeated if an expectation is about it, or if it was reached', () => {
-    const expected = judge(broken, plan({ slos: [writes], expect: [expectation('slo', '== met', 'met', { slo: 'writes' })] })).report
-    expect(expected).toMatchObject({ verdict: 'NOT_HELD', summary: 'NOT HELD: 1 of 1 expectation was not met: slo (writes) was missed, expected == met.' })
-    expect(judge(records(), plan({ slos: [writes], expect: [expectation('availability', '>= 95%', 0.95)] })).report.summary).toBe('HELD: The one expectation was met.')
+    const expected = judge(
+      broken,
+      plan({ slos: [writes], expect: [expectation('slo', '== met', 'met', { slo: 'writes' })] }),
+    ).report
+    expect(expected).toMatchObject({
+      verdict: 'NOT_HELD',
+      summary: 'NOT HELD: 1 of 1 expectation was not met: slo (writes) was missed, expected == met.',
+    })
+    expect(
+      judge(records(), plan({ slos: [writes], expect: [expectation('availability', '>= 95%', 0.95)] })).report.summary,
+    ).toBe('HELD: The one expectation was met.')
   })
 })
 
 it('an inconclusive run says what could not be decided, and why', () => {
   const open = report.expectations.map((one) => ({ ...one, observed: null, held: null }))
-  const without = (n: number) => Array.from({ length: n }, (_, i) => ({ ...report.faults[0]!, id: `crash-${i + 1}`, not_shown: 'it never started' }))
-  const sentence = (of: Partial<Report>) => summaryOf({ ...report, verdict: 'INCONCLUSIVE', faults: [], slos: [], ...of })
-  expect(sentence({ expectations: open.slice(0, 2) })).toBe('INCONCLUSIVE: No expectation could be decided: no value for availability, recovery of crash-1.')
-  expect(sentence({ faults: without(5) })).toMatch(/^INCONCLUSIVE: 4 of 4 expectations were met, but crash-1 has no confirmed effect .*; 2 other faults have none either\.$/)
+  const without = (n: number) =>
+    Array.from({ length: n }, (_, i) => ({ ...report.faults[0]!, id: `crash-${i + 1}`, not_shown: 'it never started' }))
+  const sentence = (of: Partial<Report>) =>
+    summaryOf({ ...report, verdict: 'INCONCLUSIVE', faults: [], slos: [], ...of })
+  expect(sentence({ expectations: open.slice(0, 2) })).toBe(
+    'INCONCLUSIVE: No expectation could be decided: no value for availability, recovery of crash-1.',
+  )
+  expect(sentence({ faults: without(5) })).toMatch(
+    /^INCONCLUSIVE: 4 of 4 expectations were met, but crash-1 has no confirmed effect .*; 2 other faults have none either\.$/,
+  )
 })
 
 describe('a P99', () => {
   // every second request is refused at once
-  const { report: refusing } = judge(records({ operations: load((_, ms) => (ms % 20 === 0 ? REFUSED : {})) }), plan({ expect: [expectation('latency.p99', '<= 5ms', 5)] }))
+  const { report: refusing } = judge(
+    records({ operations: load((_, ms) => (ms % 20 === 0 ? REFUSED : {})) }),
+    plan({ expect: [expectation('latency.p99', '<= 5ms', 5)] }),
+  )
 
   it('says how many requests had no answer, and that they count at the client’s time limit', () => {
     const covers = 'of 4,500 requests; 2,250 without an answer count at the client’s time limit'
     expect(figure('P99 latency', refusing)).toMatchObject({ value: '3 s', note: covers })
     expect(terminalText(refusing)).toMatch(new RegExp(`P99 latency +3 s +${covers}`))
-    expect(terminalText(refusing)).toMatch(/latency\.p99 +<= 5ms +3 s \(2,250 without an answer, at their time limit\) +✕ not met/)
+    expect(terminalText(refusing)).toMatch(
+      /latency\.p99 +<= 5ms +3 s \(2,250 without an answer, at their time limit\) +✕ not met/,
+    )
   })
 
   it('is missing with too few requests, with their number', () => {
@@ -98,17 +134,31 @@ describe('a P99', () => {
 })
 
 describe('recovery', () => {
-  const one: FaultResult = { ...report.faults[0]!, effective_ms: 1_000, onset_ms: 1_010, restored_ms: 1_700, censored_at_ms: null }
+  const one: FaultResult = {
+    ...report.faults[0]!,
+    effective_ms: 1_000,
+    onset_ms: 1_010,
+    restored_ms: 1_700,
+    censored_at_ms: null,
+  }
   const of = (...faults: FaultResult[]) => figure('Recovery', { ...report, faults })
 
   it('is that of the slowest fault', () => {
-    expect(of(one, { ...one, id: 'b', restored_ms: 1_900 })).toMatchObject({ value: '900 ms', note: expect.stringContaining('b, ') })
-    expect(of(one, { ...one, id: 'b', restored_ms: null, censored_at_ms: 6_000 })).toMatchObject({ value: 'not restored', note: 'b, observed for 5 s' })
+    expect(of(one, { ...one, id: 'b', restored_ms: 1_900 })).toMatchObject({
+      value: '900 ms',
+      note: expect.stringContaining('b, '),
+    })
+    expect(of(one, { ...one, id: 'b', restored_ms: null, censored_at_ms: 6_000 })).toMatchObject({
+      value: 'not restored',
+      note: 'b, observed for 5 s',
+    })
   })
 
   it('is a lower limit where requests succeeded again, but not for long enough until the next fault', () => {
     const soon = { ...one, id: 'soon', restored_ms: null, censored_at_ms: 4_000, restored_not_before_ms: 1_208 }
-    expect(of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', restored_not_before_ms: 1_900 })).toMatchObject({ value: '≥ 900 ms', note: 'later, observed for 3 s' })
+    expect(
+      of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', restored_not_before_ms: 1_900 }),
+    ).toMatchObject({ value: '≥ 900 ms', note: 'later, observed for 3 s' })
     expect(of({ ...one, restored_ms: 6_000 }, soon)).toMatchObject({ value: '5 s' })
     expect(of(soon, { ...soon, restored_not_before_ms: 4_000 })).toMatchObject({ value: 'not restored' })
     const expected = { metric: 'recovery', expected: '<= 100ms', observed: null, held: false }
@@ -118,10 +168,18 @@ describe('recovery', () => {
   it('counts from the end of a load fault, as too much load is no recovery', () => {
     const spike = { ...one, id: 'spike-1', fault: 'spike', undone_ms: 5_000, restored_ms: 6_480 }
     expect(of(spike)).toMatchObject({ value: '1.48 s', note: 'spike-1, from its end until requests succeeded again' })
-    expect(of(spike, { ...one, restored_ms: 3_000 })).toMatchObject({ value: '2 s', note: 'crash-1, from its effect until requests succeeded again' })
+    expect(of(spike, { ...one, restored_ms: 3_000 })).toMatchObject({
+      value: '2 s',
+      note: 'crash-1, from its effect until requests succeeded again',
+    })
     expect(of({ ...spike, restored_ms: 4_000 })).toMatchObject({ value: '0 ms' })
     expect(figuresOf({ report: { ...report, faults: [spike] } }).recovery_ms).toBe(1_480)
-    expect(observedText({ metric: 'recovery', fault: 'spike-1', expected: '<= 2s', observed: 5_480, held: false }, { ...report, faults: [spike] })).toBe('5.48 s')
+    expect(
+      observedText(
+        { metric: 'recovery', fault: 'spike-1', expected: '<= 2s', observed: 5_480, held: false },
+        { ...report, faults: [spike] },
+      ),
+    ).toBe('5.48 s')
   })
 
   it('is not measured, rather than 0, where the run ended before the fault or right after it', () => {
@@ -137,22 +195,36 @@ describe('recovery', () => {
       plan({ timeline: [crash('crash-1', 2_000)], expect: [expectation('recovery', '<= 2s', 2_000)] }),
     )
     expect(terminalText(canceled.report)).toMatch(/recovery +<= 2s +not measured +\? undecided/)
-    expect(cellsWith('0 ms', /<details class="section" id="faults">.*?<\/details>/s.exec(renderHtml(canceled))![0])).toEqual([])
+    expect(
+      cellsWith('0 ms', /<details class="section" id="faults">.*?<\/details>/s.exec(renderHtml(canceled))![0]),
+    ).toEqual([])
   })
 
   it('of a run that was canceled before its load has no counts of 0 either', () => {
-    const early = judge(records({ operations: [], acks: [], closing: { end: 'CANCELED', stoppedBy: 'person', loadStartNs: null } }), plan())
+    const early = judge(
+      records({ operations: [], acks: [], closing: { end: 'CANCELED', stoppedBy: 'person', loadStartNs: null } }),
+      plan(),
+    )
     expect(cellsWith('0 ms', renderHtml(early))).toEqual([])
   })
 })
 
 describe('an outage without an alert', () => {
-  const slo = { name: 'writes', objective: 0.99, good: { outcome: 'ok' as const, withinMs: null, check: null }, alerts: null }
-  const silent = (change: Parameters<typeof load>[0], more: Parameters<typeof plan>[0] = {}) => judge(records({ operations: load(change) }), plan({ slos: [slo], ...more })).report
+  const slo = {
+    name: 'writes',
+    objective: 0.99,
+    good: { outcome: 'ok' as const, withinMs: null, check: null },
+    alerts: null,
+  }
+  const silent = (change: Parameters<typeof load>[0], more: Parameters<typeof plan>[0] = {}) =>
+    judge(records({ operations: load(change) }), plan({ slos: [slo], ...more })).report
 
   it('comes with the reason that `plan check` gives', () => {
     const rare = { ...plan().loads[0]!, ratePerS: 20 }
-    const found = silent((_, ms) => (ms % 50 > 0 ? null : ms >= 17_000 && ms < 29_000 ? REFUSED : {}), { loads: [rare], phases: { warmupMs: 5_000, baselineMs: 10_000, faultsMs: 10_000, recoveryMs: 5_000 } })
+    const found = silent((_, ms) => (ms % 50 > 0 ? null : ms >= 17_000 && ms < 29_000 ? REFUSED : {}), {
+      loads: [rare],
+      phases: { warmupMs: 5_000, baselineMs: 10_000, faultsMs: 10_000, recoveryMs: 5_000 },
+    })
     expect(found.alerts).toEqual([])
     expect(found.no_alert).toMatchObject([{ slo: 'writes' }])
     expect(found.no_alert![0]!.reasons.slice(0, 2)).toEqual([
@@ -163,13 +235,19 @@ describe('an outage without an alert', () => {
 
   it('says how long an outage each rule needs, and how fast the budget burned', () => {
     const { no_alert } = silent((_, ms) => (ms >= 17_000 && ms < 17_500 ? REFUSED : {}))
-    expect(no_alert![0]!.reasons[0]).toBe('14.4x over 5s needs a full outage of more than 720ms; its burn rate reached 10x')
+    expect(no_alert![0]!.reasons[0]).toBe(
+      '14.4x over 5s needs a full outage of more than 720ms; its burn rate reached 10x',
+    )
   })
 
   it('says when nothing was settled while requests hung', () => {
     // every request from 17 000 on times out 4 s later; one in ten settles at once
-    const { no_alert } = silent((_, ms) => (ms >= 17_000 && ms < 20_900 ? (ms % 100 === 0 ? REFUSED : timedOut(ms)) : ms >= 20_900 ? null : {}))
-    expect(no_alert![0]!.reasons[0]).toContain('14.4x over 5s could not be evaluated during the outage: fewer than 20 requests were settled within 400ms')
+    const { no_alert } = silent((_, ms) =>
+      ms >= 17_000 && ms < 20_900 ? (ms % 100 === 0 ? REFUSED : timedOut(ms)) : ms >= 20_900 ? null : {},
+    )
+    expect(no_alert![0]!.reasons[0]).toContain(
+      '14.4x over 5s could not be evaluated during the outage: fewer than 20 requests were settled within 400ms',
+    )
   })
 
   it('is not mentioned where an alert fired, or nothing was bad', () => {

@@ -23,24 +23,52 @@ export const readBack: Record<ReportFormat, (file: string) => Read> = {
 function readText(text: string): Read {
   const words = text.replace(/\s+/g, ' ')
   const after = (name: string): string => new RegExp(`${name} ([\\d.]+ \\S+)`).exec(words)?.[1] ?? 'missing'
-  return { verdict: /[✓✕?!] (NOT HELD|HELD|INCONCLUSIVE|INVALID)\b/.exec(words)?.[1] ?? 'missing', availability: after('Availability'), p99: after('P99 latency'), recovery: after('Recovery') }
+  return {
+    verdict: /[✓✕?!] (NOT HELD|HELD|INCONCLUSIVE|INVALID)\b/.exec(words)?.[1] ?? 'missing',
+    availability: after('Availability'),
+    p99: after('P99 latency'),
+    recovery: after('Recovery'),
+  }
 }
 
 function readCsv(file: string): Read {
-  const rows = file.replace(/^\uFEFF/, '').split('\r\n').map((line) => line.split(','))
-  const after = (name: string): string => rows.find(([first, value]) => first === name && /^[\d.]+$/.test(value ?? ''))!.slice(1, 3).join(' ')
-  return { verdict: rows[rows.findIndex(([first, second]) => first === 'Verdict' && second === 'Reason') + 1]![0]!, availability: after('Availability'), p99: after('P99 latency'), recovery: after('Recovery') }
+  const rows = file
+    .replace(/^\uFEFF/, '')
+    .split('\r\n')
+    .map((line) => line.split(','))
+  const after = (name: string): string =>
+    rows
+      .find(([first, value]) => first === name && /^[\d.]+$/.test(value ?? ''))!
+      .slice(1, 3)
+      .join(' ')
+  return {
+    verdict: rows[rows.findIndex(([first, second]) => first === 'Verdict' && second === 'Reason') + 1]![0]!,
+    availability: after('Availability'),
+    p99: after('P99 latency'),
+    recovery: after('Recovery'),
+  }
 }
 
 function readJunit(file: string): Read {
-  const property = (name: string): string => new RegExp(`<property name="${name}" value="([^"]*)"/>`).exec(file)?.[1] ?? 'missing'
-  return { verdict: property('Verdict'), availability: property('Availability'), p99: property('P99 latency'), recovery: property('Recovery') }
+  const property = (name: string): string =>
+    new RegExp(`<property name="${name}" value="([^"]*)"/>`).exec(file)?.[1] ?? 'missing'
+  return {
+    verdict: property('Verdict'),
+    availability: property('Availability'),
+    p99: property('P99 latency'),
+    recovery: property('Recovery'),
+  }
 }
 
 function readJson(file: string): Read {
   const { verdict, availability, latency_ms, faults } = JSON.parse(file) as Report
   const { effective_ms, restored_ms } = faults.find((fault) => fault.restored_ms !== null)!
-  return { verdict: verdict.replace('_', ' '), availability: `${Number((availability.requests! * 100).toFixed(2))} %`, p99: `${latency_ms.p99} ms`, recovery: `${restored_ms! - effective_ms!} ms` }
+  return {
+    verdict: verdict.replace('_', ' '),
+    availability: `${Number((availability.requests! * 100).toFixed(2))} %`,
+    p99: `${latency_ms.p99} ms`,
+    recovery: `${restored_ms! - effective_ms!} ms`,
+  }
 }
 
 /** Removes what a browser without scripts doesn't show. */
@@ -53,18 +81,30 @@ export function textOfHtml(html: string): string {
   return body.replace(/&(amp|lt|gt|quot|#39);/g, (entity) => entities[entity] ?? entity).replace(/\s+/g, ' ')
 }
 
-/** Returns the text of a PDF by Chromium, where the font `F5` is object 5. Its glyphs have a table that maps them to characters. */
+/**
+ * Returns the text of a PDF by Chromium, where the font `F5` is object 5. Its glyphs have a table that maps them to
+ * characters.
+ */
 export function textOfPdf(pdf: Buffer): string {
   const objects = new Map<string, string>()
   for (const { 1: id, index } of pdf.toString('latin1').matchAll(/(?:^|\n)(\d+) 0 obj\n/g)) {
     const from = pdf.indexOf('\n', index + 1) + 1
     const [end, stream] = [pdf.indexOf('endobj', from), pdf.indexOf('stream\n', from)]
     const isPacked = stream > 0 && stream < end && pdf.subarray(from, stream).includes('FlateDecode')
-    objects.set(id!, isPacked ? inflateSync(pdf.subarray(stream + 7), { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1') : pdf.toString('latin1', from, end))
+    objects.set(
+      id!,
+      isPacked
+        ? inflateSync(pdf.subarray(stream + 7), { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1')
+        : pdf.toString('latin1', from, end),
+    )
   }
-  const glyphsOf = (font: string): Map<string, string> => glyphs(objects.get(/\/ToUnicode (\d+) 0 R/.exec(objects.get(font) ?? '')?.[1] ?? '') ?? '')
+  const glyphsOf = (font: string): Map<string, string> =>
+    glyphs(objects.get(/\/ToUnicode (\d+) 0 R/.exec(objects.get(font) ?? '')?.[1] ?? '') ?? '')
   const fonts = new Map([...objects.keys()].map((id) => [id, glyphsOf(id)] as const).filter(([, map]) => map.size > 0))
-  return [...objects.values()].filter((content) => content.includes(' Tf\n')).map((content) => drawnText(content, fonts)).join('\n')
+  return [...objects.values()]
+    .filter((content) => content.includes(' Tf\n'))
+    .map((content) => drawnText(content, fonts))
+    .join('\n')
 }
 
 /** @returns characters by glyph, as hexadecimal digits */
@@ -73,7 +113,10 @@ function glyphs(table: string): Map<string, string> {
   for (const [, from, to, code] of table.matchAll(/^<(\w+)>(?: <(\w+)>)? <(\w{4})>$/gm)) {
     const first = parseInt(from!, 16)
     for (let glyph = first; glyph <= parseInt(to ?? from!, 16); glyph++) {
-      map.set(glyph.toString(16).toUpperCase().padStart(from!.length, '0'), String.fromCodePoint(parseInt(code!, 16) + glyph - first))
+      map.set(
+        glyph.toString(16).toUpperCase().padStart(from!.length, '0'),
+        String.fromCodePoint(parseInt(code!, 16) + glyph - first),
+      )
     }
   }
   return map

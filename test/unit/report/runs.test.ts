@@ -7,13 +7,26 @@ import { model } from './model'
 
 const figures = figuresOf(model)
 const run = (id: string, rest: Partial<RunSummary> = {}): RunSummary => ({
-  ...{ run: id, title: 'Leader crash', started: `2026-01-0${id}T00:00:00.000Z`, end: 'COMPLETED', verdict: 'HELD', valid: true, invalid: [], sha256: '' },
+  ...{
+    run: id,
+    title: 'Leader crash',
+    started: `2026-01-0${id}T00:00:00.000Z`,
+    end: 'COMPLETED',
+    verdict: 'HELD',
+    valid: true,
+    invalid: [],
+    sha256: '',
+  },
   ...{ note: '', tags: [], duration_ms: 60_000, figures },
   ...rest,
 })
 const all = [
   run('1', { note: 'Before the upgrade', tags: ['nightly'] }),
-  run('2', { title: 'Partition', valid: false, figures: { ...figures, recovery: 'not restored', recovery_ms: null, faults: ['partition'] } }),
+  run('2', {
+    title: 'Partition',
+    valid: false,
+    figures: { ...figures, recovery: 'not restored', recovery_ms: null, faults: ['partition'] },
+  }),
   run('3', { verdict: 'NOT_HELD', figures: { ...figures, recovery: 'no impact', recovery_ms: null } }),
   run('4', { verdict: null, valid: null, figures: null }),
 ]
@@ -21,12 +34,25 @@ const ids = (runs: readonly RunSummary[]): string => runs.map((one) => one.run).
 
 it('finds runs by all words of the search, in title, run id, note, tags and faults', () => {
   const found = (search: string): string => ids(filterRuns(all, { ...everyRun, search }))
-  expect([found('CRASH upgrade'), found('night'), found('pause'), found('partition'), found('upgrade partition'), found(' ')]).toEqual(['1', '1', '13', '2', '', '1234'])
+  expect([
+    found('CRASH upgrade'),
+    found('night'),
+    found('pause'),
+    found('partition'),
+    found('upgrade partition'),
+    found(' '),
+  ]).toEqual(['1', '1', '13', '2', '', '1234'])
 })
 
 it('filters by verdict, tag and plan; an invalid run has no other verdict', () => {
   const found = (filter: Partial<typeof everyRun>): string => ids(filterRuns(all, { ...everyRun, ...filter }))
-  expect([found({ verdict: 'HELD' }), found({ verdict: 'INVALID' }), found({ tag: 'nightly' }), found({ tag: 'night' }), found({ plan: 'Partition' })]).toEqual(['1', '2', '1', '', '2'])
+  expect([
+    found({ verdict: 'HELD' }),
+    found({ verdict: 'INVALID' }),
+    found({ tag: 'nightly' }),
+    found({ tag: 'night' }),
+    found({ plan: 'Partition' }),
+  ]).toEqual(['1', '2', '1', '', '2'])
 })
 
 it('sorts by a column, with missing values last in both directions', () => {
@@ -52,10 +78,21 @@ it('says what a run came to, also if it has no verdict that says something', () 
 
 it('tells runs of the same plan apart by the values and the seed in which they differ', () => {
   const plan = (more = ''): string => `faultline: 1\ntitle: T\ncluster: { nodes: 3${more} }\n`
-  const texts: Record<string, string> = { a: plan(), b: `${plan(', raft: { preVote: false }')}slos: [{ name: writes, objective: 99%, good: { outcome: ok, within: 100ms } }]\n` } // too long for a list
-  const runs = [run('1', { sha256: 'b', seed: 7 }), run('2', { sha256: 'a', seed: 7 }), run('3', { sha256: 'a', seed: 9 }), run('4', { title: 'Other', sha256: 'a' })]
+  const texts: Record<string, string> = {
+    a: plan(),
+    b: `${plan(', raft: { preVote: false }')}slos: [{ name: writes, objective: 99%, good: { outcome: ok, within: 100ms } }]\n`,
+  } // too long for a list
+  const runs = [
+    run('1', { sha256: 'b', seed: 7 }),
+    run('2', { sha256: 'a', seed: 7 }),
+    run('3', { sha256: 'a', seed: 9 }),
+    run('4', { title: 'Other', sha256: 'a' }),
+  ]
   const told = toldApart(runs, (id) => texts[runs.find((one) => one.run === id)!.sha256]!, new Map())
   expect(told.map(detailOf)).toEqual(['seed 7, preVote false', 'seed 7, preVote true', 'seed 9, preVote true', ''])
   const secret = run('5', { sha256: 'b', seed: 3, end: 'RUNNING' })
-  expect(toldApart([secret, runs[1]!], (id) => texts[id === '5' ? 'b' : 'a']!, new Map()).map(detailOf)).toEqual(['', '']) // it may be a drill
+  expect(toldApart([secret, runs[1]!], (id) => texts[id === '5' ? 'b' : 'a']!, new Map()).map(detailOf)).toEqual([
+    '',
+    '',
+  ]) // it may be a drill
 })

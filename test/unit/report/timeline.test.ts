@@ -30,9 +30,17 @@ describe('the timeline as SVG', () => {
       const { bins } = timeline
       timeline.toMs *= times
       timeline.bins = {
-        ...{ widthMs: bins.widthMs, startMs: Array.from({ length: bins.startMs.length * times }, (_, i) => i * bins.widthMs) },
+        ...{
+          widthMs: bins.widthMs,
+          startMs: Array.from({ length: bins.startMs.length * times }, (_, i) => i * bins.widthMs),
+        },
         ...{ ok: repeated(bins.ok), fail: repeated(bins.fail), unknown: repeated(bins.unknown) },
-        ...{ availability: repeated(bins.availability), p50: repeated(bins.p50), p99: repeated(bins.p99), max: repeated(bins.max) },
+        ...{
+          availability: repeated(bins.availability),
+          p50: repeated(bins.p50),
+          p99: repeated(bins.p99),
+          max: repeated(bins.max),
+        },
       }
     }).timeline
     expect(svgOf(long).length).toBeLessThan(2 * svg.length)

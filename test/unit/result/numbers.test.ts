@@ -4,14 +4,33 @@ import { atPrecision } from '@shared/result/outcome'
 import type { Goodput } from '@shared/run/goodput'
 
 it('durations have their unit and only significant digits', () => {
-  expect([0, 0.31, 1.42, 31.8, 310, 999.4, 2_604, 12_400, 60_000, 125_000, -20, -4_850, null].map(duration)).toEqual(
-    ['0 ms', '0.31 ms', '1.42 ms', '31.8 ms', '310 ms', '999 ms', '2.60 s', '12.4 s', '60 s', '2:05 min', '−20 ms', '−4.85 s', '–'],
-  )
+  expect([0, 0.31, 1.42, 31.8, 310, 999.4, 2_604, 12_400, 60_000, 125_000, -20, -4_850, null].map(duration)).toEqual([
+    '0 ms',
+    '0.31 ms',
+    '1.42 ms',
+    '31.8 ms',
+    '310 ms',
+    '999 ms',
+    '2.60 s',
+    '12.4 s',
+    '60 s',
+    '2:05 min',
+    '−20 ms',
+    '−4.85 s',
+    '–',
+  ])
   expect([17_020, -250, null].map(moment)).toEqual(['17.02 s', '−0.25 s', '–'])
 })
 
 it('a ratio below 1 is never rounded up to 100 %', () => {
-  expect([1, 0.99999, 0.9999999, 0.9931, 0, null].map(share)).toEqual(['100 %', '99.9990 %', '99.9999 %', '99.31 %', '0.00 %', '–'])
+  expect([1, 0.99999, 0.9999999, 0.9931, 0, null].map(share)).toEqual([
+    '100 %',
+    '99.9990 %',
+    '99.9999 %',
+    '99.31 %',
+    '0.00 %',
+    '–',
+  ])
 })
 
 it('counts and rates have separators', () => {

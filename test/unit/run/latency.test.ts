@@ -3,10 +3,16 @@ import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { latencyOf } from '@shared/run/latency'
 
-const planWith = (load: string) => parsePlan(`faultline: 1\ntitle: T\nload: ${load}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n`).plan!
-const after = (ms: number, outcome: 'ok' | 'fail' | 'unknown', client = 'c1') => ({ client, outcome, intended_ns: 5e9, settled_ns: 5e9 + ms * 1e6 })
+const planWith = (load: string) =>
+  parsePlan(`faultline: 1\ntitle: T\nload: ${load}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n`).plan!
+const after = (ms: number, outcome: 'ok' | 'fail' | 'unknown', client = 'c1') => ({
+  client,
+  outcome,
+  intended_ns: 5e9,
+  settled_ns: 5e9 + ms * 1e6,
+})
 
-it('a request without a successful answer counts at its client\'s time limit, or longer if it took longer', () => {
+it("a request without a successful answer counts at its client's time limit, or longer if it took longer", () => {
   const latency = latencyOf(planWith('{ rate: 10/s, client: { readTimeout: 1s } }'))
   expect(latency(after(3, 'ok'))).toBe(3)
   expect(latency(after(1200, 'ok'))).toBe(1200)
@@ -16,6 +22,10 @@ it('a request without a successful answer counts at its client\'s time limit, or
 })
 
 it('each client group has its own time limit', () => {
-  const latency = latencyOf(planWith('[{ name: web, rate: 10/s, client: { readTimeout: 500ms } }, { name: batch, rate: 10/s, client: { readTimeout: 4s } }]'))
+  const latency = latencyOf(
+    planWith(
+      '[{ name: web, rate: 10/s, client: { readTimeout: 500ms } }, { name: batch, rate: 10/s, client: { readTimeout: 4s } }]',
+    ),
+  )
   expect([latency(after(3, 'fail', 'web/c1')), latency(after(3, 'fail', 'batch/c12'))]).toEqual([500, 4000])
 })

@@ -13,8 +13,18 @@ import { isAsExpected } from '../../../src-renderer/stores/lists'
 
 const all = scenarios(fileURLToPath(new URL('../../../resources/scenarios', import.meta.url))).found
 const runOf = (run: string, text: string): RunSummary => ({
-  run, title: 'same title', started: '2026-01-01T00:00:00.000Z', end: 'COMPLETED', verdict: 'NOT_HELD', valid: true, invalid: [], sha256: createHash('sha256').update(text).digest('hex'),
-  note: '', tags: [], duration_ms: 60_000, figures: null,
+  run,
+  title: 'same title',
+  started: '2026-01-01T00:00:00.000Z',
+  end: 'COMPLETED',
+  verdict: 'NOT_HELD',
+  valid: true,
+  invalid: [],
+  sha256: createHash('sha256').update(text).digest('hex'),
+  note: '',
+  tags: [],
+  duration_ms: 60_000,
+  figures: null,
 })
 
 it('follows the contract, and every listed plan can be started', () => {
@@ -35,13 +45,21 @@ it('lists the newest run of each configuration with the same plan text, and whet
   const runs = [runOf('new', bad.text), runOf('old', bad.text), runOf('good', good.text)]
   const [badEntry, goodEntry] = scenarioEntries(recordedRuns(runs, { planText: () => '' }), all)[0]!.configurations
   expect([badEntry!.last!.run, goodEntry!.last!.run]).toEqual(['new', 'good'])
-  expect([isAsExpected(badEntry!), isAsExpected(goodEntry!), isAsExpected({ last: null, wanted: 'HELD' })]).toEqual([true, false, null])
+  expect([isAsExpected(badEntry!), isAsExpected(goodEntry!), isAsExpected({ last: null, wanted: 'HELD' })]).toEqual([
+    true,
+    false,
+    null,
+  ])
   expect(isAsExpected({ last: { ...runs[0]!, valid: false }, wanted: 'NOT_HELD' })).toBeNull()
 })
 
 it('finds runs from before the words of a plan were changed, but not those of another experiment', () => {
   const { bad } = all.find(({ id }) => id === '07-leader-hears-nobody')!.plans
-  const texts: Record<string, string> = { longer: bad.text.replace('for: 8s', 'for: 9s'), reworded: `# Another comment\n${bad.text.replace(/title: .*/, 'title: Deaf leader')}`, broken: 'faultline: 99' }
+  const texts: Record<string, string> = {
+    longer: bad.text.replace('for: 8s', 'for: 9s'),
+    reworded: `# Another comment\n${bad.text.replace(/title: .*/, 'title: Deaf leader')}`,
+    broken: 'faultline: 99',
+  }
   const runs = Object.entries(texts).map(([run, text]) => runOf(run, text))
   expect(recordedRuns(runs, { planText: (run) => texts[run]! })(bad).map(({ run }) => run)).toEqual(['reworded'])
 })

@@ -12,7 +12,6 @@ import { recoveryPlans } from '../../../src-main/engine/scenarios/table'
 const folder = new URL('../../../resources/scenarios/', import.meta.url).pathname
 const { found: all, unreadable } = scenarios(folder)
 
-
 const DURATION_MS_MAX = 180_000
 
 describe('the bundled scenarios', () => {
@@ -23,17 +22,25 @@ describe('the bundled scenarios', () => {
   })
 
   describe.each(all)('$id', (scenario) => {
-    it.each(configurations)('its variant %s has no problems, expects the metrics that differ, and is short enough', (configuration) => {
-      const { plan, text } = scenario.plans[configuration]
-      expect(parsePlan(text)).toEqual({ plan, variants: [], problems: [] })
-      expect(planDurationMs(plan)).toBeLessThan(DURATION_MS_MAX)
-      expect(plan.expect.map(({ metric }) => metric)).toEqual(expect.arrayContaining(scenario.tells.metrics))
-    })
+    it.each(configurations)(
+      'its variant %s has no problems, expects the metrics that differ, and is short enough',
+      (configuration) => {
+        const { plan, text } = scenario.plans[configuration]
+        expect(parsePlan(text)).toEqual({ plan, variants: [], problems: [] })
+        expect(planDurationMs(plan)).toBeLessThan(DURATION_MS_MAX)
+        expect(plan.expect.map(({ metric }) => metric)).toEqual(expect.arrayContaining(scenario.tells.metrics))
+      },
+    )
 
     it('its better election timeout lasts ten average round trips, also with the delays of its faults', () => {
       const { timeline, cluster, zones } = scenario.plans.good.plan
       if (cluster.nodes.some(({ learner }) => learner)) return // the delays are on the way to the learners, which don't vote
-      const addedMs = Math.max(0, ...timeline.flatMap(({ fault, values }) => (fault === 'latency' && values['path'] === 'peer' ? Number(values['latency']) : [])))
+      const addedMs = Math.max(
+        0,
+        ...timeline.flatMap(({ fault, values }) =>
+          fault === 'latency' && values['path'] === 'peer' ? Number(values['latency']) : [],
+        ),
+      )
       const tripMs = 2 * addedMs + averageRoundTripMs({ cluster, zones }, votersOf(cluster.nodes))
       expect(cluster.raft.electionTimeoutMs[0]).toBeGreaterThanOrEqual(ROUND_TRIPS_MIN * tripMs)
     })
@@ -45,10 +52,13 @@ describe('the bundled scenarios', () => {
     })
   })
 
-  it.each(Object.values(recoveryPlans))('come with %s, which injects each fault several times, to compare recovery times', (name) => {
-    const { plan, problems } = parsePlan(readFileSync(`${folder}recovery-table/${name}`, 'utf8'))
-    expect(problems).toEqual([])
-    expect(planDurationMs(plan!)).toBeLessThan(DURATION_MS_MAX)
-    for (const { repeat } of plan!.timeline) expect(repeat?.count).toBeGreaterThanOrEqual(3)
-  })
+  it.each(Object.values(recoveryPlans))(
+    'come with %s, which injects each fault several times, to compare recovery times',
+    (name) => {
+      const { plan, problems } = parsePlan(readFileSync(`${folder}recovery-table/${name}`, 'utf8'))
+      expect(problems).toEqual([])
+      expect(planDurationMs(plan!)).toBeLessThan(DURATION_MS_MAX)
+      for (const { repeat } of plan!.timeline) expect(repeat?.count).toBeGreaterThanOrEqual(3)
+    },
+  )
 })

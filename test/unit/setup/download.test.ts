@@ -102,7 +102,7 @@ describe('an archive', () => {
     expect(lstatSync(join(out, 'link')).isSymbolicLink() && readlinkSync(join(out, 'link'))).toBe('lib.so')
     expect(readFileSync(join(out, 'run'), 'utf8')).toBe('#!/bin/sh\n'.repeat(50))
   })
-  it('can\'t write outside its folder', () => {
+  it("can't write outside its folder", () => {
     const file = zip([{ name: '../outside', content: 'x', mode: 0o100644 }])
     expect(() => unzip(file, join(folder, 'out'), (name) => name)).toThrow('leaves the folder')
     expect(readdirSync(folder)).toEqual(['archive.zip'])

@@ -27,11 +27,14 @@ const contender = (name: string, workMs: number): ChildProcess => {
     const { exclusively } = await import(${JSON.stringify(inRoot('src-main', 'setup', 'exclusive.mjs'))})
     const note = (what) => appendFileSync(${JSON.stringify(join(folder, 'log'))}, what + ' ${name}\\n')
     await exclusively(${JSON.stringify(lockFile)}, async () => { note('in'); await pause(${workMs}); note('out') }, { timeoutMs: 60_000 })`
-  const child = spawn(process.execPath, ['--input-type=module', '-e', program], { stdio: ['ignore', 'ignore', 'inherit'] })
+  const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  })
   started.push(child)
   return child
 }
-const log = (): string[] => (existsSync(join(folder, 'log')) ? readFileSync(join(folder, 'log'), 'utf8').trim().split('\n') : [])
+const log = (): string[] =>
+  existsSync(join(folder, 'log')) ? readFileSync(join(folder, 'log'), 'utf8').trim().split('\n') : []
 
 it('has one owner at a time', async () => {
   const all = ['a', 'b', 'c', 'd'].map((name) => contender(name, 30))
@@ -68,7 +71,9 @@ it('reports its owner, and gives up after the time limit', async () => {
 })
 
 it('is released after an error', async () => {
-  await expect(exclusively(lockFile, async () => Promise.reject(new Error('no disk')), { timeoutMs: 60_000 })).rejects.toThrow('no disk')
+  await expect(
+    exclusively(lockFile, async () => Promise.reject(new Error('no disk')), { timeoutMs: 60_000 }),
+  ).rejects.toThrow('no disk')
   expect(existsSync(lockFile)).toBe(false)
 })
 
@@ -89,7 +94,9 @@ it('can be taken over even if another process died while it took over', () => {
 
 it('is not taken over by two processes', async () => {
   let alive: object = {}
-  await exclusively(lockFile, async () => void (alive = JSON.parse(readFileSync(lockFile, 'utf8'))), { timeoutMs: 60_000 }) // this process as an owner
+  await exclusively(lockFile, async () => void (alive = JSON.parse(readFileSync(lockFile, 'utf8'))), {
+    timeoutMs: 60_000,
+  }) // this process as an owner
   writeFileSync(lockFile, JSON.stringify({ id: 'first', pid: 2 ** 22 + 1, startTime: '1' }))
   writeFileSync(`${lockFile}.after-first`, JSON.stringify(alive))
   expect(take(lockFile, { id: 'third', pid: process.pid, startTime: null })).toEqual(alive)

@@ -14,11 +14,15 @@ const plant = (files: Record<string, string>): void => {
   }
 }
 const run = (script: string, args: string[]): { output: string; code: number | null } => {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [inRoot('node_modules', script), ...args, 'src-shared', 'src-main', 'src-renderer'], {
-    cwd: tree,
-    encoding: 'utf8',
-    env: { ...process.env, FAULTLINE_LINT_ROOT: tree },
-  })
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [inRoot('node_modules', script), ...args, 'src-shared', 'src-main', 'src-renderer'],
+    {
+      cwd: tree,
+      encoding: 'utf8',
+      env: { ...process.env, FAULTLINE_LINT_ROOT: tree },
+    },
+  )
   return { output: stdout + stderr, code: status }
 }
 const cruise = (): { output: string; code: number | null } =>
@@ -27,52 +31,135 @@ const lint = (): { output: string; code: number | null } =>
   run('oxlint/bin/oxlint', ['--config', inRoot('test', 'oxlint.json'), '--deny-warnings', '--format', 'unix'])
 
 const clean = {
-  'package.json': '{"name": "tree", "type": "module", "devDependencies": {"electron": "1", "better-sqlite3": "1", "zod": "4", "vue": "3"}}',
-  'tsconfig.json': '{"compilerOptions": {"module": "ESNext", "moduleResolution": "bundler", "paths": {"@shared/*": ["./src-shared/*"]}}}',
+  'package.json':
+    '{"name": "tree", "type": "module", "devDependencies": {"electron": "1", "better-sqlite3": "1", "zod": "4", "vue": "3"}}',
+  'tsconfig.json':
+    '{"compilerOptions": {"module": "ESNext", "moduleResolution": "bundler", "paths": {"@shared/*": ["./src-shared/*"]}}}',
   'src-shared/plan/plan.ts': "import { z } from 'zod'\nexport const plan = z\n",
-  'src-main/raft/raft.ts': "import { plan } from '@shared/plan/plan'\nexport const raft = plan\nexport interface Term { value: number }\n",
+  'src-main/raft/raft.ts':
+    "import { plan } from '@shared/plan/plan'\nexport const raft = plan\nexport interface Term { value: number }\n",
   'src-main/node/main.ts': "import { raft } from '../raft/raft'\nexport const node = raft\n",
   'src-main/node/disk.ts': "import { openSync } from 'node:fs'\nexport const disk = openSync\n",
   'src-main/store/store.ts': "import Database from 'better-sqlite3'\nexport const store = Database\n",
   'src-main/engine/cluster/cluster.ts': "import { node } from '../../node/main'\nexport const cluster = node\n",
   'src-main/analysis/judge/judge.ts': 'export const judge = 1\n',
-  'src-main/analysis/diagnosis/diagnose.ts': "import { median } from '@shared/stats/quantiles'\nexport const diagnose = median\n",
+  'src-main/analysis/diagnosis/diagnose.ts':
+    "import { median } from '@shared/stats/quantiles'\nexport const diagnose = median\n",
   'src-shared/stats/quantiles.ts': 'export const median = 1\n',
   'src-main/node/state/machine.ts': 'export const machine = 1\n',
   'src-main/sim/world.ts': "import { machine } from '../node/state/machine'\nexport const world = machine\n",
-  'src-main/sim/judge-history.ts': "import { judge } from '../analysis/judge/judge'\nexport const judgeHistory = judge\n",
-  'src-main/app/main.ts': "import { app } from 'electron'\nimport { store } from '../store/store'\nexport const shell = [app, store]\n",
+  'src-main/sim/judge-history.ts':
+    "import { judge } from '../analysis/judge/judge'\nexport const judgeHistory = judge\n",
+  'src-main/app/main.ts':
+    "import { app } from 'electron'\nimport { store } from '../store/store'\nexport const shell = [app, store]\n",
   'src-main/cli/main.ts': "import { cluster } from '../engine/cluster/cluster'\nexport const cli = cluster\n",
-  'src-renderer/main.ts': "import { createApp } from 'vue'\nimport { plan } from '@shared/plan/plan'\nexport const page = [createApp, plan]\n",
+  'src-renderer/main.ts':
+    "import { createApp } from 'vue'\nimport { plan } from '@shared/plan/plan'\nexport const page = [createApp, plan]\n",
 }
 
 const crossings: [rule: string, path: string, content: string][] = [
-  ['no-import-upwards-from-raft', 'src-main/raft/bad1.ts', "import { node } from '../node/main'\nexport const bad = node\n"],
-  ['no-import-upwards-from-node', 'src-main/node/bad2.ts', "import type { cluster } from '../engine/cluster/cluster'\nexport type Bad = typeof cluster\n"],
-  ['no-import-upwards-from-workload', 'src-main/workload/bad3.ts', "export const bad = async () => import('../node/main')\n"],
-  ['no-import-upwards-from-engine', 'src-main/engine/bad4.ts', "import { cli } from '../cli/main'\nexport const bad = cli\n"],
-  ['no-import-upwards-from-cli', 'src-main/cli/bad5.ts', "import { shell } from '../app/main'\nexport const bad = shell\n"],
-  ['no-import-upwards-from-store', 'src-main/store/bad6.ts', "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n"],
-  ['no-import-upwards-from-analysis', 'src-main/analysis/judge/bad7.ts', "import { cluster } from '../../engine/cluster/cluster'\nexport const bad = cluster\n"],
-  ['report-reads-no-records', 'src-main/report/bad8.ts', "import { store } from '../store/store'\nexport const bad = store\n"],
-  ['shared-is-the-lowest-layer', 'src-shared/bad9.ts', "import { raft } from '../src-main/raft/raft'\nexport const bad = raft\n"],
+  [
+    'no-import-upwards-from-raft',
+    'src-main/raft/bad1.ts',
+    "import { node } from '../node/main'\nexport const bad = node\n",
+  ],
+  [
+    'no-import-upwards-from-node',
+    'src-main/node/bad2.ts',
+    "import type { cluster } from '../engine/cluster/cluster'\nexport type Bad = typeof cluster\n",
+  ],
+  [
+    'no-import-upwards-from-workload',
+    'src-main/workload/bad3.ts',
+    "export const bad = async () => import('../node/main')\n",
+  ],
+  [
+    'no-import-upwards-from-engine',
+    'src-main/engine/bad4.ts',
+    "import { cli } from '../cli/main'\nexport const bad = cli\n",
+  ],
+  [
+    'no-import-upwards-from-cli',
+    'src-main/cli/bad5.ts',
+    "import { shell } from '../app/main'\nexport const bad = shell\n",
+  ],
+  [
+    'no-import-upwards-from-store',
+    'src-main/store/bad6.ts',
+    "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n",
+  ],
+  [
+    'no-import-upwards-from-analysis',
+    'src-main/analysis/judge/bad7.ts',
+    "import { cluster } from '../../engine/cluster/cluster'\nexport const bad = cluster\n",
+  ],
+  [
+    'report-reads-no-records',
+    'src-main/report/bad8.ts',
+    "import { store } from '../store/store'\nexport const bad = store\n",
+  ],
+  [
+    'shared-is-the-lowest-layer',
+    'src-shared/bad9.ts',
+    "import { raft } from '../src-main/raft/raft'\nexport const bad = raft\n",
+  ],
   ['shared-uses-pure-libraries', 'src-shared/bad10.ts', "import { ref } from 'vue'\nexport const bad = ref\n"],
   ['pure-without-node', 'src-shared/bad11.ts', "import { readFileSync } from 'fs'\nexport const bad = readFileSync\n"],
   ['pure-without-node', 'src-main/raft/bad12.ts', "import { hrtime } from 'node:process'\nexport const bad = hrtime\n"],
   ['core-without-libraries', 'src-main/raft/bad13.ts', "import { z } from 'zod'\nexport const bad = z\n"],
   ['electron-only-in-app', 'src-main/engine/bad14.ts', "import { app } from 'electron'\nexport const bad = app\n"],
   ['electron-only-in-app', 'src-main/cli/bad15.ts', "import type { App } from 'electron'\nexport type Bad = App\n"],
-  ['sqlite-only-in-store', 'src-main/app/bad16.ts', "import Database from 'better-sqlite3'\nexport const bad = Database\n"],
-  ['renderer-without-main', 'src-renderer/Bad17.vue', "<script setup lang=\"ts\">\nimport type { Term } from '../src-main/raft/raft'\ndefineProps<{ term: Term }>()\n</script>\n"],
+  [
+    'sqlite-only-in-store',
+    'src-main/app/bad16.ts',
+    "import Database from 'better-sqlite3'\nexport const bad = Database\n",
+  ],
+  [
+    'renderer-without-main',
+    'src-renderer/Bad17.vue',
+    '<script setup lang="ts">\nimport type { Term } from \'../src-main/raft/raft\'\ndefineProps<{ term: Term }>()\n</script>\n',
+  ],
   ['renderer-without-node', 'src-renderer/bad18.ts', "import { join } from 'node:path'\nexport const bad = join\n"],
-  ['renderer-without-main-libraries', 'src-renderer/bad19.ts', "import Database from 'better-sqlite3'\nexport const bad = Database\n"],
-  ['main-without-renderer', 'src-main/app/bad20.ts', "import { page } from '../../src-renderer/main'\nexport const bad = page\n"],
-  ['no-import-upwards-from-sim', 'src-main/sim/bad22.ts', "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n"],
-  ['no-import-upwards-from-sim', 'src-main/sim/bad23.ts', "import { cli } from '../cli/main'\nexport const bad = cli\n"],
-  ['sim-runs-nodes-without-http', 'src-main/sim/bad24.ts', "import { node } from '../node/main'\nexport const bad = node\n"],
-  ['sim-judge-in-one-file', 'src-main/sim/bad25.ts', "import { judge } from '../analysis/judge/judge'\nexport const bad = judge\n"],
-  ['sim-without-node', 'src-main/sim/bad26.ts', "import { readFileSync } from 'node:fs'\nexport const bad = readFileSync\n"],
-  ['diagnosis-reads-observations-only', 'src-main/analysis/diagnosis/bad27.ts', "import type { plan } from '@shared/plan/plan'\nexport type Bad = typeof plan\n"],
+  [
+    'renderer-without-main-libraries',
+    'src-renderer/bad19.ts',
+    "import Database from 'better-sqlite3'\nexport const bad = Database\n",
+  ],
+  [
+    'main-without-renderer',
+    'src-main/app/bad20.ts',
+    "import { page } from '../../src-renderer/main'\nexport const bad = page\n",
+  ],
+  [
+    'no-import-upwards-from-sim',
+    'src-main/sim/bad22.ts',
+    "import { cluster } from '../engine/cluster/cluster'\nexport const bad = cluster\n",
+  ],
+  [
+    'no-import-upwards-from-sim',
+    'src-main/sim/bad23.ts',
+    "import { cli } from '../cli/main'\nexport const bad = cli\n",
+  ],
+  [
+    'sim-runs-nodes-without-http',
+    'src-main/sim/bad24.ts',
+    "import { node } from '../node/main'\nexport const bad = node\n",
+  ],
+  [
+    'sim-judge-in-one-file',
+    'src-main/sim/bad25.ts',
+    "import { judge } from '../analysis/judge/judge'\nexport const bad = judge\n",
+  ],
+  [
+    'sim-without-node',
+    'src-main/sim/bad26.ts',
+    "import { readFileSync } from 'node:fs'\nexport const bad = readFileSync\n",
+  ],
+  [
+    'diagnosis-reads-observations-only',
+    'src-main/analysis/diagnosis/bad27.ts',
+    "import type { plan } from '@shared/plan/plan'\nexport type Bad = typeof plan\n",
+  ],
   ['resolvable', 'src-main/node/bad21.ts', "import { gone } from './gone'\nexport const bad = gone\n"],
 ]
 
@@ -101,7 +188,8 @@ describe('with a violation of each kind', () => {
   let cruised = ''
   let linted = ''
   beforeAll(() => {
-    for (const [, path, content] of [...crossings, ...impurities]) plant({ [`${path.replace(/(\.\w+)$/, '')}-planted${/\.\w+$/.exec(path)?.[0]}`]: content })
+    for (const [, path, content] of [...crossings, ...impurities])
+      plant({ [`${path.replace(/(\.\w+)$/, '')}-planted${/\.\w+$/.exec(path)?.[0]}`]: content })
     plant({ 'src-shared/circleA.ts': "import { b } from './circleB'\nexport const a = () => b\n" })
     plant({ 'src-shared/circleB.ts': "import { a } from './circleA'\nexport const b = () => a\n" })
     cruised = cruise().output
@@ -110,7 +198,9 @@ describe('with a violation of each kind', () => {
   const planted = (path: string): string => path.replace(/(\.\w+)$/, '-planted$1')
 
   it.each(crossings)('%s is broken by %s', (rule, path) => {
-    expect(cruised.split('\n').filter((line) => line.includes(`error ${rule}: `) && line.includes(`${planted(path)} →`))).toHaveLength(1)
+    expect(
+      cruised.split('\n').filter((line) => line.includes(`error ${rule}: `) && line.includes(`${planted(path)} →`)),
+    ).toHaveLength(1)
   })
   it('no-cycles is broken by two files that import each other', () => {
     expect(cruised).toMatch(/error no-cycles: src-shared\/circleA\.ts/)

@@ -1,6 +1,6 @@
 /**
- * package-lock.json must work on every platform and with every registry. npm silently omits platform packages that its registry lacks, and
- * installing then fails on other platforms. Entries may also name a private registry.
+ * package-lock.json must work on every platform and with every registry. npm silently omits platform packages that its
+ * registry lacks, and installing then fails on other platforms. Entries may also name a private registry.
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -22,7 +22,7 @@ function lockProblems({ packages }: { packages: Packages }): string[] {
 
 /** Searches like Node: in each node_modules folder from the package upwards. */
 function isFound(packages: Packages, from: string, name: string): boolean {
-  for (let place = from; ; ) {
+  for (let place = from; ;) {
     if (`${place === '' ? '' : `${place}/`}node_modules/${name}` in packages) return true
     if (place === '') return false
     const above = place.lastIndexOf('/node_modules/')
@@ -51,12 +51,24 @@ it('finds an optional package in any node_modules folder that Node searches', ()
 
 it('reports a missing optional package at any depth', () => {
   expect(
-    lockProblems({ packages: { '': {}, 'node_modules/a/node_modules/b': { optionalDependencies: { 'b-darwin': '1' } }, 'node_modules/c/node_modules/b-darwin': {} } }),
+    lockProblems({
+      packages: {
+        '': {},
+        'node_modules/a/node_modules/b': { optionalDependencies: { 'b-darwin': '1' } },
+        'node_modules/c/node_modules/b-darwin': {},
+      },
+    }),
   ).toEqual(['node_modules/a/node_modules/b may need b-darwin, which has no entry'])
 })
 
 it('reports an entry that names a private registry', () => {
   expect(
-    lockProblems({ packages: { '': {}, 'node_modules/a': { resolved: 'https://npm.example.org/a.tgz' }, 'node_modules/b': { resolved: 'https://registry.npmjs.org/b.tgz' } } }),
+    lockProblems({
+      packages: {
+        '': {},
+        'node_modules/a': { resolved: 'https://npm.example.org/a.tgz' },
+        'node_modules/b': { resolved: 'https://registry.npmjs.org/b.tgz' },
+      },
+    }),
   ).toEqual(['node_modules/a is bound to npm.example.org'])
 })

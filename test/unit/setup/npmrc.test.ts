@@ -1,4 +1,5 @@
-// `npm install` must work without a compiler, so no dependency may need an install script. The set-up installs Node itself.
+// `npm install` must work without a compiler, so no dependency may need an install script. The set-up installs Node
+// itself.
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'

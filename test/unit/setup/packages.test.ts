@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { hasDisplay, installableIn, isDebianLike, librariesIn } from '../../../src-main/setup/packages.mjs'
 
 it('reads the list of installed libraries', () => {
-  const listing = '412 libs found in cache\n\tlibgtk-3.so.0 (libc6,x86-64) => /lib/libgtk-3.so.0\n\tlibnss3.so (libc6,x86-64) => /lib/libnss3.so\n'
+  const listing =
+    '412 libs found in cache\n\tlibgtk-3.so.0 (libc6,x86-64) => /lib/libgtk-3.so.0\n\tlibnss3.so (libc6,x86-64) => /lib/libnss3.so\n'
   expect(librariesIn(listing)).toEqual(new Set(['libgtk-3.so.0', 'libnss3.so']))
 })
 

@@ -7,7 +7,9 @@ import { readSidecars } from '../../../src-main/setup/sidecars.mjs'
 describe('the sidecar manifest', () => {
   it('has the same versions as the Go modules', () => {
     const { toxiproxy, etcd } = readSidecars()
-    expect(readFileSync(inRoot('resources', 'etcd', 'go.mod'), 'utf8')).toContain(`go.etcd.io/etcd/server/v3 v${etcd.version}\n`)
+    expect(readFileSync(inRoot('resources', 'etcd', 'go.mod'), 'utf8')).toContain(
+      `go.etcd.io/etcd/server/v3 v${etcd.version}\n`,
+    )
     expect(readFileSync(inRoot('resources', 'toxiproxy', 'go.mod'), 'utf8')).toContain(
       `require github.com/Shopify/toxiproxy/v2 v${toxiproxy.version}\n`,
     )

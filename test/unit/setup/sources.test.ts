@@ -30,7 +30,10 @@ it.each([
   ['a file changed', () => write('src-main/app/main.ts', 'eno')],
   ['a file was added', () => write('src-renderer/App.vue', '')],
   ['a file was deleted', () => rmSync(join(checkout, 'src-shared/plan/plan.ts'))],
-  ['a file was renamed', () => renameSync(join(checkout, 'src-main/app/main.ts'), join(checkout, 'src-main/app/other.ts'))],
+  [
+    'a file was renamed',
+    () => renameSync(join(checkout, 'src-main/app/main.ts'), join(checkout, 'src-main/app/other.ts')),
+  ],
   ['a dependency changed', () => write('package-lock.json', '{}')],
   ['a built file was deleted', () => rmSync(join(checkout, 'out/main/app.js'))],
   ['a built file was truncated', () => write('out/main/app.js', 'bu')],

@@ -33,7 +33,12 @@ describe('the search for Toxiproxy', () => {
     onPath('echo toxiproxy-server version 2.12.0')
     const named = server(join(folder, 'mine'), 'echo toxiproxy-server version 2.9.0')
     vi.stubEnv('FAULTLINE_TOXIPROXY', named)
-    expect(await findToxiproxy({ make: false })).toMatchObject({ ok: true, path: named, version: '2.9.0', from: 'explicit' })
+    expect(await findToxiproxy({ make: false })).toMatchObject({
+      ok: true,
+      path: named,
+      version: '2.9.0',
+      from: 'explicit',
+    })
   })
   it('does not replace an unusable one set by the user', async () => {
     onPath('echo toxiproxy-server version 2.12.0')

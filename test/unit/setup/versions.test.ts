@@ -20,9 +20,12 @@ describe("a Toxiproxy's version", () => {
     expect(versionIn('toxiproxy-server version 2.12.0\n')).toBe('2.12.0')
     expect(versionIn('toxiproxy-server version git\n')).toBe('git')
   })
-  it.each(['', '2.12.0', 'toxiproxy-cli version 2.12.0', 'toxiproxy-server version', 'version 2.12.0'])('is not read from %j', (output) => {
-    expect(versionIn(output)).toBeNull()
-  })
+  it.each(['', '2.12.0', 'toxiproxy-cli version 2.12.0', 'toxiproxy-server version', 'version 2.12.0'])(
+    'is not read from %j',
+    (output) => {
+      expect(versionIn(output)).toBeNull()
+    },
+  )
   it.each([
     ['2.12.0', true],
     ['2.12.1', true],

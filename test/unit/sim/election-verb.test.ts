@@ -32,7 +32,14 @@ describe('sim election', () => {
 
   it('uses the settings of the paper by default, with shorter logs on half of the survivors', async () => {
     const { stdout } = await run({})
-    const figures = resultOf({ nodes: 5, timeoutMs: [150, 300], broadcastMs: 15, trials: 1000, seed: 1, logs: 'handicapped' })
+    const figures = resultOf({
+      nodes: 5,
+      timeoutMs: [150, 300],
+      broadcastMs: 15,
+      trials: 1000,
+      seed: 1,
+      logs: 'handicapped',
+    })
     expect(JSON.parse(stdout)).toMatchObject(figures)
   })
 

@@ -4,7 +4,14 @@ import { median } from '@shared/stats/quantiles'
 import { ELECTION_LIMIT_MS, type ElectionOptions, electionResult, electionTimes } from '../../../src-main/sim/election'
 import { paperTimesMs } from '../../bench/elections/paper'
 
-const figure16: ElectionOptions = { nodes: 5, timeoutMs: [150, 300], broadcastMs: 15, trials: 300, seed: 42, logs: 'handicapped' }
+const figure16: ElectionOptions = {
+  nodes: 5,
+  timeoutMs: [150, 300],
+  broadcastMs: 15,
+  trials: 300,
+  seed: 42,
+  logs: 'handicapped',
+}
 
 const resultOf = (options: ElectionOptions) => electionResult(options, electionTimes(options))
 
@@ -40,7 +47,8 @@ describe('elections in virtual time', () => {
     expect(sortedMs[0]).toBeGreaterThan(75)
     expect(sortedMs[0]).toBeLessThan(76)
     const quarters = [0.25, 0.5, 0.75].map((q) => sortedMs[Math.floor(q * 2000)]!)
-    for (const [i, expected] of [93.75, 112.5, 131.25].entries()) expect(Math.abs(quarters[i]! - expected)).toBeLessThan(4)
+    for (const [i, expected] of [93.75, 112.5, 131.25].entries())
+      expect(Math.abs(quarters[i]! - expected)).toBeLessThan(4)
     expect(sortedMs[1980]).toBeLessThan(151)
   })
 
@@ -56,10 +64,13 @@ describe('elections in virtual time', () => {
     expect(resultOf({ ...figure16, nodes, trials: 200 })).toMatchObject({ trials: 200, censored: 0 })
   })
 
-  it.each([7.5, 15])('with equal logs and B = %f ms, the mean is the closed form plus the delay of the heartbeat', (broadcastMs) => {
-    const result = resultOf({ ...figure16, broadcastMs, trials: 4000, logs: 'equal' })
-    expect(Math.abs(result.mean_ms - (result.closed_form_ms! + broadcastMs / 2))).toBeLessThan(4)
-  })
+  it.each([7.5, 15])(
+    'with equal logs and B = %f ms, the mean is the closed form plus the delay of the heartbeat',
+    (broadcastMs) => {
+      const result = resultOf({ ...figure16, broadcastMs, trials: 4000, logs: 'equal' })
+      expect(Math.abs(result.mean_ms - (result.closed_form_ms! + broadcastMs / 2))).toBeLessThan(4)
+    },
+  )
 
   it('elections with equal timeouts never end, because the same candidates compete again, and are censored at the limit', () => {
     const result = resultOf({ ...figure16, timeoutMs: [150, 150], trials: 2 })
@@ -76,7 +87,13 @@ describe('elections in virtual time', () => {
   })
 
   it('refuses invalid options', () => {
-    const refused = [{ nodes: 2 }, { trials: 0 }, { timeoutMs: [0, 300] }, { timeoutMs: [300, 150] }, { broadcastMs: -1 }] as const
+    const refused = [
+      { nodes: 2 },
+      { trials: 0 },
+      { timeoutMs: [0, 300] },
+      { timeoutMs: [300, 150] },
+      { broadcastMs: -1 },
+    ] as const
     for (const change of refused) expect(() => resultOf({ ...figure16, ...change })).toThrow(RangeError)
   })
 })
@@ -99,9 +116,17 @@ describe('compared with figure 16 of the paper', () => {
 
   it('the handbook shows the results of this core', () => {
     const rows = page.split('\n').map((row) => row.split('|').map((cell) => cell.trim()))
-    for (const timeoutMs of [[150, 175], [150, 300], [12, 24], [100, 200]] as const) {
+    for (const timeoutMs of [
+      [150, 175],
+      [150, 300],
+      [12, 24],
+      [100, 200],
+    ] as const) {
       const [, , , , stated, , fitted] = rows.find(([, name]) => name === timeoutMs.join('–'))!
-      for (const [broadcastMs, shown] of [[15, stated], [FITTED_BROADCAST_MS, fitted]] as const) {
+      for (const [broadcastMs, shown] of [
+        [15, stated],
+        [FITTED_BROADCAST_MS, fitted],
+      ] as const) {
         const { p50_ms } = resultOf({ ...figure16, timeoutMs, broadcastMs, trials: 1000 })
         // Other random numbers in the core may change the results by this much. If they differ more, update the page.
         expect(Math.abs(p50_ms / Number(shown) - 1)).toBeLessThan(0.06)
@@ -110,9 +135,14 @@ describe('compared with figure 16 of the paper', () => {
   })
 
   it('more randomness ends split votes sooner, as in figure 16a', () => {
-    const means = ([[150, 151], [150, 155], [150, 175], [150, 200]] as const).map(
-      (timeoutMs) => resultOf({ ...figure16, timeoutMs, broadcastMs: FITTED_BROADCAST_MS, trials: 200 }).mean_ms,
-    )
+    const means = (
+      [
+        [150, 151],
+        [150, 155],
+        [150, 175],
+        [150, 200],
+      ] as const
+    ).map((timeoutMs) => resultOf({ ...figure16, timeoutMs, broadcastMs: FITTED_BROADCAST_MS, trials: 200 }).mean_ms)
     expect(means).toEqual([...means].sort((a, b) => b - a))
   })
 })

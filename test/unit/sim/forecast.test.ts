@@ -4,7 +4,8 @@ import { parsePlan } from '@shared/plan/parse'
 import { median } from '@shared/stats/quantiles'
 import { forecastTimes } from '../../../src-main/sim/forecast'
 
-const medianWith = (cluster: string): number => median(forecastTimes(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}\n`).plan!))!
+const medianWith = (cluster: string): number =>
+  median(forecastTimes(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}\n`).plan!))!
 
 it('longer timeouts and longer delays take longer, and equal plans agree', () => {
   const usual = medianWith('{ nodes: 5 }')
@@ -18,6 +19,8 @@ it('longer timeouts and longer delays take longer, and equal plans agree', () =>
 })
 
 it('ends early if messages take longer than the election timeout', () => {
-  const { plan } = parsePlan('faultline: 1\ntitle: T\ncluster: { network: { latency: 500ms }, raft: { heartbeat: 20ms, electionTimeout: [50ms, 100ms] } }\n')
+  const { plan } = parsePlan(
+    'faultline: 1\ntitle: T\ncluster: { network: { latency: 500ms }, raft: { heartbeat: 20ms, electionTimeout: [50ms, 100ms] } }\n',
+  )
   expect(forecastTimes(plan!).length).toBeLessThan(150) // of 300 crashes
 })

@@ -21,7 +21,10 @@ afterAll(() => rmSync(outDir, { recursive: true, force: true }))
 
 const hunts = new Map<Mutant, Promise<Found>>()
 
-/** Runs the simulator on a mutant, only once for all tests. Earlier seeds than that of the table found nothing when it was written. */
+/**
+ * Runs the simulator on a mutant, only once for all tests. Earlier seeds than that of the table found nothing when it
+ * was written.
+ */
 function hunted(mutant: Mutant): Promise<Found> {
   const known = hunts.get(mutant)
   if (known !== undefined) return known
@@ -47,7 +50,18 @@ describe('the simulator finds', () => {
   it('no failure in the unchanged core, and each of the eleven mistakes has a mutant', async () => {
     const { hunt } = await buildMutant({ id: 'none', edits: [] }, outDir)
     expect((await hunt(3)).failure).toBeNull() // `simulation.test.ts` runs more seeds
-    expect(new Set(mutants.map(({ mistake }) => mistake))).toEqual(new Set([...Array.from({ length: 11 }, (_, i) => i + 1), 'elections', 'membership', 'replication', 'requests', 'log', 'snapshots', 'transport']))
+    expect(new Set(mutants.map(({ mistake }) => mistake))).toEqual(
+      new Set([
+        ...Array.from({ length: 11 }, (_, i) => i + 1),
+        'elections',
+        'membership',
+        'replication',
+        'requests',
+        'log',
+        'snapshots',
+        'transport',
+      ]),
+    )
   })
 
   it('no stale mutant: an edit that does not apply is an error', async () => {

@@ -40,7 +40,16 @@ describe('a link', () => {
     const queue = new EventQueue()
     const link = new Link(queue, () => 0)
     const arrivedMs: number[] = []
-    run(link, () => link.send(1000, () => undefined, () => arrivedMs.push(Math.round(queue.nowMs))), queue)
+    run(
+      link,
+      () =>
+        link.send(
+          1000,
+          () => undefined,
+          () => arrivedMs.push(Math.round(queue.nowMs)),
+        ),
+      queue,
+    )
     queue.runUntil(100_000)
     return arrivedMs
   }
@@ -80,14 +89,19 @@ it('a disk keeps what was synced through a power failure at any byte of the next
     nodes.start()
     await nodes.until('it serves', () => nodes.isServing('n1'))
     const { first } = nodes.status('n1')
-    expect([first + nodes.parts('n1').startState.durable.entries.length - 1, nodes.parts('n1').startState.durable.hardState]).toEqual([nodes.stored('n1').last, nodes.stored('n1').hardState])
+    expect([
+      first + nodes.parts('n1').startState.durable.entries.length - 1,
+      nodes.parts('n1').startState.durable.hardState,
+    ]).toEqual([nodes.stored('n1').last, nodes.stored('n1').hardState])
   }
   expect(nodes.failures).toEqual([])
 })
 
 describe('a tally', () => {
   it('does not depend on how the seeds were distributed', async () => {
-    const results = await Promise.all([1, 2, 3].map((seed) => runSimulation(planOf(seed, { faults: 'none', nodes: 3 }), judgeHistory)))
+    const results = await Promise.all(
+      [1, 2, 3].map((seed) => runSimulation(planOf(seed, { faults: 'none', nodes: 3 }), judgeHistory)),
+    )
     const [together, first, rest] = [emptyTally(), emptyTally(), emptyTally()]
     for (const result of results) addResult(together, result)
     addResult(first, results[0]!)
@@ -112,7 +126,11 @@ describe('the shortest replay', () => {
   })
 
   it('does not accept a failure of another invariant', async () => {
-    const shrunk = await shrink(plan, failure, async () => ({ failure: { ...failure, invariant: 'y' } }) as SimulationResult)
+    const shrunk = await shrink(
+      plan,
+      failure,
+      async () => ({ failure: { ...failure, invariant: 'y' } }) as SimulationResult,
+    )
     expect(shrunk.plan.faultSchedule).toEqual(plan.faultSchedule)
   })
 })

@@ -7,7 +7,11 @@ import { runSimulation, type SimulationResult } from '../../../src-main/sim/simu
 
 const SEEDS = 25
 
-function simulate(seed: number, faults: 'all' | 'none' = 'all', nodes: number | null = null): Promise<SimulationResult> {
+function simulate(
+  seed: number,
+  faults: 'all' | 'none' = 'all',
+  nodes: number | null = null,
+): Promise<SimulationResult> {
   return runSimulation(planOf(seed, { faults, nodes }), judgeHistory)
 }
 
@@ -30,7 +34,9 @@ describe('simulations with faults', () => {
     expect(share(({ priorities }) => new Set(priorities).size > 1)).toBeGreaterThan(0.1)
     expect(share(({ learners }) => learners > 0)).toBeGreaterThan(0.05)
     expect(share(({ distancesMs }) => Math.max(...distancesMs) > 50)).toBeGreaterThan(0.02)
-    expect(share(({ faultSchedule }) => faultSchedule.some(({ kind }) => kind === 'force-members'))).toBeGreaterThan(0.02)
+    expect(share(({ faultSchedule }) => faultSchedule.some(({ kind }) => kind === 'force-members'))).toBeGreaterThan(
+      0.02,
+    )
   })
 
   it(`hold every invariant, converge, and reach the required coverage, seeds 1 to ${SEEDS}`, async () => {
@@ -41,8 +47,23 @@ describe('simulations with faults', () => {
       for (const event of REQUIRED) expect(result.covered, `seed ${seed}`).toContain(event)
       for (const event of result.covered) met.add(event)
     }
-    const faults: CoverageEvent[] = ['crash between snapshot and log cut', 'torn write cut', 'disk full', 'node paused', 'one-way partition', 'path clogged', 'link narrow', 'leader crashed while it added a node', 'message replayed']
-    const answers: CoverageEvent[] = ['snapshot installed', 'membership change finished', 'timeout adapted', 'repeat answered from the session']
+    const faults: CoverageEvent[] = [
+      'crash between snapshot and log cut',
+      'torn write cut',
+      'disk full',
+      'node paused',
+      'one-way partition',
+      'path clogged',
+      'link narrow',
+      'leader crashed while it added a node',
+      'message replayed',
+    ]
+    const answers: CoverageEvent[] = [
+      'snapshot installed',
+      'membership change finished',
+      'timeout adapted',
+      'repeat answered from the session',
+    ]
     for (const event of [...faults, ...answers]) expect(met).toContain(event)
   })
 
@@ -67,7 +88,10 @@ describe('simulations with faults', () => {
   })
 
   it('report a history that is not linearizable as a safety failure', async () => {
-    const { failure } = await runSimulation(planOf(2, { faults: 'none', nodes: 3 }), () => ({ verdict: 'violated', key: 'k1' }))
+    const { failure } = await runSimulation(planOf(2, { faults: 'none', nodes: 3 }), () => ({
+      verdict: 'violated',
+      key: 'k1',
+    }))
     expect(failure).toMatchObject({ kind: 'safety', invariant: 'linearizable' })
   })
 })
@@ -77,7 +101,8 @@ describe('simulations without faults', () => {
     const result = await simulate(1, 'none')
     expect(result.failure).toBeNull()
     expect(result.covered).toContain('200 client operations')
-    for (const event of ['crash', 'partition', 'message lost', 'write of unknown fate'] as const) expect(result.covered).not.toContain(event)
+    for (const event of ['crash', 'partition', 'message lost', 'write of unknown fate'] as const)
+      expect(result.covered).not.toContain(event)
   })
 })
 

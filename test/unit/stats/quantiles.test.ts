@@ -54,7 +54,11 @@ describe('median and MAD', () => {
 
 describe('merged histograms', () => {
   const encoded = (values: number[]): string => {
-    const histogram = build({ lowestDiscernibleValue: 1, highestTrackableValue: 60_000_000, numberOfSignificantValueDigits: 3 })
+    const histogram = build({
+      lowestDiscernibleValue: 1,
+      highestTrackableValue: 60_000_000,
+      numberOfSignificantValueDigits: 3,
+    })
     for (const value of values) histogram.recordValue(value)
     return encodeIntoCompressedBase64(histogram)
   }

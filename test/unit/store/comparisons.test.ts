@@ -10,13 +10,25 @@ let store: Store
 beforeEach(() => {
   dir = newFolder()
   store = openStore(join(dir, 'faultline.db'))
-  store.comparisons.create({ comparison: 'c1', title: 'Timeouts', planText: 'plan', seed: 7, trials: 10, startedWallMs: 1_000 })
+  store.comparisons.create({
+    comparison: 'c1',
+    title: 'Timeouts',
+    planText: 'plan',
+    seed: 7,
+    trials: 10,
+    startedWallMs: 1_000,
+  })
 })
 afterEach(() => {
   store.close()
 })
 
-const trial = (configuration: number, block: number, firstCommitMs: number | null) => ({ configuration, block, leaderlessMs: 5, firstCommitMs })
+const trial = (configuration: number, block: number, firstCommitMs: number | null) => ({
+  configuration,
+  block,
+  leaderlessMs: 5,
+  firstCommitMs,
+})
 
 it('keeps trials and time in another process, and leaves out the trials of disturbed blocks', () => {
   store.comparisons.addTrial('c1', trial(0, 1, 200), 1.5)

@@ -20,7 +20,9 @@ beforeEach(() => {
   earlier.pragma('journal_mode = WAL')
   for (const sql of migrations.slice(0, EARLIER)) earlier.exec(sql)
   earlier.pragma(`user_version = ${EARLIER}`)
-  earlier.exec("INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab) VALUES ('r1', 'T', '', 'ab', 1, 0, '{}', '0', '')")
+  earlier.exec(
+    "INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab) VALUES ('r1', 'T', '', 'ab', 1, 0, '{}', '0', '')",
+  )
 })
 afterEach(() => {
   earlier.close()
@@ -88,7 +90,14 @@ it('a copy stays for 30 days of use, however long Faultline isn’t used in betw
 it('a version that refuses an updated database names the copy that it can use', () => {
   earlier.pragma('user_version = 99')
   const own = join(dir, `faultline-before-update-${migrations.length}.db`)
-  expect(() => openStore(path)).toThrow(expect.objectContaining({ code: 'database-newer', remedy: expect.stringContaining('set FAULTLINE_DATA') }))
+  expect(() => openStore(path)).toThrow(
+    expect.objectContaining({ code: 'database-newer', remedy: expect.stringContaining('set FAULTLINE_DATA') }),
+  )
   writeFileSync(own, '')
-  expect(() => openStore(path)).toThrow(expect.objectContaining({ code: 'database-newer', remedy: expect.stringContaining(`rename ${own} to faultline.db`) }))
+  expect(() => openStore(path)).toThrow(
+    expect.objectContaining({
+      code: 'database-newer',
+      remedy: expect.stringContaining(`rename ${own} to faultline.db`),
+    }),
+  )
 })

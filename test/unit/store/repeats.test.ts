@@ -19,17 +19,41 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-/** Stores a run on its own and a repeat of three: one held, one did not, and one was disturbed and not run again yet. */
+/**
+ * Stores a run on its own and a repeat of three: one held, one did not, and one was disturbed and not run again yet.
+ */
 function recordRepeat(): void {
   const store = openStore(data.database)
   const run = (id: string, seed: number, verdict: Verdict, valid = true): void => {
     store.createRun({ ...header(id, 1_000 * seed), seed, planSha256: sha256Of(header(id, 0).planText) })
     store.closeRun(id, { ...closing, end: 'COMPLETED', stoppedBy: null })
-    store.saveModel(id, changed(({ report }) => Object.assign(report, { run: id, verdict, valid, plan: { ...report.plan, seed }, latency_ms: { ...report.latency_ms, p99: 10 * seed } })))
+    store.saveModel(
+      id,
+      changed(({ report }) =>
+        Object.assign(report, {
+          run: id,
+          verdict,
+          valid,
+          plan: { ...report.plan, seed },
+          latency_ms: { ...report.latency_ms, p99: 10 * seed },
+        }),
+      ),
+    )
   }
   run('alone', 1, 'HELD')
-  store.repeats.create({ repeat: 'all', title: 'Crash', planText: '', conditions: { version: '1' }, seeds: [2, 3, 4], startedWallMs: 2_000 })
-  for (const [id, seed, verdict, valid] of [['a', 2, 'HELD', true], ['b', 3, 'NOT_HELD', true], ['c', 4, 'HELD', false]] as const) {
+  store.repeats.create({
+    repeat: 'all',
+    title: 'Crash',
+    planText: '',
+    conditions: { version: '1' },
+    seeds: [2, 3, 4],
+    startedWallMs: 2_000,
+  })
+  for (const [id, seed, verdict, valid] of [
+    ['a', 2, 'HELD', true],
+    ['b', 3, 'NOT_HELD', true],
+    ['c', 4, 'HELD', false],
+  ] as const) {
     run(id, seed, verdict, valid)
     store.repeats.addRun('all', id)
   }
@@ -43,7 +67,15 @@ it('lists a repeat as one entry with its runs and the medians of those that coun
   archive.label('all', { note: 'before the upgrade', tags: ['nightly'] })
   expect(archive.entries()).toMatchObject([
     {
-      ...{ run: 'all', title: 'Crash', end: 'CANCELED', verdict: 'NOT_HELD', valid: true, note: 'before the upgrade', tags: ['nightly'] },
+      ...{
+        run: 'all',
+        title: 'Crash',
+        end: 'CANCELED',
+        verdict: 'NOT_HELD',
+        valid: true,
+        note: 'before the upgrade',
+        tags: ['nightly'],
+      },
       figures: { p99_ms: 25 },
       repeat: { held: 1, not_held: 1, of: 2, planned: 3, runs: [{ run: 'a' }, { run: 'b' }, { run: 'c' }] },
     },
@@ -68,7 +100,9 @@ it('says for an export what the plan has shown here: a repeat says more than a r
   recordRepeat()
   const archive = await Archive.open(data)
   const { planText } = archive.store.loadHeader('alone').header
-  expect(await observedIn(archive, planText)).toMatch(/^The hypothesis did not hold in 1 of 2 runs.* availability: expected .*, median /)
+  expect(await observedIn(archive, planText)).toMatch(
+    /^The hypothesis did not hold in 1 of 2 runs.* availability: expected .*, median /,
+  )
   await archive.delete(['all'])
   expect(await observedIn(archive, planText)).toMatch(/^HELD: /)
   expect(await observedIn(archive, `${planText} `)).toBeNull()

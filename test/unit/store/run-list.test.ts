@@ -1,4 +1,7 @@
-/** The list of runs: notes, tags and key figures, also of runs from earlier versions, and the space that deleted runs free. */
+/**
+ * The list of runs: notes, tags and key figures, also of runs from earlier versions, and the space that deleted runs
+ * free.
+ */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
@@ -20,12 +23,16 @@ beforeEach(() => {
 const dead = (): boolean => false
 const labels = { note: 'after the upgrade', tags: ['nightly', 'n = 5'] }
 
-/** Creates a database as the version before key figures left it: one judged run, and no space returned to the file system. */
+/**
+ * Creates a database as the version before key figures left it: one judged run, and no space returned to the file
+ * system.
+ */
 function createEarlier(): void {
   const database = new Database(path)
   for (const sql of migrations.slice(0, 4)) database.exec(sql)
   database.pragma('user_version = 4')
-  const insert = 'INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab, verdict, valid, model) VALUES'
+  const insert =
+    'INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab, verdict, valid, model) VALUES'
   database.prepare(`${insert} ('r1', 'T', '', 'ab', 1, 0, '{}', '0', '', 'HELD', 1, ?)`).run(JSON.stringify(model))
   database.close()
 }
@@ -39,7 +46,9 @@ describe('a note and tags', () => {
     expect(store.listRuns(dead)).toMatchObject([{ ...labels, figures: null, duration_ms: 66_235 }])
     store.saveModel('r1', model)
     store.saveLabels('r1', { ...labels, note: '' })
-    expect(store.listRuns(dead)).toMatchObject([{ note: '', tags: labels.tags, figures: { availability: model.report.availability.requests } }])
+    expect(store.listRuns(dead)).toMatchObject([
+      { note: '', tags: labels.tags, figures: { availability: model.report.availability.requests } },
+    ])
     store.close()
   })
 })
@@ -51,20 +60,30 @@ describe('a database of an earlier version', () => {
     expect(store.listRuns(dead)).toMatchObject([{ run: 'r1', verdict: 'HELD', figures: null }])
     expect(store.runsWithoutFigures()).toEqual(['r1'])
     store.addFigures('r1')
-    expect(store.listRuns(dead)).toMatchObject([{ figures: { p99_ms: model.report.latency_ms.p99, faults: ['crash', 'latency', 'pause'] } }])
+    expect(store.listRuns(dead)).toMatchObject([
+      { figures: { p99_ms: model.report.latency_ms.p99, faults: ['crash', 'latency', 'pause'] } },
+    ])
     expect(store.runsWithoutFigures()).toEqual([])
     store.close()
   })
 })
 
 describe('a deleted run', () => {
-  for (const [version, create] of [['this', () => undefined], ['an earlier', createEarlier]] as const) {
+  for (const [version, create] of [
+    ['this', () => undefined],
+    ['an earlier', createEarlier],
+  ] as const) {
     it(`takes its records along and makes a database of ${version} version smaller`, () => {
       create()
       const store = openStore(path)
       for (const run of ['kept', 'deleted']) {
         store.createRun(header(run))
-        for (let i = 0; i < 200; i++) store.append(run, 'operations', operations.map((operation) => ({ ...operation, value: 'x'.repeat(1_000) })))
+        for (let i = 0; i < 200; i++)
+          store.append(
+            run,
+            'operations',
+            operations.map((operation) => ({ ...operation, value: 'x'.repeat(1_000) })),
+          )
       }
       store.saveLabels('deleted', labels)
       store.freeSpace()

@@ -64,7 +64,9 @@ describe('store', () => {
 
   it('a run that was never closed is RUNNING while its engine runs, and otherwise ERRORED with all its records', () => {
     appendAll('r1')
-    expect(store.listRuns(() => true)).toMatchObject([{ run: 'r1', end: 'RUNNING', verdict: null, valid: null, invalid: [] }])
+    expect(store.listRuns(() => true)).toMatchObject([
+      { run: 'r1', end: 'RUNNING', verdict: null, valid: null, invalid: [] },
+    ])
     expect(store.listRuns(({ lab }) => lab !== '/data/labs/r1')).toMatchObject([{ run: 'r1', end: 'ERRORED' }])
     expect(store.unclosedRuns()).toEqual([header('r1')])
     expect(store.loadRecords('r1').operations).toHaveLength(operations.length)
@@ -78,10 +80,39 @@ describe('store', () => {
     store.createRun(header('new', 1_700_000_005_000))
     store.saveModel('old', model)
     const unlabelled = { note: '', tags: [], duration_ms: null, seed: header('old').seed, stopped_by: null }
-    const figures = { availability: 0.9931, p99_ms: 31.8, recovery: 'restored', recovery_ms: 310, faults: ['crash', 'latency', 'pause'], drill: null }
+    const figures = {
+      availability: 0.9931,
+      p99_ms: 31.8,
+      recovery: 'restored',
+      recovery_ms: 310,
+      faults: ['crash', 'latency', 'pause'],
+      drill: null,
+    }
     expect(store.listRuns(dead)).toStrictEqual([
-      { ...unlabelled, figures: null, run: 'new', title: 'Title of new', started: '2023-11-14T22:13:25.000Z', sha256: 'ab'.repeat(32), end: 'ERRORED', verdict: null, valid: null, invalid: [] },
-      { ...unlabelled, figures, run: 'old', title: 'Title of old', started: '2023-11-14T22:13:20.000Z', sha256: 'ab'.repeat(32), end: 'ERRORED', verdict: 'HELD', valid: true, invalid: [] },
+      {
+        ...unlabelled,
+        figures: null,
+        run: 'new',
+        title: 'Title of new',
+        started: '2023-11-14T22:13:25.000Z',
+        sha256: 'ab'.repeat(32),
+        end: 'ERRORED',
+        verdict: null,
+        valid: null,
+        invalid: [],
+      },
+      {
+        ...unlabelled,
+        figures,
+        run: 'old',
+        title: 'Title of old',
+        started: '2023-11-14T22:13:20.000Z',
+        sha256: 'ab'.repeat(32),
+        end: 'ERRORED',
+        verdict: 'HELD',
+        valid: true,
+        invalid: [],
+      },
     ])
     expect(store.loadModel('old')).toStrictEqual(model)
     expect(store.loadModel('new')).toBeNull()
@@ -89,7 +120,10 @@ describe('store', () => {
 
   it('lists an invalid run with the reason', () => {
     store.createRun(header('late'))
-    store.saveModel('late', { ...model, report: { ...model.report, valid: false, invalid: ['Requests were sent late.'] } })
+    store.saveModel('late', {
+      ...model,
+      report: { ...model.report, valid: false, invalid: ['Requests were sent late.'] },
+    })
     expect(store.listRuns(dead)).toMatchObject([{ valid: false, invalid: ['Requests were sent late.'] }])
   })
 
@@ -137,7 +171,9 @@ describe('opening', () => {
     const newer = new Database(path)
     newer.pragma('user_version = 99')
     newer.close()
-    expect(() => openStore(path)).toThrow(expect.objectContaining({ code: 'database-newer', message: expect.stringContaining('schema 99') }))
+    expect(() => openStore(path)).toThrow(
+      expect.objectContaining({ code: 'database-newer', message: expect.stringContaining('schema 99') }),
+    )
     const again = new Database(path)
     expect(again.pragma('user_version', { simple: true })).toBe(99)
     again.close()
@@ -148,12 +184,18 @@ describe('opening', () => {
     const first = new Database(old)
     first.exec(migrations[0]!)
     first.pragma('user_version = 1')
-    first.exec(`INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab) VALUES ('r1', 'T', '', 'ab', 1, 0, '{}', '0', '')`)
-    const columns = 'run_id, client, key, op, outcome, intended_ns, start_ns, settled_ns, applies, censored, checked, attempts'
+    first.exec(
+      `INSERT INTO run (run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab) VALUES ('r1', 'T', '', 'ab', 1, 0, '{}', '0', '')`,
+    )
+    const columns =
+      'run_id, client, key, op, outcome, intended_ns, start_ns, settled_ns, applies, censored, checked, attempts'
     first.exec(`INSERT INTO operation (${columns}) VALUES (1, 'c1', 'k1', 'get', 'fail', 1, 2, 3, 0, 0, 1, 1)`)
     first.close()
     const opened = openStore(old)
-    expect(opened.loadRecords('r1')).toMatchObject({ operations: [{ client: 'c1', key: 'k1', attempts: 1 }], probes: [] })
+    expect(opened.loadRecords('r1')).toMatchObject({
+      operations: [{ client: 'c1', key: 'k1', attempts: 1 }],
+      probes: [],
+    })
     opened.close()
   })
 
@@ -161,7 +203,11 @@ describe('opening', () => {
     const file = join(dir, 'letters.db')
     writeFileSync(file, 'Dear database, '.repeat(500))
     expect(() => openStore(file)).toThrow(
-      expect.objectContaining({ code: 'database-corrupt', message: expect.stringContaining(file), remedy: expect.stringContaining('Move') }),
+      expect.objectContaining({
+        code: 'database-corrupt',
+        message: expect.stringContaining(file),
+        remedy: expect.stringContaining('Move'),
+      }),
     )
   })
 
@@ -179,7 +225,9 @@ describe('opening', () => {
     appendAll('r1')
     store.close()
     const reader = new Database(path)
-    const { rootpage } = reader.prepare("SELECT rootpage FROM sqlite_schema WHERE name = 'event'").get() as { rootpage: number }
+    const { rootpage } = reader.prepare("SELECT rootpage FROM sqlite_schema WHERE name = 'event'").get() as {
+      rootpage: number
+    }
     reader.close()
     const bytes = readFileSync(path)
     bytes.fill(0xff, (rootpage - 1) * 4096, rootpage * 4096) // damages this table, not the schema

@@ -34,6 +34,8 @@ it('returns traces as they were appended, even in a database of an older version
   const [first, second, ...more] = readFileSync(join(out, 'traces.jsonl'), 'utf8').split('\n')
   expect([first, second].map((line) => line!.includes(TRACE))).toEqual([true, true])
   expect(more).toEqual([''])
-  const logs = JSON.parse(readFileSync(join(out, 'logs.jsonl'), 'utf8')) as { resourceLogs: { scopeLogs: { logRecords: unknown[] }[] }[] }
+  const logs = JSON.parse(readFileSync(join(out, 'logs.jsonl'), 'utf8')) as {
+    resourceLogs: { scopeLogs: { logRecords: unknown[] }[] }[]
+  }
   expect(logs.resourceLogs.flatMap(({ scopeLogs }) => scopeLogs[0]!.logRecords).length).toBeGreaterThan(4)
 })

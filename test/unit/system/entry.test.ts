@@ -21,7 +21,12 @@ const entry = () => systemEntryOf('./ours.yaml', folder, data)
 
 it('says how to get a program that is missing', () => {
   writeFileSync(file, description('no-such-server'))
-  expect(entry()).toMatchObject({ name: 'Orders', file, commands: ['n1 server: no-such-server --first', 'server: no-such-server'], missing: { remedy: 'Install it with: apt install orders.' } })
+  expect(entry()).toMatchObject({
+    name: 'Orders',
+    file,
+    commands: ['n1 server: no-such-server --first', 'server: no-such-server'],
+    missing: { remedy: 'Install it with: apt install orders.' },
+  })
   writeFileSync(file, description('node'))
   expect(entry().missing).toBeNull()
 })

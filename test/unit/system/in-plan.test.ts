@@ -23,8 +23,12 @@ writeFileSync(join(folder, 'broken.yaml'), DESCRIPTION.replace('ports', 'prots')
 writeFileSync(join(folder, 'flat.yaml'), DESCRIPTION.replace(/^status.*\n/m, '').replace(/, read: .*/, ' }'))
 
 const START = 'faultline: 1\ntitle: t\nexpect: [{ metric: availability, is: ">= 50%" }]\n'
-const check = (cluster: string, rest = '') => parsePlan(`${START}cluster: ${cluster}\n${rest}`, Infinity, systemsFrom(folder))
-const errorsOf = (cluster: string, rest = ''): string[] => check(cluster, rest).problems.map(({ line, column, message, suggestion }) => `${line}:${column} ${message} (${suggestion})`)
+const check = (cluster: string, rest = '') =>
+  parsePlan(`${START}cluster: ${cluster}\n${rest}`, Infinity, systemsFrom(folder))
+const errorsOf = (cluster: string, rest = ''): string[] =>
+  check(cluster, rest).problems.map(
+    ({ line, column, message, suggestion }) => `${line}:${column} ${message} (${suggestion})`,
+  )
 const withSettings = (settings: string): string[] => errorsOf(`{ system: ./ours.yaml, settings: { ${settings} } }`)
 
 it.each([
@@ -45,7 +49,13 @@ it.each([
 it('reads different ways to write a value as the same, and fills in the defaults', () => {
   const { plan, problems } = check('{ system: ./ours.yaml, settings: { timeout: 1000ms } }')
   expect(problems).toEqual([])
-  expect(plan!.cluster.described!.settings).toEqual({ timeout: '1s', cache: '16MiB', replicas: '2', durable: 'true', mode: 'async' })
+  expect(plan!.cluster.described!.settings).toEqual({
+    timeout: '1s',
+    cache: '16MiB',
+    replicas: '2',
+    durable: 'true',
+    mode: 'async',
+  })
   expect(plan!.cluster.nodes.map(({ id }) => id)).toEqual(['n1', 'n2', 'lb'])
 })
 
@@ -57,28 +67,36 @@ it('corrects a number without a unit by one click if it can mean one thing', () 
 })
 
 it.each([
-  ['a missing file', './our.yaml', '4:20 the description ./our.yaml can\'t be read: it does not exist (./ours.yaml)'],
-  ['a broken file', './broken.yaml', '4:20 ./broken.yaml has an error in line 4, column 1: unknown key "prots" (and 1 more; `faultline system try ./broken.yaml` lists them) (null)'],
+  ['a missing file', './our.yaml', "4:20 the description ./our.yaml can't be read: it does not exist (./ours.yaml)"],
+  [
+    'a broken file',
+    './broken.yaml',
+    '4:20 ./broken.yaml has an error in line 4, column 1: unknown key "prots" (and 1 more; `faultline system try ./broken.yaml` lists them) (null)',
+  ],
 ])('says what is wrong with %s', (_what, file, error) => {
   expect(errorsOf(`{ system: ${file} }`)).toEqual([error])
 })
 
 it('refuses nodes, targets and requests that the system does not have', () => {
   const crash = 'timeline: [{ id: c, at: 1s, for: 2s, fault: crash, target: leader }]\n'
-  expect(errorsOf('{ system: ./ours.yaml, nodes: 4 }')).toEqual(['4:40 Orders has no command for n3, n4: leave out nodes to use n1, n2, lb (null)'])
+  expect(errorsOf('{ system: ./ours.yaml, nodes: 4 }')).toEqual([
+    '4:40 Orders has no command for n3, n4: leave out nodes to use n1, n2, lb (null)',
+  ])
   expect(errorsOf('{ system: ./flat.yaml }', crash)).toEqual([
     '1:1 clients of Orders can only write, because its description has no read ({ put: 100, get: 0 })',
     '5:60 "leader": no node of Orders leads (any | n1)',
   ])
-  expect(errorsOf('{ system: ./flat.yaml }', 'load: { mix: { put: 100 } }\nguards: [{ when: elections > 3, then: stop }]\n')).toEqual([
-    '6:18 no node of Orders leads, so there are no elections (availability)',
-  ])
+  expect(
+    errorsOf('{ system: ./flat.yaml }', 'load: { mix: { put: 100 } }\nguards: [{ when: elections > 3, then: stop }]\n'),
+  ).toEqual(['6:18 no node of Orders leads, so there are no elections (availability)'])
 })
 
 it('makes a text that means the same elsewhere, and changes nothing else in it', () => {
   const text = `${START}# ours\ncluster: { system: ./ours.yaml } # here\nvariants: { a: { cluster.system: ./ours.yaml }, b: { cluster.system: etcd } }\n`
   const moved = portable(text, folder)
-  expect(moved).toContain(`cluster: { system: "${folder}/ours.yaml", nodes: [{ id: n1 }, { id: n2 }, { id: lb }] } # here`)
+  expect(moved).toContain(
+    `cluster: { system: "${folder}/ours.yaml", nodes: [{ id: n1 }, { id: n2 }, { id: lb }] } # here`,
+  )
   expect(moved).toContain(`a: { cluster.system: "${folder}/ours.yaml" }, b: { cluster.system: etcd }`)
   expect(parsePlan(moved).plan!.cluster.nodes).toEqual(check('{ system: ./ours.yaml }').plan!.cluster.nodes)
 })

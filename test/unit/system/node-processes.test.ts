@@ -21,10 +21,19 @@ afterEach(() => {
 })
 
 /** Starts a process in a node's folder, and returns the first line that it writes. */
-async function start(node: string, program: string, args: string[], env: Record<string, string>): Promise<{ child: ChildProcess; line: string }> {
+async function start(
+  node: string,
+  program: string,
+  args: string[],
+  env: Record<string, string>,
+): Promise<{ child: ChildProcess; line: string }> {
   const cwd = join(folder, node)
   mkdirSync(cwd, { recursive: true })
-  const child = spawn(program, args, { cwd, env: { PATH: process.env['PATH'], ...env }, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(program, args, {
+    cwd,
+    env: { PATH: process.env['PATH'], ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   started.push(child)
   const [data] = (await once(child.stdout!, 'data')) as [Buffer]
   return { child, line: data.toString().trim() }
@@ -47,26 +56,61 @@ describe.runIf(process.platform === 'linux')('the processes of a node', () => {
 })
 
 describe.runIf(process.platform === 'linux')('traffic without a proxy', () => {
-  const listen = (code: string): Promise<{ child: ChildProcess; line: string }> => start('n1', process.execPath, ['-e', code], {})
+  const listen = (code: string): Promise<{ child: ChildProcess; line: string }> =>
+    start('n1', process.execPath, ['-e', code], {})
   const place = (id: string, own: number) => ({ id, ports: { data: { own, public: 1 } } })
 
   it('is a connection from one node to the own port of another', async () => {
-    const server = await listen('const s = require("net").createServer().listen(0, "127.0.0.1", () => console.log(s.address().port))')
+    const server = await listen(
+      'const s = require("net").createServer().listen(0, "127.0.0.1", () => console.log(s.address().port))',
+    )
     const port = Number(server.line)
-    const client = await start('n2', process.execPath, ['-e', `require("net").connect(${port}, "127.0.0.1", () => console.log("connected"))`], {})
+    const client = await start(
+      'n2',
+      process.execPath,
+      ['-e', `require("net").connect(${port}, "127.0.0.1", () => console.log("connected"))`],
+      {},
+    )
     const [n1, n2] = [server.child.pid!, client.child.pid!]
     const places = [place('n1', port), place('n2', 2)]
-    expect(await findLeaks(new Map([['n1', [n1]], ['n2', [n2]]]), places)).toEqual([
-      { kind: 'tcp', what: `n2 (node, process ${n2}) is connected to port ${port} of n1 (node, process ${n1}) without a proxy`, remedy: expect.stringContaining('${data.public}') },
+    expect(
+      await findLeaks(
+        new Map([
+          ['n1', [n1]],
+          ['n2', [n2]],
+        ]),
+        places,
+      ),
+    ).toEqual([
+      {
+        kind: 'tcp',
+        what: `n2 (node, process ${n2}) is connected to port ${port} of n1 (node, process ${n1}) without a proxy`,
+        remedy: expect.stringContaining('${data.public}'),
+      },
     ])
-    expect(await findLeaks(new Map([['n1', [n1]], ['client', [n2]]]), places)).toEqual([])
+    expect(
+      await findLeaks(
+        new Map([
+          ['n1', [n1]],
+          ['client', [n2]],
+        ]),
+        places,
+      ),
+    ).toEqual([])
   })
 
   it('is UDP, but not the socket of a client that waits for answers', async () => {
-    const bound = (port: number): string => `const s = require("dgram").createSocket("udp4").bind(${port}, "127.0.0.1", () => console.log(s.address().port))`
+    const bound = (port: number): string =>
+      `const s = require("dgram").createSocket("udp4").bind(${port}, "127.0.0.1", () => console.log(s.address().port))`
     const [server, client] = [await listen(bound(20_000 + (process.pid % 10_000))), await listen(bound(0))]
     const leaksOf = ({ child }: { child: ChildProcess }) => findLeaks(new Map([['n1', [child.pid!]]]), [place('n1', 1)])
-    expect(await leaksOf(server)).toEqual([{ kind: 'udp', what: `Nodes listen for UDP: n1 (node, process ${server.child.pid}) on port ${server.line}`, remedy: expect.any(String) }])
+    expect(await leaksOf(server)).toEqual([
+      {
+        kind: 'udp',
+        what: `Nodes listen for UDP: n1 (node, process ${server.child.pid}) on port ${server.line}`,
+        remedy: expect.any(String),
+      },
+    ])
     expect(await leaksOf(client)).toEqual([])
   })
 })

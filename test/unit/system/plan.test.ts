@@ -17,7 +17,10 @@ timeline:
 expect: [{ metric: lost_writes, is: "== 0" }]
 ${rest}`
 
-const errorsOf = (text: string): string[] => parsePlan(text).problems.filter(({ severity }) => severity === 'error').map(({ path, message, suggestion }) => `${path}: ${message} (${suggestion})`)
+const errorsOf = (text: string): string[] =>
+  parsePlan(text)
+    .problems.filter(({ severity }) => severity === 'error')
+    .map(({ path, message, suggestion }) => `${path}: ${message} (${suggestion})`)
 
 it('the names of the systems that ship are those of their files', () => {
   const files = readdirSync(inRoot('resources', 'systems')).filter((name) => name.endsWith('.yaml'))
@@ -25,31 +28,77 @@ it('the names of the systems that ship are those of their files', () => {
 })
 
 it.each(['./ours.yaml', 'http-service'])('keeps the reference %s and the settings as written', (reference) => {
-  const { plan, problems } = parsePlan(planWith(`{ system: ${reference}, nodes: 3, settings: { timeout: 500ms, size: 3 } }`, 'load: { keys: 10000 }'))
+  const { plan, problems } = parsePlan(
+    planWith(`{ system: ${reference}, nodes: 3, settings: { timeout: 500ms, size: 3 } }`, 'load: { keys: 10000 }'),
+  )
   expect(problems).toEqual([])
-  expect(plan!.cluster).toMatchObject({ system: 'described', described: { reference, settings: { timeout: '500ms', size: '3' } } })
+  expect(plan!.cluster).toMatchObject({
+    system: 'described',
+    described: { reference, settings: { timeout: '500ms', size: '3' } },
+  })
 })
 
 it('warns if later writes of the same keys would hide lost ones', () => {
   const { problems } = parsePlan(planWith('{ system: http-service, nodes: 3 }', 'load: { rate: 100/s, keys: 50 }'))
-  expect(problems.map(({ severity, path, suggestion }) => [severity, path, suggestion])).toEqual([['warning', 'load.keys', '3000']])
+  expect(problems.map(({ severity, path, suggestion }) => [severity, path, suggestion])).toEqual([
+    ['warning', 'load.keys', '3000'],
+  ])
 })
 
 it.each([
-  ['a misspelt name', planWith('{ system: http-servise }'), 'cluster.system: "http-servise" is not one of faultline, etcd, api-behind-haproxy, http-service, nats-jetstream, postgresql-patroni, valkey-sentinel (http-service)'],
-  ['settings of another system', planWith('{ settings: { timeout: 1s } }'), 'cluster.settings: these are settings of a system that a file describes (raft)'],
-  ['Raft settings', planWith('{ system: ./a.yaml, raft: { heartbeat: 50ms } }'), "cluster.raft: these settings are for Faultline's own nodes and etcd (settings)"],
-  ['a fault inside nodes', planWith('{ system: ./a.yaml }').replace('fault: crash', 'fault: fsync-slow, delay: 50ms'), "timeline[0].fault: fsync-slow needs Faultline's own nodes, and the cluster runs a described system (crash | pause | partition | latency)"],
-  ['a metric that it does not report', planWith('{ system: ./a.yaml }').replace('lost_writes, is: "== 0"', 'leaderless.longest, is: "<= 2s"'), 'expect[0].metric: leaderless.longest is not reported by this system (unavailability.longest)'],
-  ['clients that follow the leader of other systems', planWith('{ system: etcd }', 'load: { client: { followLeader: true } }'), 'load.client.followLeader: every member of etcd serves clients (null)'],
-  ['other operations', planWith('{ system: ./a.yaml }', 'load: { mix: { append: 100 } }'), 'load.mix: clients of a described system only put and get ({ put: 50, get: 50 })'],
+  [
+    'a misspelt name',
+    planWith('{ system: http-servise }'),
+    'cluster.system: "http-servise" is not one of faultline, etcd, api-behind-haproxy, http-service, nats-jetstream, postgresql-patroni, valkey-sentinel (http-service)',
+  ],
+  [
+    'settings of another system',
+    planWith('{ settings: { timeout: 1s } }'),
+    'cluster.settings: these are settings of a system that a file describes (raft)',
+  ],
+  [
+    'Raft settings',
+    planWith('{ system: ./a.yaml, raft: { heartbeat: 50ms } }'),
+    "cluster.raft: these settings are for Faultline's own nodes and etcd (settings)",
+  ],
+  [
+    'a fault inside nodes',
+    planWith('{ system: ./a.yaml }').replace('fault: crash', 'fault: fsync-slow, delay: 50ms'),
+    "timeline[0].fault: fsync-slow needs Faultline's own nodes, and the cluster runs a described system (crash | pause | partition | latency)",
+  ],
+  [
+    'a metric that it does not report',
+    planWith('{ system: ./a.yaml }').replace('lost_writes, is: "== 0"', 'leaderless.longest, is: "<= 2s"'),
+    'expect[0].metric: leaderless.longest is not reported by this system (unavailability.longest)',
+  ],
+  [
+    'clients that follow the leader of other systems',
+    planWith('{ system: etcd }', 'load: { client: { followLeader: true } }'),
+    'load.client.followLeader: every member of etcd serves clients (null)',
+  ],
+  [
+    'other operations',
+    planWith('{ system: ./a.yaml }', 'load: { mix: { append: 100 } }'),
+    'load.mix: clients of a described system only put and get ({ put: 50, get: 50 })',
+  ],
 ])('explains %s', (_what, text, error) => {
   expect(errorsOf(text)).toEqual([error])
 })
 
 const http = { kind: 'http', port: 'http', method: 'PUT', path: '/kv/${key}', headers: {}, body: '${value}' } as const
-const api = describedApi({ write: { ask: http, ok: '^200' }, read: { ask: { ...http, method: 'GET', body: '' }, ok: '^200 (.*)$', absent: '^404' }, elsewhere: '^421' })
-const answered = (status: number, body = ''): Attempt => ({ kind: 'answer', status, body, begunNs: 0, startNs: 0, endNs: 1 })
+const api = describedApi({
+  write: { ask: http, ok: '^200' },
+  read: { ask: { ...http, method: 'GET', body: '' }, ok: '^200 (.*)$', absent: '^404' },
+  elsewhere: '^421',
+})
+const answered = (status: number, body = ''): Attempt => ({
+  kind: 'answer',
+  status,
+  body,
+  begunNs: 0,
+  startNs: 0,
+  endNs: 1,
+})
 
 it('makes requests from the description, and reads answers by its patterns', () => {
   const request = { op: 'put', key: 'a/b', value: '$& ${key}', expect: null, client: 'c', seq: 1 } as const
@@ -62,13 +111,42 @@ it('makes requests from the description, and reads answers by its patterns', () 
   expect(api.redirectOf(answered(500))).toBeNull()
 })
 
-const operation = (op: 'put' | 'get', key: string, value: string | null, startNs: number, more: Partial<OperationRecord> = {}): OperationRecord =>
-  ({ client: 'c', key, op, outcome: 'ok', ...(op === 'put' ? { value: value! } : { result: value }), intended_ns: startNs, start_ns: startNs, end_ns: startNs + 1, settled_ns: startNs + 1, censored: false, checked: true, node: 'n1', attempts: 1, ...more })
-const readBack = (key: string, value: string | null): OperationRecord => operation('get', key, value, 100, { client: READ_BACK })
-const lost = (...operations: OperationRecord[]): (string | undefined)[] | null => findUnreadWrites(operations)?.map(({ value }) => value) ?? null
+const operation = (
+  op: 'put' | 'get',
+  key: string,
+  value: string | null,
+  startNs: number,
+  more: Partial<OperationRecord> = {},
+): OperationRecord => ({
+  client: 'c',
+  key,
+  op,
+  outcome: 'ok',
+  ...(op === 'put' ? { value: value! } : { result: value }),
+  intended_ns: startNs,
+  start_ns: startNs,
+  end_ns: startNs + 1,
+  settled_ns: startNs + 1,
+  censored: false,
+  checked: true,
+  node: 'n1',
+  attempts: 1,
+  ...more,
+})
+const readBack = (key: string, value: string | null): OperationRecord =>
+  operation('get', key, value, 100, { client: READ_BACK })
+const lost = (...operations: OperationRecord[]): (string | undefined)[] | null =>
+  findUnreadWrites(operations)?.map(({ value }) => value) ?? null
 
 it('finds the acknowledged writes that should have replaced the last value', () => {
-  expect(lost(operation('put', 'a', '1', 0), operation('put', 'a', '2', 10), operation('put', 'a', '3', 20), readBack('a', '1'))).toEqual(['2', '3'])
+  expect(
+    lost(
+      operation('put', 'a', '1', 0),
+      operation('put', 'a', '2', 10),
+      operation('put', 'a', '3', 20),
+      readBack('a', '1'),
+    ),
+  ).toEqual(['2', '3'])
   expect(lost(operation('put', 'a', '1', 0), readBack('a', null))).toEqual(['1'])
   expect(lost(operation('put', 'a', '1', 0), operation('put', 'a', '2', 10), readBack('a', '2'))).toEqual([])
 })

@@ -6,23 +6,62 @@ import { ClientPrograms } from '../../../src-main/workload/client-programs'
 import { programApi } from '../../../src-main/workload/program-api'
 import { parseDescription } from '../../../src-shared/system/parse'
 
-const waiting = new Map([[7, { op: 'read' }], [8, { op: 'write' }]] as const)
+const waiting = new Map([
+  [7, { op: 'read' }],
+  [8, { op: 'write' }],
+] as const)
 const only = new Map([[7, { op: 'read' }]] as const)
 
 it('reads ok, fail and unknown, and needs no id while one request waits', () => {
-  expect(readAnswer('{"id":7,"outcome":"ok","value":"v"}', waiting)).toEqual({ id: 7, answer: { outcome: 'ok', value: 'v' } })
+  expect(readAnswer('{"id":7,"outcome":"ok","value":"v"}', waiting)).toEqual({
+    id: 7,
+    answer: { outcome: 'ok', value: 'v' },
+  })
   expect(readAnswer('{"id":"8","outcome":"ok"}', waiting)).toEqual({ id: 8, answer: { outcome: 'ok', value: null } })
   expect(readAnswer('{"outcome":"ok","value":null}', only)).toEqual({ id: 7, answer: { outcome: 'ok', value: null } })
-  expect(readAnswer('{"outcome":"fail","error":"read-only"}', only)).toEqual({ id: 7, answer: { outcome: 'fail', error: 'read-only' } })
+  expect(readAnswer('{"outcome":"fail","error":"read-only"}', only)).toEqual({
+    id: 7,
+    answer: { outcome: 'fail', error: 'read-only' },
+  })
 })
 
 it.each([
-  ['a debug line', 'connected', only, 'wrote connected, which is not an answer in JSON. Standard output is only for answers: write everything else to standard error'],
-  ['a missing id', '{"outcome":"ok"}', waiting, 'wrote {"outcome":"ok"}, which has no id. With several requests at once, an answer repeats the id of its request'],
-  ['a second answer', '{"id":6,"outcome":"ok"}', waiting, 'wrote {"id":6,"outcome":"ok"}, but no request with the id 6 waits for an answer'],
-  ['a misspelt outcome', '{"outcome":"failed"}', only, 'wrote {"outcome":"failed"}, whose outcome is none of ok, fail, unknown. Did it mean fail?'],
-  ['a read without a value', '{"outcome":"ok"}', only, 'wrote {"outcome":"ok"}, but the answer to a read needs a value: the text that was read, or null for an absent key'],
-  ['a number as a value', '{"outcome":"ok","value":5}', only, 'wrote {"outcome":"ok","value":5}, but the answer to a read needs a value: the text that was read, or null for an absent key'],
+  [
+    'a debug line',
+    'connected',
+    only,
+    'wrote connected, which is not an answer in JSON. Standard output is only for answers: write everything else to standard error',
+  ],
+  [
+    'a missing id',
+    '{"outcome":"ok"}',
+    waiting,
+    'wrote {"outcome":"ok"}, which has no id. With several requests at once, an answer repeats the id of its request',
+  ],
+  [
+    'a second answer',
+    '{"id":6,"outcome":"ok"}',
+    waiting,
+    'wrote {"id":6,"outcome":"ok"}, but no request with the id 6 waits for an answer',
+  ],
+  [
+    'a misspelt outcome',
+    '{"outcome":"failed"}',
+    only,
+    'wrote {"outcome":"failed"}, whose outcome is none of ok, fail, unknown. Did it mean fail?',
+  ],
+  [
+    'a read without a value',
+    '{"outcome":"ok"}',
+    only,
+    'wrote {"outcome":"ok"}, but the answer to a read needs a value: the text that was read, or null for an absent key',
+  ],
+  [
+    'a number as a value',
+    '{"outcome":"ok","value":5}',
+    only,
+    'wrote {"outcome":"ok","value":5}, but the answer to a read needs a value: the text that was read, or null for an absent key',
+  ],
 ])('explains %s', (_what, line, requests, problem) => {
   expect(readAnswer(line, requests)).toEqual({ problem })
 })
@@ -37,13 +76,33 @@ const call = { op: 'read', key: 'k', node: 'n1', address: '127.0.0.1:1' } as con
 function start(body: string, options: { copies?: number; atOnce?: number } = {}): Promise<string> {
   const script = `let text = ''; const say = (answer) => console.log(JSON.stringify(answer)); process.stdin.on('data', (part) => { const lines = (text + part).split('\\n'); text = lines.pop(); for (const line of lines) { const request = JSON.parse(line); ${body} } })`
   return new Promise((broken) => {
-    programs = new ClientPrograms({ kind: 'program', copies: 1, atOnce: 1, program: process.execPath, args: ['-e', script], env: {}, dir: tmpdir(), ...options }, broken)
+    programs = new ClientPrograms(
+      {
+        kind: 'program',
+        copies: 1,
+        atOnce: 1,
+        program: process.execPath,
+        args: ['-e', script],
+        env: {},
+        dir: tmpdir(),
+        ...options,
+      },
+      broken,
+    )
   })
 }
-const ask = (key: string, withinMs = 5_000): ReturnType<ClientPrograms['attempt']> => programs!.attempt({ ...call, key }, { connectByNs: now() + withinMs * 1e6, readTimeoutMs: withinMs, deadlineNs: Infinity }, now)
+const ask = (key: string, withinMs = 5_000): ReturnType<ClientPrograms['attempt']> =>
+  programs!.attempt(
+    { ...call, key },
+    { connectByNs: now() + withinMs * 1e6, readTimeoutMs: withinMs, deadlineNs: Infinity },
+    now,
+  )
 
 it('gives one copy several requests, whose answers may come in any order', async () => {
-  void start('global.all = [...(global.all ?? []), request]; if (all.length === 3) for (const { id, key } of all.reverse()) say({ id, outcome: "ok", value: key })', { atOnce: 3 })
+  void start(
+    'global.all = [...(global.all ?? []), request]; if (all.length === 3) for (const { id, key } of all.reverse()) say({ id, outcome: "ok", value: key })',
+    { atOnce: 3 },
+  )
   const answers = await Promise.all(['a', 'b', 'c'].map((key) => ask(key)))
   expect(answers.map((answer) => programApi.verdictOf('get', answer).result)).toEqual(['a', 'b', 'c'])
 })
@@ -68,13 +127,29 @@ it('names a program that writes something else, and one that does not exist', as
   const broken = start('console.log("hello")')
   void ask('k')
   expect(await broken).toContain('the client program wrote hello, which is not an answer in JSON')
-  const missing = new Promise<string>((settle) => (programs = new ClientPrograms({ kind: 'program', copies: 2, atOnce: 1, program: '/nowhere/client', args: [], env: {}, dir: tmpdir() }, settle)))
+  const missing = new Promise<string>(
+    (settle) =>
+      (programs = new ClientPrograms(
+        { kind: 'program', copies: 2, atOnce: 1, program: '/nowhere/client', args: [], env: {}, dir: tmpdir() },
+        settle,
+      )),
+  )
   expect(await missing).toContain("the client program can't start")
 })
 
 it('explains a description that has both a program and requests', () => {
-  const text = 'system: 1\nname: a\nports: [http]\nrun: { a: b }\nclient: { program: ./client, write: { http: "PUT /" } }'
-  expect(parseDescription(text).problems).toMatchObject([{ path: 'client.write', message: 'a client program makes the requests itself' }])
+  const text =
+    'system: 1\nname: a\nports: [http]\nrun: { a: b }\nclient: { program: ./client, write: { http: "PUT /" } }'
+  expect(parseDescription(text).problems).toMatchObject([
+    { path: 'client.write', message: 'a client program makes the requests itself' },
+  ])
   const { description } = parseDescription(text.replace(/, write.*}/, ' }'))
-  expect(description!.client).toEqual({ node: null, port: 'http', kind: 'program', command: './client', copies: 8, atOnce: 1 })
+  expect(description!.client).toEqual({
+    node: null,
+    port: 'http',
+    kind: 'program',
+    command: './client',
+    copies: 8,
+    atOnce: 1,
+  })
 })

@@ -32,7 +32,13 @@ const find = (): Map<string, string> => findPrograms({ ...scene, home: folder })
 
 it('says which program is missing, and how to get it', () => {
   install('check')
-  expect(find).toThrow(expect.objectContaining({ code: 'missing', message: 'Cache needs the program faultline-cache, which is not in PATH.', remedy: 'apt install cache' }))
+  expect(find).toThrow(
+    expect.objectContaining({
+      code: 'missing',
+      message: 'Cache needs the program faultline-cache, which is not in PATH.',
+      remedy: 'apt install cache',
+    }),
+  )
   rmSync(join(folder, 'check'))
   install('faultline-cache')
   expect(find).toThrow(`Cache needs the program ./check, which is not at ${folder}/check.`)

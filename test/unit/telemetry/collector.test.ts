@@ -8,20 +8,50 @@ const ms = (n: number): number => n * 1e6
 /** trace ids: HIGH is sampled at every rate, LOW only at 100 % */
 const [HIGH, LOW] = [`${RUN_HALF}ffffffffffffffff`, `${RUN_HALF}ff00000000000000`]
 
-function collector(more: { most?: number; sample?: number } = {}): { collector: TraceCollector; traces: TraceRecord[] } {
+function collector(more: { most?: number; sample?: number } = {}): {
+  collector: TraceCollector
+  traces: TraceRecord[]
+} {
   const traces: TraceRecord[] = []
   const { most = 100, sample = 0.01 } = more
-  const options = { rule: { sample, slowMs: 50 }, runHalf: RUN_HALF, longestMs: 4_000, most, onTrace: (trace: TraceRecord) => traces.push(trace) }
+  const options = {
+    rule: { sample, slowMs: 50 },
+    runHalf: RUN_HALF,
+    longestMs: 4_000,
+    most,
+    onTrace: (trace: TraceRecord) => traces.push(trace),
+  }
   return { collector: new TraceCollector(options), traces }
 }
 
 function put(trace: string, tookMs: number, outcome: OperationRecord['outcome'] = 'ok'): OperationRecord {
   const times = { intended_ns: 0, start_ns: 0, end_ns: ms(tookMs), settled_ns: ms(tookMs) }
-  return { client: 'c1', key: 'k', op: 'put', outcome, ...times, censored: false, checked: true, node: 'n1', attempts: 1, trace }
+  return {
+    client: 'c1',
+    key: 'k',
+    op: 'put',
+    outcome,
+    ...times,
+    censored: false,
+    checked: true,
+    node: 'n1',
+    attempts: 1,
+    trace,
+  }
 }
 
 function answered(trace: string, more: Partial<NodeRequest> = {}): NodeRequest {
-  return { trace, parent: trace.slice(16), op: 'put', receivedNs: ms(1), answeredNs: ms(3), answer: 'done', index: 5, term: 1, ...more }
+  return {
+    trace,
+    parent: trace.slice(16),
+    op: 'put',
+    receivedNs: ms(1),
+    answeredNs: ms(3),
+    answer: 'done',
+    index: 5,
+    term: 1,
+    ...more,
+  }
 }
 
 const report = (...requests: NodeRequest[]) => ({ requests, moments: [], leftOut: 0 })
@@ -42,7 +72,10 @@ describe('the trace collector keeps', () => {
   })
 
   it('all requests at a rate of 100 %, and no good and fast ones at 0', () => {
-    for (const [sample, count] of [[1, 2], [0, 0]] as const) {
+    for (const [sample, count] of [
+      [1, 2],
+      [0, 0],
+    ] as const) {
       const { collector: target, traces } = collector({ sample })
       target.addOperations([put(LOW, 1), put(HIGH, 1)], 0)
       target.finish()
@@ -72,13 +105,29 @@ describe('a trace', () => {
 
   it('includes followers that report after the client has its response, and uses one clock for all', () => {
     const { collector: target, traces } = collector()
-    target.addReport('n1', { requests: [answered(HIGH)], moments: [{ what: 'proposed', atNs: ms(2), ...entries }], leftOut: 0 })
+    target.addReport('n1', {
+      requests: [answered(HIGH)],
+      moments: [{ what: 'proposed', atNs: ms(2), ...entries }],
+      leftOut: 0,
+    })
     target.addOperations([put(HIGH, 4)], ms(100))
     target.collect(ms(110))
     expect(traces).toEqual([])
-    target.addReport('n3', { requests: [], moments: [{ what: 'durable', atNs: ms(180), ...entries, diskMs: 1 }], leftOut: 0 })
+    target.addReport('n3', {
+      requests: [],
+      moments: [{ what: 'durable', atNs: ms(180), ...entries, diskMs: 1 }],
+      leftOut: 0,
+    })
     target.collect(ms(1_200))
-    expect(traces).toMatchObject([{ client: { settledNs: ms(104) }, moments: [{ node: 'n1', what: 'proposed' }, { node: 'n3', what: 'durable' }] }])
+    expect(traces).toMatchObject([
+      {
+        client: { settledNs: ms(104) },
+        moments: [
+          { node: 'n1', what: 'proposed' },
+          { node: 'n3', what: 'durable' },
+        ],
+      },
+    ])
   })
 
   it('has the first moment of each kind, and none of another entry or term', () => {

@@ -40,8 +40,16 @@ const record = z.strictObject({
   traceId: traceId.optional(),
   spanId: spanId.optional(),
 })
-const traces = z.strictObject({ resourceSpans: z.array(z.strictObject({ resource, scopeSpans: z.array(z.strictObject({ scope, spans: z.array(span) })) })) })
-const logs = z.strictObject({ resourceLogs: z.array(z.strictObject({ resource, scopeLogs: z.array(z.strictObject({ scope, logRecords: z.array(record) })) })) })
+const traces = z.strictObject({
+  resourceSpans: z.array(
+    z.strictObject({ resource, scopeSpans: z.array(z.strictObject({ scope, spans: z.array(span) })) }),
+  ),
+})
+const logs = z.strictObject({
+  resourceLogs: z.array(
+    z.strictObject({ resource, scopeLogs: z.array(z.strictObject({ scope, logRecords: z.array(record) })) }),
+  ),
+})
 
 const origin = { name: '20260102-030405-abcd', version: '0.1.0', startedWallMs: 1_767_323_045_123 }
 
@@ -52,7 +60,9 @@ describe('OTLP/JSON', () => {
     const found = resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((one) => one.spans))
     expect(found.map(({ spanId }) => spanId).sort()).toEqual(spans.map(({ id }) => id).sort())
     expect(new Set(found.map(({ spanId }) => spanId)).size).toBe(spans.length)
-    expect(resourceSpans.map((one) => one.resource.attributes[0])).toEqual(['client', 'n2', 'n1'].map((name) => ({ key: 'service.name', value: { stringValue: name } })))
+    expect(resourceSpans.map((one) => one.resource.attributes[0])).toEqual(
+      ['client', 'n2', 'n1'].map((name) => ({ key: 'service.name', value: { stringValue: name } })),
+    )
   })
 
   it('keeps every time to the nanosecond', () => {

@@ -1,4 +1,7 @@
-/** A write that leader n2 and follower n1 have on disk, and that follower n3 has not confirmed. Times are in µs since the origin. */
+/**
+ * A write that leader n2 and follower n1 have on disk, and that follower n3 has not confirmed. Times are in µs since
+ * the origin.
+ */
 import type { TraceRecord } from '@shared/run/trace'
 
 export const TRACE = '0af7651916cd43dd8448eb211c80319c'
@@ -10,8 +13,28 @@ export function writeRecord(more: Partial<TraceRecord> = {}): TraceRecord {
   return {
     trace: TRACE,
     kept: 'sampled',
-    client: { op: 'put', key: 'k1', outcome: 'ok', attempts: 1, intendedNs: us(100), startNs: us(110), settledNs: us(2_000) },
-    requests: [{ node: 'n2', trace: TRACE, parent: TRACE.slice(16), op: 'put', receivedNs: us(300), answeredNs: us(1_800), answer: 'done', index: 8, term: 3 }],
+    client: {
+      op: 'put',
+      key: 'k1',
+      outcome: 'ok',
+      attempts: 1,
+      intendedNs: us(100),
+      startNs: us(110),
+      settledNs: us(2_000),
+    },
+    requests: [
+      {
+        node: 'n2',
+        trace: TRACE,
+        parent: TRACE.slice(16),
+        op: 'put',
+        receivedNs: us(300),
+        answeredNs: us(1_800),
+        answer: 'done',
+        index: 8,
+        term: 3,
+      },
+    ],
     moments: [
       { node: 'n2', what: 'proposed', atNs: us(400), ...batch },
       { node: 'n2', what: 'sent', atNs: us(410), ...batch, peer: 'n1' },

@@ -7,7 +7,10 @@ function drawn(spans: readonly Span[]): string[] {
   const below = (parent: string | null, depth: number): string[] =>
     spans
       .filter((span) => span.parent === parent)
-      .flatMap((span) => [`${'  '.repeat(depth)}${span.process} ${span.name} ${span.startNs / 1e3}–${span.endNs / 1e3}`, ...below(span.id, depth + 1)])
+      .flatMap((span) => [
+        `${'  '.repeat(depth)}${span.process} ${span.name} ${span.startNs / 1e3}–${span.endNs / 1e3}`,
+        ...below(span.id, depth + 1),
+      ])
   return below(null, 0)
 }
 
@@ -50,7 +53,12 @@ describe('the spans of a write', () => {
   it('name the error, at the client and at the node', () => {
     const record = writeRecord()
     record.client = { ...record.client!, outcome: 'unknown', error: '504' }
-    record.requests = [{ ...record.requests[0]!, answer: 'unknown', reason: 'not known to be committed within 2000 ms' }]
-    expect(spansOf(record).flatMap(({ error }) => error ?? [])).toEqual(['unknown: 504', 'not known to be committed within 2000 ms'])
+    record.requests = [
+      { ...record.requests[0]!, answer: 'unknown', reason: 'not known to be committed within 2000 ms' },
+    ]
+    expect(spansOf(record).flatMap(({ error }) => error ?? [])).toEqual([
+      'unknown: 504',
+      'not known to be committed within 2000 ms',
+    ])
   })
 })

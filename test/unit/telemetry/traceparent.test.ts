@@ -26,7 +26,11 @@ describe('traceparent', () => {
   })
 
   it('of the load identifies run and request, and its second half depends on the seed', () => {
-    const [first, again, other] = [traceIds('00112233445566aa', 7, 'web'), traceIds('ffeeddccbbaa9988', 7, 'web'), traceIds('00112233445566aa', 8, 'web')].map((next) => [next()!, next()!])
+    const [first, again, other] = [
+      traceIds('00112233445566aa', 7, 'web'),
+      traceIds('ffeeddccbbaa9988', 7, 'web'),
+      traceIds('00112233445566aa', 8, 'web'),
+    ].map((next) => [next()!, next()!])
     expect(first!.map(clientSpanOf)).toEqual(again!.map(clientSpanOf))
     expect(first).not.toEqual(other)
     expect(sampledParent(traceparentOf(first![0]!))).toEqual({ trace: first![0], parent: clientSpanOf(first![0]!) })

@@ -5,8 +5,23 @@ import { etcdApi } from '../../../src-main/workload/etcd-api'
 import type { ClientRequest } from '../../../src-main/workload/outcome'
 
 const api = etcdApi('linearizable')
-const request = (part: Partial<ClientRequest>): ClientRequest => ({ op: 'get', key: 'k', value: null, expect: null, client: 'c1', seq: 1, ...part })
-const answer = (status: number, body: object): Attempt => ({ begunNs: 1, startNs: 1, endNs: 2, kind: 'answer', status, body: JSON.stringify(body) })
+const request = (part: Partial<ClientRequest>): ClientRequest => ({
+  op: 'get',
+  key: 'k',
+  value: null,
+  expect: null,
+  client: 'c1',
+  seq: 1,
+  ...part,
+})
+const answer = (status: number, body: object): Attempt => ({
+  begunNs: 1,
+  startNs: 1,
+  endNs: 2,
+  kind: 'answer',
+  status,
+  body: JSON.stringify(body),
+})
 const encoded = (text: string): string => Buffer.from(text).toString('base64')
 const header = { revision: '7' }
 
@@ -18,32 +33,52 @@ it('reads are linearizable, unless the plan or the client asks for local ones', 
 })
 
 it('a cas compares the value, or for an absent key its revision', () => {
-  const compareOf = (expected: string | null) => JSON.parse(api.exchangeOf(request({ op: 'cas', value: 'new', expect: expected }), false).body!).compare
+  const compareOf = (expected: string | null) =>
+    JSON.parse(api.exchangeOf(request({ op: 'cas', value: 'new', expect: expected }), false).body!).compare
   expect(compareOf('old')).toEqual([{ key: encoded('k'), target: 'VALUE', value: encoded('old') }])
   expect(compareOf(null)).toEqual([{ key: encoded('k'), target: 'CREATE', create_revision: '0' }])
 })
 
 it('an answer has the revision, and the value before a write', () => {
   const kv = { value: encoded('v') }
-  expect(api.verdictOf('get', answer(200, { header, kvs: [kv] }))).toMatchObject({ outcome: 'ok', index: 7, result: 'v' })
+  expect(api.verdictOf('get', answer(200, { header, kvs: [kv] }))).toMatchObject({
+    outcome: 'ok',
+    index: 7,
+    result: 'v',
+  })
   expect(api.verdictOf('get', answer(200, { header }))).toMatchObject({ outcome: 'ok', result: null })
-  expect(api.verdictOf('put', answer(200, { header, prev_kv: kv }))).toMatchObject({ outcome: 'ok', index: 7, prior: 'v' })
+  expect(api.verdictOf('put', answer(200, { header, prev_kv: kv }))).toMatchObject({
+    outcome: 'ok',
+    index: 7,
+    prior: 'v',
+  })
   const swapped = { header, succeeded: true, responses: [{ response_put: { prev_kv: kv } }] }
   expect(api.verdictOf('cas', answer(200, swapped))).toMatchObject({ swapped: true, prior: 'v' })
 })
 
 it('a write that changes nothing has no place in the order of writes, because etcd makes no revision for it', () => {
-  expect(api.verdictOf('cas', answer(200, { header, responses: [{ response_range: { kvs: [{ value: encoded('v') }] } }] }))).toEqual({ outcome: 'ok', isTimedOut: false, swapped: false, prior: 'v' })
+  expect(
+    api.verdictOf('cas', answer(200, { header, responses: [{ response_range: { kvs: [{ value: encoded('v') }] } }] })),
+  ).toEqual({ outcome: 'ok', isTimedOut: false, swapped: false, prior: 'v' })
   expect(api.verdictOf('delete', answer(200, { header }))).toEqual({ outcome: 'ok', isTimedOut: false, prior: null })
-  expect(api.verdictOf('delete', answer(200, { header, deleted: '1', prev_kvs: [{}] }))).toMatchObject({ index: 7, prior: '' })
+  expect(api.verdictOf('delete', answer(200, { header, deleted: '1', prev_kvs: [{}] }))).toMatchObject({
+    index: 7,
+    prior: '',
+  })
 })
 
 const error = (status: number, message: string): Attempt => answer(status, { code: 0, message, details: [] })
 
-// Status and message as the gateway of etcd 3.4 to 3.6 sends them. `put`: the outcome of a write. `moves`: whether the client goes on to another member.
+// Status and message as the gateway of etcd 3.4 to 3.6 sends them. `put`: the outcome of a write. `moves`: whether the
+// client goes on to another member.
 it.each([
   { status: 503, message: 'etcdserver: request timed out', put: 'unknown', moves: true },
-  { status: 503, message: 'etcdserver: request timed out, possibly due to previous leader failure', put: 'unknown', moves: true },
+  {
+    status: 503,
+    message: 'etcdserver: request timed out, possibly due to previous leader failure',
+    put: 'unknown',
+    moves: true,
+  },
   { status: 504, message: 'context deadline exceeded', put: 'unknown', moves: true },
   { status: 503, message: 'etcdserver: leader changed', put: 'unknown', moves: true },
   { status: 503, message: 'etcdserver: server stopped', put: 'unknown', moves: true },

@@ -4,8 +4,28 @@ import { formatOperation } from '@shared/run/history'
 import type { Operation } from '@shared/run/operation'
 import { parseHistory } from './parse-history'
 
-const get = { client: 'c1', key: 'k1', op: 'get', outcome: 'ok', result: 'x', index: 4, intended_ns: 1, start_ns: 2, end_ns: 3 }
-const cas = { client: 'c1', key: 'k1', op: 'cas', value: 'b', expect: null, outcome: 'ok', swapped: true, start_ns: 2, end_ns: 3 }
+const get = {
+  client: 'c1',
+  key: 'k1',
+  op: 'get',
+  outcome: 'ok',
+  result: 'x',
+  index: 4,
+  intended_ns: 1,
+  start_ns: 2,
+  end_ns: 3,
+}
+const cas = {
+  client: 'c1',
+  key: 'k1',
+  op: 'cas',
+  value: 'b',
+  expect: null,
+  outcome: 'ok',
+  swapped: true,
+  start_ns: 2,
+  end_ns: 3,
+}
 const put = { client: 'c1', key: 'k1', op: 'put', value: 'b', outcome: 'unknown', start_ns: 2, end_ns: null }
 
 const time = fc.maxSafeNat()
@@ -68,7 +88,16 @@ describe('the history format', () => {
   })
 
   it('writes only the public keys, in their documented order', () => {
-    const record = { ...cas, prior: null, index: 9, intended_ns: 1, settled_ns: 3, censored: false, node: 'n1', attempts: 1 }
+    const record = {
+      ...cas,
+      prior: null,
+      index: 9,
+      intended_ns: 1,
+      settled_ns: 3,
+      censored: false,
+      node: 'n1',
+      attempts: 1,
+    }
     expect(formatOperation(record as unknown as Operation)).toBe(
       '{"client":"c1","key":"k1","op":"cas","value":"b","expect":null,"outcome":"ok","swapped":true,"index":9,"prior":null,' +
         '"intended_ns":1,"start_ns":2,"end_ns":3}',
@@ -76,7 +105,10 @@ describe('the history format', () => {
   })
 
   it('accepts missing optional keys, unknown keys, blank lines and Windows line ends', () => {
-    const lines = [{ ...get, index: undefined, intended_ns: undefined }, { ...put, process: 7 }].map((op) => JSON.stringify(op))
+    const lines = [
+      { ...get, index: undefined, intended_ns: undefined },
+      { ...put, process: 7 },
+    ].map((op) => JSON.stringify(op))
     const parsed = parseHistory(`${lines.join('\r\n\r\n')}\r\n`)
     expect('operations' in parsed && parsed.operations.map((op) => op.op)).toEqual(['get', 'put'])
   })
@@ -91,7 +123,10 @@ describe('the history format', () => {
   })
 
   it('names the malformed line', () => {
-    expect(errorOf(get, '', cas, '{"client":"c1",')).toMatchObject({ line: 4, message: expect.stringContaining('not JSON') })
+    expect(errorOf(get, '', cas, '{"client":"c1",')).toMatchObject({
+      line: 4,
+      message: expect.stringContaining('not JSON'),
+    })
     expect(errorOf(get, '[]')).toEqual({ line: 2, message: 'not a JSON object' })
   })
 

@@ -17,7 +17,10 @@ afterEach(async () => {
 })
 
 /** @param failing members that answer with an error */
-async function startMembers(count: number, failing: ReadonlyMap<number, { status: number; message: string }>): Promise<void> {
+async function startMembers(
+  count: number,
+  failing: ReadonlyMap<number, { status: number; message: string }>,
+): Promise<void> {
   servers = await Promise.all(
     Array.from({ length: count }, (_, i) =>
       serve((_call, response) => {
@@ -51,7 +54,13 @@ it('each member serves the same share, and both neighbours take over from one th
 
 it('no client starts at a member that has no vote yet', async () => {
   await startMembers(3, new Map())
-  client = createClient(nodesOf().map((node, i) => ({ ...node, hasVote: i < 2 })), settings, now, () => 0, etcdApi('linearizable'))
+  client = createClient(
+    nodesOf().map((node, i) => ({ ...node, hasVote: i < 2 })),
+    settings,
+    now,
+    () => 0,
+    etcdApi('linearizable'),
+  )
   expect(await execute(20)).toEqual([10, 10, 0])
 })
 
@@ -59,7 +68,11 @@ it('a client of a described system leaves a node that refuses, and one that foll
   const failing = new Map([[0, { status: 421, message: 'ask another one' }]])
   await startMembers(2, failing)
   const http = { kind: 'http', port: 'http', method: 'PUT', path: '/${key}', headers: {}, body: '' } as const
-  const api = describedApi({ write: { ask: http, ok: '^200' }, read: { ask: { ...http, method: 'GET' }, ok: '^200 (.*)$', absent: null }, elsewhere: '^421' })
+  const api = describedApi({
+    write: { ask: http, ok: '^200' },
+    read: { ask: { ...http, method: 'GET' }, ok: '^200 (.*)$', absent: null },
+    elsewhere: '^421',
+  })
   client = createClient(nodesOf(), settings, now, () => 0, api)
   expect(await execute(3)).toEqual([1, 2])
   failing.clear()

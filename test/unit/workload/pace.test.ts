@@ -1,4 +1,6 @@
-/** Slow clients against a real server: a limit delays what they send and read, and its end removes the delay at once. */
+/**
+ * Slow clients against a real server: a limit delays what they send and read, and its end removes the delay at once.
+ */
 import { Agent } from 'node:http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { attempt } from '../../../src-main/workload/attempt'
@@ -20,7 +22,14 @@ async function tookMs(limit: PaceLimit | null, whileGoing: (pace: Pace) => void 
   const pace = new Pace(now)
   pace.limit = limit
   const exchange = { method: 'PUT', path: '/kv/k', headers: { 'Content-Length': 1000 }, body: 'y'.repeat(1000) }
-  const going = attempt(agent, { host: '127.0.0.1', port: server.port }, exchange, { connectByNs: now() + 1e9, readTimeoutMs: 10_000, deadlineNs: Infinity }, now, pace)
+  const going = attempt(
+    agent,
+    { host: '127.0.0.1', port: server.port },
+    exchange,
+    { connectByNs: now() + 1e9, readTimeoutMs: 10_000, deadlineNs: Infinity },
+    now,
+    pace,
+  )
   whileGoing(pace)
   const made = await going
   expect(made).toMatchObject({ kind: 'answer', status: 200 })

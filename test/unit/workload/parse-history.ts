@@ -1,7 +1,9 @@
 import { readHistory, sortByStart } from '@shared/run/history'
 import type { Operation } from '@shared/run/operation'
 
-/** @returns the operations of a whole `history.jsonl` by ascending `start_ns`, or the error in its first malformed line */
+/**
+ * @returns the operations of a whole `history.jsonl` by ascending `start_ns`, or the error in its first malformed line
+ */
 export function parseHistory(text: string): { operations: Operation[] } | { error: { line: number; message: string } } {
   const operations: Operation[] = []
   const error = readHistory([text], (operation) => operations.push(operation))

@@ -22,7 +22,12 @@ const now = () => Number(process.hrtime.bigint() % 10n ** 15n)
 async function clientOf(policies: ClientPolicies, ...answers: (Answer | Promise<TestServer>)[]): Promise<Client> {
   for (const answer of answers) servers.push(await (typeof answer === 'function' ? serve(answer) : answer))
   const nodes = servers.map(({ port }, i) => ({ id: `n${i + 1}`, port }))
-  const client = createClient(nodes, { connectTimeoutMs: 5000, readTimeoutMs: 5000, pool: null, ...policies }, now, () => 0.5)
+  const client = createClient(
+    nodes,
+    { connectTimeoutMs: 5000, readTimeoutMs: 5000, pool: null, ...policies },
+    now,
+    () => 0.5,
+  )
   clients.push(client)
   return client
 }
@@ -37,27 +42,43 @@ describe('a retry', () => {
   it('of a write that was executed but not answered gets the stored answer, and the write has one effect', async () => {
     const machine = new StateMachine()
     let index = 0
-    const client = await clientOf({ retry: { ...retry, waitMs: 100, maxWaitMs: 100 } }, ({ key, body, client: id, seq }, response, socket) => {
-      const session = { client: id!, seq: seq! }
-      const data = encodeCommand({ op: 'append', key, value: Buffer.from(body), expect: null, session })
-      const applied = machine.apply({ index: ++index, term: 1, type: 'command', data })
-      if (index === 1) return void socket.destroy()
-      if (applied.kind !== 'done') return reply(response, 409, { error: applied.kind })
-      reply(response, 200, { index: applied.index, term: 1, prior: applied.prior && Buffer.from(applied.prior).toString() })
-    })
+    const client = await clientOf(
+      { retry: { ...retry, waitMs: 100, maxWaitMs: 100 } },
+      ({ key, body, client: id, seq }, response, socket) => {
+        const session = { client: id!, seq: seq! }
+        const data = encodeCommand({ op: 'append', key, value: Buffer.from(body), expect: null, session })
+        const applied = machine.apply({ index: ++index, term: 1, type: 'command', data })
+        if (index === 1) return void socket.destroy()
+        if (applied.kind !== 'done') return reply(response, 409, { error: applied.kind })
+        reply(response, 200, {
+          index: applied.index,
+          term: 1,
+          prior: applied.prior && Buffer.from(applied.prior).toString(),
+        })
+      },
+    )
     const sentNs = now()
     const settled = await client.execute(append)
     expect(settled).toMatchObject({ outcome: 'ok', index: 1, prior: null, attempts: 2, node: 'n1' })
     expect(settled.settledNs - settled.startNs).toBeGreaterThan(99e6) // since the first attempt
     expect(settled.startNs).toBeGreaterThanOrEqual(sentNs)
     expect(Buffer.from(machine.get('k1')!).toString()).toBe('x')
-    expect(callsOf().map(({ client: id, seq }) => [id, seq])).toEqual([['c1', 1], ['c1', 1]])
+    expect(callsOf().map(({ client: id, seq }) => [id, seq])).toEqual([
+      ['c1', 1],
+      ['c1', 1],
+    ])
   })
 
   it('that is rejected does not change the unknown outcome of an earlier attempt', async () => {
-    const client = await clientOf({ retry }, (call, response, socket) => (callsOf().length === 1 ? void socket.destroy() : refuse(call, response, socket)))
+    const client = await clientOf({ retry }, (call, response, socket) =>
+      callsOf().length === 1 ? void socket.destroy() : refuse(call, response, socket),
+    )
     expect(await client.execute(append)).toMatchObject({ outcome: 'unknown', error: '503', attempts: 3 })
-    expect(await client.execute({ ...append, client: 'c2' })).toMatchObject({ outcome: 'fail', error: '503', attempts: 3 })
+    expect(await client.execute({ ...append, client: 'c2' })).toMatchObject({
+      outcome: 'fail',
+      error: '503',
+      attempts: 3,
+    })
   })
 
   it('follows a changed number at once, also in clients that were not configured to retry', async () => {
@@ -122,7 +143,10 @@ describe('a bulkhead', () => {
     const all = await Promise.all(Array.from({ length: 8 }, () => client.execute(get)))
     const allHandedNs = Math.max(...all.map(({ begunNs }) => begunNs))
     expect(most).toBe(2)
-    expect(all.map(({ error }) => error ?? 'ok').sort()).toEqual([...Array(3).fill('bulkhead full'), ...Array(5).fill('ok')])
+    expect(all.map(({ error }) => error ?? 'ok').sort()).toEqual([
+      ...Array(3).fill('bulkhead full'),
+      ...Array(5).fill('ok'),
+    ])
     const [last] = all.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => b.startNs - a.startNs)
     expect(last!.startNs - last!.begunNs).toBeGreaterThan(55e6) // two turns of 30 ms
     expect(last!.startNs).toBeGreaterThan(allHandedNs)
@@ -140,13 +164,17 @@ describe('a rate limit', () => {
   it('rejects requests above its rate without sending them', async () => {
     const client = await clientOf({ rateLimit: { ratePerS: 0.1, burst: 2, waitMs: 0 } }, keyValueServer())
     const all = await Promise.all([1, 2, 3].map(() => client.execute(get)))
-    expect(all.map(({ error, attempts }) => [error, attempts])).toEqual([[undefined, 1], [undefined, 1], ['over the rate limit', 0]])
+    expect(all.map(({ error, attempts }) => [error, attempts])).toEqual([
+      [undefined, 1],
+      [undefined, 1],
+      ['over the rate limit', 0],
+    ])
     expect(callsOf()).toHaveLength(2)
   })
 })
 
 describe('a hedged read', () => {
-  it('takes the answer of the next node if the first one doesn\'t respond', async () => {
+  it("takes the answer of the next node if the first one doesn't respond", async () => {
     const client = await clientOf({ hedge: { afterMs: 400 } }, () => undefined, keyValueServer())
     const settled = await client.execute(get)
     expect(settled).toMatchObject({ outcome: 'ok', node: 'n2', attempts: 2 })
@@ -156,7 +184,8 @@ describe('a hedged read', () => {
   })
 
   it('is sent only once if the answer is in time, and so is a write', async () => {
-    const late: Answer = (_, response) => void setTimeout(() => reply(response, 200, { index: 1, term: 1, prior: null, value: null }), 60)
+    const late: Answer = (_, response) =>
+      void setTimeout(() => reply(response, 200, { index: 1, term: 1, prior: null, value: null }), 60)
     const client = await clientOf({ hedge: { afterMs: 20 } }, late, keyValueServer())
     expect(await client.execute(append)).toMatchObject({ outcome: 'ok', node: 'n1', attempts: 1 })
     const patient = await clientOf({ hedge: { afterMs: 5000 } })
@@ -166,12 +195,19 @@ describe('a hedged read', () => {
 
 describe('a degraded read', () => {
   const leaderless: Answer = ({ path }, response) =>
-    path.endsWith('?consistency=local') ? reply(response, 200, { value: 'old', index: 7, staleness_ms: 1200 }) : reply(response, 421, { leader: null, term: 3 })
+    path.endsWith('?consistency=local')
+      ? reply(response, 200, { value: 'old', index: 7, staleness_ms: 1200 })
+      : reply(response, 421, { leader: null, term: 3 })
 
-  it('goes to any node if no leader answers; the get stays failed and has that node\'s value beside it', async () => {
+  it("goes to any node if no leader answers; the get stays failed and has that node's value beside it", async () => {
     const client = await clientOf({ fallback: 'local' }, leaderless, (_, __, socket) => void socket.destroy())
     const settled = await client.execute(get)
-    expect(settled).toMatchObject({ outcome: 'fail', error: '421', node: 'n1', degraded: { value: 'old', index: 7, staleness_ms: 1200 } })
+    expect(settled).toMatchObject({
+      outcome: 'fail',
+      error: '421',
+      node: 'n1',
+      degraded: { value: 'old', index: 7, staleness_ms: 1200 },
+    })
     expect(settled.result).toBeUndefined()
     expect((await client.execute(append)).degraded).toBeUndefined()
   })

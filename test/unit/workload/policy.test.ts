@@ -69,7 +69,8 @@ describe('outcomes', () => {
 
   it('a 421 names the leader', () => {
     expect(redirectOf(answer(421, '{"error":"not leader","leader":"n2","term":4}'))).toEqual({ leader: 'n2', term: 4 })
-    for (const body of ['{"leader":null,"term":4}', '{"leader":"n2"}', '', '[]', 'null']) expect(redirectOf(answer(421, body))).toBe('elsewhere')
+    for (const body of ['{"leader":null,"term":4}', '{"leader":"n2"}', '', '[]', 'null'])
+      expect(redirectOf(answer(421, body))).toBe('elsewhere')
   })
 })
 

@@ -27,13 +27,13 @@ describe('load intervals', () => {
     expect(seconds.takeComplete(3 * S)).toEqual([])
   })
 
-  it('count a request that was not sent, and don\'t wait for it', () => {
+  it("count a request that was not sent, and don't wait for it", () => {
     const seconds = new LoadIntervals()
     seconds.intended(5)
     expect(seconds.takeComplete(S)).toMatchObject([{ second: 0, intended: 1, ok: 0, fail: 0, unknown: 0 }])
   })
 
-  it('don\'t wait for a request that was accepted and then dropped', () => {
+  it("don't wait for a request that was accepted and then dropped", () => {
     const seconds = new LoadIntervals()
     seconds.intended(5)
     seconds.accepted(5)
@@ -70,7 +70,17 @@ describe('load intervals', () => {
 })
 
 describe('the outbox', () => {
-  const vitals = { atNs: 0, inFlight: 0, overdue: 0, late: 0, oldestMs: null, groups: [], loopLagMsMax: 0, cpuMs: 0, rssBytes: 0 }
+  const vitals = {
+    atNs: 0,
+    inFlight: 0,
+    overdue: 0,
+    late: 0,
+    oldestMs: null,
+    groups: [],
+    loopLagMsMax: 0,
+    cpuMs: 0,
+    rssBytes: 0,
+  }
   const operation = (start_ns: number, value = 'v') => ({ op: 'put', key: 'k', value, start_ns }) as OperationRecord
 
   /** A channel that takes the next message only when the test says so. */
@@ -83,7 +93,8 @@ describe('the outbox', () => {
     }
     return { sent, send, take: () => taken.shift()?.() }
   }
-  const operationsIn = (sent: WorkloadReport[]) => sent.flatMap((report) => (report.type === 'batch' ? report.operations : []))
+  const operationsIn = (sent: WorkloadReport[]) =>
+    sent.flatMap((report) => (report.type === 'batch' ? report.operations : []))
 
   it('sends one message at a time', async () => {
     const channel = slowChannel()
@@ -114,10 +125,15 @@ describe('the outbox', () => {
 
   it('sends everything in order, in messages of limited size', async () => {
     const sent: WorkloadReport[] = []
-    const outbox = new Outbox(async (report) => void sent.push(report), () => vitals)
+    const outbox = new Outbox(
+      async (report) => void sent.push(report),
+      () => vitals,
+    )
     for (let i = 0; i < 1234; i++) outbox.add(operation(i))
     for (let i = 0; i < 10; i++) outbox.add(operation(1234 + i, 'x'.repeat(2 ** 20)))
-    outbox.addIntervals([{ second: 0, intended: 0, ok: 0, fail: 0, unknown: 0, responseHistogram: '', sendLagHistogram: '' }])
+    outbox.addIntervals([
+      { second: 0, intended: 0, ok: 0, fail: 0, unknown: 0, responseHistogram: '', sendLagHistogram: '' },
+    ])
     await outbox.drain()
     expect(operationsIn(sent).map((op) => op.start_ns)).toEqual(Array.from({ length: 1244 }, (_, i) => i))
     for (const report of sent) {
@@ -141,7 +157,15 @@ describe('the configuration', () => {
     client: { connectTimeoutMs: 1000, readTimeoutMs: 3000, pool: null },
   }
   const group = { load, clientPrefix: '', nodes: [{ id: 'n1', port: 20000 }] }
-  const config: WorkloadConfig = { system: 'faultline', reads: 'linearizable', seed: 1, groups: [group], originNs: '123', goodWithinMs: null, durationMs: 1000 }
+  const config: WorkloadConfig = {
+    system: 'faultline',
+    reads: 'linearizable',
+    seed: 1,
+    groups: [group],
+    originNs: '123',
+    goodWithinMs: null,
+    durationMs: 1000,
+  }
   const of = (changed: object): object => ({ ...config, groups: [group, { ...group, ...changed }] })
   const read = (changed: object) => readConfig({ [WORKLOAD_CONFIG_ENV]: JSON.stringify(changed) })
 

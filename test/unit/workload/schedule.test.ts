@@ -84,7 +84,8 @@ describe('the schedule of requests', () => {
 
   it('uses all keys about equally often', () => {
     const counts = new Map<string, number>()
-    for (const { key } of scheduledRequests(5, { ...load, ratePerS: 1000 }, 10_000)) counts.set(key, (counts.get(key) ?? 0) + 1)
+    for (const { key } of scheduledRequests(5, { ...load, ratePerS: 1000 }, 10_000))
+      counts.set(key, (counts.get(key) ?? 0) + 1)
     expect([...counts.keys()].sort()).toEqual(Array.from({ length: 10 }, (_, i) => `k${i}`))
     for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(200)
   })
@@ -96,7 +97,9 @@ describe('the schedule of requests', () => {
   })
 
   it('writes unique values of the configured size, which pass their check and are not part of another value', () => {
-    const values = [...scheduledRequests(9, load, 5000)].flatMap(({ key, value }) => (value === null ? [] : [{ key, value }]))
+    const values = [...scheduledRequests(9, load, 5000)].flatMap(({ key, value }) =>
+      value === null ? [] : [{ key, value }],
+    )
     expect(new Set(values.map(({ value }) => value)).size).toBe(values.length)
     const all = values.map(({ value }) => value).join('\n')
     for (const { key, value } of values) {
@@ -124,7 +127,8 @@ describe('a load that changes during the run', () => {
     const schedule = new RequestSchedule(seed, settings, durationMs)
     const requests: ScheduledRequest[] = []
     const takeUntil = (ns: number): void => {
-      for (let atNs = schedule.nextNs(); atNs !== null && atNs <= ns; atNs = schedule.nextNs()) requests.push(schedule.take(atNs))
+      for (let atNs = schedule.nextNs(); atNs !== null && atNs <= ns; atNs = schedule.nextNs())
+        requests.push(schedule.take(atNs))
     }
     for (const { atMs, id, change } of steps) {
       takeUntil(atMs * 1e6)
@@ -135,10 +139,14 @@ describe('a load that changes during the run', () => {
   }
   const between = (requests: ScheduledRequest[], fromMs: number, toMs: number) =>
     requests.filter(({ intendedNs }) => intendedNs >= fromMs * 1e6 && intendedNs < toMs * 1e6)
-  const counts = (requests: ScheduledRequest[], ...edgesMs: number[]) => edgesMs.slice(1).map((edge, i) => between(requests, edgesMs[i]!, edge).length)
+  const counts = (requests: ScheduledRequest[], ...edgesMs: number[]) =>
+    edgesMs.slice(1).map((edge, i) => between(requests, edgesMs[i]!, edge).length)
 
   it('has the new rate until the change ends', () => {
-    const spike = asked(even, [{ atMs: 2005, id: 's', change: { kind: 'rate', ratePerS: 500 } }, { atMs: 4005, id: 's', change: null }])
+    const spike = asked(even, [
+      { atMs: 2005, id: 's', change: { kind: 'rate', ratePerS: 500 } },
+      { atMs: 4005, id: 's', change: null },
+    ])
     expect(counts(spike, 0, 2005, 4005, 10_000)).toEqual([201, 1000, 599])
   })
 
@@ -159,7 +167,8 @@ describe('a load that changes during the run', () => {
       { atMs: 6000, id: 'b', change: null },
       { atMs: 8000, id: 'a', change: null },
     ])
-    for (const [i, count] of counts(both, 0, 2000, 4000, 6000, 8000, 10_000).entries()) expect(Math.abs(count - [200, 400, 800, 400, 200][i]!)).toBeLessThanOrEqual(1)
+    for (const [i, count] of counts(both, 0, 2000, 4000, 6000, 8000, 10_000).entries())
+      expect(Math.abs(count - [200, 400, 800, 400, 200][i]!)).toBeLessThanOrEqual(1)
   })
 
   it('has no requests after its end, even if it changes then', () => {
@@ -172,13 +181,21 @@ describe('a load that changes during the run', () => {
 
   const change = fc.oneof(
     fc.record({ kind: fc.constant('rate' as const), ratePerS: fc.double({ min: 0.5, max: 2000, noNaN: true }) }),
-    fc.record({ kind: fc.constant('ramp' as const), toPerS: fc.double({ min: 0.5, max: 2000, noNaN: true }), overMs: fc.integer({ min: 100, max: 3000 }) }),
+    fc.record({
+      kind: fc.constant('ramp' as const),
+      toPerS: fc.double({ min: 0.5, max: 2000, noNaN: true }),
+      overMs: fc.integer({ min: 100, max: 3000 }),
+    }),
     fc.constant(null),
   )
-  const steps = fc.array(fc.record({ gapMs: fc.integer({ min: 0, max: 900 }), id: fc.constantFrom('a', 'b', 'c'), change }), { maxLength: 6 }).map((parts) => {
-    let atMs = 0
-    return parts.map(({ gapMs, ...part }) => ({ ...part, atMs: (atMs += gapMs) }))
-  })
+  const steps = fc
+    .array(fc.record({ gapMs: fc.integer({ min: 0, max: 900 }), id: fc.constantFrom('a', 'b', 'c'), change }), {
+      maxLength: 6,
+    })
+    .map((parts) => {
+      let atMs = 0
+      return parts.map(({ gapMs, ...part }) => ({ ...part, atMs: (atMs += gapMs) }))
+    })
 
   it('has equal requests for equal seeds and changes, and a change affects no earlier request', () => {
     fc.assert(
@@ -187,17 +204,28 @@ describe('a load that changes during the run', () => {
         const once = asked(settings, all, 3000, seed)
         expect(asked(settings, all, 3000, seed)).toEqual(once)
         expect(once.map(({ sequence }) => sequence)).toEqual(once.map((_, i) => i))
-        expect(once.every(({ intendedNs }, i) => Number.isSafeInteger(intendedNs) && intendedNs >= (once[i - 1]?.intendedNs ?? 0) && intendedNs < 3e9)).toBe(true)
+        expect(
+          once.every(
+            ({ intendedNs }, i) =>
+              Number.isSafeInteger(intendedNs) && intendedNs >= (once[i - 1]?.intendedNs ?? 0) && intendedNs < 3e9,
+          ),
+        ).toBe(true)
         const last = all.at(-1)
-        if (last) expect(between(asked(settings, all.slice(0, -1), 3000, seed), 0, last.atMs)).toEqual(between(once, 0, last.atMs))
+        if (last)
+          expect(between(asked(settings, all.slice(0, -1), 3000, seed), 0, last.atMs)).toEqual(
+            between(once, 0, last.atMs),
+          )
       }),
       { numRuns: 100 },
     )
   })
 
-  it('sends the configured share to the hot key, and doesn\'t change the keys of other requests', () => {
+  it("sends the configured share to the hot key, and doesn't change the keys of other requests", () => {
     const plain = asked(load, [])
-    const hot = asked(load, [{ atMs: 2000, id: 'h', change: { kind: 'hot-key', share: 0.5 } }, { atMs: 8000, id: 'h', change: null }])
+    const hot = asked(load, [
+      { atMs: 2000, id: 'h', change: { kind: 'hot-key', share: 0.5 } },
+      { atMs: 8000, id: 'h', change: null },
+    ])
     const during = between(hot, 2000, 8000)
     expect(Math.abs(during.filter(({ key }) => key === 'k0').length / during.length - 0.5)).toBeLessThan(0.06)
     const moved = hot.filter(({ key }, i) => key !== plain[i]!.key)
@@ -207,7 +235,10 @@ describe('a load that changes during the run', () => {
   })
 
   it('writes complete values of the changed size', () => {
-    const large = asked({ ...even, keyPrefix: 'web' }, [{ atMs: 2000, id: 'v', change: { kind: 'value-size', sizeBytes: 5000 } }, { atMs: 4000, id: 'v', change: null }])
+    const large = asked({ ...even, keyPrefix: 'web' }, [
+      { atMs: 2000, id: 'v', change: { kind: 'value-size', sizeBytes: 5000 } },
+      { atMs: 4000, id: 'v', change: null },
+    ])
     for (const { key, value, intendedNs } of large) {
       if (value === null) continue
       expect(value).toHaveLength(intendedNs > 2e9 && intendedNs <= 4e9 ? 5000 : 64)

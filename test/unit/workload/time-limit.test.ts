@@ -21,7 +21,12 @@ afterEach(async () => {
 async function clientOf(policies: ClientPolicies, ...answers: Answer[]): Promise<Client> {
   for (const answer of answers) servers.push(await serve(answer))
   const nodes = servers.map(({ port }, i) => ({ id: `n${i + 1}`, port }))
-  const client = createClient(nodes, { connectTimeoutMs: 5_000, readTimeoutMs: READ_MS, pool: null, ...policies }, now, () => 0)
+  const client = createClient(
+    nodes,
+    { connectTimeoutMs: 5_000, readTimeoutMs: READ_MS, pool: null, ...policies },
+    now,
+    () => 0,
+  )
   clients.push(client)
   return client
 }
@@ -40,13 +45,20 @@ it('for a request on a new connection, and on one that is open already', async (
 })
 
 it('for a request that is redirected: the time before the redirect counts', async () => {
-  const client = await clientOf({}, (_, response) => void setTimeout(() => reply(response, 421, { leader: 'n2', term: 1 }), 100), silence)
+  const client = await clientOf(
+    {},
+    (_, response) => void setTimeout(() => reply(response, 421, { leader: 'n2', term: 1 }), 100),
+    silence,
+  )
   const settled = await client.execute(get)
   expect([settled.attempts, settled.isTimedOut, tookMs(settled)]).toEqual([2, true, READ_MS])
 })
 
 it('for each attempt of a request that is retried', async () => {
-  const client = await clientOf({ retry: { times: 1, backoff: 'fixed', waitMs: 0, maxWaitMs: 0, jitter: 'none', budget: null } }, silence)
+  const client = await clientOf(
+    { retry: { times: 1, backoff: 'fixed', waitMs: 0, maxWaitMs: 0, jitter: 'none', budget: null } },
+    silence,
+  )
   const settled = await client.execute(get)
   expect(settled.attempts).toBe(2)
   expect(tookMs(settled)).toBeGreaterThanOrEqual(2 * READ_MS)

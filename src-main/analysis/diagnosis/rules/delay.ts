@@ -24,8 +24,18 @@ export const jitter: Rule = {
       const { medianMs, maxMs } = roundTrip
       if ((maxMs - medianMs) / medianMs <= SPREAD) return []
       const evidence = [
-        { what: `slowest round trip ${about}`, value: maxMs, usual: baseline.of(`slowest ${about}`), unit: 'ms' as const },
-        { what: `median round trip ${about}`, value: medianMs, usual: baseline.of(`trip ${about}`), unit: 'ms' as const },
+        {
+          what: `slowest round trip ${about}`,
+          value: maxMs,
+          usual: baseline.of(`slowest ${about}`),
+          unit: 'ms' as const,
+        },
+        {
+          what: `median round trip ${about}`,
+          value: medianMs,
+          usual: baseline.of(`trip ${about}`),
+          unit: 'ms' as const,
+        },
       ]
       return [{ about, evidence }]
     })
@@ -33,10 +43,16 @@ export const jitter: Rule = {
 }
 
 /** Without a baseline, nothing counts as slow. */
-const isSlow = (ms: number, baselineMs: number | null): boolean => baselineMs !== null && ms >= TIMES_BASELINE * baselineMs && ms >= baselineMs + MORE_MS
+const isSlow = (ms: number, baselineMs: number | null): boolean =>
+  baselineMs !== null && ms >= TIMES_BASELINE * baselineMs && ms >= baselineMs + MORE_MS
 
 /** Both ends measure the same round trip. If it is slow for only one of them, the delay is in that node's process. */
-function isSlowAtBothEnds(from: string, to: string, what: 'trip' | 'slowest', { second, baseline }: RuleContext): boolean {
+function isSlowAtBothEnds(
+  from: string,
+  to: string,
+  what: 'trip' | 'slowest',
+  { second, baseline }: RuleContext,
+): boolean {
   return [linkName(from, to), linkName(to, from)].every((link) => {
     const trip = second.links.get(link)?.roundTrip
     return trip !== undefined && isSlow(what === 'trip' ? trip.medianMs : trip.maxMs, baseline.of(`${what} ${link}`))
@@ -48,13 +64,20 @@ function peerLinks(context: RuleContext): Sign[] {
   return linksBetweenHealthy(context).flatMap(({ from, to, roundTrip }): Sign[] => {
     const about = linkName(from, to)
     if (!roundTrip || context.isExplained(about) || !isSlowAtBothEnds(from, to, 'trip', context)) return []
-    return [{ about, evidence: [{ what: `round trip ${about}`, value: roundTrip.medianMs, usual: baseline.of(`trip ${about}`), unit: 'ms' }] }]
+    return [
+      {
+        about,
+        evidence: [
+          { what: `round trip ${about}`, value: roundTrip.medianMs, usual: baseline.of(`trip ${about}`), unit: 'ms' },
+        ],
+      },
+    ]
   })
 }
 
 /**
- * Compares the probe over the clients' path with the direct ones. The delay must be longer than any direct answer, and it must
- * show in every second. On a busy machine, slow answers come and go, and occur on all paths.
+ * Compares the probe over the clients' path with the direct ones. The delay must be longer than any direct answer, and
+ * it must show in every second. On a busy machine, slow answers come and go, and occur on all paths.
  */
 function clientPaths({ second, baseline, isExplained }: RuleContext): Sign[] {
   const healthy = [...second.nodes.values()].filter((node) => isHealthy(node) && !isExplained(node.node))
@@ -65,8 +88,18 @@ function clientPaths({ second, baseline, isExplained }: RuleContext): Sign[] {
     const longerMs = client.answeredMs - slowestDirectMs
     if (longerMs < MORE_MS || !isSlow(client.answeredMs, baseline.of(`probe ${about}`))) return []
     const evidence = [
-      { what: `response time of ${node} over the clients’ path`, value: client.answeredMs, usual: baseline.of(`probe ${about}`), unit: 'ms' as const },
-      { what: `response time of ${node} over a direct connection`, value: direct.answeredMs, usual: baseline.of(`probe ${node}`), unit: 'ms' as const },
+      {
+        what: `response time of ${node} over the clients’ path`,
+        value: client.answeredMs,
+        usual: baseline.of(`probe ${about}`),
+        unit: 'ms' as const,
+      },
+      {
+        what: `response time of ${node} over a direct connection`,
+        value: direct.answeredMs,
+        usual: baseline.of(`probe ${node}`),
+        unit: 'ms' as const,
+      },
     ]
     return [{ about, isContinuous: true, evidence }]
   })
@@ -78,8 +111,8 @@ const VARIES = 2
 const GROWS = 1.2
 
 /**
- * A narrow link delays large messages. The log travels only between the leader and each other node, and all other links carry
- * small messages. So the cause is a narrow link if
+ * A narrow link delays large messages. The log travels only between the leader and each other node, and all other links
+ * carry small messages. So the cause is a narrow link if
  *
  * - round trips with the leader are slow, and they vary or grow; or the leader's heartbeats wait behind the log; and
  * - the same follower's links with the other nodes are normal.
@@ -90,13 +123,25 @@ export const bandwidth: Rule = {
   cause: 'bandwidth',
   detect(context) {
     const links = linksBetweenHealthy(context)
-    return links.filter((link) => isNarrow(link, links, context)).map((link): Sign => {
-      const about = linkName(link.from, link.to)
-      const slowest = { what: `slowest round trip ${about}, which carries the log`, value: slowestMs(link, context), usual: context.baseline.of(`slowest ${about}`), unit: 'ms' as const }
-      const others = othersOf(link, links, context).map(({ roundTrip }) => roundTrip!.maxMs)
-      const compared = { what: `slowest round trip of ${followerOf(link, context)} on links without the log`, value: Math.max(...others), usual: null, unit: 'ms' as const }
-      return { about, evidence: [slowest, compared] }
-    })
+    return links
+      .filter((link) => isNarrow(link, links, context))
+      .map((link): Sign => {
+        const about = linkName(link.from, link.to)
+        const slowest = {
+          what: `slowest round trip ${about}, which carries the log`,
+          value: slowestMs(link, context),
+          usual: context.baseline.of(`slowest ${about}`),
+          unit: 'ms' as const,
+        }
+        const others = othersOf(link, links, context).map(({ roundTrip }) => roundTrip!.maxMs)
+        const compared = {
+          what: `slowest round trip of ${followerOf(link, context)} on links without the log`,
+          value: Math.max(...others),
+          usual: null,
+          unit: 'ms' as const,
+        }
+        return { about, evidence: [slowest, compared] }
+      })
   },
 }
 
@@ -110,10 +155,14 @@ function isNarrow(link: LinkSecond, links: readonly LinkSecond[], context: RuleC
 /** Returns the links of the same follower that don't carry the log. */
 function othersOf(link: LinkSecond, links: readonly LinkSecond[], context: RuleContext): LinkSecond[] {
   const follower = followerOf(link, context)
-  return links.filter((other) => other.roundTrip !== undefined && [other.from, other.to].includes(follower) && !carriesLog(other, context))
+  return links.filter(
+    (other) =>
+      other.roundTrip !== undefined && [other.from, other.to].includes(follower) && !carriesLog(other, context),
+  )
 }
 
-const hasSlowTrips = ({ from, to }: LinkSecond, context: RuleContext): boolean => isSlowAtBothEnds(from, to, 'slowest', context)
+const hasSlowTrips = ({ from, to }: LinkSecond, context: RuleContext): boolean =>
+  isSlowAtBothEnds(from, to, 'slowest', context)
 
 function variesOrGrows({ from, to, roundTrip }: LinkSecond, { before }: RuleContext): boolean {
   if (!roundTrip) return false
@@ -129,18 +178,31 @@ function variesOrGrows({ from, to, roundTrip }: LinkSecond, { before }: RuleCont
 export function isQueued(link: LinkSecond, context: RuleContext): boolean {
   const back = context.second.links.get(linkName(link.to, link.from))
   const arriveLate = slowestMs(link, context) > context.electionTimeoutMs
-  return arriveLate && carriesLog(link, context) && hasLed(link.from, context) && isSilent(link, context) && back !== undefined && !isSilent(back, context)
+  return (
+    arriveLate &&
+    carriesLog(link, context) &&
+    hasLed(link.from, context) &&
+    isSilent(link, context) &&
+    back !== undefined &&
+    !isSilent(back, context)
+  )
 }
 
 const RECENT_S = 3
 
-/** A leader that loses its majority steps down and is elected again, and sends its log in between. So the last seconds count too. */
+/**
+ * A leader that loses its majority steps down and is elected again, and sends its log in between. So the last seconds
+ * count too.
+ */
 const recent = ({ before, second }: RuleContext): Second[] => [...before.slice(-RECENT_S), second]
-const hasLed = (node: string, context: RuleContext): boolean => recent(context).some(({ nodes }) => nodes.get(node)?.leads)
+const hasLed = (node: string, context: RuleContext): boolean =>
+  recent(context).some(({ nodes }) => nodes.get(node)?.leads)
 
-const carriesLog = ({ from, to }: LinkSecond, context: RuleContext): boolean => hasLed(from, context) !== hasLed(to, context)
+const carriesLog = ({ from, to }: LinkSecond, context: RuleContext): boolean =>
+  hasLed(from, context) !== hasLed(to, context)
 const followerOf = ({ from, to }: LinkSecond, context: RuleContext): string => (hasLed(from, context) ? to : from)
-const isSilent = ({ silentMs = 0 }: LinkSecond, { electionTimeoutMs }: RuleContext): boolean => silentMs > electionTimeoutMs
+const isSilent = ({ silentMs = 0 }: LinkSecond, { electionTimeoutMs }: RuleContext): boolean =>
+  silentMs > electionTimeoutMs
 
 /** Returns the slowest recent round trip, measured by either end. */
 function slowestMs({ from, to }: LinkSecond, context: RuleContext): number {

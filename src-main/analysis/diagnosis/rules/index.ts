@@ -1,6 +1,6 @@
 /**
- * All rules, in order of cause. Each considers only what the rules before it leave unexplained: a crash explains a silent link,
- * a narrow link explains a delay.
+ * All rules, in order of cause. Each considers only what the rules before it leave unexplained: a crash explains a
+ * silent link, a narrow link explains a delay.
  */
 import type { Rule } from '../rule'
 import { bandwidth, jitter, latency } from './delay'

@@ -13,7 +13,12 @@ export const retryStorm: Rule = {
   cause: 'retry-storm',
   detect({ second: { clients }, baseline }) {
     if (clients.attempts === null || clients.attempts < ATTEMPTS) return []
-    return [{ about: CLIENTS, evidence: [{ what: 'attempts per request', value: clients.attempts, usual: baseline.of('attempts'), unit: '' }] }]
+    return [
+      {
+        about: CLIENTS,
+        evidence: [{ what: 'attempts per request', value: clients.attempts, usual: baseline.of('attempts'), unit: '' }],
+      },
+    ]
   },
 }
 
@@ -29,7 +34,10 @@ export const metastable: Rule = {
 /** The cluster is overloaded, and no node or link has a problem. */
 export const overload: Rule = {
   cause: 'overload',
-  detect: (context) => (context.quietS > EXPLAINS_S && isOverloaded(context) && !context.isExplained(CLIENTS) ? [{ about: CLIENTS, evidence: evidenceOf(context) }] : []),
+  detect: (context) =>
+    context.quietS > EXPLAINS_S && isOverloaded(context) && !context.isExplained(CLIENTS)
+      ? [{ about: CLIENTS, evidence: evidenceOf(context) }]
+      : [],
 }
 
 /** Returns whether more requests are due than have good answers, and the queue grows. */

@@ -7,8 +7,8 @@ import { isQueued } from './delay'
 const MOST_OF_SECOND_MS = 700
 
 /**
- * Both ends respond to direct probes, but one has received nothing from the other for longer than an election timeout. If only
- * one direction is silent, the partition is one-way. A client path is cut if only the probe over it fails.
+ * Both ends respond to direct probes, but one has received nothing from the other for longer than an election timeout.
+ * If only one direction is silent, the partition is one-way. A client path is cut if only the probe over it fails.
  */
 export const partition: Rule = {
   cause: 'partition',
@@ -22,16 +22,34 @@ function peerLinks(context: RuleContext): Sign[] {
     const about = linkName(from, to)
     const isSilent = silentMs > context.electionTimeoutMs && (!roundTrip || silentMs >= MOST_OF_SECOND_MS)
     if (!isSilent || context.isExplained(about) || isQueued(link, context)) return []
-    return [{ about, evidence: [{ what: `${to} has received nothing from ${from} for`, value: silentMs, usual: context.baseline.of(`silence ${about}`), unit: 'ms' }] }]
+    return [
+      {
+        about,
+        evidence: [
+          {
+            what: `${to} has received nothing from ${from} for`,
+            value: silentMs,
+            usual: context.baseline.of(`silence ${about}`),
+            unit: 'ms',
+          },
+        ],
+      },
+    ]
   })
 }
 
 function clientPaths({ second, isExplained, baseline }: RuleContext): Sign[] {
   return [...second.nodes.values()].flatMap((node) => {
     const { client, direct } = node
-    if (!isHealthy(node) || client === null || client.answeredMs !== null || direct === null || isExplained(node.node)) return []
+    if (!isHealthy(node) || client === null || client.answeredMs !== null || direct === null || isExplained(node.node))
+      return []
     const what = `${node.node} doesn’t respond over the clients’ path. Response time over a direct connection`
-    return [{ about: clientPath(node.node), evidence: [{ what, value: direct.answeredMs, usual: baseline.of(`probe ${node.node}`), unit: 'ms' }] }]
+    return [
+      {
+        about: clientPath(node.node),
+        evidence: [{ what, value: direct.answeredMs, usual: baseline.of(`probe ${node.node}`), unit: 'ms' }],
+      },
+    ]
   })
 }
 
@@ -45,12 +63,18 @@ export const flapping: Rule = {
       const { from, to, silences = [] } = link
       if (silences.length === 0 || isQueued(link, context)) return []
       const long = [...context.before, context.second].flatMap((second, index, all) => {
-        const areEndsHealthy = [from, to].every((id) => [all[index - 1], second].every((one) => isHealthyOrUnknown(one?.nodes.get(id))))
-        return areEndsHealthy ? (second.links.get(linkName(from, to))?.silences ?? []).filter((ms) => ms > context.electionTimeoutMs) : []
+        const areEndsHealthy = [from, to].every((id) =>
+          [all[index - 1], second].every((one) => isHealthyOrUnknown(one?.nodes.get(id))),
+        )
+        return areEndsHealthy
+          ? (second.links.get(linkName(from, to))?.silences ?? []).filter((ms) => ms > context.electionTimeoutMs)
+          : []
       })
       if (long.length < SILENCES_MIN) return []
       const what = `interruptions from ${from} to ${to} in the last 30 s`
-      return [{ about: linkName(from, to), isProof: true, evidence: [{ what, value: long.length, usual: 0, unit: '' }] }]
+      return [
+        { about: linkName(from, to), isProof: true, evidence: [{ what, value: long.length, usual: 0, unit: '' }] },
+      ]
     })
   },
 }
@@ -74,7 +98,9 @@ function describeCut(links: readonly string[], members: readonly string[]): stri
   const groups = connectedGroups(members, reaches)
   if (groups.length > 1) return describeGroups(groups)
   const hubs = members.filter((node) => members.every((other) => other === node || reaches(node, other)))
-  const isHub = hubs.length === 1 && members.every((a) => hubs.includes(a) || members.every((b) => b === a || hubs.includes(b) || !reaches(a, b)))
+  const isHub =
+    hubs.length === 1 &&
+    members.every((a) => hubs.includes(a) || members.every((b) => b === a || hubs.includes(b) || !reaches(a, b)))
   if (isHub && members.length > 2) return `only ${hubs[0]} reaches all nodes`
   return 'all nodes are still connected through others'
 }
@@ -103,7 +129,8 @@ function connectedGroups(members: readonly string[], reaches: (from: string, to:
   for (const first of members) {
     if (!left.delete(first)) continue
     const group = [first]
-    for (const node of group) for (const other of [...left]) if (reaches(node, other) && left.delete(other)) group.push(other)
+    for (const node of group)
+      for (const other of [...left]) if (reaches(node, other) && left.delete(other)) group.push(other)
     groups.push(group)
   }
   return groups

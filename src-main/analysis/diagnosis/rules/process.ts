@@ -9,13 +9,16 @@ const IDLE_CORES = 0.02
 const AWAKE_CORES = 0.25
 
 /**
- * The node accepts a direct connection but doesn't answer for max(3 heartbeats, 500 ms), and its process uses no CPU time.
+ * The node accepts a direct connection but doesn't answer for max(3 heartbeats, 500 ms), and its process uses no CPU
+ * time.
  * Proof: the same process resumes, and its event loop was delayed for at least that time.
  */
 export const pause: Rule = {
   cause: 'pause',
   detect(context) {
-    return [...context.second.nodes.values()].flatMap((node) => (context.isExplained(node.node) ? [] : (resumed(node, context) ?? stopped(node, context) ?? [])))
+    return [...context.second.nodes.values()].flatMap((node) =>
+      context.isExplained(node.node) ? [] : (resumed(node, context) ?? stopped(node, context) ?? []),
+    )
   },
 }
 
@@ -29,16 +32,39 @@ function stopped(node: NodeSecond, context: RuleContext): Sign | null {
   const { node: about, direct, cores } = node
   if (!isSilent(node, context) || (cores !== null && cores > IDLE_CORES)) return null
   const { baseline } = context
-  const answer = { what: `response time of ${about}, which accepts connections`, value: direct!.answeredMs ?? 1_000, usual: baseline.of(`probe ${about}`), unit: 'ms' as const }
-  return { about, evidence: [answer, { what: `CPU use of ${about}`, value: cores, usual: baseline.of(`cores ${about}`), unit: 'cores' }] }
+  const answer = {
+    what: `response time of ${about}, which accepts connections`,
+    value: direct!.answeredMs ?? 1_000,
+    usual: baseline.of(`probe ${about}`),
+    unit: 'ms' as const,
+  }
+  return {
+    about,
+    evidence: [
+      answer,
+      { what: `CPU use of ${about}`, value: cores, usual: baseline.of(`cores ${about}`), unit: 'cores' },
+    ],
+  }
 }
 
 function resumed(node: NodeSecond, context: RuleContext): Sign | null {
   const { node: about, reports, isNewBoot, loopLagMs, cores } = node
   const last = context.before.at(-1)?.nodes.get(about)
   const wasSilent = isSilent(node, context) || (last !== undefined && isSilent(last, context))
-  if (reports === 0 || isNewBoot || loopLagMs < silentMs(context) || !wasSilent || (cores ?? 0) > AWAKE_CORES) return null
-  return { about, isProof: true, evidence: [{ what: `the same process of ${about} resumed, after a gap of`, value: loopLagMs, usual: context.baseline.of(`lag ${about}`), unit: 'ms' }] }
+  if (reports === 0 || isNewBoot || loopLagMs < silentMs(context) || !wasSilent || (cores ?? 0) > AWAKE_CORES)
+    return null
+  return {
+    about,
+    isProof: true,
+    evidence: [
+      {
+        what: `the same process of ${about} resumed, after a gap of`,
+        value: loopLagMs,
+        usual: context.baseline.of(`lag ${about}`),
+        unit: 'ms',
+      },
+    ],
+  }
 }
 
 const BUSY_CORES = 0.9
@@ -46,8 +72,8 @@ const BUSY_TIMES_BASELINE = 5
 const BUSY_SHARED_CORES = 1 / 3
 
 /**
- * The process uses at least 0.9 of a core, and its event loop is delayed by at least 50 ms. If others use the CPU too, the
- * process gets less: then five times its baseline, and a third of a core, are enough.
+ * The process uses at least 0.9 of a core, and its event loop is delayed by at least 50 ms. If others use the CPU too,
+ * the process gets less: then five times its baseline, and a third of a core, are enough.
  */
 export const cpu: Rule = {
   cause: 'cpu',
@@ -55,11 +81,17 @@ export const cpu: Rule = {
     return [...second.nodes.values()].flatMap(({ node, cores, loopLagMs }) => {
       if (isExplained(node) || cores === null || loopLagMs < LOOP_LAG_MS) return []
       const baselineCores = baseline.of(`cores ${node}`)
-      const isRaised = baselineCores !== null && cores >= Math.max(BUSY_SHARED_CORES, BUSY_TIMES_BASELINE * baselineCores)
+      const isRaised =
+        baselineCores !== null && cores >= Math.max(BUSY_SHARED_CORES, BUSY_TIMES_BASELINE * baselineCores)
       if (cores < BUSY_CORES && !isRaised) return []
       const evidence = [
         { what: `CPU use of ${node}`, value: cores, usual: baselineCores, unit: 'cores' as const },
-        { what: `event loop delay of ${node}`, value: loopLagMs, usual: baseline.of(`lag ${node}`), unit: 'ms' as const },
+        {
+          what: `event loop delay of ${node}`,
+          value: loopLagMs,
+          usual: baseline.of(`lag ${node}`),
+          unit: 'ms' as const,
+        },
       ]
       return [{ about: node, evidence }]
     })
@@ -89,9 +121,9 @@ const MORE_LOAD = 1.5
 const NODES_MIN = 3
 
 /**
- * The event loops of most nodes are delayed at the same time, by 3 × baseline and 5 ms more, without more load. The cause is
- * another program, or a hypervisor that gives the CPU to other machines. Everything takes longer then, also fsyncs and round
- * trips, so delays are not attributed to a disk or a link.
+ * The event loops of most nodes are delayed at the same time, by 3 × baseline and 5 ms more, without more load. The
+ * cause is another program, or a hypervisor that gives the CPU to other machines. Everything takes longer then, also
+ * fsyncs and round trips, so delays are not attributed to a disk or a link.
  */
 export const machine: Rule = {
   cause: 'machine',
@@ -100,16 +132,23 @@ export const machine: Rule = {
     const running = [...second.nodes.values()].filter(({ node, reports }) => reports > 0 && !isExplained(node))
     const delayed = running.flatMap(({ node, loopLagMs }) => {
       const baselineMs = baseline.of(`lag ${node}`)
-      const isDelayed = baselineMs !== null && loopLagMs >= MACHINE_TIMES_BASELINE * baselineMs && loopLagMs >= baselineMs + MACHINE_MORE_MS
-      return isDelayed ? [{ what: `event loop delay of ${node}`, value: loopLagMs, usual: baselineMs, unit: 'ms' as const }] : []
+      const isDelayed =
+        baselineMs !== null &&
+        loopLagMs >= MACHINE_TIMES_BASELINE * baselineMs &&
+        loopLagMs >= baselineMs + MACHINE_MORE_MS
+      return isDelayed
+        ? [{ what: `event loop delay of ${node}`, value: loopLagMs, usual: baselineMs, unit: 'ms' as const }]
+        : []
     })
-    return running.length >= NODES_MIN && delayed.length * 2 > running.length ? [{ about: MACHINE, evidence: delayed }] : []
+    return running.length >= NODES_MIN && delayed.length * 2 > running.length
+      ? [{ about: MACHINE, evidence: delayed }]
+      : []
   },
 }
 
 /**
- * After a membership change, fewer voters run than a majority needs, and one of the missing voters has no other problem. The
- * cause is the change itself (etcd FAQ: remove the dead member before you add a new one).
+ * After a membership change, fewer voters run than a majority needs, and one of the missing voters has no other
+ * problem. The cause is the change itself (etcd FAQ: remove the dead member before you add a new one).
  */
 export const membership: Rule = {
   cause: 'membership',
@@ -120,7 +159,12 @@ export const membership: Rule = {
       const running = voters.filter(isRunning)
       if (running.length > voters.length / 2) return []
       const needed = Math.floor(voters.length / 2) + 1
-      const evidence = { what: `running voters, of which ${needed} of ${voters.length} are needed`, value: running.length, usual: null, unit: '' as const }
+      const evidence = {
+        what: `running voters, of which ${needed} of ${voters.length} are needed`,
+        value: running.length,
+        usual: null,
+        unit: '' as const,
+      }
       return voters.filter((id) => !isRunning(id) && !isExplained(id)).map((about) => ({ about, evidence: [evidence] }))
     })
   },

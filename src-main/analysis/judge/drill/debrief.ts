@@ -1,9 +1,20 @@
-/** Makes the debrief of a drill from the records of its run: what really happened, what could be seen when, and what the trainee did. */
+/**
+ * Makes the debrief of a drill from the records of its run: what really happened, what could be seen when, and what the
+ * trainee did.
+ */
 import { ACTION_ID, drillSectionOf, SHED_FACTOR } from '@shared/plan/drill'
 import { totalRatePerS } from '@shared/plan/loads'
 import type { Plan } from '@shared/plan/plan'
 import { kindOf, type ScoredDiagnosis, type TruthRow } from '@shared/run/diagnosis'
-import { type Debrief, type DrillEntry, HINT_POINTS, type Hypothesis, isVisibleToUsers, type PartScore, type Signal } from '@shared/run/drill'
+import {
+  type Debrief,
+  type DrillEntry,
+  HINT_POINTS,
+  type Hypothesis,
+  isVisibleToUsers,
+  type PartScore,
+  type Signal,
+} from '@shared/run/drill'
 import type { Report } from '@shared/run/report'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
@@ -14,15 +25,25 @@ type Timed = DrillEntry & { atMs: number }
 type Begun = Extract<DrillEntry, { what: 'begun' }>
 
 /** @returns null if the run was no drill, or ended before the load began */
-export function debriefOf(run: TimedRun, plan: Plan, good: Good, { alerts = [], end, invalid }: Pick<Report, 'alerts' | 'end' | 'invalid'>, diagnosis: ScoredDiagnosis): Debrief | null {
-  const entries = run.events.flatMap((event): Timed[] => (event.kind === 'drill' ? [{ ...event.entry, atMs: Math.max(0, event.atMs) }] : []))
+export function debriefOf(
+  run: TimedRun,
+  plan: Plan,
+  good: Good,
+  { alerts = [], end, invalid }: Pick<Report, 'alerts' | 'end' | 'invalid'>,
+  diagnosis: ScoredDiagnosis,
+): Debrief | null {
+  const entries = run.events.flatMap((event): Timed[] =>
+    event.kind === 'drill' ? [{ ...event.entry, atMs: Math.max(0, event.atMs) }] : [],
+  )
   const begun = entries.find((entry): entry is Timed & Begun => entry.what === 'begun')
   if (!begun) return null
   const over = entries.findLast((entry) => entry.what === 'over')
   const { onsetMs, reference, drill, service, level } = begun
   const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
   // Faults of earlier phases, such as narrow lines, belong to the healthy service.
-  const hidden = diagnosis.truth.filter(({ id, fromMs }) => fromMs >= run.phases.faults.fromMs && !id.startsWith(ACTION_ID))
+  const hidden = diagnosis.truth.filter(
+    ({ id, fromMs }) => fromMs >= run.phases.faults.fromMs && !id.startsWith(ACTION_ID),
+  )
   const bad = badOutsideObjective(run, plan, good, incident)
   const firstBadMs = bad.length === 0 ? null : bad.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity)
   const trainee = Math.round(bad.length + turnedAway(run, plan, incident))
@@ -30,12 +51,27 @@ export function debriefOf(run: TimedRun, plan: Plan, good: Good, { alerts = [], 
   const { cause, remedy, lesson } = drillSectionOf(plan)
   const isEarly = incident.toMs <= incident.fromMs
   const failure = end === 'ERRORED' ? 'the run failed' : (invalid[0] ?? null)
-  const reasonVoid: Debrief['void'] = isEarly ? { kind: 'early' } : failure === null ? null : { kind: 'lab', reason: failure }
+  const reasonVoid: Debrief['void'] = isEarly
+    ? { kind: 'early' }
+    : failure === null
+      ? null
+      : { kind: 'lab', reason: failure }
   const known = {
-    drill, service, level, onsetMs,
+    drill,
+    service,
+    level,
+    onsetMs,
     overMs: incident.toMs,
     why: over?.what === 'over' ? over.why : null,
-    truth: truth.map(({ id, fault, cause: is, nodes, links, fromMs, toMs, isFelt }) => ({ id, fault, cause: is, nodes: nodes.length > 0 ? nodes : endsOf(links), fromMs, toMs, isFelt })),
+    truth: truth.map(({ id, fault, cause: is, nodes, links, fromMs, toMs, isFelt }) => ({
+      id,
+      fault,
+      cause: is,
+      nodes: nodes.length > 0 ? nodes : endsOf(links),
+      fromMs,
+      toMs,
+      isFelt,
+    })),
     signals: signalsOf(run, firstBadMs, alerts, diagnosis, incident),
     entries: entries.filter((entry) => entry !== begun),
     damage: { trainee, reference },
@@ -45,16 +81,26 @@ export function debriefOf(run: TimedRun, plan: Plan, good: Good, { alerts = [], 
   const parts = scoreOf(known, plan)
   const judged = parts.filter(({ earned }) => earned !== null)
   const sum = (of: (part: (typeof parts)[number]) => number): number => judged.reduce((all, part) => all + of(part), 0)
-  return { ...known, parts, total: reasonVoid !== null ? null : Math.round((100 * sum(({ earned }) => earned!)) / sum((part) => part.of)) }
+  return {
+    ...known,
+    parts,
+    total: reasonVoid !== null ? null : Math.round((100 * sum(({ earned }) => earned!)) / sum((part) => part.of)),
+  }
 }
 
 /** Users notice more damage than an outage of this length. */
 const FELT_S = 1
 
-/** An action can follow a fault so soon that the effect of the fault alone isn't known. Then those count that were active when requests began to fail. */
+/**
+ * An action can follow a fault so soon that the effect of the fault alone isn't known. Then those count that were
+ * active when requests began to fail.
+ */
 function withFelt(truth: readonly TruthRow[], firstBadMs: number | null, isDamaged: boolean): readonly TruthRow[] {
   if (firstBadMs === null || !isDamaged || truth.some(({ isFelt }) => isFelt)) return truth
-  return truth.map((fault) => ({ ...fault, isFelt: fault.fromMs <= firstBadMs + FELT_S * 1_000 && fault.toMs >= firstBadMs }))
+  return truth.map((fault) => ({
+    ...fault,
+    isFelt: fault.fromMs <= firstBadMs + FELT_S * 1_000 && fault.toMs >= firstBadMs,
+  }))
 }
 
 /** Returns the node that all links share, such as n2 of n2->n1 and n2->n3, or else every end of a link. */
@@ -66,16 +112,27 @@ function endsOf(links: readonly string[]): string[] {
 }
 
 /** Returns what could be noticed during the incident, the first of each kind, oldest first. */
-function signalsOf(run: TimedRun, firstBadMs: number | null, alerts: NonNullable<Report['alerts']>, diagnosis: ScoredDiagnosis, incident: { fromMs: number; toMs: number }): Signal[] {
+function signalsOf(
+  run: TimedRun,
+  firstBadMs: number | null,
+  alerts: NonNullable<Report['alerts']>,
+  diagnosis: ScoredDiagnosis,
+  incident: { fromMs: number; toMs: number },
+): Signal[] {
   const isWithin = (atMs: number): boolean => atMs >= incident.fromMs && atMs < incident.toMs
   const signals: Signal[] = [
     ...(firstBadMs === null ? [] : [{ atMs: firstBadMs, kind: 'requests', text: '' } as const]),
     ...alerts.map(({ fired_ms, severity, slo }): Signal => ({ atMs: fired_ms, kind: severity, text: slo })),
     ...run.events.flatMap((event): Signal[] => {
-      if (event.kind === 'role' && event.role === 'leader') return [{ atMs: event.atMs, kind: 'leader', text: event.node }]
+      if (event.kind === 'role' && event.role === 'leader')
+        return [{ atMs: event.atMs, kind: 'leader', text: event.node }]
       return event.kind === 'node-exited' ? [{ atMs: event.atMs, kind: 'node-down', text: event.node }] : []
     }),
-    ...diagnosis.incidents.flatMap(({ findings }) => findings.flatMap(({ foundMs, evidence }): Signal[] => (evidence[0] ? [{ atMs: foundMs, kind: 'evidence', text: evidence[0].what, evidence: evidence[0] }] : []))),
+    ...diagnosis.incidents.flatMap(({ findings }) =>
+      findings.flatMap(({ foundMs, evidence }): Signal[] =>
+        evidence[0] ? [{ atMs: foundMs, kind: 'evidence', text: evidence[0].what, evidence: evidence[0] }] : [],
+      ),
+    ),
   ]
   const seen = new Set<string>()
   return signals
@@ -85,8 +142,9 @@ function signalsOf(run: TimedRun, firstBadMs: number | null, alerts: NonNullable
 }
 
 /**
- * The damage that users felt, in user-seconds: in each second outside the objective, every request that was not good stands for a user who
- * waited for that second. Requests that were never sent because the trainee reduced the load count too: those users were turned away.
+ * The damage that users felt, in user-seconds: in each second outside the objective, every request that was not good
+ * stands for a user who waited for that second. Requests that were never sent because the trainee reduced the load
+ * count too: those users were turned away.
  */
 const SECOND_MS = 1_000
 
@@ -94,26 +152,46 @@ const SECOND_MS = 1_000
 function badOutsideObjective(run: TimedRun, plan: Plan, good: Good, interval: Interval): Request[] {
   const requests = requestsIn(run.requests, interval)
   const seconds = binService(requests, good, SECOND_MS, interval)
-  return requests.filter((request) => !good(request) && goodRatio(seconds, Math.floor((request.dueMs - interval.fromMs) / SECOND_MS))! < objectiveOf(plan))
+  return requests.filter(
+    (request) =>
+      !good(request) &&
+      goodRatio(seconds, Math.floor((request.dueMs - interval.fromMs) / SECOND_MS))! < objectiveOf(plan),
+  )
 }
 
-/** Returns how many requests the trainee kept from being sent: the share by which the load was reduced, for as long as that lasted. */
+/**
+ * Returns how many requests the trainee kept from being sent: the share by which the load was reduced, for as long as
+ * that lasted.
+ */
 function turnedAway(run: TimedRun, plan: Plan, { fromMs, toMs }: Interval): number {
-  const ended = new Map(run.events.flatMap((event) => (event.kind === 'drill' && event.entry.what === 'action-ended' ? [[event.entry.id, event.atMs] as const] : [])))
+  const ended = new Map(
+    run.events.flatMap((event) =>
+      event.kind === 'drill' && event.entry.what === 'action-ended' ? [[event.entry.id, event.atMs] as const] : [],
+    ),
+  )
   return run.events.reduce((sum, event) => {
-    if (event.kind !== 'drill' || event.entry.what !== 'action' || event.entry.action !== 'shed-load' || event.entry.refused !== null) return sum
+    if (
+      event.kind !== 'drill' ||
+      event.entry.what !== 'action' ||
+      event.entry.action !== 'shed-load' ||
+      event.entry.refused !== null
+    )
+      return sum
     const lastsMs = Math.min(toMs, ended.get(event.entry.id) ?? toMs) - Math.max(fromMs, event.atMs)
     return sum + (Math.max(0, lastsMs) / SECOND_MS) * totalRatePerS(plan) * (1 - SHED_FACTOR)
   }, 0)
 }
 
-// The score of a drill. Each part is judged apart, so that a wrong diagnosis doesn't spoil the rest. The damage counts most, because
-// clicks can't improve it: it compares the trainee with the same drill in which nobody acted, and with the remedy by the book.
+// The score of a drill. Each part is judged apart, so that a wrong diagnosis doesn't spoil the rest. The damage counts
+// most, because clicks can't improve it: it compares the trainee with the same drill in which nobody acted, and with
+// the remedy by the book.
 const OF = { declare: 20, diagnosis: 30, damage: 40, process: 10 } as const
 
 /** A declaration this soon after the first visible sign gets all points, and none after the later time. */
 const [PROMPT_MS, LATE_MS] = [30_000, 180_000]
-/** If acting could save less than an outage of this length, the drill is calm, and only what the trainee adds counts. */
+/**
+ * If acting could save less than an outage of this length, the drill is calm, and only what the trainee adds counts.
+ */
 const NEGLIGIBLE_OUTAGE_S = 5
 /** In a calm drill, damage like an outage of this length loses all points. */
 const NEEDLESS_OUTAGE_S = 30
@@ -125,17 +203,26 @@ function scoreOf(drill: Known, plan: Plan): PartScore[] {
   const hypothesis = last(drill.entries, 'hypothesis')?.hypothesis ?? null
   return [
     { part: 'declare', earned: declarePoints(drill, felt.length > 0), of: OF.declare },
-    { part: 'diagnosis', earned: diagnosisPoints(hypothesis, felt.length > 0 ? felt : drill.truth, felt.length > 0), of: OF.diagnosis },
+    {
+      part: 'diagnosis',
+      earned: diagnosisPoints(hypothesis, felt.length > 0 ? felt : drill.truth, felt.length > 0),
+      of: OF.diagnosis,
+    },
     { part: 'damage', earned: damagePoints(drill, plan), of: OF.damage },
     { part: 'process', earned: processPoints(drill), of: OF.process },
   ]
 }
 
 type Entry<W extends DrillEntry['what']> = Extract<DrillEntry, { what: W }> & { atMs: number }
-const all = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W>[] => entries.filter((entry) => entry.what === what) as Entry<W>[]
-const last = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W> | undefined => all(entries, what).at(-1)
+const all = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W>[] =>
+  entries.filter((entry) => entry.what === what) as Entry<W>[]
+const last = <W extends DrillEntry['what']>(entries: Known['entries'], what: W): Entry<W> | undefined =>
+  all(entries, what).at(-1)
 
-/** Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes later. */
+/**
+ * Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes
+ * later.
+ */
 function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): number {
   const declared = all(entries, 'declared')[0]
   if (!isFelt) return declared ? 0 : OF.declare
@@ -146,8 +233,8 @@ function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): n
 }
 
 /**
- * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally. If users felt nothing,
- * "nothing is wrong" is right too.
+ * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally. If users
+ * felt nothing, "nothing is wrong" is right too.
  */
 function diagnosisPoints(hypothesis: Hypothesis | null, faults: Known['truth'], isFelt: boolean): number {
   if (hypothesis === null) return 0
@@ -165,14 +252,19 @@ function rightShare(said: Hypothesis['causes'][number], { cause, nodes }: Known[
   return ((isKind ? 1 : 0) + (said.cause === cause ? 1 : 0) + place) / 3
 }
 
-/** All points for the damage of the remedy by the book, none for that of an unattended cluster, and less than none for more. */
+/**
+ * All points for the damage of the remedy by the book, none for that of an unattended cluster, and less than none for
+ * more.
+ */
 function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): number | null {
   if (reference === null) return null
   const { unattended, byTheBook } = reference
   const avoidable = unattended - (byTheBook ?? 0)
   const perSecond = totalRatePerS(plan)
   const isCalm = avoidable < perSecond * NEGLIGIBLE_OUTAGE_S
-  const share = isCalm ? 1 - Math.max(0, trainee - unattended) / (perSecond * NEEDLESS_OUTAGE_S) : (unattended - trainee) / avoidable
+  const share = isCalm
+    ? 1 - Math.max(0, trainee - unattended) / (perSecond * NEEDLESS_OUTAGE_S)
+    : (unattended - trainee) / avoidable
   return Math.round(OF.damage * Math.min(1, Math.max(-1, share)))
 }
 
@@ -180,6 +272,7 @@ function damagePoints({ damage: { trainee, reference } }: Known, plan: Plan): nu
 function processPoints({ entries }: Known): number {
   const firstAction = all(entries, 'action')[0]
   const firstHypothesis = all(entries, 'hypothesis')[0]
-  const isPlanned = firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
+  const isPlanned =
+    firstAction === undefined || (firstHypothesis !== undefined && firstHypothesis.atMs <= firstAction.atMs)
   return (isPlanned ? OF.process : 0) - HINT_POINTS * all(entries, 'hint').length
 }

@@ -1,7 +1,8 @@
 /**
  * Checks whether a history of client operations is linearizable.
  *
- * Linearizability is local (Herlihy & Wing 1990, theorem 1): a history is linearizable if the operations of each key are.
+ * Linearizability is local (Herlihy & Wing 1990, theorem 1): a history is linearizable if the operations of each key
+ * are.
  * So each key is checked separately. Most keys need no search, because the order of the log explains them.
  */
 import { plural } from '@shared/result/grammar'
@@ -49,7 +50,9 @@ export function checkKeys(keys: OperationsByKey<Operation>, options: CheckOption
   return check.search(keys)
 }
 
-/** Looks at each key once, and then searches those that the order of the log doesn't explain. It keeps no operations. */
+/**
+ * Looks at each key once, and then searches those that the order of the log doesn't explain. It keeps no operations.
+ */
 export class LinearizabilityCheck {
   private readonly startMs: number
   private operations = 0
@@ -66,7 +69,8 @@ export class LinearizabilityCheck {
     this.operations += operations.length
     this.keys++
     this.isAnswered ||= operations.some(({ outcome }) => outcome === 'ok')
-    if (this.options.usesIndex === false || !isLogOrderLinearization(operations.filter(hasMeaning))) this.unexplained.push(key)
+    if (this.options.usesIndex === false || !isLogOrderLinearization(operations.filter(hasMeaning)))
+      this.unexplained.push(key)
   }
 
   /** @param keys the same operations as before. The time limit applies from now on. */
@@ -79,15 +83,22 @@ export class LinearizabilityCheck {
       deadlineMs: Math.min(now() + shareMs, startMs + budgetMs),
       configurationsMax: Infinity,
     })
-    const shrinkLimits = (): SearchLimits => ({ now, deadlineMs: now() + SHRINK_BUDGET_MS, configurationsMax: SHRINK_CONFIGURATIONS_MAX })
+    const shrinkLimits = (): SearchLimits => ({
+      now,
+      deadlineMs: now() + SHRINK_BUDGET_MS,
+      configurationsMax: SHRINK_CONFIGURATIONS_MAX,
+    })
 
     if (!this.isAnswered) {
-      return this.result('unknown', { reason: `nothing to check: ${this.keys === 0 ? 'the history is empty' : 'no operation was answered'}` })
+      return this.result('unknown', {
+        reason: `nothing to check: ${this.keys === 0 ? 'the history is empty' : 'no operation was answered'}`,
+      })
     }
     for (const key of this.unexplained) {
       const operations = operationsOf(key)
       const answer = findUnwritten(operations)
-      if (answer) return this.result('violated', { violation: unwrittenViolation(key, operations, answer, shrinkLimits()) })
+      if (answer)
+        return this.result('violated', { violation: unwrittenViolation(key, operations, answer, shrinkLimits()) })
     }
 
     let open = this.unexplained
@@ -107,10 +118,15 @@ export class LinearizabilityCheck {
       open = undecided
     }
     if (open.length === 0) return this.result('ok')
-    return this.result('unknown', { reason: `no verdict within ${budgetMs / 1e3} s on ${open.length} of ${plural(this.keys, 'key')}, first ${open[0]}` })
+    return this.result('unknown', {
+      reason: `no verdict within ${budgetMs / 1e3} s on ${open.length} of ${plural(this.keys, 'key')}, first ${open[0]}`,
+    })
   }
 
-  private result(verdict: LinearizableVerdict, more: Pick<LinearizabilityResult, 'violation' | 'reason'> = {}): LinearizabilityResult {
+  private result(
+    verdict: LinearizableVerdict,
+    more: Pick<LinearizabilityResult, 'violation' | 'reason'> = {},
+  ): LinearizabilityResult {
     return {
       verdict,
       operations: this.operations,
@@ -125,12 +141,23 @@ export class LinearizabilityCheck {
 /** Failed operations had no effect, and unanswered reads say nothing. */
 const hasMeaning = ({ outcome, op }: Operation): boolean => outcome === 'ok' || (outcome === 'unknown' && op !== 'get')
 
-/** Reports a value that was never written. An earlier violation explains more, so it is reported instead if a short search finds one. */
-function unwrittenViolation(key: string, operations: readonly Operation[], answer: Operation, limits: SearchLimits): Violation {
+/**
+ * Reports a value that was never written. An earlier violation explains more, so it is reported instead if a short
+ * search finds one.
+ */
+function unwrittenViolation(
+  key: string,
+  operations: readonly Operation[],
+  answer: Operation,
+  limits: SearchLimits,
+): Violation {
   const untilNs = answer.end_ns ?? Infinity
   const before = prefixUntil(operations, untilNs - 1)
   if (searchOrder(before, limits) === 'violated') return shrinkViolation(key, before, limits)
-  return { ...shrinkViolation(key, [answer], limits), prefix: { operations: prefixUntil(operations, untilNs).length, until_ns: untilNs } }
+  return {
+    ...shrinkViolation(key, [answer], limits),
+    prefix: { operations: prefixUntil(operations, untilNs).length, until_ns: untilNs },
+  }
 }
 
 export type HistoryCheck = LinearizabilityResult | { error: { line: number; message: string } }
@@ -141,7 +168,11 @@ export type HistoryCheck = LinearizabilityResult | { error: { line: number; mess
  * @param text the file's text, in pieces if it is long
  * @returns the result, or the position of the first malformed line
  */
-export function checkHistory(text: Iterable<string>, budgetMs: number, now: () => number = () => performance.now()): HistoryCheck {
+export function checkHistory(
+  text: Iterable<string>,
+  budgetMs: number,
+  now: () => number = () => performance.now(),
+): HistoryCheck {
   const all: Operation[] = []
   const error = readHistory(text, (operation) => all.push(operation))
   if (error) return { error }
@@ -153,18 +184,20 @@ export function checkHistory(text: Iterable<string>, budgetMs: number, now: () =
 /**
  * Returns whether the order of the log is a linearization. Then no search is needed.
  *
- * Every answer contains its log index. A read comes after the write with the same index. A write with an unknown outcome has
- * no index: it is inserted where the next answer needs it, and otherwise taken as never executed.
+ * Every answer contains its log index. A read comes after the write with the same index. A write with an unknown
+ * outcome has no index: it is inserted where the next answer needs it, and otherwise taken as never executed.
  *
- * False doesn't prove a violation, because a faulty cluster can also report wrong indices. It is also the result if an answer
- * has no index.
+ * False doesn't prove a violation, because a faulty cluster can also report wrong indices. It is also the result if an
+ * answer has no index.
  *
  * @param operations of one key, without failed ones
  */
 export function isLogOrderLinearization(operations: readonly Operation[]): boolean {
   const answered = operations.filter(({ outcome }) => outcome === 'ok')
   if (answered.some(({ index }) => index === undefined)) return false
-  answered.sort((a, b) => a.index! - b.index! || Number(a.op === 'get') - Number(b.op === 'get') || a.start_ns - b.start_ns)
+  answered.sort(
+    (a, b) => a.index! - b.index! || Number(a.op === 'get') - Number(b.op === 'get') || a.start_ns - b.start_ns,
+  )
   const open = operations.filter(({ outcome, op }) => outcome === 'unknown' && op !== 'get')
 
   let state: Value = null
@@ -195,8 +228,8 @@ function takeMissing(open: Operation[], state: Value, next: Operation): Operatio
 }
 
 /**
- * Returns the earliest answer with a value that no write, finished or not, can have left by then; null when there is none. Such an answer
- * proves a violation without a search, however many operations have an unknown outcome.
+ * Returns the earliest answer with a value that no write, finished or not, can have left by then; null when there is
+ * none. Such an answer proves a violation without a search, however many operations have an unknown outcome.
  *
  * @param operations of one key, without failed ones
  */
@@ -208,7 +241,10 @@ function findUnwritten(operations: readonly Operation[]): Operation | null {
 
 const endOf = ({ end_ns }: Operation): number => end_ns ?? Infinity
 
-/** Returns the values that the register held according to the answer. An absent key is left out, since it needs no write. */
+/**
+ * Returns the values that the register held according to the answer. An absent key is left out, since it needs no
+ * write.
+ */
 function shownBy({ op, result, prior, expect, swapped }: Operation): string[] {
   const values = [op === 'get' ? result : prior, swapped === true ? expect : undefined]
   return values.filter((value) => typeof value === 'string')
@@ -226,7 +262,9 @@ class Writes {
     }
   }
 
-  /** Returns whether `value` is a whole value (or nothing) followed by any number of appended ones, all sent by `byNs`. */
+  /**
+   * Returns whether `value` is a whole value (or nothing) followed by any number of appended ones, all sent by `byNs`.
+   */
   canHaveLeft(value: string, byNs: number): boolean {
     if (this.whole.has(value, byNs) || this.appended.has(value, byNs)) return true
     const open = [value.length]

@@ -5,13 +5,14 @@ import type { Operation } from '@shared/run/operation'
 export type Value = string | null
 
 /**
- * Returns the register's value after the operation, or undefined if the operation's answer is impossible in this state. The
- * answer contains the value read, the value before a write, and whether a cas swapped. An operation without an answer is
- * possible in any state.
+ * Returns the register's value after the operation, or undefined if the operation's answer is impossible in this state.
+ * The answer contains the value read, the value before a write, and whether a cas swapped. An operation without an
+ * answer is possible in any state.
  */
 export function step(state: Value, operation: Operation): Value | undefined {
   const isAnswered = operation.outcome === 'ok'
-  if (isAnswered && operation.prior !== undefined && operation.op !== 'get' && operation.prior !== state) return undefined
+  if (isAnswered && operation.prior !== undefined && operation.op !== 'get' && operation.prior !== state)
+    return undefined
   switch (operation.op) {
     case 'get':
       return isAnswered && operation.result !== undefined && operation.result !== state ? undefined : state

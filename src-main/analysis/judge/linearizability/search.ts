@@ -1,15 +1,16 @@
 /**
  * Searches an order of one key's operations that the register allows and that respects real time.
  *
- * This is Wing & Gong's algorithm (1993) with Lowe's memoization (2017), in the form used by Porcupine (Athalye). Calls and
- * returns form one doubly linked list in order of time. Only a call before the first return can come next in the order.
+ * This is Wing & Gong's algorithm (1993) with Lowe's memoization (2017), in the form used by Porcupine (Athalye). Calls
+ * and returns form one doubly linked list in order of time. Only a call before the first return can come next in the
+ * order.
  * An operation that is added to the order is removed from the list, and put back when the search backtracks. A
  * configuration (operations in the order, resulting state) is entered only once while it is remembered.
  *
- * An operation with an unknown outcome never returns. It can be added at any later point, or never, so the search ends when
- * every answered operation is in the order. If an order exists, there is also one in which each unknown operation changes
- * the state to one that an answer shows, and equal unknown operations come in the order of their calls. The search tries only
- * such orders. Otherwise it would try every subset of the unknown operations.
+ * An operation with an unknown outcome never returns. It can be added at any later point, or never, so the search ends
+ * when every answered operation is in the order. If an order exists, there is also one in which each unknown operation
+ * changes the state to one that an answer shows, and equal unknown operations come in the order of their calls. The
+ * search tries only such orders. Otherwise it would try every subset of the unknown operations.
  */
 import type { Operation } from '@shared/run/operation'
 import { firstIndex } from '@shared/stats/search'
@@ -24,7 +25,10 @@ export interface SearchLimits {
   deadlineMs: number
   /** number of configurations that may be entered */
   configurationsMax: number
-  /** Number of configurations that are remembered. Beyond it, all are forgotten, which costs time but doesn't change the result. */
+  /**
+   * Number of configurations that are remembered. Beyond it, all are forgotten, which costs time but doesn't change the
+   * result.
+   */
   remembered?: number
 }
 
@@ -56,7 +60,9 @@ export function searchOrder(
   onLonger?: (order: Operation[]) => void,
 ): SearchResult {
   const shown = new ShownValues(operations.some(({ outcome }) => outcome === 'unknown') ? operations : [])
-  const { head, answered, unknown } = linkEntries(operations.filter((operation) => operation.outcome === 'ok' || shown.canDependOn(operation)))
+  const { head, answered, unknown } = linkEntries(
+    operations.filter((operation) => operation.outcome === 'ok' || shown.canDependOn(operation)),
+  )
   const taken = new Taken(answered, unknown)
   const { remembered = REMEMBERED } = limits
   const states = new StateNumbers()
@@ -75,13 +81,19 @@ export function searchOrder(
       const after = step(state, entry.operation)
       const isOutOfTurn = entry.equalBefore !== null && !taken.has(entry.equalBefore)
       const isOverwritten = path.at(-1)?.isUnknown === true && isBlind(entry.operation)
-      if (after !== undefined && !isOutOfTurn && !isOverwritten && (!isUnknown || (after !== state && shown.canBeginWith(after)))) {
+      if (
+        after !== undefined &&
+        !isOutOfTurn &&
+        !isOverwritten &&
+        (!isUnknown || (after !== state && shown.canBeginWith(after)))
+      ) {
         taken.add(entry.id)
         if (seen.size >= remembered) {
           seen.clear()
           states.clear()
         }
-        // Which operation may come next depends on whether the last one was unknown, so this is part of the configuration.
+        // Which operation may come next depends on whether the last one was unknown, so this is part of the
+        // configuration.
         const configuration = `${isUnknown ? '?' : ''}${taken.key(states.numberOf(after))}`
         if (!seen.has(configuration)) {
           if (++entered > limits.configurationsMax) return 'gave-up'
@@ -133,7 +145,10 @@ function relink(entry: Entry): void {
   entry.next.previous = entry
 }
 
-/** At equal times, calls come before returns. The operations then count as concurrent, which can't cause a false violation. */
+/**
+ * At equal times, calls come before returns. The operations then count as concurrent, which can't cause a false
+ * violation.
+ */
 function linkEntries(operations: readonly Operation[]): { head: Entry; answered: number; unknown: number } {
   const byCall = [...operations].sort((a, b) => a.start_ns - b.start_ns)
   const done = byCall.filter((operation) => operation.outcome === 'ok')
@@ -165,8 +180,8 @@ function linkEntries(operations: readonly Operation[]): { head: Entry; answered:
 }
 
 /**
- * The values that answers show. An unknown operation matters only if one of them begins with the value that it leaves. Otherwise a
- * legal history stays legal without it.
+ * The values that answers show. An unknown operation matters only if one of them begins with the value that it leaves.
+ * Otherwise a legal history stays legal without it.
  */
 class ShownValues {
   private readonly sorted: string[]
@@ -182,7 +197,9 @@ class ShownValues {
     this.sorted = [...shown].filter((value) => typeof value === 'string').sort()
     this.together = this.sorted.join('\0')
     this.isAbsentShown = shown.has(null) || operations.some(({ op }) => op === 'append')
-    this.isAnyPossible = operations.some(({ op, outcome, swapped, prior }) => op === 'cas' && outcome === 'ok' && swapped !== true && prior === undefined)
+    this.isAnyPossible = operations.some(
+      ({ op, outcome, swapped, prior }) => op === 'cas' && outcome === 'ok' && swapped !== true && prior === undefined,
+    )
   }
 
   /** Returns whether an answer can depend on this operation, whatever the value before it. */

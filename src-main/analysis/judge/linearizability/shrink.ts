@@ -1,6 +1,6 @@
 /**
- * Reduces a violation to a few operations that a person can read. It finds the shortest prefix of one key's operations that
- * has no legal order, and then removes operations as long as no legal order exists.
+ * Reduces a violation to a few operations that a person can read. It finds the shortest prefix of one key's operations
+ * that has no legal order, and then removes operations as long as no legal order exists.
  */
 import type { Violation } from '@shared/run/lanes'
 import type { Operation } from '@shared/run/operation'
@@ -26,10 +26,14 @@ export function shrinkViolation(key: string, operations: readonly Operation[], l
 }
 
 /**
- * Finds the shortest prefix by binary search. This works because every prefix of a linearizable history is linearizable.
+ * Finds the shortest prefix by binary search. This works because every prefix of a linearizable history is
+ * linearizable.
  * Operations that had not returned by the end of the prefix count as unknown.
  */
-function shortestBadPrefix(operations: readonly Operation[], limits: SearchLimits): { prefix: Operation[]; untilNs: number } {
+function shortestBadPrefix(
+  operations: readonly Operation[],
+  limits: SearchLimits,
+): { prefix: Operation[]; untilNs: number } {
   const ends = operations
     .filter((operation) => operation.outcome === 'ok')
     .map((operation) => operation.end_ns ?? Infinity)
@@ -71,8 +75,8 @@ function weaken(operations: Operation[], { candidates, apply }: Weakening, limit
 }
 
 /**
- * A way to remove information from a history that can't create a violation: if the history has a legal order, so does the
- * rest. So if the rest has no legal order, it proves the violation by itself.
+ * A way to remove information from a history that can't create a violation: if the history has a legal order, so does
+ * the rest. So if the rest has no legal order, it proves the violation by itself.
  */
 export interface Weakening {
   /** Returns the operations to which it could be applied. */
@@ -106,8 +110,16 @@ const withoutUnseenWrites: Weakening = {
   candidates: (operations) => operations.filter(({ op }) => op !== 'get'),
   apply(operations, chosen) {
     const rest = without(operations, chosen)
-    if (rest.some(({ op, outcome, swapped, prior }) => op === 'cas' && outcome === 'ok' && swapped !== true && prior === undefined)) return null
-    const shown = new Set(rest.flatMap(({ result, prior, expect }) => [result, prior, expect]).filter((value) => value !== undefined))
+    if (
+      rest.some(
+        ({ op, outcome, swapped, prior }) =>
+          op === 'cas' && outcome === 'ok' && swapped !== true && prior === undefined,
+      )
+    )
+      return null
+    const shown = new Set(
+      rest.flatMap(({ result, prior, expect }) => [result, prior, expect]).filter((value) => value !== undefined),
+    )
     const hasAppend = operations.some(({ op }) => op === 'append')
     return [...chosen].some((write) => isShown(leftBy(write), shown, hasAppend)) ? null : rest
   },
@@ -130,8 +142,9 @@ function isShown(left: Value, shown: ReadonlySet<Value>, hasAppend: boolean): bo
 }
 
 /**
- * Returns the history as it was known at `atNs`: the operations that had begun by then. An operation that was answered later
- * counts as unknown, and a read without an answer is left out. Every such prefix of a linearizable history is linearizable.
+ * Returns the history as it was known at `atNs`: the operations that had begun by then. An operation that was answered
+ * later counts as unknown, and a read without an answer is left out. Every such prefix of a linearizable history is
+ * linearizable.
  */
 export function prefixUntil<O extends Operation>(operations: readonly O[], atNs: number): O[] {
   return operations.flatMap((operation) => {

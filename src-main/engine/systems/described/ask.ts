@@ -18,30 +18,57 @@ const ANSWER_CHARS_MAX = 1_000_000
  *
  * @param isEnough whether the text that arrived over TCP is a whole answer; HTTP knows that by itself
  */
-export function ask(asked: Ask, scene: Scene, node: string, values: Record<string, string>, isEnough: (text: string) => boolean, withinMs: number): Promise<Answer> {
+export function ask(
+  asked: Ask,
+  scene: Scene,
+  node: string,
+  values: Record<string, string>,
+  isEnough: (text: string) => boolean,
+  withinMs: number,
+): Promise<Answer> {
   const port = scene.places.find(({ id }) => id === node)!.ports[asked.port]!.own
   const filled = (text: string): string => fill(text, scene, node, values)
-  return asked.kind === 'http' ? overHttp(port, asked, filled, withinMs) : overTcp(port, filled(asked.send), isEnough, withinMs)
+  return asked.kind === 'http'
+    ? overHttp(port, asked, filled, withinMs)
+    : overTcp(port, filled(asked.send), isEnough, withinMs)
 }
 
 /** The request as people read it. */
 export const askedText = (asked: Ask, scene: Scene, node: string, values: Record<string, string>): string =>
   fill(asked.kind === 'http' ? `${asked.method} ${asked.path}` : JSON.stringify(asked.send), scene, node, values)
 
-function overHttp(port: number, { method, path, headers, body }: Extract<Ask, { kind: 'http' }>, filled: (text: string) => string, withinMs: number): Promise<Answer> {
+function overHttp(
+  port: number,
+  { method, path, headers, body }: Extract<Ask, { kind: 'http' }>,
+  filled: (text: string) => string,
+  withinMs: number,
+): Promise<Answer> {
   return new Promise((settle) => {
     const content = filled(body)
     const length = content === '' && method === 'GET' ? {} : { 'content-length': Buffer.byteLength(content) }
-    const outgoing = request({ agent: false, host: '127.0.0.1', port, method, path: filled(path), headers: { ...headers, ...length }, signal: AbortSignal.timeout(withinMs) }, (response) => {
-      let text = ''
-      response.setEncoding('utf8')
-      response.on('data', (part: string) => {
-        text += part
-        if (text.length > ANSWER_CHARS_MAX) response.destroy(new Error('the answer is too long'))
-      })
-      response.on('end', () => settle({ text: `${response.statusCode} ${text}`, why: null }))
-      response.on('error', (error) => settle({ text: `${response.statusCode} ${text}`, why: reasonOf(error, withinMs) }))
-    })
+    const outgoing = request(
+      {
+        agent: false,
+        host: '127.0.0.1',
+        port,
+        method,
+        path: filled(path),
+        headers: { ...headers, ...length },
+        signal: AbortSignal.timeout(withinMs),
+      },
+      (response) => {
+        let text = ''
+        response.setEncoding('utf8')
+        response.on('data', (part: string) => {
+          text += part
+          if (text.length > ANSWER_CHARS_MAX) response.destroy(new Error('the answer is too long'))
+        })
+        response.on('end', () => settle({ text: `${response.statusCode} ${text}`, why: null }))
+        response.on('error', (error) =>
+          settle({ text: `${response.statusCode} ${text}`, why: reasonOf(error, withinMs) }),
+        )
+      },
+    )
     outgoing.on('error', (error) => settle({ text: '', why: reasonOf(error, withinMs) }))
     outgoing.end(content)
   })
@@ -67,4 +94,5 @@ function overTcp(port: number, send: string, isEnough: (text: string) => boolean
   })
 }
 
-const reasonOf = (error: Error, withinMs: number): string => (error.name === 'AbortError' || error.name === 'TimeoutError' ? `no answer within ${withinMs} ms` : messageOf(error))
+const reasonOf = (error: Error, withinMs: number): string =>
+  error.name === 'AbortError' || error.name === 'TimeoutError' ? `no answer within ${withinMs} ms` : messageOf(error)

@@ -23,14 +23,19 @@ export interface Command {
   dir: string
 }
 
-/** Returns the commands of a node in the order of the description. @throws FaultlineError `missing` for a program that is not installed */
+/**
+ * Returns the commands of a node in the order of the description.
+ * @throws FaultlineError `missing` for a program that is not installed
+ */
 export function commandsOf(scene: Scene, node: string): Command[] {
   const { description, places } = scene
   const { dir } = places.find(({ id }) => id === node)!
-  const env = Object.fromEntries(Object.entries(description.env).flatMap(([name, by]) => {
-    const value = textOf(by, scene, node)
-    return value === null ? [] : [[name, value]]
-  }))
+  const env = Object.fromEntries(
+    Object.entries(description.env).flatMap(([name, by]) => {
+      const value = textOf(by, scene, node)
+      return value === null ? [] : [[name, value]]
+    }),
+  )
   return Object.entries(description.run).flatMap(([name, by]) => {
     const text = textFor(by, node)
     const [word, ...args] = text === null ? [] : commandOf(text, scene, node)
@@ -59,8 +64,16 @@ export function findPrograms(scene: Scene): Map<string, string> {
   const { run, client } = scene.description
   const texts = scene.places.flatMap(({ id }) => Object.values(run).flatMap((by) => textFor(by, id) ?? []))
   const named = Object.keys(scene.description.programs) // a script can start them
-  const words = new Set([...named, ...texts, ...(client.kind === 'program' ? [client.command] : [])].flatMap((text) => wordsOf(text)[0] ?? []).filter((word) => !word.includes('${dir}'))) // the node's folder is still empty
-  return new Map([...words].flatMap((word) => commandOf(word, scene, scene.places[0]!.id)).map((word) => [word, locate(word, scene).program]))
+  const words = new Set(
+    [...named, ...texts, ...(client.kind === 'program' ? [client.command] : [])]
+      .flatMap((text) => wordsOf(text)[0] ?? [])
+      .filter((word) => !word.includes('${dir}')),
+  ) // the node's folder is still empty
+  return new Map(
+    [...words]
+      .flatMap((word) => commandOf(word, scene, scene.places[0]!.id))
+      .map((word) => [word, locate(word, scene).program]),
+  )
 }
 
 /** Installs etcd as for plans on etcd, if a description needs it and it isn't there. */
@@ -73,8 +86,8 @@ export const replacementsIn = (found: ReadonlyMap<string, string>, { programs }:
   [...found].flatMap(([word, path]) => (basename(path) === programs[basename(word)]?.or ? [basename(path)] : []))
 
 /**
- * Finds a program, or the one that can replace it: at its path, relative to the description's folder, or in PATH. Node.js is always
- * there: Faultline runs on it. etcd may have been installed by `provideEtcd`.
+ * Finds a program, or the one that can replace it: at its path, relative to the description's folder, or in PATH.
+ * Node.js is always there: Faultline runs on it. etcd may have been installed by `provideEtcd`.
  */
 function locate(word: string, { description, home }: Scene): { program: string; env: Record<string, string> } {
   const { get, or = null } = description.programs[basename(word)] ?? {}
@@ -86,7 +99,11 @@ function locate(word: string, { description, home }: Scene): { program: string; 
   }
   const etcd = word === 'etcd' ? installedEtcd() : null
   if (etcd !== null) return { program: etcd, env: {} }
-  throw new FaultlineError('missing', `${description.name} needs the program ${word}, which is not ${word.includes('/') ? `at ${resolve(home, word)}` : 'in PATH'}.`, get || 'Install it, or write its path in the description.')
+  throw new FaultlineError(
+    'missing',
+    `${description.name} needs the program ${word}, which is not ${word.includes('/') ? `at ${resolve(home, word)}` : 'in PATH'}.`,
+    get || 'Install it, or write its path in the description.',
+  )
 }
 
 /** Debian installs servers here, and only root has these folders in PATH. */
@@ -94,7 +111,9 @@ const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin']
 
 function find(word: string, home: string): string | null {
   const path = resolve(home, word)
-  return word.includes('/') ? findOnPath(basename(path), dirname(path)) : findOnPath(word, [process.env['PATH'] ?? '', ...SERVER_FOLDERS].join(delimiter))
+  return word.includes('/')
+    ? findOnPath(basename(path), dirname(path))
+    : findOnPath(word, [process.env['PATH'] ?? '', ...SERVER_FOLDERS].join(delimiter))
 }
 
 /** Marks the processes of client programs, so that they end with those of the nodes. */
@@ -104,5 +123,13 @@ const CLIENT = 'client'
 export function startable({ kind, command, copies, atOnce }: ClientProgram, scene: Scene, lab: Lab): StartableProgram {
   const [word = '', ...args] = commandOf(command, scene, scene.places[0]!.id)
   const { program, env } = locate(word, scene)
-  return { kind, copies, atOnce, program, args, env: { ...env, [TOKEN_ENV]: lab.token, [NODE_ENV]: CLIENT }, dir: lab.nodesDir }
+  return {
+    kind,
+    copies,
+    atOnce,
+    program,
+    args,
+    env: { ...env, [TOKEN_ENV]: lab.token, [NODE_ENV]: CLIENT },
+    dir: lab.nodesDir,
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * Finds ways between nodes that pass no proxy, so that no fault on a link cuts them: direct TCP connections, and UDP. They are read from the
- * kernel's tables. Connections that last less than the time between two looks can be missed.
+ * Finds ways between nodes that pass no proxy, so that no fault on a link cuts them: direct TCP connections, and UDP.
+ * They are read from the kernel's tables. Connections that last less than the time between two looks can be missed.
  */
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -27,17 +27,26 @@ type Owned = SocketRow & Owner
  *
  * @param pids of the nodes' processes; other processes are ignored
  */
-export async function findLeaks(pids: ReadonlyMap<string, readonly number[]>, nodes: readonly Pick<Place, 'id' | 'ports'>[]): Promise<Leak[]> {
+export async function findLeaks(
+  pids: ReadonlyMap<string, readonly number[]>,
+  nodes: readonly Pick<Place, 'id' | 'ports'>[],
+): Promise<Leak[]> {
   const owners = new Map<string, Owner>()
-  for (const { id: node } of nodes) for (const pid of pids.get(node) ?? []) for (const inode of socketsOf(pid)) owners.set(inode, { node, pid })
-  const owned = async (protocol: 'tcp' | 'udp'): Promise<Owned[]> => (await openSockets(protocol)).flatMap((row) => (owners.has(row.inode) ? [{ ...row, ...owners.get(row.inode)! }] : []))
+  for (const { id: node } of nodes)
+    for (const pid of pids.get(node) ?? []) for (const inode of socketsOf(pid)) owners.set(inode, { node, pid })
+  const owned = async (protocol: 'tcp' | 'udp'): Promise<Owned[]> =>
+    (await openSockets(protocol)).flatMap((row) =>
+      owners.has(row.inode) ? [{ ...row, ...owners.get(row.inode)! }] : [],
+    )
   return [directConnection(await owned('tcp'), nodes), datagrams(await owned('udp'))].filter((leak) => leak !== null)
 }
 
 /** Finds connections of which both ends belong to nodes. Behind a proxy, the other end is the proxy. */
 function directConnection(rows: readonly Owned[], nodes: readonly Pick<Place, 'id' | 'ports'>[]): Leak | null {
   const listening = new Set(rows.filter(({ state }) => state === STATE.listening).map(({ port }) => port))
-  const byPorts = new Map(rows.filter(({ state }) => state === STATE.connected).map((row) => [`${row.port} ${row.remotePort}`, row]))
+  const byPorts = new Map(
+    rows.filter(({ state }) => state === STATE.connected).map((row) => [`${row.port} ${row.remotePort}`, row]),
+  )
   const found = [...byPorts.values()].flatMap((to) => {
     const from = byPorts.get(`${to.remotePort} ${to.port}`)
     return from && from.node !== to.node && listening.has(to.port) ? [{ from, to }] : []
@@ -55,14 +64,19 @@ function directConnection(rows: readonly Owned[], nodes: readonly Pick<Place, 'i
   }
 }
 
-/** Finds sockets on which nodes wait for UDP. Clients' sockets have a port that the system chose, and no other node knows it. */
+/**
+ * Finds sockets on which nodes wait for UDP. Clients' sockets have a port that the system chose, and no other node
+ * knows it.
+ */
 function datagrams(rows: readonly Owned[]): Leak | null {
   const found = rows.filter(({ node, port, remotePort }) => {
     if (remotePort !== 0) return rows.some((other) => other.node !== node && other.port === remotePort)
     return port < ephemeralStart() || rows.some((other) => other.node !== node && other.port === port) // the same port: multicast
   })
   if (found.length === 0) return null
-  const each = [...new Map(found.map((row) => [`${row.node} ${row.port}`, `${nameOf(row)} on port ${row.port}`])).values()].toSorted()
+  const each = [
+    ...new Map(found.map((row) => [`${row.node} ${row.port}`, `${nameOf(row)} on port ${row.port}`])).values(),
+  ].toSorted()
   return {
     kind: 'udp',
     what: `Nodes listen for UDP: ${each.slice(0, SHOWN_MAX).join(', ')}${each.length > SHOWN_MAX ? `, and ${each.length - SHOWN_MAX} more` : ''}`,

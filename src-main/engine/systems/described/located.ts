@@ -18,27 +18,59 @@ import { findPrograms, provideEtcd, replacementsIn } from './commands'
 import { type DescribedOptions, describedSystem } from './system'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
-export async function locateDescribed({ described, nodes }: Pick<Plan['cluster'], 'described' | 'nodes'>): Promise<{ name: string; create: SystemFactory; description: string }> {
+export async function locateDescribed({ described, nodes }: Pick<Plan['cluster'], 'described' | 'nodes'>): Promise<{
+  name: string
+  create: SystemFactory
+  description: string
+}> {
   const { reference } = described!
-  if (process.platform !== 'linux') throw new FaultlineError('missing', 'Described systems run only on Linux so far.', 'Use a Linux computer, or a virtual machine with Linux.')
+  if (process.platform !== 'linux')
+    throw new FaultlineError(
+      'missing',
+      'Described systems run only on Linux so far.',
+      'Use a Linux computer, or a virtual machine with Linux.',
+    )
   const { text, isShipped, ...options } = descriptionFor(described!)
   const { description } = options
-  if (!isShipped && !isTrusted(dataFolder(), text)) throw new FaultlineError('untrusted', `Nobody has accepted the commands of ${reference} yet, or it has changed.`, `\`faultline system try ${reference}\` shows them and asks.`, resolve(reference))
+  if (!isShipped && !isTrusted(dataFolder(), text))
+    throw new FaultlineError(
+      'untrusted',
+      `Nobody has accepted the commands of ${reference} yet, or it has changed.`,
+      `\`faultline system try ${reference}\` shows them and asks.`,
+      resolve(reference),
+    )
   await provideEtcd(description)
-  const replacements = replacementsIn(findPrograms({ ...options, places: placesOf(nodes.map(({ id }) => id)) }), description)
-  return { name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`, create: describedSystem(options), description: text }
+  const replacements = replacementsIn(
+    findPrograms({ ...options, places: placesOf(nodes.map(({ id }) => id)) }),
+    description,
+  )
+  return {
+    name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
+    create: describedSystem(options),
+    description: text,
+  }
 }
 
-/** Reads the description that a plan names, and the plan's settings. @throws FaultlineError that says what to correct */
-export function descriptionFor({ reference, settings: written }: NonNullable<Plan['cluster']['described']>): DescribedOptions & { text: string; isShipped: boolean } {
+/**
+ * Reads the description that a plan names, and the plan's settings.
+ * @throws FaultlineError that says what to correct
+ */
+export function descriptionFor({
+  reference,
+  settings: written,
+}: NonNullable<Plan['cluster']['described']>): DescribedOptions & { text: string; isShipped: boolean } {
   const { file, text, found } = readSystem(reference, '.')
-  if ('problem' in found) throw new FaultlineError('usage', `${found.problem}.`, found.suggestion && `Did you mean ${found.suggestion}?`)
+  if ('problem' in found)
+    throw new FaultlineError('usage', `${found.problem}.`, found.suggestion && `Did you mean ${found.suggestion}?`)
   const { description } = found
   const settings = settingsOf(description, written, (name) => `cluster.settings.${name}`)
   return { description, home: dirname(file), settings, text, isShipped: !isFileReference(reference) }
 }
 
-/** Returns the paths of the programs that a system runs. @throws FaultlineError `missing` that says how to get the first one that is not installed */
+/**
+ * Returns the paths of the programs that a system runs.
+ * @throws FaultlineError `missing` that says how to get the first one that is not installed
+ */
 export function programsOf(reference: string): string[] {
   const { description, home, settings } = descriptionFor({ reference, settings: {} })
   return [...findPrograms({ description, home, settings, places: placesOf(description.nodes) }).values()]
@@ -54,22 +86,36 @@ const placesOf = (nodes: readonly string[]): Place[] => nodes.map((id) => ({ id,
  * @param nameOf how a message names a setting
  * @throws FaultlineError for an unknown setting or a wrong value
  */
-export function settingsOf({ settings }: Description, written: Readonly<Record<string, string>>, nameOf: (setting: string) => string): Record<string, SettingValue> {
+export function settingsOf(
+  { settings }: Description,
+  written: Readonly<Record<string, string>>,
+  nameOf: (setting: string) => string,
+): Record<string, SettingValue> {
   const values = Object.fromEntries(Object.entries(settings).map(([name, { initial }]) => [name, initial]))
   for (const [name, value] of Object.entries(written)) {
     const setting = Object.hasOwn(settings, name) ? settings[name] : undefined
     if (!setting) {
       const near = nearestWord(name, Object.keys(settings))
-      throw new FaultlineError('usage', `${nameOf(name)}: the system has no such setting.`, near ? `Did you mean ${near}?` : `Its settings are: ${Object.keys(settings).join(', ') || 'none'}.`)
+      throw new FaultlineError(
+        'usage',
+        `${nameOf(name)}: the system has no such setting.`,
+        near ? `Did you mean ${near}?` : `Its settings are: ${Object.keys(settings).join(', ') || 'none'}.`,
+      )
     }
     const reading = fieldOf(name, setting).read(parseDocument(value).contents as Node | null)
-    if (!reading.ok) throw new FaultlineError('usage', `${nameOf(name)}: ${reading.message}.`, reading.suggestion && `Did you mean ${reading.suggestion}?`)
+    if (!reading.ok)
+      throw new FaultlineError(
+        'usage',
+        `${nameOf(name)}: ${reading.message}.`,
+        reading.suggestion && `Did you mean ${reading.suggestion}?`,
+      )
     values[name] = reading.value
   }
   return values
 }
 
-// What the window shows of a description before it runs: its commands, whether a person has accepted them, and missing programs.
+// What the window shows of a description before it runs: its commands, whether a person has accepted them, and missing
+// programs.
 /** @param folder to which a path is relative */
 export function systemEntryOf(reference: string, folder: string, data: DataFolder): SystemEntry {
   const { file, text, found } = readSystem(reference, folder)
@@ -86,12 +132,14 @@ export function systemEntryOf(reference: string, folder: string, data: DataFolde
   }
 }
 
-export const shippedSystems = (data: DataFolder): SystemEntry[] => SHIPPED_SYSTEMS.map((name) => systemEntryOf(name, '', data))
+export const shippedSystems = (data: DataFolder): SystemEntry[] =>
+  SHIPPED_SYSTEMS.map((name) => systemEntryOf(name, '', data))
 
 /** Accepts the commands of a description. @throws FaultlineError if the file isn't the one that a person has seen */
 export function trustVersion(file: string, version: string, data: DataFolder): void {
   const text = readTextFile(file)
-  if (sha256Of(text) !== version) throw new FaultlineError('untrusted', `${file} has changed meanwhile.`, 'Read its commands again.', file)
+  if (sha256Of(text) !== version)
+    throw new FaultlineError('untrusted', `${file} has changed meanwhile.`, 'Read its commands again.', file)
   trust(data, text, file)
 }
 
@@ -105,7 +153,8 @@ function missingProgram(reference: string): SystemEntry['missing'] {
   }
 }
 
-// Remembers which descriptions a person has accepted, because they run commands. A changed text has to be accepted again.
+// Remembers which descriptions a person has accepted, because they run commands. A changed text has to be accepted
+// again.
 const fileOf = (data: DataFolder, text: string): string => join(data.root, 'trusted-systems', sha256Of(text))
 
 export const isTrusted = (data: DataFolder, text: string): boolean => existsSync(fileOf(data, text))

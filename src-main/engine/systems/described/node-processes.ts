@@ -29,7 +29,10 @@ export class NodeProcesses {
   }
 
   private startOne({ node, name, program, args, env, dir }: Command): ChildProcess {
-    const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, { env: { ...env, [NODE_ENV]: node }, cwd: dir })
+    const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, {
+      env: { ...env, [NODE_ENV]: node },
+      cwd: dir,
+    })
     this.finder.add(node, child.pid!)
     return child
   }
@@ -68,7 +71,7 @@ export class NodeProcesses {
   /** Kills all processes of all nodes, and looks again until none is left. @returns the pids that are still there */
   async killAll(withinMs: number): Promise<number[]> {
     const deadline = Date.now() + withinMs
-    for (let isQuiet = false; ; ) {
+    for (let isQuiet = false; ;) {
       const left = [...this.look().values()].flat()
       if (left.length === 0 && isQuiet) return []
       if (Date.now() > deadline) return left

@@ -1,8 +1,9 @@
 /**
  * The router process of a described system: gives each directed link between nodes a proxy of its own.
  *
- * All nodes dial another one at the same public port. The router listens there, finds out from the kernel's tables which node dials, and
- * joins the connection to the proxy of that link. This costs some milliseconds for each new connection, and nothing for each message.
+ * All nodes dial another one at the same public port. The router listens there, finds out from the kernel's tables
+ * which node dials, and joins the connection to the proxy of that link. This costs some milliseconds for each new
+ * connection, and nothing for each message.
  */
 import { createServer, type Socket } from 'node:net'
 import { NodeFinder } from '../../../janitor/node-finder'
@@ -30,10 +31,17 @@ process.on('message', (message) => {
   for (const pid of pids) finder.add(node, pid)
 })
 
-await Promise.all(nodes.flatMap((node) => [
-  listenForLinks(node, (service) => node.ports[service]!.own),
-  ...Object.entries(node.ports).map(([service, { own, public: port }]) => listening(createServer({ noDelay: true, pauseOnConnect: true }, (socket) => void route(socket, node.id, service, own)), port)),
-]))
+await Promise.all(
+  nodes.flatMap((node) => [
+    listenForLinks(node, (service) => node.ports[service]!.own),
+    ...Object.entries(node.ports).map(([service, { own, public: port }]) =>
+      listening(
+        createServer({ noDelay: true, pauseOnConnect: true }, (socket) => void route(socket, node.id, service, own)),
+        port,
+      ),
+    ),
+  ]),
+)
 setTimeout(() => void lookForLeaks(), LEAKS_EVERY_MS)
 begin()
 
@@ -50,7 +58,10 @@ async function route(socket: Socket, to: string, service: string, own: number): 
 async function dialler({ localPort = 0, remotePort = 0 }: Socket): Promise<string | null> {
   const inode = await inodeOfPeer({ localPort, remotePort })
   if (inode === null) return null
-  return [...finder.look()].find(([node, pids]) => ids.includes(node) && pids.some((pid) => hasSocket(pid, inode)))?.[0] ?? null
+  return (
+    [...finder.look()].find(([node, pids]) => ids.includes(node) && pids.some((pid) => hasSocket(pid, inode)))?.[0] ??
+    null
+  )
 }
 
 /** Reports the first leak of each kind. */

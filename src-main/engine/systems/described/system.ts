@@ -1,4 +1,7 @@
-/** Runs a system that a file describes: starts its processes, follows its leader, and routes its links through their proxies. */
+/**
+ * Runs a system that a file describes: starts its processes, follows its leader, and routes its links through their
+ * proxies.
+ */
 import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -35,7 +38,10 @@ export interface DescribedOptions {
   settings: Record<string, SettingValue>
 }
 
-export const describedSystem = (options: DescribedOptions): SystemFactory => (cluster) => new Described(cluster, options)
+export const describedSystem =
+  (options: DescribedOptions): SystemFactory =>
+  (cluster) =>
+    new Described(cluster, options)
 
 interface Status {
   role: Role
@@ -99,10 +105,18 @@ class Described implements System {
     const known = this.clients.get(id)
     if (known) return known
     const described = this.client!
-    if (described.kind === 'program') this.programs ??= new ClientPrograms({ ...described, copies: 1 }, (what) => this.cluster.broken(what))
+    if (described.kind === 'program')
+      this.programs ??= new ClientPrograms({ ...described, copies: 1 }, (what) => this.cluster.broken(what))
     const api = described.kind === 'program' ? programApi : describedApi(described)
     const { http: port } = this.cluster.mesh.nodes.find((node) => node.id === id)!
-    const client = createClient([{ id, port }], { connectTimeoutMs: ANSWER_WITHIN_MS, readTimeoutMs: ANSWER_WITHIN_MS, pool: null }, () => this.cluster.clock.nowNs(), Math.random, api, this.programs)
+    const client = createClient(
+      [{ id, port }],
+      { connectTimeoutMs: ANSWER_WITHIN_MS, readTimeoutMs: ANSWER_WITHIN_MS, pool: null },
+      () => this.cluster.clock.nowNs(),
+      Math.random,
+      api,
+      this.programs,
+    )
     this.clients.set(id, client)
     return client
   }
@@ -113,7 +127,11 @@ class Described implements System {
     const { client } = this.options.description
     this.client = client.kind === 'requests' ? requestsOf(client, this.scene) : startable(client, this.scene, lab)
     if (settings.direct) return
-    const nodes = mesh.nodes.map(({ id, peer }): RoutedNode => ({ id, peer, ports: this.scene.places.find((place) => place.id === id)!.ports }))
+    const nodes = mesh.nodes.map(({ id, peer }): RoutedNode => ({
+      id,
+      peer,
+      ports: this.scene.places.find((place) => place.id === id)!.ports,
+    }))
     await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(report.what))
   }
 
@@ -122,8 +140,18 @@ class Described implements System {
     writeFiles(this.scene, node.id)
     const children = this.nodeProcesses.start(commandsOf(this.scene, node.id))
     const [main] = children
-    if (!main) throw new FaultlineError('usage', `The description has no command for ${node.id}.`, 'Add it to `run`, or use the nodes that the description names.')
-    if (this.router.child) tell(this.router.child, { type: 'started', node: node.id, pids: children.map(({ pid }) => pid!) } satisfies RouterOrder)
+    if (!main)
+      throw new FaultlineError(
+        'usage',
+        `The description has no command for ${node.id}.`,
+        'Add it to `run`, or use the nodes that the description names.',
+      )
+    if (this.router.child)
+      tell(this.router.child, {
+        type: 'started',
+        node: node.id,
+        pids: children.map(({ pid }) => pid!),
+      } satisfies RouterOrder)
     const endOthers = (): void => {
       if (node.child === main) this.nodeProcesses.signal(node.id, 'SIGKILL') // otherwise the node runs again
     }
@@ -147,8 +175,16 @@ class Described implements System {
     if (!asked) return { command: '', answer: Promise.resolve(`The description has no status for ${node}.`) }
     const port = this.scene.places.find(({ id }) => id === node)!.ports[asked.port ?? client.port]!.own
     const text = askedText(asked, this.scene, node, {})
-    const command = asked.kind === 'http' ? `curl http://127.0.0.1:${port}${text.slice(text.indexOf(' ') + 1)}` : `printf ${text} | nc -w1 127.0.0.1 ${port}`
-    return { command, answer: ask(asked, this.scene, node, {}, () => false, LOOK_WITHIN_MS).then((answer) => answer.text || `${node}: ${answer.why}`) }
+    const command =
+      asked.kind === 'http'
+        ? `curl http://127.0.0.1:${port}${text.slice(text.indexOf(' ') + 1)}`
+        : `printf ${text} | nc -w1 127.0.0.1 ${port}`
+    return {
+      command,
+      answer: ask(asked, this.scene, node, {}, () => false, LOOK_WITHIN_MS).then(
+        (answer) => answer.text || `${node}: ${answer.why}`,
+      ),
+    }
   }
 
   async operate(node: NodeProcess): Promise<OperatorAnswer> {
@@ -172,7 +208,13 @@ class Described implements System {
   /** Whether a client can use the node: it takes a write, or says that another node has to be asked. */
   async isServing({ id }: NodeProcess): Promise<boolean> {
     if (id !== (this.clientNode ?? id)) return true
-    const { outcome, node } = await this.clientOf(id).execute({ op: 'put', ...PROBE, expect: null, client: PROBE.key, seq: 0 })
+    const { outcome, node } = await this.clientOf(id).execute({
+      op: 'put',
+      ...PROBE,
+      expect: null,
+      client: PROBE.key,
+      seq: 0,
+    })
     const refersToOther = outcome === 'fail' && node !== null // without an answer, there is no node
     return outcome === 'ok' || (refersToOther && this.statuses.get(id)?.role !== 'leader')
   }
@@ -193,7 +235,8 @@ class Described implements System {
         this.statuses.set(node.id, status)
         if (last === null) report({ type: 'ready', atNs, boot, pid: child.pid!, tornBytes: 0 })
         const now = { ...status, leader: this.leader() }
-        if (last?.role !== now.role || last.term !== now.term || last.leader !== now.leader) report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now } })
+        if (last?.role !== now.role || last.term !== now.term || last.leader !== now.leader)
+          report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now } })
         last = now
         if (this.isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6) {
           sampledNs = atNs
@@ -207,20 +250,33 @@ class Described implements System {
 
   private async passesChecks(id: string): Promise<boolean> {
     const checks = this.options.description.ready.filter(({ node }) => node === null || node === id)
-    const passed = await Promise.all(checks.map(async ({ ask: asked, ok }) => {
-      const matches = (text: string): boolean => patternFor(ok, this.scene, id).test(text)
-      return matches((await ask(asked, this.scene, id, {}, matches, ANSWER_WITHIN_MS)).text)
-    }))
+    const passed = await Promise.all(
+      checks.map(async ({ ask: asked, ok }) => {
+        const matches = (text: string): boolean => patternFor(ok, this.scene, id).test(text)
+        return matches((await ask(asked, this.scene, id, {}, matches, ANSWER_WITHIN_MS)).text)
+      }),
+    )
     return passed.every(Boolean)
   }
 
-  /** @returns null without an answer that one of the patterns matches. Where no node leads, the requests of `ready` show that a node runs */
+  /**
+   * @returns null without an answer that one of the patterns matches. Where no node leads, the requests of `ready` show
+   *   that a node runs
+   */
   private async statusOf(id: string): Promise<Status | null> {
     const { status } = this.options.description
     if (status === null) return (await this.passesChecks(id)) ? { role: 'running', term: 0 } : null
     const matches = (pattern: string, text: string): boolean => patternFor(pattern, this.scene, id).test(text)
-    const { text } = await ask(status.ask, this.scene, id, {}, (part) => matches(status.leader, part) || matches(status.follower, part), ANSWER_WITHIN_MS)
-    const role = text === '' ? null : matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : null
+    const { text } = await ask(
+      status.ask,
+      this.scene,
+      id,
+      {},
+      (part) => matches(status.leader, part) || matches(status.follower, part),
+      ANSWER_WITHIN_MS,
+    )
+    const role =
+      text === '' ? null : matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : null
     const known = this.statuses.get(id)?.term ?? 0 // some answers have no term, for example while a node starts
     const term = status.term === null ? 0 : Number(patternFor(status.term, this.scene, id).exec(text)?.[1] ?? known)
     return role && { role, term }
@@ -228,15 +284,45 @@ class Described implements System {
 
   /** the node that leads in the newest term */
   private leader(): string | null {
-    const leaders = [...this.statuses].filter(([, { role }]) => role === 'leader').toSorted(([, a], [, b]) => b.term - a.term)
+    const leaders = [...this.statuses]
+      .filter(([, { role }]) => role === 'leader')
+      .toSorted(([, a], [, b]) => b.term - a.term)
     return leaders[0]?.[0] ?? null
   }
 
   /** The system reports neither its log nor its disk, so the judge leaves these figures out. */
-  private sampleOf({ id }: NodeProcess, status: Status & { leader: string | null }, boot: string, atNs: number): NodeSample {
+  private sampleOf(
+    { id }: NodeProcess,
+    status: Status & { leader: string | null },
+    boot: string,
+    atNs: number,
+  ): NodeSample {
     const { startedWallMs } = this.cluster.clock
     const { cpuMs, rssBytes } = this.nodeProcesses.usageOf(id)
-    const unreported = { commit: 0, applied: 0, last: 0, durable: 0, loopLagMsMax: 0, fsyncs: 0, fsyncMsMax: 0, fsyncMsSum: 0, fsyncPendingMs: 0, pending: 0 }
-    return { atNs, node: id, boot, ...status, ...unreported, cpuMs, rssBytes, wallMs: startedWallMs + atNs / 1e6, monotonicNs: atNs, timersNs: atNs, links: this.router.linksOf(id) }
+    const unreported = {
+      commit: 0,
+      applied: 0,
+      last: 0,
+      durable: 0,
+      loopLagMsMax: 0,
+      fsyncs: 0,
+      fsyncMsMax: 0,
+      fsyncMsSum: 0,
+      fsyncPendingMs: 0,
+      pending: 0,
+    }
+    return {
+      atNs,
+      node: id,
+      boot,
+      ...status,
+      ...unreported,
+      cpuMs,
+      rssBytes,
+      wallMs: startedWallMs + atNs / 1e6,
+      monotonicNs: atNs,
+      timersNs: atNs,
+      links: this.router.linksOf(id),
+    }
   }
 }

@@ -1,4 +1,6 @@
-/** Starts a described system once, without faults, and compares each answer with the pattern that is meant to match it. */
+/**
+ * Starts a described system once, without faults, and compares each answer with the pattern that is meant to match it.
+ */
 import { createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -53,7 +55,12 @@ export interface TrialOptions {
 
 /** @returns whether every step worked. @throws FaultlineError `missing` for a program that is not installed */
 export async function trySystem(options: TrialOptions): Promise<boolean> {
-  if (process.platform !== 'linux') throw new FaultlineError('missing', 'Described systems run only on Linux so far.', 'Use a Linux computer, or a virtual machine with Linux.')
+  if (process.platform !== 'linux')
+    throw new FaultlineError(
+      'missing',
+      'Described systems run only on Linux so far.',
+      'Use a Linux computer, or a virtual machine with Linux.',
+    )
   const trial = new Trial(options, new Lab(options.data))
   try {
     await trial.run()
@@ -85,14 +92,19 @@ class Trial {
     const { description, home, settings } = this.options
     const { nodes, ports } = description
     const free = await freePorts(2 * nodes.length * ports.length)
-    const places = nodes.map((id) => ({ id, dir: join(this.lab.nodesDir, id), ports: Object.fromEntries(ports.map((port) => [port, { own: free.pop()!, public: free.pop()! }])) }))
+    const places = nodes.map((id) => ({
+      id,
+      dir: join(this.lab.nodesDir, id),
+      ports: Object.fromEntries(ports.map((port) => [port, { own: free.pop()!, public: free.pop()! }])),
+    }))
     this.scene = { description, home, places, settings }
     await provideEtcd(description)
     findPrograms(this.scene)
     const commands = nodes.flatMap((node) => commandsOf(this.scene, node)) // first all of them, so that nothing starts if a program is missing
     this.deadlineMs = Date.now() + description.readyWithinMs
     try {
-      for (const { own, public: port } of places.flatMap((place) => Object.values(place.ports))) this.relays.push(await relay(port, own))
+      for (const { own, public: port } of places.flatMap((place) => Object.values(place.ports)))
+        this.relays.push(await relay(port, own))
       for (const node of nodes) writeFiles(this.scene, node)
       for (const command of commands) this.start(command)
       await this.checkReady()
@@ -118,7 +130,9 @@ class Trial {
 
   private start(command: Command): void {
     const { node, name, program, args } = command
-    const request = [program, ...args].map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word))).join(' ')
+    const request = [program, ...args]
+      .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)))
+      .join(' ')
     const [child] = this.processes.start([command])
     child!.once('exit', (code, signal) => this.exits.set(node, `${name} exited with ${signal ?? `code ${code}`}`))
     this.report({ step: 'start', node, request, ok: true })
@@ -126,7 +140,8 @@ class Trial {
 
   private async checkReady(): Promise<void> {
     for (const [index, { node, ask: asked, ok }] of this.scene.description.ready.entries()) {
-      for (const id of node === null ? this.scene.description.nodes : [node]) await this.until('ready', id, asked, [[`ready[${index}].ok`, ok]])
+      for (const id of node === null ? this.scene.description.nodes : [node])
+        await this.until('ready', id, asked, [[`ready[${index}].ok`, ok]])
     }
   }
 
@@ -135,10 +150,17 @@ class Trial {
     const { status, nodes } = this.scene.description
     if (status === null) return null
     for (;;) {
-      const answers = await Promise.all(nodes.map((node) => this.ask(status.ask, node, [status.leader, status.follower])))
+      const answers = await Promise.all(
+        nodes.map((node) => this.ask(status.ask, node, [status.leader, status.follower])),
+      )
       const rows = answers.map((answer, index) => {
-        const matches = (pattern: Pattern): boolean => answer.text !== '' && patternFor(pattern, this.scene, nodes[index]!).test(answer.text)
-        return { node: nodes[index]!, answer, role: matches(status.leader) ? 'leader' : matches(status.follower) ? 'follower' : null } as const
+        const matches = (pattern: Pattern): boolean =>
+          answer.text !== '' && patternFor(pattern, this.scene, nodes[index]!).test(answer.text)
+        return {
+          node: nodes[index]!,
+          answer,
+          role: matches(status.leader) ? 'leader' : matches(status.follower) ? 'follower' : null,
+        } as const
       })
       const leaders = rows.filter(({ role }) => role === 'leader')
       const isOver = this.isOver()
@@ -149,12 +171,35 @@ class Trial {
       for (const { node, answer, role } of rows) {
         const term = status.term === null ? null : patternFor(status.term, this.scene, node).exec(answer.text)?.[1]
         const isRight = role !== null && (role === 'follower' || leaders.length === 1)
-        const remedy = isRight ? (term === undefined ? `status.term ${status.term} does not match this answer, so the term is not known.` : null) : leaders.length > 1 && role === 'leader' ? `status.leader matches the answers of ${leaders.map((row) => row.node).join(' and ')}. It must match only that of the leader.` : this.remedyFor(node, answer)
-        this.report({ step: 'status', node, request: askedText(status.ask, this.scene, node, {}), answer: shown(answer), pattern: role === null ? `status.leader ${status.leader}, status.follower ${status.follower}` : `status.${role} ${status[role]}`, ok: isRight, remedy })
+        const remedy = isRight
+          ? term === undefined
+            ? `status.term ${status.term} does not match this answer, so the term is not known.`
+            : null
+          : leaders.length > 1 && role === 'leader'
+            ? `status.leader matches the answers of ${leaders.map((row) => row.node).join(' and ')}. It must match only that of the leader.`
+            : this.remedyFor(node, answer)
+        this.report({
+          step: 'status',
+          node,
+          request: askedText(status.ask, this.scene, node, {}),
+          answer: shown(answer),
+          pattern:
+            role === null
+              ? `status.leader ${status.leader}, status.follower ${status.follower}`
+              : `status.${role} ${status[role]}`,
+          ok: isRight,
+          remedy,
+        })
       }
       if (rows.some(({ role }) => role === null)) throw new Failed()
       if (leaders.length !== 1) {
-        if (leaders.length === 0) this.report({ step: 'status', answer: 'no node leads', pattern: `status.leader ${status.leader}`, remedy: `No leader within ${formatDuration(this.scene.description.readyWithinMs)}. Compare the answers with status.leader.` })
+        if (leaders.length === 0)
+          this.report({
+            step: 'status',
+            answer: 'no node leads',
+            pattern: `status.leader ${status.leader}`,
+            remedy: `No leader within ${formatDuration(this.scene.description.readyWithinMs)}. Compare the answers with status.leader.`,
+          })
         throw new Failed()
       }
       return leaders[0]!.node
@@ -170,25 +215,55 @@ class Trial {
     if (!read) return
     await this.until('read', node, read.ask, [['client.read.ok', read.ok]], (answer) => {
       const value = patternFor(read.ok, this.scene, node, VALUES).exec(answer.text)?.[1]
-      return value === VALUES.value ? null : `The group in client.read.ok holds ${JSON.stringify(value ?? '')}, but ${VALUES.value} was written. Move the brackets around the value.`
+      return value === VALUES.value
+        ? null
+        : `The group in client.read.ok holds ${JSON.stringify(value ?? '')}, but ${VALUES.value} was written. Move the brackets around the value.`
     })
     if (read.absent === null) return
     const absent = { ...VALUES, key: 'absent' }
     await this.until('read', node, read.ask, [['client.read.absent', read.absent]], () => null, absent)
   }
 
-  /** Lets one copy of the client program write and read. The two reads are passed to it together, if it works on several requests. */
+  /**
+   * Lets one copy of the client program write and read. The two reads are passed to it together, if it works on several
+   * requests.
+   */
   private async checkProgram(client: ClientProgram, node: string): Promise<void> {
     let broken: string | null = null
-    const programs = new ClientPrograms({ ...startable(client, this.scene, this.lab), copies: 1 }, (what) => (broken = `${what[0]!.toUpperCase()}${what.slice(1)}`))
+    const programs = new ClientPrograms(
+      { ...startable(client, this.scene, this.lab), copies: 1 },
+      (what) => (broken = `${what[0]!.toUpperCase()}${what.slice(1)}`),
+    )
     const check = async (op: 'write' | 'read', key: string, expected: string | null): Promise<void> => {
       for (;;) {
-        const { answer, why } = await askProgram(programs, this.scene, op, node, key, op === 'write' ? VALUES.value : undefined, ANSWER_WITHIN_MS)
+        const { answer, why } = await askProgram(
+          programs,
+          this.scene,
+          op,
+          node,
+          key,
+          op === 'write' ? VALUES.value : undefined,
+          ANSWER_WITHIN_MS,
+        )
         const isAnswered = answer?.outcome === 'ok'
         const ok = isAnswered && (op === 'write' || answer.value === expected)
         if (ok || broken !== null || this.isOver()) {
-          const remedy = ok ? null : (broken ?? (isAnswered ? `The value must be ${JSON.stringify(expected)}.` : answer ? 'The client program reports this. See the log of the node too.' : this.remedyFor(node, { text: '', why })))
-          this.report({ step: op, node, request: `${op} ${key}`, answer: answer ? JSON.stringify(answer) : why, ok, remedy })
+          const remedy = ok
+            ? null
+            : (broken ??
+              (isAnswered
+                ? `The value must be ${JSON.stringify(expected)}.`
+                : answer
+                  ? 'The client program reports this. See the log of the node too.'
+                  : this.remedyFor(node, { text: '', why })))
+          this.report({
+            step: op,
+            node,
+            request: `${op} ${key}`,
+            answer: answer ? JSON.stringify(answer) : why,
+            ok,
+            remedy,
+          })
           if (ok) return
           throw new Failed()
         }
@@ -205,28 +280,59 @@ class Trial {
   }
 
   /**
-   * Names the ports that other computers can reach, and the traffic between nodes that no fault on a link can reach. That is no failure,
-   * since not every system can be told its address, and other faults work.
+   * Names the ports that other computers can reach, and the traffic between nodes that no fault on a link can reach.
+   * That is no failure, since not every system can be told its address, and other faults work.
    */
   private async checkAddresses(): Promise<void> {
     const pids = this.processes.look()
-    for (const { what, remedy } of await findLeaks(pids, this.scene.places)) this.report({ step: 'links', answer: what, ok: true, remedy })
+    for (const { what, remedy } of await findLeaks(pids, this.scene.places))
+      this.report({ step: 'links', answer: what, ok: true, remedy })
     for (const node of this.scene.description.nodes) {
       const ports = openToOthers(pids.get(node) ?? [])
-      if (ports.length > 0) this.report({ step: 'addresses', node, answer: `port ${ports.join(', ')} is open to other computers`, ok: true, remedy: 'Let the program listen on 127.0.0.1, if it has a setting for that.' })
+      if (ports.length > 0)
+        this.report({
+          step: 'addresses',
+          node,
+          answer: `port ${ports.join(', ')} is open to other computers`,
+          ok: true,
+          remedy: 'Let the program listen on 127.0.0.1, if it has a setting for that.',
+        })
     }
   }
 
   /** Repeats a request until its answer matches and has no other problem. */
-  private async until(step: TrialStep['step'], node: string, asked: Ask, patterns: [key: string, pattern: Pattern][], problemOf: (answer: Answer) => string | null = () => null, values = VALUES): Promise<void> {
+  private async until(
+    step: TrialStep['step'],
+    node: string,
+    asked: Ask,
+    patterns: [key: string, pattern: Pattern][],
+    problemOf: (answer: Answer) => string | null = () => null,
+    values = VALUES,
+  ): Promise<void> {
     for (;;) {
-      const answer = await this.ask(asked, node, patterns.map(([, pattern]) => pattern), values)
-      const matching = answer.text === '' ? undefined : patterns.find(([, pattern]) => patternFor(pattern, this.scene, node, values).test(answer.text))
+      const answer = await this.ask(
+        asked,
+        node,
+        patterns.map(([, pattern]) => pattern),
+        values,
+      )
+      const matching =
+        answer.text === ''
+          ? undefined
+          : patterns.find(([, pattern]) => patternFor(pattern, this.scene, node, values).test(answer.text))
       const problem = matching ? problemOf(answer) : null
       const isDone = matching !== undefined && problem === null
       if (isDone || this.isOver()) {
         const remedy = isDone ? null : (problem ?? this.remedyFor(node, answer))
-        this.report({ step, node, request: askedText(asked, this.scene, node, values), answer: shown(answer), pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '), ok: isDone, remedy })
+        this.report({
+          step,
+          node,
+          request: askedText(asked, this.scene, node, values),
+          answer: shown(answer),
+          pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '),
+          ok: isDone,
+          remedy,
+        })
         if (isDone) return
         throw new Failed()
       }
@@ -235,7 +341,14 @@ class Trial {
   }
 
   private ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<Answer> {
-    return ask(asked, this.scene, node, values, (text) => patterns.some((pattern) => patternFor(pattern, this.scene, node, values).test(text)), ANSWER_WITHIN_MS)
+    return ask(
+      asked,
+      this.scene,
+      node,
+      values,
+      (text) => patterns.some((pattern) => patternFor(pattern, this.scene, node, values).test(text)),
+      ANSWER_WITHIN_MS,
+    )
   }
 
   /** Whether waiting is in vain: a process has exited, the time is up, or a person has stopped the trial. */
@@ -258,11 +371,25 @@ class Trial {
 }
 
 /** Passes one request to a client program, directly to the port of the node. Returns null without an answer in time. */
-async function askProgram(programs: ClientPrograms, { places, description }: Scene, op: 'read' | 'write', node: string, key: string, value: string | undefined, withinMs: number): Promise<{ answer: ProgramAnswer | null; why: string | null }> {
+async function askProgram(
+  programs: ClientPrograms,
+  { places, description }: Scene,
+  op: 'read' | 'write',
+  node: string,
+  key: string,
+  value: string | undefined,
+  withinMs: number,
+): Promise<{ answer: ProgramAnswer | null; why: string | null }> {
   const address = `127.0.0.1:${places.find(({ id }) => id === node)!.ports[description.client.port]!.own}`
   const now = (): number => performance.now() * 1e6
-  const attempt = await programs.attempt({ op, key, ...(value !== undefined && { value }), node, address }, { connectByNs: now() + withinMs * 1e6, readTimeoutMs: withinMs, deadlineNs: Infinity }, now)
-  return attempt.kind === 'answer' ? { answer: attempt.ofProgram!, why: null } : { answer: null, why: `no answer within ${withinMs} ms` }
+  const attempt = await programs.attempt(
+    { op, key, ...(value !== undefined && { value }), node, address },
+    { connectByNs: now() + withinMs * 1e6, readTimeoutMs: withinMs, deadlineNs: Infinity },
+    now,
+  )
+  return attempt.kind === 'answer'
+    ? { answer: attempt.ofProgram!, why: null }
+    : { answer: null, why: `no answer within ${withinMs} ms` }
 }
 
 /** Passes on what arrives at a node's public port, as the router does in a run. */

@@ -1,6 +1,6 @@
 /**
- * Requests to etcd's JSON gateway on the client port. Numbers of 64 bits arrive as strings, and fields that are 0, false or empty are
- * left out.
+ * Requests to etcd's JSON gateway on the client port. Numbers of 64 bits arrive as strings, and fields that are 0,
+ * false or empty are left out.
  */
 import { jsonOf } from '@shared/text'
 import { ask as askHttp } from '../../processes/http'

@@ -1,9 +1,10 @@
 /**
  * The link process: gives each directed link between etcd members a proxy of its own.
  *
- * All members dial a peer at the same advertised address, so a proxy in front of a member can't tell its links apart. But etcd's
- * peer client honors HTTPS_PROXY. Each member gets its own CONNECT server, which knows who dials, and joins the connection to
- * the proxy of that link. Behind the proxy, the connection arrives here again and goes on to the receiving member.
+ * All members dial a peer at the same advertised address, so a proxy in front of a member can't tell its links apart.
+ * But etcd's peer client honors HTTPS_PROXY. Each member gets its own CONNECT server, which knows who dials, and joins
+ * the connection to the proxy of that link. Behind the proxy, the connection arrives here again and goes on to the
+ * receiving member.
  *
  * `../links/link-end.ts` is the end behind the proxies. There is one process for all links, and it does nothing else.
  */
@@ -28,13 +29,22 @@ const ANSWERS_EVERY_MS = 20
 
 const { nodes: members, dial, ids, nowNs, report, listenForLinks, begin } = linkProcess<EtcdMember>()
 /**
- * The members that start together. First, each of them asks every other one whether the cluster exists already. None can answer yet, and
- * etcd would wait a second for each, so these first connections are refused.
+ * The members that start together. First, each of them asks every other one whether the cluster exists already. None
+ * can answer yet, and etcd would wait a second for each, so these first connections are refused.
  */
 const founders = members.filter(({ isFounder }) => isFounder)
 const answers = new Answers(ids, nowNs)
 
-await Promise.all(members.flatMap((member) => [listenForDials(member), listenForLinks(member, () => member.raft, (from) => answers.arrived(from, member.id))]))
+await Promise.all(
+  members.flatMap((member) => [
+    listenForDials(member),
+    listenForLinks(
+      member,
+      () => member.raft,
+      (from) => answers.arrived(from, member.id),
+    ),
+  ]),
+)
 setInterval(() => report({ type: 'answers', answeredNs: answers.answeredNs }), ANSWERS_EVERY_MS)
 begin()
 

@@ -18,7 +18,12 @@ export interface MemberStatus {
  * @param before its last status; null = this is the first
  * @param nameOf returns the name of a member by etcd's id, or null if it is not known yet
  */
-export function statusIn(body: Record<string, unknown>, own: string, before: MemberStatus | null, nameOf: (memberId: string) => string | null): MemberStatus {
+export function statusIn(
+  body: Record<string, unknown>,
+  own: string,
+  before: MemberStatus | null,
+  nameOf: (memberId: string) => string | null,
+): MemberStatus {
   const leaderId = typeof body['leader'] === 'string' && body['leader'] !== '0' ? body['leader'] : null
   const numberOf = (field: string): number => Number(body[field] ?? 0)
   return {
@@ -30,14 +35,31 @@ export function statusIn(body: Record<string, unknown>, own: string, before: Mem
   }
 }
 
-/** A leader that steps down is a follower at first. A follower loses its leader when it stands for election, or votes for another candidate. */
-const roleWithoutLeader = (before: MemberStatus | null): Role => (before === null || before.role === 'leader' || (before.role === 'follower' && before.leader === null) ? 'follower' : 'candidate')
+/**
+ * A leader that steps down is a follower at first. A follower loses its leader when it stands for election, or votes
+ * for another candidate.
+ */
+const roleWithoutLeader = (before: MemberStatus | null): Role =>
+  before === null || before.role === 'leader' || (before.role === 'follower' && before.leader === null)
+    ? 'follower'
+    : 'candidate'
 
-/** Returns the events that explain a new status. @param preVote whether the member asks for pre-votes before it stands for election */
-export function changesBetween({ id: node, preVote }: { id: string; preVote: boolean }, before: MemberStatus | null, now: MemberStatus, atNs: number): RunEvent[] {
+/**
+ * Returns the events that explain a new status.
+ * @param preVote whether the member asks for pre-votes before it stands for election
+ */
+export function changesBetween(
+  { id: node, preVote }: { id: string; preVote: boolean },
+  before: MemberStatus | null,
+  now: MemberStatus,
+  atNs: number,
+): RunEvent[] {
   const { role, term, leader } = now
   if (before !== null && before.role === role && before.term === term && before.leader === leader) return []
-  const campaigns: RunEvent[] = role === 'candidate' && before?.role !== 'candidate' ? [{ atNs, kind: 'campaign', node, term: term + 1, pre: preVote }] : []
+  const campaigns: RunEvent[] =
+    role === 'candidate' && before?.role !== 'candidate'
+      ? [{ atNs, kind: 'campaign', node, term: term + 1, pre: preVote }]
+      : []
   return [...campaigns, { atNs, kind: 'role', node, role, term, leader }]
 }
 

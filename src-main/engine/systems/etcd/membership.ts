@@ -70,7 +70,8 @@ export class Membership {
   /** Never rejects. */
   async operate(node: NodeProcess, request: AdminBody): Promise<OperatorAnswer> {
     if (request.verb === 'snapshot') return this.backUp(node)
-    if (request.verb === 'defragment') return operatorAnswer(node, await ask(node.http, '/v3/maintenance/defragment', {}, MAINTENANCE_WITHIN_MS))
+    if (request.verb === 'defragment')
+      return operatorAnswer(node, await ask(node.http, '/v3/maintenance/defragment', {}, MAINTENANCE_WITHIN_MS))
     const { path, body } = request.verb === 'transfer' ? this.transfer(node, request.to) : this.change(request)
     const answer = await ask(node.http, path, body, ANSWER_WITHIN_MS)
     await this.list()
@@ -78,8 +79,11 @@ export class Membership {
   }
 
   private transfer(leader: NodeProcess, to: string | null): { path: string; body: object } {
-    const others = this.cluster.nodes.filter(({ id, hasVote, state }) => id !== leader.id && hasVote && state === 'running')
-    const target = to ?? others.toSorted((a, b) => (b.sample?.commit ?? 0) - (a.sample?.commit ?? 0))[0]?.id ?? leader.id
+    const others = this.cluster.nodes.filter(
+      ({ id, hasVote, state }) => id !== leader.id && hasVote && state === 'running',
+    )
+    const target =
+      to ?? others.toSorted((a, b) => (b.sample?.commit ?? 0) - (a.sample?.commit ?? 0))[0]?.id ?? leader.id
     return { path: '/v3/maintenance/transfer-leadership', body: { targetID: this.idOf(target) } }
   }
 
@@ -98,10 +102,20 @@ export class Membership {
   /** Reads a backup of the member's database, like `etcdctl snapshot save`, and discards it. */
   private async backUp(node: NodeProcess): Promise<OperatorAnswer> {
     try {
-      const response = await fetch(`http://127.0.0.1:${node.http}/v3/maintenance/snapshot`, { method: 'POST', body: '{}', signal: AbortSignal.timeout(MAINTENANCE_WITHIN_MS) })
+      const response = await fetch(`http://127.0.0.1:${node.http}/v3/maintenance/snapshot`, {
+        method: 'POST',
+        body: '{}',
+        signal: AbortSignal.timeout(MAINTENANCE_WITHIN_MS),
+      })
       for await (const _ of response.body ?? []) continue
       if (!response.ok) return { kind: 'declined', why: `${node.id} answered ${response.status}` }
-      this.onEvent({ atNs: this.cluster.clock.nowNs(), kind: 'snapshot', node: node.id, index: node.sample?.commit ?? 0, what: 'full' })
+      this.onEvent({
+        atNs: this.cluster.clock.nowNs(),
+        kind: 'snapshot',
+        node: node.id,
+        index: node.sample?.commit ?? 0,
+        what: 'full',
+      })
       return { kind: 'done' }
     } catch (error) {
       return { kind: 'busy', why: `${node.id} did not answer: ${messageOf(error)}` }
@@ -120,8 +134,14 @@ export class Membership {
       return id === undefined ? [] : [{ ID, id, isLearner }]
     })
     for (const { ID, id } of members) this.names.set(ID, id)
-    const voters = members.filter(({ isLearner }) => !isLearner).map(({ id }) => id).toSorted()
-    const learners = members.filter(({ isLearner }) => isLearner).map(({ id }) => id).toSorted()
+    const voters = members
+      .filter(({ isLearner }) => !isLearner)
+      .map(({ id }) => id)
+      .toSorted()
+    const learners = members
+      .filter(({ isLearner }) => isLearner)
+      .map(({ id }) => id)
+      .toSorted()
     if (`${voters}` === `${this.voters.toSorted()}` && `${learners}` === `${this.learners}`) return
     Object.assign(this, { voters, learners })
     const known = this.cluster.nodes.filter(({ state }) => state !== 'down')
@@ -135,8 +155,13 @@ export class Membership {
 
 function operatorAnswer({ id, leader }: NodeProcess, answer: GatewayAnswer): OperatorAnswer {
   if (answer.ok) return { kind: 'done' }
-  const why = answer.status === 0 ? `${id} did not answer: ${answer.why}` : `${id} answered ${answer.status}: ${answer.why}`
+  const why =
+    answer.status === 0 ? `${id} did not answer: ${answer.why}` : `${id} answered ${answer.status}: ${answer.why}`
   if (/not leader/.test(answer.why)) return { kind: 'not-leader', why, leader }
-  const isBusy = answer.status === 0 || answer.status === 503 || answer.status === 504 || /in sync with leader|unhealthy cluster/.test(answer.why)
+  const isBusy =
+    answer.status === 0 ||
+    answer.status === 503 ||
+    answer.status === 504 ||
+    /in sync with leader|unhealthy cluster/.test(answer.why)
   return { kind: isBusy ? 'busy' : 'declined', why }
 }

@@ -19,7 +19,14 @@ import { hasExited, usageOf } from '../../processes/processes'
 import { LinkProcess } from '../links/link-process'
 import type { EtcdMember } from './links'
 import { ask } from './gateway'
-import { changesBetween, longestFsyncMs, type MemberMetrics, type MemberStatus, readMetrics, statusIn } from './member-status'
+import {
+  changesBetween,
+  longestFsyncMs,
+  type MemberMetrics,
+  type MemberStatus,
+  readMetrics,
+  statusIn,
+} from './member-status'
 import { Membership } from './membership'
 
 /** Interval of the requests for a member's status while something can change. */
@@ -39,7 +46,10 @@ const OPERATION_NS = 2e9
  * @param path of the etcd binary
  * @param flags added to the command line of every member
  */
-export const etcdSystem = (path: string, flags: readonly string[]): SystemFactory => (cluster) => new Etcd(cluster, path, flags)
+export const etcdSystem =
+  (path: string, flags: readonly string[]): SystemFactory =>
+  (cluster) =>
+    new Etcd(cluster, path, flags)
 
 /** What the system keeps of a running member. */
 interface Running {
@@ -80,7 +90,13 @@ class Etcd implements System {
     const { mesh, settings } = this.cluster
     if (settings.direct) return
     const founders = votersOf(settings.nodes)
-    const members = mesh.nodes.map(({ id, peer, extra }): EtcdMember => ({ id, peer, raft: extra[0]!, connect: extra[1]!, isFounder: founders.includes(id) }))
+    const members = mesh.nodes.map(({ id, peer, extra }): EtcdMember => ({
+      id,
+      peer,
+      raft: extra[0]!,
+      connect: extra[1]!,
+      isFounder: founders.includes(id),
+    }))
     await this.links.start(members, (report) => report.type === 'answers' && this.reportQuorums(report.answeredNs))
   }
 
@@ -95,7 +111,11 @@ class Etcd implements System {
       const metrics = await readMetrics(node.http)
       if (metrics === null || hasExited(child)) return
       const isLate = metrics.lateHeartbeats > (own.metrics?.lateHeartbeats ?? 0)
-      Object.assign(own, { metrics, fsyncMsMax: longestFsyncMs(own.metrics, metrics), heartbeatLagMs: isLate ? 2 * settings.raft.heartbeatMs : 0 })
+      Object.assign(own, {
+        metrics,
+        fsyncMsMax: longestFsyncMs(own.metrics, metrics),
+        heartbeatLagMs: isLate ? 2 * settings.raft.heartbeatMs : 0,
+      })
     }, METRICS_EVERY_MS)
     child.once('exit', () => clearInterval(reading))
     return child
@@ -131,14 +151,16 @@ class Etcd implements System {
   }
 
   /**
-   * Asks a member for its status until it exits, and turns the changes into the reports that Faultline's own nodes send.
+   * Asks a member for its status until it exits, and turns the changes into the reports that Faultline's own nodes
+   * send.
    *
-   * Each answer costs the member almost 1 ms of CPU time. So it is asked often only while no majority acknowledges a leader, because the
-   * leader can't change otherwise. A change is reported in the middle between the last answer without it and the first answer with it. So
-   * the time of an election is known to ±10 ms, plus half of the response time.
+   * Each answer costs the member almost 1 ms of CPU time. So it is asked often only while no majority acknowledges a
+   * leader, because the leader can't change otherwise. A change is reported in the middle between the last answer
+   * without it and the first answer with it. So the time of an election is known to ±10 ms, plus half of the response
+   * time.
    *
-   * etcd reports the leader at once, but as its term that of the last applied entry. A new leader therefore appears with the old term
-   * first, until its first entry is applied, and a campaign that nobody wins never shows in the term.
+   * etcd reports the leader at once, but as its term that of the last applied entry. A new leader therefore appears
+   * with the old term first, until its first entry is applied, and a campaign that nobody wins never shows in the term.
    */
   private async follow(node: NodeProcess, own: Running, child: ChildProcess): Promise<void> {
     const { clock, settings } = this.cluster
@@ -160,22 +182,40 @@ class Etcd implements System {
         this.membership.learn(memberId, id)
         const status = statusIn(answer.body, memberId, last?.status ?? null, (other) => this.membership.nameOf(other))
         if (last === null) own.report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
-        const changedNs: number = seenNs ?? (last === null ? atNs : (Math.min(atNs, Math.max(last.atNs, this.acknowledgedNs)) + atNs) / 2)
+        const changedNs: number =
+          seenNs ?? (last === null ? atNs : (Math.min(atNs, Math.max(last.atNs, this.acknowledgedNs)) + atNs) / 2)
         const isTermOld = status.leader !== null && (this.leaders.get(status.term) ?? status.leader) !== status.leader
         seenNs = isTermOld ? changedNs : null
         if (!isTermOld) {
           if (status.leader !== null) this.leaders.set(status.term, status.leader)
-          for (const event of changesBetween({ id, preVote: settings.raft.preVote }, last?.status ?? null, status, changedNs)) own.report({ type: 'event', event })
+          for (const event of changesBetween(
+            { id, preVote: settings.raft.preVote },
+            last?.status ?? null,
+            status,
+            changedNs,
+          ))
+            own.report({ type: 'event', event })
         }
         last = { status: isTermOld && last !== null ? last.status : status, atNs }
         if (atNs - sampledNs >= settings.reportEveryMs * 1e6) {
           sampledNs = atNs
-          own.report({ type: 'sample', sample: this.sampleOf(node, own, { ...last.status, commit: status.commit, applied: status.applied }, boot, atNs) })
+          own.report({
+            type: 'sample',
+            sample: this.sampleOf(
+              node,
+              own,
+              { ...last.status, commit: status.commit, applied: status.applied },
+              boot,
+              atNs,
+            ),
+          })
         }
       }
-      const isSettled = (): boolean => answer.ok && seenNs === null && last?.status.leader != null && !this.isUnsettled()
+      const isSettled = (): boolean =>
+        answer.ok && seenNs === null && last?.status.leader != null && !this.isUnsettled()
       await delay(Math.max(1, STATUS_EVERY_MS - (clock.nowNs() - askedNs) / 1e6))
-      while (isSettled() && !isOver() && clock.nowNs() < askedNs + settings.reportEveryMs * 1e6) await delay(STATUS_EVERY_MS)
+      while (isSettled() && !isOver() && clock.nowNs() < askedNs + settings.reportEveryMs * 1e6)
+        await delay(STATUS_EVERY_MS)
     }
   }
 
@@ -208,7 +248,10 @@ class Etcd implements System {
     ]
   }
 
-  /** Go dials "localhost" and loopback addresses without a proxy, but it does not recognize the advertised name, LOCALHOST. */
+  /**
+   * Go dials "localhost" and loopback addresses without a proxy, but it does not recognize the advertised name,
+   * LOCALHOST.
+   */
   private environmentOf(id: string): Record<string, string> {
     const { mesh, settings } = this.cluster
     if (settings.direct) return {}
@@ -217,7 +260,13 @@ class Etcd implements System {
   }
 
   /** Late heartbeats of a leader take the place of a late event loop. etcd's clocks are the computer's. */
-  private sampleOf({ id, pid }: NodeProcess, { metrics, fsyncMsMax, heartbeatLagMs }: Running, status: MemberStatus, boot: string, atNs: number): NodeSample {
+  private sampleOf(
+    { id, pid }: NodeProcess,
+    { metrics, fsyncMsMax, heartbeatLagMs }: Running,
+    status: MemberStatus,
+    boot: string,
+    atNs: number,
+  ): NodeSample {
     const { startedWallMs } = this.cluster.clock
     const { cpuMs, rssBytes } = (pid !== null && usageOf(pid)) || { cpuMs: 0, rssBytes: 0 }
     return {
@@ -242,7 +291,10 @@ class Etcd implements System {
     }
   }
 
-  /** Whether the leader may be changing: heartbeats are missing, two members lead, or an operator has just made a request. Unknown without the link process. */
+  /**
+   * Whether the leader may be changing: heartbeats are missing, two members lead, or an operator has just made a
+   * request. Unknown without the link process.
+   */
   private isUnsettled(): boolean {
     const { clock, nodes, settings } = this.cluster
     if (settings.direct) return false
@@ -252,7 +304,10 @@ class Etcd implements System {
     return isMissing || leaders.length > 1 || nowNs - this.operatedNs < OPERATION_NS
   }
 
-  /** Reports for each leader when a quorum has last answered it. Answers of one heartbeat arrive together, so they make one report. */
+  /**
+   * Reports for each leader when a quorum has last answered it. Answers of one heartbeat arrive together, so they make
+   * one report.
+   */
   private reportQuorums(answeredNs: number[][]): void {
     const { nodes, settings } = this.cluster
     const voters = nodes.filter((node) => node.hasVote)
@@ -260,7 +315,9 @@ class Etcd implements System {
       const own = this.running.get(id)
       if (role !== 'leader' || state !== 'running' || !own) continue
       const row = answeredNs[nodes.findIndex((node) => node.id === id)]!
-      const others = voters.flatMap((voter) => (voter.id === id ? [] : [row[nodes.indexOf(voter)]!])).toSorted((a, b) => b - a)
+      const others = voters
+        .flatMap((voter) => (voter.id === id ? [] : [row[nodes.indexOf(voter)]!]))
+        .toSorted((a, b) => b - a)
       const atNs = others[Math.floor(voters.length / 2) - 1] ?? this.cluster.clock.nowNs()
       if (atNs - own.ackNs < (settings.raft.heartbeatMs * 1e6) / 2) continue
       own.ackNs = atNs

@@ -16,7 +16,10 @@ import { ask } from '../../processes/http'
 import { order, tell } from '../../processes/processes'
 
 export const faultlineSystem: SystemFactory = (cluster) => {
-  const failpoints = new FailpointOrders(() => cluster.clock.nowNs(), (text) => cluster.note('info', text))
+  const failpoints = new FailpointOrders(
+    () => cluster.clock.nowNs(),
+    (text) => cluster.note('info', text),
+  )
   return {
     healthPath: '/healthz',
     extraPorts: 0,
@@ -38,7 +41,11 @@ const ANSWER_WITHIN_MS = 3_000
 /** Sends the request to the node's admin API. */
 async function operate(node: NodeProcess, request: AdminBody, token: string): Promise<OperatorAnswer> {
   const body = JSON.stringify(await orderOf(node, request))
-  const { status, text } = await ask(node.http, `/admin/${request.verb}`, ANSWER_WITHIN_MS, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body })
+  const { status, text } = await ask(node.http, `/admin/${request.verb}`, ANSWER_WITHIN_MS, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${token}` },
+    body,
+  })
   if (status === 0) return { kind: 'busy', why: `${node.id} did not answer: ${text}` }
   if (status === 200) return { kind: 'done' }
   const { error = '', leader = null } = (jsonOf(text) ?? {}) as { error?: string; leader?: string | null }
@@ -51,9 +58,14 @@ async function operate(node: NodeProcess, request: AdminBody, token: string): Pr
 /** Adds the new leader to a transfer if the plan doesn't name one: the voter with most of the leader's log. */
 async function orderOf(node: NodeProcess, { verb, ...order }: AdminBody): Promise<object> {
   if (verb !== 'transfer' || ('to' in order && order.to !== null)) return order
-  const status = (jsonOf((await ask(node.http, '/status', ANSWER_WITHIN_MS)).text) ?? {}) as { voters?: string[]; peers?: Record<string, { match: number | null }> }
+  const status = (jsonOf((await ask(node.http, '/status', ANSWER_WITHIN_MS)).text) ?? {}) as {
+    voters?: string[]
+    peers?: Record<string, { match: number | null }>
+  }
   const matchOf = (id: string): number => status.peers?.[id]?.match ?? -1
-  const others = (status.voters ?? []).filter((id) => id !== node.id).toSorted((a, b) => matchOf(b) - matchOf(a) || (a < b ? -1 : 1))
+  const others = (status.voters ?? [])
+    .filter((id) => id !== node.id)
+    .toSorted((a, b) => matchOf(b) - matchOf(a) || (a < b ? -1 : 1))
   return { to: others[0] ?? node.id }
 }
 
@@ -66,8 +78,8 @@ class FailpointOrders {
   ) {}
 
   /**
-   * Sets the failpoint of a fault, or clears it with null. A node that is down gets it at its next start. A suspended node gets it
-   * when it resumes, and this does not wait for that.
+   * Sets the failpoint of a fault, or clears it with null. A node that is down gets it at its next start. A suspended
+   * node gets it when it resumes, and this does not wait for that.
    * @throws FaultlineError `instrument` if the node doesn't confirm it
    */
   async set(node: NodeProcess, fault: string, failpoint: Failpoint | null): Promise<void> {
@@ -85,13 +97,18 @@ class FailpointOrders {
 
   private ended(node: NodeProcess, fault: string): void {
     node.failpoints.delete(fault)
-    for (const time of node.failpointTimes) if (time.fault === fault) time.endedNs = Math.min(time.endedNs, this.nowNs())
+    for (const time of node.failpointTimes)
+      if (time.fault === fault) time.endedNs = Math.min(time.endedNs, this.nowNs())
   }
 
   private async setInProcess(node: NodeProcess, fault: string, failpoint: Failpoint | null): Promise<void> {
     const { child, state } = node
     if (!child || state === 'down') return
-    const done = order(child, { type: 'failpoint', id: fault, failpoint }, `${node.id}: ${failpoint ? `failpoint ${failpoint.kind}` : 'clearing a failpoint'}`)
+    const done = order(
+      child,
+      { type: 'failpoint', id: fault, failpoint },
+      `${node.id}: ${failpoint ? `failpoint ${failpoint.kind}` : 'clearing a failpoint'}`,
+    )
     if (state === 'paused') return void done.catch((error: unknown) => this.onUnconfirmed(messageOf(error)))
     try {
       await done
@@ -103,10 +120,16 @@ class FailpointOrders {
 }
 
 /** Builds the configuration that a node's process gets at its start. */
-export function nodeConfig({ id, http, peer: peerPort, failpoints, forced, timeouts, isNew }: NodeProcess, { lab, clock, mesh, settings, nodes }: ClusterContext): NodeConfig {
+export function nodeConfig(
+  { id, http, peer: peerPort, failpoints, forced, timeouts, isNew }: NodeProcess,
+  { lab, clock, mesh, settings, nodes }: ClusterContext,
+): NodeConfig {
   // Former members outside the forced membership can come back as the old cluster: the node must not talk to them.
-  const excluded = forced ? nodes.filter((node) => !forced.voters.includes(node.id) && node.lives.list.length > 0).map((node) => node.id) : []
-  // A node without data must not count itself among the first voters: it would vote without knowing how it voted before.
+  const excluded = forced
+    ? nodes.filter((node) => !forced.voters.includes(node.id) && node.lives.list.length > 0).map((node) => node.id)
+    : []
+  // A node without data must not count itself among the first voters: it would vote without knowing how it voted
+  // before.
   const founders = settings.nodes.filter((node) => !isNew || node.id !== id)
   const peers = mesh.nodes.filter((peer) => peer.id !== id && !excluded.includes(peer.id))
   return {
@@ -117,7 +140,9 @@ export function nodeConfig({ id, http, peer: peerPort, failpoints, forced, timeo
     httpPort: http,
     peerPort,
     peers: peers.map((peer) => ({ id: peer.id, port: dialPort(mesh, id, peer) })),
-    ...(forced ? { voters: forced.voters, learners: [], forced } : { voters: votersOf(founders), learners: learnersOf(founders) }),
+    ...(forced
+      ? { voters: forced.voters, learners: [], forced }
+      : { voters: votersOf(founders), learners: learnersOf(founders) }),
     raft: nodeRaft({ ...settings, raft: raftWith(settings.raft, timeouts) }, id),
     sampleEveryMs: settings.reportEveryMs,
     ...(failpoints.size > 0 ? { failpoints: Object.fromEntries(failpoints) } : {}),
@@ -127,7 +152,10 @@ export function nodeConfig({ id, http, peer: peerPort, failpoints, forced, timeo
 }
 
 /** Returns the plan's Raft settings for one node. */
-export function nodeRaft({ raft, nodes }: { raft: RaftSettings; nodes: readonly PlanNode[] }, id: string): NodeConfig['raft'] {
+export function nodeRaft(
+  { raft, nodes }: { raft: RaftSettings; nodes: readonly PlanNode[] },
+  id: string,
+): NodeConfig['raft'] {
   return { ...raft, ...prioritiesOf(nodes, id) }
 }
 
@@ -136,6 +164,8 @@ function prioritiesOf(nodes: readonly PlanNode[], id: string): Pick<NodeConfig['
   const voters = nodes.filter((node) => !node.learner)
   const own = voters.find((node) => node.id === id)
   if (own === undefined || voters.every((node) => node.priority === own.priority)) return {}
-  const peerPriorities = Object.fromEntries(voters.filter((node) => node !== own).map((node) => [node.id, node.priority]))
+  const peerPriorities = Object.fromEntries(
+    voters.filter((node) => node !== own).map((node) => [node.id, node.priority]),
+  )
   return { priority: own.priority, peerPriorities }
 }

@@ -1,9 +1,10 @@
 /**
- * What the processes of `protocol.ts` share: the end of all links to a node of a system that doesn't speak Faultline's protocol. Behind a
- * link's proxy, every connection arrives here.
+ * What the processes of `protocol.ts` share: the end of all links to a node of a system that doesn't speak Faultline's
+ * protocol. Behind a link's proxy, every connection arrives here.
  *
- * The system's own connections begin with a line that says where they come from and where they go. The engine's probes and the pings of this
- * process use the same proxies and are answered here, so that they measure the link and not the system.
+ * The system's own connections begin with a line that says where they come from and where they go. The engine's probes
+ * and the pings of this process use the same proxies and are answered here, so that they measure the link and not the
+ * system.
  */
 import { connect, createServer, type Socket } from 'node:net'
 import { FrameType } from '../../../node/peers/frame'
@@ -13,7 +14,9 @@ import { listening } from '../../processes/ports'
 import { type LinkedNode, LINKS_CONFIG_ENV, type LinksConfig, type LinksReport } from './protocol'
 import { LinkPings } from './traffic'
 
-/** The first byte of a connection that carries the system's own traffic. Those of probes and pings begin with a frame. */
+/**
+ * The first byte of a connection that carries the system's own traffic. Those of probes and pings begin with a frame.
+ */
 const MARK = '>'
 
 /** Returns the line that begins a connection of the system. */
@@ -41,13 +44,23 @@ export function linkProcess<N extends LinkedNode>() {
    * @param portOf returns the node's own port for a connection of the system
    * @param onData called when data from another node has arrived
    */
-  function listenForLinks({ id, peer }: N, portOf: (service: string) => number, onData?: (from: string) => void): Promise<number> {
+  function listenForLinks(
+    { id, peer }: N,
+    portOf: (service: string) => number,
+    onData?: (from: string) => void,
+  ): Promise<number> {
     const others = new Set(ids.filter((other) => other !== id))
-    const frames = new PeerListener(id, others, hash, {
-      onConnection: () => undefined,
-      onPayload: (from, type, payload) => type === FrameType.ping && pings.arrived(from, id, payload),
-      onBad: () => undefined, // the sender notices the closed connection
-    }, () => nowNs() / 1e6)
+    const frames = new PeerListener(
+      id,
+      others,
+      hash,
+      {
+        onConnection: () => undefined,
+        onPayload: (from, type, payload) => type === FrameType.ping && pings.arrived(from, id, payload),
+        onBad: () => undefined, // the sender notices the closed connection
+      },
+      () => nowNs() / 1e6,
+    )
     const server = createServer({ noDelay: true }, (socket) => {
       socket.on('error', () => socket.destroy())
       let first = Buffer.alloc(0)

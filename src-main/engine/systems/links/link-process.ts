@@ -22,10 +22,20 @@ export class LinkProcess {
     private readonly entry: keyof typeof NAMES,
   ) {}
 
-  /** @param onReport receives what is not about the state of the links. @throws FaultlineError if the process does not start */
+  /**
+   * @param onReport receives what is not about the state of the links.
+   * @throws FaultlineError if the process does not start
+   */
   async start(nodes: LinkedNode[], onReport: (report: LinksReport) => void): Promise<void> {
     const { lab, clock, mesh, settings } = this.cluster
-    const config: LinksConfig = { token: lab.token, nodesDir: lab.nodesDir, originNs: clock.originNs, reportEveryMs: settings.reportEveryMs, nodes, dial: Object.fromEntries(mesh.proxyPorts) }
+    const config: LinksConfig = {
+      token: lab.token,
+      nodesDir: lab.nodesDir,
+      originNs: clock.originNs,
+      reportEveryMs: settings.reportEveryMs,
+      nodes,
+      dial: Object.fromEntries(mesh.proxyPorts),
+    }
     const [name, logFile] = [NAMES[this.entry], lab.logFile(this.entry)]
     const child = lab.launch(this.entry, this.entry, { [LINKS_CONFIG_ENV]: config })
     this.child = child
@@ -35,7 +45,8 @@ export class LinkProcess {
       else onReport(report)
     })
     child.on('exit', (code, signal) => {
-      if (!this.isClosing) this.cluster.broken(`the ${name} exited unexpectedly (code ${code}, signal ${signal}): ${logTail(logFile)}`)
+      if (!this.isClosing)
+        this.cluster.broken(`the ${name} exited unexpectedly (code ${code}, signal ${signal}): ${logTail(logFile)}`)
     })
     const ready = await firstMessage<LinksReport>(child, ({ type }) => type === 'ready', READY_WITHIN_MS)
     if (ready === null) throw new FaultlineError('missing', `the ${name} did not start: ${logTail(logFile)}`)

@@ -1,6 +1,6 @@
 /**
- * The protocol between the engine and the process that gives each link between nodes its own proxy: the link process of an etcd cluster, or
- * the router of a described system.
+ * The protocol between the engine and the process that gives each link between nodes its own proxy: the link process of
+ * an etcd cluster, or the router of a described system.
  */
 import type { LinkSample } from '@shared/run/event'
 
@@ -33,8 +33,8 @@ export type LinksReport =
   /** traffic between nodes that passes no proxy */
   | { type: 'leak'; what: string }
   /**
-   * When each member last answered each other: `answeredNs[a][b]` is the last arrival of data from b at a that followed an
-   * arrival of data from a at b. 0 = never. Rows and columns are in the order of `nodes`.
+   * When each member last answered each other: `answeredNs[a][b]` is the last arrival of data from b at a that followed
+   * an arrival of data from a at b. 0 = never. Rows and columns are in the order of `nodes`.
    */
   | { type: 'answers'; answeredNs: number[][] }
   /** the state of all links, by sender */

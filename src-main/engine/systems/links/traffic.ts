@@ -1,4 +1,7 @@
-/** Measures each link in the link process: when a member last received an answer, and how long a ping takes in one direction. */
+/**
+ * Measures each link in the link process: when a member last received an answer, and how long a ping takes in one
+ * direction.
+ */
 import { connect, type Socket } from 'node:net'
 import type { LinkSample } from '@shared/run/event'
 import { medianOf } from '@shared/stats/quantiles'
@@ -6,8 +9,9 @@ import { FRAME_HEADER_BYTES, FrameType, FrameWriter } from '../../../node/peers/
 import { encodeHello } from '../../../node/peers/hello'
 
 /**
- * Notes when members answer each other. The traffic is encrypted, so this goes by the order of arrivals: data from b that reaches a
- * counts as an answer if data from a had reached b since the last one. A leader's heartbeats and their answers make such pairs.
+ * Notes when members answer each other. The traffic is encrypted, so this goes by the order of arrivals: data from b
+ * that reaches a counts as an answer if data from a had reached b since the last one. A leader's heartbeats and their
+ * answers make such pairs.
  */
 export class Answers {
   /** see `LinksReport` */
@@ -62,7 +66,20 @@ export class LinkPings {
     private readonly nowNs: () => number,
   ) {
     this.links = ids.flatMap((from) =>
-      ids.filter((to) => to !== from).map((to) => ({ from, to, socket: null, frames: new FrameWriter(), isPending: false, sent: 0, received: 0, lastReceivedNs: null, delaysMs: [], lastMs: null })),
+      ids
+        .filter((to) => to !== from)
+        .map((to) => ({
+          from,
+          to,
+          socket: null,
+          frames: new FrameWriter(),
+          isPending: false,
+          sent: 0,
+          received: 0,
+          lastReceivedNs: null,
+          delaysMs: [],
+          lastMs: null,
+        })),
     )
   }
 
@@ -89,7 +106,18 @@ export class LinkPings {
       const { received, lastReceivedNs } = back
       const connected = socket !== null && !socket.connecting
       samples[there.from] ??= []
-      samples[there.from]!.push({ peer: there.to, connected, rttMs, readings, sent, received, lastReceivedNs, gaps: 0, duplicates: 0, overtaken: 0 })
+      samples[there.from]!.push({
+        peer: there.to,
+        connected,
+        rttMs,
+        readings,
+        sent,
+        received,
+        lastReceivedNs,
+        gaps: 0,
+        duplicates: 0,
+        overtaken: 0,
+      })
     }
     for (const link of this.links) link.delaysMs = []
     return samples

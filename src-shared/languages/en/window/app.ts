@@ -1,7 +1,20 @@
 /** Texts of the window around the screens. */
 export const app = {
   name: 'Faultline',
-  nav: { label: 'Screens', home: 'Home', plans: 'Plans', live: 'Live', runs: 'Runs', compare: 'Compare', scenarios: 'Scenarios', drills: 'Drills', faults: 'Faults', settings: 'Settings', help: 'Keyboard', running: 'a run is in progress' },
+  nav: {
+    label: 'Screens',
+    home: 'Home',
+    plans: 'Plans',
+    live: 'Live',
+    runs: 'Runs',
+    compare: 'Compare',
+    scenarios: 'Scenarios',
+    drills: 'Drills',
+    faults: 'Faults',
+    settings: 'Settings',
+    help: 'Keyboard',
+    running: 'a run is in progress',
+  },
   engine: {
     running: 'Engine running',
     stopping: 'Engine stopping',
@@ -10,7 +23,8 @@ export const app = {
     goneSignal: 'The engine process {pid} was killed unexpectedly ({signal}).',
     goneCode: 'The engine process {pid} exited unexpectedly with code {code}.',
     goneStart: 'The engine could not be started.',
-    goneWhat: 'If a run was in progress, its faults are undone and its processes are ended. Everything recorded so far is kept.',
+    goneWhat:
+      'If a run was in progress, its faults are undone and its processes are ended. Everything recorded so far is kept.',
     restart: 'Restart the engine',
     restarting: 'Starting…',
     log: 'Log: {path}',
@@ -20,7 +34,8 @@ export const app = {
   failure: { title: 'The request failed', busy: 'Another run is in progress', dismiss: 'Dismiss' },
   unreadable: {
     title: '1 file could not be read | {n} files could not be read',
-    remedy: 'The list below is incomplete. Correct the file, then reload the list. | The list below is incomplete. Correct the files, then reload the list.',
+    remedy:
+      'The list below is incomplete. Correct the file, then reload the list. | The list below is incomplete. Correct the files, then reload the list.',
     reload: 'Reload',
   },
   retry: 'Try again',

@@ -5,7 +5,8 @@ import type { Cause } from '../../../run/diagnosis'
 export const drills = {
   drill: 'Drill',
   title: 'Drills',
-  intro: 'In a drill, you operate a real cluster that may fail in a hidden way: find out what is wrong, and keep the service running. It takes about 5 minutes, and a debrief then shows what happened.',
+  intro:
+    'In a drill, you operate a real cluster that may fail in a hidden way: find out what is wrong, and keep the service running. It takes about 5 minutes, and a debrief then shows what happened.',
   playFirst: 'Play the first drill',
   open: 'Open a sealed drill…',
   empty: 'No drills found',
@@ -52,7 +53,12 @@ export const drills = {
     ],
     actions: 'What you may do',
     tools: 'What you can look at',
-    toolTexts: ['the cluster map, events and alerts', 'graphs of requests and latency', '/metrics, /status and the log of each node, here or with curl', 'the handbook: signs and remedies of each cause'],
+    toolTexts: [
+      'the cluster map, events and alerts',
+      'graphs of requests and latency',
+      '/metrics, /status and the log of each node, here or with curl',
+      'the handbook: signs and remedies of each cause',
+    ],
   },
 
   elapsed: '{elapsed} of at most {total}',

@@ -9,4 +9,18 @@ import { runs } from './runs'
 import { compare, faults, home, scenarios, settings } from './screens'
 import { systems } from './systems'
 
-export const window = { app, compare, drills, faults, home, live, plans, repeat, result, runs, scenarios, settings, systems }
+export const window = {
+  app,
+  compare,
+  drills,
+  faults,
+  home,
+  live,
+  plans,
+  repeat,
+  result,
+  runs,
+  scenarios,
+  settings,
+  systems,
+}

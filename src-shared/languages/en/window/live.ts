@@ -80,7 +80,14 @@ export const live = {
   ends: { COMPLETED: 'COMPLETED', CANCELED: 'CANCELED', ERRORED: 'ERRORED', RUNNING: 'RUNNING' },
   faultTitle: '{id}: {fault} on {targets}',
   faultTitleMeasured: '{id}: {fault} on {targets}, measured: {measured}',
-  faultState: { planned: 'planned', applying: 'starting', active: 'active', undoing: 'ending', gone: 'ended', failed: 'failed' },
+  faultState: {
+    planned: 'planned',
+    applying: 'starting',
+    active: 'active',
+    undoing: 'ending',
+    gone: 'ended',
+    failed: 'failed',
+  },
   lastMinute: 'Last 60 s',
   bins: 'Bins of 200 ms',
   chart: {

@@ -35,7 +35,8 @@ export const runs = {
   deleting: 'Deleting…',
   deleteTitle: 'Delete this run? | Delete {n} runs?',
   deleteText: 'This deletes all measurements, and the reports in the data folder. It can’t be undone.',
-  deleteRecordsText: 'This deletes all measurements. Verdict and report stay: the run can still be opened, exported and compared. It can’t be undone.',
+  deleteRecordsText:
+    'This deletes all measurements. Verdict and report stay: the run can still be opened, exported and compared. It can’t be undone.',
   keepResults: 'Keep verdict and report',
   deleteMore: 'and {n} more',
   deleted: '1 run deleted, {size} freed. | {n} runs deleted, {size} freed.',

@@ -8,5 +8,12 @@ export const systems = {
     cancel: 'Cancel',
   },
   /** kinds of settings, beside their fields */
-  kinds: { duration: 'e.g. 500ms, 5s', size: 'e.g. 16MiB', integer: 'whole number', flag: 'on or off', choice: 'choice', text: '' },
+  kinds: {
+    duration: 'e.g. 500ms, 5s',
+    size: 'e.g. 16MiB',
+    integer: 'whole number',
+    flag: 'on or off',
+    choice: 'choice',
+    text: '',
+  },
 } as const

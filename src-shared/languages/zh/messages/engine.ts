@@ -1,4 +1,7 @@
-/** Chinese for the English messages about runs, drills, and what the engine does. The numbers in braces stand for values. */
+/**
+ * Chinese for the English messages about runs, drills, and what the engine does. The numbers in braces stand for
+ * values.
+ */
 import { messagesOf } from '../../typed'
 
 export const engine = messagesOf({
@@ -16,7 +19,8 @@ export const engine = messagesOf({
   'good answers': '正常响应',
   'requests without an answer yet': '尚未响应的请求',
   '{1} has received nothing from {2} for': '{1} 已收不到 {2} 的消息，持续',
-  '{1} doesn’t respond over the clients’ path. Response time over a direct connection': '{1} 经客户端路径没有响应，直连的响应时间',
+  '{1} doesn’t respond over the clients’ path. Response time over a direct connection':
+    '{1} 经客户端路径没有响应，直连的响应时间',
   'interruptions from {1} to {2} in the last 30 s': '最近 30 s 内 {1} 到 {2} 的中断次数',
   'clients can’t connect, other nodes can': '客户端连不上，其他节点连得上',
   'only {1} reaches all nodes': '只有 {1} 能连到所有节点',
@@ -38,10 +42,14 @@ export const engine = messagesOf({
   'the plan has no alert rule for this objective': '计划没有为这个 SLO 配告警规则',
   "{1} can't fire in this plan: {2}": '{1} 在本计划中不可能触发：{2}',
   '{1} can hardly fire in this plan: {2}': '{1} 在本计划中很难触发：{2}',
-  '{1} could not be evaluated during the outage: fewer than {2} requests were settled within {3}': '{1} 在中断期间无法计算：{3} 内完成的请求不足 {2} 个',
-  '{1} was never evaluated: the run ended before its window of {2} was full': '{1} 从未计算过：{2} 的窗口还没填满，运行就结束了',
-  '{1} did not fire: when its long window burned too fast, the last {2} no longer did': '{1} 没有触发：长窗口消耗过快时，最近 {2} 已经恢复正常',
-  '{1} needs a full outage of more than {2}; its burn rate reached {3}': '{1} 要完全中断 {2} 以上才会触发；燃烧率最高到过 {3}',
+  '{1} could not be evaluated during the outage: fewer than {2} requests were settled within {3}':
+    '{1} 在中断期间无法计算：{3} 内完成的请求不足 {2} 个',
+  '{1} was never evaluated: the run ended before its window of {2} was full':
+    '{1} 从未计算过：{2} 的窗口还没填满，运行就结束了',
+  '{1} did not fire: when its long window burned too fast, the last {2} no longer did':
+    '{1} 没有触发：长窗口消耗过快时，最近 {2} 已经恢复正常',
+  '{1} needs a full outage of more than {2}; its burn rate reached {3}':
+    '{1} 要完全中断 {2} 以上才会触发；燃烧率最高到过 {3}',
   'the run failed': '运行失败',
   'it was weaker than configured': '强度低于配置值',
   'it failed': '注入失败',
@@ -49,53 +57,67 @@ export const engine = messagesOf({
   'its calls were never acknowledged': '注入调用一直没有得到确认',
   'it never started': '从未开始',
   'The {1} stalled for {2} ms, limit {3} ms.': '{1}卡顿了 {2} ms，上限 {3} ms。',
-  'Too many requests were sent late: by {1} ms or more, limit {2} ms.': '太多请求发送过晚：迟了 {1} ms 以上，上限 {2} ms。',
+  'Too many requests were sent late: by {1} ms or more, limit {2} ms.':
+    '太多请求发送过晚：迟了 {1} ms 以上，上限 {2} ms。',
   '{1} request was never sent, limit {2}.': '{1} 个请求没能发出，上限 {2} 个。',
   '{1} requests were never sent, limit {2}.': '{1} 个请求没能发出，上限 {2} 个。',
   'load generator': '压测端',
-  'The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by {1} ms, limit {2} ms.': '电脑休眠过，或者时钟被改过：系统时钟与单调时钟相差 {1} ms，上限 {2} ms。',
+  'The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by {1} ms, limit {2} ms.':
+    '电脑休眠过，或者时钟被改过：系统时钟与单调时钟相差 {1} ms，上限 {2} ms。',
   'Close other programs or lower the rate, then run the plan again.': '关掉其他程序或降低请求速率，再重跑计划。',
-  'The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.': '负载超出了本机的能力，请降低请求速率。`faultline doctor` 会给出最高速率。',
+  'The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.':
+    '负载超出了本机的能力，请降低请求速率。`faultline doctor` 会给出最高速率。',
   'Run the plan again, and keep the computer awake.': '重跑计划，期间不要让电脑休眠。',
   'They were due between {1} s and {2} s.': '这些请求应在 {1} s 到 {2} s 之间发出。',
-  'the run ended unexpectedly, and the requests in flight at that moment were not recorded': '运行意外结束，当时未完成的请求没有记录下来',
-  'no order explains the {1} operations on {2} up to {3} s after load start': '{2} 上的 {1} 个操作（截至负载开始后 {3} s）排不出合法顺序',
+  'the run ended unexpectedly, and the requests in flight at that moment were not recorded':
+    '运行意外结束，当时未完成的请求没有记录下来',
+  'no order explains the {1} operations on {2} up to {3} s after load start':
+    '{2} 上的 {1} 个操作（截至负载开始后 {3} s）排不出合法顺序',
   'nothing to check: the history is empty': '没有可检查的内容：操作历史为空',
   'nothing to check: no operation was answered': '没有可检查的内容：所有操作都没有响应',
   'no verdict within {1} s on {2} of {3}, first {4}': '{3} 中有 {2} 在 {1} s 内没有得出结论，第一个是 {4}',
   'A run is in progress. Stop it and close Faultline?': '有运行正在进行。停止运行并关闭 Faultline？',
-  'The run is canceled, all faults are undone, and all processes are ended. The results so far are kept and can be opened later.': '运行会被取消，故障全部撤销，进程全部结束。已有的结果会保留，之后可以打开。',
+  'The run is canceled, all faults are undone, and all processes are ended. The results so far are kept and can be opened later.':
+    '运行会被取消，故障全部撤销，进程全部结束。已有的结果会保留，之后可以打开。',
   'Stop run and close': '停止并关闭',
   'Keep running': '继续运行',
   'A comparison is in progress. Stop it and close Faultline?': '参数对比正在进行。停止并关闭 Faultline？',
-  'All trials so far are kept. “Continue” on the Compare screen measures the others.': '已完成的试验都会保留。之后在“参数对比”页点“继续”，即可接着测。',
+  'All trials so far are kept. “Continue” on the Compare screen measures the others.':
+    '已完成的试验都会保留。之后在“参数对比”页点“继续”，即可接着测。',
   'Stop comparison and close': '停止并关闭',
   'Keep measuring': '继续测量',
   'Sealed drills': '密封演练',
   'Open plan': '打开计划',
   'Open sealed drill': '打开密封演练',
   'Choose the description of a system': '选择系统描述文件',
-  'The engine needs Node {1} or newer: install it, or set FAULTLINE_NODE_PATH.': '引擎需要 Node {1} 或更高版本：请安装，或设置 FAULTLINE_NODE_PATH。',
+  'The engine needs Node {1} or newer: install it, or set FAULTLINE_NODE_PATH.':
+    '引擎需要 Node {1} 或更高版本：请安装，或设置 FAULTLINE_NODE_PATH。',
   '{1} requests are waiting for the engine.': '有 {1} 个请求在等待引擎响应。',
   'Try again in a moment.': '请稍后再试。',
   'The engine (pid {1}) did not answer {2} within {3} s.': '引擎（pid {1}）在 {3} s 内没有响应 {2}。',
   'See {1}.': '详见 {1}。',
   'The engine sent an invalid response to {1}: {2}': '引擎对 {1} 的响应无效：{2}',
-  'Window and engine may have different versions: close the window and start it again.': '窗口和引擎的版本可能不一致：请关闭窗口后重新打开。',
+  'Window and engine may have different versions: close the window and start it again.':
+    '窗口和引擎的版本可能不一致：请关闭窗口后重新打开。',
   'The engine is not running.': '引擎没有运行。',
   'Start it again.': '请重新启动引擎。',
   'Faultline could not start': 'Faultline 启动失败',
-  'Runs can’t be deleted while a run is measuring, because this would distort its result.': '有运行正在测量，删除会影响它的结果，暂时不能删。',
+  'Runs can’t be deleted while a run is measuring, because this would distort its result.':
+    '有运行正在测量，删除会影响它的结果，暂时不能删。',
   'Wait until it ends, then try again.': '等它结束后再试。',
-  'Run {1} is a part of repeat {2}, whose result would be wrong without it.': '运行 {1} 属于重复运行 {2}，单独删掉会让整组结果出错。',
+  'Run {1} is a part of repeat {2}, whose result would be wrong without it.':
+    '运行 {1} 属于重复运行 {2}，单独删掉会让整组结果出错。',
   'Delete {1}, or only the records of the run.': '删除整组 {1}，或者只删这次运行的原始记录。',
   'There is no run "{1}" in {2}.': '{2} 中没有运行“{1}”。',
   'The first run of repeat {1} is still in progress.': '重复运行 {1} 的第一次还在进行。',
   'Wait until it ends.': '请等它结束。',
   'Run {1} is still in progress.': '运行 {1} 还在进行。',
-  "Run {1} can't be opened: this version does not accept its plan (line {2}: {3}).": '无法打开运行 {1}：当前版本不接受它的计划（第 {2} 行：{3}）。',
-  'Open it with Faultline {1}, which recorded it. Its records are kept.': '请用当时的 Faultline {1} 打开。原始记录仍在。',
-  'Copying the database ({1}) before it is updated for this version of Faultline. This happens once.': '为当前版本升级数据库之前，先备份（{1}）。只需做一次。',
+  "Run {1} can't be opened: this version does not accept its plan (line {2}: {3}).":
+    '无法打开运行 {1}：当前版本不接受它的计划（第 {2} 行：{3}）。',
+  'Open it with Faultline {1}, which recorded it. Its records are kept.':
+    '请用当时的 Faultline {1} 打开。原始记录仍在。',
+  'Copying the database ({1}) before it is updated for this version of Faultline. This happens once.':
+    '为当前版本升级数据库之前，先备份（{1}）。只需做一次。',
   'No copy was made: {1}.': '没有备份：{1}。',
   'The database was updated for this version of Faultline.': '数据库已为当前版本升级。',
   'A copy from before is in {1}.': '升级前的备份在 {1}。',
@@ -142,19 +164,24 @@ export const engine = messagesOf({
   'other runs': '其他运行',
   'disk space': '磁盘空间',
   'Node {1} or newer is required: run `npm rebuild node`': '需要 Node {1} 或更高版本：请执行 `npm rebuild node`',
-  'only plans with `system: etcd` need it: the first of them installs it, or: {1}': '只有写了 `system: etcd` 的计划才需要：第一次运行时会自动安装，也可以：{1}',
+  'only plans with `system: etcd` need it: the first of them installs it, or: {1}':
+    '只有写了 `system: etcd` 的计划才需要：第一次运行时会自动安装，也可以：{1}',
   '{1} (stand-in for development and tests)': '{1}（开发和测试用的替代品）',
   'end other programs that listen on 127.0.0.1': '结束在 127.0.0.1 上监听的其他程序',
   'another run is measuring (process {1})': '另一次运行正在测量（进程 {1}）',
   'wait until it ends: two runs at once would distort both results': '等它结束：两次运行同时进行会互相影响结果',
-  '{1} nodes at {2} requests/s need up to {3} open files: raise the hard limit (`ulimit -Hn {4}` as root, or nofile in /etc/security/limits.conf), or lower the request rate': '{1} 个节点、每秒 {2} 个请求最多要打开 {3} 个文件：请提高硬上限（以 root 执行 `ulimit -Hn {4}`，或修改 /etc/security/limits.conf 的 nofile），或者降低请求速率',
+  '{1} nodes at {2} requests/s need up to {3} open files: raise the hard limit (`ulimit -Hn {4}` as root, or nofile in /etc/security/limits.conf), or lower the request rate':
+    '{1} 个节点、每秒 {2} 个请求最多要打开 {3} 个文件：请提高硬上限（以 root 执行 `ulimit -Hn {4}`，或修改 /etc/security/limits.conf 的 nofile），或者降低请求速率',
   '{1} per process': '每个进程 {1}',
-  'delete old runs (`faultline runs --delete --older-than 30d`; --keep-results keeps their verdicts and reports), or set FAULTLINE_DATA to a folder on another disk': '删除旧的运行（`faultline runs --delete --older-than 30d`，加 --keep-results 可保留结论和报告），或把 FAULTLINE_DATA 设到另一块盘上的目录',
-  'a slow disk delays every write (recommended: below {1} ms); set FAULTLINE_DATA to a folder on a faster disk': '慢盘会拖慢每次写入（建议低于 {1} ms）：请把 FAULTLINE_DATA 设到更快的盘上',
+  'delete old runs (`faultline runs --delete --older-than 30d`; --keep-results keeps their verdicts and reports), or set FAULTLINE_DATA to a folder on another disk':
+    '删除旧的运行（`faultline runs --delete --older-than 30d`，加 --keep-results 可保留结论和报告），或把 FAULTLINE_DATA 设到另一块盘上的目录',
+  'a slow disk delays every write (recommended: below {1} ms); set FAULTLINE_DATA to a folder on a faster disk':
+    '慢盘会拖慢每次写入（建议低于 {1} ms）：请把 FAULTLINE_DATA 设到更快的盘上',
   '{1} ms in {2}': '{2}：{1} ms',
   'the computer is busy: end other programs before you run an experiment': '电脑繁忙：做实验之前请结束其他程序',
   'timers are up to {1} ms late (p99)': '定时器最多晚 {1} ms（P99）',
-  'about {1} requests/s with 3 nodes (estimate for the current speed of this computer); above that, results may be invalid': '3 个节点约每秒 {1} 个请求（按本机当前速度估算）；超过后结果可能无效',
+  'about {1} requests/s with 3 nodes (estimate for the current speed of this computer); above that, results may be invalid':
+    '3 个节点约每秒 {1} 个请求（按本机当前速度估算）；超过后结果可能无效',
   'No drill is in progress.': '没有正在进行的演练。',
   'There is no drill “{1}”.': '没有演练“{1}”。',
   '`faultline drill` lists the drills.': '`faultline drill` 列出全部演练。',
@@ -177,7 +204,8 @@ export const engine = messagesOf({
   '{1} did not answer within {2} s.': '{1} 在 {2} s 内没有响应。',
   '{1} does not answer: {2}': '{1} 没有响应：{2}',
   'a cluster elsewhere': '别处的集群',
-  'The clients of this system are a program, which connects only to clusters on this computer.': '这个系统的客户端是一个程序，只能连接本机的集群。',
+  'The clients of this system are a program, which connects only to clusters on this computer.':
+    '这个系统的客户端是一个程序，只能连接本机的集群。',
   'Describe the requests of a client instead.': '请改为描述客户端的请求。',
   'nothing to undo: the change is permanent': '无需撤销：变更是永久的',
   '{1} could not be recorded: {2}': '{1} 无法记录：{2}',
@@ -275,20 +303,23 @@ export const engine = messagesOf({
   'Duplicate the plan, or rename the file in its folder.': '请复制一份计划，或者到所在目录中重命名文件。',
   'The plan {1} is not among the deleted ones.': '已删除的计划中没有 {1}。',
   'There is no plan "{1}".': '没有计划“{1}”。',
-  '{1} (and {2} more; `faultline plan check FILE` lists them)': '{1}（还有 {2} 处；`faultline plan check FILE` 可全部列出）',
+  '{1} (and {2} more; `faultline plan check FILE` lists them)':
+    '{1}（还有 {2} 处；`faultline plan check FILE` 可全部列出）',
   'it is a folder or a device, not a file': '这是目录或设备，不是文件',
   'it does not exist': '不存在',
   'it is a folder': '这是目录',
   'it is not a folder': '这不是目录',
   'you have no permission to read it': '没有读取权限',
   '{1} has an error in line {2}, column {3}: {4}': '{1} 第 {2} 行第 {3} 列有错误：{4}',
-  '{1} has an error in line {2}, column {3}: {4} (and {5} more; `faultline system try {6}` lists them)': '{1} 第 {2} 行第 {3} 列有错误：{4}（还有 {5} 处；`faultline system try {6}` 可全部列出）',
+  '{1} has an error in line {2}, column {3}: {4} (and {5} more; `faultline system try {6}` lists them)':
+    '{1} 第 {2} 行第 {3} 列有错误：{4}（还有 {5} 处；`faultline system try {6}` 可全部列出）',
   "the description {1} can't be read: {2}": '无法读取描述文件 {1}：{2}',
   'the connection was closed': '连接已关闭',
   'no answer within {1} ms': '{1} ms 内没有响应',
   'no answer within {1} s': '{1} s 内没有响应',
   'its process exited': '进程已退出',
-  'only {1} of {2} ports are free on 127.0.0.1 between {3} and {4}': '127.0.0.1 上 {3} 到 {4} 之间的 {2} 个端口中只有 {1} 个空闲',
+  'only {1} of {2} ports are free on 127.0.0.1 between {3} and {4}':
+    '127.0.0.1 上 {3} 到 {4} 之间的 {2} 个端口中只有 {1} 个空闲',
   'close other programs that listen on these ports': '请关闭占用这些端口的程序',
   'FAULTLINE_PORTS="{1}" is not a valid range of ports': 'FAULTLINE_PORTS="{1}" 不是有效的端口范围',
   'write it as 10000-14999': '写法如 10000-14999',
@@ -296,10 +327,13 @@ export const engine = messagesOf({
   '{1} took longer than {2} s': '{1} 用时超过 {2} s',
   'toxiproxy: {1} {2} was accepted, but the proxy reads back {3}': 'toxiproxy：{1} {2} 已接受，但代理读回的是 {3}',
   'another program uses port {1}': '端口 {1} 被其他程序占用',
-  'Toxiproxy ({1}) does not serve on 127.0.0.1:{2}: {3}; its log ends: {4}': 'Toxiproxy（{1}）没有在 127.0.0.1:{2} 提供服务：{3}；日志末尾：{4}',
-  'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.': '请在当前条件下重新保存：`faultline baseline save plan.yaml --out baseline.json`。',
+  'Toxiproxy ({1}) does not serve on 127.0.0.1:{2}: {3}; its log ends: {4}':
+    'Toxiproxy（{1}）没有在 127.0.0.1:{2} 提供服务：{3}；日志末尾：{4}',
+  'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.':
+    '请在当前条件下重新保存：`faultline baseline save plan.yaml --out baseline.json`。',
   'The plan has errors with most seeds from {1} on.': '从 {1} 起，计划用大多数种子都会出错。',
-  'Choose another seed, or leave more time between its random faults.': '换一个种子，或者把随机故障之间的间隔留长一些。',
+  'Choose another seed, or leave more time between its random faults.':
+    '换一个种子，或者把随机故障之间的间隔留长一些。',
   'delay added by Toxiproxy on a client path': '客户端路径上 Toxiproxy 增加的延迟',
   'delay added by Toxiproxy on a peer link': '节点间链路上 Toxiproxy 增加的延迟',
   'fsync time': 'fsync 耗时',
@@ -311,8 +345,10 @@ export const engine = messagesOf({
   'there is no leader any more': '已没有 leader',
   'load generator ended': '压测端已结束',
   'process {1} is still running': '进程 {1} 仍在运行',
-  'The computer was suspended or its clock was changed: wall clock and monotonic clock differ by {1} ms.': '电脑休眠过，或者时钟被改过：系统时钟与单调时钟相差 {1} ms。',
-  '{1} requests failed because no copy of the client program was free: raise `copies` or `atOnce` in the description.': '没有空闲的客户端程序，{1} 个请求因此失败：请在描述文件中调大 `copies` 或 `atOnce`。',
+  'The computer was suspended or its clock was changed: wall clock and monotonic clock differ by {1} ms.':
+    '电脑休眠过，或者时钟被改过：系统时钟与单调时钟相差 {1} ms。',
+  '{1} requests failed because no copy of the client program was free: raise `copies` or `atOnce` in the description.':
+    '没有空闲的客户端程序，{1} 个请求因此失败：请在描述文件中调大 `copies` 或 `atOnce`。',
   'the load generator did not report its last results': '压测端没有上报最后的结果',
   'the load generator was not ready within {1} s: this computer is too busy': '压测端在 {1} s 内没有就绪：这台电脑太忙',
   'the load generator failed: {1}': '压测端失败：{1}',
@@ -320,7 +356,8 @@ export const engine = messagesOf({
   'load of {1}: {2}': '{1} 的负载：{2}',
   'end of a change': '变更结束',
   'Another run was measuring on this machine at the same time.': '本机同时有另一次运行在测量。',
-  'In a terminal, `faultline run PLAN --allow-concurrent` starts anyway and marks both runs invalid.': '在终端中，`faultline run PLAN --allow-concurrent` 可以强行启动，但两次运行都会标为无效。',
+  'In a terminal, `faultline run PLAN --allow-concurrent` starts anyway and marks both runs invalid.':
+    '在终端中，`faultline run PLAN --allow-concurrent` 可以强行启动，但两次运行都会标为无效。',
   'the records could not be written: {1}': '无法写入记录：{1}',
   'starting {1} nodes and their proxies': '启动 {1} 个节点及其代理',
   'waiting until all nodes are ready': '等待所有节点就绪',
@@ -343,7 +380,8 @@ export const engine = messagesOf({
   '{1} of {2} nodes are running': '{2} 个节点中有 {1} 个在运行',
   '{1} % of requests failed or are late': '{1}% 的请求失败或迟到',
   'no quorum: {1} of {2} voters are running': '没有多数派：{2} 个投票成员中只有 {1} 个在运行',
-  'no quorum: no node reaches more than {1} of the {2} others': '没有多数派：每个节点最多只能连到其余 {2} 个中的 {1} 个',
+  'no quorum: no node reaches more than {1} of the {2} others':
+    '没有多数派：每个节点最多只能连到其余 {2} 个中的 {1} 个',
   'unstable: {1} elections in {2} s': '不稳定：{2} s 内 {1} 次选举',
   'no leader for {1}': '已 {1} 没有 leader',
   'clients can’t reach the leader, {1}': '客户端连不上 leader，{1}',
@@ -387,11 +425,13 @@ export const engine = messagesOf({
   'Install it, or write its path in the description.': '请安装，或者在描述文件中写明路径。',
   '{1} has changed meanwhile.': '{1} 刚刚被修改过。',
   'Read its commands again.': '请重新查看其中的命令。',
-  "Faults on links can't reach this traffic. Let the nodes tell each other their public addresses, such as ${{1}.public}.": '链路故障影响不到这些流量。请让节点之间使用对外地址，例如 ${{1}.public}。',
+  "Faults on links can't reach this traffic. Let the nodes tell each other their public addresses, such as ${{1}.public}.":
+    '链路故障影响不到这些流量。请让节点之间使用对外地址，例如 ${{1}.public}。',
   '{1} on port {2}': '{1} 的端口 {2}',
   'Nodes listen for UDP: {1}, and {2} more': '节点在监听 UDP：{1}，以及另外 {2} 个',
   'Nodes listen for UDP: {1}': '节点在监听 UDP：{1}',
-  "Faults on links can't reach UDP. Switch it off in the system's settings, or let it use TCP.": '链路故障影响不到 UDP。请在系统设置中关闭它，或改用 TCP。',
+  "Faults on links can't reach UDP. Switch it off in the system's settings, or let it use TCP.":
+    '链路故障影响不到 UDP。请在系统设置中关闭它，或改用 TCP。',
   'Described systems run only on Linux so far.': '自定义系统目前只能在 Linux 上运行。',
   'Use a Linux computer, or a virtual machine with Linux.': '请使用 Linux 电脑或虚拟机。',
   'Nobody has accepted the commands of {1} yet, or it has changed.': '{1} 中的命令还没有人确认过，或者内容有变。',
@@ -406,25 +446,32 @@ export const engine = messagesOf({
   'still running: {1}': '仍在运行：{1}',
   'End these processes by hand.': '请手动结束这些进程。',
   '{1} exited with {2}': '{1} 退出：{2}',
-  'status.term {1} does not match this answer, so the term is not known.': 'status.term {1} 与这个响应不匹配，因此不知道任期。',
-  'status.leader matches the answers of {1}. It must match only that of the leader.': 'status.leader 匹配了 {1} 的响应，它应该只匹配 leader 的响应。',
-  'No leader within {1}. Compare the answers with status.leader.': '{1} 内没有选出 leader。请把响应与 status.leader 对照。',
-  'The group in client.read.ok holds {1}, but {2} was written. Move the brackets around the value.': 'client.read.ok 中的分组得到 {1}，而写入的是 {2}。请把括号移到值的两侧。',
+  'status.term {1} does not match this answer, so the term is not known.':
+    'status.term {1} 与这个响应不匹配，因此不知道任期。',
+  'status.leader matches the answers of {1}. It must match only that of the leader.':
+    'status.leader 匹配了 {1} 的响应，它应该只匹配 leader 的响应。',
+  'No leader within {1}. Compare the answers with status.leader.':
+    '{1} 内没有选出 leader。请把响应与 status.leader 对照。',
+  'The group in client.read.ok holds {1}, but {2} was written. Move the brackets around the value.':
+    'client.read.ok 中的分组得到 {1}，而写入的是 {2}。请把括号移到值的两侧。',
   'The value must be {1}.': '值应为 {1}。',
   'The client program reports this. See the log of the node too.': '这是客户端程序报告的，也请查看节点日志。',
   'port {1} is open to other computers': '端口 {1} 对其他电脑开放',
   'Let the program listen on 127.0.0.1, if it has a setting for that.': '如果程序支持，请让它只监听 127.0.0.1。',
   '{1}: {2}. Its output ends: {3}': '{1}：{2}。输出末尾：{3}',
   'The trial was stopped.': '试运行已停止。',
-  'Change the pattern so that it matches this answer, or change the request.': '修改正则，使它匹配这个响应；或者修改请求。',
-  "{1}. Does the command pass the port to the program? {2}'s output ends: {3}": '{1}。命令有没有把端口传给程序？{2} 的输出末尾：{3}',
+  'Change the pattern so that it matches this answer, or change the request.':
+    '修改正则，使它匹配这个响应；或者修改请求。',
+  "{1}. Does the command pass the port to the program? {2}'s output ends: {3}":
+    '{1}。命令有没有把端口传给程序？{2} 的输出末尾：{3}',
   'There was no answer': '没有响应',
   '{1} did not answer: {2}': '{1} 没有响应：{2}',
   '{1} is an etcd member, which has no failpoints': '{1} 是 etcd 成员，没有故障注入点',
   'the {1} exited unexpectedly (code {2}, signal {3}): {4}': '{1}意外退出（退出码 {2}，信号 {3}）：{4}',
   'the {1} did not start: {2}': '{1}没有启动：{2}',
   'Wait until it ends, then start again.': '等它结束后再开始。',
-  'Another run is measuring on this computer{1}. Two runs at once would distort both results.': '本机有另一次运行正在测量{1}。两次同时运行会互相影响结果。',
+  'Another run is measuring on this computer{1}. Two runs at once would distort both results.':
+    '本机有另一次运行正在测量{1}。两次同时运行会互相影响结果。',
   'time axis': '时间轴',
   'same as {1}': '与 {1} 相同',
   'Plan as YAML': '计划（YAML）',
@@ -436,16 +483,19 @@ export const engine = messagesOf({
   'ended ({1})': '已结束（{1}）',
   'exit code {1}': '退出码 {1}',
   'has not answered a request for {1} s, although withinMs was {2}': '有请求 {1} s 没有响应，而 withinMs 是 {2}',
-  'has not answered its first request for {1} s, although withinMs was {2}': '对第一个请求 {1} s 没有响应，而 withinMs 是 {2}',
+  'has not answered its first request for {1} s, although withinMs was {2}':
+    '对第一个请求 {1} s 没有响应，而 withinMs 是 {2}',
   'wrote a line that is longer than 16 MiB': '输出了超过 16 MiB 的一行',
   "can't start {1}: {2}": '无法启动 {1}：{2}',
   'a toxic that still exists': '仍然存在的 toxic',
   '{1} is not a baseline, or it is damaged.': '{1} 不是基线文件，或者已损坏。',
   '{1} is connected to port {2} of {3} without a proxy': '{1} 没有经过代理，直接连到了 {3} 的端口 {2}',
-  '{1} is connected to port {2} of {3} without a proxy; {4} more connections are like it': '{1} 没有经过代理，直接连到了 {3} 的端口 {2}；另有 {4} 个连接也是这样',
+  '{1} is connected to port {2} of {3} without a proxy; {4} more connections are like it':
+    '{1} 没有经过代理，直接连到了 {3} 的端口 {2}；另有 {4} 个连接也是这样',
   'burners used {1} of a core': '加压进程占用了一个核的 {1}',
   '{1} free, {2} used by {3}': '剩余 {1}，{3} 占用 {2}',
-  '{1} free, {2} used by {3}, of which {4} for copies from before an update: {5}': '剩余 {1}，{3} 占用 {2}，其中 {4} 是升级前的备份：{5}',
+  '{1} free, {2} used by {3}, of which {4} for copies from before an update: {5}':
+    '剩余 {1}，{3} 占用 {2}，其中 {4} 是升级前的备份：{5}',
   'burners used {1} of a core; event loops up to {2} ms late': '加压进程占用了一个核的 {1}；事件循环最多晚 {2} ms',
   'line {1}: {2}': '第 {1} 行：{2}',
   'it {1}': '{1}',
@@ -469,14 +519,14 @@ export const engine = messagesOf({
   '{1}: done.': '{1}：已完成。',
   '{1}; {2} leads': '{1}；{2} 是 leader',
   '{1}: {2} ({3}; {4} itself: {5})': '{1}：{2}（{3}；{4} 自身：{5}）',
-  'answers': '有响应',
+  answers: '有响应',
   '{1} started': '{1} 已启动',
   '{1} serving': '{1} 已在服务',
   '{1} stopped': '{1} 已停止',
   'toxiproxy: {1} {2} failed: {3}': 'toxiproxy：{1} {2} 失败：{3}',
   '{1}: disabled': '{1}：已停用',
   '{1}: clearing a failpoint': '{1}：清除故障注入点',
-  'STOPPING': '正在停止',
-  'STARTING': '正在启动',
-  'ENDED': '已结束',
+  STOPPING: '正在停止',
+  STARTING: '正在启动',
+  ENDED: '已结束',
 })

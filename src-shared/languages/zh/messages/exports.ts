@@ -1,4 +1,6 @@
-/** Chinese for the English messages about exports to other chaos tools, and about the results that come back from them. */
+/**
+ * Chinese for the English messages about exports to other chaos tools, and about the results that come back from them.
+ */
 import { messagesOf } from '../../typed'
 
 export const exports = messagesOf({
@@ -9,11 +11,13 @@ export const exports = messagesOf({
   'no selector describes the shape {1}': '没有 selector 能表达 shape {1}',
   'Chaos Mesh has no such fault': 'Chaos Mesh 没有这种故障',
   'no volume is emptied': '不会清空存储卷',
-  'the container is replaced until the fault ends, and not killed with SIGKILL': '故障期间容器被替换，而不是用 SIGKILL 杀掉',
+  'the container is replaced until the fault ends, and not killed with SIGKILL':
+    '故障期间容器被替换，而不是用 SIGKILL 杀掉',
   'the controller of the pod decides how long it is down': '宕机多久由 Pod 的控制器决定',
   'the limit applies to all connections together': '限制作用于全部连接之和',
   'partitionBehavior needs a Chaos Mesh from late 2026': 'partitionBehavior 需要 2026 年底以后的 Chaos Mesh',
-  'TCP sends lost packets again when the partition ends, as with mode: stall': '网络分区结束后，TCP 会重传丢失的包，效果同 mode: stall',
+  'TCP sends lost packets again when the partition ends, as with mode: stall':
+    '网络分区结束后，TCP 会重传丢失的包，效果同 mode: stall',
   'packets are lost, not messages, and TCP sends them again': '丢的是数据包而不是消息，TCP 会重传',
   'packets come twice, not messages, and TCP drops the second': '重复的是数据包而不是消息，TCP 会丢弃第二份',
   'the delay does not grow': '延迟不会逐渐增加',
@@ -21,7 +25,8 @@ export const exports = messagesOf({
   'target.yaml has no command {1}': 'target.yaml 中没有命令 {1}',
   'it acts on everything that the pods send, not only to clients': '它作用于 Pod 发出的所有流量，不只是发给客户端的',
   'it waits for a condition ({1})': '它要等待一个条件（{1}）',
-  'its image in target.yaml is only an example: write one that has kubectl and the programs of the command': 'target.yaml 中的镜像只是示例：请换成带有 kubectl 和命令所需程序的镜像',
+  'its image in target.yaml is only an example: write one that has kubectl and the programs of the command':
+    'target.yaml 中的镜像只是示例：请换成带有 kubectl 和命令所需程序的镜像',
   'its target depends on an earlier fault': '它的目标取决于之前的故障',
   'it has more than {1} steps': '它超过 {1} 步',
   "it acts inside Faultline's own nodes": '它作用于 Faultline 自带节点的内部',

@@ -12,4 +12,18 @@ import { simulator } from './simulator'
 import { storage } from './storage'
 import { terminal } from './terminal'
 
-export const messages: Readonly<Record<string, string>> = Object.assign({}, commands, engine, exports, faults, fields, newPlan, nodes, problems, recorded, simulator, storage, terminal) // five times as fast as a literal with ...
+export const messages: Readonly<Record<string, string>> = Object.assign(
+  {},
+  commands,
+  engine,
+  exports,
+  faults,
+  fields,
+  newPlan,
+  nodes,
+  problems,
+  recorded,
+  simulator,
+  storage,
+  terminal,
+) // five times as fast as a literal with ...

@@ -1,39 +1,60 @@
-/** Chinese for the English messages about mistakes in plans and descriptions. The numbers in braces stand for values. */
+/**
+ * Chinese for the English messages about mistakes in plans and descriptions. The numbers in braces stand for values.
+ */
 import { messagesOf } from '../../typed'
 
 export const problems = messagesOf({
-  'The recorded run is kept: `faultline report RUN` writes its report again.': '运行记录仍在：`faultline report RUN` 可重新写出报告。',
+  'The recorded run is kept: `faultline report RUN` writes its report again.':
+    '运行记录仍在：`faultline report RUN` 可重新写出报告。',
   'Create the folder first, or choose another one.': '先创建目录，或者换一个。',
   'Choose a folder that you may write to, and that has free space.': '请选一个可写且有剩余空间的目录。',
   'Could not write to {1}: {2}': '无法写入 {1}：{2}',
-  "at an objective of {1} the burn rate can't exceed {2}, even if every request fails": 'SLO 为 {1} 时，即使全部请求失败，燃烧率也不会超过 {2}',
-  'its window of {1} is longer than the {2} that the run lasts after the warm-up': '{1} 的窗口比预热后的运行时间 {2} 还长',
-  'its short window of {1} holds about {2} requests, and it needs {3}': '{1} 的短窗口里约有 {2} 个请求，而它需要 {3} 个',
-  'with {1} of {2} {3} out, {4}; set allowQuorumLoss: true if you want that': '{2} 个{3}中有 {1} 个失效时，{4}；如果就是要这样，请设 allowQuorumLoss: true',
+  "at an objective of {1} the burn rate can't exceed {2}, even if every request fails":
+    'SLO 为 {1} 时，即使全部请求失败，燃烧率也不会超过 {2}',
+  'its window of {1} is longer than the {2} that the run lasts after the warm-up':
+    '{1} 的窗口比预热后的运行时间 {2} 还长',
+  'its short window of {1} holds about {2} requests, and it needs {3}':
+    '{1} 的短窗口里约有 {2} 个请求，而它需要 {3} 个',
+  'with {1} of {2} {3} out, {4}; set allowQuorumLoss: true if you want that':
+    '{2} 个{3}中有 {1} 个失效时，{4}；如果就是要这样，请设 allowQuorumLoss: true',
   'most nodes are down': '大多数节点已宕机',
   'no quorum is left': '已失去多数派',
-  '{1} is more than this machine sustains: above about {2} the run will probably be INVALID': '{1} 超出了本机的能力：超过约 {2} 时，运行很可能无效',
+  '{1} is more than this machine sustains: above about {2} the run will probably be INVALID':
+    '{1} 超出了本机的能力：超过约 {2} 时，运行很可能无效',
   'every member of etcd serves clients': 'etcd 的每个成员都能服务客户端',
   "clients of Faultline's own nodes always follow the leader": 'Faultline 自带节点的客户端总是跟随 leader',
-  '{1} is for a system that a file describes, and the cluster runs another one': '{1} 只用于描述文件定义的系统，而集群运行的是另一种系统',
+  '{1} is for a system that a file describes, and the cluster runs another one':
+    '{1} 只用于描述文件定义的系统，而集群运行的是另一种系统',
   '{1} is an operation of {2}, and the cluster runs another system': '{1} 是 {2} 的操作，而集群运行的是另一种系统',
-  'heartbeat {1} is more than half the shortest election timeout ({2}): followers would campaign against a healthy leader': '心跳间隔 {1} 超过最短选举超时（{2}）的一半：leader 健康时 follower 也会发起选举',
+  'heartbeat {1} is more than half the shortest election timeout ({2}): followers would campaign against a healthy leader':
+    '心跳间隔 {1} 超过最短选举超时（{2}）的一半：leader 健康时 follower 也会发起选举',
   'all nodes have the same election timeout, so votes will split': '所有节点的选举超时相同，选票会被瓜分',
-  'a round trip takes up to {1}, longer than the shortest election timeout ({2}): expect elections without a fault': '往返时间最长 {1}，超过最短选举超时（{2}）：没有故障也会触发选举',
-  'requestTimeout is not longer than the longest election timeout, so requests fail during an election': 'requestTimeout 没有超过最长选举超时，选举期间请求会失败',
-  'lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum': '租约读需要 checkQuorum: true，因为 leader 失去多数派时租约才会终止',
-  'the ceiling of {1} has to be at least twice the floor of {2}, as the longest election timeout is twice the shortest': '上限 {1} 至少要是下限 {2} 的两倍，因为最长选举超时是最短的两倍',
-  'the ceiling has to be at least six heartbeats of {1}: three have to fit into the shortest election timeout, which is half the ceiling': '上限至少要有六个心跳间隔（{1}）：最短选举超时是上限的一半，其中要容得下三次心跳',
+  'a round trip takes up to {1}, longer than the shortest election timeout ({2}): expect elections without a fault':
+    '往返时间最长 {1}，超过最短选举超时（{2}）：没有故障也会触发选举',
+  'requestTimeout is not longer than the longest election timeout, so requests fail during an election':
+    'requestTimeout 没有超过最长选举超时，选举期间请求会失败',
+  'lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum':
+    '租约读需要 checkQuorum: true，因为 leader 失去多数派时租约才会终止',
+  'the ceiling of {1} has to be at least twice the floor of {2}, as the longest election timeout is twice the shortest':
+    '上限 {1} 至少要是下限 {2} 的两倍，因为最长选举超时是最短的两倍',
+  'the ceiling has to be at least six heartbeats of {1}: three have to fit into the shortest election timeout, which is half the ceiling':
+    '上限至少要有六个心跳间隔（{1}）：最短选举超时是上限的一半，其中要容得下三次心跳',
   'maxProbe {1} is shorter than the heartbeat interval, {2}': 'maxProbe {1} 小于心跳间隔 {2}',
-  'without preVote, the interval is limited to half the shortest election timeout ({1}), so this value has no effect': '没有 preVote 时，间隔不会超过最短选举超时的一半（{1}），这个值不起作用',
-  'reports every {1} are too rare to measure the effect of faults: use at most {2}': '每 {1} 上报一次太稀疏，测不出故障的影响：最长 {2}',
-  'readTimeout {1} is not longer than requestTimeout {2}: clients give up before a node can report a timeout': 'readTimeout {1} 没有超过 requestTimeout {2}：节点还来不及报告超时，客户端就放弃了',
-  'recovery {1} is shorter than {2}: service has to work for {3} to count as recovered, and recovery itself takes time': '恢复阶段 {1} 短于 {2}：服务要正常 {3} 才算恢复，而恢复本身也需要时间',
+  'without preVote, the interval is limited to half the shortest election timeout ({1}), so this value has no effect':
+    '没有 preVote 时，间隔不会超过最短选举超时的一半（{1}），这个值不起作用',
+  'reports every {1} are too rare to measure the effect of faults: use at most {2}':
+    '每 {1} 上报一次太稀疏，测不出故障的影响：最长 {2}',
+  'readTimeout {1} is not longer than requestTimeout {2}: clients give up before a node can report a timeout':
+    'readTimeout {1} 没有超过 requestTimeout {2}：节点还来不及报告超时，客户端就放弃了',
+  'recovery {1} is shorter than {2}: service has to work for {3} to count as recovered, and recovery itself takes time':
+    '恢复阶段 {1} 短于 {2}：服务要正常 {3} 才算恢复，而恢复本身也需要时间',
   '{1} {2} {3}, and the phase {4} lasts {5}': '{1} {2} {3}，而 {4} 阶段只有 {5}',
   '{1} ends {2} into the phase {3}, which lasts {4}': '{1} 在 {3} 阶段的 {2} 结束，而该阶段只有 {4}',
   'the phase {1} lasts {2}': '{1} 阶段只有 {2}',
-  '{1} ends with the run, but service has to work for {2} to count as recovered': '{1} 和运行同时结束，但服务要正常 {2} 才算恢复',
-  '{1} ends {2} before the run, but service has to work for {3} to count as recovered': '{1} 在运行结束前 {2} 才结束，但服务要正常 {3} 才算恢复',
+  '{1} ends with the run, but service has to work for {2} to count as recovered':
+    '{1} 和运行同时结束，但服务要正常 {2} 才算恢复',
+  '{1} ends {2} before the run, but service has to work for {3} to count as recovered':
+    '{1} 在运行结束前 {2} 才结束，但服务要正常 {3} 才算恢复',
   '{1} needs {2} for its full effect, but lasts only {3}': '{1} 需要 {2} 才能完全生效，却只持续 {3}',
   'the phase {1} is too short for a gap and a fault': '{1} 阶段太短，容不下一次间隔和一个故障',
   'the timeline has {1} faults, and the maximum is {2}': '时间线上有 {1} 个故障，最多 {2} 个',
@@ -43,21 +64,28 @@ export const problems = messagesOf({
   'there is no objective "{1}"': '没有 SLO“{1}”',
   'the phase {1} has no length': '{1} 阶段的时长为零',
   'the plan has no expectations, so the verdict will be INCONCLUSIVE': '计划没有写期望，结论将是“无法判定”',
-  '{1} of {2} also covers up to {3} after the fault, in which good requests hide its effect: use during: fault for the fault alone': '{2} 的 {1} 还包含故障之后最多 {3}，其中的正常请求会掩盖故障的影响：只看故障期间请用 during: fault',
+  '{1} of {2} also covers up to {3} after the fault, in which good requests hide its effect: use during: fault for the fault alone':
+    '{2} 的 {1} 还包含故障之后最多 {3}，其中的正常请求会掩盖故障的影响：只看故障期间请用 during: fault',
   'alerts need an objective, and the plan has no slos': '告警需要 SLO，而计划没有 slos',
   'there are two alerts "{1}"': '有两个告警都叫“{1}”',
   'the alert {1} can never fire for {2}: {3}': '告警 {1} 不可能因 {2} 触发：{3}',
   'the alert {1} will probably not fire for {2}: {3}': '告警 {1} 多半不会因 {2} 触发：{3}',
   'trials of each configuration': '每组配置的试验次数',
   'smaller differences do not matter': '小于这个值的差异不重要',
-  'there is nothing to compare: list the values of a path under vary, or define two variants': '没有可对比的内容：在 vary 下列出某个路径的取值，或者定义两个变体',
+  'there is nothing to compare: list the values of a path under vary, or define two variants':
+    '没有可对比的内容：在 vary 下列出某个路径的取值，或者定义两个变体',
   'vary gives one configuration: use 2 to {1}': 'vary 只给出一组配置，需要 2 到 {1} 组',
   'vary gives {1} configurations: use 2 to {2}': 'vary 给出 {1} 组配置，需要 2 到 {2} 组',
-  'no difference can be proven with fewer than {1} trials of each configuration': '每组配置少于 {1} 次试验时，无法证明有差异',
-  '"{1}" has the same cluster settings as "{2}", so any difference between them is chance': '“{1}”与“{2}”的集群设置相同，两者的差异只是随机波动',
-  '"{1}" has the same values as "{2}", so any difference between them is chance': '“{1}”与“{2}”取值相同，两者的差异只是随机波动',
-  'No difference can be proven with fewer than {1} trials of each configuration.': '每组配置少于 {1} 次试验时，无法证明有差异。',
-  'With {1} trials of each, only a difference that shows in nearly every trial can be proven.': '每组 {1} 次试验时，只有几乎每次都出现的差异才能得到证明。',
+  'no difference can be proven with fewer than {1} trials of each configuration':
+    '每组配置少于 {1} 次试验时，无法证明有差异',
+  '"{1}" has the same cluster settings as "{2}", so any difference between them is chance':
+    '“{1}”与“{2}”的集群设置相同，两者的差异只是随机波动',
+  '"{1}" has the same values as "{2}", so any difference between them is chance':
+    '“{1}”与“{2}”取值相同，两者的差异只是随机波动',
+  'No difference can be proven with fewer than {1} trials of each configuration.':
+    '每组配置少于 {1} 次试验时，无法证明有差异。',
+  'With {1} trials of each, only a difference that shows in nearly every trial can be proven.':
+    '每组 {1} 次试验时，只有几乎每次都出现的差异才能得到证明。',
   '{1} has no effect here: trials use only the cluster and its zones': '{1} 在这里不起作用：试验只用到集群及其分区',
   '{1} where a list of values was expected': '这里应是取值列表，而不是{1}',
   'a described system has no learners': '自定义系统没有 learner',
@@ -65,11 +93,15 @@ export const problems = messagesOf({
   "requests can be traced only in Faultline's own nodes": '只有 Faultline 自带节点才能追踪请求',
   '{1} is not reported by this system': '该系统不提供 {1}',
   'this condition is not reported by this system': '该系统不提供这个条件所需的数据',
-  "{1} needs Faultline's own nodes, and the cluster runs a described system": '{1} 需要 Faultline 自带节点，而集群运行的是自定义系统',
-  'connections are used in both directions, so a single direction can be stalled or dropped, but not refused': '连接是双向共用的，单个方向只能 stall 或 drop，不能 refuse',
-  'about {1} writes go to {2} keys, and a later write hides that an earlier one was lost: use as many keys as writes': '约有 {1} 次写入落到 {2} 个键上，后一次写入会掩盖前一次的丢失：键数请与写入次数相当',
+  "{1} needs Faultline's own nodes, and the cluster runs a described system":
+    '{1} 需要 Faultline 自带节点，而集群运行的是自定义系统',
+  'connections are used in both directions, so a single direction can be stalled or dropped, but not refused':
+    '连接是双向共用的，单个方向只能 stall 或 drop，不能 refuse',
+  'about {1} writes go to {2} keys, and a later write hides that an earlier one was lost: use as many keys as writes':
+    '约有 {1} 次写入落到 {2} 个键上，后一次写入会掩盖前一次的丢失：键数请与写入次数相当',
   '{1} has no command for {2}: leave out nodes to use {3}': '{1} 没有 {2} 的命令：去掉 nodes 即可使用 {3}',
-  "{1} needs {2}, which this cluster doesn't have: leave out nodes to use {3}": '{1} 需要 {2}，而该集群没有：去掉 nodes 即可使用 {3}',
+  "{1} needs {2}, which this cluster doesn't have: leave out nodes to use {3}":
+    '{1} 需要 {2}，而该集群没有：去掉 nodes 即可使用 {3}',
   'clients of {1} can only write, because its description has no read': '{1} 的客户端只能写，因为描述文件没有 read',
   '"{1}": no node of {2} leads': '“{1}”：{2} 没有 leader',
   'no node of {1} leads, so there are no elections': '{1} 没有 leader，也就没有选举',
@@ -77,7 +109,8 @@ export const problems = messagesOf({
   '"{1}": not enough nodes match while {2} leads': '“{1}”：{2} 是 leader 时，符合条件的节点不够',
   '"{1}" matches no node while {2} leads': '“{1}”：{2} 是 leader 时，没有符合条件的节点',
   '"{1}": the cluster has too few members left': '“{1}”：集群剩下的成员太少',
-  'A key-value store with {1} nodes. Its clients read and write all the time.': '{1} 个节点的键值存储，客户端一直在读写。',
+  'A key-value store with {1} nodes. Its clients read and write all the time.':
+    '{1} 个节点的键值存储，客户端一直在读写。',
   'Key-value store': '键值存储',
   '{1} does not exist': '{1} 不存在',
   '{1} is not a list.': '{1} 不是列表。',
@@ -87,18 +120,23 @@ export const problems = messagesOf({
   '{1} is not a map.': '{1} 不是映射。',
   'restart, with a longer down': 'restart，并把 down 设长一些',
   'latency, with jitter': 'latency，并加上 jitter',
-  'cluster.etcd.flags: ["--quota-backend-bytes=16777216"], which fills the database': 'cluster.etcd.flags: ["--quota-backend-bytes=16777216"]，会写满数据库',
+  'cluster.etcd.flags: ["--quota-backend-bytes=16777216"], which fills the database':
+    'cluster.etcd.flags: ["--quota-backend-bytes=16777216"]，会写满数据库',
   'etcd starts without learners': 'etcd 启动时没有 learner',
   'spare: true, and a fault add-node with learner: true': 'spare: true，再加一个带 learner: true 的 add-node 故障',
   'members of etcd have no priorities': 'etcd 成员没有优先级',
   'etcd has no append': 'etcd 不支持 append',
-  "{1} acts inside Faultline's own nodes, and the cluster runs etcd": '{1} 作用于 Faultline 自带节点内部，而集群运行的是 etcd',
-  'etcd uses each connection in both directions, so a single direction can be stalled or dropped, but not refused': 'etcd 的连接是双向共用的，单个方向只能 stall 或 drop，不能 refuse',
+  "{1} acts inside Faultline's own nodes, and the cluster runs etcd":
+    '{1} 作用于 Faultline 自带节点内部，而集群运行的是 etcd',
+  'etcd uses each connection in both directions, so a single direction can be stalled or dropped, but not refused':
+    'etcd 的连接是双向共用的，单个方向只能 stall 或 drop，不能 refuse',
   'undo every active fault, the last one first': '撤销所有生效中的故障，后注入的先撤销',
   'resume every stopped process ({1})': '恢复所有挂起的进程（{1}）',
-  'remove every toxic and enable every proxy ({1}: {2} peer links, {3} client paths)': '移除所有 toxic，启用所有代理（{1} 个：{2} 条节点间链路，{3} 条客户端路径）',
+  'remove every toxic and enable every proxy ({1}: {2} peer links, {3} client paths)':
+    '移除所有 toxic，启用所有代理（{1} 个：{2} 条节点间链路，{3} 条客户端路径）',
   'end the node, the load generator, Toxiproxy and the janitor': '结束节点、压测端、Toxiproxy 和守护进程',
-  'end all {1} nodes, the load generator, Toxiproxy and the janitor': '结束全部 {1} 个节点、压测端、Toxiproxy 和守护进程',
+  'end all {1} nodes, the load generator, Toxiproxy and the janitor':
+    '结束全部 {1} 个节点、压测端、Toxiproxy 和守护进程',
   "remove the lab's folder": '删除临时目录',
   'only whole milliseconds can be set': '只能设为整毫秒',
   'only whole bytes can be written': '只能写整字节',
@@ -130,7 +168,8 @@ export const problems = messagesOf({
   'this guard {1}': '熔断条件{1}',
   'this condition {1}': '这个条件{1}',
   "can't trigger, because {1} lasts only {2}": '不可能触发，因为{1}只有 {2}',
-  'will hardly ever trigger: {1} needs {2} requests within {3}, and the load has {4}': '几乎不会触发：{1} 需要在 {3} 内有 {2} 个请求，而负载只有 {4}',
+  'will hardly ever trigger: {1} needs {2} requests within {3}, and the load has {4}':
+    '几乎不会触发：{1} 需要在 {3} 内有 {2} 个请求，而负载只有 {4}',
   'never below {1}': '不会低于 {1}',
   'never above {1}': '不会高于 {1}',
   'triggers at once: {1} is always {2} {3}': '会立即触发：{1} 始终{2} {3}',
@@ -139,7 +178,8 @@ export const problems = messagesOf({
   'no client group has a pool': '没有客户端组使用连接池',
   'etcd only reports that heartbeats were late': 'etcd 只报告心跳迟到',
   'the run ends then': '届时运行已结束',
-  'the text ends before #{1}, because YAML takes # for the start of a comment': '文本在 #{1} 之前就结束了，因为 YAML 把 # 当作注释的开头',
+  'the text ends before #{1}, because YAML takes # for the start of a comment':
+    '文本在 #{1} 之前就结束了，因为 YAML 把 # 当作注释的开头',
   '{1} where a map was expected{2}': '这里应是映射，而不是{1}{2}',
   '{1} is not a valid key': '{1} 不是有效的键',
   '{1} is given twice': '{1} 重复了',
@@ -149,13 +189,17 @@ export const problems = messagesOf({
   '{1} where a list was expected': '这里应是列表，而不是{1}',
   'more than {1} items in one list': '一个列表中超过 {1} 项',
   '{1} is not a member of the cluster at that time': '{1} 那时不是集群成员',
-  'name a spare node ({ id: n6, spare: true }), or one that was removed before': '请写备用节点（{ id: n6, spare: true }），或之前移除过的节点',
+  'name a spare node ({ id: n6, spare: true }), or one that was removed before':
+    '请写备用节点（{ id: n6, spare: true }），或之前移除过的节点',
   '{1} is already a member of the cluster: {2}': '{1} 已是集群成员：{2}',
   '"{1}" matches no node': '没有节点符合“{1}”',
-  '"{1}" combines roles with nodes that may have these roles when the fault begins': '“{1}”把角色和节点混在一起，而故障开始时这些节点可能正是这些角色',
+  '"{1}" combines roles with nodes that may have these roles when the fault begins':
+    '“{1}”把角色和节点混在一起，而故障开始时这些节点可能正是这些角色',
   '"{1}" may name the same node twice': '“{1}”可能两次指到同一个节点',
-  'the number of nodes in "{1}" depends on the leader: write how many you want': '“{1}”的节点数取决于谁是 leader：请写明要几个',
-  '"{1}" may or may not include the leader: name the leader separately': '“{1}”可能包含也可能不包含 leader：请单独写出 leader',
+  'the number of nodes in "{1}" depends on the leader: write how many you want':
+    '“{1}”的节点数取决于谁是 leader：请写明要几个',
+  '"{1}" may or may not include the leader: name the leader separately':
+    '“{1}”可能包含也可能不包含 leader：请单独写出 leader',
   '"{1}": at most {2} nodes match': '“{1}”：最多 {2} 个节点符合',
   '"{1}": "{2}" is not expected there': '“{1}”：这里不应出现“{2}”',
   '"{1}": of is missing after {2}': '“{1}”：{2} 后面缺少 of',
@@ -172,7 +216,8 @@ export const problems = messagesOf({
   'what is expected to happen': '预期会发生什么',
   'makes every random choice of the run repeatable': '固定运行中的所有随机选择，便于复现',
   'this is nested more than {1} levels deep, so it is not a plan': '嵌套超过 {1} 层，不是计划',
-  'a comparison needs at least 3 voters: otherwise no majority survives the crash of the leader': '参数对比至少需要 3 个投票成员，否则 leader 崩溃后凑不齐多数派',
+  'a comparison needs at least 3 voters: otherwise no majority survives the crash of the leader':
+    '参数对比至少需要 3 个投票成员，否则 leader 崩溃后凑不齐多数派',
   'a comparison crashes the leader, and no node of {1} leads': '参数对比要杀掉 leader，而 {1} 没有 leader',
   'the plan is empty': '计划是空的',
   'faultline is missing: the version of the plan format': '缺少 faultline：计划格式的版本',
@@ -183,8 +228,10 @@ export const problems = messagesOf({
   'The plan is not valid.': '计划无效。',
   "{1} can't be injected.": '{1} 无法注入。',
   '{1} million requests': '{1} 百万个请求',
-  'to judge {1} takes about {2} GB of memory, but a computer with 8 GB offers {3} GB: the run may end without a verdict. Use more keys': '评判 {1} 约需 {2} GB 内存，而 8 GB 的电脑只能提供 {3} GB：运行可能得不出结论。请增加键数',
-  'to judge {1} takes about {2} GB of memory, but a computer with 8 GB offers {3} GB: the run may end without a verdict. Shorten it or lower the rate': '评判 {1} 约需 {2} GB 内存，而 8 GB 的电脑只能提供 {3} GB：运行可能得不出结论。请缩短时间或降低速率',
+  'to judge {1} takes about {2} GB of memory, but a computer with 8 GB offers {3} GB: the run may end without a verdict. Use more keys':
+    '评判 {1} 约需 {2} GB 内存，而 8 GB 的电脑只能提供 {3} GB：运行可能得不出结论。请增加键数',
+  'to judge {1} takes about {2} GB of memory, but a computer with 8 GB offers {3} GB: the run may end without a verdict. Shorten it or lower the rate':
+    '评判 {1} 约需 {2} GB 内存，而 8 GB 的电脑只能提供 {3} GB：运行可能得不出结论。请缩短时间或降低速率',
   'the timeline has no fault "{1}"': '时间线上没有故障“{1}”',
   'the timeline has no fault "{1}" ({2})': '时间线上没有故障“{1}”（{2}）',
   '"{1}" leads back to itself': '“{1}”绕回了自己',
@@ -196,32 +243,40 @@ export const problems = messagesOf({
   '--set {1} has no path and value': '--set {1} 没有路径和取值',
   '--set {1}: there is no {2} in a plan': '--set {1}：计划中没有 {2}',
   "{1} is a placeholder, and Faultline doesn't fill in variables": '{1} 是占位符，Faultline 不会替换变量',
-  '{1} is a placeholder without a value: fill in the template first, for example with envsubst': '{1} 是没有取值的占位符：请先填好模板，例如用 envsubst',
+  '{1} is a placeholder without a value: fill in the template first, for example with envsubst':
+    '{1} 是没有取值的占位符：请先填好模板，例如用 envsubst',
   '{1} is not quoted, and YAML would read the braces as syntax': '{1} 没有加引号，YAML 会把花括号当作语法',
   '{1} is not quoted, and YAML would read > or ! as syntax': '{1} 没有加引号，YAML 会把 > 或 ! 当作语法',
   '{1} is a typographic quotation mark, which YAML reads as a letter': '{1} 是弯引号，YAML 会把它当作普通字符',
   'an ordinary space': '普通空格',
   'this is a special space character, which YAML reads as a letter': '这是特殊空格，YAML 会把它当作普通字符',
   'a space is missing after {1}:': '{1}: 后面缺少空格',
-  'this text contains ": ", which YAML reads as a key: quote the text': '这段文本含有 ": "，YAML 会把它当作键：请加引号',
+  'this text contains ": ", which YAML reads as a key: quote the text':
+    '这段文本含有 ": "，YAML 会把它当作键：请加引号',
   'an empty line': '空行',
   'this is a mark of Markdown around the plan: remove it': '这是包住计划的 Markdown 标记，请删掉',
   "YAML can't be indented with tabs: use spaces": 'YAML 不能用制表符缩进，请用空格',
-  'this value contains ": " or is indented like a map: quote it, or correct the indentation': '这个值含有 ": "，或者缩进得像映射：请加引号，或修正缩进',
+  'this value contains ": " or is indented like a map: quote it, or correct the indentation':
+    '这个值含有 ": "，或者缩进得像映射：请加引号，或修正缩进',
   'a plan is a single document, but there is a second one after ---': '计划只能是一个文档，而 --- 之后还有一个',
   'tags (words that begin with !) are not allowed in a plan': '计划中不允许使用标签（以 ! 开头的词）',
   'this is not valid YAML: {1}': '不是有效的 YAML：{1}',
-  '"{1}" is not a link: write n1->n2, n1<->n2, leader->*, *->leader or zone(a)->zone(b)': '“{1}”不是链路：请写 n1->n2、n1<->n2、leader->*、*->leader 或 zone(a)->zone(b)',
-  '"{1}": links of a zone end in zones, nodes or *, because {2} may be in the zone': '“{1}”：分区链路的另一端应是分区、节点或 *，因为 {2} 可能就在该分区',
+  '"{1}" is not a link: write n1->n2, n1<->n2, leader->*, *->leader or zone(a)->zone(b)':
+    '“{1}”不是链路：请写 n1->n2、n1<->n2、leader->*、*->leader 或 zone(a)->zone(b)',
+  '"{1}": links of a zone end in zones, nodes or *, because {2} may be in the zone':
+    '“{1}”：分区链路的另一端应是分区、节点或 *，因为 {2} 可能就在该分区',
   '"{1}": there is no such link': '“{1}”：没有这条链路',
   'a cluster of one voter has no follower': '只有一个投票成员的集群没有 follower',
-  'a cluster of {1} has no {2}: a minority needs at least 3 voters': '{1} 个节点的集群没有 {2}：少数派至少需要 3 个投票成员',
+  'a cluster of {1} has no {2}: a minority needs at least 3 voters':
+    '{1} 个节点的集群没有 {2}：少数派至少需要 3 个投票成员',
   'there is no "{1}": the cluster has one follower': '没有“{1}”：集群只有一个 follower',
   'there is no "{1}": the cluster has {2} followers': '没有“{1}”：集群有 {2} 个 follower',
   '"{1}" is a link from all nodes to all nodes': '“{1}”是从所有节点到所有节点的链路',
   '"{1}" is a link from a node to itself': '“{1}”是从节点到它自己的链路',
-  '"{1}": the leader may be that node: use * or another role as the other end': '“{1}”：leader 可能就是该节点：另一端请用 * 或其他角色',
-  '"{1}": {2} may be that node: use * or another role as the other end': '“{1}”：{2} 可能就是该节点：另一端请用 * 或其他角色',
+  '"{1}": the leader may be that node: use * or another role as the other end':
+    '“{1}”：leader 可能就是该节点：另一端请用 * 或其他角色',
+  '"{1}": {2} may be that node: use * or another role as the other end':
+    '“{1}”：{2} 可能就是该节点：另一端请用 * 或其他角色',
   'a cluster of one node has no links': '单节点集群没有链路',
   'nodes are {1} to {2}': '可用节点：{1} 到 {2}',
   'nodes are {1}': '可用节点：{1}',
@@ -230,7 +285,8 @@ export const problems = messagesOf({
   '"{1}" has no unit: {2} is written like {3}': '“{1}”没有单位：{2}写作 {3}',
   '"{1}" is not {2} (a number and one of {3}, e.g. 5{4})': '“{1}”不是{2}（数字加上 {3} 之一，例如 5{4}）',
   'a plan has at most {1} variants': '计划最多有 {1} 个变体',
-  '"{1}" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores': '“{1}”不是有效的变体名：最多 40 个字母、数字、点、短横线和下划线',
+  '"{1}" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores':
+    '“{1}”不是有效的变体名：最多 40 个字母、数字、点、短横线和下划线',
   '"{1}" is not a path in a plan': '“{1}”不是计划中的路径',
   "a variant can't change the variants": '变体不能修改 variants',
   '{1} is not a list': '{1} 不是列表',
@@ -256,13 +312,16 @@ export const problems = messagesOf({
   'a program that takes the same arguments': '接受相同参数的程序',
   'all and others exclude each other': 'all 与其他项互斥',
   '${{1}} has no value': '${{1}} 没有取值',
-  'which is not an answer in JSON. Standard output is only for answers: write everything else to standard error': '不是 JSON 响应。标准输出只能用于响应，其他内容请写到标准错误',
+  'which is not an answer in JSON. Standard output is only for answers: write everything else to standard error':
+    '不是 JSON 响应。标准输出只能用于响应，其他内容请写到标准错误',
   'but there was no request': '但并没有请求',
-  'which has no id. With several requests at once, an answer repeats the id of its request': '没有 id。同时有多个请求时，响应要带上请求的 id',
+  'which has no id. With several requests at once, an answer repeats the id of its request':
+    '没有 id。同时有多个请求时，响应要带上请求的 id',
   'but no request with the id {1} waits for an answer': '但没有 id 为 {1} 的请求在等待响应',
   'whose outcome is none of {1}. Did it mean {2}?': 'outcome 不是以下之一：{1}。是不是 {2}？',
   'whose outcome is none of {1}': 'outcome 不是以下之一：{1}',
-  'but the answer to a read needs a value: the text that was read, or null for an absent key': '但读的响应需要带值：读到的文本，键不存在时为 null',
+  'but the answer to a read needs a value: the text that was read, or null for an absent key':
+    '但读的响应需要带值：读到的文本，键不存在时为 null',
   'the node to ask; without it, all are asked': '要询问的节点，不写则询问全部',
   'the number of the term': '任期号',
   'how many copies of the program run for each client group': '每个客户端组运行几份程序',
@@ -278,7 +337,8 @@ export const problems = messagesOf({
   'the name of the port to ask': '要询问的端口名',
   'http and send exclude each other': 'http 和 send 互斥',
   'the request is missing: http, or send for text over TCP': '缺少请求：http，或者用 send 通过 TCP 发文本',
-  'the line end is written in single quotes or none, so it is sent as a backslash and a letter': '换行符写在单引号中或没有引号，会作为反斜杠加字母发送',
+  'the line end is written in single quotes or none, so it is sent as a backslash and a letter':
+    '换行符写在单引号中或没有引号，会作为反斜杠加字母发送',
   '{1} is for http requests': '{1} 用于 http 请求',
   'send, with the whole text': '用 send 写出完整文本',
   '{1} is not a method and a path': '{1} 不是“方法 路径”',
@@ -308,24 +368,31 @@ export const problems = messagesOf({
   'Less is not possible.': '不能再小。',
   'More is not possible.': '不能再大。',
   'A node campaigns {1} to {2} s after the last contact with its leader.': '节点与 leader 失联 {1}～{2} s 后发起选举。',
-  'A node campaigns {1} to {2} ms after the last contact with its leader.': '节点与 leader 失联 {1}～{2} ms 后发起选举。',
+  'A node campaigns {1} to {2} ms after the last contact with its leader.':
+    '节点与 leader 失联 {1}～{2} ms 后发起选举。',
   'If the file has a block performance, add only the inner line.': '如果文件中已有 performance 块，只加里面那一行。',
   'Add this line to the existing block storage "raft".': '把这一行加到已有的 storage "raft" 块中。',
   'This is the default, and less leaves no time for a late heartbeat.': '这是默认值，再小就容不下迟到的心跳。',
   'An environment variable of each node.': '这是每个节点的环境变量。',
   'Timeouts are {1} to {2} s.': '超时为 {1}～{2} s。',
   'Do not set it before version 23.1, whose ticks are shorter.': '23.1 之前的版本 tick 更短，不要设置。',
-  'It has no effect with leader leases, where store liveness (3 s) detects failures.': '使用 leader lease 时不起作用，由 store liveness（3 s）检测故障。',
-  'If the file has a section [raftstore], add only the lines below its name.': '如果文件中已有 [raftstore]，只加它下面的几行。',
+  'It has no effect with leader leases, where store liveness (3 s) detects failures.':
+    '使用 leader lease 时不起作用，由 store liveness（3 s）检测故障。',
+  'If the file has a section [raftstore], add only the lines below its name.':
+    '如果文件中已有 [raftstore]，只加它下面的几行。',
   'Use the same value on all stores.': '所有 store 请用相同的值。',
   'Restart every store with it before step 2.': '先用它重启所有 store，再做第 2 步。',
-  'Otherwise old leaders serve stale reads while others are elected.': '否则新 leader 选出期间，旧 leader 会返回旧数据。',
-  'When all stores run with step 1, replace its lines, and restart every store again.': '所有 store 都按第 1 步运行后，替换这几行，再次重启所有 store。',
+  'Otherwise old leaders serve stale reads while others are elected.':
+    '否则新 leader 选出期间，旧 leader 会返回旧数据。',
+  'When all stores run with step 1, replace its lines, and restart every store again.':
+    '所有 store 都按第 1 步运行后，替换这几行，再次重启所有 store。',
   'For all controllers.': '用于所有 controller。',
-  'The fetch timeout detects a failed leader, and includes {1} ms for which a fetch may wait.': 'fetch 超时用来发现 leader 故障，其中包含一次 fetch 最长等待的 {1} ms。',
+  'The fetch timeout detects a failed leader, and includes {1} ms for which a fetch may wait.':
+    'fetch 超时用来发现 leader 故障，其中包含一次 fetch 最长等待的 {1} ms。',
   'For the shell, on the primary.': '在主节点的 shell 中执行。',
   'Two heartbeats, 2 s apart, have to fit into the timeout.': '超时要容得下两次心跳，间隔 2 s。',
-  'Replace mymaster with the name in the line sentinel monitor, and add this line below it.': '把 mymaster 换成 sentinel monitor 那一行中的名称，并把这一行加在它下面。',
+  'Replace mymaster with the name in the line sentinel monitor, and add this line below it.':
+    '把 mymaster 换成 sentinel monitor 那一行中的名称，并把这一行加在它下面。',
   'Votes and the promotion of a replica add to this time.': '此外还要加上投票和提升副本的时间。',
   'the last of {1} {2}': '{1} 个 {2} 中的最后一个',
   '{1} begins at {2}, and the phase {3} lasts {4}': '{1} 在 {2} 开始，而 {3} 阶段只有 {4}',
@@ -342,9 +409,13 @@ export const problems = messagesOf({
   'no strategy is given: {1}': '没有指定策略：{1}',
   'only one strategy is possible: {1}': '只能用一种策略：{1}',
   "{1} can't be combined with when or repeat": '{1} 不能与 when 或 repeat 一起用',
-  '{1} together take out up to {2} of {3} {4} at once; blastRadius allows {5}': '{1} 合起来会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个',
-  '{1} together take out up to {2} of {3} {4} at once; blastRadius allows {5}, and {6}': '{1} 合起来会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个，且{6}',
-  '{1} takes out up to {2} of {3} {4} at once; blastRadius allows {5}': '{1} 会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个',
-  '{1} takes out up to {2} of {3} {4} at once; blastRadius allows {5}, and {6}': '{1} 会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个，且{6}',
+  '{1} together take out up to {2} of {3} {4} at once; blastRadius allows {5}':
+    '{1} 合起来会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个',
+  '{1} together take out up to {2} of {3} {4} at once; blastRadius allows {5}, and {6}':
+    '{1} 合起来会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个，且{6}',
+  '{1} takes out up to {2} of {3} {4} at once; blastRadius allows {5}':
+    '{1} 会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个',
+  '{1} takes out up to {2} of {3} {4} at once; blastRadius allows {5}, and {6}':
+    '{1} 会让最多 {2} 个节点同时失效（共 {3} 个{4}），而 blastRadius 只允许 {5} 个，且{6}',
   '{1} later:': '{1} 后：',
 })

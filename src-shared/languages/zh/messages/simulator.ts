@@ -7,7 +7,8 @@ export const simulator = messagesOf({
   'sim without "election" takes no --{1}': 'sim 不带 election 时没有 --{1} 选项',
   '--seeds N chooses the worlds': '用 --seeds N 选择种子',
   'sim election takes no --{1}': 'sim election 没有 --{1} 选项',
-  'use --seed N for the random numbers and --trials N for the number of crashes': '用 --seed N 指定随机种子，用 --trials N 指定崩溃次数',
+  'use --seed N for the random numbers and --trials N for the number of crashes':
+    '用 --seed N 指定随机种子，用 --trials N 指定崩溃次数',
   '"{1}" is not a valid value for --{2}': '“{1}”不是 --{2} 的有效值',
   '"{1}" is not a valid value for --timeout': '“{1}”不是 --timeout 的有效值',
   '"{1}" is not a valid value for --seeds': '“{1}”不是 --seeds 的有效值',
@@ -20,19 +21,23 @@ export const simulator = messagesOf({
   'select it, e.g. --seeds 42..42': '请指定它，例如 --seeds 42..42',
   '--seeds {1}: the range is empty': '--seeds {1}：范围为空',
   'put the smaller seed first': '把较小的种子写在前面',
-  '{1} nodes, timeouts {2} ms, broadcast {3} ms, {4} logs, seed {5}': '{1} 个节点，超时 {2} ms，往返 {3} ms，日志 {4}，种子 {5}',
+  '{1} nodes, timeouts {2} ms, broadcast {3} ms, {4} logs, seed {5}':
+    '{1} 个节点，超时 {2} ms，往返 {3} ms，日志 {4}，种子 {5}',
   'time without a leader in ms, leader crashes: {1}': '无 leader 的时间（ms），leader 崩溃次数：{1}',
   '(the closed form is for --logs equal)': '（解析解只适用于 --logs equal）',
   mean: '平均',
   max: '最大',
   'closed form': '解析解',
-  '{1} of {2} elections were not over after {3} s of virtual time; they count with {4} s, so the figures are lower bounds': '{2} 次选举中有 {1} 次在虚拟时间 {3} s 内没有结束，按 {4} s 计入，因此以上数字是下限',
+  '{1} of {2} elections were not over after {3} s of virtual time; they count with {4} s, so the figures are lower bounds':
+    '{2} 次选举中有 {1} 次在虚拟时间 {3} s 内没有结束，按 {4} s 计入，因此以上数字是下限',
   'share of elections': '已结束选举的占比',
   'seeds {1}..{2}, faults {3}': '种子 {1}..{2}，故障 {3}',
   'seeds {1}..{2}, faults {3}, voters {4}': '种子 {1}..{2}，故障 {3}，{4} 个投票成员',
-  'seeds {1}, steps {2}, elections {3}, {4} s of virtual time in {5} s': '{1} 个种子，{2} 步，{3} 次选举，虚拟时间 {4} s，用时 {5} s',
+  'seeds {1}, steps {2}, elections {3}, {4} s of virtual time in {5} s':
+    '{1} 个种子，{2} 步，{3} 次选举，虚拟时间 {4} s，用时 {5} s',
   'seeds {1}..{2}, faults {3}, of these only {4}': '种子 {1}..{2}，故障 {3}，其中只保留 {4}',
-  'seeds {1}..{2}, faults {3}, of these only {4}, voters {5}': '种子 {1}..{2}，故障 {3}，其中只保留 {4}，{5} 个投票成员',
+  'seeds {1}..{2}, faults {3}, of these only {4}, voters {5}':
+    '种子 {1}..{2}，故障 {3}，其中只保留 {4}，{5} 个投票成员',
   'canceled after {1} of {2} seeds': '已取消，完成了 {2} 个种子中的 {1} 个',
   'failed seeds: {1} (safety {2}, liveness {3})': '失败的种子：{1} 个（安全性 {2}，活性 {3}）',
   '{1} seeds/s, hash {2}': '每秒 {1} 个种子，哈希 {2}',
@@ -91,11 +96,13 @@ export const simulator = messagesOf({
 
   'coverage goal missed: {1}': '未达到覆盖目标：{1}',
   'seed {1}, step {2}, {3} s: {4} failure': '种子 {1}，第 {2} 步，{3} s：{4} 失败',
-  'shortest replay found in {1} runs: {2} of {3} faults, step {4}': '重放 {1} 次后找到最短的失败过程：{3} 个故障中的 {2} 个，第 {4} 步',
+  'shortest replay found in {1} runs: {2} of {3} faults, step {4}':
+    '重放 {1} 次后找到最短的失败过程：{3} 个故障中的 {2} 个，第 {4} 步',
   '{1}/{2} seeds, {3} per second, {4} failed': '{1}/{2} 个种子，每秒 {3} 个，失败 {4} 个',
   '{1}/{2} crashes': '{1}/{2} 次崩溃',
 
-  'no order explains the first {1} operations on key "{2}", up to {3} ms after load start;': '键“{2}”的前 {1} 个操作（截至负载开始后 {3} ms）排不出合法顺序，',
+  'no order explains the first {1} operations on key "{2}", up to {3} ms after load start;':
+    '键“{2}”的前 {1} 个操作（截至负载开始后 {3} ms）排不出合法顺序，',
   'these {1} are enough to see it:': '看下面 {1} 个就能确认：',
   '{1} ms to {2} ms': '{1} ms 到 {2} ms',
   '{1} ms to no end': '{1} ms 起，没有结束',

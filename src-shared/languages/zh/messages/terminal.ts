@@ -13,7 +13,8 @@ export const terminal = messagesOf({
   'Targets: {1}': '目标：{1}',
   'Caution: {1}': '注意：{1}',
   'Report: {1}': '报告：{1}',
-  "language of the output: {1} (default: FAULTLINE_LANG, or the system's)": '输出语言：{1}（默认取 FAULTLINE_LANG，其次跟随系统）',
+  "language of the output: {1} (default: FAULTLINE_LANG, or the system's)":
+    '输出语言：{1}（默认取 FAULTLINE_LANG，其次跟随系统）',
   'Unknown language "{1}".': '未知语言“{1}”。',
   '(suggested: {1})': '（建议：{1}）',
   'leader {1}, term {2}': 'leader {1}，任期 {2}',
@@ -28,7 +29,8 @@ export const terminal = messagesOf({
   'level {1}': '难度 {1}',
   '{1}: valid': '{1}：有效',
   missing: '缺少',
-  'print a script that lets the Tab key complete verbs, options, plans and runs': '输出补全脚本，用 Tab 键补全子命令、选项、计划和运行',
+  'print a script that lets the Tab key complete verbs, options, plans and runs':
+    '输出补全脚本，用 Tab 键补全子命令、选项、计划和运行',
   '{1} undone': '{1} 已撤销',
   'term {1}': '任期 {1}',
   '{1} exited by SIGKILL': '{1} 被 SIGKILL 结束',

@@ -6,30 +6,41 @@ export const plans: Readonly<Record<string, string>> = {
   'Which election timeout?': '选举超时该设多少？',
   'How soon should Sentinel replace a primary?': 'Sentinel 多久该换主？',
   'Timers that follow the network': '跟随网络调整的定时器',
-  "Election timeouts grow with the latency of the leader's links, so no election is triggered.": '选举超时会随 leader 链路的延迟增大，因此不会触发选举。',
+  "Election timeouts grow with the latency of the leader's links, so no election is triggered.":
+    '选举超时会随 leader 链路的延迟增大，因此不会触发选举。',
   'Leader crash on real etcd': '真实 etcd 上的 leader 崩溃',
-  'Writes come back within 2 s of a leader crash, and nothing acknowledged is lost.': 'leader 崩溃后 2 秒内恢复写入，已确认的数据一条不丢。',
+  'Writes come back within 2 s of a leader crash, and nothing acknowledged is lost.':
+    'leader 崩溃后 2 秒内恢复写入，已确认的数据一条不丢。',
   'Leader crash, gate': 'leader 崩溃（门禁）',
-  'Writes come back within 1 s of a leader crash, and nothing acknowledged is lost.': 'leader 崩溃后 1 秒内恢复写入，已确认的数据一条不丢。',
+  'Writes come back within 1 s of a leader crash, and nothing acknowledged is lost.':
+    'leader 崩溃后 1 秒内恢复写入，已确认的数据一条不丢。',
   'Leader crash under load': '负载下的 leader 崩溃',
   'Leader isolated (drop)': '隔离 leader（丢包）',
-  'An isolated leader whose packets are dropped is replaced within 2 s, and no acknowledged write is lost.': 'leader 被隔离、包被丢弃时，2 秒内换主，已确认的写入一条不丢。',
+  'An isolated leader whose packets are dropped is replaced within 2 s, and no acknowledged write is lost.':
+    'leader 被隔离、包被丢弃时，2 秒内换主，已确认的写入一条不丢。',
   'Leader isolated (refuse)': '隔离 leader（拒绝连接）',
-  'An isolated leader whose connections are refused is replaced within 2 s, and no acknowledged write is lost.': 'leader 被隔离、连接被拒绝时，2 秒内换主，已确认的写入一条不丢。',
+  'An isolated leader whose connections are refused is replaced within 2 s, and no acknowledged write is lost.':
+    'leader 被隔离、连接被拒绝时，2 秒内换主，已确认的写入一条不丢。',
   'Leader isolated (stall)': '隔离 leader（连接挂住）',
-  'An isolated leader whose connections stall is replaced within 2 s, and no acknowledged write is lost.': 'leader 被隔离、连接挂住时，2 秒内换主，已确认的写入一条不丢。',
+  'An isolated leader whose connections stall is replaced within 2 s, and no acknowledged write is lost.':
+    'leader 被隔离、连接挂住时，2 秒内换主，已确认的写入一条不丢。',
   'Leader pause under load': '负载下挂起 leader',
-  'A leader that is paused for 4 s is replaced within 2 s and does no harm when it resumes.': 'leader 挂起 4 秒时，2 秒内换主；它恢复运行后也不造成影响。',
+  'A leader that is paused for 4 s is replaced within 2 s and does no harm when it resumes.':
+    'leader 挂起 4 秒时，2 秒内换主；它恢复运行后也不造成影响。',
   'Leader crash, quick': 'leader 崩溃（快速示例）',
   'Writes come back within 2 s of a leader crash.': 'leader 崩溃后 2 秒内恢复写入。',
   'Replicas follow a peak of fifteen times the usual load': '副本随十五倍的流量高峰扩容',
-  'When requests queue, more replicas start in time, and latency stays below 300 ms.': '请求开始排队时，新副本能及时启动，延迟保持在 300 ms 以内。',
+  'When requests queue, more replicas start in time, and latency stays below 300 ms.':
+    '请求开始排队时，新副本能及时启动，延迟保持在 300 ms 以内。',
   'Slow links of the leader': 'leader 链路变慢',
-  "40 ms of latency on the leader's links slows requests down but triggers no election.": 'leader 链路加 40 ms 延迟，请求会变慢，但不触发选举。',
+  "40 ms of latency on the leader's links slows requests down but triggers no election.":
+    'leader 链路加 40 ms 延迟，请求会变慢，但不触发选举。',
   'Steady, no fault': '稳态，无故障',
-  'Without faults, the objective is met, no leader is replaced and no write is lost.': '没有故障时，SLO 达标，不换 leader，也不丢写入。',
+  'Without faults, the objective is met, no leader is replaced and no write is lost.':
+    '没有故障时，SLO 达标，不换 leader，也不丢写入。',
   'A tour of the faults': '故障巡礼',
-  'A cluster in two zones keeps serving while single nodes and links have faults.': '跨两个分区的集群，在单个节点或链路出故障时仍能提供服务。',
+  'A cluster in two zones keeps serving while single nodes and links have faults.':
+    '跨两个分区的集群，在单个节点或链路出故障时仍能提供服务。',
   'API behind HAProxy': 'HAProxy 之后的 API',
   'Example HTTP service': '示例 HTTP 服务',
   'PostgreSQL with Patroni': 'PostgreSQL + Patroni',

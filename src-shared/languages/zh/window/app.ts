@@ -4,7 +4,20 @@ import { translationOf } from '../../typed'
 
 export const app = translationOf<typeof en.app>()({
   name: 'Faultline',
-  nav: { label: '页面', home: '首页', plans: '计划', live: '实时', runs: '运行记录', compare: '参数对比', scenarios: '事故案例', drills: '故障演练', faults: '故障库', settings: '设置', help: '快捷键', running: '有运行正在进行' },
+  nav: {
+    label: '页面',
+    home: '首页',
+    plans: '计划',
+    live: '实时',
+    runs: '运行记录',
+    compare: '参数对比',
+    scenarios: '事故案例',
+    drills: '故障演练',
+    faults: '故障库',
+    settings: '设置',
+    help: '快捷键',
+    running: '有运行正在进行',
+  },
   engine: {
     running: '引擎运行中',
     stopping: '引擎正在停止',

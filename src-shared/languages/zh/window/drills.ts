@@ -52,7 +52,12 @@ export const drills = translationOf<typeof en.drills>()({
     ],
     actions: '可以做的操作',
     tools: '可以看的信息',
-    toolTexts: ['集群拓扑、事件和告警', '请求和延迟的监控图', '每个节点的 /metrics、/status 和日志，在这里看或用 curl', '手册：各种原因的特征和处理办法'],
+    toolTexts: [
+      '集群拓扑、事件和告警',
+      '请求和延迟的监控图',
+      '每个节点的 /metrics、/status 和日志，在这里看或用 curl',
+      '手册：各种原因的特征和处理办法',
+    ],
   },
 
   elapsed: '{elapsed}，最长 {total}',

@@ -83,7 +83,14 @@ export const live = translationOf<typeof en.live>()({
   ends: { COMPLETED: '已完成', CANCELED: '已中止', ERRORED: '异常中断', RUNNING: '进行中' },
   faultTitle: '{id}：{fault}，目标 {targets}',
   faultTitleMeasured: '{id}：{fault}，目标 {targets}，实测 {measured}',
-  faultState: { planned: '待注入', applying: '注入中', active: '生效中', undoing: '撤销中', gone: '已结束', failed: '失败' },
+  faultState: {
+    planned: '待注入',
+    applying: '注入中',
+    active: '生效中',
+    undoing: '撤销中',
+    gone: '已结束',
+    failed: '失败',
+  },
   lastMinute: '最近 60 秒',
   bins: '每 200 ms 一个点',
   chart: {

@@ -4,7 +4,8 @@ import { translationOf } from '../../typed'
 
 export const home = translationOf<typeof en.home>()({
   welcome: '看看你的集群扛不扛得住故障',
-  welcomeText: 'Faultline 在本机启动一个真实的 Raft 集群，持续发送请求，注入崩溃、断网等故障，然后检验你的假设是否成立。',
+  welcomeText:
+    'Faultline 在本机启动一个真实的 Raft 集群，持续发送请求，注入崩溃、断网等故障，然后检验你的假设是否成立。',
   hypothesis: '假设',
   runSample: '运行示例（{seconds} 秒）',
   starting: '正在启动…',
@@ -139,7 +140,14 @@ export const compare = translationOf<typeof en.compare>()({
   gridCaption: '仿真得到的选出新 leader 时间的中位数，颜色越深越慢。',
   gridMeasured: '实测的首次写入提交时间的中位数，颜色越深越慢。',
   progress: '进度',
-  steps: { starting: '正在启动集群', trials: '正在测量恢复时间', calm: '正在统计误选举', stopping: '正在停止…', cleanup: '正在清理', ended: '完成' },
+  steps: {
+    starting: '正在启动集群',
+    trials: '正在测量恢复时间',
+    calm: '正在统计误选举',
+    stopping: '正在停止…',
+    cleanup: '正在清理',
+    ended: '完成',
+  },
   done: '已完成 {done}/{of} 次试验。',
   left: '还需约 {time}。',
   repeated: '第 {block} 轮重做：{why}。',

@@ -32,7 +32,10 @@ export const networkCommands: Record<string, Command> = {
     for (const word of words) for (const [from, to] of eachLink(linksIn(word, ids), ids)) world.network.cut(from, to)
   },
   partition({ world, ids }, words) {
-    const groups = words.join(' ').split('|').map((group) => nodesIn(group.trim(), ids))
+    const groups = words
+      .join(' ')
+      .split('|')
+      .map((group) => nodesIn(group.trim(), ids))
     const isTogether = (a: NodeId, b: NodeId): boolean => groups.some((group) => group.includes(a) && group.includes(b))
     for (const [from, to] of eachLink((a, b) => !isTogether(a, b), ids)) world.network.cut(from, to)
   },

@@ -14,7 +14,12 @@ export const nodeCommands: Record<string, Command> = {
     const node = world.node(id)
     const at = words.indexOf('term')
     const terms = (at < 0 ? words : words.slice(0, at)).map(number)
-    const entries = terms.map((term, i): Entry => ({ index: i + 1, term, type: 'command', data: bytes(`${i + 1}/${term}`) }))
+    const entries = terms.map((term, i): Entry => ({
+      index: i + 1,
+      term,
+      type: 'command',
+      data: bytes(`${i + 1}/${term}`),
+    }))
     node.crash()
     node.disk.entries = entries
     node.disk.hardState = { term: at < 0 ? (terms.at(-1) ?? 0) : number(words[at + 1]), vote: null }

@@ -20,7 +20,11 @@ export const requestCommands: Record<string, Command> = {
     propose(scene, id, values)
   },
   flood(scene, [id = '', count]) {
-    propose(scene, id, Array.from({ length: number(count) }, (_, i) => `v${i}`))
+    propose(
+      scene,
+      id,
+      Array.from({ length: number(count) }, (_, i) => `v${i}`),
+    )
   },
   read(scene, [id = '']) {
     const node = scene.world.node(id)
@@ -53,7 +57,12 @@ function propose({ world }: Scene, id: NodeId, values: readonly string[]): void 
   const node = world.node(id)
   const result = node.alive.propose(values.map(bytes), node.clockMs)
   const what = values.length > 4 ? `${values.length} values` : values.join(' ')
-  answer(world, node, result, result.ok ? `takes ${what} as ${range(result.index, result.index + values.length - 1)}` : '')
+  answer(
+    world,
+    node,
+    result,
+    result.ok ? `takes ${what} as ${range(result.index, result.index + values.length - 1)}` : '',
+  )
 }
 
 function change({ world }: Scene, id: NodeId, wanted: MembershipChange, how: readonly string[]): void {

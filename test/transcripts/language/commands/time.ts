@@ -35,7 +35,9 @@ export const timeCommands: Record<string, Command> = {
     if (mode === undefined) return world.run(number(ms))
     if (mode !== 'count') throw new Error(`run: ${mode} is no way to run`)
     const { campaigns, elected, fromTerm, toTerm } = world.count(() => world.run(number(ms)))
-    world.say(`${campaigns} campaigns, ${elected} leaders, term ${fromTerm === toTerm ? toTerm : `${fromTerm} to ${toTerm}`}`)
+    world.say(
+      `${campaigns} campaigns, ${elected} leaders, term ${fromTerm === toTerm ? toTerm : `${fromTerm} to ${toTerm}`}`,
+    )
   },
 }
 

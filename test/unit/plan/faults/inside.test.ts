@@ -27,7 +27,11 @@ describe('the calls of', () => {
     ['disk-error', [told('"kind":"disk-error"')], ['NODE n2 null', 'START n2']],
     ['disk-hang', [told('"kind":"disk-hang"')], ['NODE n2 null']],
     ['torn-write', [told('"kind":"torn-write"')], ['NODE n2 null', 'START n2']],
-    ['bit-flip', [told('"kind":"bit-flip","seed":42'), 'SIGNAL n2 SIGKILL', 'START n2'], ['NODE n2 null', 'STOP n2', 'START n2']],
+    [
+      'bit-flip',
+      [told('"kind":"bit-flip","seed":42'), 'SIGNAL n2 SIGKILL', 'START n2'],
+      ['NODE n2 null', 'STOP n2', 'START n2'],
+    ],
     ['clock-step, step: -1h', [told('"kind":"clock-step","stepMs":-3600000')], ['NODE n2 null']],
     ['clock-drift, ppm: -500', [told('"kind":"clock-drift","ppm":-500')], ['NODE n2 null']],
     ['timer-rate, rate: 50%', [told('"kind":"timer-rate","factor":0.5')], ['NODE n2 null']],

@@ -18,7 +18,11 @@ describe('the calls of', () => {
     ['fault: crash, restart: 2s, target: leader', ['SIGNAL leader SIGKILL', 'START leader @2000'], ['START leader']],
     ['fault: crash, restart: 5s, target: n1', ['SIGNAL n1 SIGKILL'], ['START n1']], // the end of the fault starts it anyway
     ['fault: restart, target: n2', ['STOP n2', 'START n2 +1000'], ['START n2']],
-    ['fault: restart, down: 0s, target: all', ['STOP n1', 'STOP n2', 'STOP n3', 'START n1 +0', 'START n2', 'START n3'], ['START n3', 'START n2', 'START n1']],
+    [
+      'fault: restart, down: 0s, target: all',
+      ['STOP n1', 'STOP n2', 'STOP n3', 'START n1 +0', 'START n2', 'START n3'],
+      ['START n3', 'START n2', 'START n1'],
+    ],
     [
       'fault: crash-loop, period: 2s, up: 500ms, target: n3',
       ['SIGNAL n3 SIGKILL', 'START n3 @1500', 'SIGNAL n3 SIGKILL @2000', 'START n3 @3500', 'SIGNAL n3 SIGKILL @4000'],
@@ -33,7 +37,11 @@ describe('the calls of', () => {
       ],
       ['START n3', 'START n2', 'START n1'],
     ],
-    ['fault: rolling-restart, wait: none, down: 1s, target: minority', ['STOP leader', 'START leader +1000'], ['START leader']],
+    [
+      'fault: rolling-restart, wait: none, down: 1s, target: minority',
+      ['STOP leader', 'START leader +1000'],
+      ['START leader'],
+    ],
     ['fault: slow-start, delay: 3s, target: n1', ['NODE n1', 'STOP n1', 'START n1'], ['START n1', 'NODE n1']],
   ])('%s', (entry, calls, undo) => {
     const fault = only(entry)

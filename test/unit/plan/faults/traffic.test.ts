@@ -21,7 +21,11 @@ function only(entry: string): { target: string; calls: Call[]; undo: Call[] } {
   return expand(plan, 42).schedule[0]!
 }
 
-const told = (group: string, change: object | null): Call => ({ method: 'LOAD', path: group, body: { id: 'f', change } })
+const told = (group: string, change: object | null): Call => ({
+  method: 'LOAD',
+  path: group,
+  body: { id: 'f', change },
+})
 
 describe('the calls of', () => {
   it.each([
@@ -35,12 +39,20 @@ describe('the calls of', () => {
     ['retries, times: 0', { kind: 'retries', times: 0 }],
   ])('%s', (entry, change) => {
     expect(loadChange.parse(change)).toEqual(change) // otherwise the load generator would refuse it
-    expect(only(`fault: ${entry}, target: web`)).toMatchObject({ target: 'web', calls: [told('web', change)], undo: [told('web', null)] })
+    expect(only(`fault: ${entry}, target: web`)).toMatchObject({
+      target: 'web',
+      calls: [told('web', change)],
+      undo: [told('web', null)],
+    })
   })
 
   it('act on all groups by default, and are undone in reverse order', () => {
     const { target, calls, undo } = only('fault: pool, size: 2')
-    expect([target, calls.map(({ path }) => path), undo.map(({ path }) => path)]).toEqual(['all', ['web', 'batch'], ['batch', 'web']])
+    expect([target, calls.map(({ path }) => path), undo.map(({ path }) => path)]).toEqual([
+      'all',
+      ['web', 'batch'],
+      ['batch', 'web'],
+    ])
   })
 
   it('keep the names of groups when roles are inserted', () => {
