@@ -58,7 +58,7 @@ export async function servePage(request: { url: string; method: string }, root: 
     const file = await readFile(found.path)
     const body = found.path.endsWith('.html')
       ? file.toString('utf8').replace('{{nonce}}', nonce).replace('{{language}}', language)
-      : file
+      : new Uint8Array(file)
     return new Response(body, { headers: { ...headersWith(nonce), 'Content-Type': found.type } })
   } catch (error) {
     process.stderr.write(translated(`faultline: ${found.path} could not be read: ${String(error)}\n`))

@@ -1,6 +1,5 @@
 /** Prints PDF reports for the command line: starts Electron without a window, and without a display. */
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import type { Printer } from '../report/formats'
@@ -8,6 +7,7 @@ import { appArguments, findElectron } from '../setup/electron.mjs'
 import { withoutNodeSwitches } from '../setup/environment.mjs'
 import { reasonOf, run } from '../setup/run.mjs'
 import { say } from '../setup/say.mjs'
+import { temporaryFolder } from './temporary-folder'
 
 const PRINTING_MS = 60_000
 /** makes the app print a file instead of opening its window (app/main.ts) */
@@ -29,7 +29,7 @@ export async function pdfPrinter(paper: keyof typeof papers): Promise<Printer> {
     )
   }
   return async (html) => {
-    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-pdf-'))
+    using folder = temporaryFolder('pdf')
     const [from, to] = [join(folder.path, 'report.html'), join(folder.path, 'report.pdf')]
     writeFileSync(from, html)
     const switches = ['--ozone-platform=headless', `--user-data-dir=${join(folder.path, 'profile')}`]

@@ -1,5 +1,3 @@
-import { mkdtempDisposableSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { examine } from '../../engine/doctor'
@@ -10,6 +8,7 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { hasDisplay } from '../../setup/packages.mjs'
 import { reasonOf, run } from '../../setup/run.mjs'
 import { say } from '../../setup/say.mjs'
+import { temporaryFolder } from '../temporary-folder'
 import type { Verb } from '../verb'
 
 export const doctor: Verb = {
@@ -50,7 +49,7 @@ const SMOKE_MS_MAX = 120_000
 async function smoke(): Promise<{ ok: boolean }> {
   const electron = await findElectron({ log: say })
   if (!electron.ok) throw new FaultlineError('missing', electron.message, electron.remedy)
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-smoke-'))
+  using folder = temporaryFolder('smoke')
   const screen = hasDisplay() ? [] : ['--ozone-platform=headless']
   const ended = await run(
     electron.executable,
