@@ -12,11 +12,12 @@ export function languageOf(tag: string): Language | null {
   return Object.hasOwn(languageNames, code) ? (code as Language) : null
 }
 
-// oxlint-disable-next-line no-restricted-globals -- the only shared code that depends on where it runs
+/* oxlint-disable no-restricted-globals -- the only shared code that depends on where it runs */
 export const language: Language =
   typeof document === 'undefined'
     ? ofProcess(process.argv, process.env)
     : (languageOf(document.documentElement.lang) ?? 'en')
+/* oxlint-enable no-restricted-globals */
 
 /** For dates, numbers and lists. British English has the day before the month, and no comma before "and". */
 export const locale = language === 'en' ? 'en-GB' : language

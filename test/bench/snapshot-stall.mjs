@@ -76,13 +76,10 @@ try {
       longest_turn_idle_ms: idleMs,
     })
   }
-  const median = (name) =>
-    Number(
-      rounds
-        .map((round) => round[name])
-        .toSorted((a, b) => a - b)
-        [ROUNDS >> 1].toFixed(1),
-    )
+  const median = (name) => {
+    const sorted = rounds.map((round) => round[name]).toSorted((a, b) => a - b)
+    return Number(sorted[ROUNDS >> 1].toFixed(1))
+  }
   const medians = Object.fromEntries(Object.keys(rounds[0]).map((name) => [name, median(name)]))
   process.stdout.write(`${JSON.stringify({ keys: KEYS, ...medians })}\n`)
 } finally {

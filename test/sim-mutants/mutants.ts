@@ -368,7 +368,7 @@ export const mutants: readonly Mutant[] = [
     id: 'deadline-wakes-nobody',
     mistake: 'requests',
     what: 'requests that have expired are refused only when something else wakes the node',
-    edits: [edit('node/driver.ts', 'this.writes.nextDeadlineMs(), this.reads.nextDeadlineMs(), ', '')],
+    edits: [edit('node/driver.ts', '      this.writes.nextDeadlineMs(),\n      this.reads.nextDeadlineMs(),\n', '')],
     seedsMax: 20,
   },
   {

@@ -17,7 +17,9 @@ export const LOOKING = [
   },
   {
     file: 'engine/cluster/cluster.ts',
-    find: 'this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) => this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)))',
+    find: `this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
+      this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
+    )`,
     off: 'this.prober.release(CONTROL)',
   },
   { file: 'engine/run/process-monitor.ts', find: 'this.loopLag.start()', off: 'this.loopLag.stop()' },
