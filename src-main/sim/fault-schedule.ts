@@ -36,7 +36,7 @@ export interface ScheduledFault {
   draws: readonly [number, number, number]
 }
 
-export const FAULTS_UNTIL_MS = 40_000
+export const FAULTS_UNTIL_MS = 50_000
 
 const FAULTS: readonly (readonly [FaultKind, number])[] = [
   ['crash', 3],
@@ -78,15 +78,15 @@ export function drawFaultSchedule(random: () => number, nodes: number, electionM
       draws: [random(), random(), random()],
     })
   }
-  const everyMs = electionMinMs * (0.8 + random() * 4)
+  const everyMs = electionMinMs * (1 + random() * 5)
   // Every simulation has a crash during a write and two network faults.
   add('crash-while-writing', 2000 + random() * 20_000)
-  add('partition', 2000 + random() * 32_000)
-  add(random() < 0.5 ? 'link' : 'clog', 2000 + random() * 32_000)
+  add('partition', 2000 + random() * 40_000)
+  add(random() < 0.5 ? 'link' : 'clog', 2000 + random() * 40_000)
   for (let atMs = 1500 + random() * everyMs; atMs < FAULTS_UNTIL_MS - 2000; atMs += 2 * everyMs * random())
     add(draw(random, FAULTS), atMs)
   if (random() < 0.75) {
-    for (let atMs = 3000 + random() * 5000; atMs < FAULTS_UNTIL_MS; atMs += 6400 * random())
+    for (let atMs = 3000 + random() * 5000; atMs < FAULTS_UNTIL_MS; atMs += 8000 * random())
       add(draw(random, OPERATIONS), atMs)
   }
   if (random() < 0.08) add('force-members', FAULTS_UNTIL_MS * (0.4 + 0.5 * random()))

@@ -9,8 +9,8 @@ import { BEAT_MS } from './plan'
 
 type Vote = Extract<Message, { type: 'vote' }>
 
-/** A node does not notice shorter pauses of its process. One write may take two of them. */
-const PAUSES_MS_MAX = 2 * (BEAT_MS + 150)
+/** A node does not notice shorter pauses of its process. */
+const PAUSE_MS_MAX = BEAT_MS + 150
 
 /**
  * A leader yields to a node of higher priority after 10 longest election timeouts, and next after 20. The rest is for
@@ -56,7 +56,7 @@ export class NodeInvariants {
 
   /** A disk is blamed only for the time that it has worked, and not for a pause of the process. */
   checkBlame(silentMs: number, busyMs: number): void {
-    if (silentMs > busyMs + PAUSES_MS_MAX)
+    if (silentMs > busyMs + PAUSE_MS_MAX)
       violated(
         'a pause is not taken for a slow disk',
         `${this.node.id} blames its disk for ${silentMs} ms, which has worked for ${busyMs} ms`,

@@ -21,7 +21,7 @@ const HEALED_MAX_MS = 1_800_000
 const POLL_MS = 100
 /** How long nodes have at the end to make snapshots that are due. */
 const IDLE_MS = 3 * BEAT_MS
-const LOCAL_READS_MS = 500
+const LOCAL_READS_MS = 250
 /** A node takes the time that a message spent with its peer from the peer's clock. */
 const CLOCK_ERROR = 0.05
 const CLOCK_ERROR_MS = 10

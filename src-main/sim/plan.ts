@@ -86,11 +86,10 @@ const DRIFT_PPM_MAX = 20_000
 /** The same if leaders have leases: nodes rely on a clock that is at least this good. */
 const LEASE_DRIFT_PPM_MAX = 1_000
 /** Most events of a simulation would measure idle links otherwise. */
-export const BEAT_MS = 1000
+export const BEAT_MS = 500
 export const OPERATIONS_MIN = 200
 export const VIRTUAL_MS_MIN = 60_000
-/** Few plans have more nodes, because these take the most time. */
-const NODES_USUAL_MAX = 5
+const SPARES_MAX = 2
 /** Segments that a log may fill before a snapshot is due, if that does not depend on the number of entries. */
 const LOG_SEGMENTS = 8
 
@@ -101,12 +100,11 @@ export function planOf(seed: number, { faults, nodes }: PlanOptions): Simulation
   const between = (min: number, max: number): number => min + random() * (max - min)
   const chance = (share: number): boolean => random() < share
   const hasFaults = faults === 'all'
-  const oneOf = (numbers: readonly number[]): number => numbers[drawIndex(random, numbers.length)]!
-  const voters = nodes ?? (chance(0.04) ? 7 : oneOf([3, 3, 3, 3, 4, 5]))
-  const spares = hasFaults ? Math.min(oneOf([0, 0, 1, 2]), Math.max(0, NODES_USUAL_MAX - voters)) : 0
+  const voters = nodes ?? [3, 3, 3, 3, 4, 5, 5, 7][drawIndex(random, 8)]!
+  const spares = hasFaults ? Math.min(drawIndex(random, SPARES_MAX + 1), Math.max(0, 7 - voters)) : 0
   const all = voters + spares
-  const heartbeatMs = Math.round(between(200, 600))
-  const electionMinMs = Math.round(heartbeatMs * between(2.5, 4.5))
+  const heartbeatMs = Math.round(between(100, 400))
+  const electionMinMs = Math.round(heartbeatMs * between(3, 6))
   const electionTimeoutMs: [number, number] = [electionMinMs, Math.round(electionMinMs * between(1.5, 2.5))]
   const checkQuorum = chance(0.7)
   const sessions = chance(0.8)
@@ -139,7 +137,7 @@ export function planOf(seed: number, { faults, nodes }: PlanOptions): Simulation
       requestTimeoutMs: electionMinMs * between(2, 12),
       timers,
       snapshot: {
-        entries: chance(0.75) ? 8 + drawIndex(random, 60) : null,
+        entries: chance(0.75) ? 4 + drawIndex(random, 40) : null,
         ageMs: chance(0.2) ? between(500, 10_000) : null,
         keptEntries: drawIndex(random, 12),
         chainMax: 1 + drawIndex(random, 5),
@@ -161,7 +159,7 @@ export function planOf(seed: number, { faults, nodes }: PlanOptions): Simulation
     slowDisksMs: drawSlowDisks(random, hasFaults ? all : 0, electionMinMs),
     priorities: chance(0.25) ? Array.from({ length: all }, () => 50 * drawIndex(random, 3)) : null,
     clients: Array.from({ length: 3 + drawIndex(random, 4) }, client),
-    operations: OPERATIONS_MIN + drawIndex(random, 20),
+    operations: OPERATIONS_MIN + drawIndex(random, 80),
     faultsUntilMs: hasFaults ? FAULTS_UNTIL_MS : FAULTS_UNTIL_MS / 2,
   }
   const limits = {
@@ -177,8 +175,7 @@ export function planOf(seed: number, { faults, nodes }: PlanOptions): Simulation
 function drawTimers(random: () => number, heartbeatMs: number, electionMinMs: number): RaftSettings['timers'] {
   const kind = (['fixed', 'fixed', 'backoff', 'adaptive'] as const)[drawIndex(random, 4)]!
   if (kind === 'backoff') return { kind, maxProbeMs: heartbeatMs * 4 }
-  const floorMs = Math.max(electionMinMs / 2, 1.5 * heartbeatMs) // a shorter timeout would expire between two heartbeats
-  return kind === 'adaptive' ? { kind, floorMs, ceilingMs: electionMinMs * 10 } : { kind }
+  return kind === 'adaptive' ? { kind, floorMs: electionMinMs / 2, ceilingMs: electionMinMs * 10 } : { kind }
 }
 
 /** Returns how much longer the slowest node takes to store and confirm an entry. */

@@ -180,7 +180,7 @@ export const mutants: readonly Mutant[] = [
     mistake: 10,
     what: 'a voter that a lease relies on votes for another node in the term it is in',
     edits: [edit('raft/election.ts', ' && !ignoresVote(core, message)\n', '\n')],
-    seedsMax: 200,
+    seedsMax: 100,
   },
   {
     id: 'no-no-op',
@@ -206,8 +206,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       edit('raft/election.ts', '  if (slowestMs <= timeoutsMs[0]) return 0\n', '  if (slowestMs > 0) return 0\n'),
     ],
-    seedsMax: 354,
-    firstSeed: 354,
+    seedsMax: 230,
+    firstSeed: 210,
   },
   {
     id: 'old-slow-write',
@@ -227,7 +227,7 @@ export const mutants: readonly Mutant[] = [
     mistake: 'elections',
     what: 'a transfer is reported as given up although the target may still take over',
     edits: [edit('raft/transfer.ts', "stage: state.successors.has(to) ? 'unknown' : 'given-up'", "stage: 'given-up'")],
-    seedsMax: 150,
+    seedsMax: 100,
   },
   {
     id: 'given-up-again',
@@ -241,8 +241,8 @@ export const mutants: readonly Mutant[] = [
       ),
       edit('raft/transfer.ts', 'state.successors.has(to) ?', 'hasSentTimeoutNow ?'),
     ],
-    seedsMax: 1538,
-    firstSeed: 1538,
+    seedsMax: 69061,
+    firstSeed: 69061,
   },
   {
     id: 'late-votes-ignored',
@@ -256,7 +256,8 @@ export const mutants: readonly Mutant[] = [
         'return { range',
       ),
     ],
-    seedsMax: 150,
+    seedsMax: 735,
+    firstSeed: 720,
   },
   {
     id: 'yields-to-slow-disks',
@@ -270,16 +271,16 @@ export const mutants: readonly Mutant[] = [
         'return YIELD_PAUSE_TIMEOUTS',
       ),
     ],
-    seedsMax: 254,
-    firstSeed: 254,
+    seedsMax: 260,
+    firstSeed: 185,
   },
   {
     id: 'forced-in-next-term',
     mistake: 'membership',
     what: 'forced members continue in the next term, in which the lost nodes may have a leader',
     edits: [edit('node/start-state.ts', 'before?.term ?? 0) + MISSED_TERMS_MAX', 'before?.term ?? 0) + 1')],
-    seedsMax: 1630,
-    firstSeed: 1630,
+    seedsMax: 33349,
+    firstSeed: 33349,
   },
   {
     id: 'lost-addition-not-told',
@@ -297,7 +298,8 @@ export const mutants: readonly Mutant[] = [
         'return members.committed(commit)',
       ),
     ],
-    seedsMax: 100,
+    seedsMax: 140,
+    firstSeed: 60,
   },
   {
     id: 'entries-in-transit-sent-again',
@@ -349,7 +351,7 @@ export const mutants: readonly Mutant[] = [
     mistake: 'requests',
     what: 'a follower of a deposed leader reports current local reads',
     edits: [edit('node/driver.ts', 'atMs: nowMs - transitMs - quorumAgeMs', 'atMs: nowMs - transitMs')],
-    seedsMax: 250,
+    seedsMax: 100,
   },
   {
     id: 'common-deadline',
@@ -362,7 +364,7 @@ export const mutants: readonly Mutant[] = [
         'const end = proposed.settles.length',
       ),
     ],
-    seedsMax: 200,
+    seedsMax: 50,
   },
   {
     id: 'deadline-wakes-nobody',
@@ -376,7 +378,7 @@ export const mutants: readonly Mutant[] = [
     mistake: 'log',
     what: 'the log has a limit for its number of entries only, not for their size',
     edits: [edit('node/snapshots/snapshotter.ts', 'if (machine().size.logBytes >= ', 'if (Infinity < ')],
-    seedsMax: 50,
+    seedsMax: 20,
   },
   {
     id: 'values-keep-frames',
@@ -402,15 +404,15 @@ export const mutants: readonly Mutant[] = [
         'this.segments[1]!.previousIndex <= index + 5',
       ),
     ],
-    seedsMax: 100,
+    seedsMax: 50,
   },
   {
     id: 'damaged-snapshot-kept',
     mistake: 'snapshots',
     what: 'a leader sends a damaged snapshot for ever, instead of replacing it',
     edits: [edit('node/snapshots/streams.ts', 'repair().then(() => onGivenUp(to), onFailure)', 'onGivenUp(to)')],
-    seedsMax: 2401,
-    firstSeed: 2401,
+    seedsMax: 300,
+    firstSeed: 270,
   },
   {
     id: 'manifest-not-synced',
@@ -430,8 +432,8 @@ export const mutants: readonly Mutant[] = [
         "capture.kind === 'full' && meta",
       ),
     ],
-    seedsMax: 11858,
-    firstSeed: 11858,
+    seedsMax: 69_808,
+    firstSeed: 69_808,
   },
   {
     id: 'replaced-entries-promised',
@@ -444,8 +446,8 @@ export const mutants: readonly Mutant[] = [
         'send(message)',
       ),
     ],
-    seedsMax: 3400,
-    firstSeed: 3400,
+    seedsMax: 2_410,
+    firstSeed: 2_390,
   },
   {
     id: 'frame-numbers-go-on',
