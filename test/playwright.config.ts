@@ -10,8 +10,8 @@ export default defineConfig({
   workers: 4, // they mostly wait for clusters
   fullyParallel: true, // some files take minutes
   projects: [
-    { name: 'others', testIgnore: 'browsing.spec.ts' },
-    { name: 'browsing', testMatch: 'browsing.spec.ts' }, // starts last, when little else runs: it expects that nothing disturbs its run
+    { name: 'e2e', testIgnore: '*.alone.spec.ts' },
+    { name: 'e2e-alone', testMatch: '*.alone.spec.ts', workers: 1 }, // `npm test` starts it after the others
   ],
   // These limits only end tests that hang: a busy machine may need long, and some wait for several runs.
   timeout: 600_000,

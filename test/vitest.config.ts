@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { mainConstants } from '../src-main/setup/inline-script.mjs'
+import { ResultsFile } from './vitest-results.ts'
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /**
  * Files that run long, the longest of each project first. Without earlier durations, vitest starts small files last,
@@ -12,7 +15,6 @@ import { mainConstants } from '../src-main/setup/inline-script.mjs'
 const LONG = [
   'unit/sim/mutants',
   'integration/exports',
-  'integration/faults/process',
   'integration/engine/comparison',
   'integration/faults/etcd',
   'integration/engine/run',
@@ -21,7 +23,6 @@ const LONG = [
   'integration/engine/scenarios',
   'integration/engine/deaths',
   'integration/engine/conditions',
-  'integration/workload',
 ].map((name) => `/test/${name}.test.ts`)
 
 class LongFirst extends BaseSequencer {
@@ -35,17 +36,18 @@ class LongFirst extends BaseSequencer {
 }
 
 export default defineConfig({
-  root: fileURLToPath(new URL('..', import.meta.url)),
-  resolve: { alias: { '@shared': fileURLToPath(new URL('../src-shared', import.meta.url)) } },
+  root: here('..'),
+  resolve: { alias: { '@shared': here('../src-shared') } },
   define: await mainConstants(),
   test: {
     pool: 'forks',
+    setupFiles: [here('seed.ts')],
     // These limits only end tests that hang. On a busy machine, starting a compiler or a cluster takes long.
     testTimeout: 180_000,
     hookTimeout: 180_000,
     expect: { poll: { timeout: 60_000 } },
     sequence: { sequencer: LongFirst },
-    reporters: ['default', ['json', { outputFile: 'test-results/vitest.json' }]],
+    reporters: ['default', new ResultsFile()],
     projects: [
       {
         extends: true,
@@ -65,9 +67,20 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: ['test/integration/**/*.test.ts'],
-          setupFiles: ['test/own-ports.ts'],
+          exclude: ['**/*.alone.test.ts'],
+          setupFiles: [here('own-ports.ts')],
           maxWorkers: 5, // they mostly wait: one file uses a third of a core
           sequence: { groupOrder: 1 }, // projects with different numbers of workers can't run at the same time
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'integration-alone',
+          include: ['test/integration/**/*.alone.test.ts'],
+          setupFiles: [here('own-ports.ts')],
+          maxWorkers: 1,
+          sequence: { groupOrder: 2 },
         },
       },
     ],

@@ -1,72 +1,73 @@
-// Reads the JSON reports of vitest and Playwright, and counts their tests for the closing line of `npm test`.
-import path from 'node:path'
+// The results of tests: how a repeat changes them, and the last lines of `npm test`.
 import { stripVTControlCharacters } from 'node:util'
-import { inRoot } from './places.mjs'
 
 /**
  * @typedef {object} Result
- * @property {string} name of a test; of a file that failed outside its tests, for example in a hook; or of a program
- * @property {'passed' | 'failed' | 'skipped'} state
+ * @property {string} name of a test; of a file that failed outside its tests, for example in a hook; or of an error
+ * @property {'passed' | 'flaky' | 'failed' | 'skipped'} state flaky = it failed, and passed when it was repeated
+ * @property {string} [file] absent for an error that belongs to no test, such as an unhandled rejection
  * @property {string} [why] the first line of the error
  */
 
-/** @param {import('vitest/node').JsonTestResults} report @returns {Result[]} */
-export const resultsOfVitest = ({ testResults }) =>
-  testResults.flatMap(({ name, status, message, assertionResults }) => {
-    const file = path.relative(inRoot('test'), name)
-    const tests = assertionResults.map((test) => ({
-      name: `${file}: ${test.fullName}`,
-      state: test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped',
-      why: firstLine(test.failureMessages?.[0]),
-    }))
-    const isExplained = status === 'passed' || tests.some(({ state }) => state === 'failed')
-    return isExplained ? tests : [...tests, { name: file, state: 'failed', why: firstLine(message) }]
+/** Returns whether a repeat may pass. An error outside of all tests always fails the run. @param {Result} result */
+export const isRepeatable = ({ state, file }) => state === 'failed' && file !== undefined
+
+/**
+ * Combines the results of a run with those of its repeat. A failure stays unless the repeat shows the opposite.
+ * @param {Result[]} first
+ * @param {Result[]} second
+ * @returns {Result[]}
+ */
+export function afterRepeat(first, second) {
+  const repeated = second.filter(({ state }) => state !== 'skipped')
+  const outcomes = Map.groupBy(repeated, ({ name }) => name)
+  const ofFiles = Map.groupBy(repeated, ({ file }) => file)
+  const updated = first.map((result) => {
+    const again = (result.name === result.file ? ofFiles : outcomes).get(result.name)
+    if (again === undefined || result.file === undefined) return result
+    const failure = again.find(({ state }) => state === 'failed')
+    if (result.state === 'failed') return failure ? result : { ...result, state: 'flaky' }
+    return failure ?? again[0]
   })
+  const known = new Set(first.map(({ name }) => name))
+  return [...updated, ...repeated.filter(({ name }) => !known.has(name))]
+}
+
+/**
+ * Returns a line for each test that is flaky or failed, the two closing lines, and the exit code.
+ * @param {Result[]} results
+ */
+export function conclusionOf(results) {
+  const [passed, flaky, failed, skipped] = ['passed', 'flaky', 'failed', 'skipped'].map((state) =>
+    results.filter((result) => result.state === state),
+  )
+  const skips = skipped.length > 0 ? `, ${skipped.length} skipped` : ''
+  return {
+    problems: [...flaky, ...failed].map(({ state, name, why }) => `${state}: ${name}: ${why}`),
+    totals: `${flaky.length} flaky\n${passed.length} passed, ${failed.length} failed${skips}\n`,
+    exitCode: failed.length > 0 ? 1 : 0,
+  }
+}
 
 /** @param {import('@playwright/test/reporter').JSONReport} report @returns {Result[]} */
 export function resultsOfPlaywright({ suites, errors }) {
   const specsIn = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(specsIn)]
-  const states = { expected: 'passed', flaky: 'passed', unexpected: 'failed', skipped: 'skipped' }
+  const states = { expected: 'passed', flaky: 'flaky', unexpected: 'failed', skipped: 'skipped' }
   return [
-    ...suites
-      .flatMap(specsIn)
-      .flatMap(({ file, title, tests }) =>
-        tests.map(({ status, results }) => ({
-          name: `${file}: ${title}`,
-          state: states[status],
-          why: firstLine(results.flatMap((result) => result.errors)[0]?.message),
-        })),
-      ),
-    ...errors.map(({ message }) => ({ name: 'Playwright', state: 'failed', why: firstLine(message) })),
+    ...suites.flatMap(specsIn).flatMap(({ file, title, tests }) =>
+      tests.map(({ status, results }) => ({
+        name: `${file}: ${title}`,
+        file,
+        state: states[status],
+        why: firstLine(results.flatMap((result) => result.errors)[0]?.message),
+      })),
+    ),
+    ...errors.map(({ message }) => ({ name: 'error outside of tests', state: 'failed', why: firstLine(message) })),
   ]
 }
 
 /** @param {string | undefined} message */
-const firstLine = (message) =>
+export const firstLine = (message) =>
   stripVTControlCharacters(message ?? '')
     .trim()
     .split('\n')[0] || 'see above'
-
-/**
- * Combines the results of a run with those of a second run, which repeated all failed tests.
- * @param {Result[]} first
- * @param {Result[]} second
- * @returns {{ results: Result[], notes: string[] }} notes: one for each test that passed only the second time
- */
-export function combined(first, second) {
-  const repeated = second.filter(({ state }) => state !== 'skipped')
-  const states = new Map(repeated.map(({ name, state }) => [name, state]))
-  const saved = first.filter(({ name, state }) => state === 'failed' && states.get(name) !== 'failed')
-  return {
-    results: [...first.filter(({ name, state }) => state !== 'failed' && !states.has(name)), ...repeated],
-    notes: saved.map(({ name, why }) => `passed only when repeated alone: ${name}: ${why}`),
-  }
-}
-
-/** @param {Result[]} results */
-export function closingLine(results) {
-  const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(
-    (state) => results.filter((result) => result.state === state).length,
-  )
-  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
-}

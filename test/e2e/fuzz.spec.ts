@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { drawIndex, seededRandom } from '@shared/stats/random'
+import { TEST_SEED } from '../seed'
 import { expect, testInSharedWindow as test } from './lab'
 
 const EDITS = Number(process.env.FAULTLINE_FUZZ_EDITS ?? 50)
@@ -23,7 +24,7 @@ const textOf = (page: Page): Promise<string> =>
   page.evaluate(() => (JSON.parse(localStorage.getItem('faultline.drafts')!) as { text: string }[]).at(-1)!.text)
 
 test('random edits of text and timeline lose nothing, and survive a restart', async ({ lab: { page, data } }) => {
-  const random = seededRandom(1, 'edits in the window')
+  const random = seededRandom(TEST_SEED, 'edits in the window')
   const any = (all: readonly string[]): string => all[drawIndex(random, all.length)]!
   await page.keyboard.press('Control+2')
   await page.getByRole('button', { name: 'A tour of the faults', exact: true }).click()

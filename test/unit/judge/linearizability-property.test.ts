@@ -150,7 +150,7 @@ it('agrees with brute force on every tiny history', () => {
       const isAnswered = history.some(({ outcome }) => outcome === 'ok')
       return verdict === (!isAnswered ? 'unknown' : isLinearizable(history) ? 'ok' : 'violated')
     }),
-    { numRuns: 6_000, seed: 1 },
+    { numRuns: 6_000 },
   )
   // both verdicts occurred
   expect(Math.min(verdicts.ok, verdicts.violated)).toBeGreaterThan(500)

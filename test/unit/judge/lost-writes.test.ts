@@ -146,6 +146,6 @@ it('a correct log never has lost writes, whatever outcomes are unknown', () => {
       })
       return lost(...history).length === 0
     }),
-    { numRuns: 500, seed: 3 },
+    { numRuns: 500 },
   )
 })

@@ -91,7 +91,7 @@ it('can’t be reduced any further', () => {
         }
       }
     }),
-    { numRuns: 2_000, seed: 5 },
+    { numRuns: 2_000 },
   )
   expect(violated).toBeGreaterThan(300)
 })
@@ -111,7 +111,7 @@ it('never turns a legal history into a violation', () => {
       }
       return true
     }),
-    { numRuns: 4_000, seed: 3 },
+    { numRuns: 4_000 },
   )
   expect(Math.min(...taken)).toBeGreaterThan(200)
 })

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
+import { seededRandom } from '@shared/stats/random'
 import type { WriteAnswer } from '../../../src-main/node/answers'
 import { monotonicClock } from '../../../src-main/node/clocks'
 import { Driver } from '../../../src-main/node/driver'
@@ -11,6 +12,7 @@ import { StateMachine } from '../../../src-main/node/state/machine'
 import { openWal } from '../../../src-main/node/storage/wal'
 import { createRaft } from '../../../src-main/raft/raft'
 import type { Message } from '../../../src-main/raft/types'
+import { TEST_SEED } from '../../seed'
 import { until } from '../../until'
 
 const put = (value: string) =>
@@ -136,7 +138,7 @@ async function leader() {
       electionTimeoutMs: [400, 420],
       preVote: false,
       checkQuorum: false,
-      random: Math.random,
+      random: seededRandom(TEST_SEED, 'election timer'),
       maxEntriesPerMessage: 1_000,
       maxBytesPerMessage: 1_000_000,
       maxInflight: 16,

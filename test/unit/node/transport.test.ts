@@ -1,5 +1,6 @@
 import { createServer, connect, type Server, type Socket } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
+import { freePorts } from '../../../src-main/engine/processes/ports'
 import { monotonicClock } from '../../../src-main/node/clocks'
 import { Failpoints } from '../../../src-main/node/failpoints'
 import { FRAME_HEADER_BYTES, FrameType, FrameWriter } from '../../../src-main/node/peers/frame'
@@ -298,18 +299,7 @@ function hello(token: string, from: string, to: string): Buffer {
 
 /** Returns a free port below the ephemeral range, so that no outgoing connection takes it before it is used. */
 async function freePort(): Promise<number> {
-  for (;;) {
-    const port = 20_000 + Math.floor(Math.random() * 10_000)
-    const server = createServer()
-    try {
-      await listening(server, port)
-      return port
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
-    } finally {
-      server.close()
-    }
-  }
+  return (await freePorts(1))[0]!
 }
 
 function listening(server: Server, port = 0): Promise<number> {

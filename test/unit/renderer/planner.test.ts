@@ -10,7 +10,7 @@ import { PlanLibrary } from '../../../src-main/engine/plan-library'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 
-const EDITS = 300
+const EDITS = 1_000
 /** after this many edits the text begins again, since few edits apply to a text that has become invalid */
 const EDITS_OF_A_TEXT = 25
 const SNIPPETS = [
@@ -111,10 +111,10 @@ async function started() {
   return planner
 }
 
-it('survives 300 random edits', async () => {
+it('survives 1,000 random edits', async () => {
   const planner = await started()
   const sample = readFileSync(inRoot('resources/plans/leader-crash.yaml'), 'utf8')
-  for (const [i, edit] of fc.sample(anyEdit, { numRuns: EDITS, seed: 1 }).entries()) {
+  for (const [i, edit] of fc.sample(anyEdit, { numRuns: EDITS }).entries()) {
     if (i % EDITS_OF_A_TEXT === 0) planner.openCopy('sample', sample)
     const before = planner.text
     if (edit.kind === 'undo' || edit.kind === 'redo') {

@@ -1,0 +1,120 @@
+/**
+ * Runs vitest and Playwright, one stage after the other. Checks and unit tests run once. A test on real processes that
+ * fails is repeated once, alone, and is flaky if it passes then.
+ */
+import fs from 'node:fs'
+import path from 'node:path'
+import { inRoot } from './places.mjs'
+import { reasonOf, run } from './run.mjs'
+import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.mjs'
+
+/**
+ * @typedef {import('./test-results.mjs').Result} Result
+ *
+ * @typedef {object} Program
+ * @property {string} name also that of its report in test-results/
+ * @property {string[]} command
+ * @property {string[]} repeatAlone the options that repeat the last failures, one at a time
+ * @property {(report: any) => Result[]} resultsOf
+ * @property {boolean} opensWindows
+ *
+ * @typedef {{ level: string, program: Program, projects: string[], mayRepeat: boolean }} Stage
+ *
+ * @typedef {object} Options
+ * @property {string} checkout the folder that contains test/
+ * @property {NodeJS.ProcessEnv} env
+ * @property {string[]} paths only files whose path contains one of these; empty = all files
+ * @property {boolean} show print the output of the programs
+ * @property {boolean} needsDisplay open windows on a virtual display
+ * @property {AbortSignal} [stop]
+ * @property {(line: string) => void} log
+ */
+
+/** More failures than this have a common cause, so that repeating them is no use. */
+const repeatedMax = 20
+/** Ends a program that hangs. */
+const programMsMax = 40 * 60_000
+
+/** @type {Program} */
+const vitest = {
+  name: 'vitest',
+  command: [inRoot('node_modules/vitest/vitest.mjs'), 'run', '--config=test/vitest.config.ts', '--passWithNoTests'],
+  repeatAlone: ['--lastFailed', '--no-file-parallelism'],
+  resultsOf: (results) => results,
+  opensWindows: false,
+}
+
+/** @type {Program} */
+const playwright = {
+  name: 'playwright',
+  command: [
+    inRoot('node_modules/@playwright/test/cli.js'),
+    'test',
+    '--config=test/playwright.config.ts',
+    '--pass-with-no-tests',
+  ],
+  repeatAlone: ['--last-failed', '--workers=1'],
+  resultsOf: resultsOfPlaywright,
+  opensWindows: true,
+}
+
+/**
+ * Returns the stages of a level, or of the whole suite.
+ * @param {string} [level] unit, integration or e2e
+ * @returns {Stage[]}
+ */
+export function stagesOf(level) {
+  return [
+    { level: 'unit', program: vitest, projects: level ? ['unit'] : ['checks', 'unit'], mayRepeat: false },
+    { level: 'integration', program: vitest, projects: ['integration', 'integration-alone'], mayRepeat: true },
+    { level: 'e2e', program: playwright, projects: ['e2e'], mayRepeat: true },
+    { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true },
+  ].filter((stage) => level === undefined || stage.level === level)
+}
+
+/**
+ * Runs all stages, even if some fail. It is a failure if no test ran: in a stage, or with `paths` in all of them.
+ * @param {Stage[]} stages
+ * @param {Options} options
+ * @returns {Promise<Result[]>}
+ */
+export async function runStages(stages, options) {
+  /** @param {string} name @param {Result[]} results @returns {Result[]} */
+  const orFailure = (name, results) => (results.length > 0 ? results : [{ name, state: 'failed', why: 'no test ran' }])
+  const all = []
+  for (const stage of stages) {
+    if (options.stop?.aborted) break
+    const results = await runStage(stage, options)
+    all.push(...(options.paths.length > 0 ? results : orFailure(stage.projects.join(', '), results)))
+  }
+  return orFailure(options.paths.join(', '), all)
+}
+
+/** @param {Stage} stage @param {Options} options */
+async function runStage(stage, options) {
+  const first = await runOnce(stage, [], options)
+  const failures = first.filter(isRepeatable).length
+  if (!stage.mayRepeat || failures === 0 || failures > repeatedMax || options.stop?.aborted) return first
+  options.log(`repeating ${failures} failed ${failures === 1 ? 'test' : 'tests'} alone`)
+  return afterRepeat(first, await runOnce(stage, stage.program.repeatAlone, options))
+}
+
+/**
+ * Runs the program of a stage. If no result explains why it failed, that is a failure of its own.
+ * @param {Stage} stage
+ * @param {string[]} args
+ * @param {Options} options
+ * @returns {Promise<Result[]>}
+ */
+async function runOnce({ program, projects }, args, { checkout, env, paths, show, needsDisplay, stop }) {
+  const report = path.join(checkout, 'test-results', `${program.name}.json`)
+  fs.rmSync(report, { force: true }) // an old report must not be counted
+  const display = program.opensWindows && needsDisplay ? ['xvfb-run', '-a', '-s', '-screen 0 1920x1080x24'] : []
+  const chosen = projects.map((project) => `--project=${project}`)
+  const [command, ...words] = [...display, process.execPath, ...program.command, ...paths, ...chosen, ...args]
+  const ended = await run(command, words, { cwd: checkout, env, timeoutMs: programMsMax, show, ownGroup: true, stop })
+  const results = fs.existsSync(report) ? program.resultsOf(JSON.parse(fs.readFileSync(report, 'utf8'))) : []
+  if (ended.code === 0 || (ended.code === 1 && results.some(({ state }) => state === 'failed'))) return results
+  const why = ended.code === null ? reasonOf(ended) : `exit code ${ended.code}`
+  return [...results, { name: program.name, state: 'failed', why }]
+}

@@ -1,0 +1,38 @@
+/** Writes the results of vitest for `npm test`. vitest's own JSON report leaves out unhandled errors. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node'
+import { firstLine, type Result } from '../src-main/setup/test-results.mjs'
+
+export class ResultsFile implements Reporter {
+  private root = ''
+
+  onInit({ config }: Vitest): void {
+    this.root = config.root
+  }
+
+  onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
+    const results: Result[] = [
+      ...modules.flatMap((module) => resultsOf(module, relative(join(this.root, 'test'), module.moduleId))),
+      ...unhandled.map((error) => ({
+        name: 'unhandled error',
+        state: 'failed' as const,
+        why: firstLine(error.message),
+      })),
+    ]
+    mkdirSync(join(this.root, 'test-results'), { recursive: true })
+    writeFileSync(join(this.root, 'test-results', 'vitest.json'), JSON.stringify(results, null, 2))
+  }
+}
+
+/** Returns a result for each test, and one for the file if it could not be loaded or one of its hooks failed. */
+function resultsOf(module: TestModule, file: string): Result[] {
+  const tests = [...module.children.allTests()].map((test): Result => {
+    const { state, errors } = test.result()
+    const name = `${file}: ${test.fullName}`
+    if (state === 'pending') return { name, file, state: 'failed', why: 'it did not finish' }
+    return state === 'failed' ? { name, file, state, why: firstLine(errors[0]?.message) } : { name, file, state }
+  })
+  const [error] = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors())
+  return error ? [...tests, { name: file, file, state: 'failed', why: firstLine(error.message) }] : tests
+}
