@@ -1,8 +1,9 @@
 /** Small real servers for the load generator: correct, faulty or silent ones. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { createServer as createHttpServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import { createServer as createTcpServer, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { once } from 'node:events'
+import { freePorts } from '../../../src-main/engine/processes/ports'
 
 export interface Call {
   method: string
@@ -19,19 +20,8 @@ export interface TestServer {
   close(): Promise<void>
 }
 
-/** Returns a port below the ephemeral range, so that no outgoing connection can take it. */
-export async function freePort(): Promise<number> {
-  for (let tries = 0; tries < 100; tries++) {
-    const port = 20_000 + Math.floor(Math.random() * 12_000)
-    const probe = createTcpServer()
-    const isFree = await new Promise<boolean>((resolve) => {
-      probe.once('error', () => resolve(false))
-      probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)))
-    })
-    if (isFree) return port
-  }
-  throw new Error('no free port on 127.0.0.1 between 20000 and 32000')
-}
+/** Returns a port in the range of this worker, so that no lab of another test can take it. */
+export const freePort = async (): Promise<number> => (await freePorts(1))[0]!
 
 /** @param answer is called when the request has been read completely */
 export async function serve(
