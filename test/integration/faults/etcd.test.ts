@@ -56,3 +56,25 @@ expect:
     expect(voters).toContain('n4')
   })
 })
+
+/** Readers stay with the first member as long as it answers; writers leave it as soon as it doesn't. */
+const STALE = `
+faultline: 1
+title: Reads on a member that was cut off
+cluster: { system: etcd, nodes: 3, raft: { reads: local } }
+load:
+  - { name: writers, rate: 60/s, mix: { put: 1 }, keys: 3, client: { connectTimeout: 500ms, readTimeout: 500ms } }
+  - { name: readers, rate: 60/s, mix: { get: 1 }, keys: 3 }
+phases: { warmup: 1s, baseline: 1s, faults: 4s, recovery: 7s }
+timeline: [{ id: cut, at: 0s, for: 3s, fault: partition, mode: drop, target: n1 }]
+expect: [{ metric: linearizable, is: "ok" }]
+`
+
+describe.skipIf(!hasEtcd)('serializable reads that are judged as linearizable', () => {
+  const run = runPlanOnce(STALE)
+
+  it('are a violation', () => {
+    expect(run.report.linearizable.verdict).toBe('violated')
+    expect(run.report.verdict).toBe('NOT_HELD')
+  })
+})
