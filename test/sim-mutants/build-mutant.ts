@@ -2,16 +2,13 @@
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build, type Plugin } from 'vite'
-import type { Found } from './hunt'
+import type * as Hunt from './hunt'
 import type { Edit, Mutant } from './mutants'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** @throws if an edit does not apply, because there would be no mutant */
-export async function buildMutant(
-  { id, edits }: Pick<Mutant, 'id' | 'edits'>,
-  outDir: string,
-): Promise<{ hunt: (seedsMax: number, firstSeed?: number) => Promise<Found> }> {
+export async function buildMutant({ id, edits }: Pick<Mutant, 'id' | 'edits'>, outDir: string): Promise<typeof Hunt> {
   await build({
     root,
     configFile: false,
@@ -26,9 +23,7 @@ export async function buildMutant(
       rolldownOptions: { output: { entryFileNames: `${id}.mjs` } },
     },
   })
-  return (await import(/* @vite-ignore */ pathToFileURL(join(outDir, `${id}.mjs`)).href)) as {
-    hunt: (seedsMax: number, firstSeed?: number) => Promise<Found>
-  }
+  return (await import(/* @vite-ignore */ pathToFileURL(join(outDir, `${id}.mjs`)).href)) as typeof Hunt
 }
 
 /** Applies the edits while files are loaded. The build fails if one of them does not apply. */

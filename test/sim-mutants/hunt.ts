@@ -6,14 +6,14 @@ import { runSimulation } from '../../src-main/sim/simulation'
 
 export interface Found {
   /** The seed that failed, or the last one. */
-  seeds: number
+  seed: number
   failure: Failure | null
 }
 
-export async function hunt(seedsMax: number, firstSeed = 1): Promise<Found> {
-  for (let seed = firstSeed; seed <= seedsMax; seed++) {
+export async function hunt(firstSeed: number, lastSeed: number): Promise<Found> {
+  for (let seed = firstSeed; seed <= lastSeed; seed++) {
     const { failure } = await runSimulation(planOf(seed, { faults: 'all', nodes: null }), judgeHistory)
-    if (failure !== null) return { seeds: seed, failure }
+    if (failure !== null) return { seed, failure }
   }
-  return { seeds: seedsMax, failure: null }
+  return { seed: lastSeed, failure: null }
 }

@@ -1,4 +1,4 @@
-/** The table of mutants in the README: how many seeds each one took, and which invariant it broke. */
+/** The table of mutants in the README: a seed that finds each one, and the invariant that it breaks. */
 import type { Found } from './hunt'
 import type { Mutant } from './mutants'
 
@@ -7,9 +7,9 @@ const END = '<!-- end of mutants -->\n'
 
 export function tableOf(found: readonly (readonly [Mutant, Found])[]): string {
   const rows = found.map(
-    ([{ mistake, what }, { seeds, failure }]) => `| ${mistake} | ${what} | ${seeds} | ${ruleOf(failure)} |`,
+    ([{ mistake, what }, { seed, failure }]) => `| ${mistake} | ${what} | ${seed} | ${ruleOf(failure)} |`,
   )
-  return ['| mistake | mutant | seeds needed | found by |', '|---|---|---|---|', ...rows, ''].join('\n')
+  return ['| mistake | mutant | known seed | found by |', '|---|---|---|---|', ...rows, ''].join('\n')
 }
 
 /** Returns the text between the markers. */

@@ -28,8 +28,8 @@ const hunts = new Map<Mutant, Promise<Found>>()
 function hunted(mutant: Mutant): Promise<Found> {
   const known = hunts.get(mutant)
   if (known !== undefined) return known
-  const firstSeed = (isUpdating ? undefined : seedIn(page, mutant)) ?? mutant.firstSeed
-  const hunt = buildMutant(mutant, outDir).then((built) => built.hunt(mutant.seedsMax, firstSeed))
+  const firstSeed = (isUpdating ? undefined : seedIn(page, mutant)) ?? mutant.firstSeed ?? 1
+  const hunt = buildMutant(mutant, outDir).then((built) => built.hunt(firstSeed, mutant.seedsMax))
   hunts.set(mutant, hunt)
   return hunt
 }
@@ -40,7 +40,7 @@ describe('the simulator finds', () => {
     expect(failure, `not found in ${mutant.seedsMax} seeds`).not.toBeNull()
   })
 
-  it('each after as many seeds and by the same invariant as in the README', { timeout: 600_000 }, async () => {
+  it('each with the same seed and by the same invariant as in the README', { timeout: 600_000 }, async () => {
     const found: [Mutant, Found][] = []
     for (const mutant of mutants) found.push([mutant, await hunted(mutant)])
     if (isUpdating) writeFileSync(TABLE, withTable(page, tableOf(found)))
@@ -49,7 +49,7 @@ describe('the simulator finds', () => {
 
   it('no failure in the unchanged core, and each of the eleven mistakes has a mutant', async () => {
     const { hunt } = await buildMutant({ id: 'none', edits: [] }, outDir)
-    expect((await hunt(3)).failure).toBeNull() // `simulation.test.ts` runs more seeds
+    expect((await hunt(1, 3)).failure).toBeNull() // `simulation.test.ts` runs more seeds
     expect(new Set(mutants.map(({ mistake }) => mistake))).toEqual(
       new Set([
         ...Array.from({ length: 11 }, (_, i) => i + 1),
