@@ -66,8 +66,8 @@ export function withoutNodeSwitches(env) {
 /** The engine runs from this Node version on: SQLite needs N-API 10. An official Electron includes a newer one. */
 export const OLDEST_NODE = '22.14'
 
-/** @param {string} version such as "24.11.0" */
-export const canRunEngine = (version) => isAtLeast(version, OLDEST_NODE)
+/** Node 23 got N-API 10 only with 23.6. @param {string} version such as "24.11.0" */
+export const canRunEngine = (version) => isAtLeast(version, version.startsWith('23.') ? '23.6' : OLDEST_NODE)
 
 /** Compares versions number by number: 3.10.1 is newer than 3.4. @param {string} version @param {string} least */
 export const isAtLeast = (version, least) => version.localeCompare(least, 'en', { numeric: true }) >= 0

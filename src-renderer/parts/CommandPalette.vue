@@ -61,13 +61,11 @@ const commands = computed((): Command[] => [
       navigation.go('scenarios')
     },
   })),
-  ...runs.runs
-    .slice(0, RUNS_MAX)
-    .map(({ run, title, started }) => ({
-      name: `${title}, ${localTime(started)}`,
-      kind: t('app.palette.run'),
-      run: () => void result.open(run),
-    })),
+  ...runs.runs.slice(0, RUNS_MAX).map(({ run, title, started }) => ({
+    name: `${title}, ${localTime(started)}`,
+    kind: t('app.palette.run'),
+    run: () => void result.open(run),
+  })),
 ])
 
 /** Adds a fault to the open plan, or to a new one. */

@@ -97,16 +97,14 @@ export class Comparisons {
 
   /** newest first */
   list(): ComparisonSummary[] {
-    return this.store.comparisons
-      .list()
-      .map(({ comparison, title, startedWallMs, end, trials, result }) => ({
-        comparison,
-        title,
-        started: new Date(startedWallMs).toISOString(),
-        end,
-        trials,
-        sentence: result?.recommendation.sentence ?? null,
-      }))
+    return this.store.comparisons.list().map(({ comparison, title, startedWallMs, end, trials, result }) => ({
+      comparison,
+      title,
+      started: new Date(startedWallMs).toISOString(),
+      end,
+      trials,
+      sentence: result?.recommendation.sentence ?? null,
+    }))
   }
 
   result(id: string): ComparisonOutcome {

@@ -41,8 +41,7 @@ const summary = computed(() =>
     </figcaption>
     <div class="flexible gap-2">
       <p class="scale in-column soft small">
-        <span>{{ duration(slowestMs) }}</span
-        ><span>0 s</span>
+        <span>{{ duration(slowestMs) }}</span><span>0 s</span>
       </p>
       <svg :width="SIZE.width" :height="SIZE.height" role="img" :aria-label="summary">
         <path :d="`M0 0.5H${SIZE.width}M0 ${SIZE.height - 0.5}H${SIZE.width}`" />

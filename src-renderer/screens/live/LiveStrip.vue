@@ -71,8 +71,7 @@ const stopText = computed(() => {
     <div class="figures">
       <div class="phase">
         <p class="line">
-          <strong>{{ phase }}</strong
-          ><span class="soft title" :title="title">{{ title }}</span>
+          <strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span>
         </p>
         <ProgressRoot class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
           <ProgressIndicator class="done" :style="{ width: `${progress * 100}%` }" />

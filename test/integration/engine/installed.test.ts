@@ -3,10 +3,13 @@
  * the desktop app.
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { verbNames } from '../../../src-main/cli/verbs'
+import { canRunEngine, OLDEST_NODE } from '../../../src-main/setup/environment.mjs'
+import { installedPackage } from '../../../src-main/setup/npm-package.mjs'
 import { Sandbox } from './command-line'
 
 const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
@@ -60,5 +63,46 @@ describe('an installed command', () => {
     up.child.kill('SIGINT')
     expect(await up.ended).toMatchObject({ code: 0 })
     expect(existsSync(join(home, 'node_modules/faultline/src-shared'))).toBe(false)
+  })
+})
+
+describe(`under Node ${OLDEST_NODE}, the oldest that it accepts`, () => {
+  let node: string
+  beforeAll(async () => {
+    const found = await installedPackage('node', `${OLDEST_NODE}.0`, { log: () => undefined })
+    if ('problem' in found) throw new Error(found.problem)
+    node = join(found.folder, 'bin/node')
+  })
+  const oldest = (...args: string[]) =>
+    sandbox.launch(node, [join(home, 'node_modules/.bin/faultline'), ...args], { FAULTLINE_NODE_PATH: '' }, home).ended
+
+  it('every verb loads', async () => {
+    for (const verb of verbNames) expect(await oldest(verb, '--help'), verb).toMatchObject({ code: 0, stderr: '' })
+  })
+
+  it('`quick` runs to its end, and its report can be written in all text formats', async () => {
+    const { stdout, stderr } = await oldest('run', 'quick', '--json')
+    const report = JSON.parse(stdout)
+    expect(report, stderr).toMatchObject({
+      end: 'COMPLETED',
+      host: { node: expect.stringContaining(OLDEST_NODE) },
+      linearizable: { verdict: 'ok' },
+    })
+    const formats = 'html,md,csv,junit,json,film'
+    expect(await oldest('report', report.run, '--format', formats, '--out', 'reports')).toMatchObject({ code: 0 })
+  })
+
+  it('the simulator runs', async () => {
+    expect(await oldest('sim', '--seeds', '1')).toMatchObject({ code: 0 })
+  })
+
+  it('the source is checked against the types of that version', () => {
+    const { version } = JSON.parse(readFileSync(join(CHECKOUT, 'node_modules/@types/node/package.json'), 'utf8'))
+    expect(version.startsWith(`${OLDEST_NODE}.`), version).toBe(true)
+  })
+
+  it('versions without N-API 10 are not accepted', () => {
+    const versions = ['20.20.2', '22.13.1', '22.14.0', '23.5.0', '23.6.0', '24.0.0']
+    expect(versions.filter(canRunEngine)).toEqual(['22.14.0', '23.6.0', '24.0.0'])
   })
 })
