@@ -2,6 +2,7 @@
 import type { LiveFrame } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
 import { duration, share } from '@shared/result/numbers'
+import { liveP99Text } from '@shared/result/times'
 import { padded } from '@shared/result/width'
 import { localized, note } from './output'
 
@@ -68,6 +69,7 @@ function statusOf({ nowMs, totalMs, phase, state, reason, isLed, leader, load }:
     ...(isLed ? [leader ? `leader ${leader.node}, term ${leader.term}` : 'no leader'] : []),
     `${load.ok} ok/s, ${load.fail} failed, ${load.unknown} unknown`,
     `availability ${share(load.availability)}`,
-    `p99 ${duration(load.p99)}`,
+    `p99 ${liveP99Text(load)}`,
+    ...(load.failedP50 === null ? [] : [`failed after ${duration(load.failedP50)}`]),
   ].join('  ')
 }

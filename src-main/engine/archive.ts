@@ -15,6 +15,7 @@ import { judgementBeside } from '@shared/result/sections/afterwards'
 import { type Found, toldApart } from '@shared/result/telling-apart'
 import { withRepeats } from '@shared/run/repeat-entries'
 import type { Report, ReportModel, RunLabels, RunSummary } from '@shared/run/report'
+import { withKnownTimes, withRecordedTimes } from '../analysis/judge/earlier-times'
 import { judgeInWorker, rulesOfToday } from '../analysis/judge/judge-in-worker'
 import { isHeld } from '../janitor/lock'
 import { acquireMeasuring } from '../janitor/measuring'
@@ -87,7 +88,7 @@ export class Archive {
   async completeList(mayContinue: () => boolean, signal?: AbortSignal): Promise<void> {
     for (const run of this.store.runsWithoutFigures()) {
       if (!mayContinue()) return
-      if (this.store.hasRun(run)) this.store.addFigures(run)
+      if (this.store.hasRun(run)) this.store.addFigures(run, this.reported(run))
       await nextTurn()
     }
     for (const { run } of this.store.listRuns(isLive).filter(({ verdict }) => verdict === null)) {
@@ -205,10 +206,10 @@ export class Archive {
    */
   async model(run: string): Promise<ReportModel> {
     this.requireRun(run)
-    const stored = this.store.loadModel(run)
+    const stored = this.reported(run)
     if (!stored) return this.firstResult(run)
     const [again, deleted] = [this.store.loadJudgedAgain(run)?.result, this.store.recordsDeleted(run)]
-    const { report, ...rest } = completed(stored)
+    const { report, ...rest } = stored
     return {
       ...rest,
       report: {
@@ -217,6 +218,22 @@ export class Archive {
         ...(deleted !== null && { records_deleted: deleted }),
       },
     }
+  }
+
+  /**
+   * Returns the stored result, or null. That of an earlier version gets its response times, which are stored with it
+   * if they come from the records.
+   */
+  private reported(run: string): ReportModel | null {
+    const stored = this.store.loadModel(run)
+    if (!stored) return null
+    const model = completed(stored)
+    if (model.report.response_ms !== undefined) return model
+    const { plan } = parsePlan(this.planText(run))
+    if (!plan || !this.store.hasRecords(run)) return withKnownTimes(model, plan)
+    const timed = withRecordedTimes(model, plan, this.store.openRecords(run).operations)
+    this.store.saveModel(run, timed)
+    return timed
   }
 
   /**
@@ -272,8 +289,8 @@ export class Archive {
     }
     const model = await this.judge({ database: this.data.database, run }, plan, { signal })
     delete model.report.linearizable.seconds // depends on this computer, not on the recorded run
-    const reported = this.store.loadModel(run) // another process may have judged the run meanwhile
-    if (reported) return completed(reported)
+    const reported = this.reported(run) // another process may have judged the run meanwhile
+    if (reported) return reported
     this.store.saveModel(run, model)
     return model
   }
@@ -292,7 +309,7 @@ export class Archive {
   }
 
   private async judgeOldRun(run: string, withinMs?: number): Promise<boolean> {
-    const stored = this.store.hasRun(run) ? this.store.loadModel(run) : null
+    const stored = this.store.hasRun(run) ? this.reported(run) : null
     if (!stored || !this.store.hasRecords(run)) return true
     const rules = this.rules()
     if (stored.rules === rules || this.store.loadJudgedAgain(run)?.rules === rules) return true
@@ -301,8 +318,7 @@ export class Archive {
     const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs)
     try {
       const { report } = await this.judge({ database: this.data.database, run }, plan, { signal })
-      if (this.store.hasRun(run))
-        this.store.saveJudgedAgain(run, rules, judgementBeside(completed(stored).report, report))
+      if (this.store.hasRun(run)) this.store.saveJudgedAgain(run, rules, judgementBeside(stored.report, report))
       return true
     } catch (error) {
       if (signal?.aborted) return false

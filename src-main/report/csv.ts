@@ -5,7 +5,8 @@
 import { words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Cell, type Column, type Document, plain, type Table } from '@shared/result/document'
-import { duration, quantities } from '@shared/result/numbers'
+import { duration, quantities, type Quantity } from '@shared/result/numbers'
+import { lateName } from '@shared/result/timeline'
 import type { ReportModel, Timeline } from '@shared/run/report'
 
 export const renderCsv = (model: ReportModel): string => csvOf(describeRun(model))
@@ -69,17 +70,25 @@ const named = (columns: Record<string, string>): Column[] => Object.values(colum
 
 function binsOf({ bins }: Timeline, name: string): Named {
   const { outcomes, availability } = words.timeline
-  const columns: Column[] = [
-    { name: words.files.start, quantity: 'moment' },
-    ...[outcomes.ok, outcomes.fail, outcomes.unknown].map((outcome): Column => ({ name: outcome, quantity: 'count' })),
-    { name: availability, quantity: 'share' },
-    ...['p50', 'p99', 'max'].map((quantile): Column => ({ name: quantile, quantity: 'duration' })),
+  const { ok, failed } = words.times.series
+  const late = bins.good?.map((good, i) => bins.ok[i]! - good)
+  const series: [string, Quantity, (number | null)[] | undefined][] = [
+    [words.files.start, 'moment', bins.startMs],
+    [outcomes.ok, 'count', bins.ok],
+    [outcomes.fail, 'count', bins.fail],
+    [outcomes.unknown, 'count', bins.unknown],
+    [availability, 'share', bins.availability],
+    [ok('p50'), 'duration', bins.p50],
+    [ok('p99'), 'duration', bins.p99],
+    [ok('max'), 'duration', bins.max],
+    [failed('p50'), 'duration', bins.failedP50],
+    [failed('max'), 'duration', bins.failedMax],
+    [lateName(bins), 'count', late],
   ]
-  const series = [bins.startMs, bins.ok, bins.fail, bins.unknown, bins.availability, bins.p50, bins.p99, bins.max]
   return {
     name: `${name}: ${words.files.bins(duration(bins.widthMs))}`,
-    columns,
-    rows: bins.startMs.map((_, i) => series.map((values) => values[i] ?? null)),
+    columns: series.map(([title, quantity]) => ({ name: title, quantity })),
+    rows: bins.startMs.map((_, i) => series.map(([, , values]) => values?.[i] ?? null)),
   }
 }
 

@@ -18,6 +18,8 @@ import {
 import { plain, textOf } from '@shared/result/document'
 import { reasonsOf } from '@shared/result/gate'
 import { type RepeatModel, spreadText } from '@shared/result/repeat'
+import { NONE } from '@shared/result/numbers'
+import { failuresText, responseFiguresOf } from '@shared/result/times'
 import type { GateAnswer, GatedPlan } from '@shared/run/gate'
 import type { Repeat } from '@shared/run/repeat'
 import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
@@ -40,6 +42,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
       properties: [
         { name: words.summary.title, value: headlineOf(report) },
         ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(textOf(value, quantity)) })),
+        { name: words.times.failed, value: failuresText(responseFiguresOf(report)) ?? NONE },
         ...missedObjectives(report).map((value) => ({ name: words.objectives.columns.objective, value })),
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
@@ -219,7 +222,7 @@ function gateCases(plan: GatedPlan): Case[] {
 }
 
 const sentenceOf = (one: ExpectationResult, report: Report): string =>
-  `${nameOf(one)}: expected ${one.expected}, observed ${observedText(one, report)}, n = 1. ${whereOf(report)}`
+  `${nameOf(one)}: expected ${one.expected}, ${one.on_failure ? '' : 'observed '}${observedText(one, report)}, n = 1. ${whereOf(report)}`
 
 const whereOf = ({ run }: Pick<Report, 'run'>): string => `Report: faultline report ${run}`
 

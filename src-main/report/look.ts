@@ -11,7 +11,7 @@ const LIGHT = `
 --warning:#805a00; --warning-ground:#fdf4dc;
 --leader:#cc6d0a; --on-leader:#1c0f00; --candidate:#6d1184; --follower:#0498ec; --learner:#033421; --paused:#8e939a; --down:#5d6267;
 --process:#891400; --network:#1f80ee; --storage:#380962; --clock:#b98f01; --resource:#0b7a6c; --traffic:#b83a92; --operator:#5f7a12;
---ok:#6bb898; --fail:#1f2730; --unknown:#7c68c4; --p50:#5b8fc0; --p99:#22303e; --max:#98a2ac; --availability:#2f55c4; --grid:#e9ecef;`
+--ok:#6bb898; --late:#f2c230; --fail:#a00f24; --unknown:#7c68c4; --p50:#5b8fc0; --p99:#22303e; --max:#98a2ac; --availability:#2f55c4; --grid:#e9ecef;`
 
 const DARK = `
 --ground:#14171a; --panel:#1b1f23; --line:#2d343b; --line-strong:#47515b; --text:#e6e9ec; --soft:#a3acb5; --accent:#86a3f9;
@@ -19,7 +19,7 @@ const DARK = `
 --warning:#d9b25c; --warning-ground:#2b2619;
 --leader:#fdc953; --on-leader:#1c0f00; --candidate:#a33bc2; --follower:#63bbf6; --learner:#14744f; --paused:#e8e9ea; --down:#868b92;
 --process:#db3403; --network:#7fd3fa; --storage:#853bcb; --clock:#f9f5b6; --resource:#2fb5a0; --traffic:#f28fcf; --operator:#a8c94f;
---ok:#3f8f72; --fail:#eef1f4; --unknown:#a493e0; --p50:#6d92b8; --p99:#dfe6ee; --max:#7b858f; --availability:#86a3f9; --grid:#262c32;`
+--ok:#3f8f72; --late:#f7e26b; --fail:#e5481f; --unknown:#a493e0; --p50:#6d92b8; --p99:#dfe6ee; --max:#7b858f; --availability:#86a3f9; --grid:#262c32;`
 
 /**
  * Uses system fonts, because Inter would add 65 KB to every file. Only a PDF brings a Chinese one (app/pdf.ts). The
@@ -107,7 +107,7 @@ const FAMILIES = faultFamilies
   .join('')
 
 /** the colours of compared runs; the last three are also dashed */
-const RUNS = ['p50', 'fail', 'leader', 'unknown', 'resource', 'traffic']
+const RUNS = ['p50', 'p99', 'leader', 'unknown', 'resource', 'traffic']
 
 const CHART = `
 figure { margin: 0 }
@@ -142,12 +142,15 @@ svg .in.candidate { fill: #fff }
 svg .plate { fill: var(--ground); opacity: .85 }
 svg .in.stale-leader { paint-order: stroke; stroke: var(--ground); stroke-width: 3px }
 svg .area.ok { fill: var(--ok) }
+svg .area.late { fill: var(--late) }
 svg .area.fail { fill: var(--fail) }
 svg .area.unknown { fill: var(--unknown) }
 svg .line { fill: none; stroke-width: 1.2 }
 svg .line.p50 { stroke: var(--p50) }
 svg .line.p99 { stroke: var(--p99) }
 svg .line.max { stroke: var(--max); stroke-width: .8 }
+svg .line.failed-p50 { stroke: var(--fail); stroke-width: 2.4 }
+svg .line.failed-max { stroke: var(--fail); stroke-dasharray: 2 2 }
 ${comparedLooks.map((look, i) => `svg .line.${look} { stroke: var(--${RUNS[i]}); stroke-dasharray: ${i < 3 ? 'none' : '4 2'} }`).join('\n')}
 svg .line.availability { stroke: var(--availability); stroke-width: 1.5 }
 svg .placed { fill: var(--follower) }
@@ -157,11 +160,14 @@ figcaption p { margin: 8px 0 0 }
 .key { display: inline-block; margin-right: 16px; white-space: nowrap }
 .key i { display: inline-block; width: 14px; height: 10px; margin-right: 6px; background: var(--colour); border: 1px solid var(--colour) }
 .key i.line, .key i.follower, .key i.running, .key i.learner { height: 2px; border: 0; vertical-align: 3px }
+.key i.failed-p50, .key i.failed-max { --colour: var(--fail) }
+.key i.failed-p50 { height: 3px }
+.key i.failed-max { background: repeating-linear-gradient(90deg, var(--colour) 0 2px, transparent 2px 4px) }
 .key i.down { background: none }
 .key i.paused, .key i.stale-leader { background: repeating-linear-gradient(90deg, var(--colour) 0 2px, transparent 2px 5px) }
 .key i.stale-leader { --colour: var(--leader) }
 ${comparedLooks.map((look, i) => `.key i.${look} { --colour: var(--${RUNS[i]}) }`).join('\n')}
-${['leader', 'follower', 'candidate', 'learner', 'paused', 'down', 'ok', 'fail', 'unknown', 'p50', 'p99', 'max'].map((name) => `.key i.${name} { --colour: var(--${name}) }`).join('\n')}
+${['leader', 'follower', 'candidate', 'learner', 'paused', 'down', 'ok', 'late', 'fail', 'unknown', 'p50', 'p99', 'max'].map((name) => `.key i.${name} { --colour: var(--${name}) }`).join('\n')}
 @media screen and (max-width: 700px) {
   body { padding: 20px 16px 48px }
   svg { min-width: 720px }

@@ -13,7 +13,13 @@ const RIGHT = 1026
 export const TIME_AXIS = { from: LEFT / WIDTH, to: RIGHT / WIDTH }
 const LANE = 20
 const CHART_GAP = 16
-const CHART_HEIGHTS: Record<Chart['id'], number> = { requests: 110, availability: 60, latency: 156, 'in-flight': 60 }
+const CHART_HEIGHTS: Record<Chart['id'], number> = {
+  requests: 110,
+  availability: 60,
+  latency: 156,
+  failed: 110,
+  'in-flight': 60,
+}
 /** average width of a character at 11 px */
 const CHAR = 6.2
 
@@ -23,14 +29,15 @@ type X = (ms: number) => number
  * @param moments times in ms that the text links to. Each one has a line, which is visible only after its link was
  *   followed.
  * @param faultAnchor returns the id of a fault's details; null = faults are no links
- * @param heights of the charts
+ * @param otherHeights of the charts, where they differ from those of a report
  */
 export function timelineSvg(
   { timeline: { fromMs, toMs }, others, lanes, charts, summary }: TimelineChart,
   moments: Iterable<number>,
   faultAnchor: ((fault: string) => string) | null,
-  heights = CHART_HEIGHTS,
+  otherHeights: Partial<typeof CHART_HEIGHTS> = {},
 ): Markup {
+  const heights = { ...CHART_HEIGHTS, ...otherHeights }
   const x: X = (ms) => LEFT + ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * (RIGHT - LEFT)
   const chartsTop = 4 + lanes.length * LANE + 10
   const tops = charts.map((_, i) =>

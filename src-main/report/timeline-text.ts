@@ -47,7 +47,10 @@ export function timelineText(
   return [
     line('', written(columns, labels)),
     ...lanes.map((lane) => line(lane.title, drawn(lane, columns, column))),
-    ...charts.flatMap(eachRun).map((chart) => line(chart.title, levels(chart, columns, column))),
+    ...charts
+      .flatMap(eachRun)
+      .flatMap(failuresApart)
+      .map((chart) => line(chart.title, levels(chart, columns, column))),
     line('', [...states].map((state) => `${SIGNS[state]} ${words.timeline.states[state]}`).join('  ')),
   ]
 }
@@ -56,6 +59,18 @@ export function timelineText(
 function eachRun(chart: Chart): Chart[] {
   if (!chart.series.some(({ look }) => look === comparedLooks[0])) return [chart]
   return chart.series.map((one) => ({ ...chart, title: `${one.name} ${chart.title}`, series: [one] }))
+}
+
+/** Characters have no colour, so the response times of failed requests have a line of their own, if there are any. */
+function failuresApart(chart: Chart): Chart[] {
+  const failed = chart.series.filter(({ look }) => look === 'failed-p50')
+  const others = { ...chart, series: chart.series.filter(({ look }) => !look.startsWith('failed')) }
+  const hasFailures = failed.some(({ points }) => points.some(([, ms]) => !Number.isNaN(ms)))
+  if (!hasFailures) return [others]
+  return [
+    { ...others, title: words.times.okLine },
+    { ...chart, title: words.times.failedLine, series: failed },
+  ]
 }
 
 interface Mark {
@@ -88,7 +103,7 @@ function drawn({ spans, outlines }: Lane, columns: number, column: (ms: number) 
 
 /**
  * Draws the last series, which is in front in a chart. Each character shows the worst value of its time: the lowest
- * one, or the highest latency.
+ * one, or the longest time.
  */
 function levels(
   { axis: { kind, min, max, label }, series }: Chart,

@@ -207,4 +207,6 @@ CREATE TABLE repeat_run (
 ) STRICT;
 CREATE INDEX repeat_run_of ON repeat_run (repeat_id);
 `,
+  // Response times and the share of failures for the list of runs, as JSON.
+  'ALTER TABLE run_entry ADD COLUMN response TEXT',
 ]

@@ -22,13 +22,15 @@ interface ListRow
   recovery: RunFigures['recovery'] | null
   faults: string
   drill: string
+  response: string
   records_deleted_ms: number | null
 }
 
 const LIST = `
 SELECT run, lab, title, started_wall_ms, end, stopped_by, CAST(round(ended_ns / 1e6) AS INTEGER) AS duration_ms, verdict, valid, plan_sha256 AS sha256, seed,
   ifnull(note, '') AS note, ifnull(tags, '[]') AS tags, ifnull(reasons, '[]') AS reasons,
-  availability, p99_ms, recovery, recovery_ms, ifnull(faults, '[]') AS faults, ifnull(drill, 'null') AS drill, records_deleted_ms
+  availability, p99_ms, recovery, recovery_ms, ifnull(faults, '[]') AS faults, ifnull(drill, 'null') AS drill,
+  ifnull(response, 'null') AS response, records_deleted_ms
 FROM run LEFT JOIN run_entry ON run_id = run.id ORDER BY started_wall_ms DESC, run.id DESC`
 
 /** Returns all runs, newest first. */
@@ -53,6 +55,7 @@ function summaryOf(
     recovery_ms,
     faults,
     drill,
+    response,
     records_deleted_ms,
     ...same
   }: ListRow,
@@ -71,6 +74,7 @@ function summaryOf(
         : {
             availability,
             p99_ms,
+            response: JSON.parse(response) as RunFigures['response'],
             recovery,
             recovery_ms,
             faults: JSON.parse(faults) as string[],
@@ -81,25 +85,28 @@ function summaryOf(
 }
 
 const SAVE_FIGURES = `
-INSERT INTO run_entry (run_id, reasons, availability, p99_ms, recovery, recovery_ms, faults, drill) VALUES (@id, @reasons, @availability, @p99_ms, @recovery, @recovery_ms, @faults, @drill)
-ON CONFLICT (run_id) DO UPDATE SET reasons = @reasons, availability = @availability, p99_ms = @p99_ms, recovery = @recovery, recovery_ms = @recovery_ms, faults = @faults, drill = @drill`
+INSERT INTO run_entry (run_id, reasons, availability, p99_ms, recovery, recovery_ms, faults, drill, response)
+VALUES (@id, @reasons, @availability, @p99_ms, @recovery, @recovery_ms, @faults, @drill, @response)
+ON CONFLICT (run_id) DO UPDATE SET reasons = @reasons, availability = @availability, p99_ms = @p99_ms, recovery = @recovery, recovery_ms = @recovery_ms, faults = @faults, drill = @drill, response = @response`
 
 /** @param model null = the stored result is damaged */
 export function saveFigures(database: Database.Database, id: number, model: ReportModel | null): void {
   const none: RunFigures = {
     availability: null,
     p99_ms: null,
+    response: null,
     recovery: 'not measured',
     recovery_ms: null,
     faults: [],
     drill: null,
   }
-  const { faults, drill, ...figures } = model === null ? none : figuresOf(model)
+  const { faults, drill, response, ...figures } = model === null ? none : figuresOf(model)
   database.prepare(SAVE_FIGURES).run({
     id,
     ...figures,
     faults: JSON.stringify(faults),
     drill: JSON.stringify(drill),
+    response: JSON.stringify(response),
     reasons: JSON.stringify(model?.report.invalid ?? []),
   })
 }
@@ -107,7 +114,7 @@ export function saveFigures(database: Database.Database, id: number, model: Repo
 /** Returns the judged runs whose key figures are missing because an earlier version judged them, newest first. */
 export function runsWithoutFigures(database: Database.Database): string[] {
   const sql =
-    'SELECT run FROM run LEFT JOIN run_entry ON run_id = run.id WHERE verdict IS NOT NULL AND recovery IS NULL ORDER BY started_wall_ms DESC'
+    'SELECT run FROM run LEFT JOIN run_entry ON run_id = run.id WHERE verdict IS NOT NULL AND response IS NULL ORDER BY started_wall_ms DESC'
   return database.prepare<[], string>(sql).pluck().all()
 }
 

@@ -103,8 +103,8 @@ export function openStore(path: string, options: OpenOptions = {}) {
     listRuns: (isLive: IsLive): RunSummary[] => attempt('listing runs', () => listRuns(database, isLive)),
     /** Returns the runs that an earlier version judged without storing their key figures, newest first. */
     runsWithoutFigures: (): string[] => attempt('listing runs', () => runsWithoutFigures(database)),
-    addFigures: (run: string): void =>
-      attempt('saving key figures', () => saveFigures(database, idOf(run), read.model(idOf(run)))),
+    addFigures: (run: string, model = read.model(idOf(run))): void =>
+      attempt('saving key figures', () => saveFigures(database, idOf(run), model)),
     saveLabels: (run: string, labels: RunLabels): void =>
       attempt('saving a note', () => saveLabels(database, idOf(run), labels)),
     /** Deletes the records of a run and keeps its result. */

@@ -21,27 +21,31 @@ const canvas = ref<InstanceType<typeof VChart>>()
 const COLOURS: Record<SeriesLook, keyof Palette> = {
   ...{
     ok: 'ok',
-    late: 'max',
+    late: 'late',
     fail: 'fail',
     unknown: 'unknown',
     availability: 'availability',
     p50: 'p50',
     p99: 'p99',
     max: 'max',
+    'failed-p50': 'fail',
+    'failed-max': 'fail',
   },
   ...{
     recent: 'p50',
-    overdue: 'fail',
+    overdue: 'late',
     'run-a': 'p50',
-    'run-b': 'fail',
+    'run-b': 'p99',
     'run-c': 'leader',
     'run-d': 'unknown',
     'run-e': 'resource',
     'run-f': 'traffic',
   },
 }
-const isDashed = ({ look }: Series): boolean =>
-  look === 'max' || look === 'run-d' || look === 'run-e' || look === 'run-f'
+const isMaximum = ({ look }: Series): boolean => look === 'max' || look === 'failed-max'
+const isDashed = (series: Series): boolean => isMaximum(series) || ['run-d', 'run-e', 'run-f'].includes(series.look)
+/** Failures differ from the other lines in width as well as in colour. */
+const widthOf = ({ look }: Series): number => (look === 'failed-p50' || look === 'overdue' ? 2.5 : 1.25)
 
 /** Without x labels, because the stack draws one time axis for all rows. */
 function axes(): Record<string, unknown> {
@@ -85,8 +89,8 @@ function lineOf(series: Series, order: number): Record<string, unknown> {
     emphasis: { disabled: true },
     lineStyle: {
       color,
-      width: isArea ? 0 : 1.25,
-      type: isDashed(series) ? (series.look === 'max' ? [2, 2] : [5, 2]) : 'solid',
+      width: isArea ? 0 : widthOf(series),
+      type: isDashed(series) ? (isMaximum(series) ? [2, 2] : [5, 2]) : 'solid',
     },
     itemStyle: { color },
     ...(isArea ? { areaStyle: { color, opacity: 1 } } : {}),
@@ -95,7 +99,7 @@ function lineOf(series: Series, order: number): Record<string, unknown> {
 
 function draw(): void {
   const option = { animation: false, aria: { enabled: false }, ...axes(), series: props.chart.series.map(lineOf) }
-  canvas.value?.setOption(option, { lazyUpdate: true, silent: true })
+  canvas.value?.setOption(option, { lazyUpdate: true, silent: true, replaceMerge: 'series' })
 }
 
 onMounted(draw)

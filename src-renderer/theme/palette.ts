@@ -8,6 +8,7 @@ const TOKENS = {
   grid: '--grid',
   panel: '--panel',
   ok: '--series-ok',
+  late: '--series-late',
   fail: '--series-fail',
   unknown: '--series-unknown',
   p50: '--series-p50',

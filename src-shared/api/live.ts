@@ -80,11 +80,15 @@ export const liveFrame = z.object({
      * count too
      */
     availability: z.number().nullable(),
-    /** latencies in ms over the last `latencyOverMs`; null = too few requests */
+    /** response times in ms of all requests of the last `latencyOverMs`; null = too few requests */
     p50: z.number().nullable(),
     p99: z.number().nullable(),
     max: z.number().nullable(),
+    /** the slowest requests are still waiting, so the true P99 is higher */
+    isP99AtLeast: z.boolean(),
     latencyOverMs: z.number(),
+    /** median response time of the requests that failed */
+    failedP50: z.number().nullable(),
     /** requests without an answer yet, and the age of the oldest one in ms (null = none) */
     inFlight: z.number(),
     oldestMs: z.number().nullable(),
@@ -100,10 +104,15 @@ export const liveFrame = z.object({
       good: z.number(),
       fail: z.number(),
       unknown: z.number(),
-      /** latencies as in `load`, at the end of the bin */
+      /** response times at the end of the bin: of the ok requests in the window of `load`, if one is a second old at most */
       p50: z.number().nullable(),
       p99: z.number().nullable(),
       max: z.number().nullable(),
+      /** of the requests that failed in the last second */
+      failedP50: z.number().nullable(),
+      failedMax: z.number().nullable(),
+      /** age of the oldest request in flight, if it is overdue */
+      waitingMs: z.number().nullable(),
       /** requests in flight at the end of the bin, and how many of them for more than a second */
       inFlight: z.number(),
       overdue: z.number(),
@@ -186,3 +195,6 @@ export const liveFrame = z.object({
 })
 
 export type LiveFrame = z.infer<typeof liveFrame>
+
+/** Times of recent requests in ms; null = too few requests. */
+export type LiveTimes = Pick<LiveFrame['load'], 'p50' | 'p99' | 'max'>

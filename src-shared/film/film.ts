@@ -4,6 +4,7 @@
  */
 import { filmWords, words } from '../languages'
 import { faultKinds } from '../plan/faults'
+import { failedShareOf } from '../run/response'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { FaultRecord, NodeState, ReportModel, Timeline } from '../run/report'
 
@@ -25,7 +26,10 @@ export interface FilmFault {
 
 export interface Film extends Pick<Timeline, 'fromMs' | 'toMs' | 'nodes' | 'leadership'> {
   faults: FilmFault[]
-  bins: Pick<Timeline['bins'], 'widthMs' | 'availability' | 'max'>
+  bins: Pick<Timeline['bins'], 'widthMs' | 'availability' | 'max' | 'failedP50'> & {
+    /** ratio of the requests in the window of each bin that failed */
+    failedShare: (number | null)[]
+  }
   /** times of the events, in ascending order */
   events: number[]
   stateNames: Record<NodeState, string>
@@ -41,7 +45,13 @@ export function filmOf(
   const ids = nodes.map(({ id }) => id)
   return {
     ...{ fromMs, toMs, nodes, leadership },
-    bins: { widthMs: bins.widthMs, availability: bins.availability, max: bins.max },
+    bins: {
+      widthMs: bins.widthMs,
+      availability: bins.availability,
+      max: bins.max,
+      failedP50: bins.failedP50,
+      failedShare: failedShares(timeline),
+    },
     faults: timeline.faults.flatMap((fault) =>
       fault.effective
         ? [
@@ -101,4 +111,14 @@ export function linksOfCalls({ calls }: Pick<FaultRecord, 'calls'>, nodes: reado
     return from === undefined ? [] : [`${nodes.includes(from) ? from : 'client'}->${to}`]
   })
   return [...new Set(named)].sort()
+}
+
+function failedShares({ bins, availabilityWindowMs }: Timeline): (number | null)[] {
+  const windowBins = Math.round(availabilityWindowMs / bins.widthMs)
+  return bins.startMs.map((_, bin) => {
+    const sumOf = (counts: readonly number[]): number =>
+      counts.slice(Math.max(0, bin - windowBins + 1), bin + 1).reduce((sum, count) => sum + count, 0)
+    const ok = sumOf(bins.ok)
+    return failedShareOf({ ok, total: ok + sumOf(bins.fail) + sumOf(bins.unknown) })
+  })
 }

@@ -13,7 +13,11 @@ export interface ClusterState {
   faults: FilmFault[]
   /** over the sliding window that ends at this time; null = no requests */
   availability: number | null
+  /** longest response time of a request that was ok */
   maxMs: number | null
+  /** ratio of requests that failed, and their median response time */
+  failedShare: number | null
+  failedMs: number | null
 }
 
 const STRENGTH: readonly FilmFault['effect'][] = ['slow', 'touched', 'cut']
@@ -45,5 +49,7 @@ export function stateAt(film: Film, timeMs: number): ClusterState {
     ),
     availability: film.bins.availability[bin] ?? null,
     maxMs: film.bins.max[bin] ?? null,
+    failedShare: film.bins.failedShare[bin] ?? null,
+    failedMs: film.bins.failedP50?.[bin] ?? null,
   }
 }

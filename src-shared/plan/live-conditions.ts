@@ -33,7 +33,7 @@ const MARGIN = 1.25
 
 function problemOf(condition: LiveCondition, plan: Plan): string | null {
   const { metric } = condition
-  if (metric === 'latency.p99' && (peakRatePerS(plan) * LATENCY_WINDOW.mostMs) / 1_000 < MARGIN * P99_REQUESTS_MIN) {
+  if (metric.endsWith('.p99') && (peakRatePerS(plan) * LATENCY_WINDOW.mostMs) / 1_000 < MARGIN * P99_REQUESTS_MIN) {
     return `will hardly ever trigger: ${metric} needs ${P99_REQUESTS_MIN} requests within ${formatDuration(LATENCY_WINDOW.mostMs)}, and the load has ${formatRate(peakRatePerS(plan))}`
   }
   const { most, why } = highestOf(metric, plan)
@@ -62,6 +62,8 @@ function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: string
       return { most: 1 }
     case 'latency.p50':
     case 'latency.p99':
+    case 'response.p50':
+    case 'response.p99':
       return { most: longestMs, why: 'clients give up then' }
     case 'overdue':
       return longestMs > 1_000

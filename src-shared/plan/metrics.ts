@@ -18,6 +18,13 @@ interface MetricMeaning {
   words?: readonly string[]
 }
 
+const percentile = (help: string): MetricMeaning => ({
+  unit: 'duration',
+  help,
+  narrowedBy: ['fault', 'phase', 'op', 'group'],
+  isDiluted: true,
+})
+
 const all = {
   availability: {
     unit: 'ratio',
@@ -37,37 +44,26 @@ const all = {
     narrowedBy: ['fault', 'phase', 'op', 'group'],
     isDiluted: true,
   },
-  'latency.p50': {
+  'latency.p50': percentile('median response time; a failed request counts as timed out'),
+  'latency.p90': percentile('90th percentile; a failed request counts as timed out'),
+  'latency.p95': percentile('95th percentile; a failed request counts as timed out'),
+  'latency.p99': percentile('99th percentile; a failed request counts as timed out'),
+  'latency.p999': percentile('99.9th percentile; a failed request counts as timed out; needs 1,000 requests'),
+  'latency.max': {
     unit: 'duration',
-    help: 'median response time',
+    help: 'longest response time; a failed request counts as timed out',
     narrowedBy: ['fault', 'phase', 'op', 'group'],
-    isDiluted: true,
   },
-  'latency.p90': {
+  'response.p50': percentile('median time that clients waited, whatever the outcome'),
+  'response.p90': percentile('90th percentile of the time that clients waited, whatever the outcome'),
+  'response.p95': percentile('95th percentile of the time that clients waited, whatever the outcome'),
+  'response.p99': percentile('99th percentile of the time that clients waited, whatever the outcome'),
+  'response.p999': percentile('99.9th percentile of the time that clients waited; needs 1,000 requests'),
+  'response.max': {
     unit: 'duration',
-    help: 'response time of 90 % of the requests or less',
+    help: 'longest time that a client waited, whatever the outcome',
     narrowedBy: ['fault', 'phase', 'op', 'group'],
-    isDiluted: true,
   },
-  'latency.p95': {
-    unit: 'duration',
-    help: 'response time of 95 % of the requests or less',
-    narrowedBy: ['fault', 'phase', 'op', 'group'],
-    isDiluted: true,
-  },
-  'latency.p99': {
-    unit: 'duration',
-    help: 'response time of 99 % of the requests or less',
-    narrowedBy: ['fault', 'phase', 'op', 'group'],
-    isDiluted: true,
-  },
-  'latency.p999': {
-    unit: 'duration',
-    help: 'response time of 99.9 % of the requests or less; needs 1,000 requests',
-    narrowedBy: ['fault', 'phase', 'op', 'group'],
-    isDiluted: true,
-  },
-  'latency.max': { unit: 'duration', help: 'longest response time', narrowedBy: ['fault', 'phase', 'op', 'group'] },
   recovery: {
     unit: 'duration',
     help: 'time from the effect of a fault until requests succeed again for good',
@@ -139,6 +135,8 @@ export const liveMetrics = {
   availability: { unit: 'ratio', help: 'good requests of the last second, by the first objective' },
   'latency.p50': { unit: 'duration', help: 'median response time of the last second or 100 requests' },
   'latency.p99': { unit: 'duration', help: '99th percentile of the last second or 100 requests' },
+  'response.p50': { unit: 'duration', help: 'as latency.p50, but a failed request counts with the time that it took' },
+  'response.p99': { unit: 'duration', help: 'as latency.p99, but a failed request counts with the time that it took' },
   rate: { unit: 'rate', help: 'requests answered in the last second' },
   in_flight: { unit: 'count', help: 'requests without an answer yet' },
   overdue: { unit: 'count', help: 'requests without an answer for more than a second' },

@@ -2,7 +2,7 @@
  * The charts of a time axis: scales with readable ticks, and series as points. The window draws them on a canvas,
  * reports as SVG.
  *
- * Every axis has a unit, rates start at zero, and latencies have a logarithmic axis.
+ * Every axis has a unit, rates start at zero, and response times have a logarithmic axis.
  */
 import { words } from '../languages'
 import { PERCENT } from './numbers'
@@ -26,6 +26,8 @@ export type SeriesLook =
   | 'p50'
   | 'p99'
   | 'max'
+  | 'failed-p50'
+  | 'failed-max'
   | 'recent'
   | 'overdue'
   | (typeof comparedLooks)[number]
@@ -47,7 +49,7 @@ export interface ValueAxis {
 }
 
 export interface Chart {
-  id: 'requests' | 'availability' | 'latency' | 'in-flight'
+  id: 'requests' | 'availability' | 'latency' | 'failed' | 'in-flight'
   title: string
   /** unit and window */
   caption: string
@@ -102,18 +104,40 @@ export function availabilityChart(points: Points, caption: string): Chart {
   }
 }
 
-export function latencyChart(points: { p50: Points; p99: Points; max: Points }, caption: string): Chart {
+/** Response times in ms. */
+export interface ResponseTimes {
+  /** of the requests that were ok */
+  p50: Points
+  p99: Points
+  max: Points
+  /** of the others; absent = not known */
+  failed?: { p50: Points; max: Points }
+  /** in a run in progress: the age of the oldest request, while it is overdue */
+  waiting?: Points
+}
+
+/** Draws successes and failures apart, so that failing fast looks different from hanging. */
+export function responseChart({ failed, waiting, ...ok }: ResponseTimes, caption: string): Chart {
+  const line = (look: SeriesLook, name: string, points: Points): Series => ({
+    look,
+    name,
+    kind: 'line',
+    points: aboveZero(points),
+  })
+  const { series: named } = words.times
+  const series = [
+    ...(['max', 'p50', 'p99'] as const).map((one) => line(one, named.ok(words.latencies[one]), ok[one])),
+    ...(failed
+      ? (['max', 'p50'] as const).map((one) => line(`failed-${one}`, named.failed(words.latencies[one]), failed[one]))
+      : []),
+    ...(waiting ? [line('overdue', words.times.waiting, waiting)] : []),
+  ]
   return {
     id: 'latency',
     title: say.latency,
     caption,
-    axis: latencyAxis([...points.p50, ...points.p99, ...points.max]),
-    series: (['max', 'p50', 'p99'] as const).map((look) => ({
-      look,
-      name: words.latencies[look],
-      kind: 'line',
-      points: aboveZero(points[look]),
-    })),
+    axis: latencyAxis(series.flatMap(({ points }) => points)),
+    series,
   }
 }
 

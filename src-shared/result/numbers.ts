@@ -14,11 +14,12 @@ export interface QuantityFormat {
   text(value: number): string
 }
 
-/** duration and moment are in ms, moments since load start. share is a ratio, 0…1. rate is per second. */
+/** duration and moment are in ms, moments since load start. Shares are ratios, 0…1. rate is per second. */
 export const quantities = {
   duration: { unit: 'ms', inUnit: (ms) => ms, text: durationText },
   moment: { unit: 's', inUnit: (ms) => ms / 1_000, text: momentText },
   share: { unit: '%', inUnit: (ratio) => ratio * 100, text: shareText },
+  roughShare: { unit: '%', inUnit: (ratio) => ratio * 100, text: roughShareText },
   count: { unit: '', inUnit: (value) => value, text: countText },
   rate: { unit: 'per second', inUnit: (value) => value, text: rateText },
   factor: { unit: '', inUnit: (value) => value, text: (value) => trimmed(value, 2) },
@@ -43,6 +44,8 @@ export const duration = orNone(durationText)
 export const moment = orNone(momentText)
 /** a ratio as a percentage, rounded down so that only 1 becomes 100 %: 99.31 % */
 export const share = orNone(shareText)
+/** a ratio of failures with two significant digits, and more where it would look like 100 %: 0.0042 %, 1.4 %, 38 % */
+export const roughShare = orNone(roughShareText)
 /** 11,003 */
 export const count = orNone(countText)
 /** as in plans: 38.2/s */
@@ -91,6 +94,10 @@ function shareText(ratio: number): string {
   if (ratio === 1) return `100${PERCENT}`
   const decimals = ratio >= 0.9995 && ratio < 1 ? 4 : 2
   return `${signed(Math.floor(ratio * 100 * 10 ** decimals + 1e-9) / 10 ** decimals, decimals)}${PERCENT}`
+}
+
+function roughShareText(ratio: number): string {
+  return ratio >= 0.995 ? shareText(ratio) : `${Number((ratio * 100).toPrecision(2))}${PERCENT}`
 }
 
 function countText(value: number): string {

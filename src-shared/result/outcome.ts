@@ -9,10 +9,10 @@ import { faultKinds } from '../plan/faults'
 import { type Metric, metrics } from '../plan/metrics'
 import { PLAYGROUND_TITLE } from '../plan/playground'
 import type { ExpectationResult, FaultResult, Report, RunEnd, RunSummary, Verdict } from '../run/report'
-import type { LatencyMs } from '../run/latency'
 import type { Figure, Tone } from './document'
 import { together } from './grammar'
 import { count, duration, factor, PERCENT, rate, share } from './numbers'
+import { observedTime, responseFigure } from './times'
 
 const say = words.outcome
 
@@ -90,7 +90,7 @@ function decisionOf(report: Report): string {
       const missed = expectations.filter(({ held }) => held === false)
       return say.missed(
         all,
-        missed.map((one) => say.missedOne(nameOf(one), observedText(one, report), one.expected)),
+        missed.map((one) => missedText(one, report)),
       )
     }
     case 'INCONCLUSIVE': {
@@ -107,6 +107,11 @@ function decisionOf(report: Report): string {
       return say.inconclusive(met, all, why)
     }
   }
+}
+
+function missedText(one: ExpectationResult, report: Report): string {
+  const sentence = one.on_failure ? say.missedByFailures : say.missedOne
+  return sentence(nameOf(one), observedText(one, report), one.expected)
 }
 
 /** Returns the reasons why a run is invalid, as sentences. */
@@ -149,11 +154,9 @@ export function nameOf(expectation: Omit<ExpectationResult, 'expected' | 'observ
   return say.named(metric, [...time, ...parts])
 }
 
-/** Formats the observed value in its unit. For latencies it adds how many requests had no answer. */
-export function observedText(
-  { metric, fault, observed, held, unanswered = 0 }: ExpectationResult,
-  report: Pick<Report, 'goodput' | 'faults'>,
-): string {
+/** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
+export function observedText(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): string {
+  const { metric, fault, observed, held } = expectation
   if (observed === null) {
     if (metric === 'caught_up') return held === false ? say.notCaughtUp : say.notMeasured
     const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
@@ -171,7 +174,7 @@ export function observedText(
     case 'count':
       return Number.isInteger(observed) ? count(observed) : factor(observed)
     default:
-      return unanswered === 0 ? duration(observed) : `${duration(observed)} (${say.unanswered(count(unanswered))})`
+      return observedTime(observed, expectation)
   }
 }
 
@@ -222,9 +225,9 @@ export function atPrecision(ms: number, { goodput }: Pick<Report, 'goodput'>): n
   return Math.ceil(Number((ms / stepMs).toFixed(6))) * stepMs
 }
 
-/** Returns availability, P99 latency and recovery. */
+/** Returns availability, P99 response time and recovery. */
 export function keyFigures(report: Report): Figure[] {
-  const { requests, availability, latency_ms: latency } = report
+  const { requests, availability } = report
   const good = report.slos?.[0]?.good ?? requests.ok
   return [
     {
@@ -233,17 +236,9 @@ export function keyFigures(report: Report): Figure[] {
       value: availability.requests,
       note: say.goodRequests(count(good), count(requests.total)),
     },
-    { name: say.p99, quantity: 'duration', value: latency.p99, note: coverageOf(latency) },
+    responseFigure(report),
     { name: say.recovery, quantity: 'duration', ...recoveryFigure(report) },
   ]
-}
-
-/** Says which requests the P99 covers, and how many of them had no answer. */
-function coverageOf({ p99, requests, unanswered }: LatencyMs): string {
-  if (requests === undefined || unanswered === undefined) return say.coverageUnknown
-  return p99 === null
-    ? say.tooFew(count(requests))
-    : say.coverage(count(requests), unanswered === 0 ? null : count(unanswered))
 }
 
 /**
@@ -294,6 +289,11 @@ function isFromEnd(id: string, { faults }: Report): boolean {
   return startOf(fault) !== fault.effective_ms
 }
 
+function noImpactNote({ requests, response_ms: times }: Report): string {
+  const slowestMs = times?.ok.max ?? 0
+  return slowestMs >= SLOW_MS && requests.ok === requests.total ? say.slow(duration(slowestMs)) : say.continued
+}
+
 function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
   const longest = headlineRecovery(report)
   switch (longest?.kind) {
@@ -310,10 +310,7 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
         note: isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id),
       }
     case 'no impact':
-      return {
-        value: say.noImpact,
-        note: (report.latency_ms.max ?? 0) >= SLOW_MS ? say.slow(duration(report.latency_ms.max!)) : say.continued,
-      }
+      return { value: say.noImpact, note: noImpactNote(report) }
     case 'not measured':
       if (report.faults.some(({ good_before }) => good_before !== undefined))
         return { value: say.notMeasured, note: say.badBeforeFault }

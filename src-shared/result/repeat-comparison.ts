@@ -5,6 +5,7 @@
 import { configurationWords, repeatWords, words } from '../languages'
 import { planDifferences, type PlanDifference } from '../plan/difference'
 import { isDisturbed, type Repeat } from '../run/repeat'
+import { typicalResponse } from '../run/repeat-entries'
 import type { ReportModel, RunFigures } from '../run/report'
 import { finite, median } from '../stats/quantiles'
 import { differenceOf, fewestValues, holm } from '../stats/ranks'
@@ -14,6 +15,7 @@ import { type Cell, type Document, note, section, table, warning } from './docum
 import { duration, share } from './numbers'
 import { type RepeatModel, trackOf } from './repeat'
 import { repeatOf } from './repeat-summary'
+import { failuresText } from './times'
 
 const say = repeatWords.comparison
 const ALPHA = 0.05
@@ -51,7 +53,12 @@ const figures = {
     text: share,
     value: ({ availability }: RunFigures) => availability,
   },
-  latency_p99_ms: { name: words.outcome.p99, text: duration, value: ({ p99_ms }: RunFigures) => p99_ms },
+  latency_p99_ms: { name: 'latency.p99', text: duration, value: ({ p99_ms }: RunFigures) => p99_ms },
+  response_p99_ms: {
+    name: words.outcome.p99,
+    text: duration,
+    value: ({ response }: RunFigures) => response?.p99_ms ?? null,
+  },
   recovery_ms: {
     name: words.runs.recovery,
     text: duration,
@@ -59,6 +66,9 @@ const figures = {
       recovery === 'restored' ? ms : recovery === 'no impact' ? 0 : recovery === 'not restored' ? Infinity : null,
   },
 } as const
+
+/** Scripts also get the latency, in which a failed request counts at its time limit. People see the response time. */
+const isShown = ({ metric }: Pick<FigureComparison, 'metric'>): boolean => metric !== 'latency_p99_ms'
 
 /** @returns a repeat of one run */
 export function repeatOfOne(model: ReportModel): RepeatModel {
@@ -81,7 +91,11 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
       ? []
       : [{ metric, a: finite(median(of!)), b: finite(median(than!)), ...differenceOf(than!, of!) }]
   })
-  const adjusted = holm(found.map(({ p }) => p))
+  // The two P99s are one question, so each is adjusted without the other.
+  const adjustedOf = (one: (typeof found)[number]): number => {
+    const family = found.filter((other) => (isShown(one) ? isShown(other) : other.metric !== 'response_p99_ms'))
+    return holm(family.map(({ p }) => p))[family.indexOf(one)]!
+  }
   const metrics = found.map(({ metric, a: first, b: second, value, low, high }, i): FigureComparison => ({
     metric,
     a: first,
@@ -89,9 +103,10 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
     difference: finite(value),
     low: finite(low),
     high: finite(high),
-    p_adjusted: adjusted[i]!,
+    p_adjusted: adjustedOf(found[i]!),
   }))
   const changed = metrics
+    .filter(isShown)
     .filter(({ p_adjusted: p }) => p < ALPHA)
     .map(({ metric, a: first, b: second }) =>
       say.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)),
@@ -109,17 +124,19 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
   }
 }
 
-function valuesOf({ runs }: Repeat, metric: keyof typeof figures): number[] {
-  return runs
-    .filter((run) => run.counts && !isDisturbed(run))
-    .flatMap((run) => figures[metric].value(run.figures) ?? [])
-}
+const countedFigures = ({ runs }: Repeat): RunFigures[] =>
+  runs.filter((run) => run.counts && !isDisturbed(run)).map((run) => run.figures)
+
+const valuesOf = (result: Repeat, metric: keyof typeof figures): number[] =>
+  countedFigures(result).flatMap((one) => figures[metric].value(one) ?? [])
 
 const textOf = (metric: keyof typeof figures, value: number | null): string =>
   value === null ? repeatWords.notReached : figures[metric].text(value)
 
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
-  const { summary, differences, metrics, held, of } = compareRepeats(a, b)
+  const { summary, differences, metrics: all, held, of } = compareRepeats(a, b)
+  const metrics = all.filter(isShown)
+  const failures = [a, b].map(({ result }) => failuresText(typicalResponse(countedFigures(result))))
   const letters = ['A', 'B'] as const
   const { metric: name, difference, range, p } = say.columns
   const rows = metrics.map(({ metric, a: from, b: to, difference: by, low, high, p_adjusted }): Cell[] => [
@@ -137,7 +154,11 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
     table(
       'metrics',
       [name, ...letters, difference, range, p],
-      [[say.held, ...held.map((count, i) => repeatWords.heldIn(count, of[i]!)), null, null, null], ...rows],
+      [
+        [say.held, ...held.map((count, i) => repeatWords.heldIn(count, of[i]!)), null, null, null],
+        ...rows,
+        [words.times.failed, ...failures, null, null, null],
+      ],
     ),
     differences.length > 0 && differencesTable(differences, letters),
     note(say.method),

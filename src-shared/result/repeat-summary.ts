@@ -13,6 +13,7 @@ import {
   verdictOf,
 } from '../run/repeat'
 import type { ExpectationResult, Report } from '../run/report'
+import { failedShareOf } from '../run/response'
 import { ascending, finite, median } from '../stats/quantiles'
 import { medianInterval } from '../stats/ranks'
 import { firstNumber } from '../stats/search'
@@ -70,7 +71,7 @@ const placeOf = (run: RepeatedRun): number => (run.counts ? ORDER.indexOf(headli
 
 function expectationsOf(reports: readonly Report[]): RepeatedExpectation[] {
   return (reports[0]?.expectations ?? []).map(
-    ({ observed: _o, held: _h, unanswered: _u, failed: _f, ...expectation }, i) => {
+    ({ observed: _o, held: _h, unanswered: _u, failed: _f, failed_share: _s, on_failure: _n, ...expectation }, i) => {
       const results = reports.map((report) => ({ ...report.expectations[i]!, report }))
       const numbers = results.flatMap(({ observed, held, metric, report }) => {
         if (observed === null) return held === null ? [] : [Infinity] // only a lower bound, which was enough to decide
@@ -93,9 +94,23 @@ function expectationsOf(reports: readonly Report[]): RepeatedExpectation[] {
             : (results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]?.observed ?? null),
         censored: numbers.filter((value) => value === Infinity).length,
         values: [...ascending(numbers)].map(finite),
+        ...failedPercentileOf(results),
       }
     },
   )
+}
+
+function failedPercentileOf(
+  results: readonly (ExpectationResult & { report: Report })[],
+): Pick<RepeatedExpectation, 'failures'> {
+  const failed = results.filter(({ on_failure }) => on_failure)
+  if (failed.length === 0) return {}
+  const leastMs = Math.min(...failed.map(({ observed }) => Number(observed)))
+  const below = results.map(({ observed }) => Number(observed)).filter((ms) => ms < leastMs)
+  const shares = failed.map(({ failed_share: share, report }) => share ?? failedShareOf(report.requests)!)
+  return {
+    failures: { above_ms: Math.max(0, ...below), least_share: Math.min(...shares), most_share: Math.max(...shares) },
+  }
 }
 
 /** Sorts words: missed, without a decision, met. */

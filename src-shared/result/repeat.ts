@@ -27,7 +27,8 @@ import {
 import { duration, PERCENT, type Quantity, share } from './numbers'
 import { headlineOf, headlineSigns, headlineTones, nameOf, observedText } from './outcome'
 import type { Mark, Place, Plot } from './plot'
-import { recoveryCell, runColumns } from './runs'
+import { recoveryCell, type RunColumn, runColumns } from './runs'
+import { failedPercentileText, failuresText } from './times'
 
 /** Everything that the document needs. */
 export interface RepeatModel {
@@ -158,27 +159,35 @@ export function spreadText(one: RepeatedExpectation): string {
   return `${nameOf(one)}: ${say.expected(one.expected, say.heldIn(one.held, one.of))}${spread.map((text) => `, ${text}`).join('')}.`
 }
 
-function valueText({ metric, expected, censored }: RepeatedExpectation, value: number | string | null): string | null {
-  if (value !== null) return observedText({ metric, expected, observed: value, held: null }, { faults: [] })
+/** Returns what to show instead of a latency that falls on a failed request; null for all other values. */
+const failureText = (one: RepeatedExpectation, value: number | string | null): string | null =>
+  typeof value === 'number' ? failedPercentileText(one, one.failures, value) : null
+
+function valueText(one: RepeatedExpectation, value: number | string | null): string | null {
+  const { metric, expected, censored } = one
+  if (value !== null)
+    return failureText(one, value) ?? observedText({ metric, expected, observed: value, held: null }, { faults: [] })
   return censored > 0 ? say.notReached : null
 }
 
 function rangeText(one: RepeatedExpectation): string | null {
   const { low, high } = one
   if (low === null) return null
-  const [from, to] = [valueText(one, low)!, high === null ? null : valueText(one, high)!]
+  if (failureText(one, low) !== null) return null
+  const isOpen = high === null || failureText(one, high) !== null
+  const [from, to] = [valueText(one, low)!, isOpen ? null : valueText(one, high)!]
   return to === null ? say.from(from) : from === to ? from : configurationWords.between(from, to)
 }
 
 function runTable(runs: readonly RepeatedRun[]): Table {
-  const { verdict: outcome, run: name, seed: seedName, reason: why } = say.runColumns
-  const figureColumns = (['availability', 'p99', 'recovery'] as const).map((id) => ({
-    name: runColumns[id].name,
-    quantity: runColumns[id].quantity,
-  }))
+  const { verdict: outcome, run: runName, seed: seedName, reason: why } = say.runColumns
+  const figureColumns = (['availability', 'p99', 'failed', 'recovery'] as const).map((id): Column => {
+    const { name, quantity }: RunColumn = runColumns[id]
+    return { name, ...(quantity && { quantity }) }
+  })
   return table(
     'runs',
-    [outcome, name, seedName, ...figureColumns, why],
+    [outcome, runName, seedName, ...figureColumns, why],
     runs.map((run): Cell[] => {
       const headline = headlineOf(run)
       const { run: id, seed, figures, counts, summary } = run
@@ -195,7 +204,8 @@ function runTable(runs: readonly RepeatedRun[]): Table {
         { kind: 'run', id },
         String(seed),
         figures.availability,
-        figures.p99_ms,
+        figures.response?.p99_ms ?? null,
+        failuresText(figures.response),
         recoveryCell(figures),
         reason,
       ]
@@ -220,7 +230,11 @@ function valueTable({ runs, expectations }: Repeat): Table {
   return table(
     'values',
     [say.runColumns.run, say.runColumns.seed, ...columns],
-    runs.map(({ run, seed, observed }): Cell[] => [{ kind: 'run', id: run }, String(seed), ...observed]),
+    runs.map(({ run, seed, observed }): Cell[] => [
+      { kind: 'run', id: run },
+      String(seed),
+      ...observed.map((value, i) => (expectations[i] && failureText(expectations[i], value)) ?? value),
+    ]),
   )
 }
 

@@ -17,6 +17,7 @@ import {
   isPlayground,
   type Judged,
 } from './outcome'
+import { failuresText, responseFiguresOf } from './times'
 
 const say = words.runs
 
@@ -26,6 +27,7 @@ export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill
   return {
     availability: report.availability.requests,
     p99_ms: report.latency_ms.p99,
+    response: responseFiguresOf(report),
     recovery: longest?.kind ?? 'no faults',
     recovery_ms:
       longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
@@ -111,7 +113,12 @@ export const runColumns = {
     quantity: 'share',
     value: ({ figures }) => figures?.availability ?? null,
   },
-  p99: { name: words.outcome.p99, quantity: 'duration', value: ({ figures }) => figures?.p99_ms ?? null },
+  p99: { name: say.p99, quantity: 'duration', value: ({ figures }) => figures?.response?.p99_ms ?? null },
+  failed: {
+    name: words.times.failed,
+    value: ({ figures }) => failuresText(figures?.response),
+    order: ({ figures }) => figures?.response?.failed_share ?? null,
+  },
   recovery: {
     name: say.recovery,
     quantity: 'duration',

@@ -68,22 +68,35 @@ function hasP99({ bins: { max, p99 } }: Timeline): boolean {
   return p99.filter((ms) => ms !== null).length >= P99_SHARE_MIN * withRequests
 }
 
-/** One series of each chart is enough to compare runs. */
-function comparedSeries(id: Chart['id'], runs: readonly Timeline[]): { look: SeriesLook; title: string } {
-  if (id === 'requests') return { look: 'ok', title: say.okRequests }
-  if (id !== 'latency') return { look: 'availability', title: say.availability }
-  return runs.every(hasP99) ? { look: 'p99', title: say.p99 } : { look: 'max', title: say.maxLatency }
+/** A chart that compares runs: one series of the chart `of` from each run. */
+interface Compared extends Pick<Chart, 'id' | 'title'> {
+  of: Chart['id']
+  look: SeriesLook
+}
+
+function comparedIn(runs: readonly Timeline[]): Compared[] {
+  const slowest = runs.every(hasP99)
+    ? ({ look: 'p99', title: say.p99 } as const)
+    : ({ look: 'max', title: say.maxLatency } as const)
+  const hasFailures = runs.some(({ bins }) => bins.failedP50?.some((ms) => ms !== null))
+  return [
+    { id: 'requests', of: 'requests', look: 'ok', title: say.okRequests },
+    { id: 'availability', of: 'availability', look: 'availability', title: say.availability },
+    { id: 'latency', of: 'latency', ...slowest },
+    ...(hasFailures ? [{ id: 'failed', of: 'latency', look: 'failed-p50', title: say.failedP50 } as const] : []),
+  ]
 }
 
 function chartsOfAll(runs: readonly Timeline[], interval: Interval): Chart[] {
   const charts = runs.map((timeline) => chartsOf(timeline, interval))
-  return charts[0]!.map((chart, i): Chart => {
-    const { look, title } = comparedSeries(chart.id, runs)
-    const all = charts.map((own): Points => own[i]!.series.find((series) => series.look === look)?.points ?? [])
+  return comparedIn(runs).map(({ id, of, look, title }): Chart => {
+    const own = charts.map((all) => all.find((chart) => chart.id === of)!)
+    const all = own.map(({ series }): Points => series.find((one) => one.look === look)?.points ?? [])
     return {
-      ...chart,
+      id,
       title,
-      axis: axisFor(chart, all.flat()),
+      caption: own[0]!.caption,
+      axis: axisFor(own[0]!, all.flat()),
       series: all.map((points, run) => ({ look: comparedLooks[run]!, name: letterOf(run), kind: 'line', points })),
     }
   })

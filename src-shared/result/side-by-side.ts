@@ -7,6 +7,7 @@ import { words } from '../languages'
 import { shipped } from '../languages/shipped'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
 import type { Report, ReportModel } from '../run/report'
+import { failedShareOf, type Percentile, type ResponseMs } from '../run/response'
 import {
   type Cell,
   code,
@@ -20,7 +21,7 @@ import {
   warning,
 } from './document'
 import { listed } from './grammar'
-import { count, duration, share } from './numbers'
+import { count, duration, roughShare, share } from './numbers'
 import { headlineOf } from './outcome'
 import { figuresOf, recoveryCell } from './runs'
 import { timelineSection } from './sections/summary'
@@ -39,10 +40,19 @@ export interface RunComparison {
   /** other reasons for different results */
   warnings: string[]
   /** ratios are 0…1, times in ms; null = there is no value */
-  metrics: { metric: MetricName; a: Value; b: Value; values: Value[] }[]
+  metrics: Compared<MetricName | keyof typeof LATENCIES>[]
+}
+
+interface Compared<Name> {
+  metric: Name
+  a: Value
+  b: Value
+  values: Value[]
 }
 
 type Value = number | string | null
+/** Only scripts get these: a failed request counts at its time limit there, which is no measured time. */
+const LATENCIES = { latency_p50_ms: 'p50', latency_p99_ms: 'p99' } as const
 type MetricName = keyof typeof say.metrics
 
 interface Metric {
@@ -55,6 +65,12 @@ interface Metric {
 const factor = (a: number, b: number): number => Math.max(a, b) / Math.max(Math.min(a, b), Number.MIN_VALUE)
 /** Two single runs of the same plan rarely differ by this factor and by this many ms. */
 const isNotableTime = (a: number, b: number): boolean => factor(a, b) >= 1.5 && Math.abs(a - b) >= 50
+
+const responseTime = (of: keyof ResponseMs, percentile: Percentile): Metric => ({
+  value: ({ response_ms }) => response_ms?.[of][percentile] ?? null,
+  text: duration,
+  isNotable: isNotableTime,
+})
 
 /** in the order in which a summary names them */
 const metrics: Record<MetricName, Metric> = {
@@ -81,8 +97,13 @@ const metrics: Record<MetricName, Metric> = {
     text: duration,
     isNotable: isNotableTime,
   },
-  latency_p50_ms: { value: ({ latency_ms }) => latency_ms.p50, text: duration, isNotable: isNotableTime },
-  latency_p99_ms: { value: ({ latency_ms }) => latency_ms.p99, text: duration, isNotable: isNotableTime },
+  response_p99_ms: responseTime('all', 'p99'),
+  ok_p50_ms: responseTime('ok', 'p50'),
+  ok_p99_ms: responseTime('ok', 'p99'),
+  // The summary names the availability instead.
+  failed_share: { value: ({ requests }) => failedShareOf(requests), text: roughShare, isNotable: () => false },
+  failed_p50_ms: responseTime('failed', 'p50'),
+  failed_max_ms: { ...responseTime('failed', 'max'), isNotable: () => false },
   requests: { value: ({ requests }) => requests.total, text: count, isNotable: () => false },
 }
 
@@ -93,21 +114,14 @@ function textOfValue(name: MetricName, value: Value): string {
   return typeof value === 'string' ? value : metrics[name].text(value)
 }
 
-/** A latency stands beside the number of requests without an answer, which count at their time limit. */
-function cellOf(name: MetricName, value: Value, { latency_ms: { unanswered = 0 } }: Report): string {
-  const text = textOfValue(name, value)
-  return unanswered > 0 && name.startsWith('latency')
-    ? `${text} (${words.outcome.unanswered(count(unanswered))})`
-    : text
-}
-
 /** @param runs 2 to COMPARED_MAX */
 export function compareRuns(runs: readonly ReportModel[]): RunComparison {
   const reports = runs.map(({ report }) => report)
   const differences = planDifferences(runs.map(({ planText }) => planText))
-  const metricsOfAll = metricNames.map((metric) => ({
+  const metricsOfAll = shownMetrics(reports)
+  const latencies = (Object.keys(LATENCIES) as (keyof typeof LATENCIES)[]).map((metric) => ({
     metric,
-    ...named(reports.map((report) => metrics[metric].value(report))),
+    ...named(reports.map(({ latency_ms }) => latency_ms[LATENCIES[metric]])),
   }))
   return {
     runs: reports.map(({ run }) => run),
@@ -117,9 +131,12 @@ export function compareRuns(runs: readonly ReportModel[]): RunComparison {
     ),
     differences: differences.map(({ path, values, initial }) => ({ path, ...named(values), default: initial })),
     warnings: warningsOf(runs, differences),
-    metrics: metricsOfAll,
+    metrics: [...metricsOfAll, ...latencies],
   }
 }
+
+const shownMetrics = (reports: readonly Report[]): Compared<MetricName>[] =>
+  metricNames.map((metric) => ({ metric, ...named(reports.map((report) => metrics[metric].value(report))) }))
 
 const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!, b: values[1]!, values })
 
@@ -131,7 +148,7 @@ export function whatDiffers(differences: readonly PlanDifference[], isSeedDiffer
   return say.differ(listed(shortNames(differences.map(({ path }) => path))), differences.length)
 }
 
-function whatChanged(compared: RunComparison['metrics']): string {
+function whatChanged(compared: readonly Compared<MetricName>[]): string {
   const changes = compared.flatMap(({ metric, values }) => {
     if (metric === 'verdict' || values.includes(null) || new Set(values).size === 1) return [] // the table begins with the verdict
     const [least, most] = [Math.min(...values.map(Number)), Math.max(...values.map(Number))]
@@ -176,11 +193,12 @@ function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDiff
 }
 
 export function describeSideBySide(runs: readonly ReportModel[]): Document {
-  const { summary, differences, warnings, metrics: compared } = compareRuns(runs)
+  const { summary, differences, warnings } = compareRuns(runs)
+  const compared = shownMetrics(runs.map(({ report }) => report))
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [
     say.metrics[metric],
-    ...values.map((value, i) => cellOf(metric, value, runs[i]!.report)),
+    ...values.map((value) => textOfValue(metric, value)),
     differenceText(metric, values),
   ])
   const comparison = section('comparison', say.title, [
@@ -220,7 +238,9 @@ function differenceText(metric: MetricName, values: readonly Value[]): string | 
   if (numbers.length < values.length) return null
   const by = numbers.length === 2 ? numbers[1]! - numbers[0]! : Math.max(...numbers) - Math.min(...numbers)
   const size =
-    metric === 'availability' ? say.points((Math.abs(by) * 100).toFixed(2)) : textOfValue(metric, Math.abs(by))
+    metric === 'availability' || metric === 'failed_share'
+      ? say.points((Math.abs(by) * 100).toFixed(2))
+      : textOfValue(metric, Math.abs(by))
   return `${numbers.length > 2 ? '' : by > 0 ? '+' : '−'}${size}`
 }
 

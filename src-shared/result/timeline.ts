@@ -8,7 +8,7 @@ import type { FaultFamily } from '../plan/faults/fault'
 import type { NodeState, Span, Timeline } from '../run/report'
 import type { Debrief } from '../run/drill'
 import { alertOf } from './alert-text'
-import { availabilityChart, type Chart, latencyChart, type Points, requestsChart } from './chart'
+import { availabilityChart, type Chart, type Points, requestsChart, responseChart } from './chart'
 import { duration, moment } from './numbers'
 import { entryText } from './drill-words'
 
@@ -240,12 +240,16 @@ function traineeLane({ entries }: Debrief, endMs: number): Lane {
   return { id: 'trainee', title: drillWords.lane, group: 'trainee', spans, outlines: [] }
 }
 
+/** Names the requests that were ok but not good. */
+export const lateName = ({ hasWrongValues }: Timeline['bins']): string =>
+  hasWrongValues ? words.times.lateOrWrong : words.times.late
+
 /** More columns can't be distinguished. */
 const COLUMNS_MAX = 300
 
 /**
  * Returns the charts for an interval of the run. Over long intervals, neighbouring bins are joined: counts are added,
- * ratios keep their lowest value and latencies their highest, because a mean of percentiles isn't a percentile.
+ * ratios keep their lowest value and times their highest, because a mean of percentiles isn't a percentile.
  */
 export function chartsOf(
   { bins, availabilityWindowMs }: Timeline,
@@ -268,10 +272,12 @@ export function chartsOf(
   const added = (...columns: (readonly number[])[]): number[] =>
     startMs.map((_, i) => sum(columns.map((column) => column[i]!)))
   const highest = (values: readonly (number | null)[]): Points => joined(values, (known) => Math.max(...known))
+  const failed = bins.failedP50 && bins.failedMax && { p50: highest(bins.failedP50), max: highest(bins.failedMax) }
   const caption = say.slidingWindow(duration(availabilityWindowMs))
   return [
     requestsChart({
       ok: perSecond(bins.ok),
+      good: bins.good && { points: perSecond(bins.good), others: lateName(bins) },
       withFail: perSecond(added(bins.ok, bins.fail)),
       withUnknown: perSecond(added(bins.ok, bins.fail, bins.unknown)),
     }),
@@ -279,6 +285,6 @@ export function chartsOf(
       joined(bins.availability, (known) => Math.min(...known)),
       caption,
     ),
-    latencyChart({ p50: highest(bins.p50), p99: highest(bins.p99), max: highest(bins.max) }, caption),
+    responseChart({ p50: highest(bins.p50), p99: highest(bins.p99), max: highest(bins.max), failed }, caption),
   ]
 }

@@ -1,5 +1,6 @@
 /** Goodput, client attempts, degraded reads, and advice on the connection pool. */
 import type { LatencyMs } from './latency'
+import type { ResponseMs } from './response'
 
 export interface Effort {
   /** requests per second that were due in that time, and how many of them were good */
@@ -18,6 +19,7 @@ export interface EffortInterval extends Effort {
   to_ms: number
   /** absent in reports of earlier versions */
   latency_ms?: LatencyMs
+  response_ms?: ResponseMs
 }
 
 export interface Goodput extends Effort {

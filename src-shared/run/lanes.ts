@@ -64,10 +64,10 @@ function endOf({ to }: LaneBar): number {
 function describe(operation: Operation, shorten: (value: string | null) => string): string {
   const { op, value = '', expect = null, outcome, result, swapped, prior } = operation
   const before = prior === undefined ? '' : `, before it ${shorten(prior)}`
-  const answer = outcome === 'unknown' ? ' → no answer' : before
+  const answer = outcome === 'unknown' ? ' → unknown' : before
   switch (op) {
     case 'get':
-      return outcome === 'ok' ? `get → ${shorten(result ?? null)}` : 'get → no answer'
+      return outcome === 'ok' ? `get → ${shorten(result ?? null)}` : 'get → unknown'
     case 'delete':
       return `delete${answer}`
     case 'put':

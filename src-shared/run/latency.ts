@@ -1,12 +1,9 @@
-/** Response times of requests, and their percentiles. */
+/** Latencies, which limits are checked against: a failed request counts as slow. People see `response.ts` instead. */
 import { clientPrefix } from '../plan/loads'
 import type { Plan } from '../plan/plan'
 import type { OperationRecord } from './operation'
 
-/**
- * Response times from the intended start, of all requests (see `latencyOf`). null = too few requests for the
- * percentile.
- */
+/** Latencies of all requests (see `latencyOf`). null = too few requests for the percentile. */
 export interface LatencyMs {
   p50: number | null
   p90: number | null
@@ -18,8 +15,8 @@ export interface LatencyMs {
   /** requests that are covered */
   requests?: number
   /**
-   * of these, requests without a successful answer, which count at their client's time limit; absent in reports of
-   * earlier versions
+   * of these, requests that failed, with or without an answer. They count at their client's time limit. Absent in
+   * reports of earlier versions
    */
   unanswered?: number
   /** requests that are not covered: none; earlier versions left out those that failed before their deadline */

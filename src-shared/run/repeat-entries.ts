@@ -1,7 +1,8 @@
 /** Repeats in the list of runs. */
-import { median } from '../stats/quantiles'
+import { ascending, median } from '../stats/quantiles'
 import { countedOf, isDisturbed, type RepeatRecord, tallyOf, verdictOf } from './repeat'
 import type { RunFigures, RunSummary } from './report'
+import type { ResponseFigures } from './response'
 
 /**
  * Makes one entry of each repeat in a list of runs.
@@ -60,9 +61,20 @@ function typicalFigures(all: readonly RunFigures[]): RunFigures | null {
   return {
     availability: median(valuesOf('availability')),
     p99_ms: median(valuesOf('p99_ms')),
+    response: typicalResponse(all),
     recovery,
     recovery_ms,
     faults: [...new Set(all.flatMap(({ faults }) => faults))],
     drill: null,
   }
+}
+
+/** Returns the middle value of each figure, or the higher of two: their mean could be a time that no request took. */
+export function typicalResponse(all: readonly RunFigures[]): ResponseFigures {
+  const middleOf = (name: keyof ResponseFigures): number | null => {
+    const sorted = ascending(all.flatMap(({ response }) => response?.[name] ?? []))
+    return sorted[sorted.length >> 1] ?? null
+  }
+  const share = middleOf('failed_share')
+  return { p99_ms: middleOf('p99_ms'), failed_share: share, failed_p50_ms: share ? middleOf('failed_p50_ms') : null }
 }

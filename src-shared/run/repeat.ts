@@ -107,6 +107,17 @@ export interface RepeatedExpectation extends Pick<
   censored: number
   /** of each run, in ascending order; null = not reached. Words are left out */
   values: (number | null)[]
+  /** only for a latency that fell on a failed request in some run */
+  failures?: FailedPercentile
+}
+
+/** Where the latencies of several runs stop being measured times. */
+export interface FailedPercentile {
+  /** A higher value comes from a run in which the percentile fell on a failed request. */
+  above_ms: number
+  /** lowest and highest ratio of failed requests in those runs, 0…1 */
+  least_share: number
+  most_share: number
 }
 
 /** What `run PLAN --repeat N --json` prints. */

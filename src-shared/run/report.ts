@@ -8,10 +8,14 @@ import type { Fidelity } from './fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './goodput'
 import type { LatencyMs } from './latency'
 import type { Violation } from './lanes'
+import type { ResponseFigures, ResponseMs } from './response'
 
 export type RunEnd = 'COMPLETED' | 'CANCELED' | 'ERRORED'
 export type Verdict = 'HELD' | 'NOT_HELD' | 'INCONCLUSIVE'
 export type LinearizableVerdict = 'ok' | 'violated' | 'unknown'
+
+/** `Host.system` of a run that was judged from an imported history. */
+export const ELSEWHERE = 'a cluster elsewhere'
 
 export interface Host {
   os: string
@@ -43,6 +47,10 @@ export interface ExpectationResult {
   /** for latencies: as in `latency_ms` */
   unanswered?: number
   failed?: number
+  /** for latencies and response times: the ratio of the covered requests that failed, 0…1; absent if none did */
+  failed_share?: number
+  /** for latencies: the percentile falls on a failed request, so `observed` is no measured time */
+  on_failure?: true
 }
 
 /** The result of a fault. Times are in ms since load start; null = did not happen. */
@@ -85,8 +93,8 @@ export interface FaultResult {
   good_before?: number
 }
 
-/** `requests`, `availability` and `latency_ms` of one client group. */
-export type GroupResult = { name: string } & Pick<Report, 'requests' | 'availability' | 'latency_ms'>
+/** `requests`, `availability`, `latency_ms` and `response_ms` of one client group. */
+export type GroupResult = { name: string } & Pick<Report, 'requests' | 'availability' | 'latency_ms' | 'response_ms'>
 
 /**
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
@@ -135,6 +143,8 @@ export interface Report {
   stale_leader_ms?: TotalAndLongest
   split_brain_ms?: TotalAndLongest
   latency_ms: LatencyMs
+  /** absent if an earlier version judged a run with failures, and its records are deleted */
+  response_ms?: ResponseMs
   /** results of each client group, in the plan's order */
   groups: GroupResult[]
   faults: FaultResult[]
@@ -178,6 +188,7 @@ export type JudgedAgain = Pick<
   | 'requests'
   | 'availability'
   | 'latency_ms'
+  | 'response_ms'
   | 'slos'
   | 'faults'
   | 'goodput'
@@ -222,14 +233,22 @@ export interface Timeline {
     ok: number[]
     fail: number[]
     unknown: number[]
+    /** of those ok, the requests that were good for the first objective; absent if that is no longer known */
+    good?: number[]
+    /** some requests that were ok but not good had a wrong value; otherwise all of them were late */
+    hasWrongValues?: true
     /**
-     * the next four cover a sliding window of `availabilityWindowMs` that ends with the bin; null = no requests.
+     * the others cover a sliding window of `availabilityWindowMs` that ends with the bin; null = no requests.
      * Availability is a ratio, 0…1
      */
     availability: (number | null)[]
+    /** response times in ms of the requests that were ok */
     p50: (number | null)[]
     p99: (number | null)[]
     max: (number | null)[]
+    /** response times of the others; absent if they are no longer known */
+    failedP50?: (number | null)[]
+    failedMax?: (number | null)[]
   }
   availabilityWindowMs: number
   /** important events, oldest first, at most 1,000 */
@@ -340,7 +359,10 @@ export interface RunSummary extends RunLabels {
 export interface RunFigures {
   /** ratio of good requests, 0…1 */
   availability: number | null
+  /** as `latency_ms.p99` */
   p99_ms: number | null
+  /** null = not known yet, for a moment after an update */
+  response: ResponseFigures | null
   /**
    * the longest recovery; if it was not confirmed, `recovery_ms` is how long it took at least, or null if requests
    * failed until the end

@@ -105,6 +105,8 @@ export function outageFrame(nodes: number, seq: number, isCalm = false): LiveFra
           p50: 1.2,
           p99: 8.4,
           max: 12,
+          isP99AtLeast: false,
+          failedP50: null,
           latencyOverMs: 1_000,
           inFlight: 3,
           oldestMs: 2,
@@ -117,6 +119,8 @@ export function outageFrame(nodes: number, seq: number, isCalm = false): LiveFra
           p50: 1_000,
           p99: 1_000,
           max: 5_100,
+          isP99AtLeast: true,
+          failedP50: 3_001,
           latencyOverMs: 1_000,
           inFlight: 5_210,
           oldestMs: 5_100,
@@ -172,7 +176,21 @@ function binsUntil(nowMs: number): LiveFrame['bins'] {
     const atMs = i * 200
     const waitedMs = atMs - 20_000
     if (waitedMs < 0)
-      return { atMs, ok: 240, good: 235, fail: 0, unknown: 0, p50: 1.2, p99: 8.4, max: 12, inFlight: 3, overdue: 0 }
+      return {
+        atMs,
+        ok: 240,
+        good: 235,
+        fail: 0,
+        unknown: 0,
+        p50: 1.2,
+        p99: 8.4,
+        max: 12,
+        failedP50: null,
+        failedMax: null,
+        waitingMs: null,
+        inFlight: 3,
+        overdue: 0,
+      }
     return {
       atMs,
       ok: 0,
@@ -182,6 +200,9 @@ function binsUntil(nowMs: number): LiveFrame['bins'] {
       p50: null,
       p99: null,
       max: null,
+      failedP50: 3_001,
+      failedMax: 3_004,
+      waitingMs: waitedMs > 1_000 ? waitedMs : null,
       inFlight: Math.round(waitedMs * 1.2),
       overdue: Math.round(Math.max(0, waitedMs - 1_000) * 1.2),
     }

@@ -6,7 +6,7 @@
  */
 const ROUNDING = [
   [/^pool\./, 0.005], // from rounded cores
-  [/_ms|latency|recovery|unavailability|leaderless|caught_up/, 0.0011],
+  [/_ms|latency.*observed|response.*observed|recovery|unavailability|leaderless|caught_up/, 0.0011],
   [/cores_mean/, 0.000051],
   [/_per_|_mean|(goodput|attempts)\.observed/, 0.0011],
   [/./, 1e-9],

@@ -7,7 +7,7 @@ import { effort } from './goodput.mjs'
 import { electionsOf, leaderless } from './leadership.mjs'
 import { lostWrites } from './lost-writes.mjs'
 import { durationMs, ratio } from './plan.mjs'
-import { goodRatio, goodSlices, latency, ofGroup, unavailability } from './requests.mjs'
+import { failures, goodRatio, goodSlices, latency, ofGroup, response, unavailability } from './requests.mjs'
 import { sloResults } from './slos.mjs'
 import { userUptime } from './uptime.mjs'
 import { intendedWithin } from './window.mjs'
@@ -35,12 +35,18 @@ export function expectationsOf(run, window, facts) {
   })
 }
 
-/** For a latency: the number of requests without an answer. */
+/** For a latency or a response time: how many requests failed. For a latency also whether it is that of a failure. */
 function coverageOf(run, window, facts, { metric, ...asked }) {
-  const span = metric.startsWith('latency') ? spanOf(run, window, facts, asked) : null
+  const [group, part] = metric.split('.')
+  const span = group === 'latency' || group === 'response' ? spanOf(run, window, facts, asked) : null
   if (span === null) return {}
-  const { unanswered, failed } = latency(askedFor(run, span, asked))
-  return { unanswered, failed }
+  const operations = askedFor(run, span, asked)
+  const failed = failures(operations)
+  const share = failed.length === 0 ? {} : { failed_share: failed.length / operations.length }
+  if (group === 'response') return share
+  const all = latency(operations)
+  const isOnFailure = failed.some(({ latencyMs }) => latencyMs === all[part])
+  return { unanswered: all.unanswered, failed: all.failed, ...share, ...(isOnFailure && { on_failure: true }) }
 }
 
 export function verdictOf({ isStoppedEarly }, expectations, faults) {
@@ -69,6 +75,8 @@ function observe(run, window, facts, { metric, slo: objective, ...asked }) {
     }
     case 'latency':
       return latency(operations)[part]
+    case 'response':
+      return response(operations).all[part]
     case 'goodput':
       return effort(run, operations, span).good_per_s
     case 'attempts':

@@ -7,7 +7,7 @@
  *
  * Degraded reads: no leader answered them, but a node returned its own state.
  */
-import { isGood, latency, quantile } from './requests.mjs'
+import { isGood, latency, quantile, response } from './requests.mjs'
 import { intendedWithin } from './window.mjs'
 
 export function goodput(run, asked, window, faults) {
@@ -20,6 +20,7 @@ export function goodput(run, asked, window, faults) {
       to_ms: span.toMs,
       ...effort(run, operations, span),
       latency_ms: latency(operations),
+      response_ms: response(operations),
     }
   }
   const shown = faults

@@ -71,8 +71,9 @@ function operationsOf(historyText, beside, { groups, timeLimitsMs }) {
       ...line,
       intendedMs: line.intended_ns / 1e6,
       settledMs: settled_ns / 1e6,
-      // How long a user waited, from the time at which the request was due. Without a successful answer, it is at least
-      // the client's time limit.
+      // How long a user waited, from the time at which the request was due.
+      waitedMs: ((line.end_ns ?? settled_ns) - line.intended_ns) / 1e6,
+      // The same for limits: a failed request counts at least at the client's time limit.
       latencyMs: Math.max((settled_ns - line.intended_ns) / 1e6, line.outcome === 'ok' ? 0 : limitMs(line.client)),
       isSound: isSound(line),
       answeredBy: node,

@@ -8,7 +8,7 @@ import { electionsOf, leaderless, leaderlessNominal, splitBrain, staleLeader } f
 import { linearizable } from './linearizable.mjs'
 import { lostWrites } from './lost-writes.mjs'
 import { onsets, yardstick } from './recovery.mjs'
-import { counted, goodRatio, goodSlices, latency, ofGroup, unavailability } from './requests.mjs'
+import { counted, goodRatio, goodSlices, latency, ofGroup, response, unavailability } from './requests.mjs'
 import { sloResults } from './slos.mjs'
 import { userUptime, uptimeWindows } from './uptime.mjs'
 import { intendedWithin, windowOf } from './window.mjs'
@@ -65,5 +65,6 @@ function service(run, asked) {
     requests: counted(asked),
     availability: { requests: goodRatio(asked, slo), slices: goodSlices(asked, slo), uptime: userUptime(run, asked) },
     latency_ms: latency(asked),
+    response_ms: response(asked),
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Requests, availability and latency.
+ * Requests, availability, latency and response times.
  *
  * good: ok, with a valid value, and answered within the objective's time (SLI, Google SRE workbook ch. 2). Without an
  * SLO: ok. All requests are valid events.
@@ -40,8 +40,7 @@ export function quantile(sorted, q) {
   return sorted.length === 0 ? null : sorted[Math.max(0, Math.ceil(q * sorted.length - 1e-9) - 1)]
 }
 
-export function latency(operations) {
-  const sorted = latenciesMs(operations)
+function percentiles(sorted) {
   return {
     p50: quantile(sorted, 0.5),
     p90: quantile(sorted, 0.9),
@@ -50,8 +49,22 @@ export function latency(operations) {
     p999: sorted.length < 1000 ? null : quantile(sorted, 0.999),
     max: quantile(sorted, 1),
     requests: sorted.length,
-    unanswered: operations.filter(({ outcome }) => outcome !== 'ok').length,
-    failed: 0,
+  }
+}
+
+export const failures = (operations) => operations.filter(({ outcome }) => outcome !== 'ok')
+
+export function latency(operations) {
+  return { ...percentiles(latenciesMs(operations)), unanswered: failures(operations).length, failed: 0 }
+}
+
+/** Returns how long clients waited: for all requests, for those that succeeded, and for the others. */
+export function response(operations) {
+  const waited = (some) => percentiles(some.map(({ waitedMs }) => waitedMs).sort((a, b) => a - b))
+  return {
+    all: waited(operations),
+    ok: waited(operations.filter(({ outcome }) => outcome === 'ok')),
+    failed: waited(failures(operations)),
   }
 }
 

@@ -5,6 +5,7 @@ import { isMet } from '@shared/plan/condition'
 import { metrics } from '@shared/plan/metrics'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
 import type { ExpectationResult, FaultResult, RunEnd, Verdict } from '@shared/run/report'
+import type { Percentile } from '@shared/run/response'
 import type { SloResult } from '@shared/run/slo'
 import { largest } from '@shared/stats/quantiles'
 import { requestAvailability, sliceAvailability, unavailability, userUptimeIn } from './availability'
@@ -14,7 +15,7 @@ import { requestsOf } from './groups'
 import { clip, type Interval, lengthMs, merged, roundToUs, totalAndLongest } from './intervals'
 import { countElections, hasLeaders } from './leadership'
 import type { LinearizabilityResult } from './linearizability/check'
-import { type Good, latency, type Request, requestsIn } from './requests'
+import { type Good, isFailed, isOk, latency, percentileOf, type Request, requestsIn, responsesMs } from './requests'
 import type { TimedRun } from './timed-run'
 
 /** The judge's results on which expectations are evaluated. */
@@ -61,7 +62,7 @@ export function verdictOf(results: readonly ExpectationResult[], allVerified: bo
 
 /** A lower bound is enough to show that an upper limit is exceeded or that a lower limit is met. */
 function isHeld({ value, atLeast }: Observation, expectation: Expectation): boolean | null {
-  if (value !== null) return isMet(expectation, value)
+  if (value !== null) return isMet(expectation, atLeast ?? value, value)
   return atLeast === null ? null : isMet(expectation, atLeast, Infinity)
 }
 
@@ -69,10 +70,10 @@ function isHeld({ value, atLeast }: Observation, expectation: Expectation): bool
 interface Observation {
   /** null = no value */
   value: number | string | null
-  /** a lower bound if there is no value, as for a censored recovery; null = no bound */
+  /** a lower bound if there is no value, as for a censored recovery, or if the value is an upper one; null = none */
   atLeast: number | null
-  /** only for a latency */
-  coverage?: Pick<ExpectationResult, 'unanswered' | 'failed'>
+  /** only for a latency or a response time */
+  coverage?: Pick<ExpectationResult, 'unanswered' | 'failed' | 'failed_share' | 'on_failure'>
 }
 
 const NO_VALUE: Observation = { value: null, atLeast: null }
@@ -90,6 +91,12 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     'latency.p99': latencyOf('p99'),
     'latency.p999': latencyOf('p999'),
     'latency.max': latencyOf('max'),
+    'response.p50': responseOf('p50'),
+    'response.p90': responseOf('p90'),
+    'response.p95': responseOf('p95'),
+    'response.p99': responseOf('p99'),
+    'response.p999': responseOf('p999'),
+    'response.max': responseOf('max'),
     recovery: () => recoveryOf(expectation, findings, (fault) => fault.result.effective_ms),
     'recovery.from_heal': () => recoveryOf(expectation, findings, (fault) => fault.result.undone_ms),
     caught_up: () => slowestOf(expectation, findings, ({ result }) => catchUpOf(result, findings.run)),
@@ -161,11 +168,29 @@ function timesOf(fault: string, during: Expectation['during'], findings: Finding
   )
 }
 
-function latencyOf(quantile: 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'max'): (scope: Scope) => Observation {
-  return (scope) => {
-    const { [quantile]: value = null, unanswered, failed } = latency(scope.requests)
-    return { ...exactly(value), coverage: { unanswered, failed } }
+function latencyOf(percentile: Percentile): (scope: Scope) => Observation {
+  return ({ requests }) => {
+    const { [percentile]: value = null, unanswered, failed } = latency(requests)
+    const isOnFailure = value !== null && !requests.some((request) => isOk(request) && request.latencyMs === value)
+    return {
+      ...exactly(value),
+      coverage: { unanswered, failed, ...failuresIn(requests), ...(isOnFailure && { on_failure: true }) },
+    }
   }
+}
+
+/** A request whose end was not recorded may have taken any time, so the percentile then lies between two bounds. */
+function responseOf(percentile: Percentile): (scope: Scope) => Observation {
+  return ({ requests }) => ({
+    value: percentileOf(responsesMs(requests), percentile),
+    atLeast: percentileOf(responsesMs(requests, 0), percentile),
+    coverage: failuresIn(requests),
+  })
+}
+
+function failuresIn(requests: readonly Request[]): Pick<ExpectationResult, 'failed_share'> {
+  const failed = requests.filter(isFailed).length
+  return failed === 0 ? {} : { failed_share: failed / requests.length }
 }
 
 function recoveryOf(

@@ -7,7 +7,7 @@ import type { FaultResult } from '@shared/run/report'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { inForce } from './faults'
 import { type Interval, lengthMs, roundToUs } from './intervals'
-import { type Good, latency, type Request, requestsIn } from './requests'
+import { type Good, latency, type Request, requestsIn, response } from './requests'
 import type { TimedRun } from './timed-run'
 
 export function goodput(run: TimedRun, good: Good, faults: readonly FaultResult[]): Goodput {
@@ -16,7 +16,8 @@ export function goodput(run: TimedRun, good: Good, faults: readonly FaultResult[
     .map(({ part, fault, ...interval }): EffortInterval => {
       const requests = requestsIn(run.requests, interval)
       const span = { from_ms: roundToUs(interval.fromMs), to_ms: roundToUs(interval.toMs) }
-      return { part, fault, ...span, ...effortOf(requests, good, lengthMs(interval)), latency_ms: latency(requests) }
+      const times = { latency_ms: latency(requests), response_ms: response(requests) }
+      return { part, fault, ...span, ...effortOf(requests, good, lengthMs(interval)), ...times }
     })
   const requests = requestsIn(run.requests, run.measured)
   return { ...effortOf(requests, good, lengthMs(run.measured)), attempts: attemptsOf(requests), stretches }

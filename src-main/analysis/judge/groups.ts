@@ -4,7 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { GroupResult, Report } from '@shared/run/report'
 import { requestAvailability, sliceAvailability, userSegments, userUptime } from './availability'
 import type { Interval } from './intervals'
-import { type Good, latency, type Request } from './requests'
+import { type Good, latency, type Request, response } from './requests'
 
 /** Returns the results of the plan's client groups, in the plan's order. */
 export function judgeGroups(requests: readonly Request[], good: Good, interval: Interval, plan: Plan): GroupResult[] {
@@ -26,6 +26,7 @@ export function serviceOf(
       uptime: userUptime(userSegments(requests, good, plan)),
     },
     latency_ms: latency(requests),
+    response_ms: response(requests),
   }
 }
 

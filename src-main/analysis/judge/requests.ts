@@ -2,7 +2,8 @@
 import type { Plan, Slo } from '@shared/plan/plan'
 import { latencyOf, type LatencyMs, P99_REQUESTS_MIN } from '@shared/run/latency'
 import type { OperationRecord } from '@shared/run/operation'
-import { ascending, quantile } from '@shared/stats/quantiles'
+import { type Percentile, percentiles, type ResponseMs, type Times } from '@shared/run/response'
+import { ascending, finite, quantile } from '@shared/stats/quantiles'
 import type { Interval } from './intervals'
 
 /** One client operation, with times in ms since load start. */
@@ -19,6 +20,8 @@ export interface Request extends Pick<
   sendLagMs: number
   /** see `latencyOf` */
   latencyMs: number
+  /** how long the client waited, whatever the outcome; null = its end was not recorded */
+  responseMs: number | null
 }
 
 /**
@@ -26,18 +29,21 @@ export interface Request extends Pick<
  *
  * A long run has millions of them, so each one takes little memory: its times are in a typed array, and one object
  * holds what it has in common with others.
+ *
+ * @param isImported the operations come from a history file, which doesn't say when a client gave up
  */
-export function requestReader(plan: Pick<Plan, 'loads'>): (operation: OperationRecord) => Request {
+export function requestReader(plan: Pick<Plan, 'loads'>, isImported = false): (operation: OperationRecord) => Request {
   const latencyMs = latencyOf(plan)
   const kinds = new Map<string, Kind>()
   let block = new Float64Array(0)
   let at = 0
   return (operation) => {
     const { client, op, outcome, checked, node, attempts, degraded, intended_ns, start_ns, settled_ns } = operation
-    const name = `${client} ${op} ${outcome} ${checked} ${node} ${attempts}`
+    const isTimed = !isImported || operation.end_ns !== null
+    const name = `${client} ${op} ${outcome} ${checked} ${node} ${attempts} ${isTimed}`
     let kind = degraded === undefined ? kinds.get(name) : undefined
     if (kind === undefined) {
-      kind = { client, op, outcome, checked, node, attempts, degraded }
+      kind = { client, op, outcome, checked, node, attempts, degraded, isTimed }
       if (degraded === undefined) kinds.set(name, kind)
     }
     if (at === block.length) [block, at] = [new Float64Array(BLOCK_REQUESTS * TIMES), 0]
@@ -50,7 +56,9 @@ export function requestReader(plan: Pick<Plan, 'loads'>): (operation: OperationR
   }
 }
 
-type Kind = Pick<Request, 'client' | 'op' | 'outcome' | 'checked' | 'node' | 'attempts' | 'degraded'>
+type Kind = Pick<Request, 'client' | 'op' | 'outcome' | 'checked' | 'node' | 'attempts' | 'degraded'> & {
+  isTimed: boolean
+}
 
 /** intended_ns, start_ns, settled_ns and latencyMs */
 const TIMES = 4
@@ -99,6 +107,9 @@ class RecordedRequest implements Request {
   get latencyMs() {
     return this.times[this.at + 3]!
   }
+  get responseMs() {
+    return this.kind.isTimed ? (this.times[this.at + 2]! - this.times[this.at]!) / 1e6 : null
+  }
 }
 
 /** Returns the requests that were due in the interval; `op` keeps only reads or only writes. */
@@ -128,25 +139,42 @@ export function goodBySlo({ good }: Slo): Good {
     outcome === 'ok' && (good.withinMs === null || latencyMs <= good.withinMs) && (good.check === null || checked)
 }
 
-/** With fewer requests, the report shows the maximum instead, as below `P99_REQUESTS_MIN`. */
-const P999_REQUESTS_MIN = 1_000
+/** A percentile of fewer requests depends on chance. */
+const REQUESTS_MIN: Partial<Record<Percentile, number>> = { p99: P99_REQUESTS_MIN, p999: 1_000 }
+
+/** Returns null if there are too few values, or the value at that rank is infinite. @param sorted ascending */
+export function percentileOf(sorted: Float64Array, name: Percentile): number | null {
+  return sorted.length < (REQUESTS_MIN[name] ?? 1) ? null : finite(quantile(sorted, percentiles[name]))
+}
+
+function percentilesOf(sorted: Float64Array): Times {
+  const names = Object.keys(percentiles) as Percentile[]
+  const values = Object.fromEntries(names.map((name) => [name, percentileOf(sorted, name)]))
+  return { ...(values as Record<Percentile, number | null>), requests: sorted.length }
+}
+
+export const isOk = ({ outcome }: Pick<Request, 'outcome'>): boolean => outcome === 'ok'
+export const isFailed = (request: Pick<Request, 'outcome'>): boolean => !isOk(request)
 
 export function latency(requests: readonly Request[]): LatencyMs {
-  const sorted = latenciesMs(requests)
-  return {
-    p50: quantile(sorted, 0.5),
-    p90: quantile(sorted, 0.9),
-    p95: quantile(sorted, 0.95),
-    p99: sorted.length < P99_REQUESTS_MIN ? null : quantile(sorted, 0.99),
-    p999: sorted.length < P999_REQUESTS_MIN ? null : quantile(sorted, 0.999),
-    max: sorted.at(-1) ?? null,
-    requests: sorted.length,
-    failed: 0,
-    unanswered: requests.filter(({ outcome }) => outcome !== 'ok').length,
-  }
+  return { ...percentilesOf(latenciesMs(requests)), failed: 0, unanswered: requests.filter(isFailed).length }
 }
 
 /** Returns the latencies in ascending order. */
 export function latenciesMs(requests: readonly Request[]): Float64Array {
   return ascending(requests.map(({ latencyMs }) => latencyMs))
+}
+
+export function response(requests: readonly Request[]): ResponseMs {
+  return { all: timesOf(requests), ok: timesOf(requests.filter(isOk)), failed: timesOf(requests.filter(isFailed)) }
+}
+
+function timesOf(requests: readonly Request[]): Times {
+  const untimed = requests.filter(({ responseMs }) => responseMs === null).length
+  return { ...percentilesOf(responsesMs(requests)), ...(untimed > 0 && { untimed }) }
+}
+
+/** Returns the response times in ascending order. @param untimedMs stands for those that were not recorded */
+export function responsesMs(requests: readonly Request[], untimedMs = Infinity): Float64Array {
+  return ascending(requests.map(({ responseMs }) => responseMs ?? untimedMs))
 }

@@ -6,13 +6,12 @@ import { sentenceOf } from '@shared/result/events'
 import { duration } from '@shared/result/numbers'
 import type { Phase, RunEventKind } from '@shared/run/event'
 import type { LogEntry, Span, Timeline } from '@shared/run/report'
-import { P99_REQUESTS_MIN } from '@shared/run/latency'
 import type { AlertResult } from '@shared/run/slo'
-import { quantile } from '@shared/stats/quantiles'
+import { chartBins } from './chart-bins'
 import { type FaultFinding, inForce } from './faults'
 import { clip, gapsBetween, type Interval, lengthMs, roundToUs } from './intervals'
 import { laneSpans, type NodeSpan } from './leadership'
-import { type Good, latenciesMs, type Request } from './requests'
+import type { Good } from './requests'
 import type { TimedEvent, TimedRun } from './timed-run'
 
 const say = words.events
@@ -91,54 +90,6 @@ function leadershipSpans(leaderless: readonly Interval[], shown: Interval): Span
     ...none.map((span) => ({ ...span, state: 'none' as const })),
     ...led.map((span) => ({ ...span, state: 'led' as const })),
   ].toSorted((a, b) => a.fromMs - b.fromMs)
-}
-
-const BIN_WIDTHS_MS = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000]
-const BINS_MAX = 600
-/** A bin without requests has no median. */
-const P50_REQUESTS_MIN = 1
-
-/**
- * Counts the load in bins, by the time at which requests were due.
- *
- * `ok`, `fail` and `unknown` are counts of each bin alone. Availability and latencies cover a window of at least one
- * second that ends with the bin, because one bin holds too few requests for a P99. All latencies share that window, so
- * that a P99 never exceeds the maximum next to it.
- */
-function chartBins(
-  requests: readonly Request[],
-  good: Good,
-  interval: Interval,
-): Pick<Timeline, 'bins' | 'availabilityWindowMs'> {
-  const widthMs = BIN_WIDTHS_MS.find((width) => lengthMs(interval) / width <= BINS_MAX) ?? BIN_WIDTHS_MS.at(-1)!
-  const windowBins = Math.max(1, Math.ceil(1_000 / widthMs))
-  const count = Math.ceil(lengthMs(interval) / widthMs)
-  const binned: Request[][] = Array.from({ length: count }, () => [])
-  for (const request of requests) binned[Math.floor((request.dueMs - interval.fromMs) / widthMs)]?.push(request)
-
-  const bins: Timeline['bins'] = {
-    widthMs,
-    startMs: [],
-    ok: [],
-    fail: [],
-    unknown: [],
-    availability: [],
-    p50: [],
-    p99: [],
-    max: [],
-  }
-  binned.forEach((own, bin) => {
-    const window = binned.slice(Math.max(0, bin - windowBins + 1), bin + 1).flat()
-    const latencies = latenciesMs(window)
-    bins.startMs.push(interval.fromMs + bin * widthMs)
-    for (const outcome of ['ok', 'fail', 'unknown'] as const)
-      bins[outcome].push(own.filter((request) => request.outcome === outcome).length)
-    bins.availability.push(window.length === 0 ? null : window.filter(good).length / window.length)
-    bins.p50.push(latencies.length < P50_REQUESTS_MIN ? null : quantile(latencies, 0.5))
-    bins.p99.push(latencies.length < P99_REQUESTS_MIN ? null : quantile(latencies, 0.99))
-    bins.max.push(latencies.at(-1) ?? null)
-  })
-  return { bins, availabilityWindowMs: windowBins * widthMs }
 }
 
 /**

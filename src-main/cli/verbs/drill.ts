@@ -10,6 +10,7 @@ import { type DrillAction, drillActions } from '@shared/plan/drill'
 import { nearestWord } from '@shared/plan/nearest'
 import { alertOf } from '@shared/result/alert-text'
 import { duration, moment, share } from '@shared/result/numbers'
+import { liveP99Text } from '@shared/result/times'
 import { type Cause, causes } from '@shared/run/diagnosis'
 import { type DrillMove, type Hypothesis, HINT_POINTS, type Lookout } from '@shared/run/drill'
 import { Archive } from '../../engine/archive'
@@ -150,7 +151,8 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
       reason === '' ? state : `${state} (${reason})`,
       leader ? `${leader.node} leads` : 'no leader',
       ...(load.availability === null ? [] : [`${share(load.availability)} good`]),
-      `p99 ${duration(load.p99 ?? load.max)}`,
+      `p99 ${load.p99 === null ? duration(load.max) : liveP99Text(load)}`,
+      ...(load.failedP50 === null ? [] : [`failed after ${duration(load.failedP50)}`]),
     ]
     print(
       `${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [`no answer from ${down.join(', ')}`] : [])].join('  ')}`,

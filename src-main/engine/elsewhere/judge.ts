@@ -11,6 +11,7 @@ import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { unfold } from '@shared/plan/unfold'
 import type { EventDetails, RunEvent } from '@shared/run/event'
 import type { Operation, OperationRecord } from '@shared/run/operation'
+import { ELSEWHERE } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 import { VERSION } from '@shared/version'
 import { judgeInWorker } from '../../analysis/judge/judge-in-worker'
@@ -24,8 +25,6 @@ import { writeRunFiles } from '../run/files'
 import { hostWith } from '../run/host'
 import type { RunResult } from '../run/run'
 
-/** What a report names in place of the system's version. */
-export const ELSEWHERE = 'a cluster elsewhere'
 const NS_PER_MS = 1e6
 
 export interface Recorded {

@@ -2,7 +2,7 @@
 import { spreadText } from '@shared/result/repeat'
 import type { Archive } from '../archive'
 import { sha256Of } from '../plans'
-import { ELSEWHERE } from './judge'
+import { ELSEWHERE } from '@shared/run/report'
 
 /** Returns the result of the newest repeat of this plan, or else of its newest run; null = it never ran here. */
 export async function observedIn(archive: Archive, planText: string): Promise<string | null> {

@@ -146,6 +146,8 @@ export const readings: Record<LiveMetric, (moment: Moment) => number | null> = {
   availability: ({ load }) => load.availability,
   'latency.p50': ({ load }) => load.p50,
   'latency.p99': ({ load }) => load.p99,
+  'response.p50': ({ load }) => load.response.p50,
+  'response.p99': ({ load }) => load.response.p99,
   rate: ({ load }) => load.n,
   in_flight: ({ load }) => load.inFlight,
   overdue: ({ load }) => load.overdue,

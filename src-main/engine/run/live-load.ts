@@ -2,12 +2,12 @@
  * Live figures of the load. Operations count when they settle, in bins of 200 ms. Requests in flight that can no longer
  * be good already lower the availability, long before they are known to have failed.
  */
-import type { LiveFrame } from '@shared/api/live'
+import type { LiveFrame, LiveTimes } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
 import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/run/latency'
 import type { OperationRecord } from '@shared/run/operation'
-import { ascending, quantile } from '@shared/stats/quantiles'
-import { type Good, goodOf, requestReader } from '../../analysis/judge/requests'
+import { ascending } from '@shared/stats/quantiles'
+import { type Good, goodOf, isOk, percentileOf, requestReader } from '../../analysis/judge/requests'
 
 export const BIN_MS = 200
 const SECOND_BINS = 1_000 / BIN_MS
@@ -22,13 +22,17 @@ interface Bin {
   /** requests that were good for the first objective */
   good: number
   latenciesMs: number[]
+  /** response times of the requests that were ok, and of the others */
+  okMs: number[]
+  failedMs: number[]
 }
 
-/** Latencies over the window that `LATENCY_WINDOW` defines. null = too few requests */
-interface Latencies {
-  p50: number | null
-  p99: number | null
-  max: number | null
+/** Times over the window that `LATENCY_WINDOW` defines. */
+interface Latencies extends LiveTimes {
+  /** The same with the time that failed requests really took. Screens show these, and not the latencies. */
+  response: LiveTimes
+  /** overdue requests are among the slowest, so the true P99 is higher */
+  isP99AtLeast: boolean
   /** length of the window */
   overMs: number
 }
@@ -51,6 +55,8 @@ export interface LoadNow extends Backlog, Latencies {
   ok: number
   fail: number
   unknown: number
+  /** median response time of those that failed */
+  failedP50: number | null
   /** settled requests */
   n: number
   /** ratio of requests that were good for the first objective; null = there were none */
@@ -67,7 +73,12 @@ export class LoadWindow {
   private currentMs = 0
   /** oldest first */
   private readonly bins: Bin[] = []
-  private latencies: Latencies = { p50: null, p99: null, max: null, overMs: LATENCY_WINDOW.leastMs }
+  private latencies: Latencies = {
+    ...timesOf([]),
+    response: timesOf([]),
+    isP99AtLeast: false,
+    overMs: LATENCY_WINDOW.leastMs,
+  }
   private backlog: Backlog = { inFlight: 0, overdue: 0, late: 0, oldestMs: null, waiting: 0 }
 
   constructor(plan: Plan) {
@@ -83,13 +94,14 @@ export class LoadWindow {
       const request = this.read(operation)
       if (this.isGood(request)) this.current.good++
       this.current.latenciesMs.push(request.latencyMs)
+      this.current[isOk(request) ? 'okMs' : 'failedMs'].push(request.responseMs!)
     }
   }
 
   /** Closes the current bin and returns it for the charts. */
   turn(nowMs: number): LiveFrame['bins'][number] {
     const { ok, fail, unknown, good } = this.current
-    const { inFlight, overdue } = this.backlog
+    const { inFlight, overdue, oldestMs } = this.backlog
     if (good > 0) this.servedMs = nowMs
     this.bins.push(this.current)
     while (
@@ -101,8 +113,15 @@ export class LoadWindow {
     const atMs = this.currentMs
     this.current = emptyBin()
     this.currentMs = nowMs
-    const { p50, p99, max } = this.latencies
-    return { atMs, ok, good, fail, unknown, inFlight, overdue, p50, p99, max }
+    const hasOk = this.bins.slice(-SECOND_BINS).some((bin) => bin.ok > 0)
+    const okTimes = timesOf(hasOk ? this.bins.flatMap(({ okMs }) => okMs) : [])
+    const { p50: failedP50, max: failedMax } = this.failedTimes()
+    const waitingMs = overdue > 0 ? oldestMs : null
+    return { atMs, ok, good, fail, unknown, inFlight, overdue, ...okTimes, failedP50, failedMax, waitingMs }
+  }
+
+  private failedTimes(): LiveTimes {
+    return timesOf(this.bins.slice(-SECOND_BINS).flatMap(({ failedMs }) => failedMs))
   }
 
   now(): LoadNow {
@@ -117,7 +136,8 @@ export class LoadWindow {
     const n = sum.ok + sum.fail + sum.unknown
     // If no request ends, the service is stuck. Then those that have waited for a second count too.
     const valid = n + (n === 0 ? Math.max(this.backlog.late, this.backlog.overdue) : this.backlog.late)
-    return { ...sum, n, ...this.backlog, ...this.latencies, availability: valid === 0 ? null : good / valid }
+    const availability = valid === 0 ? null : good / valid
+    return { ...sum, n, ...this.backlog, ...this.latencies, failedP50: this.failedTimes().p50, availability }
   }
 
   /**
@@ -129,16 +149,20 @@ export class LoadWindow {
     const waiting = Array.from({ length: overdue }, (_, i) =>
       i === 0 ? Math.max(OVERDUE_MS, oldestMs ?? 0) : OVERDUE_MS,
     )
-    const sorted = ascending([...this.bins.flatMap(({ latenciesMs }) => latenciesMs), ...waiting])
-    const overMs = Math.max(SECOND_BINS, this.bins.length) * BIN_MS
+    const response = timesOf([...this.bins.flatMap(({ okMs, failedMs }) => [...okMs, ...failedMs]), ...waiting])
     return {
-      p50: quantile(sorted, 0.5),
-      p99: sorted.length < P99_REQUESTS_MIN ? null : quantile(sorted, 0.99),
-      max: sorted.at(-1) ?? null,
-      overMs,
+      ...timesOf([...this.bins.flatMap(({ latenciesMs }) => latenciesMs), ...waiting]),
+      response,
+      isP99AtLeast: overdue > 0 && (response.p99 ?? 0) >= OVERDUE_MS,
+      overMs: Math.max(SECOND_BINS, this.bins.length) * BIN_MS,
     }
   }
 }
 
-const emptyBin = (): Bin => ({ ok: 0, fail: 0, unknown: 0, good: 0, latenciesMs: [] })
+function timesOf(valuesMs: readonly number[]): LiveTimes {
+  const sorted = ascending(valuesMs)
+  return { p50: percentileOf(sorted, 'p50'), p99: percentileOf(sorted, 'p99'), max: percentileOf(sorted, 'max') }
+}
+
+const emptyBin = (): Bin => ({ ok: 0, fail: 0, unknown: 0, good: 0, latenciesMs: [], okMs: [], failedMs: [] })
 const requestsIn = (bins: readonly Bin[]): number => bins.reduce((sum, { latenciesMs }) => sum + latenciesMs.length, 0)

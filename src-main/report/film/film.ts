@@ -18,7 +18,7 @@ import { filmLook } from './look'
 import { roleLetters } from './map'
 
 const FAULT_LANES_MAX = 3
-const CHART_HEIGHTS = { requests: 58, availability: 58, latency: 76, 'in-flight': 58 }
+const CHART_HEIGHTS = { requests: 58, availability: 58, latency: 76 }
 
 /** Without load there is nothing to play, so the file has only the report. */
 export function renderFilm(model: ReportModel): string {

@@ -2,7 +2,7 @@
 import type { Film } from '@shared/film/film'
 import { faultStarts, fragmentOf, momentOf, moveOf, speedFrom, stepFrom } from '@shared/film/playback'
 import { stateAt } from '@shared/film/state'
-import { duration, seconds, share } from '@shared/result/numbers'
+import { duration, roughShare, seconds, share } from '@shared/result/numbers'
 import { markup, type Markup } from '../markup'
 import { mapSvg } from './map'
 
@@ -60,14 +60,17 @@ function show(): void {
 const rounded = (ms: number): number => (playingSince === null ? ms : Math.floor(ms / 100) * 100)
 
 function showFigures(): void {
-  const { availability, maxMs } = stateAt(
+  const { availability, maxMs, failedShare, failedMs } = stateAt(
     film,
     playingSince === null ? atMs : Math.floor(atMs / FIGURES_MS) * FIGURES_MS,
   )
-  fill(
-    figures,
-    markup`<div><dt>${words.availability}</dt><dd>${share(availability)}</dd></div><div><dt>${words.max}</dt><dd>${duration(maxMs)}</dd></div>`,
-  )
+  const shown = [
+    [words.availability, share(availability)],
+    [words.max, duration(maxMs)],
+    [words.failed, roughShare(failedShare)],
+    [words.failedAfter, duration(failedMs)],
+  ] as const
+  fill(figures, markup`${shown.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}`)
 }
 
 const drawn = new Map<HTMLElement, string>()

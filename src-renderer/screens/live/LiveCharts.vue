@@ -1,9 +1,9 @@
-<!-- The last 60 s on one time axis: faults, leadership, requests, requests in flight and latency. -->
+<!-- The last 60 s on one time axis: faults, leadership, requests, requests in flight and response times. -->
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
 import { words } from '@shared/languages'
-import { type Chart, latencyChart, rateAxis, requestsChart } from '@shared/result/chart'
+import { type Chart, rateAxis, requestsChart, responseChart } from '@shared/result/chart'
 import { type FaultLane, faultLanes, type LaneSpan } from '@shared/result/timeline'
 import ChartRow from '../../charts/ChartRow.vue'
 import LaneRow from '../../charts/LaneRow.vue'
@@ -50,13 +50,12 @@ function chartsFrom(fromMs: number): Chart[] {
   const { bins } = live.history
   const rates = (...columns: ('ok' | 'good' | 'fail' | 'unknown')[]): [number, number][] =>
     pointsOf(bins, columns, fromMs, 1_000 / BIN_MS)
-  const points = (column: 'p50' | 'p99' | 'max' | 'inFlight' | 'overdue'): [number, number][] =>
-    pointsOf(bins, [column], fromMs)
+  const points = (column: keyof LiveFrame['bins'][number]): [number, number][] => pointsOf(bins, [column], fromMs)
   const inFlight = points('inFlight')
   return [
     requestsChart({
       ok: rates('ok'),
-      good: { points: rates('good'), others: t('live.chart.late') },
+      good: { points: rates('good'), others: words.times.late },
       withFail: rates('ok', 'fail'),
       withUnknown: rates('ok', 'fail', 'unknown'),
     }),
@@ -72,7 +71,16 @@ function chartsFrom(fromMs: number): Chart[] {
         { look: 'overdue', name: t('live.chart.overdue'), kind: 'area', points: points('overdue') },
       ],
     },
-    latencyChart({ p50: points('p50'), p99: points('p99'), max: points('max') }, t('live.chart.latencyCaption')),
+    responseChart(
+      {
+        p50: points('p50'),
+        p99: points('p99'),
+        max: points('max'),
+        failed: { p50: points('failedP50'), max: points('failedMax') },
+        waiting: points('waitingMs'),
+      },
+      t('live.chart.latencyCaption'),
+    ),
   ]
 }
 

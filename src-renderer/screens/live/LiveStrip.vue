@@ -1,4 +1,4 @@
-<!-- The top of the Live screen: whether the cluster serves, then phase, leader, availability, latency, load, alerts and faults. -->
+<!-- The top of the Live screen: whether the cluster serves, then phase, leader, availability, P99, failures, load, alerts and faults. -->
 <script setup lang="ts">
 import { ProgressIndicator, ProgressRoot } from 'reka-ui'
 import { computed } from 'vue'
@@ -6,7 +6,8 @@ import type { LiveFrame } from '@shared/api/live'
 import { words } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { alertOf } from '@shared/result/alert-text'
-import { clock, count, duration, share, seconds } from '@shared/result/numbers'
+import { clock, count, duration, roughShare, share, seconds } from '@shared/result/numbers'
+import { liveFailedShare, liveP99Text } from '@shared/result/times'
 import { t } from '../../i18n'
 import { live } from '../../stores/live'
 import EndedNotice from './EndedNotice.vue'
@@ -103,8 +104,19 @@ const stopText = computed(() => {
         </div>
         <div class="p99">
           <dt>{{ t('live.p99') }}</dt>
-          <dd>{{ duration(frame.load.p99) }}</dd>
+          <dd>{{ liveP99Text(frame.load) }}</dd>
           <dd class="note">{{ latencyNote }}</dd>
+        </div>
+        <div class="failed">
+          <dt>{{ words.times.failed }}</dt>
+          <dd>{{ roughShare(liveFailedShare(frame.load)) }}</dd>
+          <dd class="note">
+            {{
+              frame.load.failedP50 === null
+                ? t('live.lastSecond')
+                : t('live.failedAfter', { time: duration(frame.load.failedP50) })
+            }}
+          </dd>
         </div>
         <div class="in-flight">
           <dt>{{ t('live.inFlight') }}</dt>

@@ -32,7 +32,7 @@ const visible = computed(() =>
 )
 const belowPx = computed(() => (runs.shown.length - first.value - visible.value.length) * ROW_PX)
 
-const numbers: readonly RunColumnId[] = ['duration', 'availability', 'p99', 'recovery']
+const numbers: readonly RunColumnId[] = ['duration', 'availability', 'p99', 'failed', 'recovery']
 const areAllSelected = computed(() => runs.shown.length > 0 && runs.selected.length === runs.shown.length)
 
 /** The first click on a column of texts sorts from A to Z, on numbers and times the highest first. */
@@ -175,6 +175,7 @@ thead th {
   width: 88px;
 }
 
+.failed,
 .recovery {
   width: 118px;
 }

@@ -54,6 +54,7 @@ export const results = {
     missed: (all: number, missed: string[]) =>
       `${missed.length} of ${all} ${all === 1 ? 'expectation' : 'expectations'} ${missed.length === 1 ? 'was' : 'were'} not met: ${missed.join('; ')}.`,
     missedOne: (name: string, observed: string, expected: string) => `${name} was ${observed}, expected ${expected}`,
+    missedByFailures: (name: string, observed: string, expected: string) => `${name} ${expected} was ${observed}`,
     missedObjective: (name: string, achieved: string, target: string, budget: string | null) =>
       `The objective ${name} was missed: ${achieved} of the requests were good, and ${target} should be${budget === null ? '' : `, which is ${budget} of its error budget`}.`,
     noExpectations: 'The plan has no expectations to check.',
@@ -72,15 +73,11 @@ export const results = {
     notReported: 'not reported by this system',
     notCaughtUp: 'not caught up',
     noImpact: 'no impact',
-    unanswered: (n: string) => `${n} without an answer, at their time limit`,
     availability: 'Availability',
-    p99: 'P99 latency',
+    p99: 'P99 response time',
     recovery: 'Recovery',
     goodRequests: (good: string, all: string) => `${good} of ${all} requests were good`,
     tooFew: (requests: string) => `needs 100 requests, had ${requests}`,
-    coverageUnknown: 'of ok and timed-out requests',
-    coverage: (requests: string, unanswered: string | null) =>
-      `of ${requests} requests${unanswered === null ? '' : `; ${unanswered} without an answer count at the client’s time limit`}`,
     noFaults: 'the plan has no faults',
     observedFor: (fault: string, time: string) => `${fault}, observed for ${time}`,
     fromEnd: (fault: string) => `${fault}, from its end until requests succeeded again`,
@@ -93,7 +90,34 @@ export const results = {
     noFaultEffective: 'no fault took effect',
   },
 
+  /** how long clients waited, and how many requests failed */
+  times: {
+    failed: 'Failed',
+    late: 'late',
+    lateOrWrong: 'late or wrong',
+    waiting: 'waiting',
+    outcomes: { all: 'all', ok: 'ok', failed: 'failed' },
+    series: { ok: (percentile: string) => `ok ${percentile}`, failed: (percentile: string) => `failed ${percentile}` },
+    /** the two lines of the chart on a terminal */
+    okLine: 'Time, ok',
+    failedLine: 'Time, failed',
+    ofRequests: (requests: string) => `of ${requests} requests`,
+    noneFailed: (covered: string) => `${covered}, none of which failed`,
+    okP99: (time: string) => `successes: ${time}`,
+    okAtMost: (time: string) => `successes: at most ${time}`,
+    failedAfter: (ratio: string, median: string, max: string) => `${ratio} failed, after ${median} (median) to ${max}`,
+    failedUntimed: (ratio: string, untimed: string) => `${ratio} failed, ${untimed} of them without a recorded time`,
+    notRecorded: (ratio: string) => `no longer known without the records; ${ratio} of the requests failed`,
+    failedIn: (ratio: string, median: string) => `${ratio} in ${median}`,
+    withFailures: (time: string, ratio: string) => `${time} (${ratio} failed)`,
+    failedShare: (ratio: string) => `${ratio} of the requests failed`,
+    failedCount: (n: number) => `${plural(n, 'request')} failed`,
+    missed: (failures: string) => `missed: ${failures}`,
+    countedAsSlow: (failures: string) => `counted as timed out: ${failures}`,
+  },
+
   runs: {
+    p99: 'P99',
     verdict: 'Verdict',
     plan: 'Plan',
     started: 'Started',
@@ -124,8 +148,12 @@ export const results = {
       availability: 'Availability',
       recovery_ms: 'Longest recovery',
       leaderless_longest_ms: 'Longest time without a leader',
-      latency_p50_ms: 'Median latency',
-      latency_p99_ms: 'P99 latency',
+      response_p99_ms: 'P99 response time',
+      ok_p50_ms: 'Median of successes',
+      ok_p99_ms: 'P99 of successes',
+      failed_share: 'Failed requests',
+      failed_p50_ms: 'Median of failures',
+      failed_max_ms: 'Slowest failure',
       requests: 'Requests',
     },
     /** `values` such as "3 → 5" or "3 to 9" */
@@ -137,8 +165,12 @@ export const results = {
       availability: (values: string) => `availability ${values}`,
       recovery_ms: (values: string) => `longest recovery ${values}`,
       leaderless_longest_ms: (values: string) => `longest time without a leader ${values}`,
-      latency_p50_ms: (values: string) => `median latency ${values}`,
-      latency_p99_ms: (values: string) => `P99 latency ${values}`,
+      response_p99_ms: (values: string) => `P99 response time ${values}`,
+      ok_p50_ms: (values: string) => `median of successes ${values}`,
+      ok_p99_ms: (values: string) => `P99 of successes ${values}`,
+      failed_share: (values: string) => `failed requests ${values}`,
+      failed_p50_ms: (values: string) => `median of failures ${values}`,
+      failed_max_ms: (values: string) => `slowest failure ${values}`,
       requests: (values: string) => `${values} requests`,
     },
     difference: 'Difference',
@@ -238,17 +270,18 @@ export const results = {
     severity: { page: 'Page', ticket: 'Ticket' },
     requests: 'Requests',
     availability: 'Availability',
-    latency: 'Latency',
-    okRequests: 'OK requests',
-    p99: 'P99 latency',
-    maxLatency: 'Max latency',
+    latency: 'Response',
+    okRequests: 'Good requests',
+    p99: 'OK, p99',
+    maxLatency: 'OK, max',
+    failedP50: 'Failed, p50',
     perSecond: 'per second',
     slidingWindow: (window: string) => `over ${window}`,
     outcomes: { ok: 'ok', fail: 'fail', unknown: 'unknown' },
     caption: (bin: string, window: string) =>
-      `0 s is the start of the load. Requests count at their intended start, in bins of ${bin}. Availability and latency cover the last ${window}. Requests without an answer count at the client’s time limit. A gap means that there were no or too few requests. A dashed outline is a fault as planned; the filled bar is its measured effect.`,
+      `0 s is the start of the load. Requests count at their intended start, in bins of ${bin}. Late requests succeeded, but missed the first objective. Availability and response times cover the last ${window}. A response time is how long the client waited, with successes and failures apart. A gap means that there were no or too few requests. A dashed outline is a fault as planned; the filled bar is its measured effect.`,
     summary: (faults: number, from: string, to: string) =>
-      `${plural(faults, 'fault')}, leadership, nodes, requests, availability and latency from ${from} to ${to}`,
+      `${plural(faults, 'fault')}, leadership, nodes, requests, availability and response times from ${from} to ${to}`,
   },
 
   faults: {
@@ -347,7 +380,7 @@ export const results = {
     outcomes: {
       ok: 'answered; the operation took effect',
       fail: 'the operation had no effect',
-      unknown: 'no answer: the operation may have taken effect, or may still do so',
+      unknown: 'timed out, disconnected, or answered with an error that leaves open whether it took effect',
       all: 'baseline, faults and recovery, without the warm-up',
     },
     all: 'all',
@@ -359,7 +392,6 @@ export const results = {
       fail: 'fail',
       unknown: 'unknown',
       availability: 'Availability',
-      unanswered: 'Without an answer',
     },
   },
 
@@ -406,21 +438,22 @@ export const results = {
 
   intervals: {
     title: 'Before, during and after each fault',
-    summary: (p50: string, p99: string) => `p50 ${p50}, p99 ${p99} in total`,
+    summary: (p50: string, p99: string, failed: string) => `p50 ${p50}, p99 ${p99} in total; failed: ${failed}`,
     before: 'baseline',
     during: (fault: string) => `during ${fault}`,
     after: (fault: string) => `after ${fault}`,
     total: 'total',
-    latency: 'Latency',
+    latency: 'Response time',
     latencyColumns: {
       interval: 'Interval',
       from: 'From',
       to: 'To',
+      outcome: 'Outcome',
       requests: 'Requests',
-      unanswered: 'Without an answer',
+      ratio: 'Ratio',
     },
     latencyNote:
-      'Latency counts from the intended start of a request. A request without an answer (timed out, refused, failed or closed) counts at the client’s time limit, so an outage never looks fast. A dash means too few requests: p99 needs 100, p99.9 needs 1,000.',
+      'A response time counts from the intended start of a request until it succeeded, failed or timed out. Failed requests have the outcome fail or unknown. A dash means that the time was not recorded, or that there were too few requests: p99 needs 100, p99.9 needs 1,000.',
     goodput: 'Throughput',
     goodputColumns: { interval: 'Interval', due: 'Due', good: 'Good', attempts: 'Attempts per operation' },
     goodputNote:
@@ -467,7 +500,7 @@ export const results = {
     columns: { order: 'Order', client: 'Client', operation: 'Operation', from: 'From', to: 'To' },
     noPlace: '✕ no place',
     maybeNever: '? may never have happened',
-    noAnswer: 'no answer',
+    noAnswer: 'unknown',
   },
 
   diagnosis: {
@@ -615,8 +648,12 @@ export const results = {
         'The ratio of requests that an objective allows to be bad. The burn rate says how many times too fast it is used.',
       ],
       [
+        'response time',
+        'How long the client waited: from the intended start of a request until it succeeded, failed or timed out.',
+      ],
+      [
         'latency',
-        'Time from the intended start of a request until its answer was read. Without an answer, it is the client’s time limit.',
+        'The response time for limits in expectations. A failed request counts as if it had timed out, so failing fast doesn’t meet a limit.',
       ],
       [
         'impact',

@@ -1,10 +1,10 @@
-/** What clients experienced: availability, requests, objectives, alerts, latency and throughput. */
+/** What clients experienced: availability, requests, objectives, alerts, response times and throughput. */
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { alertsByRule, type SloResult } from '../../run/slo'
 import { together } from '../grammar'
 import type { EffortInterval } from '../../run/goodput'
-import type { LatencyMs } from '../../run/latency'
+import { failedShareOf, type ResponseMs, type Times } from '../../run/response'
 import type { Report, ReportModel, Timeline } from '../../run/report'
 import { alertText } from '../alert-text'
 import {
@@ -21,7 +21,8 @@ import {
   type Table,
   toned,
 } from '../document'
-import { count, duration, factor, moment, share } from '../numbers'
+import { count, duration, factor, moment, NONE, share } from '../numbers'
+import { failuresText, responseFiguresOf } from '../times'
 
 export function service({ report, timeline }: ReportModel): Section {
   const say = words.service
@@ -95,20 +96,28 @@ function outcomes({ requests }: Report): Table {
 
 function groups(report: Report): Table {
   const say = words.service
-  const { group, requests, ok, fail, unknown, availability: available, unanswered } = say.groupColumns
-  const quantiles = ['p50', 'p99', 'max'] as const
+  const { group, requests, ok, fail, unknown, availability: available } = say.groupColumns
+  const times = [
+    ['ok', 'p50'],
+    ['ok', 'p99'],
+    ['ok', 'max'],
+    ['failed', 'p50'],
+    ['failed', 'max'],
+  ] as const
   const columns: (Column | string)[] = [
     group,
     ...[requests, ok, fail, unknown].map((name): Column => ({ name, quantity: 'count' })),
     { name: available, quantity: 'share' },
-    ...quantiles.map((quantile): Column => ({ name: words.latencies[quantile], quantity: 'duration' })),
-    { name: unanswered, quantity: 'count' },
+    { name: words.times.failed, quantity: 'roughShare' },
+    ...times.map(([of, quantile]): Column => ({
+      name: words.times.series[of](words.latencies[quantile]),
+      quantity: 'duration',
+    })),
   ]
-  const rows = report.groups.map(({ name, requests: own, availability: achieved, latency_ms: latency }) => [
+  const rows = report.groups.map(({ name, requests: own, availability: achieved, response_ms: response }) => [
     name,
-    ...[own.total, own.ok, own.fail, own.unknown, achieved.requests],
-    ...quantiles.map((quantile) => latency[quantile]),
-    latency.unanswered ?? null,
+    ...[own.total, own.ok, own.fail, own.unknown, achieved.requests, failedShareOf(own)],
+    ...times.map(([of, quantile]) => response?.[of][quantile] ?? null),
   ])
   return table('groups', columns, rows, say.groups)
 }
@@ -195,16 +204,16 @@ const QUANTILES = {
   max: words.latencies.max,
 } as const
 
-/** Latency and throughput before, during and after each fault. */
+/** Response times and throughput before, during and after each fault. */
 export function intervals({ report }: ReportModel): Section {
   const say = words.intervals
-  const { goodput, latency_ms: latency, degraded, pool } = report
+  const { goodput, response_ms: response, degraded, pool } = report
   const parts = goodput?.stretches ?? []
   return section(
     'intervals',
     say.title,
     [
-      latencyTable(parts, latency),
+      responseTable(parts, response),
       note(say.latencyNote),
       goodput &&
         table(
@@ -237,32 +246,43 @@ export function intervals({ report }: ReportModel): Section {
           ),
         ),
     ],
-    { summary: say.summary(duration(latency.p50), duration(latency.p99)) },
+    {
+      summary: say.summary(
+        duration(response?.all.p50),
+        duration(response?.all.p99),
+        failuresText(responseFiguresOf(report)) ?? NONE,
+      ),
+    },
   )
 }
 
-function latencyTable(parts: readonly EffortInterval[], whole: LatencyMs): Table {
+/** An interval in which some requests failed has three rows: all requests, those that were ok, and the others. */
+function responseTable(parts: readonly EffortInterval[], whole: ResponseMs | undefined): Table {
   const say = words.intervals
-  const { interval, from, to, requests, unanswered } = say.latencyColumns
+  const { interval, from, to, outcome, requests, ratio } = say.latencyColumns
   const quantiles = Object.keys(QUANTILES) as (keyof typeof QUANTILES)[]
-  const row = (name: string, fromMs: number | null, toMs: number | null, of: LatencyMs): Cell[] => [
-    name,
-    fromMs,
-    toMs,
-    ...quantiles.map((quantile) => of[quantile] ?? null),
-    of.requests ?? null,
-    of.unanswered ?? null,
-  ]
+  const rowsOf = (name: string, fromMs: number | null, toMs: number | null, response?: ResponseMs): Cell[][] => {
+    if (response === undefined) return []
+    const { all, ok, failed } = response
+    const shown: (keyof ResponseMs)[] =
+      failed.requests === 0 ? ['ok'] : ok.requests === 0 ? ['failed'] : ['all', 'ok', 'failed']
+    const cells = (times: Times): Cell[] => [
+      times.requests,
+      all.requests === 0 ? null : times.requests / all.requests,
+      ...quantiles.map((quantile) => times[quantile]),
+    ]
+    return shown.map((of) => [name, fromMs, toMs, words.times.outcomes[of], ...cells(response[of])])
+  }
   const columns: (Column | string)[] = [
     interval,
     ...[from, to].map((name): Column => ({ name, quantity: 'moment' })),
+    outcome,
+    { name: requests, quantity: 'count' },
+    { name: ratio, quantity: 'share' },
     ...quantiles.map((quantile): Column => ({ name: QUANTILES[quantile], quantity: 'duration' })),
-    ...[requests, unanswered].map((name): Column => ({ name, quantity: 'count' })),
   ]
-  const rows = parts.flatMap((part) =>
-    part.latency_ms ? [row(intervalName(part), part.from_ms, part.to_ms, part.latency_ms)] : [],
-  )
-  return table('latency', columns, [...rows, row(say.total, null, null, whole)], say.latency)
+  const rows = parts.flatMap((part) => rowsOf(intervalName(part), part.from_ms, part.to_ms, part.response_ms))
+  return table('latency', columns, [...rows, ...rowsOf(say.total, null, null, whole)], say.latency)
 }
 
 function intervalName({ part, fault }: EffortInterval): string {

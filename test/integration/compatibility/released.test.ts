@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { RunSummary } from '@shared/run/report'
+import type { Report, RunSummary } from '@shared/run/report'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { optionsOf } from '../../../src-main/cli/verb'
 import { verbNamed, type VerbName } from '../../../src-main/cli/verbs'
@@ -75,6 +75,17 @@ describe.each(releases)('release %s', (name) => {
       valid,
       figures: { availability: availability.requests, p99_ms: latency_ms.p99 },
     })
+  })
+
+  it('its runs get the response times that their records have', async () => {
+    const { response_ms: times, requests } = (await documentOf({ line: 'show RUN', exit: 0 })) as Report
+    const store = openStore(join(sandbox.data, 'faultline.db'))
+    const records = store.loadRecords(release.run)
+    store.close()
+    expect(times).toEqual(judge(records, parsePlan(records.header.planText).plan!).report.response_ms)
+    expect(times!.failed.requests).toBe(requests.fail + requests.unknown)
+    const { runs } = (await documentOf({ line: 'runs', exit: 0 })) as { runs: RunSummary[] }
+    expect(runs.find(({ run }) => run === release.run)!.figures!.response!.p99_ms).toBe(times!.all.p99)
   })
 
   it('its commands end with the same exit code, and their JSON has the same fields', async () => {

@@ -64,6 +64,21 @@ describe('latencies', () => {
   })
 })
 
+describe('response times', () => {
+  it('count a failed request with the time that it took', () => {
+    const now = new Load('[]').run(1_000, [...times(30, settled(5)), settled(1, 'fail')])
+    expect(now).toMatchObject({ response: { p50: 5, p99: 5, max: 5 }, failedP50: 1, isP99AtLeast: false })
+  })
+
+  it('have successes, failures and overdue requests apart in the charts', () => {
+    const load = new Load('[]')
+    load.run(1_000, [...times(30, settled(5)), settled(1, 'fail'), settled(1, 'fail'), settled(700, 'unknown')])
+    expect(load.window.turn(1_200)).toMatchObject({ p99: 5, max: 5, failedP50: 1, failedMax: 700, waitingMs: null })
+    expect(load.run(1_400, [], { ...none, inFlight: 84, overdue: 24, oldestMs: 1_400 }).isP99AtLeast).toBe(true)
+    expect(load.window.turn(2_800)).toMatchObject({ p50: null, max: null, failedP50: null, waitingMs: 1_400 })
+  })
+})
+
 describe('the availability', () => {
   it('counts good requests as the first objective defines them', () => {
     expect(new Load(SERVED).run(1_000, [settled(499), settled(501)]).availability).toBe(0.5)

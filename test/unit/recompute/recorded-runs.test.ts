@@ -80,6 +80,13 @@ describe('further metrics agree with their recomputation', () => {
   - { metric: latency.p999, is: "<= 1s" }
   - { metric: availability, fault: ${fault}, during: fault, is: ">= 99%" }
   - { metric: latency.p90, fault: ${fault}, during: fault, is: "<= 1s" }
+  - { metric: latency.max, is: "<= 1s" }
+  - { metric: response.p50, op: read, is: "<= 1s" }
+  - { metric: response.p90, fault: ${fault}, during: fault, is: "<= 1s" }
+  - { metric: response.p95, fault: ${fault}, is: "<= 1s" }
+  - { metric: response.p99, phase: faults, op: write, is: "<= 1s" }
+  - { metric: response.p999, is: "<= 1s" }
+  - { metric: response.max, is: "<= 1s" }
   - { metric: caught_up, fault: ${fault}, is: "<= 1s" }
 `
   it.each(['leader-crash', 'leader-pause', 'partition-drop'])('%s', (name) => {
@@ -93,8 +100,13 @@ describe('further metrics agree with their recomputation', () => {
       const text = records.header.planText.replace(/^expect:\n(?: .*\n?)*/m, expectations(fault))
       const { plan } = parsePlan(text)
       const run = readRun(path, id, readFileSync(join(directory, `${name}.jsonl`), 'utf8'))
-      const { differences } = compare(judge(records, plan!).report, recompute({ ...run, plan: planOf(text) }))
-      expect(differences.filter((line) => line.startsWith('expectations'))).toEqual([])
+      const { differences, uncovered, unreported } = compare(
+        judge(records, plan!).report,
+        recompute({ ...run, plan: planOf(text) }),
+      )
+      expect([...differences, ...uncovered, ...unreported].filter((line) => line.startsWith('expectations'))).toEqual(
+        [],
+      )
     } finally {
       store.close()
     }

@@ -1,7 +1,7 @@
 /** The time axis, lanes and charts that the window draws. */
 import { describe, expect, it } from 'vitest'
 import {
-  latencyChart,
+  responseChart,
   logScale,
   type Points,
   rateAxis,
@@ -26,7 +26,7 @@ describe('axes', () => {
   it('have ticks of the form 1, 2 or 5 × 10ⁿ for latencies', () => {
     expect(logScale([1.6, 43])).toEqual({ min: 1, max: 50, ticks: [1, 2, 5, 10, 20, 50] })
     expect(logScale([0.3, 4_000]).ticks).toEqual([1, 10, 100, 1000])
-    expect(latencyChart({ p50: at([0]), p99: at([0]), max: at([0]) }, '').axis.min).toBeGreaterThan(0)
+    expect(responseChart({ p50: at([0]), p99: at([0]), max: at([0]) }, '').axis.min).toBeGreaterThan(0)
   })
   it('start at zero for rates and end at a tick that is not below the highest value', () => {
     expect(rateAxis(at([235, 12]))).toMatchObject({ min: 0, max: 300, ticks: [0, 100, 200, 300] })

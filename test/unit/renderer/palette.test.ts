@@ -1,6 +1,7 @@
 /** Colours that mean different things must look different, also with a colour vision deficiency. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { look } from '../../../src-main/report/look'
 
 type Rgb = readonly [number, number, number]
 type Matrix = readonly [Rgb, Rgb, Rgb]
@@ -69,4 +70,25 @@ describe('the palette', () => {
       }
     },
   )
+
+  const series = ['ok', 'late', 'fail', 'unknown', 'p50', 'p99', 'max']
+
+  it.each(['dark', 'light'] as const)(
+    'gives late and failed requests colours that no other series has: %s',
+    (theme) => {
+      for (const own of ['late', 'fail']) {
+        for (const other of series.filter((name) => name !== own)) {
+          const apart = distance(colour(theme, `series-${own}`), colour(theme, `series-${other}`))
+          expect(apart, `${own} and ${other}`).toBeGreaterThan(20)
+        }
+      }
+    },
+  )
+
+  it('has the same colours of series in reports', () => {
+    for (const name of series) {
+      const inReports = [...look.matchAll(new RegExp(`--${name}:(#\\w{6})`, 'g'))].map(([, hex]) => hex)
+      expect(inReports, name).toEqual([colour('light', `series-${name}`), colour('dark', `series-${name}`)])
+    }
+  })
 })

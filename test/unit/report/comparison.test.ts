@@ -68,19 +68,17 @@ it('begins with what differs and what changed most', () => {
   expect(compareRuns([a, a]).summary).toBe('Same plan and seed: no clear change of the key metrics')
 })
 
-it('shows beside a latency how many requests had no answer', () => {
-  const { latency_ms } = model.report
-  const [broken, whole] = [
-    { ...latency_ms, p99: 3_000, unanswered: 480 },
-    { ...latency_ms, p99: 367, unanswered: 0 },
-  ].map((of) => run(PLAN, { latency_ms: of }))
-  const metrics = blocksOf(describeSideBySide([broken!, whole!])).find((block) => block.kind === 'table')!
-  expect(metrics.rows).toContainEqual([
-    'P99 latency',
-    '3 s (480 without an answer, at their time limit)',
-    '367 ms',
-    '−2.63 s',
-  ])
+it('tells failing fast from hanging, which have the same latency', () => {
+  const times = model.report.response_ms!
+  const [hanging, fast] = [3_001, 2.6].map((p50) =>
+    run(PLAN, { response_ms: { ...times, failed: { ...times.failed, p50 } } }),
+  )
+  const { rows } = blocksOf(describeSideBySide([hanging!, fast!])).find((block) => block.kind === 'table')!
+  expect(rows).toContainEqual(['Median of failures', '3.00 s', '2.6 ms', '−3.00 s'])
+  expect(rows).toContainEqual(['Failed requests', '0.69 %', '0.69 %', 'none'])
+  const { summary, metrics } = compareRuns([hanging!, fast!])
+  expect(summary).toContain('median of failures 3.00 s → 2.6 ms')
+  expect(metrics).toContainEqual(expect.objectContaining({ metric: 'latency_p99_ms', a: 31.8, b: 31.8 }))
 })
 
 it('warns about other reasons for a difference', () => {
@@ -137,6 +135,11 @@ it('compares up to six runs on one axis', () => {
   const blocks = blocksOf(describeSideBySide(runs))
   expect(blocks.find((block) => block.kind === 'table')!.rows).toContainEqual(['Elections', '0', '3', '6', '6'])
   const { chart } = blocks.find((block) => block.kind === 'timeline')!
-  expect(chart.charts.map(({ series }) => series.map(({ name }) => name).join(''))).toEqual(['ABC', 'ABC', 'ABC'])
+  expect(chart.charts.map(({ series }) => series.map(({ name }) => name).join(''))).toEqual([
+    'ABC',
+    'ABC',
+    'ABC',
+    'ABC',
+  ])
   expect(chart.lanes.filter(({ group }) => group === 'phases')).toHaveLength(1)
 })

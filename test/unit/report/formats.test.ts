@@ -105,7 +105,7 @@ describe('CSV', () => {
     const at = lines.indexOf('Faults and recovery')
     expect(lines[at + 1]).toMatch(/^Fault,Kind,Targets,Effective at \(s\),First failure after \(ms\)/)
     expect(lines[at + 2]).toBe('crash-1,crash,n2,17.02,0,80,180,280,310,1080,22.16')
-    expect(lines).toContain('0,20,0,0,100,1.66,5.24,8.44')
+    expect(lines).toContain('0,20,0,0,100,1.66,5.24,8.44,,,0')
   })
 
   it('lets a spreadsheet execute nothing', () => {

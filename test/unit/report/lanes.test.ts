@@ -27,10 +27,10 @@ it('a violation is drawn as one lane a client, by what came before what', () => 
     '  B          |--------2--------->',
     '  C                      |-4-|',
     '',
-    '   1  put "a"              0.000 ms to 1.000 ms',
-    '   2  put "b" → no answer  2.000 ms to no end',
-    '   3  get → "b"            4.000 ms to 5.000 ms',
-    '   4  get → "a"            6.000 ms to 5000.000 ms',
+    '   1  put "a"            0.000 ms to 1.000 ms',
+    '   2  put "b" → unknown  2.000 ms to no end',
+    '   3  get → "b"          4.000 ms to 5.000 ms',
+    '   4  get → "a"          6.000 ms to 5000.000 ms',
     '',
     'the longest order that fits: 1, 2, 3; nothing that is left can come next',
   ])
@@ -65,7 +65,7 @@ it('a bar says what was asked and answered', () => {
   expect(lanes.flatMap(({ bars }) => bars.map(({ label }) => label))).toEqual([
     'put "", before it absent',
     'cas absent to "b" → left as it was, before it ""',
-    'cas "b" to "c" → no answer',
+    'cas "b" to "c" → unknown',
     'delete',
     'get → absent',
   ])

@@ -1,4 +1,5 @@
 /** A run as the judge could have found it: five nodes, the leader crashes at 17 s and a link is slow later on. */
+import type { ResponseMs } from '@shared/run/response'
 import type { ReportModel, Timeline } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 
@@ -15,16 +16,31 @@ function bins(): Timeline['bins'] {
   const slow = (at: number) => (at >= 30_000 && at < 38_000 ? 24 : 0)
   const latency = (at: number, ms: number) =>
     isEmpty(at) ? null : Math.round((ms * (0.8 + 0.6 * random()) + slow(at)) * 100) / 100
+  const ok = startMs.map((at) => (isEmpty(at) || isDown(at) ? 0 : 17 + Math.round(6 * random())))
   return {
     widthMs: WIDTH_MS,
     startMs,
-    ok: startMs.map((at) => (isEmpty(at) || isDown(at) ? 0 : 17 + Math.round(6 * random()))),
+    ok,
+    good: ok,
     fail: startMs.map((at) => (isDown(at) ? 9 : 0)),
     unknown: startMs.map((at) => (isDown(at) ? 11 : 0)),
     availability: startMs.map((at) => (isEmpty(at) ? null : at >= CRASH_MS && at < CRASH_MS + 1_300 ? 0.7 : 1)),
     p50: startMs.map((at) => latency(at, isDown(at) ? 2_400 : 1.4)),
     p99: startMs.map((at) => latency(at, isDown(at) ? 3_900 : 4.1)),
     max: startMs.map((at) => latency(at, isDown(at) ? 4_000 : 6.5)),
+    failedP50: startMs.map((at) => (isDown(at) ? 2.6 : null)),
+    failedMax: startMs.map((at) => (isDown(at) ? 12 : null)),
+  }
+}
+
+/** Response times of `requests`, of which `failed` failed fast. */
+function responseMs(p50: number, p99: number, max: number, requests: number, failed: number): ResponseMs {
+  const all = { p50, p90: null, p95: null, p99, p999: null, max, requests }
+  const none = { ...all, p50: null, p99: null, max: null, requests: failed }
+  return {
+    all,
+    ok: { ...all, p99: failed === 0 ? p99 : p99 + 1, requests: requests - failed },
+    failed: failed === 0 ? none : { ...none, p50: 2.6, max: 12 },
   }
 }
 
@@ -151,6 +167,7 @@ export const model: ReportModel = {
       stale_leader_ms: { total: 2_000, longest: 2_000 },
       split_brain_ms: { total: 0, longest: 0 },
     },
+    response_ms: responseMs(1.42, 31.8, 3_998, 11_003, 76),
     latency_ms: {
       p50: 1.42,
       p90: 2.61,
@@ -168,6 +185,7 @@ export const model: ReportModel = {
           requests: { total: 10_003, ok: 9_977, fail: 7, unknown: 19 },
           availability: { requests: 0.9974, slices: 0.9818 },
         },
+        response_ms: responseMs(1.4, 30.9, 3_998, 10_003, 26),
         latency_ms: {
           p50: 1.4,
           p90: 2.6,
@@ -185,6 +203,7 @@ export const model: ReportModel = {
           requests: { total: 1_000, ok: 950, fail: 20, unknown: 30 },
           availability: { requests: 0.95, slices: 0.9 },
         },
+        response_ms: responseMs(1.52, 46.2, 3_990, 1_000, 50),
         latency_ms: {
           p50: 1.52,
           p90: 2.71,
@@ -269,6 +288,7 @@ export const model: ReportModel = {
             good_per_s: 200,
             attempts_per_operation: 1,
           },
+          response_ms: responseMs(1.4, 4.8, 12.3, 2_000, 0),
           latency_ms: { p50: 1.4, p90: 2.2, p99: 4.8, p999: 9.7, max: 12.3, requests: 2_000, unanswered: 0, failed: 0 },
         },
         {
@@ -281,6 +301,7 @@ export const model: ReportModel = {
             good_per_s: 187,
             attempts_per_operation: 1.62,
           },
+          response_ms: responseMs(1.6, 2_711, 3_998, 1_028, 76),
           latency_ms: {
             p50: 1.6,
             p90: 41.5,

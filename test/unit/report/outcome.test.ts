@@ -118,18 +118,16 @@ describe('a P99', () => {
     plan({ expect: [expectation('latency.p99', '<= 5ms', 5)] }),
   )
 
-  it('says how many requests had no answer, and that they count at the client’s time limit', () => {
-    const covers = 'of 4,500 requests; 2,250 without an answer count at the client’s time limit'
-    expect(figure('P99 latency', refusing)).toMatchObject({ value: '3 s', note: covers })
-    expect(terminalText(refusing)).toMatch(new RegExp(`P99 latency +3 s +${covers}`))
-    expect(terminalText(refusing)).toMatch(
-      /latency\.p99 +<= 5ms +3 s \(2,250 without an answer, at their time limit\) +✕ not met/,
-    )
+  it('is the time that clients waited, with the failures beside it', () => {
+    const covers = 'successes: 2 ms; 50 % failed, after 2 ms (median) to 2 ms'
+    expect(figure('P99 response time', refusing)).toEqual({ value: '2 ms', note: covers })
+    expect(terminalText(refusing).replaceAll(/ +/g, ' ')).toContain(`P99 response time 2 ms ${covers}`)
+    expect(terminalText(refusing)).toMatch(/latency\.p99 +<= 5ms +missed: 50 % of the requests failed +✕ not met/)
   })
 
   it('is missing with too few requests, with their number', () => {
     const few = judge(records({ operations: load((_, ms) => (ms < 5_500 ? {} : null)) }), plan()).report
-    expect(figure('P99 latency', few)).toEqual({ value: '–', note: 'needs 100 requests, had 50' })
+    expect(figure('P99 response time', few)).toEqual({ value: '–', note: 'needs 100 requests, had 50' })
   })
 })
 

@@ -26,7 +26,7 @@ function readText(text: string): Read {
   return {
     verdict: /[✓✕?!] (NOT HELD|HELD|INCONCLUSIVE|INVALID)\b/.exec(words)?.[1] ?? 'missing',
     availability: after('Availability'),
-    p99: after('P99 latency'),
+    p99: after('P99 response time'),
     recovery: after('Recovery'),
   }
 }
@@ -44,7 +44,7 @@ function readCsv(file: string): Read {
   return {
     verdict: rows[rows.findIndex(([first, second]) => first === 'Verdict' && second === 'Reason') + 1]![0]!,
     availability: after('Availability'),
-    p99: after('P99 latency'),
+    p99: after('P99 response time'),
     recovery: after('Recovery'),
   }
 }
@@ -55,18 +55,18 @@ function readJunit(file: string): Read {
   return {
     verdict: property('Verdict'),
     availability: property('Availability'),
-    p99: property('P99 latency'),
+    p99: property('P99 response time'),
     recovery: property('Recovery'),
   }
 }
 
 function readJson(file: string): Read {
-  const { verdict, availability, latency_ms, faults } = JSON.parse(file) as Report
+  const { verdict, availability, response_ms, faults } = JSON.parse(file) as Report
   const { effective_ms, restored_ms } = faults.find((fault) => fault.restored_ms !== null)!
   return {
     verdict: verdict.replace('_', ' '),
     availability: `${Number((availability.requests! * 100).toFixed(2))} %`,
-    p99: `${latency_ms.p99} ms`,
+    p99: `${response_ms!.all.p99} ms`,
     recovery: `${restored_ms! - effective_ms!} ms`,
   }
 }

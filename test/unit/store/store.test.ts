@@ -83,6 +83,7 @@ describe('store', () => {
     const figures = {
       availability: 0.9931,
       p99_ms: 31.8,
+      response: { p99_ms: 31.8, failed_share: 76 / 11_003, failed_p50_ms: 2.6 },
       recovery: 'restored',
       recovery_ms: 310,
       faults: ['crash', 'latency', 'pause'],

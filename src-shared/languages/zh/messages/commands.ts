@@ -145,6 +145,7 @@ export const commands = messagesOf({
     '`faultline drill` 列出演练，`faultline runs` 列出运行记录。',
   '{1} Say what it was with `suspect`, then read the debrief with `done`.':
     '{1}用 `suspect` 说出问题所在，再用 `done` 查看复盘。',
+  'failed after {1}': '失败耗时 {1}',
   'no answer from {1}': '{1} 没有响应',
   '{1}: not possible: {2}': '{1}：无法执行：{2}',
   '{1}: in effect. `end {2}` ends it.': '{1}：已生效。用 `end {2}` 撤销。',

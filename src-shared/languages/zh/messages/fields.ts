@@ -35,12 +35,22 @@ export const fields = messagesOf({
   'ratio of good requests to all': '正常请求占全部请求的比例',
   'ratio of seconds in which enough requests were good for the objective': '达到 SLO 的秒数占比',
   'ratio of time in which the last request of a user was good': '用户最近一次请求正常的时间占比',
-  'response time of 90 % of the requests or less': '90% 的请求不超过这个响应时间',
-  'response time of 95 % of the requests or less': '95% 的请求不超过这个响应时间',
-  'response time of 99 % of the requests or less': '99% 的请求不超过这个响应时间',
-  'response time of 99.9 % of the requests or less; needs 1,000 requests':
-    '99.9% 的请求不超过这个响应时间，至少要 1,000 个请求',
-  'longest response time': '最长响应时间',
+  'median response time; a failed request counts as timed out': 'P50 响应时间，失败的请求按超时计',
+  '90th percentile; a failed request counts as timed out': 'P90 响应时间，失败的请求按超时计',
+  '95th percentile; a failed request counts as timed out': 'P95 响应时间，失败的请求按超时计',
+  '99th percentile; a failed request counts as timed out': 'P99 响应时间，失败的请求按超时计',
+  '99.9th percentile; a failed request counts as timed out; needs 1,000 requests':
+    'P99.9 响应时间，失败的请求按超时计，至少要 1,000 个请求',
+  'longest response time; a failed request counts as timed out': '最长响应时间，失败的请求按超时计',
+  'median time that clients waited, whatever the outcome': '客户端实际等待时间的 P50，不论成败',
+  '90th percentile of the time that clients waited, whatever the outcome': '客户端实际等待时间的 P90，不论成败',
+  '95th percentile of the time that clients waited, whatever the outcome': '客户端实际等待时间的 P95，不论成败',
+  '99th percentile of the time that clients waited, whatever the outcome': '客户端实际等待时间的 P99，不论成败',
+  '99.9th percentile of the time that clients waited; needs 1,000 requests':
+    '客户端实际等待时间的 P99.9，至少要 1,000 个请求',
+  'longest time that a client waited, whatever the outcome': '客户端实际等待的最长时间，不论成败',
+  'as latency.p50, but a failed request counts with the time that it took': '同 latency.p50，但失败的请求按实际耗时计',
+  'as latency.p99, but a failed request counts with the time that it took': '同 latency.p99，但失败的请求按实际耗时计',
   'time from the effect of a fault until requests succeed again for good': '从故障生效到请求稳定恢复的时间',
   'time from the end of a fault until requests succeed again for good': '从故障结束到请求稳定恢复的时间',
   'time from the return of a node until it has applied everything that was committed by then':

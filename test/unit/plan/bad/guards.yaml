@@ -10,7 +10,7 @@ guards:
 ---
 guards:
   - { when: "availabilty < 20%", then: stop }
-#           ^ error: there is no metric "availabilty" during a run (metrics are availability, latency.p50, latency.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → availability
+#           ^ error: there is no metric "availabilty" during a run (metrics are availability, latency.p50, latency.p99, response.p50, response.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → availability
 ---
 guards:
   - { when: "availability < 20%", then: abort }
@@ -18,7 +18,7 @@ guards:
 ---
 guards:
   - { when: "latency.p90 > 1s", then: stop }
-#           ^ error: there is no metric "latency.p90" during a run (metrics are availability, latency.p50, latency.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → latency.p50
+#           ^ error: there is no metric "latency.p90" during a run (metrics are availability, latency.p50, latency.p99, response.p50, response.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → latency.p50
 ---
 guards:
   - { when: "queue > 2s", then: stop }
@@ -34,7 +34,7 @@ guards:
 ---
 guards:
   - { when: "p99 > 1s", then: stop }
-#           ^ error: there is no metric "p99" during a run (metrics are availability, latency.p50, latency.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → latency.p99
+#           ^ error: there is no metric "p99" during a run (metrics are availability, latency.p50, latency.p99, response.p50, response.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → latency.p99
 ---
 slos:
   - { name: a, objective: 99% }

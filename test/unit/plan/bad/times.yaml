@@ -15,7 +15,7 @@ timeline:
   - { id: f, for: 1s, when: "leader lost for 2", fault: crash, target: leader }
 #                           ^ error: "2" has no unit: a duration is written like 2s → "leader lost for 2s"
   - { id: g, for: 1s, when: "quue > 5", fault: crash, target: leader }
-#                           ^ error: there is no metric "quue" during a run (metrics are availability, latency.p50, latency.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → queue
+#                           ^ error: there is no metric "quue" during a run (metrics are availability, latency.p50, latency.p99, response.p50, response.p99, rate, in_flight, overdue, queue, pool_queue, commit_lag, fsync, loop_lag, leaderless, elections, nodes_down) → queue
   - { id: h, when: leader elected, fault: crash, target: leader }
 #   ^ error: for is missing: a fault with `when` needs a duration → for: 5s
   - { id: i, when: leader elected, within: 40s, for: 1s, fault: crash, target: leader }
