@@ -11,7 +11,7 @@ const LIGHT = `
 --warning:#805a00; --warning-ground:#fdf4dc;
 --leader:#cc6d0a; --on-leader:#1c0f00; --candidate:#6d1184; --follower:#0498ec; --learner:#033421; --paused:#8e939a; --down:#5d6267;
 --process:#891400; --network:#1f80ee; --storage:#380962; --clock:#b98f01; --resource:#0b7a6c; --traffic:#b83a92; --operator:#5f7a12;
---ok:#6bb898; --late:#f2c230; --fail:#a00f24; --unknown:#7c68c4; --p50:#5b8fc0; --p99:#22303e; --max:#98a2ac; --availability:#2f55c4; --grid:#e9ecef;`
+--ok:#6bb898; --late:#f2c230; --fail:#9e0b22; --unknown:#7c68c4; --p50:#5b8fc0; --p99:#22303e; --max:#98a2ac; --availability:#2f55c4; --grid:#e9ecef;`
 
 const DARK = `
 --ground:#14171a; --panel:#1b1f23; --line:#2d343b; --line-strong:#47515b; --text:#e6e9ec; --soft:#a3acb5; --accent:#86a3f9;

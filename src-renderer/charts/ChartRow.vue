@@ -4,7 +4,7 @@ import { LineChart } from 'echarts/charts'
 import { AriaComponent, GridComponent } from 'echarts/components'
 import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
-import { onMounted, ref, watch } from 'vue'
+import { computed, onMounted, ref, watch } from 'vue'
 import VChart from 'vue-echarts'
 import { type Chart, type Series, type SeriesLook, timeLabel, timeTicks } from '@shared/result/chart'
 import { t } from '../i18n'
@@ -47,6 +47,9 @@ const isDashed = (series: Series): boolean => isMaximum(series) || ['run-d', 'ru
 /** Failures differ from the other lines in width as well as in colour. */
 const widthOf = ({ look }: Series): number => (look === 'failed-p50' || look === 'overdue' ? 2.5 : 1.25)
 
+/** A legend that is too long for the gutter stands above the plot. */
+const isLegendAbove = computed(() => props.chart.id === 'latency' && props.chart.series[0]?.look === 'max')
+
 /** Without x labels, because the stack draws one time axis for all rows. */
 function axes(): Record<string, unknown> {
   const { fromMs, toMs, plotPx } = timeAxis
@@ -54,7 +57,7 @@ function axes(): Record<string, unknown> {
   const { line, grid, textSoft, font } = palette.value
   const splitLine = { show: true, lineStyle: { color: grid } }
   return {
-    grid: { left: GUTTER_PX, right: RIGHT_PX, top: 8, bottom: 8, outerBoundsMode: 'none' },
+    grid: { left: GUTTER_PX, right: RIGHT_PX, top: isLegendAbove.value ? 24 : 8, bottom: 8, outerBoundsMode: 'none' },
     xAxis: {
       ...{ type: 'value', min: fromMs, max: toMs, splitLine },
       axisLabel: { show: false },
@@ -117,7 +120,7 @@ const summary = (): string => {
 </script>
 
 <template>
-  <section class="row">
+  <section class="row" :class="{ 'legend-above': isLegendAbove }">
     <div class="gutter">
       <h3>{{ chart.title }}</h3>
       <p class="caption">{{ chart.caption }}</p>
@@ -175,6 +178,25 @@ h3 {
 
 .legend {
   column-gap: 8px;
+}
+
+.legend-above {
+  flex-basis: 79px;
+}
+
+.legend-above .gutter {
+  right: 0;
+  width: auto;
+}
+
+.legend-above .caption {
+  width: 104px;
+}
+
+.legend-above .legend {
+  position: absolute;
+  inset: 1px 0 auto 72px;
+  justify-content: flex-end;
 }
 
 .plot {

@@ -43,7 +43,7 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
 
   const verdict = page.locator('.headline')
   await expect(verdict).toBeVisible()
-  for (const chart of ['Requests', 'Availability', 'Latency']) {
+  for (const chart of ['Requests', 'Availability', 'Response']) {
     await expect(page.getByRole('img', { name: new RegExp(`^${chart}: [1-9]\\d* values`) })).toBeVisible()
   }
   const lane = page.getByRole('button', { name: /^slow-disk · fsync-slow · n5/ })

@@ -105,7 +105,8 @@ export const results = {
     noneFailed: (covered: string) => `${covered}, none of which failed`,
     okP99: (time: string) => `successes: ${time}`,
     okAtMost: (time: string) => `successes: at most ${time}`,
-    failedAfter: (ratio: string, median: string, max: string) => `${ratio} failed, after ${median} (median) to ${max}`,
+    failedAfter: (ratio: string, median: string, max: string) =>
+      `${ratio} failed, after a median of ${median} (max ${max})`,
     failedUntimed: (ratio: string, untimed: string) => `${ratio} failed, ${untimed} of them without a recorded time`,
     notRecorded: (ratio: string) => `no longer known without the records; ${ratio} of the requests failed`,
     failedIn: (ratio: string, median: string) => `${ratio} in ${median}`,

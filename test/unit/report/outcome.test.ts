@@ -119,7 +119,7 @@ describe('a P99', () => {
   )
 
   it('is the time that clients waited, with the failures beside it', () => {
-    const covers = 'successes: 2 ms; 50 % failed, after 2 ms (median) to 2 ms'
+    const covers = 'successes: 2 ms; 50 % failed, after a median of 2 ms (max 2 ms)'
     expect(figure('P99 response time', refusing)).toEqual({ value: '2 ms', note: covers })
     expect(terminalText(refusing).replaceAll(/ +/g, ' ')).toContain(`P99 response time 2 ms ${covers}`)
     expect(terminalText(refusing)).toMatch(/latency\.p99 +<= 5ms +missed: 50 % of the requests failed +✕ not met/)
