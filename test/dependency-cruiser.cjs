@@ -8,7 +8,7 @@ const root = process.env.FAULTLINE_LINT_ROOT ?? path.resolve(__dirname, '..')
 
 /** Modules of src-main, lowest layer first. Modules in one layer don't import each other. */
 const mainLayers = [
-  ['raft'],
+  ['raft', 'output'],
   ['node', 'workload', 'janitor', 'burner', 'setup'],
   ['store', 'report', 'export'],
   ['analysis'],
@@ -71,7 +71,7 @@ module.exports = {
       'report-reads-no-records',
       'the report reads the judged result only',
       { path: '^src-main/report/' },
-      { path: '^src-main/', pathNot: '^src-main/report/' },
+      { path: '^src-main/', pathNot: '^src-main/(report|output)/' },
     ),
     forbid(
       'diagnosis-reads-observations-only',

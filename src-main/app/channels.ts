@@ -10,8 +10,9 @@ import type { Document } from '@shared/result/document'
 import type { ReportFormat } from '@shared/result/formats'
 import type { ReportModel } from '@shared/run/report'
 import { dataFolder } from '../engine/processes/paths'
+import { replaceFile } from '../output/write'
 import { type Printer, render, renderDocument, renderRepeat } from '../report/formats'
-import { fileNameOf, proposedPath, reportFileName, saveAs, writeWhole } from '../report/save'
+import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save'
 import type { Backend } from './backend'
 import { chooseFile, openFile } from './dialogs'
 import type { ShellHandlers } from './ipc'
@@ -73,7 +74,7 @@ export function shellHandlers(
     },
     'drill:seal': async (request) => {
       const { name, content } = await ask('drill:sealed', request)
-      return save(`${fileNameOf(name)}.${SEALED_EXTENSION}`, (path) => writeWhole(path, content))
+      return save(`${fileNameOf(name)}.${SEALED_EXTENSION}`, (path) => replaceFile(path, content))
     },
     'drill:choose': async () => {
       const path = await openFile(window(), 'drill')

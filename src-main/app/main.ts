@@ -5,7 +5,7 @@ import { app, type BrowserWindow, dialog, nativeTheme, protocol } from 'electron
 import type { Settings } from '@shared/api/settings'
 import { translated } from '@shared/languages/translated'
 import { dataFolder } from '../engine/processes/paths'
-import { writeWhole } from '../report/save'
+import { replaceFile } from '../output/write'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { inRoot } from '../setup/places.mjs'
 import { explainRefusal } from '../setup/say.mjs'
@@ -96,7 +96,7 @@ async function boot(): Promise<void> {
   const changeSettings = (changes: Partial<Settings>) => {
     settings = { ...settings, ...changes }
     nativeTheme.themeSource = settings.theme
-    writeWhole(settingsPath, JSON.stringify(settings, null, 2))
+    replaceFile(settingsPath, JSON.stringify(settings, null, 2))
     return shownSettings()
   }
   /** Restarts in the language of the settings, unless the user keeps a run that is in progress. */

@@ -1,6 +1,7 @@
 /** Prints HTML pages as PDF in a hidden window. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { app, BrowserWindow, protocol, session } from 'electron'
+import { writeNew } from '../output/write'
 import chineseFont from '@fontsource-variable/noto-sans-sc/index.css?raw'
 import { CONTENT_SECURITY_POLICY } from '../report/html'
 import { ORIGIN, SCHEME, servePage } from './pages'
@@ -78,7 +79,7 @@ export async function printReport(): Promise<void> {
   app.on('window-all-closed', () => undefined) // the file is not written yet
   await app.whenReady()
   try {
-    writeFileSync(pdf, await printPdf(readFileSync(html, 'utf8'), paper))
+    writeNew(pdf, await printPdf(readFileSync(html, 'utf8'), paper))
     app.exit(0)
   } catch (error) {
     process.stderr.write(`${String(error)}\n`)

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { app, BrowserWindow, Menu, nativeTheme, screen, session } from 'electron'
 import { translated } from '@shared/languages/translated'
-import { writeWhole } from '../report/save'
+import { replaceFile } from '../output/write'
 import { ORIGIN } from './pages'
 import { placeWindow, readWindowState, SIZE_MIN } from './window-state'
 
@@ -37,7 +37,7 @@ export function openWindow(preload: string, statePath: string): BrowserWindow {
   if (saved?.maximized) window.maximize()
   if (!offscreen) window.once('ready-to-show', () => window.show())
   window.on('close', () =>
-    writeWhole(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
+    replaceFile(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
   )
   window.webContents.on('render-process-gone', (_event, details) => {
     process.stderr.write(translated(`faultline: the page ended (${details.reason}); reloading it\n`))

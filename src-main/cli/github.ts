@@ -2,6 +2,7 @@
  * Shows the result of a gate on GitHub: in the summary of the job, and beside the lines of the plans. Does nothing
  * elsewhere.
  */
+// oxlint-disable-next-line no-restricted-imports -- GitHub provides its summary file for appending
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { startOf } from '@shared/plan/edit'

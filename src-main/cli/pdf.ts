@@ -1,7 +1,8 @@
 /** Prints PDF reports for the command line: starts Electron without a window, and without a display. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { writeNew } from '../output/write'
 import type { Printer } from '../report/formats'
 import { appArguments, findElectron } from '../setup/electron.mjs'
 import { withoutNodeSwitches } from '../setup/environment.mjs'
@@ -31,7 +32,7 @@ export async function pdfPrinter(paper: keyof typeof papers): Promise<Printer> {
   return async (html) => {
     using folder = temporaryFolder('pdf')
     const [from, to] = [join(folder.path, 'report.html'), join(folder.path, 'report.pdf')]
-    writeFileSync(from, html)
+    writeNew(from, html)
     const switches = ['--ozone-platform=headless', `--user-data-dir=${join(folder.path, 'profile')}`]
     const ended = await run(
       electron.executable,

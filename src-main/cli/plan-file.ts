@@ -1,4 +1,5 @@
 /** Reads plans and other text files that are named on the command line. */
+// oxlint-disable-next-line no-restricted-imports -- opens files only for reading
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
@@ -11,6 +12,7 @@ import type { Systems } from '@shared/system/in-plan'
 import { decodeText, encodingOf } from '@shared/text'
 import { fileErrorText, portable, systemsFrom, variantTextAt } from '../engine/plans'
 import { fileNamed } from '../engine/shipped'
+import { protectInput } from '../output/ownership'
 import { BadPlan, note, problemLine } from './output'
 import { wholeNumber } from './values'
 
@@ -147,9 +149,12 @@ export function* readInPieces(file: string): Generator<string> {
   }
 }
 
+/** Reads from a file, which no output of this command may replace from then on. */
 function reading<T>(file: string, read: () => T): T {
   try {
-    return read()
+    const result = read()
+    protectInput(file === '-' ? 0 : resolve(file))
+    return result
   } catch (error) {
     throw new FaultlineError(
       'usage',

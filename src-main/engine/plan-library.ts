@@ -10,6 +10,7 @@ import type { OwnPlan, OwnPlanText } from '@shared/api/plans'
 import { FaultlineError, writingTo } from '@shared/failure'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
+import { replaceFile } from '../output/write'
 import { fileErrorText, readTextFile, sha256Of } from './plans'
 
 const NAME_LENGTH_MAX = 60
@@ -72,12 +73,8 @@ export class PlanLibrary {
         `${basename(file)} was changed by another program.`,
         'Save it under another name, load the file again, or overwrite it.',
       )
-    return writingTo(this.folder, () => {
-      const partial = `${file}.partial`
-      writeFileSync(partial, text)
-      renameSync(partial, file)
-      return this.read(id)
-    })
+    replaceFile(file, text)
+    return this.read(id)
   }
 
   /** Renames a plan in the data folder and returns its new id. */

@@ -1,32 +1,28 @@
 /** Writes the files of a comparison: `comparison.json`, `trials.csv` for other statistics programs, and the report. */
-import { join } from 'node:path'
 import { describeConfigurations } from '@shared/result/configurations'
 import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
 import type { Comparison, Trial } from '@shared/run/comparison'
+import { writeFiles } from '../output/write'
 import { htmlOf } from './html'
-import { removePrevious } from './previous'
-import { writeWhole } from './save'
+
+export const COMPARISON_FILES = ['comparison.json', 'trials.csv', 'control.csv', 'report.html'] as const
+export const REPEAT_FILES = ['repeat.json', 'report.html'] as const
 
 /**
  * Returns the paths. The trials of the control are in `control.csv`.
  * @throws FaultlineError when a file can't be written
  */
 export function saveComparison(comparison: Comparison, trials: readonly Trial[], dir: string): string[] {
-  removePrevious(dir)
   const names = comparison.configurations.map(({ name }) => name)
   const control = trials.filter(({ configuration }) => configuration === names.length)
-  return [
-    writeWhole(join(dir, 'comparison.json'), `${JSON.stringify(comparison, null, 2)}\n`),
-    writeWhole(
-      join(dir, 'trials.csv'),
-      trialsCsv(
-        trials.filter((trial) => !control.includes(trial)),
-        names,
-      ),
-    ),
-    writeWhole(join(dir, 'control.csv'), trialsCsv(control, [...names, `${names[0]} (control)`])),
-    writeWhole(join(dir, 'report.html'), htmlOf(describeConfigurations(comparison, trials))),
-  ]
+  const compared = trials.filter((trial) => !control.includes(trial))
+  const files: Record<(typeof COMPARISON_FILES)[number], string> = {
+    'comparison.json': `${JSON.stringify(comparison, null, 2)}\n`,
+    'trials.csv': trialsCsv(compared, names),
+    'control.csv': trialsCsv(control, [...names, `${names[0]} (control)`]),
+    'report.html': htmlOf(describeConfigurations(comparison, trials)),
+  }
+  return writeFiles(dir, 'result', files, { removesOthers: true })
 }
 
 /** Times are in ms and empty if a trial took longer than the limit. */
@@ -52,9 +48,9 @@ const quoted = (text: string): string => (/[",\n]/.test(text) ? `"${text.replace
  * @throws FaultlineError when a file can't be written
  */
 export function saveRepeat(model: RepeatModel, dir: string): string[] {
-  removePrevious(dir)
-  return [
-    writeWhole(join(dir, 'repeat.json'), `${JSON.stringify(model.result, null, 2)}\n`),
-    writeWhole(join(dir, 'report.html'), htmlOf(describeRepeat(model))),
-  ]
+  const files: Record<(typeof REPEAT_FILES)[number], string> = {
+    'repeat.json': `${JSON.stringify(model.result, null, 2)}\n`,
+    'report.html': htmlOf(describeRepeat(model)),
+  }
+  return writeFiles(dir, 'result', files, { removesOthers: true })
 }

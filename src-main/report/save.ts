@@ -1,12 +1,11 @@
 /**
- * Writes reports to disk. In the run's own folder, file names are fixed and existing files are replaced. A report that
- * is saved elsewhere has the plan's title and the run id in its name, and never replaces a file without confirmation.
+ * Names the files of reports. In the run's own folder, the names are fixed. A report that is saved elsewhere has the
+ * plan's title and the run id in its name, and never replaces a file without confirmation.
  */
-import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { basename, dirname, extname, join } from 'node:path'
-import { RUN_IS_KEPT, writingTo } from '@shared/failure'
+import { basename, extname, join } from 'node:path'
 import { fileEnding, type ReportFormat, reportFormats } from '@shared/result/formats'
 import type { ReportModel } from '@shared/run/report'
+import { replaceFile, unusedPath, writeFiles, writeNew } from '../output/write'
 import { type TextFormat, textFormats } from './formats'
 
 /** File names may have 255 bytes. The rest is for run id, number and extension. */
@@ -17,7 +16,7 @@ const TITLE_BYTES_MAX = 120
  * @throws FaultlineError when it can't be written
  */
 export function saveReport(model: ReportModel, format: TextFormat, dir: string): string {
-  return writeWhole(join(dir, `report${fileEnding(format)}`), textFormats[format](model))
+  return writeFiles(dir, 'result', { [`report${fileEnding(format)}`]: textFormats[format](model) })[0]!
 }
 
 /** Writes to the file that the user chose. An existing file is replaced, because the dialog asked for confirmation. */
@@ -25,12 +24,11 @@ export function saveAs(path: string, format: ReportFormat, content: string | Uin
   // Some dialogs don't add the extension. With it, the name differs from the confirmed one, so no file may be replaced
   return extname(path) === ''
     ? writeNew(`${path}.${reportFormats[format].extension}`, content)
-    : writeWhole(path, content)
+    : replaceFile(path, content)
 }
 
 /** Returns an unused path in `dir`, as the dialog's default. @param fileName as from `reportFileName` */
-export const proposedPath = (fileName: string, dir: string): string =>
-  unusedPath(join(dir, fileName), (path) => !existsSync(path))
+export const proposedPath = (fileName: string, dir: string): string => unusedPath(join(dir, fileName))
 
 export const reportFileName = (title: string, run: string, format: ReportFormat): string =>
   `${fileNameOf(title) || 'report'}-${run}${fileEnding(format)}`
@@ -58,76 +56,4 @@ export function fileNameOf(title: string): string {
   let name = words.join('-')
   while (Buffer.byteLength(name) > TITLE_BYTES_MAX) name = [...name].slice(0, -1).join('')
   return name
-}
-
-/** Like `writeWhole`, under the first free name: `x.html`, `x-2.html`, … */
-export function writeNew(path: string, content: string | Uint8Array): string {
-  return writingTo(
-    dirname(path),
-    () => {
-      makeFolder(dirname(path))
-      const own = unusedPath(path, reserve)
-      try {
-        return writeWhole(own, content)
-      } catch (error) {
-        rmSync(own, { force: true })
-        throw error
-      }
-    },
-    RUN_IS_KEPT,
-  )
-}
-
-/** Writes the file completely or not at all. Creates its folder if necessary. */
-export function writeWhole(path: string, content: string | Uint8Array): string {
-  const partial = `${path}.partial`
-  return writingTo(
-    dirname(path),
-    () => {
-      makeFolder(dirname(path))
-      try {
-        writeFileSync(partial, content)
-        renameSync(partial, path)
-      } finally {
-        rmSync(partial, { force: true })
-      }
-      return path
-    },
-    RUN_IS_KEPT,
-  )
-}
-
-/**
- * Creates a folder and those above it. Node's own `recursive` never returns if a file system accepts no folders and
- * reports ENOENT, as `/proc` and automounted folders do.
- */
-function makeFolder(dir: string): void {
-  if (existsSync(dir)) return
-  makeFolder(dirname(dir))
-  try {
-    mkdirSync(dir)
-  } catch (error) {
-    if (!existsSync(dir)) throw error // another process may have created it
-  }
-}
-
-/** @param isMine claims the name; returns false if it is already in use */
-function unusedPath(path: string, isMine: (path: string) => boolean): string {
-  const extension = extname(path)
-  const stem = join(dirname(path), basename(path, extension))
-  for (let number = 2, candidate = path; ; number++) {
-    if (isMine(candidate)) return candidate
-    candidate = `${stem}-${number}${extension}`
-  }
-}
-
-/** Creates an empty file to reserve its name. Returns false if the file exists. */
-function reserve(path: string): boolean {
-  try {
-    closeSync(openSync(path, 'wx'))
-    return true
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false
-    throw error
-  }
 }

@@ -3,7 +3,7 @@ import { FaultlineError } from '@shared/failure'
 import { REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineOf, formatBaselines } from '../../engine/repeat/baseline'
-import { writeWhole } from '../../report/save'
+import { requireOutputFile, writeOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { note } from '../output'
 import { setHelp } from '../plan-file'
@@ -34,6 +34,7 @@ export const baseline: Verb = {
     const file = resolve(required(values, 'out', 'Name the file for the baseline, such as baseline.json.'))
     const count = wholeNumber('--repeat', values['repeat'] ?? RUNS, 1, REPEATS_MAX)
     const plans = await readPlans(files, sets, values['trust'] === true)
+    requireOutputFile(file, 'baseline')
     using archive = await Archive.open()
     const saved = []
     for (const { text, plan } of plans) {
@@ -51,9 +52,10 @@ export const baseline: Verb = {
         )
       saved.push(baselineOf(model, (await archive.model(runs[0]!.run)).report.host))
     }
-    out.line(`Baseline: ${writeWhole(file, formatBaselines(saved))}`)
+    const written = writeOutputFile(file, 'baseline', formatBaselines(saved))
+    out.line(`Baseline: ${written}`)
     out.document({
-      baseline: file,
+      baseline: written,
       plans: saved.map(({ title, expectations }) => ({ title, runs: count, expectations: expectations.length })),
     })
     return EXIT.held

@@ -12,10 +12,10 @@ import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
 import { ComparisonRun } from '../../engine/comparison/comparison-run'
 import { estimatedMs } from '../../engine/comparison/estimate'
+import { requireOutput, writeNew } from '../../output/write'
 import { renderDocument } from '../../report/formats'
 import { htmlOf } from '../../report/html'
-import { writeNew } from '../../report/save'
-import { saveComparison } from '../../report/save-comparison'
+import { COMPARISON_FILES, saveComparison } from '../../report/save-comparison'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter } from '../export'
 import { onInterrupt } from '../interrupt'
@@ -94,7 +94,9 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
   const { text, plan, comparison } = readComparisonPlan(positionals[0]!, sets)
   const trials = wholeNumber('--trials', values.trials ?? comparison.trials, 1, TRIALS_MAX)
   for (const { plan: one } of comparison.configurations) await trustSystemOf(one, values['trust'] === true)
-  const exportTo = await exporter(values, documentFormatNames, renderDocument)
+  const dir = typeof values.out === 'string' ? resolve(values.out) : null
+  if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
+  const exportTo = await exporter(values, documentFormatNames, renderDocument, 'result')
   using archive = await Archive.open()
   const cutOff =
     values.new === true
@@ -136,7 +138,6 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
   const document = describeConfigurations(result, measured)
   out.line(summaryOfDocument(document))
   for (const block of settingsBlocks(result, 3)) out.line(`${linesOf(block).join('\n')}\n`)
-  const dir = typeof values.out === 'string' ? resolve(values.out) : null
   const files = [
     ...(dir === null ? [] : saveComparison(result, measured, dir)),
     ...(await exportTo(document, document.title, run.id, dir ?? join(archive.data.root, 'comparisons', run.id))),

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { FaultlineError, writingTo } from '@shared/failure'
+import { FaultlineError } from '@shared/failure'
 import type { Opened } from '@shared/plan/format'
 import type { Plan } from '@shared/plan/plan'
 import { Archive } from '../../engine/archive'
@@ -11,6 +11,7 @@ import { chaosToolkitExperiment } from '../../export/chaos-toolkit'
 import { type Exported, noteLines, type Observed } from '../../export/exported'
 import { newProxyTarget, parseProxyTarget, type UpLine } from '../../export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../export/target'
+import { createFile, requireOutput, writeFiles } from '../../output/write'
 import { BadPlan } from '../output'
 import { readPlan, readText, seedFor, setHelp } from '../plan-file'
 import { oneOf, required } from '../values'
@@ -46,11 +47,12 @@ export const exportPlan: Verb = {
       out.line(
         `This plan has not run here, so the export lacks a result. To add it: faultline run ${positionals[0]!} --repeat 5, then export again.`,
       )
-    const { faults, notes, files } = writingTo(dir, () => exported(engine, plan, seed, observed, dir, values))
+    const { faults, notes, files } = exported(engine, plan, seed, observed, dir, values)
     for (const line of noteLines(notes)) out.line(line)
     if (faults === 0)
       throw new FaultlineError('usage', 'Nothing can be exported: no fault of this plan has a counterpart.')
-    writingTo(dir, () => Object.entries(files).forEach(([name, text]) => writeFileSync(join(dir, name), text)))
+    requireOutput(dir, 'export', Object.keys(files))
+    writeFiles(dir, 'export', files)
     out.line(
       `${faults} of ${faults + notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what)).length} faults in ${dir}: ${Object.keys(files).join(', ')}`,
     )
@@ -72,7 +74,6 @@ function exported(
   dir: string,
   { cluster }: VerbArguments['values'],
 ): Exported {
-  mkdirSync(dir, { recursive: true })
   if (engine === 'chaos-mesh') {
     const target = targetIn(
       dir,
@@ -101,7 +102,11 @@ async function observedHere(text: string): Promise<Observed> {
 /** Reads the target, or writes the first one. */
 function targetIn<T>(dir: string, first: () => string, parse: (text: string) => Opened<T>, isReplaced = false): T {
   const file = join(dir, TARGET)
-  if (isReplaced || !existsSync(file)) writeFileSync(file, first())
+  if (isReplaced) {
+    const text = first()
+    requireOutput(dir, 'export', [TARGET])
+    writeFiles(dir, 'export', { [TARGET]: text })
+  } else if (!existsSync(file)) createFile(file, first(), 'export')
   const { value, problems } = parse(readText(file))
   if (value === null) throw new BadPlan(file, problems, 'The target')
   return value

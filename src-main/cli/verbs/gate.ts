@@ -9,7 +9,8 @@ import { type Baseline, canChange, type Gate, type GatedPlan, gatePlan, WORSE_BY
 import { REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineFor, parseBaselines } from '../../engine/repeat/baseline'
-import { saveGate } from '../../report/save-gate'
+import { requireOutput } from '../../output/write'
+import { GATE_FILES, saveGate } from '../../report/save-gate'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { tellGitHub } from '../github'
 import { note, type Output } from '../output'
@@ -46,6 +47,7 @@ export const gate: Verb = {
     const all = values['baseline'] === undefined ? [] : readBaselines(String(values['baseline']))
     const baselines: (Baseline | null)[] = []
     for (const plan of plans) baselines.push(await baselineFor(plan, all, (text) => note(`${text}\n`)))
+    if (dir !== null) requireOutput(dir, 'gate', GATE_FILES)
     using archive = await Archive.open()
     const startedMs = performance.now()
     const [gated, models]: [GatedPlan[], RepeatModel[]] = [[], []]

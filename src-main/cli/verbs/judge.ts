@@ -6,7 +6,9 @@ import { type Clock, readHistory, sortByStart } from '@shared/run/history'
 import type { Operation } from '@shared/run/operation'
 import { Archive } from '../../engine/archive'
 import { judgeRecorded, type Recorded } from '../../engine/elsewhere/judge'
+import { REPORT_FILES } from '../../engine/run/files'
 import { readJournal } from '../../export/journal'
+import { requireOutput } from '../../output/write'
 import { render } from '../../report/formats'
 import { exporter, exportHelp } from '../export'
 import { readInPieces, readPlan, readText, seedFor, setHelp } from '../plan-file'
@@ -38,7 +40,8 @@ export const judge: Verb = {
       readText(named('journal')),
       unfold(plan, seed).map(({ id }) => id),
     )
-    const save = await exporter(values, reportFormatNames, render)
+    if (values.out !== undefined) requireOutput(resolve(String(values.out)), 'result', REPORT_FILES)
+    const save = await exporter(values, reportFormatNames, render, 'result')
     using archive = await Archive.open()
     const recorded = { plan, planText, seed, ...load, faults }
     const { model, htmlPath } = await judgeRecorded(

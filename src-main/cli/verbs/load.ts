@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { FaultlineError, writingTo } from '@shared/failure'
+import { dirname, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { formatOperation } from '@shared/run/history'
@@ -10,6 +9,8 @@ import type { OperationRecord } from '@shared/run/operation'
 import { dataFolder } from '../../engine/processes/paths'
 import { sendLoad, type SentLoad } from '../../engine/elsewhere/load'
 import { sweepAll } from '../../janitor/sweep'
+import { saveRecording } from '../../output/recording'
+import { requireOutput, requireOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import type { Address } from '../../workload/attempt'
 import { onInterrupt } from '../interrupt'
@@ -38,8 +39,9 @@ export const load: Verb = {
     const { plan } = readPlan(required(values, 'plan', '`faultline plans` lists all plans.'), sets, values.variant)
     const urls = [required(values, 'to', 'Name the addresses of the cluster: there is no default.'), ...positionals]
     const addresses = addressesOf(urls, plan)
-    const file = resolve(String(values.out ?? 'history.jsonl'))
-    writingTo(file, () => writeFileSync(file, ''))
+    const wanted = resolve(String(values.out ?? 'history.jsonl'))
+    if (values.out === undefined) requireOutput(dirname(wanted), 'load', [])
+    else requireOutputFile(wanted, 'load')
     const data = dataFolder()
     await sweepAll(data.root)
     let isStopped = false
@@ -51,16 +53,28 @@ export const load: Verb = {
     )
     out.line(`${plan.title}: ${planDurationMs(plan) / 1000} s of load to ${urls.join(', ')}`)
     let experiment: Promise<void> | null = null
-    const sent = await sendLoad(plan, seedFor(plan, values.seed), addresses, data, halted, {
+    const failures: unknown[] = []
+    const failed = new AbortController()
+    const fail = (error: unknown): void => {
+      failures.push(error)
+      failed.abort()
+    }
+    const over = Promise.race([halted, once(failed.signal, 'abort').then(() => undefined)])
+    const sent = await sendLoad(plan, seedFor(plan, values.seed), addresses, data, over, {
       started() {
         out.line('The load begins.')
-        if (typeof values.with === 'string') experiment = ended(values.with)
+        if (typeof values.with === 'string') experiment = ended(values.with).catch(fail)
         return experiment
       },
       settled: progress(out.line),
     })
+    const isComplete = !isStopped && failures.length === 0
+    const file = saveRecording(wanted, () => historyLines(sent), { isComplete, spareDir: data.root })
     await experiment
-    writingTo(file, () => writeHistory(file, sent))
+    if (failures.length > 0 && !isStopped) {
+      out.line(`The ${sent.operations.length} requests until then are in ${file}.`)
+      throw failures[0]
+    }
     if (sent.notSent > 0) out.line(`${sent.notSent} requests could not be sent in time: lower the rate.`)
     out.line(
       `${sent.operations.length} requests in ${file}. Next, with the times of the faults:\n  faultline judge --plan ${String(values.plan)} --history ${file} --journal journal.json`,
@@ -114,13 +128,11 @@ function progress(print: (line: string) => void): (operations: readonly Operatio
 }
 
 /** Times count from 1970, so that they can be compared with those of the faults. As numbers they would not be exact. */
-function writeHistory(file: string, { operations, startedWallMs }: SentLoad): void {
+function* historyLines({ operations, startedWallMs }: SentLoad): Generator<string> {
   const startNs = BigInt(Math.round(startedWallMs * 1_000)) * 1_000n
-  const lines = operations.map((operation) =>
-    formatOperation(operation).replace(
+  for (const operation of operations)
+    yield `${formatOperation(operation)}\n`.replace(
       /"(intended_ns|start_ns|end_ns)":(-?\d+)/g,
       (_all, key: string, ns: string) => `"${key}":${startNs + BigInt(ns)}`,
-    ),
-  )
-  writeFileSync(file, `${lines.join('\n')}\n`)
+    )
 }

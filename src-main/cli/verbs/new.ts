@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, dirname, resolve } from 'node:path'
-import { FaultlineError, writingTo } from '@shared/failure'
+import { readFileSync } from 'node:fs'
+import { basename, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
 import { asYaml } from '@shared/plan/edit'
 import { NEW_PLAN } from '@shared/plan/new-plan'
+import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
 import { oneOf } from '../values'
 import type { Verb } from '../verb'
@@ -33,7 +34,8 @@ export const newPlan: Verb = {
   async run({ positionals: [name], values, out }) {
     const created =
       values['ci'] === undefined ? planFile(name) : pipelineFile(oneOf(PIPELINES, values['ci'], 'value of --ci'), name)
-    writingTo(created.file, () => writeNew(created))
+    if (!createFile(created.file, created.text))
+      throw new FaultlineError('usage', `${created.file} exists already.`, created.remedy)
     out.line([`Wrote ${created.file}. Next:`, ...created.next].join('\n  '))
     out.document({ file: resolve(created.file) })
   },
@@ -100,17 +102,6 @@ function pipelineFile(kind: (typeof PIPELINES)[number], name: string | undefined
         next: [PACKAGE_STEP, 'Build and run the image: its first lines have the commands.'],
         remedy: 'Name another file: `faultline new --ci container faultline.Containerfile`.',
       }
-  }
-}
-
-/** @throws FaultlineError if there is such a file already */
-function writeNew({ file, text, remedy }: NewFile): void {
-  mkdirSync(dirname(file), { recursive: true })
-  try {
-    writeFileSync(file, text, { flag: 'wx' })
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    throw new FaultlineError('usage', `${file} exists already.`, remedy)
   }
 }
 

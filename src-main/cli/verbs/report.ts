@@ -5,6 +5,7 @@ import { documentFormatNames, repeatFormatNames, reportFormatNames } from '@shar
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
 import { outcomeOf } from '../../engine/comparison/comparisons'
+import { areWritable } from '../../output/write'
 import { render, renderDocument, renderRepeat } from '../../report/formats'
 import { isCopyName, saveReport } from '../../report/save'
 import { exporter, exportHelp } from '../export'
@@ -65,9 +66,11 @@ function withFixedNames(model: ReportModel, files: readonly string[], dir: strin
     )
     .flatMap((format) => {
       const path = join(dir, `report.${format}`)
-      if (!existsSync(path) || readFileSync(path, 'utf8').includes(model.report.run))
-        return [saveReport(model, format, dir)]
-      note(`${path} belongs to another run and was not replaced.\n`)
+      if (!areWritable(dir, 'result', [basename(path)]))
+        note(`${path} was written or changed by another program, and was not replaced.\n`)
+      else if (existsSync(path) && !readFileSync(path, 'utf8').includes(model.report.run))
+        note(`${path} belongs to another run and was not replaced.\n`)
+      else return [saveReport(model, format, dir)]
       return []
     })
 }

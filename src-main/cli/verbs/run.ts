@@ -1,14 +1,15 @@
-import { accessSync, constants, mkdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError } from '@shared/failure'
 import type { Plan } from '@shared/plan/plan'
 import { repeatFormatNames, reportFormatNames } from '@shared/result/formats'
 import { describeRepeat } from '@shared/result/repeat'
 import { type Repeat, REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
+import { RUN_FILES } from '../../engine/run/files'
 import { Run } from '../../engine/run/run'
+import { requireOutput } from '../../output/write'
 import { render, renderRepeat } from '../../report/formats'
-import { saveRepeat } from '../../report/save-comparison'
+import { REPEAT_FILES, saveRepeat } from '../../report/save-comparison'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportHelp } from '../export'
 import { onInterrupt } from '../interrupt'
@@ -46,10 +47,10 @@ export const run: Verb = {
     await trustSystemOf(plan, values['trust'] === true)
     const seed = seedFor(plan, values.seed)
     const dir = typeof values.out === 'string' ? resolve(values.out) : null
-    if (dir !== null) requireWritable(dir)
+    if (dir !== null) requireOutput(dir, 'result', values['repeat'] === undefined ? RUN_FILES : REPEAT_FILES)
     if (values['repeat'] !== undefined) return repeatPlan({ text, plan, seed, dir, values, out })
     if (values['new'] === true) throw new FaultlineError('usage', '--new needs --repeat.')
-    const save = await exporter(values, reportFormatNames, render)
+    const save = await exporter(values, reportFormatNames, render, 'result')
     using archive = await Archive.open()
     for (const { kind, what } of archive.swept.undone)
       note(`Cleaned up after an engine that was killed: ${kind} ${what}\n`)
@@ -84,20 +85,6 @@ export const run: Verb = {
   },
 }
 
-/** Creates the folder for the report before the run, so that a wrong path does not cost a whole run. */
-function requireWritable(dir: string): void {
-  try {
-    mkdirSync(dir, { recursive: true })
-    accessSync(dir, constants.W_OK)
-  } catch (error) {
-    throw new FaultlineError(
-      'usage',
-      `The report can't be written to --out ${dir}: ${messageOf(error)}`,
-      'Choose a folder that you may write to.',
-    )
-  }
-}
-
 // `run PLAN --repeat N`: runs a plan several times and summarizes the runs.
 interface Request extends Pick<VerbArguments, 'values' | 'out'> {
   text: string
@@ -110,7 +97,7 @@ interface Request extends Pick<VerbArguments, 'values' | 'out'> {
 
 async function repeatPlan({ text, plan, seed, dir, values, out }: Request): Promise<number> {
   const count = wholeNumber('--repeat', values['repeat'], 1, REPEATS_MAX)
-  const save = await exporter(values, repeatFormatNames, renderRepeat)
+  const save = await exporter(values, repeatFormatNames, renderRepeat, 'result')
   using archive = await Archive.open()
   const model = await repeatRuns(
     { text, plan, seed, count, allowConcurrent: values['allow-concurrent'] === true, isNew: values['new'] === true },

@@ -1,6 +1,6 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { FaultlineError, writingTo } from '@shared/failure'
+import { FaultlineError } from '@shared/failure'
 import { planDurationMs } from '@shared/plan/phases'
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
@@ -29,6 +29,7 @@ import {
   withMarked,
 } from '../../engine/scenarios/table'
 import { shippedNamed } from '../../engine/shipped'
+import { replaceFile, requireOutputFile, writeOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { note } from '../output'
@@ -52,6 +53,8 @@ export const scenarios: Verb = {
   ].join('\n'),
   async run(args) {
     const [action, numbers] = args.positionals
+    if (action !== undefined && typeof args.values.out === 'string')
+      requireOutputFile(resolve(args.values.out), 'table')
     switch (action) {
       case undefined:
         return list(args)
@@ -228,12 +231,9 @@ async function newestResult(archive: Archive, plan: PlanText): Promise<ReportMod
  * @param table gets the existing table, or '' for a new file
  */
 function saveTable(values: VerbArguments['values'], name: string, table: (before: string) => string): void {
-  if (typeof values.out === 'string') {
-    const file = resolve(values.out)
-    writingTo(file, () => writeFileSync(file, `${table('')}\n`))
-  }
+  if (typeof values.out === 'string') writeOutputFile(resolve(values.out), 'table', `${table('')}\n`)
   if (values.update !== true) return
   const file = resourcePath('handbook', 'scenarios.md')
   const page = readFileSync(file, 'utf8')
-  writeFileSync(file, withMarked(page, name, table(marked(page, name))))
+  replaceFile(file, withMarked(page, name, table(marked(page, name))))
 }

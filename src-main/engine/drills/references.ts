@@ -2,14 +2,15 @@
  * What happens in a drill when nobody acts, and when its remedy is applied at once. The debrief compares the trainee
  * with both. The references of the bundled drills ship with Faultline; others are measured on request.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { z } from 'zod'
 import { FaultlineError } from '@shared/failure'
 import { drillTitle } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
 import type { Debrief, DrillReference } from '@shared/run/drill'
 import type { Archive } from '../archive'
+import { replaceFile } from '../../output/write'
 import { resourcePath } from '../processes/paths'
 import { CONCURRENT } from '../run/run'
 import type { Drill } from './library'
@@ -59,12 +60,11 @@ export function saveReference(
 ): void {
   const all = read(path)
   const others = (all[drill] ?? []).filter(({ seed }) => seed !== measured.seed)
-  mkdirSync(dirname(path), { recursive: true })
   const sorted = Object.entries({
     ...all,
     [drill]: [...others, measured].toSorted((a, b) => a.seed - b.seed),
   }).toSorted(([a], [b]) => a.localeCompare(b))
-  writeFileSync(path, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`)
+  replaceFile(path, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`)
 }
 
 /** A damaged file counts as empty: the references can be measured again. */

@@ -1,13 +1,15 @@
 /** The files of a run: its report, its history, and for a plan with `traces` also those. */
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { RUN_IS_KEPT, writingTo } from '@shared/failure'
 import type { Plan } from '@shared/plan/plan'
 import type { ReportModel } from '@shared/run/report'
-import { removePrevious } from '../../report/previous'
-import { saveReport } from '../../report/save'
+import type { Content } from '../../output/disk'
+import { writeFiles } from '../../output/write'
+import { textFormats } from '../../report/formats'
 import type { Store } from '../../store/store'
-import { writeTelemetry } from '../telemetry/files'
+import { telemetryFiles } from '../telemetry/files'
+
+/** The names that scripts rely on. The other files get a number if their name is in use. */
+export const REPORT_FILES = ['report.html', 'report.json']
+export const RUN_FILES = [...REPORT_FILES, 'history.jsonl']
 
 /**
  * Writes the files of a stored run. They replace the files of the run before.
@@ -23,19 +25,16 @@ export function writeRunFiles(
   description?: string,
 ): string {
   const { run } = model.report
-  removePrevious(dir)
-  saveReport(model, 'json', dir)
-  const htmlPath = saveReport(model, 'html', dir)
-  writingTo(
-    dir,
-    () => {
-      if (description !== undefined) writeFileSync(join(dir, 'system.yaml'), description)
-      store.writeHistory(run, join(dir, 'history.jsonl'))
-      if (!traces) return
-      const { header, ...records } = store.loadTraces(run)
-      writeTelemetry(dir, { name: run, version: header.version, startedWallMs: header.startedWallMs }, records)
-    },
-    RUN_IS_KEPT,
-  )
-  return htmlPath
+  const files: Record<string, Content> = {
+    'report.html': textFormats.html(model),
+    'report.json': textFormats.json(model),
+    'history.jsonl': (path) => store.writeHistory(run, path),
+    ...(description !== undefined && { 'system.yaml': description }),
+  }
+  if (traces) {
+    const { header, ...records } = store.loadTraces(run)
+    const origin = { name: run, version: header.version, startedWallMs: header.startedWallMs }
+    Object.assign(files, telemetryFiles(origin, records))
+  }
+  return writeFiles(dir, 'result', files, { removesOthers: true })[0]!
 }

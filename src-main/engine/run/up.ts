@@ -8,6 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, messageOf } from '@shared/failure'
 import type { Plan } from '@shared/plan/plan'
 import { VERSION } from '@shared/version'
+import { claimNodeFolders } from '../../output/write'
 import { Cluster } from '../cluster/cluster'
 import { type ClusterSettings, monitoringOf } from '../cluster/system'
 import { Lab } from '../lab'
@@ -41,6 +42,10 @@ export class UpSession {
   failure: string | null = null
 
   constructor(data: DataFolder, plan: Plan, settings: ClusterSettings, keepDir: string | null) {
+    if (keepDir) {
+      const ids = settings.nodes.map(({ id }) => id)
+      claimNodeFolders(keepDir, ids, '--keep')
+    }
     this.lab = new Lab(data, keepDir ? { keepDir } : {})
     const clock = new RunClock()
     const { traces } = plan

@@ -1,9 +1,9 @@
 /** Writes `traces.jsonl` and `logs.jsonl`: at once after a run, and continuously for a cluster of `faultline up`. */
-import { appendFileSync, closeSync, existsSync, mkdirSync, openSync, renameSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync } from 'node:fs'
 import { sentenceOf } from '@shared/result/events'
 import type { RunEvent } from '@shared/run/event'
 import { clientSpanOf, type NodeRequest, type TraceRecord } from '@shared/run/trace'
+import { appender } from '../../output/write'
 import { type LogLine, logLine, type Origin, traceLine } from './otlp'
 import { CLIENT, requestSpanId, spansOf } from './spans'
 
@@ -17,18 +17,11 @@ export interface TelemetryRecords {
   traces: readonly TraceRecord[]
 }
 
-/** Writes both files for a finished run. A file that can't be written completely does not appear. */
-export function writeTelemetry(dir: string, origin: Origin, { events, traces }: TelemetryRecords): void {
-  mkdirSync(dir, { recursive: true })
+/** Returns the text of both files for a finished run, in pieces. */
+export function telemetryFiles(origin: Origin, { events, traces }: TelemetryRecords): Record<string, Iterable<string>> {
   const lines = [...events.flatMap((event) => eventLine(event) ?? []), ...traces.flatMap(requestLines)]
-  write(
-    join(dir, LOGS),
-    logChunks(
-      lines.sort((a, b) => a.atNs - b.atNs),
-      origin,
-    ),
-  )
-  write(join(dir, TRACES), traceLines(traces, origin))
+  lines.sort((a, b) => a.atNs - b.atNs)
+  return { [LOGS]: logChunks(lines, origin), [TRACES]: traceLines(traces, origin) }
 }
 
 /** Appends new records every 500 ms, for a collector that follows the files. */
@@ -37,12 +30,17 @@ export class TelemetryFiles {
   private traces: TraceRecord[] = []
   private readonly timer = setInterval(() => this.tryFlush(), FLUSH_MS)
   private hasFailed = false
+  private readonly appendLog: (text: string) => void
+  private readonly appendTrace: (text: string) => void
 
   constructor(
     private readonly dir: string,
     private readonly origin: Origin,
     private readonly onFailure: (error: unknown) => void,
-  ) {}
+  ) {
+    this.appendLog = appender(dir, LOGS, 'telemetry')
+    this.appendTrace = appender(dir, TRACES, 'telemetry')
+  }
 
   event(event: RunEvent): void {
     if (!this.hasFailed) this.events.push(event)
@@ -71,11 +69,11 @@ export class TelemetryFiles {
 
   private flush(): void {
     if (!existsSync(this.dir)) return // a temporary folder is removed before the last flush
-    const { origin, dir } = this
+    const { origin } = this
     const [events, traces] = [this.events.splice(0), this.traces.splice(0)]
     const logs = [...events.flatMap((event) => eventLine(event) ?? []), ...traces.flatMap(requestLines)]
-    if (logs.length > 0) appendFileSync(join(dir, LOGS), `${logLine(logs, origin)}\n`)
-    for (const line of traceLines(traces, origin)) appendFileSync(join(dir, TRACES), `${line}\n`)
+    if (logs.length > 0) this.appendLog(`${logLine(logs, origin)}\n`)
+    for (const line of traceLines(traces, origin)) this.appendTrace(line)
   }
 }
 
@@ -84,22 +82,11 @@ export class TelemetryFiles {
  */
 function* logChunks(lines: readonly LogLine[], origin: Origin): Generator<string> {
   for (let from = 0; from < lines.length; from += CHUNK_LINES)
-    yield logLine(lines.slice(from, from + CHUNK_LINES), origin)
+    yield `${logLine(lines.slice(from, from + CHUNK_LINES), origin)}\n`
 }
 
 function* traceLines(traces: readonly TraceRecord[], origin: Origin): Generator<string> {
-  for (const record of traces) yield traceLine(record.trace, spansOf(record), origin)
-}
-
-function write(path: string, lines: Iterable<string>): void {
-  const partial = `${path}.partial`
-  const file = openSync(partial, 'w')
-  try {
-    for (const line of lines) appendFileSync(file, `${line}\n`)
-  } finally {
-    closeSync(file)
-  }
-  renameSync(partial, path)
+  for (const record of traces) yield `${traceLine(record.trace, spansOf(record), origin)}\n`
 }
 
 const WARNINGS: ReadonlySet<RunEvent['kind']> = new Set([

@@ -1,9 +1,9 @@
 /** Writes `prometheus.yml` and `prometheus-rules.yml`, with which the user's Prometheus can watch a running cluster. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename } from 'node:path'
 import { stringify } from 'yaml'
 import { ALERT_EVENTS_MIN as EVENTS_MIN, isReachable, rulesFor } from '@shared/plan/alert-rules'
 import type { AlertRule, Plan, Slo, SystemName } from '@shared/plan/plan'
+import { writeFiles } from '../../output/write'
 import type { Cluster } from '../cluster/cluster'
 
 const CONFIG = 'prometheus.yml'
@@ -23,11 +23,12 @@ export function writePrometheus(
 ): void {
   const { system } = plan.cluster
   if (system === 'described') return // the metrics of its nodes are not known
-  mkdirSync(dir, { recursive: true })
+  const rules = stringify({ groups: ruleGroups({ ...plan, cluster: { system } }) }, READABLE)
+  const [rulesPath] = writeFiles(dir, 'prometheus', { [RULES]: rules })
   const every = `${SCRAPE_MS}ms`
   const config = {
     global: { scrape_interval: every, scrape_timeout: every, evaluation_interval: every },
-    rule_files: [RULES],
+    rule_files: [basename(rulesPath!)],
     scrape_configs: [
       {
         job_name: 'faultline',
@@ -38,8 +39,7 @@ export function writePrometheus(
       },
     ],
   }
-  writeFileSync(join(dir, CONFIG), `#${NOTE}\n${stringify(config, READABLE)}`)
-  writeFileSync(join(dir, RULES), stringify({ groups: ruleGroups({ ...plan, cluster: { system } }) }, READABLE))
+  writeFiles(dir, 'prometheus', { [CONFIG]: `#${NOTE}\n${stringify(config, READABLE)}` })
 }
 
 const SCRAPE_MS = 500

@@ -8,8 +8,8 @@ import { renderCsv } from '../../../src-main/report/csv'
 import { type Printer, render, renderJson, type TextFormat, textFormats } from '../../../src-main/report/formats'
 import { renderJunit } from '../../../src-main/report/junit'
 import { renderMarkdown } from '../../../src-main/report/markdown'
-import { removePrevious } from '../../../src-main/report/previous'
-import { proposedPath, reportFileName, saveAs, saveReport, writeNew } from '../../../src-main/report/save'
+import { writeFiles, writeNew } from '../../../src-main/output/write'
+import { proposedPath, reportFileName, saveAs, saveReport } from '../../../src-main/report/save'
 import { schemaProblems } from './junit-schema'
 import { changed, model } from './model'
 import { readBack } from './read-back'
@@ -197,8 +197,19 @@ describe('JUnit XML', () => {
 })
 
 /** Writes a copy as the command line does. */
-const saveCopy = async (of: ReportModel, format: ReportFormat, to: string, printer: Printer): Promise<string> =>
-  writeNew(join(to, reportFileName(of.report.plan.title, of.report.run, format)), await render(of, format, printer))
+const saveCopy = async (
+  of: ReportModel,
+  format: ReportFormat,
+  to: string,
+  printer: Printer,
+  purpose?: 'result',
+): Promise<string> =>
+  writeNew(
+    join(to, reportFileName(of.report.plan.title, of.report.run, format)),
+    await render(of, format, printer),
+    purpose,
+  )
+const removePrevious = (dir: string): string[] => writeFiles(dir, 'result', {}, { removesOthers: true })
 
 describe('files', () => {
   let dir = ''
@@ -215,7 +226,7 @@ describe('files', () => {
     const out = join(dir, 'made')
     expect(saveReport(model, 'json', out)).toBe(join(out, 'report.json'))
     saveReport(model, 'html', out)
-    expect(readdirSync(out).toSorted()).toEqual(['report.html', 'report.json'])
+    expect(readdirSync(out).toSorted()).toEqual(['.faultline-files', 'report.html', 'report.json'])
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toBe(textFormats.html(model))
   })
 
@@ -233,10 +244,11 @@ describe('files', () => {
     const kept = [...mine, basename(await saveCopy(other, 'md', dir, print))]
     saveReport(model, 'json', dir)
     saveReport(model, 'html', dir)
-    for (const format of ['md', 'md', 'junit', 'pdf', 'csv'] as const) await saveCopy(model, format, dir, print)
-    for (const name of ['traces.jsonl', 'history.jsonl']) writeFileSync(join(dir, name), '')
+    for (const format of ['md', 'md', 'junit', 'pdf', 'csv'] as const)
+      await saveCopy(model, format, dir, print, 'result')
+    writeFiles(dir, 'result', { 'traces.jsonl': '', 'history.jsonl': '' })
     removePrevious(dir)
-    expect(readdirSync(dir).toSorted()).toEqual(kept.toSorted())
+    expect(readdirSync(dir).toSorted()).toEqual(['.faultline-files', ...kept].toSorted())
   })
 
   it('of other programs stay, whatever their names are', () => {
@@ -244,7 +256,7 @@ describe('files', () => {
     writeFileSync(join(dir, 'logs.jsonl'), 'mine')
     removePrevious(dir)
     removePrevious(join(dir, 'none'))
-    expect(readdirSync(dir)).toHaveLength(2)
+    expect(readdirSync(dir)).toEqual(expect.arrayContaining(['report.json', 'logs.jsonl']))
   })
 
   it('fail in a folder that can’t be created', () => {

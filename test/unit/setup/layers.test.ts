@@ -170,6 +170,13 @@ const impurities: [rule: string, path: string, content: string][] = [
   ['no-restricted-globals', 'src-main/raft/bad4.ts', 'export const bad = process.hrtime()\n'],
   ['no-restricted-globals', 'src-main/raft/bad5.ts', 'export const bad = () => setTimeout(() => 1, 1)\n'],
   ['no-restricted-properties', 'src-main/raft/bad6.ts', 'export const bad = Math.random()\n'],
+  [
+    'no-restricted-imports',
+    'src-main/cli/bad9.ts',
+    "import { writeFileSync } from 'node:fs'\nexport const bad = writeFileSync\n",
+  ],
+  ['no-restricted-imports', 'src-main/report/bad10.ts', "import fs from 'node:fs'\nexport const bad = fs\n"],
+  ['no-restricted-imports', 'src-main/app/bad11.ts', "import * as fs from 'fs/promises'\nexport const bad = fs\n"],
   ['no-explicit-any', 'src-main/node/bad7.ts', 'export const bad = (value: any): string => String(value)\n'],
   ['no-empty', 'src-main/node/bad8.ts', 'try {\n  JSON.parse("")\n} catch {}\n'],
 ]

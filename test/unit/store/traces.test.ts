@@ -4,7 +4,8 @@ import Database from 'better-sqlite3'
 import { beforeEach, expect, it } from 'vitest'
 import { migrations } from '../../../src-main/store/migrations'
 import { openStore } from '../../../src-main/store/store'
-import { writeTelemetry } from '../../../src-main/engine/telemetry/files'
+import { telemetryFiles } from '../../../src-main/engine/telemetry/files'
+import { writeFiles } from '../../../src-main/output/write'
 import { TRACE, writeRecord } from '../telemetry/record'
 import { header, records } from './records'
 import { newFolder } from '../../folder'
@@ -29,8 +30,9 @@ it('returns traces as they were appended, even in a database of an older version
   expect(told.traces).toEqual([writeRecord(), writeRecord({ kept: 'slow' })])
 
   const out = join(dir, 'out')
-  writeTelemetry(out, { name: 'r1', version: '0.1.0', startedWallMs: told.header.startedWallMs }, told)
-  expect(readdirSync(out).sort()).toEqual(['logs.jsonl', 'traces.jsonl'])
+  const origin = { name: 'r1', version: '0.1.0', startedWallMs: told.header.startedWallMs }
+  writeFiles(out, 'result', telemetryFiles(origin, told))
+  expect(readdirSync(out).sort()).toEqual(['.faultline-files', 'logs.jsonl', 'traces.jsonl'])
   const [first, second, ...more] = readFileSync(join(out, 'traces.jsonl'), 'utf8').split('\n')
   expect([first, second].map((line) => line!.includes(TRACE))).toEqual([true, true])
   expect(more).toEqual([''])

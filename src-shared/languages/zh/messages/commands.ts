@@ -286,8 +286,6 @@ export const commands = messagesOf({
   '--new needs --repeat.': '--new 要和 --repeat 一起用。',
   'Cleaned up after an engine that was killed: {1} {2}': '已清理被强行结束的引擎留下的：{1} {2}',
   'Stopping the run ({1}) and cleaning up': '正在停止运行（{1}）并清理',
-  "The report can't be written to --out {1}: {2}": '无法把报告写到 --out {1}：{2}',
-  'Choose a folder that you may write to.': '请选一个有写权限的目录。',
   'list and search the recorded runs, newest first; add a note or tags to runs, or delete them':
     '列出并搜索运行记录，新的在前；也可添加备注和标签，或删除',
   'only these runs, or the runs of a repeat; required to change them': '只看这些运行，或某组重复运行；修改时必填',

@@ -4,6 +4,7 @@ import { engine } from './engine'
 import { exports } from './exports'
 import { faults } from './faults'
 import { fields } from './fields'
+import { files } from './files'
 import { newPlan } from './new-plan'
 import { nodes } from './nodes'
 import { problems } from './problems'
@@ -19,6 +20,7 @@ export const messages: Readonly<Record<string, string>> = Object.assign(
   exports,
   faults,
   fields,
+  files,
   newPlan,
   nodes,
   problems,
