@@ -12,6 +12,10 @@ export type FailureCode =
   | 'busy'
   /** one of Faultline's own processes did not do what it was told */
   | 'instrument'
+  /** too few runs are usable for what was asked */
+  | 'inconclusive'
+  /** a run lost a write, or its history is not linearizable */
+  | 'violated'
 
 /** An expected failure: the message says what happened, `remedy` what to do (null = nothing in particular). */
 export class FaultlineError extends Error {

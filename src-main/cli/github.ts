@@ -6,15 +6,18 @@
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { startOf } from '@shared/plan/edit'
-import { describeGate, reasonsOf } from '@shared/result/gate'
+import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/gate'
 import type { Gate } from '@shared/run/gate'
 import { markdownOf } from '../report/markdown'
+import { writeCommand } from './log-commands'
 import type { NamedPlan } from './repeating'
 
 /** GitHub refuses a whole summary above this size. */
 const SUMMARY_BYTES_MAX = 1024 * 1024
-/** GitHub drops further annotations of a step. */
+/** GitHub drops further annotations of one level in a step. */
 const ANNOTATIONS_MAX = 10
+const LEVELS = ['error', 'warning'] as const
+type Level = (typeof LEVELS)[number]
 
 export function tellGitHub(gate: Gate, plans: readonly NamedPlan[]): void {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: workspace = '.' } = process.env
@@ -25,19 +28,17 @@ export function tellGitHub(gate: Gate, plans: readonly NamedPlan[]): void {
   const found = gate.plans.flatMap((plan, i) => {
     const { name, text: planText } = plans[i]!
     const file = existsSync(name) ? relative(workspace, resolve(name)) : null
-    return reasonsOf(plan).map((reason) =>
-      annotation(
-        plan.answer === 'failed' ? 'error' : 'warning',
-        file,
-        file === null
-          ? null
-          : lineOf(planText, reason.expectation === null ? 'expect' : `expect[${reason.expectation}]`),
-        `${plan.title}: ${reason.text}`,
-      ),
-    )
+    const annotated = (level: Level, { expectation, text: message }: Remark): { level: Level; line: string } => {
+      const line = file === null ? null : lineOf(planText, expectation === null ? 'expect' : `expect[${expectation}]`)
+      return { level, line: annotation(level, file, line, `${plan.title}: ${message}`) }
+    }
+    return [
+      ...reasonsOf(plan).map((reason) => annotated(plan.answer === 'failed' ? 'error' : 'warning', reason)),
+      ...omissionsOf(plan).map((omission) => annotated('warning', omission)),
+    ]
   })
-  // The runner reads both streams, and stdout may belong to a JSON document.
-  for (const line of found.slice(0, ANNOTATIONS_MAX)) process.stderr.write(`${line}\n`)
+  for (const level of LEVELS)
+    for (const { line } of found.filter((one) => one.level === level).slice(0, ANNOTATIONS_MAX)) writeCommand(line)
 }
 
 /** Returns the line on which a value begins, counted from 1; null = it is missing. */
@@ -47,7 +48,7 @@ function lineOf(text: string, path: string): number | null {
 }
 
 /** Returns a workflow command. The runner decodes these escapes. */
-function annotation(level: 'error' | 'warning', file: string | null, line: number | null, message: string): string {
+function annotation(level: Level, file: string | null, line: number | null, message: string): string {
   const data = (text: string): string => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A')
   const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
   const place = file === null ? '' : ` file=${property(file)}${line === null ? '' : `,line=${line}`}`

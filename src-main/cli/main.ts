@@ -8,11 +8,13 @@ import { EXIT } from '../setup/exit-codes.mjs'
 import { explainRefusal } from '../setup/say.mjs'
 import { StoreFailure } from '../store/failure'
 import { commandOf, usageOf } from './command'
+import { guardLog } from './log-commands'
 import { answerTo, BadPlan, localized, named, note, printFailure, surviveLostReaders } from './output'
 import { commonHelp, type Verb } from './verb'
 import { allVerbs } from './verbs'
 
 z.config({ jitless: true })
+guardLog()
 prepareEnvironment()
 
 async function main([name, ...rest]: string[]): Promise<number> {
@@ -112,6 +114,8 @@ const exitCodes: Record<FailureCode, number> = {
   missing: EXIT.missing,
   busy: EXIT.missing,
   instrument: EXIT.inconclusive,
+  inconclusive: EXIT.inconclusive,
+  violated: EXIT.notHeld,
 }
 
 /** @returns the exit code, which is an error if a part of the output could not be written */

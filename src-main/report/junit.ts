@@ -16,7 +16,7 @@ import {
   summaryOf,
 } from '@shared/result/outcome'
 import { plain, textOf } from '@shared/result/document'
-import { reasonsOf } from '@shared/result/gate'
+import { omissionsOf, reasonsOf } from '@shared/result/gate'
 import { type RepeatModel, spreadText } from '@shared/result/repeat'
 import { NONE } from '@shared/result/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/times'
@@ -77,7 +77,10 @@ export function renderGateJunit(plans: readonly GatedPlan[], models: readonly Re
         title: plan.title,
         startedAt: result.started,
         seconds: secondsOf(tracks),
-        properties: [{ name: words.summary.title, value: gateWords.headline[plan.answer] }],
+        properties: [
+          { name: words.summary.title, value: gateWords.headline[plan.answer] },
+          ...omissionsOf(plan).map(({ text }) => ({ name: gateWords.columns.baseline, value: text })),
+        ],
         cases: gateCases(plan),
       }
     }),
@@ -175,7 +178,7 @@ function repeatCases(result: Repeat): Case[] {
   const where = whereOf({ run: repeat })
   const cases = expectations.map((one): Case => ({
     name: `${nameOf(one)} ${one.expected}`,
-    outcome: !valid ? 'error' : one.missed > 0 ? 'failure' : one.held === one.of ? 'passed' : 'skipped',
+    outcome: one.missed > 0 ? 'failure' : !valid ? 'error' : one.held === one.of ? 'passed' : 'skipped',
     sentence: `${spreadText(one)} ${where}`,
   }))
   const isExplained = cases.some(({ outcome }) => outcome !== 'passed') || (verdict === 'HELD' && cases.length > 0)
@@ -198,11 +201,11 @@ const gateOutcomes = { passed: 'passed', failed: 'failure', open: 'skipped' } as
 
 function gateCases(plan: GatedPlan): Case[] {
   const reasons = reasonsOf(plan)
-  const sentence = (expectation: number | null): string =>
-    [
-      ...reasons.filter((one) => one.expectation === expectation).map(({ text }) => text),
-      whereOf({ run: plan.repeat }),
-    ].join(' ')
+  const sentence = (expectation: number | null): string => {
+    const own = reasons.filter((one) => one.expectation === expectation)
+    const shown = own.length > 0 ? own : reasons.filter((one) => one.expectation === null)
+    return [...shown.map(({ text }) => text), whereOf({ run: plan.repeat })].join(' ')
+  }
   const cases = plan.expectations.map((one, i): Case => ({
     name: `${nameOf(one)} ${one.expected}`,
     outcome: gateOutcomes[one.answer],
@@ -215,7 +218,7 @@ function gateCases(plan: GatedPlan): Case[] {
         ...cases,
         {
           name: words.summary.title.toLowerCase(),
-          outcome: plan.valid ? 'skipped' : 'error',
+          outcome: plan.runs === 'failed' ? 'failure' : plan.valid ? 'skipped' : 'error',
           sentence: sentence(null),
         },
       ]

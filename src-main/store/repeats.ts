@@ -2,6 +2,7 @@
  * Stores repeats: which runs belong together, and what they have in common. The runs themselves are stored like all
  * others.
  */
+import { type Checked, hasViolation } from '@shared/run/evidence'
 import type { Attempt, RepeatRecord } from '@shared/run/repeat'
 import type { RunEnd, RunLabels, Verdict } from '@shared/run/report'
 import type Database from 'better-sqlite3'
@@ -19,17 +20,20 @@ interface Row extends Pick<RepeatRecord, 'repeat' | 'title' | 'planText' | 'end'
   tags: string
 }
 
-interface AttemptRow extends Omit<Attempt, 'end' | 'valid'> {
+interface AttemptRow extends Omit<Attempt, 'end' | 'valid' | 'hasViolation'> {
   repeatId: number
   verdict: Verdict | null
   end: RunEnd | null
   valid: number | null
+  /** JSON; only of a run that did not hold */
+  expectations: string | null
 }
 
 const REPEATS =
   'SELECT id, repeat, title, plan_text AS planText, conditions, seeds, started_wall_ms AS startedWallMs, end, note, tags FROM repeat'
-const ATTEMPTS =
-  'SELECT repeat_id AS repeatId, run, seed, end, stopped_by AS stoppedBy, verdict, valid FROM repeat_run JOIN run ON run.id = run_id'
+const ATTEMPTS = `SELECT repeat_id AS repeatId, run, seed, end, stopped_by AS stoppedBy, verdict, valid,
+  CASE WHEN verdict = 'NOT_HELD' AND json_valid(model) THEN model -> '$.report.expectations' END AS expectations
+  FROM repeat_run JOIN run ON run.id = run_id`
 
 /** @param attempt explains errors of the database file */
 export function repeatStore(database: Database.Database, attempt: <T>(doing: string, step: () => T) => T) {
@@ -114,10 +118,11 @@ function recordOf(
     seeds: JSON.parse(seeds) as number[],
     tags: JSON.parse(tags) as string[],
     // A run without an end is in progress, or its engine was killed. The second kind gets a verdict later.
-    attempts: attempts.map(({ repeatId: _id, end, valid, ...one }) => ({
+    attempts: attempts.map(({ repeatId: _id, end, valid, expectations, ...one }) => ({
       ...one,
       end: end ?? (one.verdict === null ? 'RUNNING' : 'ERRORED'),
       valid: valid === null ? null : valid === 1,
+      hasViolation: hasViolation(JSON.parse(expectations ?? '[]') as Checked[]),
     })),
   }
 }

@@ -1,55 +1,80 @@
 /** Describes the result of a gate as a document: one line for each plan, with the reasons, then all values. */
-import { configurationWords, gateWords as say, repeatWords } from '../languages'
+import { configurationWords, gateWords as say, repeatWords, words } from '../languages'
 import { shipped } from '../languages/shipped'
 import { translated } from '../languages/translated'
+import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
-import { type Cell, type Document, partsOf, section, table, type Tone } from './document'
+import { type Cell, type Document, partsOf, section, table, type Tone, warning } from './document'
+import { together } from './grammar'
 import { duration } from './numbers'
 import { nameOf, observedText } from './outcome'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
 export const gateSigns: Record<GateAnswer, string> = { passed: '✓', failed: '✕', open: '?' }
 
-export const gateSummary = (plans: readonly GatedPlan[]): string =>
-  say.summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length)
+export function gateSummary(plans: readonly GatedPlan[]): string {
+  const outcome = say.summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length)
+  const unknown = plans.filter(({ not_compared }) => not_compared !== null).map(({ title }) => shipped(title))
+  const added = plans.flatMap(({ expectations }) => expectations.filter(({ not_compared }) => not_compared)).length
+  return together([
+    outcome,
+    ...(unknown.length === 0 ? [] : [say.notCompared.plans(unknown.length === plans.length ? null : unknown)]),
+    ...(added === 0 ? [] : [say.notCompared.expectations(added)]),
+  ])
+}
 
 const titlesOf = (plans: readonly GatedPlan[], wanted: GateAnswer): string[] =>
   plans.filter(({ answer }) => answer === wanted).map(({ title }) => shipped(title))
 
-/**
- * Returns a sentence for each reason, with the place of its expectation; null = it is about the whole plan. Empty for a
- * plan that passed.
- */
-export function reasonsOf({
-  expectations,
-  answer,
-  end,
-  valid,
-  problem,
-}: GatedPlan): { expectation: number | null; text: string }[] {
-  if (answer === 'passed') return []
-  const own = expectations.flatMap((one, i) => reasonsFor(one).map((text) => ({ expectation: i, text })))
-  const general =
-    !valid || end !== 'COMPLETED'
-      ? say.stopped(problem === null ? null : translated(problem))
-      : expectations.length === 0
-        ? say.noExpectations
-        : null
+/** A sentence about a plan. */
+export interface Remark {
+  /** the place of its expectation; null = it is about the whole plan */
+  expectation: number | null
+  text: string
+}
+
+/** Returns why a plan did not pass; empty if it did. */
+export function reasonsOf(plan: GatedPlan): Remark[] {
+  if (plan.answer === 'passed') return []
+  const own = plan.expectations.flatMap((one, i) => reasonsFor(one, plan).map((text) => ({ expectation: i, text })))
+  const general = generalReason(plan)
   return general === null ? own : [{ expectation: null, text: general }, ...own]
 }
 
-function reasonsFor(one: GatedExpectation): string[] {
+/** Returns what was not compared with a baseline, also for a plan that passed. */
+export function omissionsOf({ not_compared, expectations }: GatedPlan): Remark[] {
+  if (not_compared !== null) return [{ expectation: null, text: say.notCompared[not_compared] }]
+  return expectations.flatMap((one, i) =>
+    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(nameOf(one)) }] : [],
+  )
+}
+
+/** Returns what is wrong with the runs as a whole; null = nothing, or the expectations explain it. */
+function generalReason({ runs, end, held, usable, planned, guard, problem, expectations }: GatedPlan): string | null {
+  const cause = problem === null ? null : translated(problem)
+  if (expectations.length === 0 && runs !== 'failed') return say.noExpectations
+  if (guard !== null && runs !== 'passed') return say.guard(guard.runs, planned, guard.when)
+  if (!isMost(usable, planned)) return say.tooFew(usable, planned, cause)
+  if (end !== 'COMPLETED') return say.stopped(cause)
+  const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs || limit === 'failed')
+  return isExplained ? null : say.fewHeld(held, planned)
+}
+
+function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): string[] {
   const { held, missed, of, median, expected, baseline } = one
   const name = nameOf(one)
   const value = (number: number | null): string => valueText(one, number)
   const now = value(median)
+  const hasEnough = isMost(usable, planned) // otherwise, the reason for the whole plan explains what is open
   return [
     ...(one.limit === 'failed'
       ? [say.missed(name, repeatWords.heldIn(missed, of), expected, median === null ? String(one.worst ?? now) : now)]
       : []),
-    ...(one.limit === 'open' ? [say.noValue(name, repeatWords.heldIn(held + missed, of))] : []),
+    ...(one.limit === 'open' && hasEnough ? [say.undecided(name, held, missed, planned)] : []),
     ...(baseline?.answer === 'worse' ? [say.worse(name, now, value(baseline.median), rangeText(one)!)] : []),
-    ...(baseline?.answer === 'unclear' ? [say.unclear(name, now, value(baseline.median), baseline.runs_needed)] : []),
+    ...(baseline?.answer === 'unclear' && hasEnough
+      ? [say.unclear(name, now, value(baseline.median), baseline.runs_needed)]
+      : []),
   ]
 }
 
@@ -58,12 +83,16 @@ const valueText = ({ metric, expected }: GatedExpectation, value: number | null)
     ? repeatWords.notReached
     : observedText({ metric, expected, observed: value, held: null }, { faults: [] })
 
+/** A difference of 0 between two recoveries is not "no impact". */
+const differenceText = (one: GatedExpectation, value: number): string =>
+  one.metric.startsWith('recovery') ? duration(value) : valueText(one, value)
+
 function rangeText(one: GatedExpectation): string | null {
   if (!one.baseline) return null
   const { low, high } = one.baseline
   return configurationWords.between(
-    low === null ? '−∞' : valueText(one, low),
-    high === null ? '∞' : valueText(one, high),
+    low === null ? '−∞' : differenceText(one, low),
+    high === null ? '∞' : differenceText(one, high),
   )
 }
 
@@ -81,8 +110,11 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
     repeatWords.heldIn(plan.held, plan.of),
     reasonsOf(plan)
       .map(({ text }) => text)
-      .join(' ') || say.allMet(plan.of),
+      .join(' ') || (plan.held === plan.of ? say.allMet : say.mostHeld),
   ])
+  const omissions = plans.flatMap((plan) =>
+    omissionsOf(plan).map(({ text }) => warning(words.labelled(shipped(plan.title), text))),
+  )
   const values = plans.flatMap(({ title, expectations }) =>
     expectations.map((one): Cell[] => [
       shipped(title),
@@ -92,6 +124,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
       one.median === null ? String(one.worst ?? '–') : valueText(one, one.median),
       one.baseline && valueText(one, one.baseline.median),
       rangeText(one),
+      one.baseline && differenceText(one, one.baseline.margin),
     ]),
   )
   return {
@@ -112,6 +145,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
               end: say.end(plans.length, runs, duration(1_000 * seconds)),
             },
             table('plans', [columns.answer, columns.plan, columns.held, columns.why], results),
+            ...omissions,
           ]),
         ],
       ],
@@ -130,6 +164,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
                 columns.median,
                 columns.baseline,
                 columns.change,
+                columns.tolerance,
               ],
               values,
             ),

@@ -8,6 +8,7 @@ import { translated } from '../languages/translated'
 import { faultKinds } from '../plan/faults'
 import { type Metric, metrics } from '../plan/metrics'
 import { PLAYGROUND_TITLE } from '../plan/playground'
+import { hasViolation } from '../run/evidence'
 import type { ExpectationResult, FaultResult, Report, RunEnd, RunSummary, Verdict } from '../run/report'
 import type { Figure, Tone } from './document'
 import { together } from './grammar'
@@ -44,11 +45,14 @@ export interface Judged {
   /** of the plan; a report has it in `plan` */
   title?: string
   plan?: { title: string }
+  /** only a repeat has it */
+  repeat?: unknown
 }
 
 /** Returns the verdict, or why a run has none that says something about the cluster. */
-export function headlineOf({ verdict, valid, end, stopped_by, plan, title = plan?.title }: Judged): Headline {
-  if (valid === false) return 'INVALID'
+export function headlineOf({ verdict, valid, end, stopped_by, repeat, plan, title = plan?.title }: Judged): Headline {
+  // The verdict of a repeat already leaves out what a disturbance can cause.
+  if (valid === false && !(repeat !== undefined && verdict === 'NOT_HELD')) return 'INVALID'
   if (isPlayground(title) && verdict === 'INCONCLUSIVE') return 'PLAYGROUND'
   if (end === 'CANCELED' && stopped_by === 'person') return 'CANCELED'
   return verdict === 'NOT_HELD' ? 'NOT HELD' : verdict
@@ -63,7 +67,11 @@ export const summaryOf = (report: Report): string => say.summary(words.headlines
 
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): string {
-  return report.valid ? together([decisionOf(report), ...missedObjectives(report)]) : invalidText(report)
+  if (report.valid) return together([decisionOf(report), ...missedObjectives(report)])
+  const violations = report.expectations
+    .filter((one) => hasViolation([one]))
+    .map((one) => say.missedOne(nameOf(one), observedText(one, report), one.expected))
+  return together([invalidText(report), ...(violations.length > 0 ? [say.despiteDisturbance(violations)] : [])])
 }
 
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */

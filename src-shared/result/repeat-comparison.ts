@@ -4,7 +4,8 @@
  */
 import { configurationWords, repeatWords, words } from '../languages'
 import { planDifferences, type PlanDifference } from '../plan/difference'
-import { isDisturbed, type Repeat } from '../run/repeat'
+import { isDisturbed } from '../run/evidence'
+import type { Repeat } from '../run/repeat'
 import { typicalResponse } from '../run/repeat-entries'
 import type { ReportModel, RunFigures } from '../run/report'
 import { finite, median } from '../stats/quantiles'

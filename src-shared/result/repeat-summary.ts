@@ -1,16 +1,15 @@
 /** Summarizes the reports of a repeat in one result. */
 import { repeatWords as say } from '../languages'
 import { type Condition, conditionOf } from '../plan/condition'
+import { countedAnswer, countedVerdict, isDisturbed, isUsable, verdictOfAll } from '../run/evidence'
 import {
   attemptOf,
   countedOf,
-  isDisturbed,
   type Repeat,
   type RepeatedExpectation,
   type RepeatedRun,
   type RepeatRecord,
   tallyOf,
-  verdictOf,
 } from '../run/repeat'
 import type { ExpectationResult, Report } from '../run/report'
 import { failedShareOf } from '../run/response'
@@ -27,9 +26,9 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
   const attempts = reports.map(attemptOf)
   const ids = new Set(seeds.flatMap((seed) => countedOf(seed, attempts)?.run ?? []))
   const counted = reports.filter(({ run }) => ids.has(run))
-  const tally = tallyOf(counted, seeds.length)
+  const tally = tallyOf(counted.map(attemptOf), seeds.length)
   const decided = tally.held + tally.not_held
-  const expectations = expectationsOf(counted.filter((report) => !isDisturbed(report)))
+  const expectations = expectationsOf(counted)
   const { sha256 } = reports[0]!.plan
   return {
     repeat,
@@ -40,12 +39,15 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
     ),
     started,
     end: end ?? 'CANCELED',
-    verdict: verdictOf(tally),
+    verdict: verdictOfAll(tally),
     valid: counted.length === 0 || counted.some((report) => !isDisturbed(report)),
+    usable: counted.filter(isUsable).length,
     plan: { title, sha256, seed: seeds[0]! },
     ...tally,
     share: decided === 0 ? null : shareInterval(tally.held, decided),
-    runs: reports.map((report) => runOf(report, ids.has(report.run))).toSorted((a, b) => placeOf(a) - placeOf(b)),
+    runs: reports
+      .toSorted((a, b) => placeOf(a, ids) - placeOf(b, ids))
+      .map((report) => runOf(report, ids.has(report.run))),
     expectations,
   }
 }
@@ -60,6 +62,7 @@ function runOf(report: Report, counts: boolean): RepeatedRun {
     valid,
     seed: plan.seed,
     counts,
+    usable: isUsable(report),
     summary: report.summary ?? summaryOf(report),
     figures: figuresOf({ report }),
     observed: expectations.map(({ observed }) => observed),
@@ -67,24 +70,27 @@ function runOf(report: Report, counts: boolean): RepeatedRun {
 }
 
 const ORDER = ['NOT HELD', 'INCONCLUSIVE', 'INVALID', 'HELD']
-const placeOf = (run: RepeatedRun): number => (run.counts ? ORDER.indexOf(headlineOf(run)) : ORDER.length)
+
+function placeOf(report: Report, counted: ReadonlySet<string>): number {
+  if (!counted.has(report.run)) return ORDER.length
+  return ORDER.indexOf(countedVerdict(attemptOf(report)) === 'NOT_HELD' ? 'NOT HELD' : headlineOf(report))
+}
 
 function expectationsOf(reports: readonly Report[]): RepeatedExpectation[] {
   return (reports[0]?.expectations ?? []).map(
     ({ observed: _o, held: _h, unanswered: _u, failed: _f, failed_share: _s, on_failure: _n, ...expectation }, i) => {
-      const results = reports.map((report) => ({ ...report.expectations[i]!, report }))
-      const numbers = results.flatMap(({ observed, held, metric, report }) => {
-        if (observed === null) return held === null ? [] : [Infinity] // only a lower bound, which was enough to decide
-        return typeof observed === 'string'
-          ? []
-          : [metric.startsWith('recovery') ? atPrecision(observed, report) : observed]
+      const results = reports.flatMap((report) => {
+        const result = report.expectations[i]!
+        const held = countedAnswer(report, result)
+        return held === null && !isUsable(report) ? [] : [{ ...result, held, report }]
       })
+      const numbers = results.flatMap(numberOf)
       const interval = medianInterval(numbers)
       return {
         ...expectation,
         held: results.filter(({ held }) => held === true).length,
         missed: results.filter(({ held }) => held === false).length,
-        of: results.length,
+        of: reports.length,
         median: finite(median(numbers)),
         low: finite(interval?.low ?? null),
         high: finite(interval?.high ?? null),
@@ -93,11 +99,18 @@ function expectationsOf(reports: readonly Report[]): RepeatedExpectation[] {
             ? worstOf(numbers, expectation)
             : (results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]?.observed ?? null),
         censored: numbers.filter((value) => value === Infinity).length,
-        values: [...ascending(numbers)].map(finite),
+        values: [...ascending(results.filter(({ report }) => isUsable(report)).flatMap(numberOf))].map(finite),
         ...failedPercentileOf(results),
       }
     },
   )
+}
+
+/** Returns the value of an expectation in one run, or none. Infinity = it was not reached. */
+function numberOf({ observed, held, metric, report }: ExpectationResult & { report: Report }): number[] {
+  if (observed === null) return held === null ? [] : [Infinity] // only a lower bound, which was enough to decide
+  if (typeof observed === 'string') return []
+  return [metric.startsWith('recovery') ? atPrecision(observed, report) : observed]
 }
 
 function failedPercentileOf(

@@ -101,7 +101,7 @@ function verdict(result: Repeat): Block {
   const seeds = result.runs.map(({ seed }) => seed)
   return {
     kind: 'verdict',
-    headline: result.valid ? say.headline(result) : say.invalidHeadline,
+    headline: headline === 'INVALID' ? say.invalidHeadline : say.headline(result),
     tone: headlineTones[headline],
     sign: headlineSigns[headline],
     sentence: translated(result.summary),

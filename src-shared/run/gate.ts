@@ -2,16 +2,16 @@
  * A gate decides whether a change may pass: it repeats plans, checks their expectations, and compares the values with a
  * baseline.
  *
- * The median run decides whether an expectation is met, because single runs miss a limit by chance. A lost write or a
- * history that is not linearizable is never chance, so one such run is enough.
+ * Most of the planned runs decide, by the rule in `evidence.ts`.
  */
 import { conditionOf } from '../plan/condition'
-import { metrics } from '../plan/metrics'
+import { metrics, type MetricUnit } from '../plan/metrics'
 import type { Metric } from '../plan/plan'
-import { finite, median } from '../stats/quantiles'
+import { ascending, finite, median } from '../stats/quantiles'
 import { differenceOf, fewestValues, holm, notAboveP, valuesNeeded } from '../stats/ranks'
-import type { Repeat, RepeatedExpectation } from './repeat'
-import type { Host } from './report'
+import { isDisturbed, isProof, verdictOfMost } from './evidence'
+import { guardOf, type Repeat, type RepeatedExpectation } from './repeat'
+import type { Host, Verdict } from './report'
 
 /** The values of a plan's expectations on the version to compare with. `baseline save` writes them to a file. */
 export interface Baseline {
@@ -34,14 +34,25 @@ export interface Gate {
   plans: GatedPlan[]
 }
 
-export interface GatedPlan extends Pick<Repeat, 'repeat' | 'title' | 'end' | 'valid' | 'held' | 'of'> {
+export interface GatedPlan extends Pick<
+  Repeat,
+  'repeat' | 'title' | 'end' | 'valid' | 'held' | 'not_held' | 'of' | 'planned' | 'usable'
+> {
   /** as on the command line */
   plan: string
   answer: GateAnswer
-  /** why runs are missing, from the first one that did not count; null = none is */
+  /** whether most runs held as a whole, with all expectations at once */
+  runs: GateAnswer
+  /** why runs are missing, from the first one that is not usable; null = none is */
   problem: string | null
+  /** how many undisturbed runs a guard stopped, and the condition of the first; null = none */
+  guard: { runs: number; when: string } | null
+  /** why only the limits decided: the gate had no baseline, or the baseline lacks this plan; null = it has a baseline */
+  not_compared: NoBaseline | null
   expectations: GatedExpectation[]
 }
+
+export type NoBaseline = 'no baseline' | 'not in baseline'
 
 export interface GatedExpectation extends Omit<RepeatedExpectation, 'values'> {
   answer: GateAnswer
@@ -49,6 +60,8 @@ export interface GatedExpectation extends Omit<RepeatedExpectation, 'values'> {
   limit: GateAnswer
   /** null = there is none for this expectation, or no number to compare */
   baseline: Change | null
+  /** only if it can be compared, but the baseline of its plan has no value for it */
+  not_compared?: true
 }
 
 /** How the value differs from the baseline: in ms, as a ratio 0…1 or a count. Null = not reached. */
@@ -69,24 +82,46 @@ export interface Change {
 const ALPHA = 0.05
 /** A value is worse if it differs by this share of the baseline, unless the user chooses another. */
 export const WORSE_BY = 0.5
-/** Smaller differences never count: ms, ratio, count, requests a second. */
-const LEAST = { duration: 50, ratio: 0.005, count: 1, rate: 1, word: 0 }
+/**
+ * Smaller differences never count, even if all values of the baseline are equal: ms, ratio, count, requests a second. A
+ * count can be a mean, such as the attempts per operation.
+ */
+const RESOLUTION = { duration: 1, ratio: 0.001, count: 0.01, rate: 0.1, word: 0 }
 
-/** @param worseBy share of the baseline's value by which a new one has to be worse */
-export function gatePlan(plan: string, result: Repeat, baseline: Baseline | null, worseBy = WORSE_BY): GatedPlan {
-  const { repeat, title, end, valid, held, of } = result
-  const changes = changesOf(result.expectations, baseline, worseBy)
+/** How much worse than the baseline a value may be. */
+export interface Tolerance {
+  /** share of the baseline's value */
+  worseBy: number
+  /** the least difference that counts, for a metric or for all with a unit; by default, the baseline's spread */
+  least: Partial<Record<Metric | MetricUnit, number>>
+}
+
+/** @param given the baseline of this plan, or why there is none; null = the gate has no baseline at all */
+export function gatePlan(
+  plan: string,
+  result: Repeat,
+  given: Baseline | 'not in baseline' | null,
+  { worseBy = WORSE_BY, least = {} }: Partial<Tolerance> = {},
+): GatedPlan {
+  const { repeat, title, end, valid, held, not_held, of, planned, usable } = result
+  const baseline = given === 'not in baseline' ? null : given
+  const changes = changesOf(result.expectations, baseline, { worseBy, least })
   const expectations = result.expectations.map(({ values: _, ...one }, i): GatedExpectation => {
-    const [change, limit] = [changes[i]!, limitAnswer(one)]
+    const [change, limit] = [changes[i]!, limitAnswer(one, planned)]
+    const isNew = baseline !== null && signOf(one) !== 0 && valuesIn(baseline, one).length === 0
     return {
       ...one,
       answer: worst([limit, ...(change === null ? [] : [answers[change.answer]])]),
       limit,
       baseline: change,
+      ...(isNew && { not_compared: true }),
     }
   })
-  const isComplete = valid && end === 'COMPLETED' && expectations.length > 0
-  const problem = isComplete ? null : (result.runs.find((run) => !run.valid || run.end === 'ERRORED')?.summary ?? null)
+  const counted = result.runs.filter(({ counts }) => counts)
+  // A guard is a limit of the plan too. A run that it stops never reaches the values that would fail the gate.
+  const stopped = counted.filter((run) => guardOf(run.stopped_by) !== null && !isDisturbed(run))
+  const failed = not_held + stopped.filter(({ verdict }) => verdict !== 'NOT_HELD').length
+  const runs = gateAnswers[verdictOfMost({ held, not_held: failed, planned })]
   return {
     plan,
     repeat,
@@ -94,13 +129,24 @@ export function gatePlan(plan: string, result: Repeat, baseline: Baseline | null
     end,
     valid,
     held,
+    not_held,
     of,
-    problem,
-    answer: worst([isComplete ? 'passed' : 'open', ...expectations.map(({ answer }) => answer)]),
+    planned,
+    usable,
+    runs,
+    problem: counted.find((run) => !run.usable)?.summary ?? null,
+    guard: stopped[0] ? { runs: stopped.length, when: guardOf(stopped[0].stopped_by)! } : null,
+    not_compared: given === null ? 'no baseline' : given === 'not in baseline' ? given : null,
+    answer: worst([
+      runs,
+      end === 'COMPLETED' && expectations.length > 0 ? 'passed' : 'open',
+      ...expectations.map(({ answer }) => answer),
+    ]),
     expectations,
   }
 }
 
+const gateAnswers: Record<Verdict, GateAnswer> = { HELD: 'passed', NOT_HELD: 'failed', INCONCLUSIVE: 'open' }
 const answers = { worse: 'failed', 'not worse': 'passed', unclear: 'open' } as const
 
 export const worst = (found: readonly GateAnswer[]): GateAnswer =>
@@ -110,28 +156,25 @@ export const worst = (found: readonly GateAnswer[]): GateAnswer =>
 export const canChange = ({ answer, expectations }: GatedPlan): boolean =>
   answer !== 'passed' && !expectations.some((one) => one.missed > 0 && isProof(one))
 
-const isProof = ({ metric }: Pick<RepeatedExpectation, 'metric'>): boolean =>
-  metrics[metric as Metric]?.isProof === true
-
-function limitAnswer(one: Pick<RepeatedExpectation, 'metric' | 'held' | 'missed' | 'of'>): GateAnswer {
-  if (one.missed > 0 && (isProof(one) || 2 * one.missed > one.of)) return 'failed'
-  return 2 * one.held > one.of ? 'passed' : 'open'
+function limitAnswer(one: Pick<RepeatedExpectation, 'metric' | 'held' | 'missed'>, planned: number): GateAnswer {
+  if (one.missed > 0 && isProof(one)) return 'failed'
+  return gateAnswers[verdictOfMost({ held: one.held, not_held: one.missed, planned })]
 }
 
 function changesOf(
   expectations: readonly RepeatedExpectation[],
   baseline: Baseline | null,
-  worseBy: number,
+  tolerance: Tolerance,
 ): (Change | null)[] {
   const compared = expectations.map((one) => {
-    const before = baseline?.expectations.find((other) => identityOf(other) === identityOf(one))
+    const before = baseline === null ? [] : valuesIn(baseline, one)
     const sign = signOf(one)
-    if (!before || sign === 0 || before.values.length === 0 || one.values.length === 0) return null
-    const [now, then] = [one, before].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [
+    if (sign === 0 || before.length === 0 || one.values.length === 0) return null
+    const [now, then] = [one.values, before].map((values) => values.map((value) => sign * (value ?? Infinity))) as [
       number[],
       number[],
     ]
-    return { sign, now, then, margin: marginOf(one, sign * median(then)!, worseBy), ...differenceOf(now, then) }
+    return { sign, now, then, margin: marginOf(one, before, tolerance), ...differenceOf(now, then) }
   })
   const found = compared.filter((one) => one !== null)
   const adjusted = holm(found.map(({ p }) => p))
@@ -157,8 +200,13 @@ function changesOf(
   })
 }
 
+type Measured = Omit<Baseline['expectations'][number], 'values'>
+
+const valuesIn = ({ expectations }: Baseline, one: Measured): (number | null)[] =>
+  expectations.find((other) => identityOf(other) === identityOf(one))?.values ?? []
+
 /** Expectations are the same if they measure the same. Their limits may differ. */
-const identityOf = ({ metric, fault, during, phase, op, group, slo }: Baseline['expectations'][number]): string =>
+const identityOf = ({ metric, fault, during, phase, op, group, slo }: Measured): string =>
   JSON.stringify([metric, fault, during, phase, op, group, slo].map((part) => part ?? null))
 
 /** Returns 1 if larger values are worse, −1 if smaller ones are, and 0 if the expectation doesn't say so. */
@@ -168,9 +216,29 @@ function signOf({ metric, expected }: Pick<RepeatedExpectation, 'metric' | 'expe
   return condition.relation.startsWith('<') ? 1 : condition.relation.startsWith('>') ? -1 : 0
 }
 
-/** Ratios such as availability are compared by what is missing to 1: from 99 % to 98 %, twice as many requests fail. */
-function marginOf({ metric }: Pick<RepeatedExpectation, 'metric'>, before: number, worseBy: number): number {
+/**
+ * Returns the difference above which a value is worse: a share of the baseline's median, and no less than the least
+ * difference. For ratios such as availability, the share applies to what is missing to 1: from 99 % to 98 %, twice as
+ * many requests fail.
+ *
+ * @param before the values of the baseline; null = not reached
+ */
+function marginOf({ metric }: Measured, before: readonly (number | null)[], { worseBy, least }: Tolerance): number {
   const { unit } = metrics[metric as Metric]
-  const size = unit === 'ratio' ? 1 - before : before
-  return Math.max(LEAST[unit], worseBy * (Number.isFinite(size) ? size : 0))
+  const middle = finite(median(before.map((value) => value ?? Infinity)))
+  const size = middle === null ? 0 : Math.abs(unit === 'ratio' ? 1 - middle : middle)
+  return Math.max(
+    worseBy * size,
+    least[metric as Metric] ?? least[unit] ?? Math.max(RESOLUTION[unit], spreadOf(before)),
+  )
+}
+
+/**
+ * Returns the range of the middle half of the values that were reached (the interquartile range), which single
+ * outliers don't widen. Fewer than four values have no such half, and count as 0.
+ */
+function spreadOf(values: readonly (number | null)[]): number {
+  const sorted = ascending(values.filter((value) => value !== null))
+  const quarter = Math.floor(sorted.length / 4)
+  return quarter === 0 ? 0 : sorted.at(-1 - quarter)! - sorted[quarter]!
 }

@@ -1,6 +1,7 @@
 /** Repeats in the list of runs. */
 import { ascending, median } from '../stats/quantiles'
-import { countedOf, isDisturbed, type RepeatRecord, tallyOf, verdictOf } from './repeat'
+import { isDisturbed, verdictOfAll } from './evidence'
+import { countedOf, type RepeatRecord, tallyOf } from './repeat'
 import type { RunFigures, RunSummary } from './report'
 import type { ResponseFigures } from './response'
 
@@ -34,7 +35,7 @@ function entryOf(repeat: RepeatRecord, runs: RunSummary[], isLive: (repeat: stri
     title,
     started,
     end: end ?? (isLive(repeat.repeat) ? 'RUNNING' : 'CANCELED'),
-    verdict: counted.length === 0 ? null : verdictOf(tally),
+    verdict: counted.length === 0 ? null : verdictOfAll(tally),
     valid: counted.length === 0 ? null : counted.some((one) => !isDisturbed(one)),
     invalid: [],
     sha256: runs[0]!.sha256,

@@ -2,19 +2,16 @@
  * A repeat: the same plan run several times with one seed after another. Each seed is a trial. Its runs are ordinary
  * runs, and this file decides which of them count.
  */
+import { countedVerdict, hasViolation, isDisturbed, type Standing } from './evidence'
 import type { ExpectationResult, Report, RunEnd, RunFigures, RunLabels, Tally, Verdict } from './report'
 
 export const REPEATS_MAX = 100
 
 /** What decides whether a run counts. */
-export interface Attempt {
+export interface Attempt extends Standing {
   run: string
   seed: number
-  end: RunEnd | 'RUNNING'
   stoppedBy: string | null
-  /** these are null until the run is judged */
-  verdict: Verdict | null
-  valid: boolean | null
 }
 
 export interface RepeatRecord extends RunLabels {
@@ -33,46 +30,37 @@ export interface RepeatRecord extends RunLabels {
   attempts: Attempt[]
 }
 
-export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid }: Report): Attempt => ({
+export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid, expectations }: Report): Attempt => ({
   run,
   seed: plan.seed,
   end,
   stoppedBy: stopped_by,
   verdict,
   valid,
+  hasViolation: hasViolation(expectations),
 })
+
+/** Returns the condition of the guard that stopped a run; null = none did, for example because the window closed. */
+export const guardOf = (stoppedBy: string | null): string | null => /^guard: (.*)/s.exec(stoppedBy ?? '')?.[1] ?? null
 
 /** A disturbed run is repeated once. */
 const ATTEMPTS_MAX = 2
 
 /**
- * A run says nothing if something else on the computer disturbed it, or if it failed. A verdict never makes a run start
- * again.
- */
-export const isDisturbed = ({ end, valid, verdict }: Omit<Attempt, 'run' | 'seed' | 'stoppedBy'>): boolean =>
-  end === 'ERRORED' || valid !== true || verdict === null
-
-/**
- * Returns the run that counts for a seed: the first undisturbed one, or the second disturbed one. Null = the seed has
- * to run (again).
+ * Returns the run that counts for a seed: one with a violation such as a lost write, else the first undisturbed one,
+ * else the second disturbed one. Null = the seed has to run (again). A verdict never makes a run start again.
  */
 export function countedOf(seed: number, attempts: readonly Attempt[]): Attempt | null {
-  const ended = attempts.filter(
-    (one) => one.seed === seed && one.end !== 'RUNNING' && !(one.end === 'CANCELED' && one.stoppedBy === 'person'),
+  const own = attempts.filter((one) => one.seed === seed && one.end !== 'RUNNING')
+  const ended = own.filter((one) => one.end !== 'CANCELED' || guardOf(one.stoppedBy) !== null)
+  return (
+    own.find((one) => one.hasViolation) ?? ended.find((one) => !isDisturbed(one)) ?? ended[ATTEMPTS_MAX - 1] ?? null
   )
-  return ended.find((one) => !isDisturbed(one)) ?? ended[ATTEMPTS_MAX - 1] ?? null
 }
 
-export function tallyOf(counted: readonly Pick<Attempt, 'end' | 'valid' | 'verdict'>[], planned: number): Tally {
-  const count = (verdict: Verdict): number =>
-    counted.filter((one) => !isDisturbed(one) && one.verdict === verdict).length
+export function tallyOf(counted: readonly Standing[], planned: number): Tally {
+  const count = (verdict: Verdict): number => counted.filter((one) => countedVerdict(one) === verdict).length
   return { held: count('HELD'), not_held: count('NOT_HELD'), of: counted.length, planned }
-}
-
-/** One run that did not hold refutes the hypothesis. It holds only if every planned run did. */
-export function verdictOf({ held, not_held, planned }: Tally): Verdict {
-  if (not_held > 0) return 'NOT_HELD'
-  return held === planned ? 'HELD' : 'INCONCLUSIVE'
 }
 
 /** A run in the result of a repeat. */
@@ -80,6 +68,8 @@ export interface RepeatedRun extends Pick<Report, 'run' | 'end' | 'stopped_by' |
   seed: number
   /** false: it was disturbed and ran again, or a person stopped it */
   counts: boolean
+  /** it was valid and complete, and every fault was seen to act */
+  usable: boolean
   /** the outcome in one sentence */
   summary: string
   figures: RunFigures
@@ -88,8 +78,8 @@ export interface RepeatedRun extends Pick<Report, 'run' | 'end' | 'stopped_by' |
 }
 
 /**
- * An expectation over all runs that count and are valid. Values are as in `report.json`; null = there is none, or most
- * runs ended before it was reached.
+ * An expectation over all runs that count. It is met only in usable runs (`evidence.ts`). Values are as in
+ * `report.json`; null = there is none, or most runs ended before it was reached.
  */
 export interface RepeatedExpectation extends Pick<
   ExpectationResult,
@@ -105,7 +95,7 @@ export interface RepeatedExpectation extends Pick<
   worst: number | string | null
   /** runs that ended before the value was reached, such as a recovery; they rank last */
   censored: number
-  /** of each run, in ascending order; null = not reached. Words are left out */
+  /** of each usable run, in ascending order; null = not reached. Words are left out */
   values: (number | null)[]
   /** only for a latency that fell on a failed request in some run */
   failures?: FailedPercentile
@@ -131,6 +121,8 @@ export interface Repeat extends Tally {
   verdict: Verdict
   /** false: every run was disturbed */
   valid: boolean
+  /** runs that count and are usable */
+  usable: number
   plan: Report['plan']
   /** 95 % interval of the share of runs that hold, 0…1; null without a run that held or did not */
   share: { low: number; high: number } | null

@@ -148,6 +148,8 @@ export interface Report {
   /** results of each client group, in the plan's order */
   groups: GroupResult[]
   faults: FaultResult[]
+  /** only if the plan has faults and the service was already bad in the baseline phase; the run then can't hold */
+  bad_baseline?: true
   /** absent if the system doesn't report it, like `lost_writes` if the keys could not be read back */
   leaderless_ms?: { total: number; longest: number }
   /** absent, like `elections`, if no node of the system leads */

@@ -1,10 +1,8 @@
-/**
- * Compares the plan's expectations with the measured values and derives the verdict: HELD, NOT_HELD or INCONCLUSIVE.
- */
+/** Compares the plan's expectations with the measured values. `evidence.ts` derives the verdict from the results. */
 import { isMet } from '@shared/plan/condition'
 import { metrics } from '@shared/plan/metrics'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
-import type { ExpectationResult, FaultResult, RunEnd, Verdict } from '@shared/run/report'
+import type { ExpectationResult, FaultResult } from '@shared/run/report'
 import type { Percentile } from '@shared/run/response'
 import type { SloResult } from '@shared/run/slo'
 import { largest } from '@shared/stats/quantiles'
@@ -48,16 +46,6 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
       ...observation.coverage,
     }
   })
-}
-
-/**
- * NOT_HELD: at least one expectation was false. Otherwise INCONCLUSIVE if an expectation has no value, the effect of a
- * fault was not verified, the run did not end as planned, or the plan expects nothing. Otherwise HELD.
- */
-export function verdictOf(results: readonly ExpectationResult[], allVerified: boolean, end: RunEnd): Verdict {
-  if (results.some(({ held }) => held === false)) return 'NOT_HELD'
-  const isOpen = results.length === 0 || results.some(({ held }) => held === null)
-  return isOpen || !allVerified || end !== 'COMPLETED' ? 'INCONCLUSIVE' : 'HELD'
 }
 
 /** A lower bound is enough to show that an upper limit is exceeded or that a lower limit is met. */

@@ -23,11 +23,8 @@ export interface FaultFinding {
   result: FaultResult
   /** null: the condition that the fault waits for never became true */
   planned: Interval | null
-  /**
-   * The effect was observed and as large as configured, and the baseline was normal. Without that, the run can't
-   * confirm its hypothesis.
-   */
-  isVerified: boolean
+  /** The service was bad in the baseline phase, so nothing shows what the fault did to it. */
+  isBaselineBad: boolean
   /**
    * from its effect until the next fault takes effect (remedies are none), or until the horizon; null when it never
    * took effect
@@ -54,7 +51,9 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
   const { header, events, requests, horizonMs } = run
   const binMs = recoveryBinMs(totalRatePerS(plan))
   const service = observeService(plan, run, good)
-  const all = unfold(plan, header.seed).map((spec) => timesOf(spec, plan, events, service?.outages ?? []))
+  const all = unfold(plan, header.seed).map((spec) =>
+    insideRecords(timesOf(spec, plan, events, service?.outages ?? []), run),
+  )
 
   return all.map((times) => {
     const { spec } = times
@@ -102,7 +101,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
         ...(times.notShown !== null && { not_shown: times.notShown }),
         ...(goodBefore !== null && { good_before: goodBefore }),
       },
-      isVerified: times.notShown === null && service?.baseline.isBad !== true,
+      isBaselineBad: service?.baseline.isBad === true,
       window,
       restoredNotBeforeMs: recovery?.restoredNotBeforeMs ?? null,
     }
@@ -158,6 +157,20 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
     size: own.findLast((event) => event.size !== undefined)?.size,
     notShown: whyNotShown(own),
   }
+}
+
+/**
+ * Returns the times of a fault, without an effect if it came at a time that the recorded requests don't cover. A run
+ * that ended early keeps its times: it can't hold anyway, and its last requests may be missing.
+ */
+function insideRecords(times: FaultTimes, { requests, horizonMs, closing }: TimedRun): FaultTimes {
+  const { effectiveMs, undoneMs } = times
+  if (effectiveMs === null || closing?.end !== 'COMPLETED') return times
+  const outside = (notShown: string): FaultTimes => ({ ...times, effectiveMs: null, notShown })
+  if (effectiveMs >= horizonMs) return outside('it took effect after the last recorded request')
+  if (effectiveMs < 0) return outside('it took effect before the load began')
+  const isOverBefore = undoneMs !== null && requests.every(({ dueMs }) => dueMs > undoneMs)
+  return isOverBefore ? outside('it ended before the first recorded request') : times
 }
 
 /** A fault that waits for a condition is planned from the moment at which the condition became true. */

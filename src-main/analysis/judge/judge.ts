@@ -5,6 +5,7 @@
  * effect is reading the clock that limits the linearizability search.
  */
 import type { Plan } from '@shared/plan/plan'
+import { verdictOfRun } from '@shared/run/evidence'
 import type { Report, ReportModel } from '@shared/run/report'
 import { summaryOf } from '@shared/result/outcome'
 import type { LongRecords } from '../../store/records'
@@ -12,7 +13,7 @@ import { debriefOf } from './drill/debrief'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { diagnosisOf } from './diagnosis-truth'
-import { type Findings, judgeExpectations, verdictOf } from './expectations'
+import { type Findings, judgeExpectations } from './expectations'
 import { faultRecords } from './fault-records'
 import { analyseFaults } from './faults'
 import { judgeFidelity } from './fidelity'
@@ -74,7 +75,7 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     }),
   }
   const faultResults = findings.faults.map(({ result }) => result)
-  const areFaultsVerified = findings.faults.every(({ isVerified }) => isVerified)
+  const baseline = findings.faults.some(({ isBaselineBad }) => isBaselineBad) && { bad_baseline: true as const }
   const end = closing?.end ?? 'ERRORED'
   const expectations = judgeExpectations(plan.expect, findings)
 
@@ -85,7 +86,7 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     started: isoOf(header.startedWallMs),
     load_start: run.loadStartWallMs === null ? null : isoOf(run.loadStartWallMs),
     end,
-    verdict: verdictOf(expectations, areFaultsVerified, end),
+    verdict: verdictOfRun({ end, faults: faultResults, ...baseline }, expectations),
     valid: fidelity.invalid.length === 0,
     invalid: fidelity.invalid,
     stopped_by: closing?.stoppedBy ?? null,
@@ -105,6 +106,7 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
       split_brain_ms: totalAndLongest(claims.splitBrain),
     }),
     faults: faultResults,
+    ...baseline,
     ...(hasAcks && { leaderless_ms: totalAndLongest(findings.leaderless) }),
     ...(isLed && {
       leaderless_nominal_ms: totalAndLongest(nominalLeaderless(spans, measured)),

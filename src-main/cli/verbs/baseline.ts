@@ -1,8 +1,10 @@
 import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { gateWords } from '@shared/languages'
+import { shipped } from '@shared/languages/shipped'
 import { REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
-import { baselineOf, formatBaselines } from '../../engine/repeat/baseline'
+import { baselineOf, formatBaselines, requireEvidence } from '../../engine/repeat/baseline'
 import { requireOutputFile, writeOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { note } from '../output'
@@ -39,24 +41,25 @@ export const baseline: Verb = {
     const saved = []
     for (const { text, plan } of plans) {
       const model = await repeatRuns({ text, plan, seed: plan.seed, count }, archive, out)
-      const { end, of, runs, valid } = model.result
+      const { end, runs, usable } = model.result
       if (end === 'CANCELED') {
         note('No baseline was written. The same command continues.\n')
         return EXIT.canceled
       }
-      if (end !== 'COMPLETED' || !valid)
-        throw new FaultlineError(
-          'busy',
-          `"${plan.title}" has no baseline: ${of} of ${count} runs count.`,
-          'Close other programs, then try again.',
-        )
-      saved.push(baselineOf(model, (await archive.model(runs[0]!.run)).report.host))
+      requireEvidence(model.result)
+      out.line(gateWords.saving.used(shipped(plan.title), usable, count))
+      saved.push({ usable, values: baselineOf(model, (await archive.model(runs[0]!.run)).report.host) })
     }
-    const written = writeOutputFile(file, 'baseline', formatBaselines(saved))
+    const written = writeOutputFile(file, 'baseline', formatBaselines(saved.map((one) => one.values)))
     out.line(`Baseline: ${written}`)
     out.document({
       baseline: written,
-      plans: saved.map(({ title, expectations }) => ({ title, runs: count, expectations: expectations.length })),
+      plans: saved.map(({ usable, values: { title, expectations } }) => ({
+        title,
+        runs: usable,
+        planned: count,
+        expectations: expectations.length,
+      })),
     })
     return EXIT.held
   },

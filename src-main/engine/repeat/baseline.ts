@@ -2,10 +2,15 @@
 import { z } from 'zod'
 import { FaultlineError } from '@shared/failure'
 import { gateWords as say } from '@shared/languages'
+import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { planDifferences } from '@shared/plan/difference'
 import type { Plan } from '@shared/plan/plan'
+import { nameOf } from '@shared/result/outcome'
 import type { RepeatModel } from '@shared/result/repeat'
+import { isMost, isProof } from '@shared/run/evidence'
 import type { Baseline } from '@shared/run/gate'
+import type { Repeat } from '@shared/run/repeat'
 import type { Host } from '@shared/run/report'
 import { jsonOf } from '@shared/text'
 import { hostWith } from '../run/host'
@@ -36,6 +41,23 @@ const format = z.object({
     }),
   ),
 })
+
+/** @throws FaultlineError unless a gate could rely on these runs */
+export function requireEvidence({ title, repeat, end, usable, planned, runs, expectations }: Repeat): void {
+  const refuse = (code: 'violated' | 'inconclusive', reason: string): never => {
+    throw new FaultlineError(
+      code,
+      say.saving.refused(shipped(title), reason),
+      `\`faultline show ${repeat}\` lists its runs.`,
+    )
+  }
+  const violated = expectations.filter((one) => one.missed > 0 && isProof(one))
+  if (violated.length > 0) refuse('violated', say.saving.violated(violated.map(nameOf)))
+  const problem = runs.find((run) => run.counts && !run.usable)?.summary
+  const cause = problem === undefined ? null : translated(problem)
+  if (!isMost(usable, planned)) refuse('inconclusive', say.tooFew(usable, planned, cause))
+  if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(cause))
+}
 
 export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, system }: Host): Baseline {
   return {
@@ -84,7 +106,6 @@ export async function baselineFor(
   baselines: readonly Baseline[],
   onNote: (text: string) => void,
 ): Promise<Baseline | null> {
-  if (baselines.length === 0) return null
   const found = baselines.findLast(({ title }) => title === plan.title)
   if (!found) {
     onNote(say.noBaseline(plan.title))

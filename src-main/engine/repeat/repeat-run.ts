@@ -198,7 +198,8 @@ export class RepeatRun {
   /** Whether the last run and its repetition could not be performed. The others would probably fail too. */
   private hasFailedTwice(): boolean {
     const { attempts } = this.record
-    return countedOf(attempts.at(-1)!.seed, attempts)?.end === 'ERRORED'
+    const counted = countedOf(attempts.at(-1)!.seed, attempts)
+    return counted?.end === 'ERRORED' && !counted.hasViolation
   }
 
   /**

@@ -25,11 +25,42 @@ export const gates = {
     median: 'Median',
     baseline: 'Baseline',
     change: 'Change',
+    tolerance: 'Tolerance',
   },
-  allMet: (of: number): string => (of === 0 ? 'No run counts.' : 'All expectations were met.'),
+  allMet: 'All expectations were met.',
+  mostHeld: 'All expectations were met in more than half of the runs.',
   missed: (name: string, times: string, expected: string, median: string) =>
     `${name} missed its limit in ${times} runs (expected ${expected}, median ${median}).`,
-  noValue: (name: string, times: string) => `${name} was decided in only ${times} runs.`,
+  undecided: (name: string, held: number, missed: number, planned: number) =>
+    `${name} met its limit in ${held} and missed it in ${missed} of ${plural(planned, 'run')}. A decision needs more than half.`,
+  fewHeld: (held: number, planned: number) =>
+    `All expectations were met together in only ${held} of ${plural(planned, 'run')}. More than half are needed.`,
+  /** @param problem of a run, as a sentence */
+  tooFew: (usable: number, planned: number, problem: string | null) =>
+    `${usable} of ${plural(planned, 'run')} ${usable === 1 || planned === 1 ? 'was' : 'were'} valid and complete, with every fault confirmed. More than half are needed.${problem === null ? '' : ` ${problem}`}`,
+  guard: (runs: number, planned: number, guard: string) =>
+    `A guard stopped ${runs} of ${plural(planned, 'run')} (${guard}).`,
+  notCompared: {
+    /** @param titles null = all plans */
+    plans: (titles: string[] | null) =>
+      titles === null
+        ? 'Nothing was compared with a baseline.'
+        : `${listed(titles)} ${titles.length === 1 ? 'was' : 'were'} not compared with a baseline.`,
+    expectations: (n: number) =>
+      `${plural(n, 'expectation')} ${n === 1 ? 'was' : 'were'} not compared with a baseline.`,
+    'no baseline': 'Not compared, because the gate ran without a baseline. Only the limits in the plan were checked.',
+    'not in baseline':
+      'Not compared, because the baseline has no plan with this title. Only the limits in the plan were checked.',
+    expectation: (name: string) =>
+      `${name} was not compared, because the baseline has no value for it. Only its limit was checked.`,
+  },
+  /** `baseline save` */
+  saving: {
+    used: (title: string, usable: number, planned: number) =>
+      `${title}: the baseline has the values of ${usable} of ${plural(planned, 'run')}.`,
+    refused: (title: string, reason: string) => `"${title}" gets no baseline. ${reason}`,
+    violated: (names: string[]) => `A run missed ${listed(names)}, so every gate of this version would fail.`,
+  },
   worse: (name: string, now: string, before: string, range: string) =>
     `${name} is worse than the baseline: ${now}, before ${before}. The change is ${range} (95 % confidence).`,
   unclear: (name: string, now: string, before: string, runs: number | null) =>

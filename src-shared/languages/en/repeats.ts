@@ -86,6 +86,7 @@ export const repeats = {
   method: [
     'One run is one trial: each has its own seed and starts its own cluster. Requests of different runs are never mixed.',
     'A disturbed run is repeated once with the same seed, and both are listed. A run that did not hold is never repeated.',
+    'An expectation counts as met only in a valid and complete run in which every fault was confirmed. A lost write or a history that is not linearizable counts in every run.',
     'The share of runs that hold has an exact binomial interval (Clopper–Pearson). It covers only runs with a verdict.',
     'The interval of a median lies between two of the measured values (binomial with p = ½). It needs six runs.',
     'The worst value is the worst that was observed. Other runs can be worse.',

@@ -55,6 +55,7 @@ export const results = {
       `${missed.length} of ${all} ${all === 1 ? 'expectation' : 'expectations'} ${missed.length === 1 ? 'was' : 'were'} not met: ${missed.join('; ')}.`,
     missedOne: (name: string, observed: string, expected: string) => `${name} was ${observed}, expected ${expected}`,
     missedByFailures: (name: string, observed: string, expected: string) => `${name} ${expected} was ${observed}`,
+    despiteDisturbance: (missed: string[]) => `No disturbance explains this: ${missed.join('; ')}.`,
     missedObjective: (name: string, achieved: string, target: string, budget: string | null) =>
       `The objective ${name} was missed: ${achieved} of the requests were good, and ${target} should be${budget === null ? '' : `, which is ${budget} of its error budget`}.`,
     noExpectations: 'The plan has no expectations to check.',

@@ -27,10 +27,29 @@ export const gates: typeof en.gates = {
     median: '中位数',
     baseline: '基线',
     change: '变化',
+    tolerance: '容差',
   },
-  allMet: (of) => (of === 0 ? '没有有效的运行。' : '所有期望均已达标。'),
+  allMet: '所有期望均已达标。',
+  mostHeld: '超过一半的运行中，所有期望均已达标。',
   missed: (name, times, expected, median) => `${name} 有 ${times} 次运行未达标（期望 ${expected}，中位数 ${median}）。`,
-  noValue: (name, times) => `${name} 只有 ${times} 次运行得出结论。`,
+  undecided: (name, held, missed, planned) =>
+    `${name} 在 ${planned} 次运行中 ${held} 次达标、${missed} 次未达标，都没有过半，无法判定。`,
+  fewHeld: (held, planned) => `${planned} 次运行中只有 ${held} 次全部期望同时达标，需要超过一半。`,
+  tooFew: (usable, planned, problem) =>
+    `${planned} 次运行中有 ${usable} 次有效、完整且每个故障都确认生效，需要超过一半。${problem ?? ''}`,
+  guard: (runs, planned, guard) => `${planned} 次运行中有 ${runs} 次触发熔断条件而停止（${guard}）。`,
+  notCompared: {
+    plans: (titles) => (titles === null ? '没有与基线做任何对比。' : `${named(titles)}没有与基线对比。`),
+    expectations: (n) => `有 ${n} 条期望没有与基线对比。`,
+    'no baseline': '未对比：本次门禁没有基线，只检查了计划中的阈值。',
+    'not in baseline': '未对比：基线里没有同名的计划，只检查了计划中的阈值。',
+    expectation: (name) => `${name} 未对比：基线里没有它的值，只检查了阈值。`,
+  },
+  saving: {
+    used: (title, usable, planned) => `${title}：基线采用了 ${planned} 次运行中 ${usable} 次的值。`,
+    refused: (title, reason) => `无法为“${title}”保存基线。${reason}`,
+    violated: (names) => `有运行的 ${listed(names)} 未达标，这个版本的门禁必然不通过。`,
+  },
   worse: (name, now, before, range) => `${name} 比基线差：现在 ${now}，之前 ${before}，变化 ${range}（95% 置信度）。`,
   unclear: (name, now, before, runs) =>
     `${name} 可能比基线差：现在 ${now}，之前 ${before}。${runs === null ? '多跑几次' : `再跑约 ${runs} 次`}才能下结论。`,

@@ -54,6 +54,7 @@ export const results: typeof en.results = {
     missed: (all, missed) => `${all} 项期望中有 ${missed.length} 项未达标：${missed.join('；')}。`,
     missedOne: (name, observed, expected) => `${name} 实测 ${observed}，期望 ${expected}`,
     missedByFailures: (name, observed, expected) => `${name} ${expected} ${observed}`,
+    despiteDisturbance: (missed) => `以下结果与干扰无关：${missed.join('；')}。`,
     missedObjective: (name, achieved, target, budget) =>
       `SLO ${name} 未达标：正常请求占 ${achieved}，目标 ${target}${budget === null ? '' : `，已用掉 ${budget} 的错误预算`}。`,
     noExpectations: '计划没有写期望，无从判定。',

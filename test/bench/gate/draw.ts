@@ -3,7 +3,7 @@
  * needs of each run.
  */
 import { repeatOf } from '@shared/result/repeat-summary'
-import { type Baseline, canChange, type GateAnswer, gatePlan } from '@shared/run/gate'
+import { type Baseline, canChange, type GateAnswer, gatePlan, type Tolerance } from '@shared/run/gate'
 import type { Repeat } from '@shared/run/repeat'
 import type { Report } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
@@ -22,7 +22,7 @@ export function drawnGates(
   now: readonly Report[],
   gates: number,
   { baseline: size, gate }: Size,
-  worseBy?: number,
+  tolerance?: Partial<Tolerance>,
 ): Record<GateAnswer, number> & { repeated: number } {
   const random = seededRandom(1, 'gates')
   const found = { passed: 0, failed: 0, open: 0, repeated: 0 }
@@ -31,10 +31,10 @@ export function drawnGates(
     const runs = before === now ? old.slice(size) : shuffled(now, random)
     const { title, expectations } = repeated(old.slice(0, size))
     const baseline: Baseline = { title, saved: '', host: NOBODY, planText: '', expectations }
-    let result = gatePlan('', repeated(runs.slice(0, gate)), baseline, worseBy)
+    let result = gatePlan('', repeated(runs.slice(0, gate)), baseline, tolerance)
     if (canChange(result)) {
       found.repeated++
-      result = gatePlan('', repeated(runs.slice(0, 2 * gate)), baseline, worseBy)
+      result = gatePlan('', repeated(runs.slice(0, 2 * gate)), baseline, tolerance)
     }
     found[result.answer]++
   }

@@ -38,6 +38,16 @@ describe('a fault without an observed effect', () => {
     expect(renderHtml(model)).toContain(`1 of 1 expectations were met, but crash a has no confirmed effect (${why}).`)
   })
 
+  it.each([
+    [{ observed: 86_400_000, undone: 86_401_000 }, 'it took effect after the last recorded request'],
+    [{ observed: -900, undone: -400 }, 'it took effect before the load began'],
+  ])('is one that acted outside the recorded time (%#)', (times, why) => {
+    expect(judged(fault('a', times)).report).toMatchObject({
+      verdict: 'INCONCLUSIVE',
+      faults: [{ id: 'a', effective_ms: null, restored_ms: null, not_shown: why }],
+    })
+  })
+
   it('is distinguished from one with an effect', () => {
     const { report } = judged(stages('requested', 'acknowledged', 'observed', 'undone'))
     expect(report.verdict).toBe('HELD')

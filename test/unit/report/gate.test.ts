@@ -7,6 +7,7 @@ import type { RepeatModel } from '@shared/result/repeat'
 import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/gate'
 import type { Report } from '@shared/run/report'
 import { tellGitHub } from '../../../src-main/cli/github'
+import { toleranceOf } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/engine/repeat/baseline'
 import { renderGateJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
@@ -104,6 +105,94 @@ describe('without a baseline', () => {
     const plan = gated(model, null)
     expect(plan.answer).toBe('open')
     expect(reasonsOf(plan)[0]).toMatchObject({ expectation: null })
+  })
+})
+
+describe('the least difference that counts', () => {
+  const measured = (metric: string, expected: string, values: readonly number[]): RepeatModel =>
+    repeated(
+      values.map((observed, i) => runOf(i + 1, 0, { expectations: [{ metric, expected, observed, held: true }] })),
+    )
+  /** Returns values from 10 % below to 10 % above. */
+  const near = (value: number, count: number): number[] =>
+    Array.from({ length: count }, (_, i) => value * (0.9 + (0.2 * i) / (count - 1)))
+  const compared = (metric: string, expected: string, before: number[], now: number[], tolerance = {}): GatedPlan =>
+    gatePlan(
+      '',
+      measured(metric, expected, now).result,
+      baselineOf(measured(metric, expected, before), host),
+      tolerance,
+    )
+
+  it.each([
+    ['latency.p50', '<= 300ms', near(5, 5), near(49, 5), 'failed'],
+    ['latency.p50', '<= 300ms', near(5, 20), near(10, 5), 'failed'],
+    ['latency.p50', '<= 300ms', near(5, 20), near(6, 5), 'passed'],
+    ['latency.p50', '<= 300ms', near(0.3, 20), near(0.9, 5), 'passed'],
+    ['availability', '>= 95%', Array(20).fill(1), Array(5).fill(0.996), 'failed'],
+    ['availability', '>= 95%', Array(20).fill(1), Array(5).fill(1), 'passed'],
+    ['attempts', '<= 3', Array(20).fill(1), near(1.9, 5), 'failed'],
+    ['elections', '<= 3', Array(20).fill(1), Array(5).fill(2), 'failed'],
+    ['elections', '<= 3', Array(20).fill(0), Array(5).fill(0), 'passed'],
+    ['goodput', '>= 0.1/s', near(1.2, 20), near(0.3, 5), 'failed'],
+  ])('follows from the metric: %s %s (%#)', (metric, expected, before, now, answer) => {
+    expect(compared(metric, expected, before, now).answer).toBe(answer)
+  })
+
+  it('grows with the spread of the baseline, but not with one outlier', () => {
+    const marginOf = (before: number[]): number | undefined =>
+      compared('latency.p99', '<= 9s', before, near(20, 5), { worseBy: 0.1 }).expectations[0]!.baseline?.margin
+    expect(marginOf([5, 10, 20, 40, 80])).toBe(30)
+    expect(marginOf([20, 20, 20, 20, 3_000])).toBe(2)
+  })
+
+  it('can be set for a unit, and for one metric', () => {
+    const answerWith = (least: string): string =>
+      compared('latency.p50', '<= 300ms', near(5, 20), near(49, 5), toleranceOf(undefined, least)).answer
+    expect(['100ms', '20ms', '100ms,latency.p50=20ms', '1%,recovery=1s'].map(answerWith)).toEqual([
+      'passed',
+      'failed',
+      'failed',
+      'failed',
+    ])
+    expect(toleranceOf('10%', ' 0.5 s, 0.2% ,2/s,elections = 2,latency.p99=0ms')).toEqual({
+      worseBy: 0.1,
+      least: { duration: 500, ratio: 0.002, rate: 2, elections: 2, 'latency.p99': 0 },
+    })
+  })
+
+  it.each(['5', '-5ms', 'soon', '', 'latency.p50=5%', 'latency.p5=5ms', 'linearizable=ok'])('can’t be %j', (least) => {
+    expect(() => toleranceOf(undefined, least)).toThrow(/^--least-difference: "/)
+  })
+})
+
+describe('what was not compared', () => {
+  const model = recoveries(around(200, 5))
+  const withoutRecovery = { ...baseline, expectations: baseline.expectations.slice(1) }
+  afterEach(() => {
+    vi.unstubAllEnvs()
+    vi.restoreAllMocks()
+  })
+
+  it.each([
+    [null, 'Nothing was compared with a baseline.', 'the gate ran without a baseline'],
+    ['not in baseline' as const, 'Nothing was compared with a baseline.', 'the baseline has no plan with this title'],
+    [withoutRecovery, '1 expectation was not compared with a baseline.', 'recovery of crash-1 was not compared'],
+  ])('is named in summary, JUnit and annotation of a gate that passed (%#)', (given, summary, reason) => {
+    const plans = [gatePlan('plan.yaml', model.result, given)]
+    const gate = { answer: plans[0]!.answer, summary: gateSummary(plans), seconds: 1, plans }
+    expect(gate).toMatchObject({ answer: 'passed', summary: `The plan passed. ${summary}` })
+    expect(markdownOf(describeGate(gate))).toContain(reason)
+    expect(renderGateJunit(plans, [model])).toContain(reason)
+    const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    vi.stubEnv('GITHUB_ACTIONS', 'true')
+    vi.stubEnv('GITHUB_STEP_SUMMARY', '')
+    tellGitHub(gate, [{ name: 'absent.yaml', text: '', plan: null as never }])
+    expect(written.mock.calls).toEqual([[expect.stringMatching(new RegExp(`^::warning::Leader crash: .*${reason}`))]])
+  })
+
+  it('is nothing if the baseline has every value', () => {
+    expect(gateSummary([gated(model)])).toBe('The plan passed.')
   })
 })
 

@@ -97,6 +97,11 @@ describe('a run that', () => {
     })
   })
 
+  it('ended because the window closed does not count either', () => {
+    const closed = runOf(1, 100, { end: 'CANCELED', stopped_by: 'the window closed', verdict: 'INCONCLUSIVE' })
+    expect(repeated([closed]).result).toMatchObject({ of: 0, planned: 1 })
+  })
+
   it('never recovered ranks last', () => {
     const [recovery] = repeated([...times.slice(0, 5).map((ms, i) => runOf(i + 1, ms)), runOf(6, null)]).result
       .expectations

@@ -108,3 +108,15 @@ it('says for an export what the plan has shown here: a repeat says more than a r
   expect(await observedIn(archive, `${planText} `)).toBeNull()
   archive.close()
 })
+
+it('counts a write that a disturbed run lost, in the list and in the result of a stored repeat', async () => {
+  recordRepeat()
+  using archive = await Archive.open(data)
+  const disturbed = archive.store.loadModel('c')!
+  disturbed.report.verdict = 'NOT_HELD'
+  disturbed.report.expectations[3] = { metric: 'lost_writes', expected: '== 0', observed: 2, held: false }
+  archive.store.saveModel('c', disturbed)
+  const tally = { held: 1, not_held: 2, of: 3 }
+  expect(archive.entries()[0]!.repeat).toMatchObject(tally)
+  expect((await archive.repeat('all'))!.result).toMatchObject(tally)
+})

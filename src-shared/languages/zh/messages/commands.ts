@@ -82,7 +82,7 @@ export const commands = messagesOf({
   '`faultline plans` lists all plans.': '`faultline plans` 列出全部计划。',
   'Valid values: save.': '可选值：save。',
   'Name the file for the baseline, such as baseline.json.': '请指定基线文件，例如 baseline.json。',
-  '"{1}" has no baseline: {2} of {3} runs count.': '“{1}”没有基线：{3} 次运行中只有 {2} 次有效。',
+  '`faultline show {1}` lists its runs.': '用 `faultline show {1}` 查看各次运行。',
   'Close other programs, then try again.': '关掉其他程序后重试。',
   'check whether a history of operations is linearizable': '检查操作历史是否线性一致',
   'give up after this time, with the verdict "unknown" (default 60s)':
@@ -196,6 +196,12 @@ export const commands = messagesOf({
   'write summary.md, junit.xml, gate.json and a report for each plan to DIR':
     '把 summary.md、junit.xml、gate.json 和每个计划的报告写到 DIR',
   '--worse-by {1} is not a percentage like 50%.': '--worse-by {1} 不是 50% 这样的百分比。',
+  'smaller differences never fail, such as 5ms,0.2%,elections=2 (default: the spread of the baseline)':
+    '小于此值的差异不算变差，例如 5ms,0.2%,elections=2（默认取基线的波动范围）',
+  '--least-difference: "{1}" is not a metric with numbers.': '--least-difference：“{1}”不是数值型指标。',
+  '--least-difference: "{1}" is not a valid difference.': '--least-difference：“{1}”不是有效的差值。',
+  'Write it in the unit of its metric, such as 5ms, 0.2%, 2/s or elections=2.':
+    '请使用指标本身的单位，例如 5ms、0.2%、2/s 或 elections=2。',
   'There is no baseline {1}.': '没有基线 {1}。',
   '`faultline baseline save plan.yaml --out baseline.json` writes one.':
     '用 `faultline baseline save plan.yaml --out baseline.json` 生成。',

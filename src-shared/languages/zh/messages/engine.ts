@@ -56,6 +56,9 @@ export const engine = messagesOf({
   'its effect was not observed': '没有观察到它的影响',
   'its calls were never acknowledged': '注入调用一直没有得到确认',
   'it never started': '从未开始',
+  'it took effect after the last recorded request': '在记录的最后一个请求之后才生效',
+  'it took effect before the load began': '在负载开始之前就已生效',
+  'it ended before the first recorded request': '在记录的第一个请求之前就已结束',
   'The {1} stalled for {2} ms, limit {3} ms.': '{1}卡顿了 {2} ms，上限 {3} ms。',
   'Too many requests were sent late: by {1} ms or more, limit {2} ms.':
     '太多请求发送过晚：迟了 {1} ms 以上，上限 {2} ms。',
