@@ -6,7 +6,7 @@ import type { DrillEntry } from '../run/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../run/event'
 import type { Timeline } from '../run/report'
 import { alertOf, windowOf } from './alert-text'
-import { count, duration, rate, share } from './numbers'
+import { count, duration, rate, roughShare, share } from './numbers'
 import { sizeText } from './size'
 
 type Of<K extends RunEventKind> = Extract<EventDetails, { kind: K }>
@@ -38,7 +38,13 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
   'load-end': () => ({ source: say.sources.load, text: say.loadEnd }),
   fault: (event) => ({ source: event.id, text: faultSentence(event) }),
   alert: (event) => ({ source: say.sources.alert, text: alertSentence(event) }),
-  guard: (event) => ({ source: say.sources.guard, text: say.guard(event.when, guardValue(event)) }),
+  guard: (event) => ({
+    source: say.sources.guard,
+    text:
+      event.failedShare === undefined
+        ? say.guard(event.when, guardValue(event))
+        : say.guardByFailures(event.when, roughShare(event.failedShare)),
+  }),
   instrument: ({ what }) => lab(translated(what)),
   leak: ({ what }) => lab(translated(what)),
   cleanup: (event) => ({

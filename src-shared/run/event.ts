@@ -115,7 +115,14 @@ export type RunEvent = { atNs: number } & (
   /** `atNs` is when the alert changed; the engine detects this up to half a second later */
   | ({ kind: 'alert' } & AlertChange)
   /** a guard triggered; the unit defaults to a ratio */
-  | { kind: 'guard'; when: string; observed: number; unit?: 'ratio' | 'duration' | 'count' | 'rate' }
+  | {
+      kind: 'guard'
+      when: string
+      observed: number
+      unit?: 'ratio' | 'duration' | 'count' | 'rate'
+      /** only for a latency that fell on a failed request: the ratio of those, 0…1 */
+      failedShare?: number
+    }
   /**
    * a failure of the lab itself, which makes the run invalid: the generator was late, Toxiproxy hung, the host was
    * suspended

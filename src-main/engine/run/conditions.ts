@@ -14,6 +14,8 @@ import { BIN_MS, type LoadNow } from './live-load'
 export interface RunConditions {
   /** current value of a metric; null = it has none now */
   read(metric: LiveMetric): number | null
+  /** the ratio of failed requests, if this value is a latency that falls on one and so is no measured time */
+  failuresBehind?(metric: LiveMetric, value: number): number | null
   /** whether a running node claims to be the leader */
   hasLeader(): boolean
   /** whether a leader was elected in a new term since this time */
@@ -44,6 +46,7 @@ export function runConditions(run: {
         lastAckNs: leaders.lastAckNs,
         reportEveryMs: source.plan.observe.everyMs,
       }),
+    failuresBehind: (metric, value) => (metric.startsWith('latency.') ? source.load.failuresBehind(value) : null),
     hasLeader: () => cluster.leader() !== null,
     electedSince: (ms) => leaders.electedSince(loadStartNs + ms * 1e6).length > 0,
     nowMs: () => (clock.nowNs() - loadStartNs) / 1e6,
@@ -97,9 +100,13 @@ function checkOf(condition: StartCondition, fromMs: number, run: RunConditions):
     case 'metric':
       return () => {
         const value = run.read(condition.metric)
+        const failed = value === null ? null : (run.failuresBehind?.(condition.metric, value) ?? null)
         return {
           isTrue: value === null ? null : isMet(condition, value),
-          observed: `${condition.metric} = ${value === null ? 'unknown' : Number(value.toPrecision(4))}`,
+          observed:
+            failed === null
+              ? `${condition.metric} = ${value === null ? 'unknown' : Number(value.toPrecision(4))}`
+              : `${Number((100 * failed).toPrecision(2))} % of the requests failed`,
         }
       }
   }

@@ -297,12 +297,14 @@ export class Experiment {
     const fired = await firstToFire(plan.guards, planDurationMs(plan), conditions)
     if (!fired) return
     const { when, metric } = fired.guard
+    const failedShare = conditions.failuresBehind?.(metric, fired.observed) ?? null
     journal.event({
       atNs: clock.nowNs(),
       kind: 'guard',
       when,
       observed: fired.observed,
       unit: liveMetrics[metric].unit,
+      ...(failedShare !== null && { failedShare }),
     })
     halt.now({ end: 'CANCELED', by: `guard: ${when}` })
   }

@@ -21,10 +21,11 @@ interface Bin {
   unknown: number
   /** requests that were good for the first objective */
   good: number
-  latenciesMs: number[]
   /** response times of the requests that were ok, and of the others */
   okMs: number[]
   failedMs: number[]
+  /** the latencies of the others, in which they count as timed out */
+  failedLatenciesMs: number[]
 }
 
 /** Times over the window that `LATENCY_WINDOW` defines. */
@@ -93,8 +94,8 @@ export class LoadWindow {
       this.total[operation.outcome]++
       const request = this.read(operation)
       if (this.isGood(request)) this.current.good++
-      this.current.latenciesMs.push(request.latencyMs)
       this.current[isOk(request) ? 'okMs' : 'failedMs'].push(request.responseMs!)
+      if (!isOk(request)) this.current.failedLatenciesMs.push(request.latencyMs)
     }
   }
 
@@ -118,6 +119,12 @@ export class LoadWindow {
     const { p50: failedP50, max: failedMax } = this.failedTimes()
     const waitingMs = overdue > 0 ? oldestMs : null
     return { atMs, ok, good, fail, unknown, inFlight, overdue, ...okTimes, failedP50, failedMax, waitingMs }
+  }
+
+  /** Returns the ratio of failures in the window, if this latency is that of a failed request; otherwise null. */
+  failuresBehind(latencyMs: number): number | null {
+    const isOfFailure = this.bins.some(({ failedLatenciesMs }) => failedLatenciesMs.includes(latencyMs))
+    return isOfFailure ? this.bins.flatMap(({ failedMs }) => failedMs).length / requestsIn(this.bins) : null
   }
 
   private failedTimes(): LiveTimes {
@@ -151,7 +158,7 @@ export class LoadWindow {
     )
     const response = timesOf([...this.bins.flatMap(({ okMs, failedMs }) => [...okMs, ...failedMs]), ...waiting])
     return {
-      ...timesOf([...this.bins.flatMap(({ latenciesMs }) => latenciesMs), ...waiting]),
+      ...timesOf([...this.bins.flatMap(({ okMs, failedLatenciesMs }) => [...okMs, ...failedLatenciesMs]), ...waiting]),
       response,
       isP99AtLeast: overdue > 0 && (response.p99 ?? 0) >= OVERDUE_MS,
       overMs: Math.max(SECOND_BINS, this.bins.length) * BIN_MS,
@@ -164,5 +171,6 @@ function timesOf(valuesMs: readonly number[]): LiveTimes {
   return { p50: percentileOf(sorted, 'p50'), p99: percentileOf(sorted, 'p99'), max: percentileOf(sorted, 'max') }
 }
 
-const emptyBin = (): Bin => ({ ok: 0, fail: 0, unknown: 0, good: 0, latenciesMs: [], okMs: [], failedMs: [] })
-const requestsIn = (bins: readonly Bin[]): number => bins.reduce((sum, { latenciesMs }) => sum + latenciesMs.length, 0)
+const emptyBin = (): Bin => ({ ok: 0, fail: 0, unknown: 0, good: 0, okMs: [], failedMs: [], failedLatenciesMs: [] })
+const requestsIn = (bins: readonly Bin[]): number =>
+  bins.reduce((sum, { okMs, failedMs }) => sum + okMs.length + failedMs.length, 0)

@@ -90,6 +90,7 @@ export const events = {
   /** a sentence, and what the fault or step itself reports about it */
   withDetail: (sentence: string, detail: string | null) => `${sentence}${detail === null ? '' : ` (${detail})`}.`,
   guard: (when: string, observed: string) => `Guard "${when}" stops the run (observed ${observed}).`,
+  guardByFailures: (when: string, ratio: string) => `Guard "${when}" stops the run: ${ratio} of the requests failed.`,
   cleanup: (what: string, ok: boolean) => `Clean-up: ${what}: ${ok ? 'done' : 'FAILED'}`,
   calibration: {
     hop: (added: string, path: 'client' | 'peer') =>

@@ -273,7 +273,7 @@ export const results = {
     requests: 'Requests',
     availability: 'Availability',
     latency: 'Response',
-    okRequests: 'Good requests',
+    okRequests: 'Good',
     p99: 'OK, p99',
     maxLatency: 'OK, max',
     failedP50: 'Failed, p50',

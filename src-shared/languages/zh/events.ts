@@ -80,6 +80,7 @@ export const events: typeof en.events = {
   size: (what, size, n) => `${what}，${size}（n = ${n}）`,
   withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail}）`}。`,
   guard: (when, observed) => `触发熔断条件“${when}”，运行停止（实测 ${observed}）。`,
+  guardByFailures: (when, ratio) => `触发熔断条件“${when}”，运行停止（${ratio} 的请求失败）。`,
   cleanup: (what, ok) => `清理：${what}：${ok ? '完成' : '失败'}`,
   calibration: {
     hop: (added, path) => `Toxiproxy 让${path === 'client' ? '客户端链路' : '节点间链路'}的往返时间增加 ${added}`,

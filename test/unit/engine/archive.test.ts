@@ -6,13 +6,16 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFile
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { runText } from '@shared/result/runs'
 import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
 import type { ReportModel } from '@shared/run/report'
+import { judge as judgeRecords } from '../../../src-main/analysis/judge/judge'
 import { Archive } from '../../../src-main/engine/archive'
 import { dataFolder, type DataFolder } from '../../../src-main/engine/processes/paths'
 import { acquireMeasuring } from '../../../src-main/janitor/measuring'
 import { textFormats } from '../../../src-main/report/formats'
 import { openStore } from '../../../src-main/store/store'
+import { load, plan, records, REFUSED } from '../judge/run'
 import { changed, model } from '../report/model'
 import { closing, event, header, operations } from '../store/records'
 import { newFolder } from '../../folder'
@@ -124,6 +127,47 @@ describe('an old run', () => {
     const text = textFormats.md(opened)
     expect(text).toContain('Judged again by today’s rules: NOT HELD (was HELD).')
     expect(text).toContain('| recovery of crash-1 \\<= 2s | 310 ms ✓ met | 3.21 s ✕ not met |')
+  })
+
+  describe('without response times', () => {
+    /** A database of version 9 has key figures of the run, but no response times among them. */
+    function recordWithoutTimes(): void {
+      const failing = load((_, ms) => (ms >= 20_000 && ms < 20_900 ? REFUSED : {}))
+      const judged = judgeRecords(records({ operations: failing }), plan())
+      delete judged.report.response_ms
+      const store = openStore(data.database)
+      store.createRun({ ...header('old'), planText: 'faultline: 1\ntitle: T\nphases: { warmup: 5s }\n' })
+      store.append('old', 'events', [event(1, 'started')])
+      store.append('old', 'operations', failing)
+      store.closeRun('old', closing)
+      store.saveModel('old', judged)
+      store.close()
+      const database = new Database(data.database)
+      database.exec('UPDATE run_entry SET response = NULL')
+      database.close()
+    }
+
+    it('gets them from its records for the list, and keeps them when these are deleted', async () => {
+      recordWithoutTimes()
+      using archive = await Archive.open(data)
+      await archive.completeList(() => true)
+      expect(archive.list()[0]!.figures).toMatchObject({
+        p99_ms: 3_000,
+        response: { p99_ms: 2, failed_share: 0.02, failed_p50_ms: 2 },
+      })
+      archive.store.deleteRecords('old', 0)
+      expect((await archive.model('old')).report.response_ms).toMatchObject({ all: { p99: 2 } })
+    })
+
+    it('shows no P99 if its records were deleted before', async () => {
+      recordWithoutTimes()
+      using archive = await Archive.open(data)
+      archive.store.deleteRecords('old', 0)
+      await archive.completeList(() => true)
+      expect(runText('p99', archive.list()[0]!)).toBe('–')
+      expect(archive.store.runsWithoutFigures()).toEqual([])
+      expect(textFormats.md(await archive.model('old'))).toContain('no longer known without the records')
+    })
   })
 
   async function openedAgain(run: string): Promise<ReportModel> {

@@ -1,6 +1,7 @@
 // The live figures of the load, which guards, `when`, the Live screen and drills share.
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { sentenceOf } from '@shared/result/events'
 import type { OperationRecord } from '@shared/run/operation'
 import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/engine/run/live-load'
 
@@ -52,6 +53,14 @@ describe('latencies', () => {
       p99: 2_000,
       max: 2_000,
     })
+  })
+
+  it('say how many requests failed where they fall on one, so that a guard names no invented time', () => {
+    const load = new Load('[]')
+    const { p50, p99 } = load.run(1_000, [...times(30, settled(5)), ...times(10, settled(1, 'fail'))])
+    expect([p50!, p99!].map((ms) => load.window.failuresBehind(ms))).toEqual([null, 0.25])
+    const guard = { kind: 'guard', when: 'latency.p99 > 1s', observed: p99!, unit: 'duration' } as const
+    expect(sentenceOf({ ...guard, failedShare: 0.25 })!.text).toContain('25 % of the requests failed')
   })
 
   it('of a service that is stuck include what requests have waited so far', () => {

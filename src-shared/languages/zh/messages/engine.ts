@@ -408,6 +408,7 @@ export const engine = messagesOf({
   'there was no leader, so the target "{1}" could not be chosen': '当时没有 leader，无法选出目标“{1}”',
   '{1} {2} could not be undone': '{1} {2} 无法撤销',
   'not started: "{1}" was not met before {2} s': '没有开始：到 {2} s 仍未满足“{1}”',
+  '{1} % of the requests failed': '{1}% 的请求失败',
   '"{1}" was met: {2}': '已满足“{1}”：{2}',
   'blast radius: {1} would be out at the same time; the plan allows {2}': '爆炸半径：{1} 会同时失效，计划只允许 {2}',
   'faultline: traces and logs are no longer written: {1}': 'faultline：不再写入链路追踪和日志：{1}',
