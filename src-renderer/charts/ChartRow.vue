@@ -47,8 +47,14 @@ const isDashed = (series: Series): boolean => isMaximum(series) || ['run-d', 'ru
 /** Failures differ from the other lines in width as well as in colour. */
 const widthOf = ({ look }: Series): number => (look === 'failed-p50' || look === 'overdue' ? 2.5 : 1.25)
 
-/** A legend that is too long for the gutter stands above the plot. */
-const isLegendAbove = computed(() => props.chart.id === 'latency' && props.chart.series[0]?.look === 'max')
+/** The gutter has no room for all lines of response times, so those of failed and waiting requests stand above the plot. */
+const legends = computed(() => {
+  const { id, series } = props.chart
+  const isAbove = ({ look }: Series): boolean => id === 'latency' && (look.startsWith('failed') || look === 'overdue')
+  return { beside: series.filter((one) => !isAbove(one)), above: series.filter(isAbove) }
+})
+
+const shownLegends = computed(() => Object.entries(legends.value).filter(([, named]) => named.length > 1))
 
 /** Without x labels, because the stack draws one time axis for all rows. */
 function axes(): Record<string, unknown> {
@@ -57,7 +63,13 @@ function axes(): Record<string, unknown> {
   const { line, grid, textSoft, font } = palette.value
   const splitLine = { show: true, lineStyle: { color: grid } }
   return {
-    grid: { left: GUTTER_PX, right: RIGHT_PX, top: isLegendAbove.value ? 24 : 8, bottom: 8, outerBoundsMode: 'none' },
+    grid: {
+      left: GUTTER_PX,
+      right: RIGHT_PX,
+      top: legends.value.above.length > 0 ? 24 : 8,
+      bottom: 8,
+      outerBoundsMode: 'none',
+    },
     xAxis: {
       ...{ type: 'value', min: fromMs, max: toMs, splitLine },
       axisLabel: { show: false },
@@ -120,12 +132,12 @@ const summary = (): string => {
 </script>
 
 <template>
-  <section class="row" :class="{ 'legend-above': isLegendAbove }">
+  <section class="row" :class="{ tall: chart.id === 'latency' }">
     <div class="gutter">
       <h3>{{ chart.title }}</h3>
       <p class="caption">{{ chart.caption }}</p>
-      <ul v-if="chart.series.length > 1" class="legend flexible wrap">
-        <li v-for="one in chart.series" :key="one.look" class="in-row gap-1">
+      <ul v-for="[place, named] in shownLegends" :key="place" :class="['legend flexible wrap', place]">
+        <li v-for="one in named" :key="one.look" class="in-row gap-1">
           <svg width="10" height="10" aria-hidden="true">
             <line
               v-if="isDashed(one)"
@@ -180,23 +192,14 @@ h3 {
   column-gap: 8px;
 }
 
-.legend-above {
+.tall {
   flex-basis: 79px;
 }
 
-.legend-above .gutter {
-  right: 0;
-  width: auto;
-}
-
-.legend-above .caption {
-  width: 104px;
-}
-
-.legend-above .legend {
+.above {
   position: absolute;
-  inset: 1px 0 auto 72px;
-  justify-content: flex-end;
+  inset: 1px auto auto 152px; /* GUTTER_PX */
+  width: max-content;
 }
 
 .plot {

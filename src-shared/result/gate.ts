@@ -4,10 +4,12 @@ import { shipped } from '../languages/shipped'
 import { translated } from '../languages/translated'
 import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
+import type { FailedPercentile } from '../run/repeat'
 import { type Cell, type Document, partsOf, section, table, type Tone, warning } from './document'
 import { together } from './grammar'
 import { duration } from './numbers'
 import { nameOf, observedText } from './outcome'
+import { failedPercentileText } from './times'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
 export const gateSigns: Record<GateAnswer, string> = { passed: '✓', failed: '✕', open: '?' }
@@ -63,32 +65,38 @@ function generalReason({ runs, end, held, usable, planned, guard, problem, expec
 function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): string[] {
   const { held, missed, of, median, expected, baseline } = one
   const name = nameOf(one)
-  const value = (number: number | null): string => valueText(one, number)
-  const now = value(median)
+  const [now, before, range] = [valueText(one, median, one.failures), baselineText(one)!, rangeText(one)]
+  const isOnFailure = median !== null && failedPercentileText(one, one.failures, median) !== null
+  const sayMissed = isOnFailure ? say.missedByFailures : say.missed
   const hasEnough = isMost(usable, planned) // otherwise, the reason for the whole plan explains what is open
   return [
     ...(one.limit === 'failed'
-      ? [say.missed(name, repeatWords.heldIn(missed, of), expected, median === null ? String(one.worst ?? now) : now)]
+      ? [sayMissed(name, repeatWords.heldIn(missed, of), expected, median === null ? String(one.worst ?? now) : now)]
       : []),
     ...(one.limit === 'open' && hasEnough ? [say.undecided(name, held, missed, planned)] : []),
-    ...(baseline?.answer === 'worse' ? [say.worse(name, now, value(baseline.median), rangeText(one)!)] : []),
-    ...(baseline?.answer === 'unclear' && hasEnough
-      ? [say.unclear(name, now, value(baseline.median), baseline.runs_needed)]
-      : []),
+    ...(baseline?.answer === 'worse' ? [say.worse(name, now, before, range)] : []),
+    ...(baseline?.answer === 'unclear' && hasEnough ? [say.unclear(name, now, before, baseline.runs_needed)] : []),
   ]
 }
 
-const valueText = ({ metric, expected }: GatedExpectation, value: number | null): string =>
-  value === null
-    ? repeatWords.notReached
-    : observedText({ metric, expected, observed: value, held: null }, { faults: [] })
+function valueText({ metric, expected }: GatedExpectation, value: number | null, failures?: FailedPercentile): string {
+  if (value === null) return repeatWords.notReached
+  return (
+    failedPercentileText({ metric, expected }, failures, value) ??
+    observedText({ metric, expected, observed: value, held: null }, { faults: [] })
+  )
+}
+
+const baselineText = (one: GatedExpectation): string | null =>
+  one.baseline && valueText(one, one.baseline.median, one.baseline.failures)
 
 /** A difference of 0 between two recoveries is not "no impact". */
 const differenceText = (one: GatedExpectation, value: number): string =>
   one.metric.startsWith('recovery') ? duration(value) : valueText(one, value)
 
+/** A difference to a latency that fell on a failed request is no measured time, so it has no range. */
 function rangeText(one: GatedExpectation): string | null {
-  if (!one.baseline) return null
+  if (!one.baseline || one.failures || one.baseline.failures) return null
   const { low, high } = one.baseline
   return configurationWords.between(
     low === null ? '−∞' : differenceText(one, low),
@@ -121,10 +129,10 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
       nameOf(one),
       one.expected,
       repeatWords.heldIn(one.held, one.of),
-      one.median === null ? String(one.worst ?? '–') : valueText(one, one.median),
-      one.baseline && valueText(one, one.baseline.median),
+      one.median === null ? String(one.worst ?? '–') : valueText(one, one.median, one.failures),
+      baselineText(one),
       rangeText(one),
-      one.baseline && differenceText(one, one.baseline.margin),
+      one.baseline && !one.baseline.failures ? differenceText(one, one.baseline.margin) : null,
     ]),
   )
   return {

@@ -10,7 +10,7 @@ import type { Metric } from '../plan/plan'
 import { ascending, finite, median } from '../stats/quantiles'
 import { differenceOf, fewestValues, holm, notAboveP, valuesNeeded } from '../stats/ranks'
 import { isDisturbed, isProof, verdictOfMost } from './evidence'
-import { guardOf, type Repeat, type RepeatedExpectation } from './repeat'
+import { type FailedPercentile, guardOf, type Repeat, type RepeatedExpectation } from './repeat'
 import type { Host, Verdict } from './report'
 
 /** The values of a plan's expectations on the version to compare with. `baseline save` writes them to a file. */
@@ -20,7 +20,10 @@ export interface Baseline {
   saved: string
   host: Pick<Host, 'os' | 'cpu' | 'cores' | 'system'>
   planText: string
-  expectations: Pick<RepeatedExpectation, 'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'values'>[]
+  expectations: Pick<
+    RepeatedExpectation,
+    'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'values' | 'failures'
+  >[]
 }
 
 export type GateAnswer = 'passed' | 'failed' | 'open'
@@ -67,6 +70,8 @@ export interface GatedExpectation extends Omit<RepeatedExpectation, 'values'> {
 /** How the value differs from the baseline: in ms, as a ratio 0…1 or a count. Null = not reached. */
 export interface Change {
   median: number | null
+  /** of the baseline, as in a repeat */
+  failures?: FailedPercentile
   /** new − baseline, with its 95 % interval */
   difference: number | null
   low: number | null
@@ -174,13 +179,14 @@ function changesOf(
       number[],
       number[],
     ]
-    return { sign, now, then, margin: marginOf(one, before, tolerance), ...differenceOf(now, then) }
+    const failures = baseline?.expectations.find((other) => identityOf(other) === identityOf(one))?.failures
+    return { sign, now, then, failures, margin: marginOf(one, before, tolerance), ...differenceOf(now, then) }
   })
   const found = compared.filter((one) => one !== null)
   const adjusted = holm(found.map(({ p }) => p))
   return compared.map((one) => {
     if (one === null) return null
-    const { sign, now, then, margin, value, low, high } = one
+    const { sign, now, then, failures, margin, value, low, high } = one
     const p = adjusted[found.indexOf(one)]!
     const answer =
       value > margin && p < ALPHA ? 'worse' : notAboveP(now, then, margin) < ALPHA ? 'not worse' : 'unclear'
@@ -189,6 +195,7 @@ function changesOf(
     const ends = [low, high].map((end) => finite(sign * end))
     return {
       median: finite(sign * median(then)!),
+      ...(failures && { failures }),
       difference: finite(sign * value),
       low: ends[sign > 0 ? 0 : 1]!,
       high: ends[sign > 0 ? 1 : 0]!,

@@ -28,6 +28,7 @@ const expectation = z.object({
   group: name,
   slo: name,
   values: z.array(z.number().nullable()),
+  failures: z.object({ above_ms: z.number(), least_share: z.number(), most_share: z.number() }).optional(),
 })
 const format = z.object({
   baseline: z.literal(VERSION),
@@ -65,7 +66,7 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
     saved: new Date().toISOString(),
     host: { os, cpu, cores, ...(system !== undefined && { system }) },
     planText,
-    expectations: result.expectations.map(({ metric, fault, during, phase, op, group, slo, values }) => ({
+    expectations: result.expectations.map(({ metric, fault, during, phase, op, group, slo, values, failures }) => ({
       metric,
       fault,
       during,
@@ -74,6 +75,7 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
       group,
       slo,
       values,
+      failures,
     })),
   }
 }

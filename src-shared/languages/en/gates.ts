@@ -31,6 +31,8 @@ export const gates = {
   mostHeld: 'All expectations were met in more than half of the runs.',
   missed: (name: string, times: string, expected: string, median: string) =>
     `${name} missed its limit in ${times} runs (expected ${expected}, median ${median}).`,
+  missedByFailures: (name: string, times: string, expected: string, failures: string) =>
+    `In ${times} runs, ${name} ${expected} was ${failures}.`,
   undecided: (name: string, held: number, missed: number, planned: number) =>
     `${name} met its limit in ${held} and missed it in ${missed} of ${plural(planned, 'run')}. A decision needs more than half.`,
   fewHeld: (held: number, planned: number) =>
@@ -61,8 +63,8 @@ export const gates = {
     refused: (title: string, reason: string) => `"${title}" gets no baseline. ${reason}`,
     violated: (names: string[]) => `A run missed ${listed(names)}, so every gate of this version would fail.`,
   },
-  worse: (name: string, now: string, before: string, range: string) =>
-    `${name} is worse than the baseline: ${now}, before ${before}. The change is ${range} (95 % confidence).`,
+  worse: (name: string, now: string, before: string, range: string | null) =>
+    `${name} is worse than the baseline: ${now}, before ${before}.${range === null ? '' : ` The change is ${range} (95 % confidence).`}`,
   unclear: (name: string, now: string, before: string, runs: number | null) =>
     `${name} may be worse than the baseline: ${now}, before ${before}. ${runs === null ? 'More runs' : `About ${plural(runs, 'run')}`} would decide.`,
   noExpectations: 'The plan has no expectations, so nothing can be decided.',

@@ -32,6 +32,7 @@ export const gates: typeof en.gates = {
   allMet: '所有期望均已达标。',
   mostHeld: '超过一半的运行中，所有期望均已达标。',
   missed: (name, times, expected, median) => `${name} 有 ${times} 次运行未达标（期望 ${expected}，中位数 ${median}）。`,
+  missedByFailures: (name, times, expected, failures) => `${name} ${expected} 有 ${times} 次运行${failures}。`,
   undecided: (name, held, missed, planned) =>
     `${name} 在 ${planned} 次运行中 ${held} 次达标、${missed} 次未达标，都没有过半，无法判定。`,
   fewHeld: (held, planned) => `${planned} 次运行中只有 ${held} 次全部期望同时达标，需要超过一半。`,
@@ -50,7 +51,8 @@ export const gates: typeof en.gates = {
     refused: (title, reason) => `无法为“${title}”保存基线。${reason}`,
     violated: (names) => `有运行的 ${listed(names)} 未达标，这个版本的门禁必然不通过。`,
   },
-  worse: (name, now, before, range) => `${name} 比基线差：现在 ${now}，之前 ${before}，变化 ${range}（95% 置信度）。`,
+  worse: (name, now, before, range) =>
+    `${name} 比基线差：现在 ${now}，之前 ${before}${range === null ? '' : `，变化 ${range}（95% 置信度）`}。`,
   unclear: (name, now, before, runs) =>
     `${name} 可能比基线差：现在 ${now}，之前 ${before}。${runs === null ? '多跑几次' : `再跑约 ${runs} 次`}才能下结论。`,
   noExpectations: '计划没有写期望，无从判断。',

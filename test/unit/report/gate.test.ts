@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { describeGate, gateSummary, reasonsOf } from '@shared/result/gate'
 import type { RepeatModel } from '@shared/result/repeat'
 import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/gate'
-import type { Report } from '@shared/run/report'
+import type { ExpectationResult, Report } from '@shared/run/report'
 import { tellGitHub } from '../../../src-main/cli/github'
 import { toleranceOf } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/engine/repeat/baseline'
@@ -248,5 +248,31 @@ describe('a gate of two plans', () => {
     expect(written.mock.calls.map(([line]) => line)).toEqual([
       expect.stringMatching(/^::error::Leader crash: recovery of crash-1 is worse.*95 %25/),
     ])
+  })
+})
+
+describe('a latency that falls on failed requests', () => {
+  const p99 = { metric: 'latency.p99', expected: '<= 500ms' }
+  const runsOf = (one: Pick<ExpectationResult, 'observed' | 'held' | 'on_failure' | 'failed_share'>): RepeatModel =>
+    recoveries(around(200, 8), { expectations: [{ ...p99, ...one }], verdict: one.held ? 'HELD' : 'NOT_HELD' })
+  const healthy = runsOf({ observed: 5, held: true })
+  const failing = runsOf({ observed: 3_000, held: false, on_failure: true, failed_share: 0.014 })
+  const saved = (model: RepeatModel) => parseBaselines(formatBaselines([baselineOf(model, host)]), 'b.json')[0]!
+  const textOf = (plan: GatedPlan): string =>
+    markdownOf(describeGate({ answer: plan.answer, summary: gateSummary([plan]), seconds: 1, plans: [plan] }))
+
+  it('fails the gate with the share of failures, not with a time', () => {
+    const plan = gated(failing, saved(healthy))
+    expect(reasonsOf(plan).map(({ text }) => text)).toEqual([
+      'In 8 of 8 runs, latency.p99 <= 500ms was missed: 1.4 % of the requests failed.',
+      'latency.p99 is worse than the baseline: missed: 1.4 % of the requests failed, before 5 ms.',
+    ])
+    expect(textOf(plan) + renderGateJunit([plan], [failing])).not.toMatch(/\b(3|3\.00|2\.99) s\b/)
+  })
+
+  it('is no time in the baseline either', () => {
+    const text = textOf(gated(healthy, saved(failing)))
+    expect(text).toContain('| 5 ms | missed: 1.4 % of the requests failed |')
+    expect(text).not.toMatch(/\b(3|3\.00|2\.99|1\.50) s\b/)
   })
 })
