@@ -132,7 +132,7 @@ const summary = (): string => {
 </script>
 
 <template>
-  <section class="row" :class="{ tall: chart.id === 'latency' }">
+  <section class="row" :class="`of-${chart.id}`">
     <div class="gutter">
       <h3>{{ chart.title }}</h3>
       <p class="caption">{{ chart.caption }}</p>
@@ -192,8 +192,14 @@ h3 {
   column-gap: 8px;
 }
 
-.tall {
-  flex-basis: 79px;
+/* Response times have three lines of legend. They get the room from a chart with one at most. */
+.of-latency {
+  flex-basis: 77px;
+}
+
+.of-availability,
+.of-in-flight {
+  flex-basis: 49px;
 }
 
 .above {

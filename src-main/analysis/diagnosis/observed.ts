@@ -86,6 +86,8 @@ export interface Request {
   sentMs: number
   /** answer or timeout */
   settledMs: number
+  /** `settledMs` is only the client's time limit, because an imported history doesn't have the end */
+  isUntimed?: boolean
   /** answered correctly and in time */
   isGood: boolean
   isError: boolean

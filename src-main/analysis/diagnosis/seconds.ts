@@ -1,7 +1,7 @@
 /**
  * Summarises the observations second by second, as the rules need them. A second contains what was known at its end.
  */
-import { ascending, median, quantile } from '@shared/stats/quantiles'
+import { ascending, finite, median, quantile } from '@shared/stats/quantiles'
 import type { LinkReport, NodeReport, Observed, Probe, Request } from './observed'
 
 export const SECOND_MS = 1_000
@@ -187,10 +187,10 @@ export function clientSeconds(requests: Iterable<Request>, count: number): Clien
   const tallies = Array.from({ length: count }, () => ({ due: 0, waiting: 0, unsent: 0, overdue: 0 }))
   const secondOf = (ms: number): number => Math.floor(ms / SECOND_MS)
   for (const request of requests) {
-    const { dueMs, sentMs, settledMs, isGood, isError, attempts } = request
+    const { dueMs, sentMs, settledMs, isUntimed, isGood, isError, attempts } = request
     const answers = settled[secondOf(settledMs)]
     if (answers) {
-      answers.latenciesMs.push(settledMs - dueMs)
+      answers.latenciesMs.push(isUntimed ? Infinity : settledMs - dueMs)
       answers.good += Number(isGood)
       answers.errors += Number(isError)
       answers.attempts += attempts
@@ -225,8 +225,8 @@ function answersOf(
     errors,
     judged: latencies.length + overdue,
     bad: latencies.length - good + overdue,
-    p50Ms: quantile(latencies, 0.5),
-    p99Ms: quantile(latencies, 0.99),
+    p50Ms: finite(quantile(latencies, 0.5)),
+    p99Ms: finite(quantile(latencies, 0.99)),
     attempts: latencies.length === 0 ? null : attempts / latencies.length,
   }
 }

@@ -37,8 +37,16 @@ export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: read
 
 function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
   for (const request of requests) {
-    const { dueMs, sentMs, settledMs, outcome, attempts } = request
-    yield { dueMs, sentMs, settledMs, isGood: good(request), isError: outcome !== 'ok', attempts }
+    const { dueMs, sentMs, settledMs, responseMs, outcome, attempts } = request
+    yield {
+      dueMs,
+      sentMs,
+      settledMs,
+      isUntimed: responseMs === null,
+      isGood: good(request),
+      isError: outcome !== 'ok',
+      attempts,
+    }
   }
 }
 

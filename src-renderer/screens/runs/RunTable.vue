@@ -33,6 +33,8 @@ const visible = computed(() =>
 const belowPx = computed(() => (runs.shown.length - first.value - visible.value.length) * ROW_PX)
 
 const numbers: readonly RunColumnId[] = ['duration', 'availability', 'p99', 'failed', 'recovery']
+/** Keeps a number and its unit on one line. */
+const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '\u00a0')
 const areAllSelected = computed(() => runs.shown.length > 0 && runs.selected.length === runs.shown.length)
 
 /** The first click on a column of texts sorts from A to Z, on numbers and times the highest first. */
@@ -123,7 +125,9 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
             </div>
           </td>
           <td class="one-line">{{ runText('started', run) }}</td>
-          <td v-for="id in numbers" :key="id" :class="['number', id]">{{ runText(id, run) }}</td>
+          <td v-for="id in numbers" :key="id" :class="['number', id]">
+            {{ id === 'failed' ? withUnitsJoined(runText(id, run)) : runText(id, run) }}
+          </td>
         </tr>
         <tr v-if="belowPx > 0" aria-hidden="true">
           <td :colspan="runColumnIds.length + 1" class="space" :style="{ height: `${belowPx}px` }" />
@@ -170,12 +174,24 @@ thead th {
   width: 76px;
 }
 
-.availability,
-.p99 {
+.availability {
   width: 88px;
 }
 
-.failed,
+.p99 {
+  width: 68px;
+}
+
+.failed {
+  width: 76px;
+}
+
+/* The time of the failures is below their share. */
+.run td.failed {
+  line-height: 18px;
+  white-space: normal;
+}
+
 .recovery {
   width: 118px;
 }

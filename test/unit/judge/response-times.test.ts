@@ -156,8 +156,8 @@ describe('the chart of requests', () => {
 })
 
 describe('an imported history, which does not say when a client gave up', () => {
-  function imported(expected: Expectation[]): ReportModel {
-    const given = records({ operations: outage(timedOut) })
+  function imported(expected: Expectation[], operations = outage(timedOut)): ReportModel {
+    const given = records({ operations })
     const header = { ...given.header, host: { ...given.header.host, system: ELSEWHERE } }
     return judge({ ...given, header }, plan({ expect: expected }))
   }
@@ -174,6 +174,12 @@ describe('an imported history, which does not say when a client gave up', () => 
       value: null,
       note: 'successes: 2 ms; 2 % failed, 90 of them without a recorded time',
     })
+  })
+
+  it('has none in the diagnosis either', () => {
+    const operations = load((_, ms) => (ms >= 20_000 && ms < 26_000 ? timedOut(ms) : {}))
+    expect(JSON.stringify(judge(records({ operations }), plan()).diagnosis)).toContain('"value":4000')
+    expect(JSON.stringify(imported([], operations).diagnosis)).not.toContain('"value":4000')
   })
 
   it('decides only the expectations that don’t depend on their time', () => {
