@@ -22,6 +22,8 @@ import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
 import { Run, type RunRequest } from '../run/run'
 import { locateSystem } from '../systems'
+import { descriptionFor } from '../systems/described/located'
+import { filesOf, hashOf } from './programs'
 
 export interface RepeatRequest extends Omit<RunRequest, 'seed' | 'dir' | 'measuring' | 'isOpenEnded' | 'isDrill'> {
   /** one for each run */
@@ -92,9 +94,17 @@ export class RepeatRun {
     const { plan, planText, seeds, store, data, allowConcurrent = false } = this.request
     const toxiproxy = await locateToxiproxy()
     const system = await locateSystem(plan.cluster)
+    const { described, nodes } = plan.cluster
+    const programs = described
+      ? filesOf(
+          descriptionFor(described),
+          nodes.map(({ id }) => id),
+        )
+      : [system.program!]
     const conditions = {
       ...hostWith(toxiproxy.version, system.name),
       ...(system.description !== undefined && { description: sha256Of(system.description) }),
+      programs: await hashOf(programs),
     }
     this.measuring = reserveMeasuring({ allowConcurrent })
     const continued = this.extended() ?? this.continued({ planText, seeds, conditions })

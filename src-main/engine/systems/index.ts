@@ -4,6 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import { VERSION } from '@shared/version'
 import { findEtcd } from '../../setup/etcd.mjs'
 import type { SystemFactory } from '../cluster/system'
+import { entryPath } from '../processes/paths'
 import { locateDescribed } from './described/located'
 import { etcdSystem } from './etcd/system'
 import { faultlineSystem } from './faultline/system'
@@ -14,6 +15,8 @@ export interface LocatedSystem {
   create: SystemFactory
   /** text of the file that describes it, if one does */
   description?: string
+  /** the file that its nodes run; absent for a described system, which may have many */
+  program?: string
 }
 
 /**
@@ -28,11 +31,11 @@ export async function locateSystem(
     case 'described':
       return locateDescribed(cluster)
     case 'faultline':
-      return { name: `faultline ${VERSION}`, create: faultlineSystem }
+      return { name: `faultline ${VERSION}`, create: faultlineSystem, program: entryPath('node') }
     case 'etcd': {
       const found = await findEtcd({ log: (line: string) => process.stderr.write(`${line}\n`) })
       if (!found.ok) throw new FaultlineError('missing', found.message, found.remedy)
-      return { name: `etcd ${found.version}`, create: etcdSystem(found.path, cluster.etcd.flags) }
+      return { name: `etcd ${found.version}`, create: etcdSystem(found.path, cluster.etcd.flags), program: found.path }
     }
   }
 }

@@ -58,6 +58,7 @@ export const repeats = {
     count: 'number of runs',
     description: 'description of the system',
     system: 'version of the system',
+    programs: 'programs of the system',
   },
   sections: {
     answer: 'Answer',

@@ -42,6 +42,7 @@ export const repeats: typeof en.repeats = {
     count: '运行次数',
     description: '系统描述文件',
     system: '被测系统版本',
+    programs: '被测系统的程序',
   },
   sections: {
     answer: '结论',

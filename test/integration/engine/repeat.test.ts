@@ -80,3 +80,80 @@ it('a gate compares a plan with its baseline, and writes its files', async () =>
   expect(missed.code, missed.stderr).toBe(99)
   expect(JSON.parse(missed.stdout)).toMatchObject({ answer: 'failed', plans: [{ held: 0, of: 2 }] })
 })
+
+/** Writes a server of one node that drops every second write if it is `lossy`, and a plan for it. */
+function served(name: string, more: string, behaviour: 'sound' | 'lossy' = 'sound'): string {
+  sandbox.file(
+    'server.mjs',
+    `import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+const values = new Map()
+let writes = 0
+createServer(async (request, response) => {
+  const body = await text(request)
+  if (request.method === 'PUT' && (${behaviour === 'sound'} || ++writes % 2 === 0)) values.set(request.url, body)
+  if (request.method === 'GET' && request.url !== '/' && !values.has(request.url)) response.statusCode = 404
+  response.end(values.get(request.url))
+}).listen(Number(process.argv[2]), '127.0.0.1')
+`,
+  )
+  sandbox.file(
+    'system.yaml',
+    `system: 1
+name: One server
+nodes: 1
+ports: [http]
+run: { server: "node \${home}/server.mjs \${http.port}" }
+ready: [{ http: GET /, ok: "^200" }]
+client:
+  write: { http: "PUT /\${key}", body: "\${value}", ok: "^200" }
+  read: { http: "GET /\${key}", ok: "^200 (.*)$", absent: "^404" }
+`,
+  )
+  return sandbox.file(
+    name,
+    `faultline: 1
+cluster: { system: ./system.yaml }
+load: { rate: 50/s, keys: 1000 }
+phases: { warmup: 0s, baseline: 1s, faults: 1s, recovery: 0s }
+expect: [{ metric: lost_writes, is: "== 0" }]
+${more}
+`,
+  )
+}
+
+it('a repeat starts again after its server was edited, and a lost write ends a baseline', async () => {
+  const baseline = join(sandbox.dir, 'edited.json')
+  const words = [
+    'baseline',
+    'save',
+    served('edited.yaml', 'title: Edited'),
+    '--repeat',
+    '2',
+    '--out',
+    baseline,
+    '--trust',
+  ]
+  const going = sandbox.start(words)
+  await until('the first run ends', () => going.stdout().includes('Run 1 of 2'))
+  kill(going.pid, 'SIGINT')
+  expect((await going.ended).code).toBe(130)
+
+  served('edited.yaml', 'title: Edited', 'lossy')
+  const { code, stderr } = await sandbox.run(...words)
+  expect(stderr).toContain('It differs in: programs of the system.')
+  expect([code, existsSync(baseline)], stderr).toEqual([99, false])
+})
+
+it('the only workflow commands of a gate are its own annotations, whatever the plan is called', async () => {
+  const plan = served('##[error]name.yaml', 'title: "::error::one\\n ::stop-commands::two ##[error]three"', 'lossy')
+  const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: '' }
+  const { code, stdout, stderr } = await sandbox.start(['gate', plan, '--repeat', '1', '--trust', '--json'], env).ended
+  expect(code, stderr).toBe(99)
+  expect((JSON.parse(stdout) as Gate).plans[0]!.title).toContain('##[error]three')
+  const listed = await sandbox.run('runs')
+  const lines = [stdout, stderr, listed.stdout].flatMap((text) => text.split('\n'))
+  const commands = lines.filter((line) => /^\s*::|##\[/.test(line))
+  expect(commands).toContainEqual(expect.stringMatching(/^::error file=.*lost_writes missed its limit/))
+  expect(commands.filter((line) => !/^::(error|warning) file=/.test(line) || line.includes('##['))).toEqual([])
+})

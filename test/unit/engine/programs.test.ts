@@ -1,0 +1,51 @@
+/** An edit of anything that a described system runs is noticed, and what runs write is not. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, it } from 'vitest'
+import { filesOf, hashOf } from '../../../src-main/engine/repeat/programs'
+import { descriptionFor } from '../../../src-main/engine/systems/described/located'
+import { newFolder } from '../../folder'
+
+const DESCRIPTION = `system: 1
+name: Shop
+nodes: 1
+ports: [http]
+values:
+  routes: "\${home}/routes.conf"
+env: { PLUGINS: "\${home}/../plugins" }
+run:
+  server: node \${home}/../app/server.mjs \${http.port} --routes=\${routes}
+  cache: ./cache
+ready:
+  - { http: GET /, ok: "^200" }
+client:
+  program: node "\${home}/my client"
+`
+
+it.each([
+  ['app/server.mjs', true],
+  ['app/lib/store.mjs', true],
+  ['plugins/tax.py', true],
+  ['my lab/cache', true],
+  ['my lab/routes.conf', true],
+  ['my lab/my client', true],
+  ['my lab/results/report.json', false],
+  ['my lab/server.log', false],
+  ['other/tool.py', false],
+])('an edit of %s changes the programs: %s', async (edited, isChanged) => {
+  const root = newFolder()
+  const write = (name: string, text: string): void => {
+    mkdirSync(dirname(join(root, name)), { recursive: true })
+    writeFileSync(join(root, name), text, { mode: 0o755 })
+  }
+  write('my lab/shop.yaml', DESCRIPTION)
+  for (const name of ['app/server.mjs', 'my lab/cache', edited]) write(name, 'before')
+  const options = descriptionFor({ reference: join(root, 'my lab/shop.yaml'), settings: {} })
+  // Without Node.js itself, which takes long to read.
+  const hash = (): Promise<string> => hashOf(filesOf(options, ['n1']).filter((file) => file.startsWith(root)))
+  const before = await hash()
+  write(edited, 'before')
+  expect(await hash()).toBe(before)
+  write(edited, 'after!')
+  expect((await hash()) !== before).toBe(isChanged)
+})
