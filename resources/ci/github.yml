@@ -36,7 +36,8 @@ jobs:
         run: |
           code=0
           faultline gate faultline/*.yaml --baseline baseline.json --out results || code=$?
-          # 2: there is no baseline, or the plans measure something else now. Only their limits decide then.
+          # 2: there is no baseline, or the plans measure something else now. Only their limits decide then, and
+          # a warning says so.
           if [ "$code" = 2 ]; then
             code=0
             faultline gate faultline/*.yaml --out results || code=$?

@@ -17,7 +17,7 @@ const template = (name: string): string => readFileSync(inRoot('resources', 'ci'
 const github = parse(template('github.yml')) as { jobs: { gate: { steps: { if?: string; run?: string }[] } } }
 const gitlab = parse(template('gitlab.yml')) as Record<
   string,
-  { script: string[]; allow_failure: { exit_codes: number } }
+  { before_script: string[]; script: string[]; allow_failure: { exit_codes: number } }
 >
 
 const home = process.cwd()
@@ -75,6 +75,27 @@ describe('the script of a gate', () => {
 
   it('lets GitLab show a gate without an answer as a warning', () =>
     expect(gitlab['faultline-gate']!.allow_failure).toEqual({ exit_codes: 98 }))
+})
+
+describe('the jobs for GitLab', () => {
+  it('start no pipeline of their own, which would replace a team’s merge checks', () => {
+    expect(gitlab).not.toHaveProperty('workflow')
+    for (const job of ['.faultline', 'faultline-gate'])
+      for (const key of ['rules', 'only']) expect(gitlab[job]).not.toHaveProperty(key)
+    expect(gitlab['faultline-baseline']).toMatchObject({ rules: [{ if: '$CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH' }] })
+  })
+
+  it.each([
+    ['a branch', { CI_COMMIT_BRANCH: 'faster' }, true],
+    ['a merge request', { CI_MERGE_REQUEST_IID: '7' }, true],
+    ['the default branch', { CI_COMMIT_BRANCH: 'main' }, false],
+    ['a tag', { CI_COMMIT_TAG: 'v1' }, false],
+  ])('run the gate only where there is something to merge: %s', (_what, variables, isRun) => {
+    const script = `${gitlab['faultline-gate']!.before_script[0]}\necho gate`
+    const env = { PATH: process.env['PATH'], CI_DEFAULT_BRANCH: 'main', ...variables }
+    const { status, stdout } = spawnSync('bash', ['-e', '-c', script], { env, encoding: 'utf8' })
+    expect([status, stdout]).toEqual([0, isRun ? 'gate\n' : ''])
+  })
 })
 
 describe('faultline new --ci', () => {
