@@ -182,14 +182,17 @@ function mongo(shortestMs: number): SettingsToPaste {
   }
 }
 
-/** Sentinel does not use Raft. It pings every second, and counts a server as down after this time without an answer. */
+/**
+ * Sentinel does not use Raft. It pings every second, and counts a server as down after this time without an answer.
+ * This is a command, because a pasted line would lose against the one further down in the stock sentinel.conf.
+ */
 function sentinel(longestMs: number): SettingsToPaste {
   return {
     system: 'Redis Sentinel',
     since: '2.8',
-    text: `sentinel down-after-milliseconds mymaster ${Math.max(1_000, longestMs)}`,
+    text: `redis-cli -p 26379 SENTINEL SET mymaster down-after-milliseconds ${Math.max(1_000, longestMs)}`,
     limits:
-      'Replace mymaster with the name in the line sentinel monitor, and add this line below it. Votes and the promotion of a replica add to this time.',
+      'Run it for every Sentinel, with its port and the name in its line sentinel monitor. It takes effect at once, and Sentinel saves it to its config file. Votes and the promotion of a replica add to this time.',
   }
 }
 

@@ -39,7 +39,7 @@ const ENGLISH_TEXTS = [
   /^(?:the repeat|run ‹1›) was not begun$/, // the same
   /--verdict VERDICT {4}invalid, held/, // a list that is joined in the language
   /^(?:probe|cores|lag|fsync|trip|slowest|silence) ‹1›$/, // names of series
-  /^(?:(?:run|comparison) ‹1›: ‹2›\n$|Bearer ‹1›$|(?:faultline|etcd) ‹1›|printf ‹1› |sentinel down-after|‹1› min$)/, // logs, headers, versions, commands
+  /^(?:(?:run|comparison) ‹1›: ‹2›\n$|Bearer ‹1›$|(?:faultline|etcd) ‹1›|printf ‹1› |redis-cli -p|‹1› min$)/, // logs, headers, versions, commands
   /^"?‹1›(?: ‹2›)? for ‹\d›"?$|^‹1› over ‹2›$|^‹1›  ‹2› ‹3› on ‹4›$|^at ‹1›: $|^‹1› while ‹2› led$/, // conditions, rules, calls and comments as in a plan
 ]
 

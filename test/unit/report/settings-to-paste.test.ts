@@ -170,3 +170,9 @@ it('are the same in the handbook', () => {
   for (const { text, limits } of settingsFor(50, shortest!, longest!))
     for (const part of [`\`\`\`\n${text}\n\`\`\``, limits]) expect(page).toContain(part)
 })
+
+it('Sentinel gets a command, which a later line in its config file can’t override', () => {
+  expect(settingsFor(100, 1_000, 2_000).find(({ system }) => system === 'Redis Sentinel')!.text).toBe(
+    'redis-cli -p 26379 SENTINEL SET mymaster down-after-milliseconds 2000',
+  )
+})

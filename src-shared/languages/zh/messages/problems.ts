@@ -391,8 +391,9 @@ export const problems = messagesOf({
     'fetch 超时用来发现 leader 故障，其中包含一次 fetch 最长等待的 {1} ms。',
   'For the shell, on the primary.': '在主节点的 shell 中执行。',
   'Two heartbeats, 2 s apart, have to fit into the timeout.': '超时要容得下两次心跳，间隔 2 s。',
-  'Replace mymaster with the name in the line sentinel monitor, and add this line below it.':
-    '把 mymaster 换成 sentinel monitor 那一行中的名称，并把这一行加在它下面。',
+  'Run it for every Sentinel, with its port and the name in its line sentinel monitor.':
+    '对每个 Sentinel 各执行一次，换成它的端口，以及 sentinel monitor 那一行中的名称。',
+  'It takes effect at once, and Sentinel saves it to its config file.': '立即生效，Sentinel 会把它写回配置文件。',
   'Votes and the promotion of a replica add to this time.': '此外还要加上投票和提升副本的时间。',
   'the last of {1} {2}': '{1} 个 {2} 中的最后一个',
   '{1} begins at {2}, and the phase {3} lasts {4}': '{1} 在 {2} 开始，而 {3} 阶段只有 {4}',
