@@ -113,7 +113,7 @@ export function gatePlan(
   const changes = changesOf(result.expectations, baseline, { worseBy, least })
   const expectations = result.expectations.map(({ values: _, ...one }, i): GatedExpectation => {
     const [change, limit] = [changes[i]!, limitAnswer(one, planned)]
-    const isNew = baseline !== null && signOf(one) !== 0 && valuesIn(baseline, one).length === 0
+    const isNew = baseline !== null && signOf(one) !== 0 && !savedIn(baseline, one)?.values.length
     return {
       ...one,
       answer: worst([limit, ...(change === null ? [] : [answers[change.answer]])]),
@@ -172,15 +172,14 @@ function changesOf(
   tolerance: Tolerance,
 ): (Change | null)[] {
   const compared = expectations.map((one) => {
-    const before = baseline === null ? [] : valuesIn(baseline, one)
+    const saved = savedIn(baseline, one)
     const sign = signOf(one)
-    if (sign === 0 || before.length === 0 || one.values.length === 0) return null
-    const [now, then] = [one.values, before].map((values) => values.map((value) => sign * (value ?? Infinity))) as [
+    if (!saved || sign === 0 || saved.values.length === 0 || one.values.length === 0) return null
+    const [now, then] = [one, saved].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [
       number[],
       number[],
     ]
-    const failures = baseline?.expectations.find((other) => identityOf(other) === identityOf(one))?.failures
-    return { sign, now, then, failures, margin: marginOf(one, before, tolerance), ...differenceOf(now, then) }
+    return { sign, now, then, failures: saved.failures, margin: marginOf(saved, tolerance), ...differenceOf(now, then) }
   })
   const found = compared.filter((one) => one !== null)
   const adjusted = holm(found.map(({ p }) => p))
@@ -207,10 +206,11 @@ function changesOf(
   })
 }
 
-type Measured = Omit<Baseline['expectations'][number], 'values'>
+type Saved = Baseline['expectations'][number]
+type Measured = Omit<Saved, 'values'>
 
-const valuesIn = ({ expectations }: Baseline, one: Measured): (number | null)[] =>
-  expectations.find((other) => identityOf(other) === identityOf(one))?.values ?? []
+const savedIn = (baseline: Baseline | null, one: Measured): Saved | undefined =>
+  baseline?.expectations.find((other) => identityOf(other) === identityOf(one))
 
 /** Expectations are the same if they measure the same. Their limits may differ. */
 const identityOf = ({ metric, fault, during, phase, op, group, slo }: Measured): string =>
@@ -227,25 +227,23 @@ function signOf({ metric, expected }: Pick<RepeatedExpectation, 'metric' | 'expe
  * Returns the difference above which a value is worse: a share of the baseline's median, and no less than the least
  * difference. For ratios such as availability, the share applies to what is missing to 1: from 99 % to 98 %, twice as
  * many requests fail.
- *
- * @param before the values of the baseline; null = not reached
  */
-function marginOf({ metric }: Measured, before: readonly (number | null)[], { worseBy, least }: Tolerance): number {
+function marginOf(saved: Saved, { worseBy, least }: Tolerance): number {
+  const { metric, values } = saved
   const { unit } = metrics[metric as Metric]
-  const middle = finite(median(before.map((value) => value ?? Infinity)))
+  const middle = finite(median(values.map((value) => value ?? Infinity)))
   const size = middle === null ? 0 : Math.abs(unit === 'ratio' ? 1 - middle : middle)
-  return Math.max(
-    worseBy * size,
-    least[metric as Metric] ?? least[unit] ?? Math.max(RESOLUTION[unit], spreadOf(before)),
-  )
+  return Math.max(worseBy * size, least[metric as Metric] ?? least[unit] ?? Math.max(RESOLUTION[unit], spreadOf(saved)))
 }
 
 /**
- * Returns the range of the middle half of the values that were reached (the interquartile range), which single
- * outliers don't widen. Fewer than four values have no such half, and count as 0.
+ * Returns the range of the middle half of the measured values (the interquartile range), which single outliers don't
+ * widen. Fewer than four values have no such half, and count as 0. A latency that fell on a failed request is left out.
  */
-function spreadOf(values: readonly (number | null)[]): number {
-  const sorted = ascending(values.filter((value) => value !== null))
+function spreadOf({ values, failures }: Saved): number {
+  const sorted = ascending(
+    values.filter((value) => value !== null).filter((value) => value <= (failures?.above_ms ?? Infinity)),
+  )
   const quarter = Math.floor(sorted.length / 4)
   return quarter === 0 ? 0 : sorted.at(-1 - quarter)! - sorted[quarter]!
 }

@@ -201,6 +201,13 @@ describe('the file of a baseline', () => {
     expect(parseBaselines(formatBaselines([baseline]), 'baseline.json')).toEqual(JSON.parse(JSON.stringify([baseline])))
   })
 
+  it('is still compared if an earlier version wrote it', () => {
+    const expectations = [{ metric: 'recovery', fault: 'crash-1', values: [...around(200, 19), null] }]
+    const plans = [{ title: 'Leader crash', saved: '2026-12-24T01:00:00.000Z', host, planText: '', expectations }]
+    const [saved] = parseBaselines(JSON.stringify({ baseline: 1, plans }), 'baseline.json')
+    expect([200, 400].map((ms) => gated(recoveries(around(ms, 5)), saved).answer)).toEqual(['passed', 'failed'])
+  })
+
   it.each(['', '{}', '{"baseline": 2, "plans": []}', '[1]'])('is refused if it is %j', (text) => {
     expect(() => parseBaselines(text, 'x.json')).toThrow(/x\.json is not a baseline/)
   })
@@ -268,6 +275,15 @@ describe('a latency that falls on failed requests', () => {
       'latency.p99 is worse than the baseline: missed: 1.4 % of the requests failed, before 5 ms.',
     ])
     expect(textOf(plan) + renderGateJunit([plan], [failing])).not.toMatch(/\b(3|3\.00|2\.99) s\b/)
+  })
+
+  it('in some runs of the baseline does not widen the tolerance', () => {
+    const [failures, values] = [
+      { above_ms: 5, least_share: 0.02, most_share: 0.02 },
+      [5, 5, 5, 5, 5, 3_000, 3_000, 3_000],
+    ]
+    const mixed = { ...saved(healthy), expectations: [{ metric: p99.metric, values, failures }] }
+    expect(gated(healthy, mixed).expectations[0]!.baseline!.margin).toBe(2.5)
   })
 
   it('is no time in the baseline either', () => {
