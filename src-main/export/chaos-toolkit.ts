@@ -2,11 +2,13 @@
  * Writes a plan's timeline as an experiment of the Chaos Toolkit. Its actions call `faults.py`, which finds the leader
  * when a fault begins and makes the same calls as a run: to Toxiproxy, and commands of `target.yaml` for processes.
  */
-import { stringify } from 'yaml'
 import { expand } from '@shared/plan/expand'
-import type { Plan } from '@shared/plan/plan'
+import { votersOf } from '@shared/plan/outage'
+import type { Plan, Target } from '@shared/plan/plan'
+import { isRole } from '@shared/plan/roles'
 import { type Call, isOnProxy, type ScheduledFault } from '@shared/plan/schedule'
-import { type Exported, headOf, type Note, type Observed, unusedSections } from './exported'
+import { unfold } from '@shared/plan/unfold'
+import { type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
 import type { ProxyTarget } from './proxy-target'
 
 /** More steps would make an experiment of many pages. */
@@ -27,18 +29,22 @@ export function chaosToolkitExperiment(
   observed: Observed,
 ): Exported {
   const { schedule, duration_ms: durationMs } = expand(plan, seed)
+  const [specs, voters] = [unfold(plan, seed), votersOf(plan.cluster.nodes)]
   const notes: Note[] = []
   const actions: { atMs: number; name: string; words: string[] }[] = []
   const faults: Record<string, { needsLeader: boolean; steps: { calls: Call[] }[]; undo: Call[] }> = {}
   for (const fault of schedule) {
-    const steps = stepsOf(fault.calls)
-    const why = reasonAgainst(fault, steps, target)
+    const steps = stepsOf(fault)
+    const spec = specs.find(({ id }) => id === fault.id)!
+    const why = hasRoleInZone(spec.target, voters)
+      ? 'its target is a role among some of the nodes'
+      : reasonAgainst(fault, steps, target)
     if (why !== null) {
       notes.push({ what: fault.id, isLost: true, why: `${fault.fault}: ${why}` })
       continue
     }
     faults[fault.id] = {
-      needsLeader: /leader|follower/.test(JSON.stringify([fault.calls, fault.undo])),
+      needsLeader: [...fault.calls, ...fault.undo].flatMap(namesIn).some(isRole),
       steps: steps.map(({ calls }) => ({ calls })),
       undo: fault.undo,
     }
@@ -52,7 +58,13 @@ export function chaosToolkitExperiment(
     )
     actions.push({ atMs: untilMs, name: `${fault.id} ends`, words: ['end', fault.id] })
   }
-  notes.push(...unusedSections(plan, 'The Chaos Toolkit'))
+  notes.push(
+    ...overlappingDelays(
+      schedule.filter(({ id }) => Object.hasOwn(faults, id)),
+      plan,
+    ),
+    ...unusedSections(plan, 'The Chaos Toolkit'),
+  )
   const inOrder = actions.toSorted((a, b) => a.atMs - b.atMs)
   const experiment = {
     version: '1.0.0',
@@ -62,6 +74,7 @@ export function chaosToolkitExperiment(
         .filter(Boolean)
         .join(' ') || plan.title,
     tags: ['faultline'],
+    runtime: { rollbacks: { strategy: 'always' } }, // by default, Ctrl-C would leave the faults in place
     'steady-state-hypothesis': {
       title: 'There is a leader, and Toxiproxy answers',
       probes: [{ type: 'probe', name: 'steady', tolerance: 0, provider: provider(['steady']) }],
@@ -77,14 +90,13 @@ export function chaosToolkitExperiment(
     })),
     rollbacks: [{ type: 'action', name: 'undo all faults', provider: provider(['end']) }],
   }
-  const undo =
-    'Run it in this folder: chaos run --rollback-strategy always experiment.yaml. To undo all faults by hand: python3 faults.py end'
-  const data = { target, nodes: plan.cluster.nodes.filter(({ spare }) => !spare).map(({ id }) => id), faults }
+  const undo = 'Run it in this folder: chaos run experiment.yaml. To undo all faults by hand: python3 faults.py end'
+  const data = { target, nodes: voters, faults }
   return {
     faults: Object.keys(faults).length,
     notes,
     files: {
-      'experiment.yaml': `${headOf(plan, notes, undo)}${stringify(experiment, { lineWidth: 0 })}`,
+      'experiment.yaml': `${headOf(plan, notes, undo)}${yamlOf(experiment)}`,
       'faults.json': `${JSON.stringify(data, null, 2)}\n`,
       'faults.py': script,
     },
@@ -98,14 +110,37 @@ const provider = (words: readonly string[]): object => ({
   timeout: ACTION_WITHIN_S,
 })
 
-/** Groups calls that are performed at the same time. */
-function stepsOf(calls: readonly Call[]): Step[] {
+/** Groups calls that are performed at the same time. As in a run, those after the fault's end are left out. */
+function stepsOf({ calls, at_ms: atMs, until_ms: untilMs }: ScheduledFault): Step[] {
   const steps: Step[] = [{ afterMs: 0, calls: [] }]
-  for (const { after_ms: afterMs, ...call } of calls) {
-    if (afterMs !== undefined && afterMs > steps.at(-1)!.afterMs) steps.push({ afterMs, calls: [] })
+  for (const { after_ms: earliestMs = 0, gap_ms: gapMs = 0, ...call } of calls) {
+    const afterMs = Math.max(earliestMs, steps.at(-1)!.afterMs + gapMs)
+    if (afterMs > steps.at(-1)!.afterMs) steps.push({ afterMs, calls: [] })
     steps.at(-1)!.calls.push(call)
   }
-  return steps
+  return steps.filter(({ afterMs }) => afterMs === 0 || afterMs < (untilMs ?? Infinity) - (atMs ?? 0))
+}
+
+/** Returns the node of a call, or both ends of its proxy. */
+const namesIn = (call: Call): string[] => (isOnProxy(call) ? call.path.split('/')[2]!.split('-') : [call.path])
+
+/** Whether a target is like "a follower in zone a". `faults.py` knows roles, but no zones. */
+function hasRoleInZone(target: Target, voters: readonly string[]): boolean {
+  const isSome = (ids: readonly string[]): boolean =>
+    voters.some((id) => ids.includes(id)) && !voters.every((id) => ids.includes(id))
+  return (
+    target.kind === 'set' && target.isByRole && target.parts.some((part) => [part.leading, part.others].some(isSome))
+  )
+}
+
+/** A run adds up the delays on a link (`ActiveToxics`). Toxiproxy alone doesn't. */
+function overlappingDelays(faults: readonly ScheduledFault[], { cluster }: Plan): Note[] {
+  const delays = faults.filter(({ calls }) => calls.some(({ body }) => (body as { type?: string })?.type === 'latency'))
+  const overlaps = (one: ScheduledFault): boolean =>
+    delays.some((other) => other !== one && other.at_ms! < one.until_ms! && one.at_ms! < other.until_ms!)
+  return delays
+    .filter((one) => cluster.network.latencyMs > 0 || overlaps(one))
+    .map(({ id }) => ({ what: id, isLost: false, why: 'on a link that has another delay, the two do not add up' }))
 }
 
 /** @returns why a fault can't be exported; null = it can */

@@ -2,7 +2,9 @@
  * What all exports have in common: the list of what changes its meaning or is lost, and the comment at the top of each
  * file.
  */
-import type { Plan } from '@shared/plan/plan'
+import { Document, Scalar, visit } from 'yaml'
+import { faultDurationMs } from '@shared/plan/phases'
+import type { FaultSpec, Plan } from '@shared/plan/plan'
 
 export interface Note {
   /** id of a fault, or a section of the plan */
@@ -23,6 +25,12 @@ export interface Exported {
 /** The result of the last run of the same plan, as one line; null = there is none. */
 export type Observed = string | null
 
+/** Returns how long a fault is to act, in ms. A crash with `restart` ends before its entry in the timeline does. */
+export function activeMs(spec: FaultSpec, plan: Plan): number {
+  const { restart } = spec.values
+  return Math.min(faultDurationMs(spec, plan), typeof restart === 'number' ? restart : Infinity)
+}
+
 /** Lists the sections of a plan that inject nothing. */
 export function unusedSections({ guards, expect, loads }: Plan, engine: string): Note[] {
   const why = `${engine} sends no load and judges nothing`
@@ -39,9 +47,32 @@ export const noteLines = (notes: readonly Note[]): string[] =>
     .toSorted((a, b) => Number(b.isLost) - Number(a.isLost))
     .map(({ what, isLost, why }) => `${isLost ? 'not exported' : 'differs'}: ${what}: ${why}`)
 
-/** The comment at the top of a file. */
-export function headOf({ title }: Plan, notes: readonly Note[], undo: string): string {
-  return [`${title}, exported by Faultline`, ...noteLines(notes), undo]
-    .map((line) => `# ${line.replaceAll('\n', ' ')}\n`)
+/** Control characters, and what else ends a line in YAML 1.1 or is forbidden there. */
+const UNPRINTABLE = /[\p{Cc}\p{Cs}\u2028\u2029\uFEFF\uFFFE\uFFFF]/gu
+
+/** The comment at the top of a file. @param usage lines that say how to start and stop it */
+export function headOf({ title }: Plan, notes: readonly Note[], ...usage: string[]): string {
+  return [`${title}, exported by Faultline`, ...noteLines(notes), ...usage]
+    .map((line) => `# ${line.replaceAll(UNPRINTABLE, ' ')}\n`)
     .join('')
+}
+
+/** Texts that mean the same without quotes in each version of YAML. `no` and `1_0` don't. */
+const PLAIN = /^(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z][\w./ -]*$/i
+const LINES = /^[!-~][ -~\n]*\n[ -~\n]*$/
+
+/** Writes YAML for other programs. Kubernetes and Python read version 1.1, each with exceptions of its own. */
+export function yamlOf(value: unknown): string {
+  const document = new Document(value, { aliasDuplicateObjects: false })
+  visit(document, {
+    Scalar(_key, node) {
+      if (typeof node.value !== 'string' || PLAIN.test(node.value)) return
+      node.value = node.value.replaceAll(/\p{Cs}/gu, '\uFFFD')
+      node.type = LINES.test(String(node.value)) ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_DOUBLE
+    },
+  })
+  const escaped = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return document
+    .toString({ lineWidth: 0, doubleQuotedAsJSON: true })
+    .replaceAll(UNPRINTABLE, (sign) => (sign === '\n' ? sign : escaped(sign)))
 }

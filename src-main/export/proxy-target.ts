@@ -48,8 +48,14 @@ export interface UpLine {
   token: string
 }
 
-/** The first `target.yaml`. @param up the cluster; null = an example to fill in */
-export function newProxyTarget(up: UpLine | null): string {
+/**
+ * The first `target.yaml`.
+ *
+ * @param up the cluster; null = an example to fill in
+ * @param hasStatus whether the nodes report their role and pid, as only our own do
+ */
+export function newProxyTarget(up: UpLine | null, hasStatus = true): string {
+  if (up !== null && !hasStatus) return throughAdmin(up)
   const { toxiproxy, nodes, admin, token } = up ?? {
     toxiproxy: 'http://127.0.0.1:8474',
     nodes: [{ id: 'n1', http: 'http://127.0.0.1:2001' }],
@@ -68,4 +74,18 @@ ${nodes.map(({ id, http }) => `  ${id}: ${http}/status\n`).join('')}commands:   
   START: >-
     curl --fail --silent --request POST --header 'Authorization: Bearer ${token}' ${admin}/nodes/$NODE/start
 `
+}
+
+/** For other systems, `faultline up` itself names the leader and sends the signals. */
+function throughAdmin({ toxiproxy, admin, token }: UpLine): string {
+  const curl = `curl --fail --silent --show-error --header 'Authorization: Bearer ${token}'`
+  const call = (name: string): string => `${curl} --request POST ${admin}/nodes/$NODE/calls/${name}`
+  const calls = [...signals, 'STOP', 'START'].map((name) => `  ${name}: ${JSON.stringify(call(name))}\n`)
+  return `# Where the exported faults act.
+target: 1
+toxiproxy: ${toxiproxy}
+commands:
+  leader: >-
+    ${curl} ${admin}/leader | cut -d '"' -f 4
+${calls.join('')}`
 }

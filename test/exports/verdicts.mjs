@@ -58,7 +58,7 @@ async function verdictElsewhere(chaos, plan, dir) {
     fs.writeFileSync(path.join(dir, 'cluster.json'), line)
     faultline('export', plan, '--to', 'chaos-toolkit', '--cluster', path.join(dir, 'cluster.json'), '--out', dir)
     const history = path.join(dir, 'history.jsonl')
-    const command = `cd ${dir} && ${chaos} run --rollback-strategy always experiment.yaml`
+    const command = `cd ${dir} && ${chaos} run experiment.yaml`
     faultline(
       'load',
       '--plan',

@@ -84,7 +84,7 @@ function exported(
   }
   const target = targetIn(
     dir,
-    () => newProxyTarget(cluster === undefined ? null : upLine(String(cluster))),
+    () => newProxyTarget(cluster === undefined ? null : upLine(String(cluster)), plan.cluster.system === 'faultline'),
     parseProxyTarget,
     cluster !== undefined,
   )
@@ -115,7 +115,7 @@ function targetIn<T>(dir: string, first: () => string, parse: (text: string) => 
 function upLine(file: string): UpLine {
   try {
     const line = JSON.parse(readText(file)) as UpLine
-    if (Array.isArray(line.nodes) && typeof line.toxiproxy === 'string') return line
+    if (Array.isArray(line?.nodes) && typeof line.toxiproxy === 'string') return line
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
   }

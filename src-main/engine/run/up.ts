@@ -131,7 +131,10 @@ export class UpSession {
 
 const NODE_READY_WITHIN_MS = 10_000
 
-/** Restarts dead nodes for `POST /nodes/{id}/start` on 127.0.0.1, with the session's token. */
+/**
+ * Acts on the nodes for requests on 127.0.0.1 with the session's token. `POST /nodes/{id}/start` restarts a dead node.
+ * `POST /nodes/{id}/calls/{name}` makes a call of a schedule, as a run does, and `GET /leader` names the leader.
+ */
 async function serveAdmin(cluster: Cluster, token: string): Promise<{ url: string; server: Server }> {
   const [port] = await freePorts(1)
   const server = createServer((request, response) => {
@@ -152,14 +155,25 @@ async function answer(
   request.resume()
   if (!isToken(request.headers.authorization, token))
     return { status: 401, body: { error: 'The header "Authorization: Bearer <token>" is required.' } }
-  const match = /^\/nodes\/([\w-]+)\/start$/.exec(request.url ?? '')
+  if (request.url === '/leader') return { status: 200, body: { id: cluster.leader()?.id ?? null } }
+  const match = /^\/nodes\/([\w-]+)\/(?:start|calls\/(START|STOP|SIGKILL|SIGSTOP|SIGCONT))$/.exec(request.url ?? '')
   if (!match) return { status: 404, body: { error: `Unknown path ${request.url}. Use POST /nodes/{id}/start.` } }
   if (request.method !== 'POST') return { status: 405, body: { error: 'Use POST.' } }
   const id = match[1]!
   const node = cluster.nodes.find((candidate) => candidate.id === id)
   if (!node) return { status: 404, body: { error: `There is no node ${id}.` } }
-  cluster.startNode(id)
+  const call = match[2] as 'START' | 'STOP' | Parameters<Cluster['signal']>[1] | undefined
+  if (call !== undefined && call !== 'START') {
+    if (node.state === 'down' && (call === 'SIGKILL' || call === 'SIGSTOP'))
+      throw new FaultlineError('usage', `${id}: ${node.state}`)
+    if (call === 'STOP') await cluster.stopNode(id)
+    else cluster.signal(id, call)
+    return { status: 200, body: { id } }
+  }
   const deadline = Date.now() + NODE_READY_WITHIN_MS
+  while (cluster.isEnding(id) && Date.now() < deadline) await delay(10)
+  if (call === 'START' && node.state === 'paused') return { status: 200, body: { id, pid: node.pid } }
+  if (call === undefined || node.state === 'down') cluster.startNode(id)
   while (node.state === 'starting' && Date.now() < deadline) await delay(10)
   return node.state === 'running'
     ? { status: 200, body: { id, pid: node.pid } }
