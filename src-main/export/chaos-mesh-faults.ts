@@ -22,6 +22,7 @@ interface Scene {
 type Translate<V> = (values: V, scene: Scene) => Translation
 
 const NO_SELECTOR = 'no selector describes its target'
+const ONE_WAY = 'the drawn pod is affected in one direction only: name a node, or give leader a command in target.yaml'
 /** Values of Chaos Mesh's own examples; they only matter for bursts. */
 const QUEUE = { limit: 20_971_520, buffer: 10_000 }
 const [ENOSPC, EIO] = [28, 5]
@@ -40,7 +41,7 @@ const translations: Record<string, Translate<any>> = {
           scene,
           'PodChaos',
           { action: 'pod-failure' },
-          'the container is replaced until the fault ends, and not killed with SIGKILL',
+          'all containers of the pod get SIGTERM, not SIGKILL: a leader such as etcd’s hands over, so no election is measured',
         ),
   restart: ({ disk }: { disk: string }, scene) =>
     disk === 'empty'
@@ -122,7 +123,13 @@ function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: string[
   const { data } = scene.target
   return data === null
     ? 'target.yaml has no data'
-    : onPods(scene, 'IOChaos', { volumePath: data, path: `${data}/**/*`, percent: 100, ...what }, ...changed)
+    : onPods(
+        scene,
+        'IOChaos',
+        { volumePath: data, path: `${data}/**/*`, percent: 100, ...what },
+        ...changed,
+        'IOChaos works only on amd64',
+      )
 }
 
 function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...changed: string[]): Translation {
@@ -139,5 +146,11 @@ function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...change
   const links = pods.linksOf(spec.target)
   if (!links) return NO_SELECTOR
   const { target, ...source } = links
-  return { kind: 'NetworkChaos', spec: { ...source, ...(target && { target }), ...what }, changed }
+  // Only a partition keeps both sides of a pod that is also among the targets.
+  const isOneWay = what['action'] !== 'partition' && pods.isAmongTargets(links)
+  return {
+    kind: 'NetworkChaos',
+    spec: { ...source, ...(target && { target }), ...what },
+    changed: [...changed, ...(isOneWay ? [ONE_WAY] : [])],
+  }
 }

@@ -1,11 +1,14 @@
 /** Writes a plan's timeline as a `Workflow` of Chaos Mesh: one branch for each fault, all in parallel. */
-import { stringify } from 'yaml'
+import { inOrder } from '@shared/plan/expand'
 import { planDurationMs, faultTimes } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { unfold } from '@shared/plan/unfold'
+import { formatDuration } from '@shared/plan/units'
 import { type ChaosObject, translate } from './chaos-mesh-faults'
-import { type Exported, headOf, type Note, type Observed, unusedSections } from './exported'
-import { Pods } from './pods'
+import { finderScript, rightsOf, runScript } from './chaos-mesh-scripts'
+import { activeMs, type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
+import { ENTRY, FIND_LEADER, nameOf, type TemplateNames, templateNames } from './names'
+import { type Draw, Pods } from './pods'
 import { EXAMPLE_IMAGE, type KubernetesTarget, LEADER_LABEL } from './target'
 
 interface Template {
@@ -17,99 +20,123 @@ interface Template {
 
 /** Branches end later than planned: finding the leader and injecting a fault take some seconds. */
 const SLACK_MS = 60_000
-const FIND_LEADER = 'find-leader'
-const FIND_WITHIN_MS = 30_000
+/** Chaos Mesh cuts a deadline to a whole second, so a fault loses up to one. A shorter one could miss its pods. */
+const FAULT_MIN_MS = 2_000
 
 export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTarget, observed: Observed): Exported {
-  const pods = new Pods(target, plan.cluster.nodes)
   const notes: Note[] = []
   const branches: Template[][] = []
-  for (const spec of unfold(plan, seed)) {
+  const allNames = templateNames(unfold(plan, seed).map(({ id }) => id))
+  for (const { spec, drawn } of inOrder(plan, seed)) {
+    const names = allNames.get(spec.id)!
+    const draw = { nodes: drawn.nodes, label: `faultline/${names.branch}` }
+    const pods = new Pods(target, plan.cluster.nodes, draw)
     const found = spec.when ? `it waits for a condition (${spec.when.text})` : translate(spec, pods, target)
     if (typeof found === 'string') notes.push({ what: spec.id, isLost: true, why: `${spec.fault}: ${found}` })
     else {
-      for (const why of found.changed) notes.push({ what: spec.id, isLost: false, why })
-      branches.push(branchOf(spec, found, plan, target))
+      for (const why of [...found.changed, ...roundings(spec, plan)]) notes.push({ what: spec.id, isLost: false, why })
+      branches.push(branchOf(spec, found, { plan, target, names, draw }))
     }
   }
-  notes.push(...unusedSections(plan, 'Chaos Mesh'))
-  const totalMs = planDurationMs(plan)
-  const needsLeader = branches.some((branch) =>
-    branch.some(({ children }) => (children as string[] | undefined)?.includes(FIND_LEADER)),
-  )
-  if (needsLeader && 'image' in target.leader && target.leader.image === EXAMPLE_IMAGE) {
-    notes.push({
-      what: 'leader',
-      isLost: false,
-      why: 'its image in target.yaml is only an example: write one that has kubectl and the programs of the command',
-    })
-  }
+  const hasFinder = branches.flat().some(({ templateType }) => templateType === 'Task')
+  notes.push(...unusedSections(plan, 'Chaos Mesh'), ...(hasFinder ? finderNotes(target, branches.length) : []))
+  const withinMs = planDurationMs(plan) + SLACK_MS
+  const name = nameOf(plan.title)
   const workflow = {
     apiVersion: 'chaos-mesh.org/v1alpha1',
     kind: 'Workflow',
-    metadata: { name: nameOf(plan.title), namespace: target.namespace, annotations: annotationsOf(plan, observed) },
+    metadata: { name, namespace: target.namespace, annotations: annotationsOf(plan, observed) },
     spec: {
-      entry: 'timeline',
+      entry: ENTRY,
       templates: [
         {
-          name: 'timeline',
+          name: ENTRY,
           templateType: 'Parallel',
-          deadline: inSeconds(totalMs + SLACK_MS),
+          deadline: inSeconds(withinMs),
           children: branches.map(([branch]) => branch!.name),
         },
         ...branches.flat(),
-        ...(needsLeader ? [leaderFinder(target)] : []),
       ],
     },
   }
-  const undo = 'To stop early and undo all faults: kubectl delete -f workflow.yaml'
   return {
     faults: branches.length,
     notes,
-    files: { 'workflow.yaml': `${headOf(plan, notes, undo)}${stringify(workflow, { lineWidth: 0 })}` },
+    files: {
+      'workflow.yaml': `${headOf(plan, notes)}${USAGE}${yamlOf(workflow)}`,
+      ...(hasFinder && { 'rights.yaml': rightsOf(name, target, plan.cluster.nodes) }),
+      'run.sh': runScript(name, target, hasFinder, inSeconds(withinMs + SLACK_MS)),
+    },
   }
 }
 
-/** Waits until the fault is due, finds the leader if the fault needs it, and injects the fault. */
+const USAGE = `# To start it, wait for its end and save the journal: sh run.sh
+# kubectl apply alone doesn't wait, grants no rights, and starts nothing a second time.
+# To stop early and undo all faults: kubectl delete -f workflow.yaml
+`
+
+const lastsMs = (spec: FaultSpec, plan: Plan): number =>
+  Math.max(FAULT_MIN_MS, Math.ceil(activeMs(spec, plan) / 1_000) * 1_000)
+
+/** A restart has no duration of its own. */
+function roundings(spec: FaultSpec, plan: Plan): string[] {
+  const [planned, exported] = [activeMs(spec, plan), lastsMs(spec, plan)].map(formatDuration)
+  return planned === exported || spec.fault === 'restart'
+    ? []
+    : [
+        `it lasts up to ${exported} instead of ${planned}, and may overlap the next fault: Chaos Mesh counts whole seconds`,
+      ]
+}
+
+function finderNotes({ leader }: KubernetesTarget, faults: number): Note[] {
+  const whys = [
+    ...('image' in leader && leader.image === EXAMPLE_IMAGE
+      ? ['its image in target.yaml is only an example: write one that has kubectl and the programs of the command']
+      : []),
+    ...(faults > 1
+      ? ['a fault on a role waits for a pod that finds the leader, so it may overlap the next fault']
+      : []),
+  ]
+  return whys.map((why) => ({ what: 'leader', isLost: false, why }))
+}
+
+interface Branch {
+  plan: Plan
+  target: KubernetesTarget
+  names: TemplateNames
+  draw: Draw
+}
+
+/** Waits until the fault is due, labels the pods if the fault needs roles, and injects it only if that succeeded. */
 function branchOf(
   spec: FaultSpec,
   { kind, spec: chaos }: ChaosObject,
-  plan: Plan,
-  target: KubernetesTarget,
+  { plan, target, names, draw }: Branch,
 ): Template[] {
   const { atMs, untilMs } = faultTimes(spec, plan)
-  const name = nameOf(spec.id)
-  const wait: Template[] =
-    atMs === 0 ? [] : [{ name: `${name}-wait`, templateType: 'Suspend', deadline: inSeconds(atMs) }]
-  const finds = 'command' in target.leader && JSON.stringify(chaos).includes(LEADER_LABEL.key) ? [FIND_LEADER] : []
+  const wait: Template[] = atMs === 0 ? [] : [{ name: names.wait, templateType: 'Suspend', deadline: inSeconds(atMs) }]
   const fault: Template = {
-    name: faultTemplate(spec.id),
+    name: names.fault,
     templateType: kind,
-    deadline: inSeconds(untilMs - atMs),
+    deadline: inSeconds(lastsMs(spec, plan)),
     [kind === 'IOChaos' ? 'ioChaos' : `${kind[0]!.toLowerCase()}${kind.slice(1)}`]: chaos,
   }
-  const children = [...wait.map((one) => one.name), ...finds, fault.name]
-  return [{ name, templateType: 'Serial', deadline: inSeconds(untilMs + SLACK_MS), children }, ...wait, fault]
-}
-
-/** Chaos Mesh can't select a leader, so this labels its pod. Each fault runs it again, because the leader changes. */
-function leaderFinder({ leader, namespace, labels }: KubernetesTarget): Template {
-  const { command, image } = leader as { command: string; image: string }
-  const all = Object.entries(labels)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(',')
-  const script = [
-    'set -e',
-    `kubectl -n ${namespace} label pods -l '${all}' ${LEADER_LABEL.key}-`,
-    `leader=$(${command.trim()})`,
-    `kubectl -n ${namespace} label pod "$leader" ${LEADER_LABEL.key}=${LEADER_LABEL.value}`,
-  ]
-  return {
-    name: FIND_LEADER,
-    templateType: 'Task',
-    deadline: inSeconds(FIND_WITHIN_MS),
-    task: { container: { name: FIND_LEADER, image, command: ['sh', '-c', script.join('\n')] } },
+  const selectsBy = (label: string): boolean => JSON.stringify(chaos).includes(`"${label}"`)
+  const { leader } = target
+  const finder: Template[] = []
+  if ('command' in leader && [LEADER_LABEL.key, draw.label].some(selectsBy)) {
+    const script = finderScript(leader.command, target, plan.cluster.nodes, selectsBy(draw.label) ? draw : null)
+    // The task has no deadline of its own, which would also end the fault below it.
+    finder.push({
+      name: names.finder,
+      templateType: 'Task',
+      task: { container: { name: FIND_LEADER, image: leader.image, command: ['sh', '-c', script] } },
+      conditionalBranches: [{ target: fault.name, expression: 'exitCode == 0' }],
+    })
   }
+  const children = [...wait, finder[0] ?? fault].map(({ name }) => name)
+  const deadline = inSeconds(untilMs + SLACK_MS)
+  return [{ name: names.branch, templateType: 'Serial', deadline, children }, ...wait, ...finder, fault]
 }
 
 /** What the plan claims, and what was observed on the computer that exported it. */
@@ -120,15 +147,4 @@ function annotationsOf({ hypothesis }: Plan, observed: Observed): Record<string,
   }
 }
 
-const inSeconds = (ms: number): string => `${ms / 1000}s`
-
-/** The name of the template that injects a fault. */
-export const faultTemplate = (id: string): string => `${nameOf(id)}-fault`
-
-/** A name as Kubernetes accepts it (DNS-1123). */
-const nameOf = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .slice(0, 50)
-    .replace(/^-+|-+$/g, '') || 'plan'
+const inSeconds = (ms: number): string => `${Math.ceil(ms / 1000)}s`

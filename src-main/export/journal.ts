@@ -1,35 +1,24 @@
 /**
- * Reads when each fault began and ended elsewhere, from what the engines report:
+ * Reads when each fault began and ended elsewhere, and what shows that it acted, from what the engines report:
  *
  * - the `journal.json` of the Chaos Toolkit;
- * - the output of `kubectl get workflownodes -o json`, for a Workflow of Chaos Mesh;
+ * - the output of `kubectl get workflownodes,events -o json`, for a Workflow of Chaos Mesh;
  * - `{"faults": [{"id": "cut-1", "began": "2026-12-24T10:00:05Z", "ended": "2026-12-24T10:00:11Z"}]}`, for anything
  *   else.
  */
 import { FaultlineError } from '@shared/failure'
-import { faultTemplate } from './chaos-mesh'
+import { type FaultMoment, isObject, type Json, lastLine, listAt } from './journal-entries'
+import { timeOf, timeText } from './journal-times'
+import { momentsOfToolkit } from './journal-toolkit'
+import { momentsOfWorkflow, type Wanted } from './journal-workflow'
 
-export interface FaultMoment {
-  /** id of the fault in the plan */
-  id: string
-  /** when the engine began to inject it, and when it had; ms since 1970 */
-  requestedMs: number
-  effectiveMs: number
-  /** null = it never ended, or nobody knows */
-  endedMs: number | null
-  /** why it could not be injected; absent = it was */
-  failure?: string
-  /** symbolic name in the plan's calls → node */
-  roles?: Record<string, string>
-}
-
-/** @param ids of the plan's faults. @throws FaultlineError for a file in another format */
-export function readJournal(text: string, ids: readonly string[]): FaultMoment[] {
+/** @throws FaultlineError for a file in another format, of another experiment, or with times that can't be true */
+export function readJournal(text: string, wanted: Wanted): FaultMoment[] {
   const json = parsed(text)
   const moments = Array.isArray(json['run'])
-    ? ofToolkit([...json['run'], ...listIn(json['rollbacks'])])
+    ? momentsOfToolkit([...json['run'], ...listAt(json, 'rollbacks')])
     : Array.isArray(json['items'])
-      ? ofWorkflow(json['items'], ids)
+      ? momentsOfWorkflow(json['items'], wanted)
       : Array.isArray(json['faults'])
         ? json['faults'].map(ofAny)
         : null
@@ -39,17 +28,9 @@ export function readJournal(text: string, ids: readonly string[]): FaultMoment[]
       'The journal has neither `run`, `items` nor `faults`.',
       '`faultline handbook beyond` shows what each engine reports.',
     )
-  const unknown = moments.find(({ id }) => !ids.includes(id))
-  if (unknown)
-    throw new FaultlineError(
-      'usage',
-      `The journal has a fault ${unknown.id}, and the plan has none.`,
-      `The plan's faults are ${ids.join(', ')}.`,
-    )
+  for (const moment of moments) check(moment, moments, wanted.ids)
   return moments
 }
-
-type Json = Record<string, unknown>
 
 function parsed(text: string): Json {
   try {
@@ -64,84 +45,50 @@ function parsed(text: string): Json {
   throw new FaultlineError('usage', 'The journal is not a JSON object.')
 }
 
-const listIn = (value: unknown): Json[] => (Array.isArray(value) ? (value as Json[]) : [])
-const partOf = (value: unknown, key: string): Json => ((value as Json | null)?.[key] ?? {}) as Json
-
-/** Each action that calls `faults.py` is named by its arguments. */
-function ofToolkit(activities: readonly Json[]): FaultMoment[] {
-  const moments = new Map<string, FaultMoment>()
-  for (const activity of activities) {
-    const [script, action, id, step] = listIn(partOf(partOf(activity, 'activity'), 'provider')['arguments']).map(String)
-    if (script !== 'faults.py') continue
-    const { stdout, stderr, status } = partOf(activity, 'output') as {
-      stdout?: string
-      stderr?: string
-      status?: number
-    }
-    const endMs = timeOf(activity['end'])
-    if (action === 'begin' && step === '0' && id !== undefined) {
-      const failure =
-        activity['status'] === 'succeeded' && status === 0 ? {} : { failure: lastLine(stderr) ?? 'the action failed' }
-      moments.set(id, {
-        id,
-        requestedMs: timeOf(activity['start']),
-        effectiveMs: endMs,
-        endedMs: null,
-        ...failure,
-        ...rolesIn(stdout),
-      })
-    } else if (action === 'end' && status === 0) {
-      for (const moment of id === undefined ? moments.values() : [moments.get(id)]) if (moment) moment.endedMs ??= endMs
-    }
-  }
-  return [...moments.values()]
-}
-
-const lastLine = (text: string | undefined): string | null => text?.trim().split('\n').at(-1) || null
-
-function rolesIn(text: string | undefined): Pick<FaultMoment, 'roles'> {
-  try {
-    return { roles: JSON.parse(text ?? '') as Record<string, string> }
-  } catch {
-    return {}
-  }
-}
-
-/** The node of a fault ends at its deadline. Times are in whole seconds. */
-function ofWorkflow(items: readonly Json[], ids: readonly string[]): FaultMoment[] {
-  return ids.flatMap((id) => {
-    const spec = items
-      .map((item) => partOf(item, 'spec'))
-      .find(({ templateName }) => templateName === faultTemplate(id))
-    if (!spec) return []
-    const beganMs = timeOf(spec['startTime'])
-    return [
-      { id, requestedMs: beganMs, effectiveMs: beganMs, endedMs: spec['deadline'] ? timeOf(spec['deadline']) : null },
-    ]
-  })
-}
-
-function ofAny(fault: unknown): FaultMoment {
-  const { id, began, ended } = fault as Json
-  if (typeof id !== 'string') throw new FaultlineError('usage', 'A fault in the journal has no id.')
-  const beganMs = timeOf(began)
-  return {
-    id,
-    requestedMs: beganMs,
-    effectiveMs: beganMs,
-    endedMs: ended === undefined || ended === null ? null : timeOf(ended),
-  }
-}
-
-/** Times without a zone are UTC, as older versions of the Chaos Toolkit write them. */
-function timeOf(value: unknown): number {
-  const text = String(value)
-  const ms = Date.parse(/[zZ]|[+-]\d\d:?\d\d$/.test(text) ? text : `${text}Z`)
-  if (Number.isNaN(ms))
+function check(moment: FaultMoment, all: readonly FaultMoment[], ids: readonly string[]): void {
+  const { id, requestedMs, effectiveMs, endedMs } = moment
+  if (!ids.includes(id))
     throw new FaultlineError(
       'usage',
-      `The journal has no valid time where ${JSON.stringify(value) ?? 'nothing'} stands.`,
-      'Write times like 2026-12-24T10:00:05Z.',
+      `The journal has a fault ${lastLine(id)}, and the plan has none.`,
+      `The plan's faults are ${ids.join(', ')}.`,
     )
-  return ms
+  const first = all.find((other) => other.id === id)!
+  if (first !== moment)
+    throw new FaultlineError(
+      'usage',
+      `The journal has ${id} twice: at ${timeText(first.requestedMs)} and at ${timeText(requestedMs)}.`,
+      'Keep the entry that belongs to this history.',
+    )
+  const lastMs = Math.min(effectiveMs, endedMs ?? Infinity)
+  if (lastMs < requestedMs)
+    throw new FaultlineError(
+      'usage',
+      `In the journal, ${id} ended at ${timeText(lastMs)}, before it began at ${timeText(requestedMs)}.`,
+      'Check the order of both times, and their time zones.',
+    )
+}
+
+/** Whoever writes such a journal states that the fault was injected. */
+function ofAny(fault: unknown, index: number): FaultMoment {
+  const place = `faults[${index}]`
+  if (!isObject(fault) || !['string', 'number'].includes(typeof fault['id']))
+    throw new FaultlineError(
+      'usage',
+      `The journal has no fault with an id in ${place}.`,
+      'Write each fault like `{"id": "cut-1", "began": "2026-12-24T10:00:05Z", "ended": "2026-12-24T10:00:11Z"}`.',
+    )
+  const { id, began, ended = null } = fault
+  // Other keys may be notes. But under another name, the end would be missed without a word.
+  const otherEnd = Object.keys(fault).find((key) => key !== 'ended' && /^(?:end|until|stop|finish|to$)/i.test(key))
+  if (ended === null && otherEnd !== undefined)
+    throw new FaultlineError('usage', `The journal has the unknown key "${otherEnd}" in ${place}.`, 'Call it `ended`.')
+  const beganMs = timeOf(began, `${place}.began`)
+  return {
+    id: String(id),
+    requestedMs: beganMs,
+    effectiveMs: beganMs,
+    endedMs: ended === null ? null : timeOf(ended, `${place}.ended`),
+    evidence: { kind: 'applied', text: 'the journal states it' },
+  }
 }

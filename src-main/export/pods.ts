@@ -1,6 +1,8 @@
 /** Finds the pods that stand for the nodes and links of a plan's targets, as selectors of Chaos Mesh. */
+import { isDeepStrictEqual } from 'node:util'
 import { membersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode, Target } from '@shared/plan/plan'
+import { isRole, placeOf } from '@shared/plan/roles'
 import { type KubernetesTarget, LEADER_LABEL } from './target'
 
 /** The part of a Chaos Mesh object that says on which pods it acts. */
@@ -21,10 +23,22 @@ export interface LinkSelector extends PodSelector {
   target: PodSelector | null
 }
 
+/** What a run would draw for one fault. */
+export interface Draw {
+  /** ids, or `follower#2` */
+  nodes: readonly string[]
+  /** the label that the task before the fault gives the drawn followers */
+  label: string
+}
+
+export const DRAWN = 'drawn'
+
+/** The pods of one fault. */
 export class Pods {
   constructor(
     private readonly target: KubernetesTarget,
     private readonly nodes: readonly PlanNode[],
+    private readonly draw: Draw,
   ) {}
 
   /** @returns null for a target that no selector describes */
@@ -35,7 +49,7 @@ export class Pods {
       case 'follower':
         return { ...this.followers, mode: 'one' }
       case 'any':
-        return { ...this.all, mode: 'one' }
+        return this.named(this.draw.nodes)
       case 'all':
         return this.all
       case 'node':
@@ -50,12 +64,30 @@ export class Pods {
   /** The links between a target and the nodes outside it, or those that it names. */
   linksOf(target: Target): LinkSelector | null {
     if (target.kind === 'link') {
+      if (placeOf(target.from) >= 0 || placeOf(target.to) >= 0) return null
       const [from, to] = [this.end(target.from, target.to), this.end(target.to, target.from)]
       return { ...from, direction: target.both ? 'both' : 'to', target: to }
     }
     if (target.kind === 'links') return this.betweenGroups(target.links)
     const pods = this.of(target)
-    return pods && { ...pods, direction: 'both', target: this.outside(target) }
+    if (pods === null) return null
+    // A pod on both sides of a link keeps the rules of only one side. So the others must exclude a drawn follower.
+    if (pods.mode !== 'all' && pods.selector.expressionSelectors && 'command' in this.target.leader) {
+      const { selector } = this.all
+      const others = [{ key: this.draw.label, operator: 'NotIn' as const, values: [DRAWN] }]
+      return {
+        mode: 'all',
+        selector: { ...selector, labelSelectors: { ...this.target.labels, [this.draw.label]: DRAWN } },
+        direction: 'both',
+        target: { mode: 'all', selector: { ...selector, expressionSelectors: others } },
+      }
+    }
+    return { ...pods, direction: 'both', target: this.outside(target) }
+  }
+
+  /** Whether Chaos Mesh draws pods that are also at the other end of the links. */
+  isAmongTargets({ mode, target }: LinkSelector): boolean {
+    return mode !== 'all' && isDeepStrictEqual(target, this.all)
   }
 
   private get all(): PodSelector {
@@ -93,6 +125,8 @@ export class Pods {
       leading.length === others.filter((id) => voters.includes(id)).length && leading.every((id) => others.includes(id))
     const isFollowers =
       leading.length === 0 && others.length === voters.length && voters.every((id) => others.includes(id))
+    if (isStatic && take === null) return this.named(others)
+    if (isStatic && !this.draw.nodes.some(isRole)) return this.named(this.draw.nodes)
     const found = isStatic
       ? this.named(others)
       : isFollowers
@@ -103,14 +137,13 @@ export class Pods {
     return found && take !== null ? { ...found, mode: 'fixed', value: String(take) } : found
   }
 
-  /**
-   * The pods that a target's links lead to. A drawn pod has no complement, so all pods take its place: none has a link
-   * to itself.
-   */
+  /** The pods that a target's links lead to. A pod that Chaos Mesh draws has no complement, so all pods stand for it. */
   private outside(target: Target): PodSelector {
-    if (target.kind === 'leader') return this.followers
-    const named = this.of(target)?.selector.pods?.[this.target.namespace]
-    if (named === undefined) return this.all
+    const { mode, selector } = this.of(target)!
+    if (selector.expressionSelectors) return mode === 'all' ? this.leader : this.all
+    const named = selector.pods?.[this.target.namespace]
+    if (named === undefined) return mode === 'all' ? this.all : this.followers
+    if (mode !== 'all') return this.all
     return this.named(membersOf(this.nodes).filter((id) => !named.includes(this.target.pods[id]!)))
   }
 

@@ -44,6 +44,13 @@ const name = (help: string) =>
     pattern: /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/,
     like: 'a name in Kubernetes, such as etcd-0',
   })
+const shortName = (help: string) =>
+  text({
+    help,
+    maxLength: 63,
+    pattern: /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/,
+    like: 'a name in Kubernetes, such as etcd-0',
+  })
 const path = text({
   help: 'where the volume with the data is mounted, e.g. /var/lib/etcd',
   maxLength: 500,
@@ -51,7 +58,16 @@ const path = text({
   like: 'an absolute path',
 })
 const command = text({ help: "a shell command that prints the name of the leader's pod", maxLength: 2_000 })
-const image = text({ help: 'an image with kubectl and the programs of the command', maxLength: 500 })
+const image = text({
+  help: 'an image with kubectl and the programs of the command',
+  maxLength: 500,
+  pattern: /^[A-Za-z0-9][\w./:@-]*$/,
+  like: 'the name of an image, such as registry.example/tools:1',
+})
+
+/** The syntax of labels in Kubernetes. A value may be empty, and a key may begin with a domain. */
+const LABEL_VALUE = /^(?:[A-Za-z0-9](?:[\w.-]{0,61}[A-Za-z0-9])?)?$/
+const LABEL_KEY = /^(?:(?=[^/]{1,253}\/)[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?\/)?[A-Za-z0-9](?:[\w.-]{0,61}[A-Za-z0-9])?$/
 
 export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, 'cluster'>): Opened<KubernetesTarget> {
   return readFormat(written, targetFormat('namespace', 'labels', 'pods', 'container', 'data', 'leader'), (root) => {
@@ -65,13 +81,14 @@ export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, '
       if (pod !== null && other)
         root.source.error(`pods.${id}`, `${pod} already stands for ${other.id}`, null, pods.node(id))
     })
+    const labels = labelsOf(root, 'labels')
     return {
-      namespace: root.read('namespace', name('the namespace of the cluster')) ?? '',
-      labels: labelsOf(root, 'labels'),
+      namespace: root.read('namespace', shortName('the namespace of the cluster')) ?? '',
+      labels,
       pods: Object.fromEntries(pods.keys.map((id) => [id, pods.read(id, name('a pod')) ?? ''])),
-      container: root.readOptional('container', name('a container')),
-      data: root.readOptional('data', path),
-      leader: leaderOf(root),
+      container: root.readOptional('container', shortName('a container')),
+      data: root.readOptional('data', path)?.replace(/(?<=.)\/+$/, '') ?? null,
+      leader: leaderOf(root, labels),
     }
   })
 }
@@ -79,12 +96,30 @@ export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, '
 function labelsOf(map: PlanMap, key: string): Record<string, string> {
   const labels = map.openMap(key)
   if (!labels || labels.keys.length === 0) missing(map, key, 'labels that select the pods', `${key}: { app: etcd }`)
-  return Object.fromEntries((labels?.keys ?? []).map((label) => [label, writtenText(labels!.node(label)) ?? '']))
+  return Object.fromEntries((labels?.keys ?? []).map((label) => [label, labelIn(labels!, label)]))
 }
 
-function leaderOf(root: PlanMap): LeaderTarget {
+/** Returns a label's value as it is written: `1.10` and `no` are texts here. */
+function labelIn(labels: PlanMap, key: string): string {
+  const value = writtenText(labels.node(key))
+  const refuse = (message: string): void => void labels.source.error(labels.at(key), message, null, labels.node(key))
+  const wrong = !LABEL_KEY.test(key) ? key : value !== null && !LABEL_VALUE.test(value) ? value : null
+  if (wrong !== null)
+    refuse(`${JSON.stringify(wrong)} is not valid in a label: use up to 63 letters and digits, with - _ . between them`)
+  else if (value === null) refuse(`the label ${key} needs exactly one value`)
+  return value ?? ''
+}
+
+/** @param common the labels of all pods */
+function leaderOf(root: PlanMap, common: Record<string, string>): LeaderTarget {
   const leader = root.map('leader', { known: ['labels', 'command', 'image'] })
-  if (leader.has('labels')) return { labels: labelsOf(leader, 'labels') }
+  if (leader.has('labels')) {
+    // Followers are the pods that have none of these labels, so those of all pods are left out.
+    const own = Object.entries(labelsOf(leader, 'labels')).filter(([key, value]) => common[key] !== value)
+    if (own.length === 0 && root.source.problems.length === 0)
+      root.source.error('leader.labels', 'all pods have these labels: name one that only the leader has', null)
+    return { labels: Object.fromEntries(own) }
+  }
   return { command: leader.read('command', command) ?? '', image: leader.read('image', image) ?? '' }
 }
 

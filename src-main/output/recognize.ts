@@ -103,6 +103,8 @@ const tests: Record<Purpose, Record<string, Test> | Test> = {
   load: isHistory('load'),
   export: {
     'workflow.yaml': isExported,
+    'rights.yaml': begins(/^# Lets the Workflow label the leader's pod\./),
+    'run.sh': begins(/^#!.*\n# Runs workflow\.yaml to its end/),
     'experiment.yaml': isExported,
     'faults.json': has(z.object({ target: z.object({ toxiproxy: z.string() }), nodes: z.array(z.string()) })),
     'faults.py': begins(/^#!.*\n"""Applies the faults of `faults\.json`/),

@@ -110,7 +110,11 @@ function decisionOf(report: Report): string {
         ...alreadyBad(faults),
         ...(end === 'COMPLETED'
           ? []
-          : [end === 'ERRORED' && report.stopped_by ? `${say.endedEarly} (${report.stopped_by})` : say.endedEarly]),
+          : [
+              end === 'ERRORED' && report.stopped_by
+                ? `${say.endedEarly} (${translated(report.stopped_by)})`
+                : say.endedEarly,
+            ]),
       ]
       return say.inconclusive(met, all, why)
     }

@@ -2,11 +2,11 @@
  * Files for other programs are checked with the code of these programs: all plans that ship, exported to each engine,
  * and the pipeline for GitHub. The first run compiles Chaos Mesh's types, which takes minutes.
  */
-import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, type TestContext, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import type { Systems } from '@shared/system/in-plan'
@@ -16,12 +16,11 @@ import { chaosToolkitExperiment } from '../../src-main/export/chaos-toolkit'
 import type { Exported } from '../../src-main/export/exported'
 import { newProxyTarget, parseProxyTarget } from '../../src-main/export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../src-main/export/target'
-import { cacheFolder, inRoot } from '../../src-main/setup/places.mjs'
-import { findOnPath } from '../../src-main/setup/run.mjs'
+import { inRoot } from '../../src-main/setup/places.mjs'
 import { newFolder } from '../folder'
+import { prepared, toolkitPrograms } from './chaos-toolkit'
 
 const ACTIONLINT = 'github.com/rhysd/actionlint/cmd/actionlint@v1.7.12'
-const TOOLKIT = 'chaostoolkit==1.19.0'
 /** Without optimizations, the first compilation takes a third less. */
 const FAST_BUILD = ['-gcflags=all=-N -l -dwarf=false', '-ldflags=-s -w']
 
@@ -33,6 +32,18 @@ const place = newFolder()
 const systems: Systems = (name) => ({
   description: parseDescription(readFileSync(inRoot(`resources/systems/${name}.yaml`), 'utf8')).description!,
 })
+
+const ODD = 'a\rb: 1\u2028c: 2\u0085d: 3\u2029\u001b[0m\u007f\u009f \ufffe 数据 😀'
+/** Its ids are the same in Kubernetes, or those of other templates. */
+const oddPlan = parsePlan(`faultline: 1
+title: Odd
+cluster: { nodes: 3 }
+timeline:
+${['a_1', 'A-1', 'a-1-2', 'a-1-fault', 'timeline', 'find-leader-1', '"1e3"', '"no"']
+  .map((id, index) => `  - { id: ${id}, at: ${index}s, for: 500ms, fault: latency, latency: 5ms, target: follower }`)
+  .join('\n')}
+`).plan!
+oddPlan.title = ODD
 
 /** Exports all plans that ship and have a counterpart, and returns the paths. */
 function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] {
@@ -56,20 +67,6 @@ function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] 
   })
 }
 
-/** Runs a command that may have to download something. Without a network, the test is skipped. */
-function prepared(
-  context: TestContext,
-  command: string,
-  words: readonly string[],
-  cwd?: string,
-): SpawnSyncReturns<string> {
-  if (findOnPath(command) === null && !command.includes('/')) context.skip(`${command} is not installed`)
-  const ended = spawnSync(command, words, { cwd, encoding: 'utf8' })
-  if (/dial tcp|no such host|Temporary failure|Could not find a version/.test(ended.stderr))
-    context.skip('the checking program can’t be downloaded')
-  return ended
-}
-
 it('actionlint accepts the pipeline for GitHub', (context) => {
   expect(prepared(context, 'go', ['run', ...FAST_BUILD, ACTIONLINT, inRoot('resources/ci/github.yml')])).toMatchObject({
     status: 0,
@@ -86,15 +83,17 @@ it('Chaos Mesh accepts each exported workflow', (context) => {
     chaosMeshWorkflow(plan, plan.seed, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD'),
   )
   expect(workflows.length).toBeGreaterThan(20)
-  expect(spawnSync(validator, workflows, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
+  const odd = join(place, 'odd.yaml')
+  const target = newKubernetesTarget(oddPlan)
+    .replace('namespace: staging', 'namespace: no')
+    .replace('{ app: etcd }', '{ on: yes, y: 1_000, version: 1.10, mode: 0755, size: 1e3, day: 2026-03-04 }')
+  const { files } = chaosMeshWorkflow(oddPlan, 1, parseKubernetesTarget(target, oddPlan).value!, ODD)
+  writeFileSync(odd, files['workflow.yaml']!)
+  expect(spawnSync(validator, [...workflows, odd], { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })
 
 it('the Chaos Toolkit accepts each exported experiment', (context) => {
-  const python = join(cacheFolder(), TOOLKIT)
-  if (!existsSync(join(python, 'bin', 'chaos'))) {
-    expect(prepared(context, 'python3', ['-m', 'venv', python])).toMatchObject({ status: 0 })
-    expect(prepared(context, join(python, 'bin', 'pip'), ['install', '--quiet', TOOLKIT])).toMatchObject({ status: 0 })
-  }
+  const programs = toolkitPrograms(context)
   const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
   const experiments = exported('experiment.yaml', (plan) =>
     chaosToolkitExperiment(plan, plan.seed, parseProxyTarget(newProxyTarget(null)).value!, script, 'HELD'),
@@ -107,6 +106,19 @@ for file in sys.argv[1:]:
     os.chdir(os.path.dirname(file))
     ensure_experiment_is_valid(load_experiment(file))`
   expect(() =>
-    execFileSync(join(python, 'bin', 'python3'), ['-c', checked, ...experiments], { stdio: 'pipe' }),
+    execFileSync(join(programs, 'python3'), ['-c', checked, ...experiments], { stdio: 'pipe' }),
   ).not.toThrow()
 })
+
+it.for([ODD, 'no', '1_000', '12:30', '=', '2026-03-04', ' a\nb '])(
+  'Python reads the title %j as it is',
+  (title, context) => {
+    const target = parseProxyTarget(newProxyTarget(null)).value!
+    const { files } = chaosToolkitExperiment({ ...oddPlan, title }, 1, target, '', null)
+    const convert = 'import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin.buffer), sys.stdout)'
+    const python = join(toolkitPrograms(context), 'python3')
+    const experiment = JSON.parse(String(execFileSync(python, ['-c', convert], { input: files['experiment.yaml'] })))
+    expect(experiment.title).toBe(title)
+    expect(Object.keys(experiment)[0]).toBe('version')
+  },
+)

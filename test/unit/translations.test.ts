@@ -32,7 +32,7 @@ const ENGLISH_TEXTS = [
   /^(?:1px solid|not found$|per second$|Vault \(integrated storage\))/, // a style, a page that is missing, a unit
   /^(?:"leader elected"|(?:leader or )?‹1› of followers|\[async, sync\]|faults?: .*)$/, // what to write in a plan
   /^(?:‹1› (?:goes on|begins|ends)|‹1›, exported by Faultline|Observed with Faultline: ‹1›|There is a leader, and Toxiproxy answers|undo all faults)$/, // in an exported experiment
-  /^(?:Run it in this folder: chaos run|To stop early and undo all faults: kubectl)/, // the same
+  /^(?:Run it in this folder: chaos run)/, // the same
   /^(?:the body must be \{"add"|The header "Authorization|Unknown path ‹1›\. Use POST|‹1› did not start; it is)/, // answers to HTTP requests
   /^(?:scenario verdicts|recovery table)/, // marks in a page of the handbook
   /^(?:judge: |list of runs: |an object with |This component must|no PDF was requested|the page has no markers|‹1› and ‹2› values: at most)/, // mistakes in the code

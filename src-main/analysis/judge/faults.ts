@@ -189,7 +189,8 @@ function whyNotShown(own: readonly FaultEvent[]): string | null {
   if (has('observed')) return size?.isWeaker ? 'it was weaker than configured' : null
   const failed = own.find((event) => event.stage === 'failed')
   if (failed) return failed.detail ?? 'it failed'
-  if (has('acknowledged')) return 'its effect was not observed'
+  const acknowledged = own.find((event) => event.stage === 'acknowledged')
+  if (acknowledged) return acknowledged.detail ?? 'its effect was not observed'
   return has('requested') ? 'its calls were never acknowledged' : 'it never started'
 }
 

@@ -5,7 +5,8 @@ import { reportFormatNames } from '@shared/result/formats'
 import { type Clock, readHistory, sortByStart } from '@shared/run/history'
 import type { Operation } from '@shared/run/operation'
 import { Archive } from '../../engine/archive'
-import { judgeRecorded, type Recorded } from '../../engine/elsewhere/judge'
+import { type Recorded, spanOfHistory } from '../../engine/elsewhere/history'
+import { judgeRecorded } from '../../engine/elsewhere/judge'
 import { REPORT_FILES } from '../../engine/run/files'
 import { readJournal } from '../../export/journal'
 import { requireOutput } from '../../output/write'
@@ -24,7 +25,8 @@ export const judge: Verb = {
   help: [
     '  --plan PLAN          the plan that was exported',
     '  --history FILE       all requests, with times since 1970, as `faultline load` writes them',
-    '  --journal FILE       when each fault began and ended: journal.json of the Chaos Toolkit, or `kubectl get workflownodes -o json`',
+    '  --journal FILE       when each fault began and ended: journal.json of the Chaos Toolkit, or `kubectl get workflownodes,events -o json`',
+    '  --workflow NAME      the Workflow of Chaos Mesh in the journal, if it was renamed',
     setHelp,
     '  --variant NAME       judge by the values of this variant',
     "  --seed N             the seed of the export, if it wasn't the plan's",
@@ -36,10 +38,12 @@ export const judge: Verb = {
     const { text: planText, plan } = readPlan(named('plan'), sets, values.variant)
     const seed = seedFor(plan, values.seed)
     const load = readLoad(named('history'))
-    const faults = readJournal(
-      readText(named('journal')),
-      unfold(plan, seed).map(({ id }) => id),
-    )
+    const faults = readJournal(readText(named('journal')), {
+      title: plan.title,
+      ids: unfold(plan, seed).map(({ id }) => id),
+      span: spanOfHistory(load),
+      workflow: values.workflow === undefined ? null : String(values.workflow),
+    })
     if (values.out !== undefined) requireOutput(resolve(String(values.out)), 'result', REPORT_FILES)
     const save = await exporter(values, reportFormatNames, render, 'result')
     using archive = await Archive.open()

@@ -63,7 +63,7 @@ export const load: Verb = {
     const sent = await sendLoad(plan, seedFor(plan, values.seed), addresses, data, over, {
       started() {
         out.line('The load begins.')
-        if (typeof values.with === 'string') experiment = ended(values.with).catch(fail)
+        if (typeof values.with === 'string') experiment = ended(values.with).then(warnIfEarly(plan, out.line), fail)
         return experiment
       },
       settled: progress(out.line),
@@ -113,6 +113,16 @@ async function ended(command: string): Promise<void> {
       `The command ended with code ${code}: ${command}`,
       'The history is not complete: repeat the experiment.',
     )
+}
+
+/** Returns what to call when the command has ended. One such as `kubectl apply` only starts the experiment. */
+function warnIfEarly({ phases }: Plan, print: (line: string) => void): () => void {
+  const dueMs = performance.now() + phases.warmupMs + phases.baselineMs
+  return () => {
+    if (performance.now() >= dueMs) return
+    print('The command has ended before the faults are due, so the load may end too early.')
+    print('Use one that waits for the experiment: for Chaos Mesh, `sh run.sh`.')
+  }
 }
 
 /** Prints every few seconds how many requests succeeded since the last line. */

@@ -5,9 +5,9 @@
 import { join } from 'node:path'
 import { drawTarget, targetStream } from '@shared/plan/draw'
 import { applyEdits, setValue } from '@shared/plan/edit'
-import { parsePlan } from '@shared/plan/parse'
-import { faultTimes } from '@shared/plan/phases'
+import { faultTimes, longestElectionTimeoutMs, planDurationMs, recoveryHoldMs } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
+import { PHASE_MAX_MS } from '@shared/plan/sections/timeline'
 import { unfold } from '@shared/plan/unfold'
 import type { EventDetails, RunEvent } from '@shared/run/event'
 import type { Operation, OperationRecord } from '@shared/run/operation'
@@ -15,7 +15,7 @@ import { ELSEWHERE } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 import { VERSION } from '@shared/version'
 import { judgeInWorker } from '../../analysis/judge/judge-in-worker'
-import type { FaultMoment } from '../../export/journal'
+import type { FaultMoment } from '../../export/journal-entries'
 import { newRunId } from '../../store/runs'
 import type { Store } from '../../store/store'
 import { checkValue } from '../../workload/value'
@@ -24,24 +24,17 @@ import type { DataFolder } from '../processes/paths'
 import { writeRunFiles } from '../run/files'
 import { hostWith } from '../run/host'
 import type { RunResult } from '../run/run'
+import { checkSameTime, type Recorded, spanOfHistory, whyIncomplete, witnessed } from './history'
 
 const NS_PER_MS = 1e6
-
-export interface Recorded {
-  plan: Plan
-  planText: string
-  seed: number
-  /** times in ns since `startedWallMs` */
-  operations: readonly Operation[]
-  startedWallMs: number
-  faults: readonly FaultMoment[]
-}
+/** An experiment that begins early leaves at least this much of the baseline. */
+const BASELINE_MIN_MS = 2_000
 
 /**
- * An experiment elsewhere needs time to start. Its first fault then begins later than planned, and so do the phases
- * after the baseline.
+ * An experiment elsewhere keeps no exact time. It needs a while to start, and each fault can delay the next.
  *
- * @returns the plan with a baseline that is longer by this time
+ * @returns the plan with phases that contain the faults: the baseline ends later or earlier with the first fault, and
+ *   the phase `faults` is longer if the last one ended late
  */
 export function asItRan({
   plan,
@@ -50,26 +43,62 @@ export function asItRan({
   startedWallMs,
   faults,
 }: Recorded): Pick<Recorded, 'plan' | 'planText'> {
-  const lateMs = unfold(plan, seed).flatMap((spec) => {
+  const { warmupMs, baselineMs, faultsMs } = plan.phases
+  const timed = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
-    return moment && spec.when === null ? [moment.requestedMs - startedWallMs - faultTimes(spec, plan).atMs] : []
+    if (!moment) return []
+    const [fromMs, toMs] = [moment.requestedMs, moment.endedMs ?? moment.effectiveMs].map((ms) => ms - startedWallMs)
+    return [{ spec, planned: faultTimes(spec, plan), fromMs: fromMs!, toMs: toMs! }]
   })
-  const addedMs = Math.round(Math.min(...lateMs))
-  if (!(addedMs > 0) || !Number.isFinite(addedMs)) return { plan, planText }
-  const changed = applyEdits(planText, [
-    (text) => setValue(text, 'phases.baseline', `${plan.phases.baselineMs + addedMs}ms`),
-  ])
-  return { plan: parsePlan(changed).plan ?? plan, planText: changed }
+  const beginMs = warmupMs + baselineMs
+  const late = timed.filter(({ spec }) => spec.when === null).map(({ fromMs, planned }) => fromMs - planned.atMs)
+  const early = timed.filter(({ planned }) => planned.atMs >= beginMs).map(({ fromMs }) => fromMs - beginMs)
+  const lateMs = late.length === 0 ? 0 : Math.max(0, Math.round(Math.min(...late)))
+  const earlyMs = Math.max(Math.floor(Math.min(0, ...early)), Math.min(0, BASELINE_MIN_MS - baselineMs))
+  const shiftMs = earlyMs < 0 ? earlyMs : lateMs
+  const ends = timed.filter(({ planned }) => planned.untilMs <= beginMs + faultsMs).map(({ toMs }) => toMs)
+  const addedMs = Math.ceil(Math.max(0, ...ends.map((toMs) => toMs - (beginMs + shiftMs + faultsMs))))
+  // The monkey would draw further faults for a longer phase.
+  const longer = plan.monkey?.phase === 'faults' ? 'recovery' : 'faults'
+  const phases = {
+    ...plan.phases,
+    baselineMs: Math.min(PHASE_MAX_MS, baselineMs + shiftMs),
+    [`${longer}Ms`]: Math.min(PHASE_MAX_MS, plan.phases[`${longer}Ms`] + addedMs),
+  }
+  const edits = (['baseline', longer] as const)
+    .filter((phase) => phases[`${phase}Ms`] !== plan.phases[`${phase}Ms`])
+    .map((phase) => (text: string) => setValue(text, `phases.${phase}`, `${phases[`${phase}Ms`]}ms`))
+  return { plan: { ...plan, phases }, planText: applyEdits(planText, edits) }
 }
 
-/** @param dir folder for the run's files; null = `runs/<id>` in the data folder */
+/**
+ * Returns until when the history has to last, in ms since 1970: as long as planned, and long enough after the last
+ * fault to show a recovery.
+ */
+function neededUntilMs(planned: Plan, { plan, startedWallMs, faults }: Recorded): number {
+  const endMs = startedWallMs + planDurationMs(plan)
+  const lastMs = Math.max(...faults.map(({ endedMs }) => endedMs ?? endMs))
+  const holdMs = recoveryHoldMs(longestElectionTimeoutMs(plan.cluster.raft))
+  const plannedMs = Math.min(planDurationMs(planned), planDurationMs(plan))
+  return Math.max(startedWallMs + plannedMs, Math.min(endMs, lastMs + holdMs))
+}
+
+/**
+ * @param dir folder for the run's files; null = `runs/<id>` in the data folder
+ * @throws FaultlineError if journal and history are of different times
+ */
 export async function judgeRecorded(
   given: Recorded,
   store: Store,
   data: DataFolder,
   dir: string | null,
 ): Promise<RunResult> {
-  const recorded = { ...given, ...asItRan(given) }
+  checkSameTime(given)
+  const { toMs: lastMs } = spanOfHistory(given)
+  const inside = given.faults.filter(({ requestedMs }) => requestedMs <= lastMs)
+  const ran = { ...given, ...asItRan({ ...given, faults: inside }) }
+  const recorded = { ...ran, faults: witnessed(ran) }
+  const stoppedBy = whyIncomplete(recorded, neededUntilMs(given.plan, recorded))
   const { plan, planText, seed, startedWallMs } = recorded
   const run = newRunId(startedWallMs, Math.random)
   const operations = recorded.operations.map((operation) => recordOf(operation, plan))
@@ -87,7 +116,14 @@ export async function judgeRecorded(
   })
   store.append(run, 'operations', operations)
   store.append(run, 'events', eventsOf(recorded, endedNs))
-  store.closeRun(run, { end: 'COMPLETED', stoppedBy: null, invalid: [], notSent: 0, loadStartNs: 0, endedNs })
+  store.closeRun(run, {
+    end: stoppedBy === null ? 'COMPLETED' : 'ERRORED',
+    stoppedBy,
+    invalid: [],
+    notSent: 0,
+    loadStartNs: 0,
+    endedNs,
+  })
   const model = await judgeInWorker({ database: data.database, run }, plan)
   store.saveModel(run, model)
   return { model, htmlPath: writeRunFiles(model, store, { traces: null }, dir ?? join(data.runs, run)) }
@@ -108,7 +144,7 @@ function recordOf(operation: Operation, { loads }: Plan): OperationRecord {
   }
 }
 
-/** The roles of the nodes are unknown. A fault took effect when its engine says so: nothing here measured it. */
+/** The roles of the nodes are unknown. A fault counts as observed only with evidence, which its event names. */
 function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: number): RunEvent[] {
   const nodes = plan.cluster.nodes.flatMap(({ id }): RunEvent[] => [
     { atNs: 0, kind: 'node-started', node: id, pid: 0 },
@@ -117,7 +153,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
   const happened = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
     if (!moment) return []
-    const { requestedMs, effectiveMs, endedMs, failure, roles } = moment
+    const { requestedMs, effectiveMs, endedMs, evidence, undoFailure, roles } = moment
     const targets = targetsOf(spec, plan, seed, roles)
     const event = (
       wallMs: number,
@@ -133,13 +169,15 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
       ...(roles && { roles }),
       ...(detail !== undefined && { detail }),
     })
-    return [
-      event(requestedMs, 'requested'),
-      ...(failure === undefined
-        ? [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed')]
-        : [event(effectiveMs, 'failed', failure)]),
-      ...(endedMs === null ? [] : [event(endedMs, 'undone'), event(endedMs, 'observed-gone')]),
-    ]
+    const effect = {
+      applied: [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed', evidence.text)],
+      scheduled: [event(effectiveMs, 'acknowledged', evidence.text)],
+      failed: [event(effectiveMs, 'failed', evidence.text)],
+    }[evidence.kind]
+    const lastMs = Math.max(effectiveMs, startedWallMs + endedNs / NS_PER_MS)
+    const end =
+      endedMs !== null ? [event(endedMs, 'undone')] : undoFailure ? [event(lastMs, 'failed', undoFailure)] : []
+    return [event(requestedMs, 'requested'), ...effect, ...end]
   })
   return [
     { atNs: 0, kind: 'load-start' } as RunEvent,

@@ -13,20 +13,21 @@ import { namedTargets, openEntry, type Parts, readFault } from './entry'
 import { planPhases } from './fields'
 
 const HOUR_MS = 3_600_000
+export const PHASE_MAX_MS = HOUR_MS
 const REPEAT_MAX = 100
 
 const fields = {
   warmup: {
-    ...duration({ help: 'load runs, but nothing counts yet', min: 0, max: HOUR_MS, usual: 's' }),
+    ...duration({ help: 'load runs, but nothing counts yet', min: 0, max: PHASE_MAX_MS, usual: 's' }),
     initial: 5000,
   },
   baseline: {
-    ...duration({ help: 'steady state for comparison', min: 1000, max: HOUR_MS, usual: 's' }),
+    ...duration({ help: 'steady state for comparison', min: 1000, max: PHASE_MAX_MS, usual: 's' }),
     initial: 10_000,
   },
-  faults: { ...duration({ help: 'faults are injected', min: 1000, max: HOUR_MS, usual: 's' }), initial: 30_000 },
+  faults: { ...duration({ help: 'faults are injected', min: 1000, max: PHASE_MAX_MS, usual: 's' }), initial: 30_000 },
   recovery: {
-    ...duration({ help: 'time after the faults in which the cluster recovers', min: 0, max: HOUR_MS, usual: 's' }),
+    ...duration({ help: 'time after the faults in which the cluster recovers', min: 0, max: PHASE_MAX_MS, usual: 's' }),
     initial: 15_000,
   },
 }

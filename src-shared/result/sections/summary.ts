@@ -1,5 +1,6 @@
 /** The first part of a result: verdict, expectations, key figures and timeline. */
 import { words } from '../../languages'
+import { translated } from '../../languages/translated'
 import { shipped } from '../../languages/shipped'
 import type { Report, ReportModel } from '../../run/report'
 import {
@@ -31,7 +32,10 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
       tone: headlineTones[headline],
       sign: headlineSigns[headline],
       sentence: reasonOf(report),
-      end: say.run(report.end, report.stopped_by),
+      end: say.run(
+        report.end,
+        report.end === 'ERRORED' && report.stopped_by ? translated(report.stopped_by) : report.stopped_by,
+      ),
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),

@@ -90,7 +90,7 @@ it('a plan is exported, its load and faults reach another cluster, and the verdi
     '--json',
   )
   const report = JSON.parse(judged.stdout)
-  expect(report).toMatchObject({
+  expect(report, report.summary).toMatchObject({
     verdict: 'HELD',
     lost_writes: 0,
     linearizable: { verdict: 'ok' },

@@ -19,7 +19,8 @@ const began = (id: string, atMs: number) => ({
   id,
   requestedMs: 1_000_000 + atMs,
   effectiveMs: 1_000_100 + atMs,
-  endedMs: null,
+  endedMs: null as number | null,
+  evidence: { kind: 'applied' as const, text: '' },
 })
 const ran = (...faults: ReturnType<typeof began>[]) =>
   asItRan({ plan, planText, seed: 1, operations: [], startedWallMs: 1_000_000, faults })
@@ -33,4 +34,14 @@ it('the baseline is longer by the delay of the fault that was least late', () =>
 it('is as planned if no fault was late, or none began', () => {
   expect(ran(began('cut-1', 4_500), began('cut-2', 6_700)).planText).toBe(planText)
   expect(ran().planText).toBe(planText)
+})
+
+it('the phase of the faults lasts until the last one has ended', () => {
+  const { plan: moved, planText: text } = ran(began('cut-1', 4_500), { ...began('cut-2', 9_000), endedMs: 1_010_000 })
+  expect(phaseTimes(moved).map(({ fromMs }) => fromMs)).toEqual([0, 1_000, 4_000, 10_000])
+  expect(parsePlan(text).plan!.phases).toEqual(moved.phases)
+})
+
+it('the baseline ends before a fault that came early', () => {
+  expect(ran(began('cut-1', 3_200)).plan.phases.baselineMs).toBe(2_200)
 })

@@ -1,7 +1,7 @@
 /** Exports of plans to other engines. `integration/exports` checks the same files with the engines' own code. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
 import { expand } from '@shared/plan/expand'
 import type { Plan } from '@shared/plan/plan'
 import { parseTemplate } from '@shared/plan/set'
@@ -38,7 +38,10 @@ describe('an export to Chaos Mesh', () => {
   it('waits as long as the plan, finds the leader, and then injects the fault for its duration', () => {
     const plan = withTimeline('  - { id: crash-1, at: 2s, for: 5s, fault: crash, target: leader }')
     const templates = templatesOf(plan)
-    expect(templates.get('crash-1')!.children).toEqual(['crash-1-wait', 'find-leader', 'crash-1-fault'])
+    expect(templates.get('crash-1')!.children).toEqual(['crash-1-wait', 'find-leader-1'])
+    expect(templates.get('find-leader-1')!['conditionalBranches']).toEqual([
+      { target: 'crash-1-fault', expression: 'exitCode == 0' },
+    ])
     expect(templates.get('crash-1-wait')!.deadline).toBe(`${expand(plan, 1).schedule[0]!.at_ms! / 1000}s`)
     expect(templates.get('crash-1-fault')).toMatchObject({
       deadline: '5s',
@@ -84,9 +87,8 @@ describe('an export to Chaos Mesh', () => {
       'bandwidth, rate: 100KB/s',
       '1 of followers',
       {
-        mode: 'fixed',
-        value: '1',
-        selector: { expressionSelectors: [{ key: 'faultline-role', operator: 'NotIn', values: ['leader'] }] },
+        selector: { labelSelectors: { 'faultline/f': 'drawn' } },
+        target: { selector: { expressionSelectors: [{ key: 'faultline/f', operator: 'NotIn', values: ['drawn'] }] } },
         bandwidth: { rate: '100kbps' },
       },
     ],
@@ -101,16 +103,106 @@ describe('an export to Chaos Mesh', () => {
   it('lists what it leaves out first, at the top of the file', () => {
     const { notes, files } = workflowOf(
       withTimeline(
-        '  - { id: crash-1, at: 1s, for: 1s, fault: crash, target: leader }\n  - { id: pause-1, at: 3s, for: 1s, fault: pause, target: n1 }',
+        '  - { id: crash-1, at: 1s, for: 2s, fault: crash, target: leader }\n  - { id: pause-1, at: 3s, for: 1s, fault: pause, target: n1 }',
       ),
     )
     expect(noteLines(notes)).toEqual([
       'not exported: pause-1: pause: Chaos Mesh has no such fault',
       'not exported: load: Chaos Mesh sends no load and judges nothing',
-      'differs: crash-1: the container is replaced until the fault ends, and not killed with SIGKILL',
+      expect.stringMatching(/^differs: crash-1: .* SIGTERM, not SIGKILL.* no election is measured/),
       expect.stringMatching(/^differs: leader: its image in target.yaml is only an example/),
     ])
     expect(files['workflow.yaml']).toMatch(/^# T, exported by Faultline\n# not exported: pause-1/)
+  })
+
+  const entry = (fault: string, times = 'at: 1s, for: 2s'): Plan =>
+    withTimeline(`  - { id: f, ${times}, fault: ${fault} }`)
+
+  it('lets Chaos Mesh draw a follower that crashes', () => {
+    expect(templatesOf(entry('crash, target: 1 of followers')).get('f-fault')!['podChaos']).toMatchObject({
+      mode: 'fixed',
+      value: '1',
+      selector: { expressionSelectors: [{ key: 'faultline-role', operator: 'NotIn', values: ['leader'] }] },
+    })
+  })
+
+  it.each(['any', '1 of zone(a)'])(
+    'names the pod that a run draws for %s, and only the others as its peers',
+    (target) => {
+      const plan = entry(`latency, latency: 9ms, target: "${target}"`)
+      const drawn = `etcd-${Number(expand(plan, 1).schedule[0]!.target[1]) - 1}`
+      expect(templatesOf(plan).get('f-fault')!['networkChaos']).toMatchObject({
+        selector: { pods: { staging: [drawn] } },
+        target: { selector: { pods: { staging: ['etcd-0', 'etcd-1', 'etcd-2'].filter((pod) => pod !== drawn) } } },
+      })
+    },
+  )
+
+  it('says that a drawn follower loses a direction if no task can label it', () => {
+    const plan = entry('latency, latency: 9ms, target: follower')
+    const written = newKubernetesTarget(plan).replace(/^leader:[^]*/m, 'leader: { labels: { app: etcd, role: a } }')
+    const { notes, files } = chaosMeshWorkflow(plan, 1, parseKubernetesTarget(written, plan).value!, null)
+    expect(noteLines(notes)).toContainEqual(expect.stringMatching(/^differs: f: .* one direction only/))
+    expect(Object.keys(files)).toEqual(['workflow.yaml', 'run.sh'])
+    expect(files['workflow.yaml']).not.toContain('key: app') // no pod would be a follower
+  })
+
+  it('leaves out a link to a numbered follower', () => {
+    expect(workflowOf(entry('latency, latency: 9ms, target: "leader->follower#2"')).faults).toBe(0)
+  })
+
+  it.each([
+    ['for: 500ms', '2s', 'it lasts up to 2s instead of 500ms'],
+    ['for: 2.5s', '3s', 'it lasts up to 3s instead of 2500ms'],
+    ['for: 9s, restart: 4s', '4s', null],
+  ])('gives a crash with %s the deadline %s', (times, deadline, note) => {
+    const plan = entry('crash, target: n1', `at: 1s, ${times}`)
+    expect(templatesOf(plan).get('f-fault')!.deadline).toBe(deadline)
+    expect(workflowOf(plan).files['workflow.yaml']!.match(/it lasts [^,]*/)?.[0] ?? null).toBe(note)
+  })
+
+  it("grants the task's service account the right to change the cluster's pods, and no others", () => {
+    const rights = workflowOf(entry('crash, target: leader')).files['rights.yaml']!
+    const [role, binding] = parseAllDocuments(rights).map((document) => document.toJS())
+    expect(role.rules).toMatchObject([
+      { verbs: ['get', 'list'] },
+      { verbs: ['patch'], resourceNames: ['etcd-0', 'etcd-1', 'etcd-2'] },
+    ])
+    expect(binding).toMatchObject({
+      roleRef: { name: role.metadata.name },
+      subjects: [{ name: 'default', namespace: 'staging' }],
+    })
+  })
+
+  it.each([
+    ['{ app: }', 'needs exactly one value'],
+    ['{ app: [a, b] }', 'needs exactly one value'],
+    ['{ app: { a: b } }', 'needs exactly one value'],
+    [`{ app: "a' $(id)" }`, 'is not valid in a label'],
+    ['{ app: "a,b" }', 'is not valid in a label'],
+    [`{ app: ${'a'.repeat(64)} }`, 'is not valid in a label'],
+    ['{ "a b": c }', 'is not valid in a label'],
+    ['{ a/b/c: d }', 'is not valid in a label'],
+    ['{ app.kubernetes.io/name: Etcd_3.6, empty: "" }', null],
+  ])('checks the labels %s', (labels, problem) => {
+    const plan = withTimeline('')
+    const { problems } = parseKubernetesTarget(
+      newKubernetesTarget(plan).replace('{ app: etcd }', () => labels),
+      plan,
+    )
+    expect(problems).toMatchObject(problem ? [{ line: 4, message: expect.stringContaining(problem) }] : [])
+  })
+
+  it('writes labels that YAML 1.1 reads as texts', () => {
+    const plan = entry('crash, target: leader')
+    const written = newKubernetesTarget(plan).replace('{ app: etcd }', '{ on: yes, version: 1.10, count: 1_0 }')
+    const { files } = chaosMeshWorkflow(plan, 1, parseKubernetesTarget(written, plan).value!, null)
+    const { templates } = parse(files['workflow.yaml']!, { version: '1.1' }).spec
+    expect(templates.at(-1).podChaos.selector.labelSelectors).toMatchObject({
+      on: 'yes',
+      version: '1.10',
+      count: '1_0',
+    })
   })
 
   it('explains errors in the target with their position', () => {
@@ -154,6 +246,27 @@ describe('an export to the Chaos Toolkit', () => {
       nodes: ['n1', 'n2', 'n3'],
       faults: { 'cut-1': { needsLeader: true, steps: [{ calls: fault!.calls }], undo: fault!.undo } },
     })
+  })
+
+  it('lets the Toolkit wait while a node is down, so that later actions keep their times', () => {
+    const { files } = experimentOf(withTimeline('  - { id: f, at: 0s, for: 5s, fault: restart, down: 2s, target: n1 }'))
+    const { method } = parse(files['experiment.yaml']!) as { method: { pauses: { before: number } }[] }
+    expect(method.slice(1).map(({ pauses }) => pauses.before)).toEqual([2, 3])
+  })
+
+  it('says that delays do not add up, and leaves out a role in a zone', () => {
+    const { notes } = experimentOf(
+      withTimeline(`  - { id: a, at: 0s, for: 5s, fault: latency, latency: 9ms, target: n1 }
+  - { id: b, at: 4s, for: 2s, fault: latency, latency: 9ms, target: n1 }
+  - { id: c, at: 7s, for: 2s, fault: latency, latency: 9ms, target: n1 }
+  - { id: d, at: 9s, for: 2s, fault: pause, target: "1 of (followers and zone(a))" }`),
+    )
+    expect(notes.map(({ what, isLost }) => [what, isLost])).toEqual([
+      ['d', true],
+      ['a', false],
+      ['b', false],
+      ['load', true],
+    ])
   })
 })
 

@@ -213,8 +213,8 @@ export const commands = messagesOf({
   'the plan that was exported': '当时导出的计划',
   'all requests, with times since 1970, as `faultline load` writes them':
     '全部请求，时间从 1970 年算起，即 `faultline load` 写出的文件',
-  'when each fault began and ended: journal.json of the Chaos Toolkit, or `kubectl get workflownodes -o json`':
-    '每个故障的起止时间：Chaos Toolkit 的 journal.json，或 `kubectl get workflownodes -o json`',
+  'when each fault began and ended: journal.json of the Chaos Toolkit, or `kubectl get workflownodes,events -o json`':
+    '每个故障的起止时间：Chaos Toolkit 的 journal.json，或 `kubectl get workflownodes,events -o json`',
   'judge by the values of this variant': '按这个变体的取值评判',
   "the seed of the export, if it wasn't the plan's": '导出时用的种子，如果不是计划中的种子',
   'write report.json, report.html and history.jsonl to DIR (default: runs/RUN in the data folder)':

@@ -1,0 +1,177 @@
+/**
+ * Compares a journal with the history of requests. Both come from other computers, and may not belong together.
+ *
+ * This decides what the records of the run claim about each fault. The verdict on these records is the judge's.
+ */
+import { FaultlineError } from '@shared/failure'
+import { drawTarget, symbolicView, targetStream } from '@shared/plan/draw'
+import { faultOf } from '@shared/plan/faults'
+import { longestDeadlineMs, totalRatePerS } from '@shared/plan/loads'
+import { membersOf } from '@shared/plan/outage'
+import { faultTimes } from '@shared/plan/phases'
+import type { FaultSpec, Plan } from '@shared/plan/plan'
+import { unfold } from '@shared/plan/unfold'
+import { formatDuration } from '@shared/plan/units'
+import { type Operation, READ_BACK } from '@shared/run/operation'
+import { seededRandom } from '@shared/stats/random'
+import { activeMs } from '../../export/exported'
+import type { Evidence, FaultMoment } from '../../export/journal-entries'
+import { type Span, spanOf, spanText, timeText } from '../../export/journal-times'
+
+export interface Recorded {
+  plan: Plan
+  planText: string
+  seed: number
+  /** ascending `start_ns`; times in ns since `startedWallMs` */
+  operations: readonly Operation[]
+  startedWallMs: number
+  faults: readonly FaultMoment[]
+}
+
+type Load = Pick<Recorded, 'operations' | 'startedWallMs'>
+
+/** A request from its start to its answer, or to its client's time limit. */
+interface Sent extends Span {
+  isOk: boolean
+}
+
+/** Journals may count whole seconds. */
+const PRECISION_MS = 1_000
+/** This many requests in a row are no accident: if they fail it is an outage, and if they succeed there is none. */
+const IN_A_ROW = 5
+const QUARTER_HOUR_MS = 900_000
+
+/** Returns the time of the load. Reading the keys back after it doesn't count. */
+export function spanOfHistory({ operations, startedWallMs }: Load): Span {
+  const lastNs = operations.findLast(({ client }) => client !== READ_BACK)?.start_ns ?? 0
+  return { fromMs: startedWallMs, toMs: startedWallMs + lastNs / 1e6 }
+}
+
+/** @throws FaultlineError if a fault began before the history, or all of them after it */
+export function checkSameTime(recorded: Recorded): void {
+  const { faults, plan, seed } = recorded
+  const history = spanOfHistory(recorded)
+  const isBefore = faults.some(({ requestedMs }) => requestedMs < history.fromMs - PRECISION_MS)
+  if (faults.length === 0 || (!isBefore && faults.some(({ requestedMs }) => requestedMs <= history.toMs))) return
+  const journal = spanOf(faults.flatMap(({ requestedMs, endedMs }) => [requestedMs, endedMs ?? requestedMs]))
+  const plannedMs = Math.min(...unfold(plan, seed).map((spec) => faultTimes(spec, plan).atMs))
+  const offMs = journal.fromMs - history.fromMs - plannedMs
+  const zoneMs = Math.round(offMs / QUARTER_HOUR_MS) * QUARTER_HOUR_MS
+  const isZone = zoneMs !== 0 && Math.abs(zoneMs) <= 14 * 3_600_000 && Math.abs(offMs - zoneMs) < 60_000
+  const zone = `${zoneMs < 0 ? '-' : '+'}${timeText(Math.abs(zoneMs)).slice(11, 16)}`
+  throw new FaultlineError(
+    'usage',
+    `The faults lie outside the history: the journal covers ${spanText(journal)}, and the history ${spanText(history)}.`,
+    isZone
+      ? `Times without a time zone are read as UTC. If the journal has local times, add their zone, probably ${zone}.`
+      : 'Use the journal and the history of the same experiment, and check the clocks of both computers.',
+  )
+}
+
+/**
+ * Returns why the history is not complete; null = it is.
+ *
+ * @param untilMs up to when the plan needs requests; ms since 1970
+ */
+export function whyIncomplete(recorded: Recorded, untilMs: number): string | null {
+  const history = spanOfHistory(recorded)
+  const silenceMs = longestSilenceMs(recorded)
+  if (history.toMs + silenceMs < untilMs)
+    return `the history covers ${spanText(history)}, and the experiment ${spanText({ ...history, toMs: untilMs })}`
+  let busyMs = history.fromMs
+  for (const { fromMs, toMs } of sentIn(recorded)) {
+    if (fromMs - busyMs > silenceMs && busyMs < untilMs && fromMs > history.fromMs + recorded.plan.phases.warmupMs)
+      return `the history covers ${spanText(history)}, but has no request in ${spanText({ fromMs: busyMs, toMs: fromMs })}`
+    busyMs = Math.max(busyMs, toMs)
+  }
+  return null
+}
+
+function sentIn({ operations, startedWallMs, plan }: Recorded): Sent[] {
+  const limitNs = longestDeadlineMs(plan) * 1e6
+  return operations
+    .filter(({ client }) => client !== READ_BACK)
+    .map(({ start_ns, end_ns, outcome }) => ({
+      fromMs: startedWallMs + start_ns / 1e6,
+      toMs: startedWallMs + (end_ns ?? start_ns + limitNs) / 1e6,
+      isOk: outcome === 'ok',
+    }))
+}
+
+/** Returns how long a complete history may be without a request: arrivals can be random. */
+function longestSilenceMs({ plan }: Recorded): number {
+  return Math.max(PRECISION_MS, (20 * 1_000) / totalRatePerS(plan))
+}
+
+/** Returns the faults with the evidence that remains beside the history. @param recorded with the phases as they ran */
+export function witnessed(recorded: Recorded): FaultMoment[] {
+  const { faults, plan, seed } = recorded
+  const sent = sentIn(recorded)
+  const outagesMs = outagesIn(sent)
+  const specs = unfold(plan, seed)
+  return faults.map((moment) => {
+    if (moment.evidence.kind === 'failed') return moment
+    const doubt = doubtAbout(
+      moment,
+      specs.find(({ id }) => id === moment.id)!,
+      sent,
+      recorded,
+    )
+    const isSeen = moment.evidence.kind === 'scheduled' && beganOutage(moment, faults, outagesMs)
+    const evidence: Evidence =
+      doubt !== null
+        ? { kind: 'scheduled', text: doubt }
+        : isSeen
+          ? { kind: 'applied', text: 'clients saw an outage begin during this step' }
+          : moment.evidence
+    return { ...moment, evidence }
+  })
+}
+
+/** Returns why the history can't show the effect of a fault, or contradicts it; null = nothing speaks against it. */
+function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[], recorded: Recorded): string | null {
+  const { plan, seed } = recorded
+  const history = spanOfHistory(recorded)
+  const plannedMs = activeMs(spec, plan)
+  const own = { fromMs: moment.requestedMs, toMs: moment.endedMs ?? moment.effectiveMs + plannedMs }
+  const [ownText, historyText] = [spanText(own), spanText(history)]
+  if (own.fromMs > history.toMs) return `it lasted ${ownText}, after the history of ${historyText}`
+  const baselineEndMs = history.fromMs + plan.phases.warmupMs + plan.phases.baselineMs
+  if (['faults', 'recovery'].includes(spec.phase) && own.fromMs < baselineEndMs - PRECISION_MS)
+    return `it lasted ${ownText}, and the history of ${historyText} has no baseline before it`
+
+  const lastedMs = Math.max(0, own.toMs - moment.effectiveMs)
+  const precisionMs = own.toMs % 1_000 === 0 ? PRECISION_MS : 0
+  if (!faultOf(spec.fault).isRemedy && spec.when === null && lastedMs + precisionMs < plannedMs / 2)
+    return `it lasted only ${formatDuration(Math.round(lastedMs))} of the planned ${formatDuration(plannedMs)}`
+
+  const ids = membersOf(plan.cluster.nodes)
+  const { nodes } = drawTarget(spec, symbolicView(ids), seededRandom(seed, targetStream(spec.id)))
+  const stopsAll = ['crash', 'pause'].includes(spec.fault) && nodes.length >= ids.length
+  const within = sent.filter(({ fromMs, toMs }) => toMs >= own.fromMs && fromMs <= own.toMs)
+  const isServed = within.every(({ isOk, fromMs, toMs }) => isOk && toMs - fromMs < Math.min(lastedMs, plannedMs) / 2)
+  return stopsAll && within.length >= IN_A_ROW && isServed
+    ? `it stops every node, but all ${within.length} requests in its time were answered at once`
+    : null
+}
+
+/** Returns when each outage began, in ms since 1970. */
+function outagesIn(sent: readonly Sent[]): number[] {
+  const isOutage = (index: number): boolean =>
+    index + IN_A_ROW <= sent.length && sent.slice(index, index + IN_A_ROW).every(({ isOk }) => !isOk)
+  return sent
+    .filter(({ isOk }, index) => !isOk && sent[index - 1]?.isOk !== false && isOutage(index))
+    .map(({ fromMs }) => fromMs)
+}
+
+/**
+ * Whether clients saw what the journal doesn't show: an outage began while this fault alone was due, and none began
+ * before the first fault.
+ */
+function beganOutage(moment: FaultMoment, all: readonly FaultMoment[], outagesMs: readonly number[]): boolean {
+  const isDue = ({ requestedMs, endedMs }: FaultMoment, atMs: number): boolean =>
+    atMs >= requestedMs && atMs < (endedMs ?? Infinity)
+  const others = all.filter((other) => other !== moment && other.evidence.kind !== 'failed')
+  const wasCalm = outagesMs.every((atMs) => all.some(({ requestedMs }) => requestedMs <= atMs))
+  return wasCalm && outagesMs.some((atMs) => isDue(moment, atMs) && !others.some((other) => isDue(other, atMs)))
+}

@@ -1,0 +1,185 @@
+/**
+ * Reads the output of `kubectl get workflownodes,events -o json` after a Workflow of Chaos Mesh.
+ *
+ * The WorkflowNode of a fault says only that its turn came: it runs to its deadline even if it selects no pod. Chaos
+ * Mesh then deletes the fault's object, so Kubernetes' events are the only record of what was injected.
+ */
+import { FaultlineError } from '@shared/failure'
+import { jsonOf } from '@shared/text'
+import { type Evidence, type FaultMoment, lastLine, listAt, textAt, valueAt } from './journal-entries'
+import { type Span, spanOf, spanText, timeOf } from './journal-times'
+import { FIND_LEADER, nameOf, templateNames } from './names'
+
+/** The experiment that a journal is read for. */
+export interface Wanted {
+  /** of the plan */
+  title: string
+  /** of all the plan's faults, in its order */
+  ids: readonly string[]
+  /** the time of the history */
+  span: Span
+  /** the name of the Workflow; null = the one that the export gave it */
+  workflow: string | null
+}
+
+interface ChaosEvent {
+  reason: string
+  message: string
+  atMs: number
+}
+
+/** Kubernetes cuts a name to this length before it adds random letters. */
+const GENERATED_FROM_MAX = 58
+
+/** @throws FaultlineError if the journal has no nodes of the plan's Workflow, or those of several runs of it */
+export function momentsOfWorkflow(items: readonly unknown[], wanted: Wanted): FaultMoment[] {
+  const nodes = ownNodes(
+    items.filter((item) => templateOf(item) !== ''),
+    wanted,
+  )
+  return [...templateNames(wanted.ids)].flatMap(([id, { fault }]): FaultMoment[] => {
+    const own = nodes.filter((node) => templateOf(node) === fault)
+    if (own.length > 0) return own.map((node) => momentOf(id, node, eventsOf(node, items), finderOf(node, nodes)))
+    const finder = nodes.find((node) => leadsTo(node, fault))
+    if (finder === undefined) return []
+    const text = finderFailure(finder) ?? 'the task that labels the leader did not finish'
+    const atMs = startOf(finder)
+    return [{ id, requestedMs: atMs, effectiveMs: atMs, endedMs: null, evidence: { kind: 'failed', text } }]
+  })
+}
+
+const nameIn = (item: unknown): string => textAt(item, 'metadata', 'name')
+const templateOf = (node: unknown): string => textAt(node, 'spec', 'templateName')
+const parentOf = (node: unknown): string => textAt(node, 'metadata', 'labels', 'chaos-mesh.org/controlled-by')
+const workflowOf = (node: unknown): string =>
+  textAt(node, 'spec', 'workflowName') || textAt(node, 'metadata', 'labels', 'chaos-mesh.org/workflow')
+const timeIn = (node: unknown, key: string): number =>
+  timeOf(valueAt(node, 'spec', key), `${lastLine(templateOf(node))}.${key}`)
+const startOf = (node: unknown): number => timeIn(node, 'startTime')
+const leadsTo = (node: unknown, template: string): boolean =>
+  listAt(node, 'spec', 'conditionalBranches').some((branch) => valueAt(branch, 'target') === template)
+
+/** Returns the nodes of the plan's Workflow. Of several runs, the one counts that overlaps the history. */
+function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted): unknown[] {
+  if (nodes.length === 0)
+    throw new FaultlineError(
+      'usage',
+      'The journal has no WorkflowNodes.',
+      'Save it before the Workflow is deleted: `kubectl get workflownodes,events -n NAMESPACE -o json`.',
+    )
+  const runs = [...Map.groupBy(nodes, (node) => `${textAt(node, 'metadata', 'namespace')}/${workflowOf(node)}`)].map(
+    ([path, own]) => ({ path: path.replace(/^\//, ''), name: workflowOf(own[0]), own, ...spanOf(own.map(startOf)) }),
+  )
+  // `generateName` in place of `name` adds five of these characters.
+  const exported = new RegExp(`^(?:${nameOf(title)}(?:-[b-df-hj-np-tv-xz24-9]{5})?)?$`)
+  const named = runs.filter(({ name, path }) =>
+    workflow === null ? exported.test(name) : [name, path].includes(workflow),
+  )
+  const during = named.filter(({ fromMs, toMs }) => fromMs <= span.toMs && toMs >= span.fromMs)
+  const found = during.length > 0 ? during : named.toSorted((a, b) => b.fromMs - a.fromMs).slice(0, 1)
+  if (found.length === 1) return found[0]!.own
+  const listed = (found.length > 0 ? found : runs).map((run) => `${lastLine(run.path)} (${spanText(run)})`).join(', ')
+  throw new FaultlineError(
+    'usage',
+    found.length > 0
+      ? `The history covers ${spanText(span)}, and several Workflows of this plan ran then: ${listed}.`
+      : `The history covers ${spanText(span)}, and the journal has no Workflow ${workflow ?? nameOf(title)}, only ${listed}.`,
+    'Use the journal of this experiment, or name its Workflow with --workflow NAME.',
+  )
+}
+
+/** Returns the events of the objects that a node has created, oldest first. Their names begin with the node's. */
+function eventsOf(node: unknown, items: readonly unknown[]): ChaosEvent[] {
+  const prefix = `${nameIn(node)}-`.slice(0, GENERATED_FROM_MAX)
+  return items
+    .flatMap((item): ChaosEvent[] => {
+      const object = valueAt(item, 'involvedObject') ?? valueAt(item, 'regarding')
+      const about = textAt(object, 'name')
+      if (!about.startsWith(prefix) || !textAt(object, 'kind').endsWith('Chaos')) return []
+      const message = lastLine(textAt(item, 'message') || textAt(item, 'note'))
+      return [{ reason: textAt(item, 'reason'), message, atMs: eventTime(item) }]
+    })
+    .toSorted((a, b) => a.atMs - b.atMs)
+}
+
+/** Timestamps are whole seconds. The name of an event ends with its exact time: ns since 1970, in hexadecimal. */
+function eventTime(event: unknown): number {
+  const stamp = ['lastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedLastTimestamp']
+    .map((key) => valueAt(event, key))
+    .find(Boolean)
+  const stampMs = timeOf(stamp, `${lastLine(nameIn(event))}.lastTimestamp`)
+  const exactMs = Number.parseInt(nameIn(event).split('.').at(-1)!, 16) / 1e6
+  return exactMs >= stampMs && exactMs < stampMs + 1_000 ? exactMs : stampMs
+}
+
+/** Earlier exports ran a fault after the task that labels the leader, even if this task had failed. */
+function finderOf(fault: unknown, nodes: readonly unknown[]): unknown {
+  const before = nodes.filter(
+    (node) => templateOf(node) === FIND_LEADER && parentOf(node) === parentOf(fault) && startOf(node) <= startOf(fault),
+  )
+  return nodes.find((node) => leadsTo(node, templateOf(fault))) ?? before.toSorted((a, b) => startOf(b) - startOf(a))[0]
+}
+
+/** Returns why the task that labels the leader has failed; null = the journal has no such exit code. */
+function finderFailure(finder: unknown): string | null {
+  const [context] = [valueAt(finder, 'status', 'conditionalBranchesStatus', 'context')].flat()
+  const result = jsonOf(String(context))
+  const code = valueAt(result, 'exitCode')
+  if (typeof code !== 'number' || code === 0) return null
+  const said = lastLine(textAt(result, 'stdout'))
+  return said === ''
+    ? `the task that labels the leader ended with exit code ${code}; it needs the rights in rights.yaml`
+    : `the task that labels the leader ended with exit code ${code}: ${said}`
+}
+
+function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], finder: unknown): FaultMoment {
+  const requestedMs = startOf(node)
+  const deadlineMs = valueAt(node, 'spec', 'deadline') ? timeIn(node, 'deadline') : null
+  const isRunning = listAt(node, 'status', 'conditions').some(
+    (condition) => valueAt(condition, 'type') === 'DeadlineExceed' && valueAt(condition, 'status') === 'False',
+  )
+  const failure = finderFailure(finder)
+  const evidence: Evidence = failure === null ? evidenceOf(node, events, deadlineMs) : { kind: 'failed', text: failure }
+  const lastMs = (reason: string): number | undefined =>
+    evidence.kind === 'applied' ? events.findLast((event) => event.reason === reason)?.atMs : undefined
+  return {
+    id,
+    requestedMs,
+    effectiveMs: lastMs('Applied') ?? requestedMs,
+    endedMs: lastMs('Recovered') ?? (isRunning ? null : deadlineMs),
+    evidence,
+  }
+}
+
+/** Chaos Mesh tries again after a failure, so a failure counts unless the fault was applied after it. */
+function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: number | null): Evidence {
+  if (events.length === 0)
+    return {
+      kind: 'scheduled',
+      text: 'the journal shows only that its turn came; the proof is its event Applied in the output of `kubectl get workflownodes,events -o json`, within an hour',
+    }
+  // A busy controller applies a fault after its deadline too. Then only the event Recovered tells how long it lasted.
+  const endMs = events.findLast(({ reason }) => reason === 'Recovered')?.atMs ?? deadlineMs ?? Infinity
+  const inTime = events.filter(({ atMs }) => atMs < endMs)
+  const isFailure = ({ reason, message }: ChaosEvent): boolean =>
+    reason === 'Failed' && !/^Failed to (?:update|recover)/.test(message)
+  const last = inTime.findLast((event) => event.reason === 'Applied' || isFailure(event))
+  if (last === undefined) return { kind: 'failed', text: 'Chaos Mesh applied it to no pod before its deadline' }
+  if (isFailure(last)) return { kind: 'failed', text: `Chaos Mesh reports: ${last.message}` }
+  // "Successfully apply chaos for NAMESPACE/POD", with /CONTAINER for some kinds
+  const hit = inTime.filter(({ reason }) => reason === 'Applied').map(({ message }) => message.split('/')[1] ?? '?')
+  const missed = namedPods(node).filter((pod) => !hit.includes(pod))
+  return missed.length > 0
+    ? { kind: 'failed', text: `Chaos Mesh did not apply it to ${missed.join(', ')}` }
+    : { kind: 'applied', text: `Chaos Mesh applied it to ${[...new Set(hit)].join(', ')}` }
+}
+
+/** Returns the pods that a node's fault selects by name. Chaos Mesh silently skips those that don't exist. */
+function namedPods(node: unknown): string[] {
+  return Object.values(valueAt(node, 'spec') as object)
+    .flatMap((chaos) => [chaos, valueAt(chaos, 'target')])
+    .filter((selection) => valueAt(selection, 'mode') === 'all')
+    .flatMap((selection) => Object.values(valueAt(selection, 'selector', 'pods') ?? {}))
+    .flat()
+    .map(String)
+}
