@@ -17,14 +17,19 @@ export type FailureCode =
   /** a run lost a write, or its history is not linearizable */
   | 'violated'
 
+/** With the code `untrusted`: the path of the description, and the nodes and settings with which it was to run. */
+export interface Untrusted {
+  file: string
+  use?: { nodes: string[]; settings: Record<string, string> }
+}
+
 /** An expected failure: the message says what happened, `remedy` what to do (null = nothing in particular). */
 export class FaultlineError extends Error {
   constructor(
     readonly code: FailureCode,
     message: string,
     readonly remedy: string | null = null,
-    /** with `untrusted`: path of the description */
-    readonly file?: string,
+    readonly untrusted?: Untrusted,
   ) {
     super(message)
     this.name = 'FaultlineError'

@@ -32,8 +32,13 @@ export function shellHandlers(
   async function ask<C extends Channel>(channel: C, request: RequestOf<C>): Promise<ResponseOf<C>> {
     const result = await engine.call(channel, request)
     if (result.ok) return result.value
-    const { code, message, remedy, file } = result.error
-    throw new FaultlineError(code as FailureCode, message, remedy, file)
+    const { code, message, remedy, file, use } = result.error
+    throw new FaultlineError(
+      code as FailureCode,
+      message,
+      remedy,
+      file === undefined ? undefined : { file, ...(use && { use }) },
+    )
   }
   /** ids of the drills that were opened from files; the engine doesn't know them */
   const openedDrills = new Set<string>()

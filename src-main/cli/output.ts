@@ -6,6 +6,7 @@ import { shipped } from '@shared/languages/shipped'
 import { translated, whole } from '@shared/languages/translated'
 import type { Problem } from '@shared/plan/plan'
 import { widthOf } from '@shared/result/width'
+import { visibleLines } from '@shared/visible'
 
 export interface Output {
   /** prints text for people: on stdout, or on stderr with `--json` */
@@ -79,7 +80,8 @@ export function printFailure(
 /** Formats a problem in a plan as compilers do: `FILE:LINE:COLUMN: error: …`. */
 export function problemLine(file: string, problem: Problem): string {
   const hint = problem.suggestion ? localized(` (suggested: ${problem.suggestion})`) : ''
-  return `${file}:${problem.line}:${problem.column}: ${problem.severity}: ${problem.path ? `${problem.path}: ` : ''}${translated(problem.message)}${hint}`
+  const line = `${file}:${problem.line}:${problem.column}: ${problem.severity}: ${problem.path ? `${problem.path}: ` : ''}${translated(problem.message)}${hint}`
+  return visibleLines(line).join('\n') // it quotes the file, which must not control the terminal
 }
 
 /** A plan, or another file in a format of its own, with errors. The message lists each with its position. */

@@ -1,13 +1,20 @@
-/** Asks before the commands of a system description run for the first time, or after a change. */
-import { resolve } from 'node:path'
+/** Asks before the commands of a system description run for the first time, after a change, or at another place. */
+import { dirname, resolve } from 'node:path'
+import type { Disclosure, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
-import { commandsIn, type Description } from '@shared/system/description'
+import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
+import type { SettingValue } from '@shared/system/settings'
+import { visible } from '@shared/visible'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
-import { isTrusted, trust } from '../engine/systems/described/located'
-import { answerTo, BadPlan, note } from './output'
+import { disclosureOf } from '../engine/systems/described/disclosure'
+import { settingsOf, useOf } from '../engine/systems/described/located'
+import { isTrusted, trust } from '../engine/systems/described/trust'
+import { answerTo, BadPlan } from './output'
 import { readText } from './plan-file'
 
 /** The option of every verb that can run a described system. */
@@ -19,41 +26,66 @@ export const trustHelp =
  *
  * @param name of a file, or of a description that ships
  * @param isAccepted the value of `--trust`
- * @throws BadPlan for a description with errors, FaultlineError if nobody accepts its commands
+ * @param nameOf how a message names a setting
+ * @throws BadPlan for a description with errors, FaultlineError for a wrong setting, or if nobody accepts the commands
  */
 export async function trustedDescription(
   name: string,
   isAccepted: boolean,
-): Promise<{ description: Description; file: string }> {
+  use: SystemUse,
+  nameOf: (setting: string) => string,
+): Promise<{ description: Description; home: string; settings: Record<string, SettingValue> }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseDescription(text)
   if (!description) throw new BadPlan(name, problems, 'The description')
+  const found = { description, home: dirname(resolve(file)), settings: settingsOf(description, use.settings, nameOf) }
   const data = dataFolder()
-  if (!isShipped && !isTrusted(data, text)) {
-    if (!isAccepted) await askForTrust(description, name)
-    trust(data, text, resolve(file))
+  if (!isShipped && !isTrusted(data, file, text)) {
+    if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes), visible(name))
+    trust(data, file, text)
   }
-  return { description, file }
+  return found
 }
 
 /** The same for the system that a plan names, if a file describes it. */
 export async function trustSystemOf({ cluster }: Plan, isAccepted: boolean): Promise<void> {
-  if (cluster.described) await trustedDescription(cluster.described.reference, isAccepted)
+  if (!cluster.described) return
+  await trustedDescription(
+    cluster.described.reference,
+    isAccepted,
+    useOf(cluster),
+    (name) => `cluster.settings.${name}`,
+  )
 }
 
 /**
- * Shows the commands and asks whether to run them.
+ * Shows what would run, and asks whether to run it.
  * @throws FaultlineError if the answer isn't yes, or if nobody can answer
  */
-async function askForTrust(description: Description, file: string): Promise<void> {
-  note(
-    `${file} is new here, or has changed. It runs these commands on this computer:\n${commandsIn(description)
-      .map((line) => `  ${line}\n`)
-      .join('')}`,
-  )
+async function askForTrust(disclosure: Disclosure, file: string): Promise<void> {
+  process.stderr.write(questionOf(disclosure, file)) // not `note`, which would translate words in the commands
   const refused = (message: string): FaultlineError =>
     new FaultlineError('usage', message, 'Read the file, then add --trust to run its commands.')
   if (!process.stdin.isTTY || !process.stderr.isTTY) throw refused(`Nobody has accepted the commands of ${file} yet.`)
   if (!/^y(es)?$/i.test(await answerTo('Run them? [y/N] '))) throw refused(`The commands of ${file} were not run.`)
+}
+
+/** Each line of a file begins with a bar, so that it can't pass for a line of the question. */
+function questionOf(disclosure: Disclosure, file: string): string {
+  const say = texts.window.systems.trust
+  return [
+    say.text.replace('{file}', () => file),
+    ...disclosure.flatMap(({ section, items }) => [
+      '',
+      `${say.sections[section]} (${items.length})`,
+      ...items.flatMap(({ name, text, note, lines = [] }) => [
+        `  ${name}:${text && ` ${text}`}`,
+        ...(note === undefined ? [] : [`    (${translated(note)})`]),
+        ...lines.map((line) => `    │ ${line}`),
+      ]),
+    ]),
+    '',
+    `${say.scope}\n`,
+  ].join('\n')
 }

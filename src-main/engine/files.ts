@@ -96,8 +96,8 @@ function boot(): void {
     'drill:sealed': ({ source }) => drills.seal(source),
     'drill:open': ({ path }) => drills.open(path),
     'systems:list': () => shippedSystems(archive.data),
-    'system:find': ({ reference, plan }) =>
-      systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data),
+    'system:find': ({ reference, plan, use }) =>
+      systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data, use),
     'system:trust': ({ file, version }) => trustVersion(file, version, archive.data),
     'runs:list': () => {
       void completeList()

@@ -3,7 +3,7 @@
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 
 /** `hint` explains the dialog to screen readers; `text` is visible too. A question stays open until it is answered. */
-defineProps<{ title: string; text?: string; hint?: string; isQuestion?: boolean }>()
+defineProps<{ title: string; text?: string; hint?: string; isQuestion?: boolean; isWide?: boolean }>()
 const isOpen = defineModel<boolean>('open', { required: true })
 
 /** Escape must not also release the cursor of a timeline behind the dialog. */
@@ -19,6 +19,7 @@ function close(event: Event): void {
       <DialogOverlay class="overlay" />
       <DialogContent
         class="dialog"
+        :class="{ wide: isWide }"
         :role="isQuestion ? 'alertdialog' : 'dialog'"
         @escape-key-down="close"
         @interact-outside="isQuestion && $event.preventDefault()"

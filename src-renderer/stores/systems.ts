@@ -73,9 +73,11 @@ export const systems = createStore('systems', () => {
   async function trusted<T>(send: () => Promise<Result<T>>): Promise<Result<T>> {
     const result = await send()
     if (result.ok || result.error.code !== 'untrusted' || result.error.file === undefined) return result
-    const found = await call('system:find', { reference: result.error.file, plan: null })
+    const { file, use = { nodes: [], settings: {} } } = result.error
+    const found = await call('system:find', { reference: file, plan: null, use })
     if (!found.ok) return found
     const entry = found.value
+    if (entry.name === null) return send() // it has got an error meanwhile, which the request reports
     const isAccepted = await new Promise<boolean>((answer) => (asked.value = { entry, answer }))
     asked.value = null
     if (!isAccepted) return result

@@ -3,7 +3,7 @@
  * its request and its response. The shell validates requests of the page, and responses of the processes.
  */
 import { z } from 'zod'
-import { FaultlineError, messageOf } from '../failure'
+import { FaultlineError, messageOf, type Untrusted } from '../failure'
 import { TRIALS_MAX } from '../plan/comparison'
 import type { Comparison, ComparisonProgress, Trial } from '../run/comparison'
 import { COMPARED_MAX } from '../result/chart'
@@ -19,20 +19,18 @@ import { settingsChannels } from './settings'
 import { systemChannels } from './systems'
 
 /** An expected failure: what happened, and what to do (null = nothing in particular). */
-export interface Failure {
+export interface Failure extends Partial<Untrusted> {
   code: string
   message: string
   remedy: string | null
-  /** with the code 'untrusted': the description whose commands a person has to accept first */
-  file?: string
 }
 export type Result<T> = { ok: true; value: T } | { ok: false; error: Failure }
 
 /** Returns an error as the page gets it. The code is 'internal' for an unexpected one. */
 export function failureOf(error: unknown): Failure {
   if (!(error instanceof FaultlineError)) return { code: 'internal', message: messageOf(error), remedy: null }
-  const { code, message, remedy, file } = error
-  return { code, message, remedy, ...(file !== undefined && { file }) }
+  const { code, message, remedy, untrusted } = error
+  return { code, message, remedy, ...untrusted }
 }
 
 const runId = z

@@ -6,6 +6,31 @@ const reference = z.string().min(1).max(4_096)
 /** id of an own plan, to whose folder a path is relative; null = the user's home folder */
 const plan = z.string().max(120).nullable()
 
+/** What a plan adds to a description: its nodes, and its settings as they are written. */
+const systemUse = z.object({ nodes: z.array(z.string()), settings: z.record(z.string(), z.string()) })
+export type SystemUse = z.infer<typeof systemUse>
+
+/** All texts are filled in and escaped. */
+const disclosedItem = z.object({
+  /** with the nodes, unless it is the same for all: `server (n1, n2)` */
+  name: z.string(),
+  text: z.string(),
+  /** the content of a file */
+  lines: z.array(z.string()).optional(),
+  /** a remark by Faultline, in English */
+  note: z.string().optional(),
+})
+export type DisclosedItem = z.infer<typeof disclosedItem>
+
+/** Everything that a description runs on this computer. */
+const disclosure = z.array(
+  z.object({
+    section: z.enum(['commands', 'programs', 'env', 'files', 'values', 'settings', 'requests']),
+    items: z.array(disclosedItem),
+  }),
+)
+export type Disclosure = z.infer<typeof disclosure>
+
 /** The description that a plan names, and what keeps it from running. */
 export const systemEntry = z.object({
   reference: z.string(),
@@ -17,11 +42,11 @@ export const systemEntry = z.object({
   found: z.custom<FoundSystem>(
     (value) => typeof value === 'object' && value !== null && ('description' in value || 'problem' in value),
   ),
-  /** what it runs on this computer, a line for each process */
-  commands: z.array(z.string()),
+  /** empty unless the request has `use` */
+  runs: disclosure,
   /** whether a person has accepted these commands, or the description ships */
   isTrusted: z.boolean(),
-  /** changes with every change of the file */
+  /** changes with every change of the file, and with its place */
   version: z.string(),
   /** the first program that is missing, and how to get it; null = all are there */
   missing: z.object({ message: z.string(), remedy: z.string().nullable() }).nullable(),
@@ -31,7 +56,11 @@ export type SystemEntry = z.infer<typeof systemEntry>
 export const systemChannels = {
   /** the descriptions that ship */
   'systems:list': { by: 'files', request: z.object({}), response: z.array(systemEntry) },
-  'system:find': { by: 'files', request: z.object({ reference, plan }), response: systemEntry },
+  'system:find': {
+    by: 'files',
+    request: z.object({ reference, plan, use: systemUse.optional() }),
+    response: systemEntry,
+  },
   /**
    * accepts the commands of a description. Fails with the code 'untrusted' if the file has changed since this version
    */

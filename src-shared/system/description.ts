@@ -103,13 +103,3 @@ export interface ClientProgram {
 
 export const textFor = ({ own, others }: ByNode, node: string): string | null =>
   Object.hasOwn(own, node) ? own[node]! : others
-
-/** Returns a line for each command that the description runs on this computer, as a person reads them. */
-export function commandsIn({ run, client }: Description): string[] {
-  const lines = Object.entries(run).flatMap(([name, { own, others }]) =>
-    [...Object.entries(own), ['', others] as const].flatMap(([node, text]) =>
-      text === null ? [] : [`${[node, name].filter(Boolean).join(' ')}: ${text}`],
-    ),
-  )
-  return client.kind === 'program' ? [...lines, `client: ${client.command}`] : lines
-}

@@ -1,9 +1,13 @@
 /** Placeholders in the texts of a description: `${http}`, `${n1.http.port}`, `${timeout.ms}`. */
+import { FaultlineError } from '../failure'
 import { formatDuration, formatSize } from '../plan/units'
 import { type ByNode, type Description, textFor } from './description'
 import type { SettingValue } from './settings'
 
 const PLACEHOLDER = /\$\{([^{}]*)\}/g
+/** Values can contain each other, so a short description can have a text of any length. */
+const FILLED_CHARS_MAX = 16 * 1024 * 1024
+const TOO_LONG = 'A text of the description is longer than 16 MiB when it is filled in.'
 
 /** Where a node of the running system is. */
 export interface Place {
@@ -21,6 +25,11 @@ export interface Scene {
   home: string
   places: readonly Place[]
   settings: Record<string, SettingValue>
+  /**
+   * Set while the nodes have no folders and ports yet, whose placeholders then stay. `own`: so do the node's id and
+   * number, which makes the texts of most nodes equal. `other`: the text is filled in for another node.
+   */
+  beforeStart?: 'own' | 'other'
 }
 
 export const namesIn = (text: string): string[] => [...text.matchAll(PLACEHOLDER)].map((match) => match[1]!)
@@ -49,9 +58,13 @@ export function fill(
   request: Record<string, string> = {},
   change: (value: string) => string = (value) => value,
 ): string {
-  return text.replace(PLACEHOLDER, (_, name: string) =>
-    change(Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node)),
-  )
+  let length = 0
+  return text.replace(PLACEHOLDER, (_, name: string) => {
+    const value = change(Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node))
+    length += value.length
+    if (length <= FILLED_CHARS_MAX) return value
+    throw new FaultlineError('usage', TOO_LONG)
+  })
 }
 
 /** Returns a pattern whose placeholders match literally. */
@@ -83,11 +96,14 @@ export function commandOf(text: string, scene: Scene, node: string): string[] {
 }
 
 function valueOf(name: string, scene: Scene, node: string): string {
-  const { description, home, places, settings } = scene
+  const { description, home, places, settings, beforeStart } = scene
+  const ofOthers: Scene = beforeStart ? { ...scene, beforeStart: 'other' } : scene
   const [head = '', ...rest] = name.split('.')
-  if (rest.length > 0 && places.some(({ id }) => id === head)) return valueOf(rest.join('.'), scene, head)
+  if (rest.length > 0 && places.some(({ id }) => id === head)) return valueOf(rest.join('.'), ofOthers, head)
   const place = places.find(({ id }) => id === node)!
   const port = place.ports[head]
+  if (beforeStart === 'own' && (port || ['id', 'number', 'dir'].includes(name))) return `\${${name}}`
+  if (beforeStart === 'other' && (port || name === 'dir')) return `\${${node}.${name}}`
   if (port) {
     const number = rest[0] === 'public' ? port.public : port.own
     return rest.at(-1) === 'port' ? String(number) : `127.0.0.1:${number}`
@@ -104,7 +120,7 @@ function valueOf(name: string, scene: Scene, node: string): string {
   if (value)
     return places
       .filter(({ id }) => value.isWithItself || id !== node)
-      .map(({ id }) => fill(value.each, scene, id))
+      .map(({ id }) => fill(value.each, ofOthers, id))
       .join(value.separator)
   switch (name) {
     case 'id':

@@ -15,6 +15,8 @@ name: Ledger
 ports: [web]
 settings: { patience: 1s, mode: [calm, hasty] }
 values: { peers: { all: "\${id}=\${web.public}" } }
+env: { LEDGER_NOTE: "\${patience} \\u202e\\r" }
+files: { ledger.conf: "members \${peers}\\nmode \${mode}\\n" }
 run: { ledger: "node ${SERVICE} --id \${id} --port \${web.port} --timeout \${patience.ms} --members \${peers}" }
 ready: [{ http: GET /health, ok: "^200" }]
 status: { http: GET /status, leader: '"role":"leader"', follower: '"role":"follower"', term: '"epoch":(\\d+)' }
@@ -61,6 +63,9 @@ test('an unknown description runs once its commands are accepted, breaks by clic
   await page.getByRole('button', { name: 'Start playground' }).click()
   const question = page.getByRole('dialog', { name: 'Run the commands of Ledger?' })
   await expect(question).toContainText('http-service.mjs --id ${id}')
+  await expect(question).toContainText('--timeout 1000 --members')
+  await expect(question).toContainText('LEDGER_NOTE: 1s \\u202e\\r')
+  await expect(question).toContainText('ledger.conf: members n1=')
   await expectAccessible(page)
   await expectToFit(lab, 'system-trust')
   await question.getByRole('button', { name: 'Run them' }).click()

@@ -1,7 +1,5 @@
-import { dirname, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { dataFolder } from '../../engine/processes/paths'
-import { settingsOf } from '../../engine/systems/described/located'
 import { type TrialStep, trySystem } from '../../engine/systems/described/trial'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
@@ -25,9 +23,14 @@ export const system: Verb = {
   async run({ positionals: [action, name = ''], values, sets, out }) {
     if (action !== 'try')
       throw new FaultlineError('usage', `Unknown action "${action}".`, 'Use `faultline system try FILE`.')
-    const { description, file } = await trustedDescription(name, values['trust'] === true)
     const written = sets.map((set): [string, string] => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)])
-    const settings = settingsOf(description, Object.fromEntries(written), (setting) => `--set ${setting}`)
+    const use = { nodes: [], settings: Object.fromEntries(written) }
+    const { description, home, settings } = await trustedDescription(
+      name,
+      values['trust'] === true,
+      use,
+      (setting) => `--set ${setting}`,
+    )
     const data = dataFolder()
     await sweepAll(data.root)
     const steps: TrialStep[] = []
@@ -37,7 +40,7 @@ export const system: Verb = {
     const ok = await trySystem({
       data,
       description,
-      home: dirname(resolve(file)),
+      home,
       settings,
       isAborted: () => isAborted,
       onStep: (step) => {

@@ -24,9 +24,12 @@ it('says how to get a program that is missing', () => {
   expect(entry()).toMatchObject({
     name: 'Orders',
     file,
-    commands: ['n1 server: no-such-server --first', 'server: no-such-server'],
     missing: { remedy: 'Install it with: apt install orders.' },
   })
+  expect(systemEntryOf('./ours.yaml', folder, data, { nodes: [], settings: {} }).runs[0]!.items).toEqual([
+    { name: 'server (n1)', text: 'no-such-server --first' },
+    { name: 'server (n2, n3)', text: 'no-such-server' },
+  ])
   writeFileSync(file, description('node'))
   expect(entry().missing).toBeNull()
 })

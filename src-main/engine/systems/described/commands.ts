@@ -89,7 +89,7 @@ export const replacementsIn = (found: ReadonlyMap<string, string>, { programs }:
  * Finds a program, or the one that can replace it: at its path, relative to the description's folder, or in PATH.
  * Node.js is always there: Faultline runs on it. etcd may have been installed by `provideEtcd`.
  */
-function locate(word: string, { description, home }: Scene): { program: string; env: Record<string, string> } {
+export function locate(word: string, { description, home }: Scene): { program: string; env: Record<string, string> } {
   const { get, or = null } = description.programs[basename(word)] ?? {}
   const program = find(word, home) ?? (or === null ? null : find(or, home))
   if (program !== null) return { program, env: {} }

@@ -1,21 +1,22 @@
 /** Finds the description that a plan names, and checks that it can run here. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { dirname } from 'node:path'
 import { type Node, parseDocument } from 'yaml'
-import type { SystemEntry } from '@shared/api/systems'
+import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { nearestWord } from '@shared/plan/nearest'
 import type { Plan } from '@shared/plan/plan'
-import { commandsIn, type Description } from '@shared/system/description'
+import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import type { Place } from '@shared/system/placeholders'
 import { fieldOf, type SettingValue } from '@shared/system/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import type { SystemFactory } from '../../cluster/system'
-import { readSystem, readTextFile, sha256Of } from '../../plans'
+import { readSystem, readTextFile, systemPath } from '../../plans'
 import { dataFolder, type DataFolder } from '../../processes/paths'
 import { findPrograms, provideEtcd, replacementsIn } from './commands'
+import { disclosureOf } from './disclosure'
 import { type DescribedOptions, describedSystem } from './system'
+import { isTrusted, trust, versionOf } from './trust'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
 export async function locateDescribed({ described, nodes }: Pick<Plan['cluster'], 'described' | 'nodes'>): Promise<{
@@ -32,12 +33,12 @@ export async function locateDescribed({ described, nodes }: Pick<Plan['cluster']
     )
   const { text, isShipped, ...options } = descriptionFor(described!)
   const { description } = options
-  if (!isShipped && !isTrusted(dataFolder(), text))
+  if (!isShipped && !isTrusted(dataFolder(), systemPath(reference, '.'), text))
     throw new FaultlineError(
       'untrusted',
       `Nobody has accepted the commands of ${reference} yet, or it has changed.`,
       `\`faultline system try ${reference}\` shows them and asks.`,
-      resolve(reference),
+      { file: systemPath(reference, '.'), use: useOf({ described, nodes }) },
     )
   await provideEtcd(description)
   const replacements = replacementsIn(
@@ -50,6 +51,11 @@ export async function locateDescribed({ described, nodes }: Pick<Plan['cluster']
     description: text,
   }
 }
+
+export const useOf = ({ described, nodes }: Pick<Plan['cluster'], 'described' | 'nodes'>): SystemUse => ({
+  nodes: nodes.map(({ id }) => id),
+  settings: described?.settings ?? {},
+})
 
 /**
  * Reads the description that a plan names, and the plan's settings.
@@ -114,10 +120,13 @@ export function settingsOf(
   return values
 }
 
-// What the window shows of a description before it runs: its commands, whether a person has accepted them, and missing
-// programs.
-/** @param folder to which a path is relative */
-export function systemEntryOf(reference: string, folder: string, data: DataFolder): SystemEntry {
+/**
+ * Returns what the window knows of a description before it runs.
+ *
+ * @param folder to which a path is relative
+ * @param use adds all that it would run, for the question whether to trust it
+ */
+export function systemEntryOf(reference: string, folder: string, data: DataFolder, use?: SystemUse): SystemEntry {
   const { file, text, found } = readSystem(reference, folder)
   const description = 'description' in found ? found.description : null
   return {
@@ -125,9 +134,19 @@ export function systemEntryOf(reference: string, folder: string, data: DataFolde
     file,
     name: description?.name ?? null,
     found,
-    commands: description === null ? [] : commandsIn(description),
-    isTrusted: !isFileReference(reference) || isTrusted(data, text),
-    version: sha256Of(text),
+    runs:
+      description && use
+        ? disclosureOf(
+            {
+              description,
+              home: dirname(file),
+              settings: settingsOf(description, use.settings, (name) => `cluster.settings.${name}`),
+            },
+            use.nodes,
+          )
+        : [],
+    isTrusted: !isFileReference(reference) || isTrusted(data, file, text),
+    version: versionOf(file, text),
     missing: description === null ? null : missingProgram(isFileReference(reference) ? file : reference),
   }
 }
@@ -138,9 +157,9 @@ export const shippedSystems = (data: DataFolder): SystemEntry[] =>
 /** Accepts the commands of a description. @throws FaultlineError if the file isn't the one that a person has seen */
 export function trustVersion(file: string, version: string, data: DataFolder): void {
   const text = readTextFile(file)
-  if (sha256Of(text) !== version)
-    throw new FaultlineError('untrusted', `${file} has changed meanwhile.`, 'Read its commands again.', file)
-  trust(data, text, file)
+  if (versionOf(file, text) !== version)
+    throw new FaultlineError('untrusted', `${file} has changed meanwhile.`, 'Read its commands again.', { file })
+  trust(data, file, text)
 }
 
 function missingProgram(reference: string): SystemEntry['missing'] {
@@ -151,16 +170,4 @@ function missingProgram(reference: string): SystemEntry['missing'] {
     if (error instanceof FaultlineError) return { message: error.message, remedy: error.remedy }
     throw error
   }
-}
-
-// Remembers which descriptions a person has accepted, because they run commands. A changed text has to be accepted
-// again.
-const fileOf = (data: DataFolder, text: string): string => join(data.root, 'trusted-systems', sha256Of(text))
-
-export const isTrusted = (data: DataFolder, text: string): boolean => existsSync(fileOf(data, text))
-
-/** @param from the path of the description, for people who look into the data folder */
-export function trust(data: DataFolder, text: string, from: string): void {
-  mkdirSync(join(data.root, 'trusted-systems'), { recursive: true, mode: 0o700 })
-  writeFileSync(fileOf(data, text), `${from}\n`, { mode: 0o600 })
 }

@@ -3,7 +3,18 @@ export const systems = {
   file: 'A description…',
   trust: {
     title: 'Run the commands of {name}?',
-    text: '{file} is new here, or has changed. It runs these commands on this computer:',
+    text: '{file} is new here, or has changed. It runs all of this on your computer:',
+    sections: {
+      commands: 'Commands',
+      programs: 'Programs',
+      env: 'Environment variables',
+      files: 'Files for each node',
+      values: 'Values',
+      settings: 'Settings',
+      requests: 'Requests to the nodes',
+    },
+    scope:
+      'The remaining placeholders become the name, folder and ports of each node. Your answer covers this file in this folder, with any settings. Faultline does not check the programs and scripts that it names.',
     run: 'Run them',
     cancel: 'Cancel',
   },

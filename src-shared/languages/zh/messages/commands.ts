@@ -66,8 +66,6 @@ export const commands = messagesOf({
   'run the commands of a system description that is new here, or has changed, without asking':
     '系统描述文件是第一次使用或内容有变时，不再询问，直接执行其中的命令',
   'The description': '描述文件',
-  '{1} is new here, or has changed. It runs these commands on this computer:\n{2}':
-    '{1} 是第一次使用，或者内容有变。它会在本机执行以下命令：\n{2}',
   'Read the file, then add --trust to run its commands.': '先读一遍文件，再加上 --trust 执行其中的命令。',
   'Nobody has accepted the commands of {1} yet.': '{1} 中的命令还没有人确认过。',
   'Run them? [y/N]': '是否执行？[y/N]',

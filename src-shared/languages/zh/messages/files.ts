@@ -1,4 +1,4 @@
-/** Chinese for the English messages about output files. */
+/** Chinese for the English messages about output files, trusted files, and files in the wrong place. */
 import { messagesOf } from '../../typed'
 
 export const files = messagesOf({
@@ -17,4 +17,13 @@ export const files = messagesOf({
   '{1} was written or changed by another program, and was not replaced.': '{1} 由其他程序写入或修改过，未被覆盖。',
   'The history was saved as {1} instead.': '请求历史已改存为 {1}。',
   'The {1} requests until then are in {2}.': '此前的 {1} 个请求已保存在 {2}。',
+
+  '{1} runs instead of {2}': '用 {1} 代替 {2} 运行',
+  'a replacement for {1}, which is not installed': '{1} 未安装，由它代替',
+  'not installed': '未安装',
+  'not installed, nor is its replacement {1}': '未安装，其替代程序 {1} 也未安装',
+  'where it is missing, {1} runs instead': '缺少它时改为运行 {1}',
+  'a plan can also choose {1}': '计划还可以选择 {1}',
+  'A text of the description is longer than 16 MiB when it is filled in.':
+    '描述中有一段文本在填入占位符后超过 16 MiB。',
 })

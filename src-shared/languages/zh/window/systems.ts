@@ -6,7 +6,18 @@ export const systems = translationOf<typeof en.systems>()({
   file: '从描述文件…',
   trust: {
     title: '允许 {name} 执行命令吗？',
-    text: '{file} 是第一次使用，或者内容有变。它会在本机执行以下命令：',
+    text: '{file} 是第一次使用，或者内容有变。它会在本机执行以下全部内容：',
+    sections: {
+      commands: '命令',
+      programs: '程序',
+      env: '环境变量',
+      files: '写给各节点的文件',
+      values: '复用的文本',
+      settings: '设置',
+      requests: '发给节点的请求',
+    },
+    scope:
+      '剩下的占位符会换成各节点的名称、目录和端口。确认只对这个目录中的这个文件有效，与设置的取值无关。Faultline 不检查其中引用的程序和脚本。',
     run: '允许执行',
     cancel: '取消',
   },

@@ -1,0 +1,165 @@
+/**
+ * Lists everything that a description runs, for the person who has to accept it.
+ *
+ * The answer holds for every plan, so the list also has what this plan leaves unused: the texts of other nodes, the
+ * other choices of a setting, and replacements for programs that are installed today.
+ */
+import { basename } from 'node:path'
+import type { Disclosure, DisclosedItem } from '@shared/api/systems'
+import { FaultlineError } from '@shared/failure'
+import { type Ask, type ByNode, type Description, textFor } from '@shared/system/description'
+import { commandOf, fill, type Scene, wordsOf } from '@shared/system/placeholders'
+import { fieldOf } from '@shared/system/settings'
+import { visible, visibleLines } from '@shared/visible'
+import { locate } from './commands'
+
+/** Stands for a node that a plan may add. No real node can have this name. */
+const FURTHER = '…'
+
+/** @param nodes those of the plan, in addition to the description's own */
+export function disclosureOf(given: Omit<Scene, 'places'>, nodes: readonly string[] = []): Disclosure {
+  const { description, settings } = given
+  const { client } = description
+  const ids = [...new Set([...nodes, ...description.nodes])]
+  const scene = sceneOf(given, ids)
+  const byNode = <T>(texts: Record<string, ByNode>, show: (text: string, scene: Scene, node: string) => T) =>
+    Object.entries(texts).flatMap(([name, by]) =>
+      variantsOf(by, scene, show).map(({ value, only }) => ({ name: visible(name) + only, value })),
+    )
+  const commands = [
+    ...byNode(description.run, commandIn),
+    ...(client.kind === 'program' ? byNode({ client: forAll(client.command) }, commandIn) : []),
+  ]
+  const programs = new Set([...commands.map(({ value }) => value.program), ...Object.keys(description.programs)])
+  const values = Object.fromEntries(Object.keys(description.values).map((name) => [name, forAll(`\${${name}}`)]))
+  const oneLine = ({ name, value }: { name: string; value: string }): DisclosedItem => ({ name, text: visible(value) })
+  const sections: Disclosure = [
+    { section: 'commands', items: commands.map(({ name, value: { program: _, ...shown } }) => ({ name, ...shown })) },
+    { section: 'programs', items: [...programs].flatMap((word) => programItem(word, scene)) },
+    { section: 'env', items: byNode(description.env, fill).map(oneLine) },
+    {
+      section: 'files',
+      items: byNode(description.files, fill).map(({ name, value }) => ({ name, text: '', lines: visibleLines(value) })),
+    },
+    { section: 'values', items: byNode(values, fill).map(oneLine) },
+    {
+      section: 'settings',
+      items: Object.entries(description.settings).map(([name, setting]) => {
+        const others = setting.options.filter((option) => option !== settings[name]).map(quoted)
+        return {
+          name,
+          text: visible(
+            setting.kind === 'choice' ? quoted(`${settings[name]}`) : fieldOf(name, setting).format(settings[name]!),
+          ),
+          ...(others.length > 0 && { note: `a plan can also choose ${visible(others.join(', '))}` }),
+        }
+      }),
+    },
+    {
+      section: 'requests',
+      items: byNode(requestsOf(description), (text, own, node) =>
+        fill(text, own, node, { key: '${key}', value: '${value}' }),
+      ).map(oneLine),
+    },
+  ]
+  return sections.filter(({ items }) => items.length > 0)
+}
+
+function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {
+  const ports = Object.fromEntries(given.description.ports.map((name) => [name, { own: 0, public: 0 }]))
+  return { ...given, places: ids.map((id) => ({ id, dir: '', ports })), beforeStart: 'own' }
+}
+
+const forAll = (text: string): ByNode => ({ own: {}, others: text })
+
+/** Returns the different results of a text. `only` names their nodes, and is empty if all nodes have the same. */
+function variantsOf<T>(
+  by: ByNode,
+  scene: Scene,
+  show: (text: string, scene: Scene, node: string) => T,
+): { value: T; only: string }[] {
+  const ids = scene.places.map(({ id }) => id)
+  const hasUnusedElse = [by, ...Object.values(scene.description.values)].some(
+    (one) => 'own' in one && one.others !== null && ids.every((id) => Object.hasOwn(one.own, id)),
+  )
+  const found = new Map<string, { value: T; nodes: string[] }>()
+  for (const node of hasUnusedElse ? [...ids, FURTHER] : ids) {
+    const text = textFor(by, node)
+    if (text === null) continue
+    const value = show(text, node === FURTHER ? sceneOf(scene, [...ids, FURTHER]) : scene, node)
+    const same = found.get(JSON.stringify(value)) ?? { value, nodes: [] }
+    found.set(JSON.stringify(value), { value, nodes: [...same.nodes, node] })
+  }
+  return [...found.values()].map(({ value, nodes }) => ({
+    value,
+    only: ids.every((id) => nodes.includes(id)) ? '' : ` (${nodes.join(', ')})`,
+  }))
+}
+
+/** Writes a command as a shell would need it, with the program that really starts. */
+function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: string } {
+  const [program = ''] = commandOf(text, scene, node)
+  const replacement = replacementOf(program, scene)
+  let [rest, shown, isFirst] = [text, '', true]
+  for (const word of wordsOf(text)) {
+    const gap = rest.slice(0, rest.indexOf(word))
+    rest = rest.slice(gap.length + word.length)
+    const [filled] = commandOf(word, scene, node)
+    if (filled === undefined) continue
+    shown += gap.replace(/[ \n]+/g, ' ') + quoted(isFirst ? (replacement ?? filled) : filled)
+    isFirst = false
+  }
+  return {
+    program,
+    text: visible(shown.replace(/^ /, '')),
+    ...(replacement !== null && { note: `${visible(replacement)} runs instead of ${visible(program)}` }),
+  }
+}
+
+const quoted = (word: string): string =>
+  /^(?:[\w@%+=:,./-]|\$\{[\w.…-]+\})+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+
+/** Says which file a name stands for on this computer. */
+function programItem(word: string, scene: Scene): DisclosedItem[] {
+  if (word === '' || word.includes('${')) return [] // it is in the node's folder, or differs between nodes
+  const or = scene.description.programs[basename(word)]?.or ?? null
+  const path = pathOf(word, scene)
+  const item = { name: visible(word), text: visible(path ?? '') }
+  if (replacementOf(word, scene) !== null)
+    return [{ ...item, note: `a replacement for ${item.name}, which is not installed` }]
+  if (path === null)
+    return [{ ...item, note: or === null ? 'not installed' : `not installed, nor is its replacement ${visible(or)}` }]
+  return [or === null ? item : { ...item, note: `where it is missing, ${visible(or)} runs instead` }]
+}
+
+/** @returns null unless the program is missing, and the one that can replace it is there */
+function replacementOf(word: string, scene: Scene): string | null {
+  const or = scene.description.programs[basename(word)]?.or ?? null
+  const withoutReplacements = { ...scene, description: { ...scene.description, programs: {} } }
+  return or !== null && pathOf(word, scene) !== pathOf(word, withoutReplacements) ? or : null
+}
+
+function pathOf(word: string, scene: Scene): string | null {
+  try {
+    return locate(word, scene).program
+  } catch (error) {
+    if (error instanceof FaultlineError) return null
+    throw error
+  }
+}
+
+/** Requests count too: many servers write files or run code when they are asked to. */
+function requestsOf({ ready, status, client }: Description): Record<string, ByNode> {
+  const textOf = (ask: Ask): string =>
+    ask.kind === 'text'
+      ? ask.send
+      : [ask.method, ask.path, ...Object.entries(ask.headers).map((header) => header.join(': ')), ask.body]
+          .filter((part) => part !== '')
+          .join(' ')
+  const asks = {
+    ...Object.fromEntries(ready.map(({ ask }, index) => [ready.length === 1 ? 'ready' : `ready[${index}]`, ask])),
+    ...(status && { status: status.ask }),
+    ...(client.kind === 'requests' && { write: client.write.ask, ...(client.read && { read: client.read.ask }) }),
+  }
+  return Object.fromEntries(Object.entries(asks).map(([name, ask]) => [name, forAll(textOf(ask))]))
+}
