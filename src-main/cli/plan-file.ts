@@ -3,6 +3,7 @@
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { requireKind, type Wanted } from '@shared/file-kinds'
 import { problemsWithSeed } from '@shared/plan/check'
 import type { PlanComparison } from '@shared/plan/comparison'
 import type { ParsedPlan } from '@shared/plan/parse'
@@ -105,13 +106,16 @@ export function readComparisonPlan(
 
 /**
  * Reads a whole text file, or standard input for `-`.
- * @throws FaultlineError for a file that can't be read or decoded
+ *
+ * @param wanted what it has to be; plans, descriptions and targets are checked by their parsers
+ * @throws FaultlineError for a file that can't be read or decoded, or that is known to be something else
  */
-export function readText(file: string): string {
+export function readText(file: string, wanted?: Wanted): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
   const decoded = decodeText(reading(file, () => readFileSync(file === '-' ? 0 : resolve(file))))
   if ('problem' in decoded) throw new FaultlineError('usage', `${nameOf(file)} ${decoded.problem}.`, decoded.remedy)
+  if (wanted) requireKind(nameOf(file), decoded.text, wanted)
   return decoded.text
 }
 
@@ -119,7 +123,7 @@ const nameOf = (file: string): string => (file === '-' ? 'Standard input' : file
 
 const PIECE_BYTES = 1024 * 1024
 
-/** Yields the text of a file that can be too long for one string. @throws as `readText` */
+/** Yields the text of a history, which can be too long for one string. @throws as `readText` */
 export function* readInPieces(file: string): Generator<string> {
   const handle = file === '-' ? 0 : reading(file, () => openSync(resolve(file), 'r'))
   try {
@@ -135,6 +139,7 @@ export function* readInPieces(file: string): Generator<string> {
       throw new FaultlineError('usage', `${nameOf(file)} ${encoding.problem}.`, encoding.remedy)
     const decoder = new TextDecoder(encoding.name, { fatal: true })
     let text = decoder.decode(piece, { stream: true })
+    requireKind(nameOf(file), text, 'history')
     const hasOldLineEnds = text.includes('\r') && !text.includes('\n') // those of the classic Mac OS
     for (; piece.length > 0; text = decoder.decode(piece, { stream: true })) {
       yield hasOldLineEnds ? text.replaceAll('\r', '\n') : text

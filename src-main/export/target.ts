@@ -32,7 +32,7 @@ export const targetFormat = (...keys: string[]): Format => ({
   key: 'target',
   version: 1,
   what: 'the target of an export',
-  insteadOfPlan: 'faultline export PLAN reads it',
+  kind: 'target',
   keys: ['target', ...keys],
   bytesMax: 64 * 1024,
 })

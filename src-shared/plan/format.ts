@@ -1,5 +1,5 @@
 /** Opens a file in a format of its own, such as a system description, with the means and the messages of plans. */
-import { isMap, type Node } from 'yaml'
+import { type Wanted, wrongKindOf } from '../file-kinds'
 import { described } from './field'
 import { openMap, type PlanMap } from './map'
 import { areAliasesValid, linesOf } from './parse'
@@ -15,8 +15,8 @@ export interface Format {
   version: number
   /** what the file is, with its article: `a system description` */
   what: string
-  /** what to use instead if somebody gives a plan */
-  insteadOfPlan: string
+  /** tells it from files of other kinds */
+  kind: Wanted
   keys: readonly string[]
   bytesMax: number
 }
@@ -31,7 +31,7 @@ export interface Opened<T> {
 /** @param read reads the values, and reports their problems to the source of the map */
 export function readFormat<T>(
   written: string,
-  { key, version, what, insteadOfPlan, keys, bytesMax }: Format,
+  { key, version, what, kind, keys, bytesMax }: Format,
   read: (root: PlanMap) => T,
 ): Opened<T> {
   const ownText = written.replace(/^\uFEFF/, '')
@@ -40,6 +40,8 @@ export function readFormat<T>(
     problems: inOrder(causesOf(ownText, problems, true) ?? problems),
   })
   const atStart = (message: string): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
+  const wrongKind = wrongKindOf(ownText, kind)
+  if (wrongKind !== null) return atStart(wrongKind)
   if (ownText.length > bytesMax) return atStart(`${what} is at most ${bytesMax / 1024} KiB of text`)
   const document = readYaml(ownText)
   if (document === null) return atStart(`this is nested too deeply to be ${what}`)
@@ -50,12 +52,12 @@ export function readFormat<T>(
   if (!areAliasesValid(source)) return refused(source.problems)
   if (document.contents === null) return atStart(`the file is empty: begin with ${key}: ${version}`)
   const root = openMap(source, '', document.contents, { known: keys, ignored: /^x-/ })
-  if (root === null || isOther(root, document.contents)) return refused(source.problems)
+  if (root === null || isOther(root)) return refused(source.problems)
   const value = read(root)
   return source.hasErrors() ? refused(source.problems) : { value, problems: source.problems }
 
-  /** Whether this is a plan or another version, which gets no further errors. */
-  function isOther(root: PlanMap, contents: Node): boolean {
+  /** Whether this is another version, which gets no further errors. */
+  function isOther(root: PlanMap): boolean {
     if (root.has(key)) {
       if (writtenText(root.node(key)) === String(version)) return false
       source.refuse(
@@ -66,10 +68,8 @@ export function readFormat<T>(
       )
       return true
     }
-    const isPlan = isMap(contents) && contents.has('faultline')
-    if (isPlan) source.refuse('', `this is a plan, not ${what}`, insteadOfPlan, null)
-    else missing(root, key, 'the version of the format', `${key}: ${version}`)
-    return isPlan
+    missing(root, key, 'the version of the format', `${key}: ${version}`)
+    return false
   }
 }
 

@@ -3,6 +3,7 @@
  * a column and, where there is one, the nearest right word.
  */
 import { type Document, LineCounter } from 'yaml'
+import { wrongKindOf } from '../file-kinds'
 import { descriptionFor, handedIn, type Systems } from '../system/in-plan'
 import { checkPlan } from './check'
 import {
@@ -108,6 +109,8 @@ export interface PlanVariant {
 export function parsePlan(text: string, capacityPerS = Infinity, systems: Systems = handedIn()): ParsedPlan {
   const given = { capacityPerS, systems }
   const planText = text.replace(/^\uFEFF/, '') // a byte order mark would shift the columns of the first line
+  const wrongKind = wrongKindOf(planText, 'plan')
+  if (wrongKind !== null) return failed([problemAt(1, 1, wrongKind)])
   const tooMuch = refusalOfSize(planText)
   if (tooMuch) return failed([tooMuch])
   const lines = linesOf(planText)

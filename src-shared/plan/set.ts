@@ -3,6 +3,7 @@
  * that nobody filled in.
  */
 import { parseDocument, Scalar } from 'yaml'
+import { wrongKindOf } from '../file-kinds'
 import type { Systems } from '../system/in-plan'
 import { applyEdit, asYaml, pathSteps, setValue } from './edit'
 import { nearestWord } from './nearest'
@@ -24,6 +25,7 @@ export interface Refusal {
  *   `variants.bad["cluster.raft.preVote"]=false`
  */
 export function setValues(text: string, settings: readonly string[]): { text: string } | Refusal {
+  if (wrongKindOf(text, 'plan') !== null) return { text } // reading it says what it is
   let now = masked(text)
   for (const setting of settings) {
     const [, path = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
@@ -67,7 +69,7 @@ function withValue(text: string, path: string, value: string): string | { refuse
 export function parseTemplate(text: string, capacityPerS?: number, systems?: Systems): ParsedPlan {
   const parsed = parsePlan(text, capacityPerS, systems)
   const places = parsed.plan ? [] : [...text.matchAll(PLACEHOLDER)]
-  if (places.length === 0) return parsed
+  if (places.length === 0 || wrongKindOf(text, 'plan') !== null) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
     const before = text.slice(0, index).split('\n')
     return problemAt(

@@ -16,7 +16,7 @@ const FORMAT: Format = {
   key: 'system',
   version: 1,
   what: 'a system description',
-  insteadOfPlan: 'cluster.system names the description in a plan',
+  kind: 'description',
   keys: [
     'system',
     'name',

@@ -26,18 +26,8 @@ export const check: Verb = {
     const file = positionals[0]!
     const budgetMs = budgetOf(values.budget)
     if (!existsSync(file) && shippedNamed(file)) throw planGiven(file)
-    let beginning = ''
-    const pieces = function* (): Generator<string> {
-      for (const piece of readInPieces(file)) {
-        beginning ||= piece
-        yield piece
-      }
-    }
-    const checked = checkHistory(pieces(), budgetMs)
-    if ('error' in checked)
-      throw PLAN.test(beginning)
-        ? planGiven(file)
-        : new FaultlineError('usage', `${file}:${checked.error.line}: ${checked.error.message}`)
+    const checked = checkHistory(readInPieces(file), budgetMs)
+    if ('error' in checked) throw new FaultlineError('usage', `${file}:${checked.error.line}: ${checked.error.message}`)
     out.line(
       `${checked.verdict}: ${plural(checked.operations, 'operation')} on ${plural(checked.keys, 'key')}, checked in ${checked.seconds.toFixed(2)} s`,
     )
@@ -47,9 +37,6 @@ export const check: Verb = {
     return checked.verdict === 'ok' ? EXIT.held : checked.verdict === 'violated' ? EXIT.notHeld : EXIT.inconclusive
   },
 }
-
-/** A key at the beginning of a line that every plan has one of. A line of a history begins with a brace. */
-const PLAN = /^(faultline|cluster|load|timeline)\s*:/m
 
 const planGiven = (file: string): FaultlineError =>
   new FaultlineError(

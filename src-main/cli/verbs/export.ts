@@ -114,7 +114,7 @@ function targetIn<T>(dir: string, first: () => string, parse: (text: string) => 
 
 function upLine(file: string): UpLine {
   try {
-    const line = JSON.parse(readText(file)) as UpLine
+    const line = JSON.parse(readText(file, 'cluster')) as UpLine
     if (Array.isArray(line?.nodes) && typeof line.toxiproxy === 'string') return line
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error

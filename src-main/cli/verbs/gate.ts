@@ -124,5 +124,5 @@ function readBaselines(path: string): Baseline[] {
       `${path} has no baseline.`,
       '`faultline baseline save plan.yaml --out baseline.json` writes one.',
     )
-  return files.flatMap((file) => parseBaselines(readText(file), file))
+  return files.flatMap((file) => parseBaselines(readText(file, 'baseline'), file))
 }

@@ -38,7 +38,7 @@ export const judge: Verb = {
     const { text: planText, plan } = readPlan(named('plan'), sets, values.variant)
     const seed = seedFor(plan, values.seed)
     const load = readLoad(named('history'))
-    const faults = readJournal(readText(named('journal')), {
+    const faults = readJournal(readText(named('journal'), 'journal'), {
       title: plan.title,
       ids: unfold(plan, seed).map(({ id }) => id),
       span: spanOfHistory(load),

@@ -107,7 +107,7 @@ it.each([
     'a plan',
     'system: 1',
     'faultline: 1',
-    '2:1 : this is a plan, not a system description (cluster.system names the description in a plan)',
+    '1:1 : this is a plan, not a system description: a plan names its description in `cluster.system` (see `faultline handbook systems`) (null)',
   ],
   ['a misspelt key', 'ports:', 'port:', '5:1 port: unknown key "port" (ports)'],
   [

@@ -21,14 +21,18 @@ const described = (more: string): string =>
   `system: 1\nname: Orders\nports: [http]\nclient: { write: { http: "PUT /\${key}", ok: "^200" } }\n${more}\n`
 
 /** Returns what the terminal shows, with `HOME` for the folder of the description. */
-async function questionAbout(text: string, use: Partial<SystemUse> = {}): Promise<string> {
+async function questionAbout(
+  text: string,
+  use: Partial<SystemUse> = {},
+  refusal = 'Nobody has accepted',
+): Promise<string> {
   const home = newFolder()
   writeFileSync(join(home, 'ours.yaml'), text)
   vi.stubEnv('FAULTLINE_DATA', join(home, 'data'))
   let shown = ''
   vi.spyOn(process.stderr, 'write').mockImplementation((part) => Boolean((shown += String(part))))
   const asked = trustedDescription(join(home, 'ours.yaml'), false, { nodes: [], settings: {}, ...use }, String)
-  await expect(asked).rejects.toThrow('Nobody has accepted')
+  await expect(asked).rejects.toThrow(refusal)
   return shown.replaceAll(home, 'HOME')
 }
 
@@ -116,7 +120,7 @@ describe('the question shows', () => {
 it('values that multiply each other are refused', async () => {
   const values = Array.from({ length: 20 }, (_, i) => `  v${i + 1}: "${`\${v${i}}`.repeat(10)}"\n`).join('')
   const text = described(`values:\n  v0: ${'x'.repeat(1_000)}\n${values}run: { s: "sh \${v20}" }`)
-  await expect(questionAbout(text)).rejects.toThrow('longer than 16 MiB')
+  expect(await questionAbout(text, {}, 'longer than 16 MiB')).toBe('')
 })
 
 describe('a text is shown', () => {

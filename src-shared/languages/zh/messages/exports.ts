@@ -111,7 +111,6 @@ export const exports = messagesOf({
     '请改用会等待实验结束的命令：Chaos Mesh 用 `sh run.sh`。',
 
   'the target of an export': '导出的目标文件',
-  'faultline export PLAN reads it': '它由 faultline export PLAN 读取',
   'an address, e.g. http://127.0.0.1:8474': '地址，例如 http://127.0.0.1:8474',
   'an address that begins with http://': '以 http:// 开头的地址',
   'a shell command': 'shell 命令',
