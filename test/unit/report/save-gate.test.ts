@@ -1,9 +1,11 @@
 /** Each plan of a gate has a folder of its own. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { gatePlan } from '@shared/run/gate'
-import { saveGate } from '../../../src-main/report/save-gate'
+import { LIST_FILE } from '../../../src-main/output/ownership'
+import { areWritable } from '../../../src-main/output/write'
+import { GATE_FILES, saveGate } from '../../../src-main/report/save-gate'
 import { newFolder } from '../../folder'
 import { repeated, runOf } from './repeated'
 
@@ -11,7 +13,7 @@ import { repeated, runOf } from './repeated'
 async function save(dir: string, ...titles: string[]): Promise<string[]> {
   const models = titles.map((title) => {
     const model = repeated([runOf(1, 200)])
-    return { ...model, result: { ...model.result, title } }
+    return { ...model, result: { ...model.result, title, repeat: '20260105-100000-k3f9' } }
   })
   const plans = models.map(({ result }) => gatePlan('plan.yaml', result, null))
   const paths = await saveGate({ answer: 'passed', summary: '', seconds: 1, plans }, models, dir)
@@ -26,6 +28,14 @@ it('titles that differ in a sign get a folder each, and the same one in the next
   expect(await save(dir, ...titles.toReversed())).toEqual(folders.toReversed())
   for (const [i, title] of titles.entries())
     expect(JSON.parse(readFileSync(join(dir, folders[i]!, 'repeat.json'), 'utf8'))).toMatchObject({ title })
+})
+
+it('a copy of the folder without its hidden files can be used again', async () => {
+  const dir = newFolder()
+  await save(dir, 'Crash')
+  for (const folder of [dir, join(dir, 'Crash')]) rmSync(join(folder, LIST_FILE))
+  expect(areWritable(dir, 'gate', GATE_FILES)).toBe(true)
+  expect(await save(dir, 'Crash')).toEqual(['Crash'])
 })
 
 it('a file or a report of the user with the name of a plan stays', async () => {
