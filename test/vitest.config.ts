@@ -15,6 +15,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 const LONG = [
   'unit/sim/mutants',
   'integration/exports',
+  'integration/engine/toolkit',
   'integration/engine/comparison',
   'integration/faults/etcd',
   'integration/engine/run',
