@@ -138,7 +138,8 @@ function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], find
   const isRunning = listAt(node, 'status', 'conditions').some(
     (condition) => valueAt(condition, 'type') === 'DeadlineExceed' && valueAt(condition, 'status') === 'False',
   )
-  const failure = finderFailure(finder)
+  const isOpen = isRunning && !events.some(({ reason }) => reason === 'Recovered')
+  const failure = finderFailure(finder) ?? (isOpen ? 'the journal was saved before its step had ended' : null)
   const evidence: Evidence = failure === null ? evidenceOf(node, events, deadlineMs) : { kind: 'failed', text: failure }
   const lastMs = (reason: string): number | undefined =>
     evidence.kind === 'applied' ? events.findLast((event) => event.reason === reason)?.atMs : undefined
@@ -146,7 +147,7 @@ function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], find
     id,
     requestedMs,
     effectiveMs: lastMs('Applied') ?? requestedMs,
-    endedMs: lastMs('Recovered') ?? (isRunning ? null : deadlineMs),
+    endedMs: lastMs('Recovered') ?? (isOpen ? null : deadlineMs),
     evidence,
   }
 }

@@ -153,6 +153,11 @@ describe('the journal of Chaos Mesh', () => {
     expect(evidenceOf(named, applied(5), applied(5, 'db-2/main')).kind).toBe('applied')
   })
 
+  it('does not count a fault that was still running, since it may have been stopped at once', () => {
+    const running = node('crash-1-fault', 5, {}, { conditions: [{ type: 'DeadlineExceed', status: 'False' }] })
+    expect(evidenceOf(running, applied(5))).toEqual({ kind: 'failed', text: expect.stringContaining('saved before') })
+  })
+
   it('reads the exit code of the task that labels the leader', () => {
     const branches = { conditionalBranches: [{ target: 'crash-1-fault' }] }
     expect(evidenceOf(node('find-leader-1', 4, branches, exited(1, 'pods "db-1" is forbidden')))).toEqual({

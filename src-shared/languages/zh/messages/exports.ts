@@ -95,6 +95,7 @@ export const exports = messagesOf({
   'the journal shows only that its turn came; the proof is its event Applied in the output of `kubectl get workflownodes,events -o json`, within an hour':
     '日志只表明轮到了这一步；要证明它已生效，需要它的 Applied 事件，请在一小时内用 `kubectl get workflownodes,events -o json` 保存日志',
   'Chaos Mesh applied it to no pod before its deadline': '截止时间之前，Chaos Mesh 没有把它注入任何 Pod',
+  'the journal was saved before its step had ended': '保存日志时这一步还没有结束',
   'Chaos Mesh reports: {1}': 'Chaos Mesh 报告：{1}',
   'Chaos Mesh did not apply it to {1}': 'Chaos Mesh 没有把它注入 {1}',
   'Chaos Mesh applied it to {1}': 'Chaos Mesh 已把它注入 {1}',
