@@ -56,9 +56,10 @@ function generalReason({ runs, end, held, usable, planned, guard, problem, expec
   const cause = problem === null ? null : translated(problem)
   if (expectations.length === 0 && runs !== 'failed') return say.noExpectations
   if (guard !== null && runs !== 'passed') return say.guard(guard.runs, planned, guard.when)
+  if (expectations.some(({ limit }) => limit === 'failed')) return null
   if (!isMost(usable, planned)) return say.tooFew(usable, planned, cause)
   if (end !== 'COMPLETED') return say.stopped(cause)
-  const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs || limit === 'failed')
+  const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs)
   return isExplained ? null : say.fewHeld(held, planned)
 }
 

@@ -70,7 +70,8 @@ export const gates = {
   noExpectations: 'The plan has no expectations, so nothing can be decided.',
   /** @param problem of a run, as a sentence */
   stopped: (problem: string | null) => `The runs can’t decide.${problem === null ? '' : ` ${problem}`}`,
-  again: (title: string, runs: number) => `${title}: not passed yet, so ${plural(runs, 'more run')} follow.`,
+  again: (title: string, runs: number) =>
+    `${title}: not passed yet, so ${plural(runs, 'more run')} ${runs === 1 ? 'follows' : 'follow'}.`,
   noBaseline: (title: string) =>
     `The baseline has no plan "${title}", so only its limits decide. Save the baseline again to add it.`,
   otherProcessor: (then: string, now: string) =>

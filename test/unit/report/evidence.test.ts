@@ -195,6 +195,14 @@ describe('a gate', () => {
     ])
   })
 
+  it('fails for the writes that disturbed runs lost, and gives no other reason', () => {
+    const lossy = { isValid: false, writes: false }
+    expect(gated({}, lossy, lossy)).toEqual([
+      'failed',
+      expect.stringMatching(/^lost_writes missed its limit in 2 of 3/),
+    ])
+  })
+
   it('fails if most runs miss some limit, although each limit is met in most runs', () => {
     const [a, b] = [{ availability: false }, { latency: false }]
     expect(gated(a, a, b, b, {})).toEqual(['failed', expect.stringContaining('together in only 1 of 5 runs')])
