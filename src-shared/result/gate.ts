@@ -1,7 +1,6 @@
 /** Describes the result of a gate as a document: one line for each plan, with the reasons, then all values. */
 import { configurationWords, gateWords as say, repeatWords, words } from '../languages'
 import { shipped } from '../languages/shipped'
-import { translated } from '../languages/translated'
 import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
 import type { FailedPercentile } from '../run/repeat'
@@ -53,12 +52,11 @@ export function omissionsOf({ not_compared, expectations }: GatedPlan): Remark[]
 
 /** Returns what is wrong with the runs as a whole; null = nothing, or the expectations explain it. */
 function generalReason({ runs, end, held, usable, planned, guard, problem, expectations }: GatedPlan): string | null {
-  const cause = problem === null ? null : translated(problem)
   if (expectations.length === 0 && runs !== 'failed') return say.noExpectations
   if (guard !== null && runs !== 'passed') return say.guard(guard.runs, planned, guard.when)
   if (expectations.some(({ limit }) => limit === 'failed')) return null
-  if (!isMost(usable, planned)) return say.tooFew(usable, planned, cause)
-  if (end !== 'COMPLETED') return say.stopped(cause)
+  if (!isMost(usable, planned)) return say.tooFew(usable, planned, problem)
+  if (end !== 'COMPLETED') return say.stopped(problem)
   const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs)
   return isExplained ? null : say.fewHeld(held, planned)
 }

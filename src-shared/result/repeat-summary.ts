@@ -29,6 +29,7 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
   const tally = tallyOf(counted.map(attemptOf), seeds.length)
   const decided = tally.held + tally.not_held
   const expectations = expectationsOf(counted)
+  const unusable = counted.find((report) => !isUsable(report))
   const { sha256 } = reports[0]!.plan
   return {
     repeat,
@@ -42,6 +43,7 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
     verdict: verdictOfAll(tally),
     valid: counted.length === 0 || counted.some((report) => !isDisturbed(report)),
     usable: counted.filter(isUsable).length,
+    problem: unusable ? summaryOf(unusable) : null, // the stored summary is always in English
     plan: { title, sha256, seed: seeds[0]! },
     ...tally,
     share: decided === 0 ? null : shareInterval(tally.held, decided),

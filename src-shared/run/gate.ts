@@ -139,7 +139,7 @@ export function gatePlan(
     planned,
     usable,
     runs,
-    problem: counted.find((run) => !run.usable)?.summary ?? null,
+    problem: result.problem,
     guard: stopped[0] ? { runs: stopped.length, when: guardOf(stopped[0].stopped_by)! } : null,
     not_compared: given === null ? 'no baseline' : given === 'not in baseline' ? given : null,
     answer: worst([

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import { FaultlineError } from '@shared/failure'
 import { gateWords as say } from '@shared/languages'
 import { shipped } from '@shared/languages/shipped'
-import { translated } from '@shared/languages/translated'
 import { planDifferences } from '@shared/plan/difference'
 import type { Plan } from '@shared/plan/plan'
 import { nameOf } from '@shared/result/outcome'
@@ -44,7 +43,7 @@ const format = z.object({
 })
 
 /** @throws FaultlineError unless a gate could rely on these runs */
-export function requireEvidence({ title, repeat, end, usable, planned, runs, expectations }: Repeat): void {
+export function requireEvidence({ title, repeat, end, usable, planned, problem, expectations }: Repeat): void {
   const refuse = (code: 'violated' | 'inconclusive', reason: string): never => {
     throw new FaultlineError(
       code,
@@ -54,10 +53,8 @@ export function requireEvidence({ title, repeat, end, usable, planned, runs, exp
   }
   const violated = expectations.filter((one) => one.missed > 0 && isProof(one))
   if (violated.length > 0) refuse('violated', say.saving.violated(violated.map(nameOf)))
-  const problem = runs.find((run) => run.counts && !run.usable)?.summary
-  const cause = problem === undefined ? null : translated(problem)
-  if (!isMost(usable, planned)) refuse('inconclusive', say.tooFew(usable, planned, cause))
-  if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(cause))
+  if (!isMost(usable, planned)) refuse('inconclusive', say.tooFew(usable, planned, problem))
+  if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(problem))
 }
 
 export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, system }: Host): Baseline {
