@@ -68,6 +68,7 @@ export const load: Verb = {
       },
       settled: progress(out.line),
     })
+    if ('failure' in sent) failures.push(sent.failure)
     const isComplete = !isStopped && failures.length === 0
     const file = saveRecording(wanted, () => historyLines(sent), { isComplete, spareDir: data.root })
     await experiment

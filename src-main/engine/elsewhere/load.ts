@@ -30,6 +30,8 @@ export interface SentLoad {
   startedWallMs: number
   /** requests that could not be sent in time */
   notSent: number
+  /** why the load broke off; the requests until then are kept */
+  failure?: unknown
 }
 
 export interface LoadListener {
@@ -63,6 +65,7 @@ export async function sendLoad(
   }
   const operations: OperationRecord[] = []
   let generator: Generator | null = null
+  let startedWallMs = 0
   try {
     const broken = new Promise<never>((_resolve, reject) => {
       generator = new Generator(lab, config, {
@@ -78,6 +81,7 @@ export async function sendLoad(
     const running = generator!
     await Promise.race([running.untilReady(), broken])
     const startNs = running.start(clock)
+    startedWallMs = clock.startedWallMs + startNs / 1e6
     const over = delay((startNs - clock.nowNs()) / 1e6).then(async () => {
       const experiment = started()
       await Promise.all([delay(planDurationMs(plan)), experiment?.then(() => delay(plan.phases.recoveryMs))])
@@ -94,9 +98,12 @@ export async function sendLoad(
     )
     return {
       operations: [...operations, ...reads].toSorted((a, b) => a.start_ns - b.start_ns),
-      startedWallMs: clock.startedWallMs + startNs / 1e6,
+      startedWallMs,
       notSent: notSent ?? 0,
     }
+  } catch (failure) {
+    if (operations.length === 0) throw failure
+    return { operations: operations.toSorted((a, b) => a.start_ns - b.start_ns), startedWallMs, notSent: 0, failure }
   } finally {
     const isGone = (await (generator as Generator | null)?.end()) ?? true
     await lab.close(isGone)

@@ -88,7 +88,7 @@ it('judge leaves the history in its folder as it is, so that it can be judged ag
   expect(histories.toSorted()).toEqual(['history-2.jsonl', 'history.jsonl'])
 })
 
-it('load keeps the earlier history and the new requests if its command fails, or if it is stopped', async () => {
+it('load keeps the earlier history and the new requests if its command or its generator fails, or if it is stopped', async () => {
   const out = join(sandbox.dir, 'out')
   mkdirSync(out)
   let requests = 0
@@ -99,7 +99,7 @@ it('load keeps the earlier history and the new requests if its command fails, or
   const interrupted = async (more: string[], end: (pid: number) => void): Promise<Ended> => {
     requests = 0
     const going = sandbox.start([...words, '--set', 'phases.faults=10m', ...more])
-    await until('requests arrive', () => requests > 3)
+    await until('requests arrive', () => requests > 30)
     end(going.pid)
     return going.ended
   }
@@ -107,8 +107,11 @@ it('load keeps the earlier history and the new requests if its command fails, or
   const failed = await interrupted(['--with', command], () => sandbox.file('fail', ''))
   expect(failed).toMatchObject({ code: 2, stdout: expect.stringContaining(join(out, 'h-2.jsonl')) })
   expect(await interrupted([], (pid) => process.kill(pid, 'SIGINT'))).toMatchObject({ code: 130 })
+  const killGenerator = (): void => void process.kill(sandbox.byEntry('workload.js')[0]!, 'SIGKILL')
+  expect(await interrupted([], killGenerator)).toMatchObject({ code: 98 })
   expect(textOf(out, 'h.jsonl')).toBe(earlier)
-  for (const name of ['h.jsonl', 'h-2.jsonl', 'h-3.jsonl']) expect(textOf(out, name)).toContain('"start_ns"')
+  for (const name of ['h.jsonl', 'h-2.jsonl', 'h-3.jsonl', 'h-4.jsonl'])
+    expect(textOf(out, name)).toContain('"start_ns"')
 })
 
 /** Starts a server that refuses every request as a busy node does. @returns its address */
