@@ -150,7 +150,7 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
   const stopsAll = ['crash', 'pause'].includes(spec.fault) && nodes.length >= ids.length
   const within = sent.filter(({ fromMs, toMs }) => toMs >= own.fromMs && fromMs <= own.toMs)
   const isServed = within.every(({ isOk, fromMs, toMs }) => isOk && toMs - fromMs < Math.min(lastedMs, plannedMs) / 2)
-  return stopsAll && within.length >= IN_A_ROW && isServed
+  return moment.evidence.kind === 'applied' && stopsAll && within.length >= IN_A_ROW && isServed
     ? `it stops every node, but all ${within.length} requests in its time were answered at once`
     : null
 }

@@ -63,6 +63,7 @@ const event = (reason: string, message: string) => ({
 })
 
 it('a step of Chaos Mesh is inconclusive without proof, and holds with the proof that the result asks for', async () => {
+  expect((await judged({ items: [step] }, {}, planOf(1))).said).toContain('event Applied')
   expect(await judged({ items: [step] })).toMatchObject({
     code: 98,
     said: expect.stringContaining('kubectl get workflownodes,events -o json'),
