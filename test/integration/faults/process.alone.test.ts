@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 
 /**
- * On a busy machine a node takes a second or two to come back. Each fault leaves it that time, a rolling restart three
- * times.
+ * This plan needs the machine alone. `rolling` and `patient` start three nodes within 7 s, and beside other clusters
+ * the third one is too late.
  */
 const PLAN = `
 faultline: 1
