@@ -15,6 +15,7 @@ export async function buildMutant({ id, edits }: Pick<Mutant, 'id' | 'edits'>, o
     logLevel: 'error',
     resolve: { alias: { '@shared': join(root, 'src-shared') } },
     plugins: [mutate({ id, edits })],
+    ssr: { noExternal: true }, // the folder of the result has no node_modules
     build: {
       ssr: join(root, 'test/sim-mutants/hunt.ts'),
       outDir,
