@@ -8,7 +8,8 @@ import type { ClientRequest, Verdict } from './outcome'
 export interface ServiceApi {
   /** @param isLocal ask for the node's own value, however old */
   exchangeOf(request: ClientRequest, isLocal: boolean, signal?: AbortSignal): Exchange
-  verdictOf(op: ClientRequest['op'], attempt: Attempt): Verdict
+  /** @param request for patterns that name its key or value */
+  verdictOf(op: ClientRequest['op'], attempt: Attempt, request?: Pick<ClientRequest, 'key' | 'value'>): Verdict
   /**
    * - null: the node has dealt with the request.
    * - `leader`: another node leads, and the client should ask that one.

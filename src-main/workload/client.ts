@@ -60,6 +60,8 @@ export function createClient(
   const ids = nodes.map(({ id }) => id)
   const known = settings.followLeader ? createKnownLeader(ids) : null
   const beliefs = known ? [known] : api.isServedByAll ? spreadOver(nodes) : [createLeaderBelief(ids)]
+  /** by node: when the newest request that it has served began. A node may serve reads and no writes */
+  const servedNs = { reads: nodes.map(() => -Infinity), writes: nodes.map(() => -Infinity) }
   let operations = 0
   const pace = new Pace(now)
   const redirects = new RedirectQueue()
@@ -72,6 +74,7 @@ export function createClient(
   ): Promise<Settled> {
     const exchange = api.exchangeOf(request, isLocal, signal)
     const belief = beliefs[sender]!
+    const served = request.op === 'get' ? servedNs.reads : servedNs.writes
     let target = (belief.current() + skip) % nodes.length
     let last = await sendToNode(target, exchange, latestNs)
     const { begunNs, startNs } = last
@@ -80,7 +83,7 @@ export function createClient(
     let attempts = 1
     for (;;) {
       const followsRedirects = !isLocal && !signal?.aborted
-      const next = followsRedirects ? redirectTarget(belief, target, last) : null
+      const next = followsRedirects ? redirectTarget(belief, target, last, served[target]!) : null
       if (next === null || attempts > REDIRECTS_MAX) break
       await redirects.wait()
       if (now() >= deadlineNs) break
@@ -89,7 +92,9 @@ export function createClient(
       attempts++
       if (last.kind === 'answer') node = nodes[target]!.id
     }
-    return { ...api.verdictOf(request.op, last), begunNs, startNs, settledNs: last.endNs, node, attempts }
+    const verdict = api.verdictOf(request.op, last, request)
+    if (verdict.outcome === 'ok' && !isLocal) served[target] = Math.max(served[target]!, last.begunNs)
+    return { ...verdict, begunNs, startNs, settledNs: last.endNs, node, attempts }
   }
 
   /**
@@ -139,12 +144,16 @@ export function createClient(
       : attempt(agent, { host, port }, exchange, limits, now, pace)
   }
 
-  /** @returns the node to ask next within this attempt; null if the attempt ends here */
-  function redirectTarget(belief: LeaderBelief, asked: number, last: Attempt): number | null {
+  /**
+   * A client stays with a node that has served a newer request than the failed one. After an election, writes from
+   * before it still time out on nodes that are healthy again.
+   * @returns the node to ask next within this attempt; null if the attempt ends here
+   */
+  function redirectTarget(belief: LeaderBelief, asked: number, last: Attempt, newestServedNs: number): number | null {
     const redirect = api.redirectOf(last)
     if (redirect === null) return null
     if (redirect !== 'elsewhere') return belief.named(asked, redirect.leader, redirect.term)
-    belief.failed(asked)
+    if (newestServedNs <= last.begunNs) belief.failed(asked)
     return null
   }
 

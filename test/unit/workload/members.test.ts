@@ -86,3 +86,27 @@ it('a client of a described system leaves a node that refuses, and one that foll
   client.follow('n2')
   expect(await execute(3)).toEqual([0, 3])
 })
+
+it.each([
+  ['a newer write', 'put', [1, 0]],
+  ['only a newer read', 'get', [0, 1]],
+] as const)(
+  'after an old write has failed, a client stays only if the node has served a newer write: %s',
+  async (_, op, calls) => {
+    const old = Promise.withResolvers<() => void>()
+    servers = await Promise.all(
+      [0, 1].map(() =>
+        serve(({ key }, response) => (key === 'old' ? old.resolve(() => response.destroy()) : reply(response, 200))),
+      ),
+    )
+    const ask = { kind: 'http', port: 'http', method: 'PUT', path: '/kv/${key}', headers: {}, body: '' } as const
+    const requests = { write: { ask, ok: '^200' }, read: { ask, ok: '^200 (.*)$', absent: null }, elsewhere: null }
+    client = createClient(nodesOf(), settings, now, () => 0, describedApi(requests))
+    const oldWrite = client.execute({ ...get, op: 'put', key: 'old', value: 'v' })
+    const fail = await old.promise
+    expect(await client.execute({ ...get, op, value: 'v' })).toMatchObject({ outcome: 'ok', node: 'n1' })
+    fail()
+    expect(await oldWrite).toMatchObject({ outcome: 'unknown' })
+    expect(await execute(1)).toEqual(calls)
+  },
+)
