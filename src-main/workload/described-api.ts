@@ -3,23 +3,29 @@
  * that arrived.
  */
 import type { ClientRequests } from '@shared/system/description'
+import { filledHeaders, literally } from '@shared/system/placeholders'
 import { hasNodeFailed, lostVerdict, type ServiceApi, unansweredOutcome } from './api'
 import type { Attempt, Exchange } from './attempt'
+import './linear-patterns'
 import type { ClientRequest, Verdict } from './outcome'
 
 const ERROR_CHARS = 40
+const OF_REQUEST = /\$\{(key|value)\}/g
+
+type Values = Pick<ClientRequest, 'key' | 'value'>
+const NO_REQUEST: Values = { key: '', value: null }
 
 const textOf = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
   status === 0 ? body : `${status} ${body}`
 
 export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): ServiceApi {
-  const patternOf = (pattern: string | null): RegExp | null => (pattern === null ? null : new RegExp(pattern, 's'))
-  const [stored, found, absent, away] = [write.ok, read?.ok ?? null, read?.absent ?? null, elsewhere].map(patternOf)
+  const [stored, found, absent] = [write.ok, read?.ok ?? null, read?.absent ?? null].map(matcherOf)
+  const away = elsewhere === null ? null : new RegExp(elsewhere, 's')
 
-  function exchangeOf({ op, key, value }: ClientRequest, _isLocal: boolean, signal?: AbortSignal): Exchange {
+  function exchangeOf(request: ClientRequest, _isLocal: boolean, signal?: AbortSignal): Exchange {
+    const { op } = request
     const { ask } = op === 'get' ? read! : write
-    const filled = (text: string, change: (part: string) => string = String): string =>
-      text.replaceAll('${key}', () => change(key)).replaceAll('${value}', () => change(value ?? ''))
+    const filled = (text: string): string => filledFor(request, text)
     if (ask.kind === 'text')
       return {
         method: '',
@@ -29,7 +35,7 @@ export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'k
         text: {
           send: filled(ask.send),
           isWhole: (text) =>
-            [away, ...(op === 'get' ? [found, absent] : [stored])].some((pattern) => pattern?.test(text)),
+            away?.test(text) || (op === 'get' ? [found, absent] : [stored]).some((match) => match?.(text, request)),
         },
         signal,
       }
@@ -38,20 +44,20 @@ export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'k
     const length = content === '' && method === 'GET' ? {} : { 'content-length': Buffer.byteLength(content) }
     return {
       method,
-      path: filled(path, encodeURIComponent),
-      headers: { ...headers, ...length },
+      path: filledFor(request, path, encodeURIComponent),
+      headers: { ...filledHeaders(headers, filled), ...length },
       body: content === '' ? null : content,
       signal,
     }
   }
 
-  function verdictOf(op: ClientRequest['op'], attempt: Attempt): Verdict {
+  function verdictOf(op: ClientRequest['op'], attempt: Attempt, request = NO_REQUEST): Verdict {
     if (attempt.kind === 'lost') return lostVerdict(op, attempt)
     const text = textOf(attempt)
     const error = attempt.status === 0 ? text.slice(0, ERROR_CHARS) : String(attempt.status)
     if (away?.test(text)) return { outcome: 'fail', isTimedOut: false, error }
-    if (op === 'get' && absent?.test(text)) return { outcome: 'ok', isTimedOut: false, result: null }
-    const answer = (op === 'get' ? found : stored)?.exec(text)
+    if (op === 'get' && absent?.(text, request)) return { outcome: 'ok', isTimedOut: false, result: null }
+    const answer = (op === 'get' ? found : stored)?.(text, request)
     if (!answer) return { outcome: unansweredOutcome(op), isTimedOut: false, error }
     return { outcome: 'ok', isTimedOut: false, ...(op === 'get' && { result: answer[1] ?? '' }) }
   }
@@ -59,4 +65,15 @@ export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'k
   const redirectOf = (last: Attempt): 'elsewhere' | null =>
     (last.kind === 'lost' ? hasNodeFailed(last) : away?.test(textOf(last))) ? 'elsewhere' : null
   return { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: false }
+}
+
+/** @param change applied to the key and the value */
+const filledFor = (request: Values, text: string, change: (part: string) => string = String): string =>
+  text.replace(OF_REQUEST, (_, name: keyof Values) => change(request[name] ?? ''))
+
+/** Returns a function that matches an answer. Only a pattern that names key or value is compiled for each request. */
+function matcherOf(pattern: string | null): ((text: string, request: Values) => RegExpExecArray | null) | null {
+  if (pattern === null) return null
+  const fixed = pattern.search(OF_REQUEST) < 0 ? new RegExp(pattern, 's') : null
+  return (text, request) => (fixed ?? new RegExp(filledFor(request, pattern, literally), 's')).exec(text)
 }

@@ -1,6 +1,6 @@
 /** How the load generator uses a described system, with all placeholders filled in, except `${key}` and `${value}`. */
 import type { Ask, ClientProgram, ClientRequests } from './description'
-import { fill, type Scene } from './placeholders'
+import { fill, filledHeaders, literally, type Scene } from './placeholders'
 
 export type DescribedClient = ClientRequests | StartableProgram
 
@@ -17,15 +17,19 @@ const LATER = { key: '${key}', value: '${value}' }
 
 export function requestsOf({ kind, write, read, elsewhere }: ClientRequests, scene: Scene): ClientRequests {
   const filled = (text: string): string => fill(text, scene, scene.places[0]!.id, LATER)
-  const optional = (text: string | null): string | null => (text === null ? null : filled(text))
+  const pattern = (text: string): string =>
+    fill(text, scene, scene.places[0]!.id, LATER, (part) =>
+      Object.values(LATER).includes(part) ? part : literally(part),
+    )
+  const optional = (text: string | null): string | null => (text === null ? null : pattern(text))
   const askOf = (ask: Ask): Ask =>
     ask.kind === 'http'
-      ? { ...ask, path: filled(ask.path), body: filled(ask.body) }
+      ? { ...ask, path: filled(ask.path), headers: filledHeaders(ask.headers, filled), body: filled(ask.body) }
       : { ...ask, send: filled(ask.send) }
   return {
     kind,
-    write: { ask: askOf(write.ask), ok: filled(write.ok) },
-    read: read && { ask: askOf(read.ask), ok: filled(read.ok), absent: optional(read.absent) },
+    write: { ask: askOf(write.ask), ok: pattern(write.ok) },
+    read: read && { ask: askOf(read.ask), ok: pattern(read.ok), absent: optional(read.absent) },
     elsewhere: optional(elsewhere),
   }
 }

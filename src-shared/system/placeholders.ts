@@ -69,11 +69,14 @@ export function fill(
 
 /** Returns a pattern whose placeholders match literally. */
 export function patternFor(pattern: string, scene: Scene, node: string, request?: Record<string, string>): RegExp {
-  return new RegExp(
-    fill(pattern, scene, node, request, (value) => value.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')),
-    's',
-  )
+  return new RegExp(fill(pattern, scene, node, request, literally), 's')
 }
+
+/** Escapes a text, so that it matches itself in a pattern. */
+export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')
+
+export const filledHeaders = (headers: Record<string, string>, filled: (text: string) => string) =>
+  Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filled(value)]))
 
 /** Returns a node's text, or null if it has none. */
 export function textOf(by: ByNode, scene: Scene, node: string): string | null {

@@ -89,9 +89,14 @@ function readRequests(
   port: string,
 ): ClientRequests {
   const ofRequest: Names = { ...names, known: [...names.known, 'key', 'value'] }
+  const ofRead: Names = { ...names, known: [...names.known, 'key'] } // the value is not known before it is read
   const request = (key: 'write' | 'read', more: string[]): { map: PlanMap; ask: Ask; ok: Pattern } => {
     const map = client.map(key, { known: [...ASK_KEYS, 'ok', ...more] })
-    return { map, ask: readAsk(map, ofRequest, ports, port), ok: readPattern(map, 'ok', ofRequest) }
+    return {
+      map,
+      ask: readAsk(map, ofRequest, ports, port),
+      ok: readPattern(map, 'ok', key === 'read' ? ofRead : ofRequest),
+    }
   }
   if (root.has('client') && !client.has('write'))
     missing(
@@ -111,13 +116,14 @@ function readRequests(
     read: read && {
       ask: read.ask,
       ok: read.ok,
-      absent: read.map.has('absent') ? readPattern(read.map, 'absent', ofRequest) : null,
+      absent: read.map.has('absent') ? readPattern(read.map, 'absent', ofRead) : null,
     },
     elsewhere: client.has('elsewhere') ? readPattern(client, 'elsewhere', names) : null,
   }
 }
 
-const textOf = (ask: Ask): string => (ask.kind === 'http' ? `${ask.path} ${ask.body}` : ask.send)
+const textOf = (ask: Ask): string =>
+  ask.kind === 'http' ? [ask.path, ...Object.values(ask.headers), ask.body].join(' ') : ask.send
 
 function readPort(map: PlanMap, ports: readonly string[]): string {
   return map.read('port', choice({ help: 'the name of the port to ask', options: ports })) ?? ports[0] ?? ''
@@ -164,14 +170,14 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
     kind: 'http',
     method: method ?? 'GET',
     path: path ?? '/',
-    headers: Object.fromEntries(
-      (headers?.keys ?? []).map((name) => [
-        name,
-        headers!.read(name, text({ help: 'value of the header', maxLength: 1_000 })) ?? '',
-      ]),
-    ),
+    headers: Object.fromEntries((headers?.keys ?? []).map((name) => [name, readHeader(headers!, name, names)])),
     body: map.has('body') ? readText(map.at('body'), map.node('body'), names) : '',
   }
+}
+
+function readHeader(headers: PlanMap, name: string, names: Names): string {
+  const value = headers.read(name, text({ help: 'value of the header', maxLength: 1_000 }))
+  return value === undefined ? '' : readText(headers.at(name), headers.node(name), names)
 }
 
 function readPattern(map: PlanMap, key: string, names: Names): Pattern {

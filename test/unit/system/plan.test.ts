@@ -111,6 +111,23 @@ it('makes requests from the description, and reads answers by its patterns', () 
   expect(api.redirectOf(answered(500))).toBeNull()
 })
 
+it('fills in key and value in headers and patterns, where they match only themselves', () => {
+  const named = describedApi({
+    write: { ask: { ...http, headers: { 'x-key': 'k=${key}' } }, ok: '^200 stored ${key}=${value}$' },
+    read: null,
+    elsewhere: null,
+  })
+  const request = { op: 'put', key: 'a.b', value: '(1', expect: null, client: 'c', seq: 1 } as const
+  expect(named.exchangeOf(request, false).headers).toMatchObject({ 'x-key': 'k=a.b' })
+  expect(named.verdictOf('put', answered(200, 'stored a.b=(1'), request).outcome).toBe('ok')
+  expect(named.verdictOf('put', answered(200, 'stored axb=(1'), request).outcome).toBe('unknown')
+})
+
+it('finishes a pattern that would backtrack for years', () => {
+  const nested = describedApi({ write: { ask: http, ok: '^200 (\\w+\\s?)*$' }, read: null, elsewhere: null })
+  expect(nested.verdictOf('put', answered(200, `${'a'.repeat(200)}!`)).outcome).toBe('unknown')
+})
+
 const operation = (
   op: 'put' | 'get',
   key: string,
