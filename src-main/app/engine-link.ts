@@ -16,7 +16,8 @@ import {
   type ResponseOf,
   type Result,
 } from '@shared/api/contract'
-import { endOf, exited } from '../engine/processes/processes'
+import { endOf } from '../engine/processes/logs'
+import { exited } from '../engine/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
 import type { Runtime } from './runtime'
 

@@ -14,7 +14,8 @@ import { acquireLock, type Lock } from '../janitor/lock'
 import { JANITOR_CONFIG_ENV } from '../janitor/protocol'
 import { removeLab, sweep } from '../janitor/sweep'
 import type { DataFolder, Entry } from './processes/paths'
-import { ended, endOf, launchEntry, type LaunchOptions, launchProgram, tell } from './processes/processes'
+import { endOf } from './processes/logs'
+import { ended, launchEntry, type LaunchOptions, launchProgram, tell } from './processes/processes'
 
 export interface LabOptions {
   /** folder for the nodes' data that is kept; default: a temporary one in the lab folder */

@@ -19,7 +19,10 @@ interface Since {
 export class ActiveToxics {
   /** by proxy, oldest first; the toxics with their own attributes, in order of their addition */
   private readonly history = new Map<string, Since[]>()
+  /** by a fault */
   private readonly disabled = new Set<string>()
+  /** because their node is down */
+  private readonly closed = new Set<string>()
 
   constructor(private readonly nowNs: () => number) {}
 
@@ -58,17 +61,26 @@ export class ActiveToxics {
     }
   }
 
+  /** Records whether the node behind a proxy listens. A fault that disables the proxy comes first. @returns the calls */
+  follow(proxy: string, isListening: boolean): Call[] {
+    if (isListening) this.closed.delete(proxy)
+    else this.closed.add(proxy)
+    return this.disabled.has(proxy) ? [] : [enabling(proxy, isListening)]
+  }
+
+  /** Returns how long the toxics of a proxy delay an answer at most. */
+  answerDelayMsMax(proxy: string): number {
+    const delays = this.on(proxy).filter(({ type, stream }) => type === 'latency' && stream === 'downstream')
+    return delays.reduce((sum, { attributes: { latency = 0, jitter = 0 } }) => sum + latency + jitter, 0)
+  }
+
   /** Returns the calls that bring a new Toxiproxy to the same state. */
   calls(): Call[] {
     return [
       ...[...this.history.keys()].flatMap((proxy) =>
         summed(this.on(proxy)).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body })),
       ),
-      ...[...this.disabled].map((proxy): Call => ({
-        method: 'PATCH',
-        path: `/proxies/${proxy}`,
-        body: { enabled: false },
-      })),
+      ...[...new Set([...this.disabled, ...this.closed])].map((proxy) => enabling(proxy, false)),
     ]
   }
 
@@ -105,9 +117,15 @@ export class ActiveToxics {
   private enable(proxy: string, call: Call): Call[] {
     if ((call.body as { enabled: boolean }).enabled) this.disabled.delete(proxy)
     else this.disabled.add(proxy)
-    return [call]
+    return this.closed.has(proxy) ? [enabling(proxy, false)] : [call]
   }
 }
+
+const enabling = (proxy: string, enabled: boolean): Call => ({
+  method: 'PATCH',
+  path: `/proxies/${proxy}`,
+  body: { enabled },
+})
 
 /** Returns the toxics as Toxiproxy needs them for their delays to add up. */
 function summed(toxics: readonly Toxic[]): Toxic[] {

@@ -17,9 +17,11 @@ import { Prober } from '../probes/prober'
 import type { RunClock } from '../processes/clock'
 import { ask } from '../processes/http'
 import { freePorts } from '../processes/ports'
-import { ended, logTail } from '../processes/processes'
+import { logTail } from '../processes/logs'
+import { ended } from '../processes/processes'
 import type { RunningToxiproxy } from '../processes/toxiproxy'
 import { Burners } from './burners'
+import { ClientPaths } from './client-paths'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
 import {
@@ -50,6 +52,7 @@ export class Cluster implements ClusterContext {
   private planned: Mesh | null = null
   private stopping = false
   private proxies: Proxies | null = null
+  private clientPaths: ClientPaths | null = null
 
   constructor(
     readonly lab: Lab,
@@ -57,9 +60,7 @@ export class Cluster implements ClusterContext {
     readonly settings: ClusterSettings,
     private readonly listener: ClusterListener,
   ) {
-    this.burners = new Burners(lab, (what) =>
-      this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }),
-    )
+    this.burners = new Burners(lab, this.disturbed)
     this.members = new Members(votersOf(settings.nodes), learnersOf(settings.nodes))
     this.system = settings.system(this)
   }
@@ -77,11 +78,12 @@ export class Cluster implements ClusterContext {
       this.proxies = new Proxies(
         this.lab,
         {
-          replaced: (what) => this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what }),
+          replaced: this.disturbed,
           broken: (what) => this.broken(what),
         },
         () => this.clock.nowNs(),
       )
+      this.clientPaths = new ClientPaths(this.proxies, groups, this.disturbed)
     }
     const voters = votersOf(nodes)
     for (const node of mesh.nodes) {
@@ -97,7 +99,10 @@ export class Cluster implements ClusterContext {
       this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics),
       this.system.open?.(),
     ])
-    for (const node of this.nodes) if (!this.isSpare(node.id)) this.startNode(node.id)
+    for (const node of this.nodes) {
+      if (this.isSpare(node.id)) this.clientPaths?.nodeExited(node)
+      else this.startNode(node.id)
+    }
     this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
@@ -180,10 +185,12 @@ export class Cluster implements ClusterContext {
     node.lives.started(this.clock.nowNs())
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-started', node: id, pid })
     this.reportTimeouts(node)
+    this.clientPaths?.nodeStarted(node)
     child.on('exit', (code, signal) => {
       if (node.child !== child) return
       const expected = this.stopping || this.expectedExits.delete(id) || areFatal(node.failpoints) || this.hasLeft(id)
       Object.assign(node, { child: null, pid: null, state: 'down' })
+      this.clientPaths?.nodeExited(node)
       node.lives.update({ exitedNs: this.clock.nowNs() })
       this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-exited', node: id, pid, code, signal, expected })
       if (!expected)
@@ -286,6 +293,7 @@ export class Cluster implements ClusterContext {
   async stop(): Promise<string[]> {
     this.stopping = true
     this.prober.stop()
+    this.clientPaths?.stop()
     const left = await this.burners.endAll()
     await Promise.all(
       this.nodes.map(async (node) => {
@@ -308,6 +316,10 @@ export class Cluster implements ClusterContext {
   broken(what: string): void {
     this.listener.broken(what)
   }
+
+  /** Records that the lab itself has disturbed the measurement. */
+  private readonly disturbed = (what: string): void =>
+    this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what })
 
   leaked(what: string): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'leak', what })
@@ -374,7 +386,10 @@ export interface ClusterListener {
  */
 async function missingCondition(nodes: readonly NodeProcess[], system: System): Promise<string> {
   const starting = nodes.filter((node) => node.state !== 'running')
-  if (starting.length > 0) return starting.map((node) => `${node.id}: ${node.state}`).join(', ')
+  if (starting.length > 0)
+    return starting
+      .map(({ id, state }) => `${id}: ${(state === 'starting' && system.waitsFor?.(id)) || state}`)
+      .join(', ')
   const problem = system.isLeaderless ? '' : problemOfLeader(nodes)
   if (problem !== '') return problem
   const silent = await Promise.all(

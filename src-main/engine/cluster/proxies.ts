@@ -63,12 +63,17 @@ export class Proxies {
    * @throws FaultlineError
    */
   perform(call: Call): Promise<void> {
-    return this.inTurn(call, 'perform')
+    return this.inTurn(placeOf(call.path).proxy, () => this.toxics.take(call), 'perform')
   }
 
   /** The same for an undo call: a toxic that is gone already counts as removed. */
   undo(call: Call): Promise<void> {
-    return this.inTurn(call, 'undo')
+    return this.inTurn(placeOf(call.path).proxy, () => this.toxics.take(call), 'undo')
+  }
+
+  /** Makes a proxy refuse connections while the node behind it doesn't listen. */
+  follow(proxy: string, isListening: boolean): Promise<void> {
+    return this.inTurn(proxy, () => this.toxics.follow(proxy, isListening), 'perform')
   }
 
   /** Resolves with whether the process has exited. */
@@ -82,10 +87,10 @@ export class Proxies {
     return ended(child, STOP_GRACE_MS)
   }
 
-  private inTurn(call: Call, act: 'perform' | 'undo'): Promise<void> {
-    const { proxy } = placeOf(call.path)
+  /** @param take records the change when its turn has come, and returns its calls */
+  private inTurn(proxy: string, take: () => Call[], act: 'perform' | 'undo'): Promise<void> {
     const before = this.turns.get(proxy) ?? Promise.resolve()
-    const turn = before.then(() => this.act(call, act))
+    const turn = before.then(() => this.act(take, act))
     this.turns.set(
       proxy,
       turn.catch(() => undefined),
@@ -94,10 +99,10 @@ export class Proxies {
   }
 
   /** @throws the first error, after all calls were attempted */
-  private async act(call: Call, act: 'perform' | 'undo'): Promise<void> {
+  private async act(take: () => Call[], act: 'perform' | 'undo'): Promise<void> {
     await this.healing
     const toxiproxy = this.running!
-    const calls = this.toxics.take(call)
+    const calls = take()
     const failures: unknown[] = []
     for (const one of calls) {
       try {

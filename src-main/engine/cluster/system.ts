@@ -37,6 +37,8 @@ export interface System {
   readonly clientNode?: string | null
   /** Whether a client can use the node; absent = it answers a GET request for `healthPath` on its client path. */
   isServing?(node: NodeProcess): Promise<boolean>
+  /** Returns what a starting node has not done yet, for people. */
+  waitsFor?(node: string): string | undefined
   /** Asks a node for its status, for people; absent = it answers HTTP requests for `/status` and `/metrics`. */
   status?(node: string): { command: string; answer: Promise<string> }
   /** Sends a signal to all processes of a node; absent = there is one. */

@@ -1,9 +1,11 @@
 /** Finds free ports on 127.0.0.1, below the range that the kernel uses for outgoing connections. */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import { type AddressInfo, connect, createServer, type Server } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 
+const CONNECT_WITHIN_MS = 1_000
 const LOWEST = 10_000
 const DEFAULT_EPHEMERAL_START = 32_768
 
@@ -73,4 +75,29 @@ export async function listening(server: Server, port = 0): Promise<number> {
   server.listen(port, '127.0.0.1')
   await once(server, 'listening')
   return (server.address() as AddressInfo).port
+}
+
+/** Returns whether a port on 127.0.0.1 accepts a connection now. */
+export function isAccepting(port: number): Promise<boolean> {
+  return new Promise((settle) => {
+    const socket = connect({ host: '127.0.0.1', port, timeout: CONNECT_WITHIN_MS })
+    const end = (isAccepted: boolean): void => {
+      socket.destroy()
+      settle(isAccepted)
+    }
+    socket.on('connect', () => end(true))
+    socket.on('error', () => end(false))
+    socket.on('timeout', () => end(false))
+  })
+}
+
+/**
+ * Resolves with true as soon as a port accepts a connection, or with false when aborted. It is late by 5 ms, or by 1 %
+ * of the time waited, because some programs never open a port.
+ */
+export async function untilAccepting(port: number, signal: AbortSignal): Promise<boolean> {
+  const sinceMs = performance.now()
+  while (!signal.aborted && !(await isAccepting(port)))
+    await delay(Math.max(5, (performance.now() - sinceMs) / 100), undefined, { ref: false })
+  return !signal.aborted
 }

@@ -6,7 +6,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
+import { closeSync, openSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { TOKEN_ENV } from '../../janitor/identity'
 import { procFile, statOf } from '../../janitor/state'
@@ -64,27 +64,6 @@ export function nodeRuntime(): { command: string; env: Record<string, string> } 
   const explicit = process.env.FAULTLINE_NODE_PATH
   if (explicit) return { command: explicit, env: {} }
   return { command: process.execPath, env: process.versions.electron ? { ELECTRON_RUN_AS_NODE: '1' } : {} }
-}
-
-/** Returns the last bytes of a file. */
-export function endOf(file: string, bytesMax: number): Buffer {
-  const handle = openSync(file, 'r')
-  try {
-    const { size } = fstatSync(handle)
-    const bytes = Buffer.alloc(Math.min(size, bytesMax))
-    return bytes.subarray(0, readSync(handle, bytes, 0, bytes.length, size - bytes.length))
-  } finally {
-    closeSync(handle)
-  }
-}
-
-/** Returns the last lines of a child's log, for error messages. */
-export function logTail(logFile: string, lines = 3): string {
-  try {
-    return readFileSync(logFile, 'utf8').trimEnd().split('\n').slice(-lines).join(' | ')
-  } catch (error) {
-    return `(can't read the log ${logFile}: ${(error as Error).message})`
-  }
 }
 
 /** Sends a message over the IPC channel. Does nothing if the child is exiting. */

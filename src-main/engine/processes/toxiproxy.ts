@@ -4,7 +4,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { findToxiproxy } from '../../setup/toxiproxy.mjs'
 import { ownsListener } from './listeners'
-import { hasExited, launchProgram, logTail } from './processes'
+import { logTail } from './logs'
+import { hasExited, launchProgram } from './processes'
 import { ToxiproxyApi } from './toxiproxy-api'
 
 const READY_WITHIN_MS = 30_000

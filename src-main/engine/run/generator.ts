@@ -8,7 +8,8 @@ import type { LoadChange } from '@shared/run/load-change'
 import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../workload/protocol'
 import type { Lab } from '../lab'
 import type { RunClock } from '../processes/clock'
-import { exited, firstMessage, hasExited, logTail, order, tell } from '../processes/processes'
+import { logTail } from '../processes/logs'
+import { exited, firstMessage, hasExited, order, tell } from '../processes/processes'
 
 const NAME = 'generator'
 const READY_WITHIN_MS = 30_000

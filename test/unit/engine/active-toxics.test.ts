@@ -94,3 +94,29 @@ describe('the delay of everything except one fault', () => {
     expect(made.delayBesideMs('a', 'n2-n1', 'both', 0, 40)).toBe(0)
   })
 })
+
+describe('the proxy of a node that is down', () => {
+  const enabling = (enabled: boolean): Call => ({ method: 'PATCH', path: '/proxies/n1-n2', body: { enabled } })
+
+  it('stays disabled when a fault that refuses connections ends, and after a restart of Toxiproxy', () => {
+    const made = toxics(enabling(false))
+    expect(made.follow('n1-n2', false)).toEqual([])
+    expect(made.take(enabling(true))).toEqual([enabling(false)])
+    expect(made.calls()).toEqual([enabling(false)])
+    expect(made.follow('n1-n2', true)).toEqual([enabling(true)])
+    expect(made.calls()).toEqual([])
+  })
+
+  it('is not enabled by the return of the node while a fault refuses connections', () => {
+    const made = toxics()
+    expect(made.follow('n1-n2', false)).toEqual([enabling(false)])
+    made.take(enabling(false))
+    expect(made.follow('n1-n2', true)).toEqual([])
+    expect(made.take(enabling(true))).toEqual([enabling(true)])
+  })
+
+  it('may still hold answers for the sum of its delays towards the client', () => {
+    const made = toxics(add('a', 50, 10, 'downstream'), add('b', 20, 0, 'downstream'), add('c', 500))
+    expect(made.answerDelayMsMax('n1-n2')).toBe(80)
+  })
+})

@@ -3,7 +3,8 @@ import { request } from 'node:http'
 import { connect } from 'node:net'
 import { messageOf } from '@shared/failure'
 import type { Ask } from '@shared/system/description'
-import { fill, type Scene } from '@shared/system/placeholders'
+import { fill, filledHeaders, type Scene } from '@shared/system/placeholders'
+import '../../../workload/linear-patterns'
 
 /** `text` is `200 BODY` for HTTP, otherwise all that arrived. `why` = there was no complete answer. */
 export interface Answer {
@@ -37,6 +38,14 @@ export function ask(
 export const askedText = (asked: Ask, scene: Scene, node: string, values: Record<string, string>): string =>
   fill(asked.kind === 'http' ? `${asked.method} ${asked.path}` : JSON.stringify(asked.send), scene, node, values)
 
+const SHOWN_MAX = 300
+
+/** The answer as people read it. */
+export function answerText({ text, why }: Answer): string {
+  if (text === '') return why ?? ''
+  return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text
+}
+
 function overHttp(
   port: number,
   { method, path, headers, body }: Extract<Ask, { kind: 'http' }>,
@@ -53,7 +62,7 @@ function overHttp(
         port,
         method,
         path: filled(path),
-        headers: { ...headers, ...length },
+        headers: { ...filledHeaders(headers, filled), ...length },
         signal: AbortSignal.timeout(withinMs),
       },
       (response) => {

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import type { StartableProgram } from '@shared/system/client'
-import { type ClientProgram, type Description, textFor } from '@shared/system/description'
+import { type ByNode, type ClientProgram, type Description, textFor } from '@shared/system/description'
 import { commandOf, type Scene, textOf, wordsOf } from '@shared/system/placeholders'
 import { TOKEN_ENV } from '../../../janitor/identity'
 import { NODE_ENV } from '../../../janitor/node-finder'
@@ -52,6 +52,15 @@ export function writeFiles(scene: Scene, node: string): void {
     const text = textOf(by, scene, node)
     if (text !== null) writeFileSync(join(dir, name), text, { mode: 0o600 })
   }
+}
+
+/** Returns the own ports of a node that its commands, variables or files name. It can't listen on the others. */
+export function portsGivenTo(scene: Scene, node: string): number[] {
+  const { run, env, files } = scene.description
+  const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => textOf(by, scene, node) ?? '')
+  const numbers = new Set(texts.join('\n').match(/\d+/g))
+  const { ports } = scene.places.find(({ id }) => id === node)!
+  return Object.values(ports).flatMap(({ own }) => (numbers.has(String(own)) ? [own] : []))
 }
 
 /**

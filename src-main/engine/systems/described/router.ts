@@ -5,12 +5,12 @@
  * which node dials, and joins the connection to the proxy of that link. This costs some milliseconds for each new
  * connection, and nothing for each message.
  */
-import { createServer, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { NodeFinder } from '../../../janitor/node-finder'
-import { listening } from '../../processes/ports'
-import { firstLine, linkProcess, passOn } from '../links/link-end'
+import { firstLine, linkProcess, passOn, whenRefused } from '../links/link-end'
 import type { LinkedNode } from '../links/protocol'
 import { findLeaks } from './leaks'
+import { PublicPort } from './public-port'
 import { hasSocket, inodeOfPeer } from '../../processes/listeners'
 
 export interface RoutedNode extends LinkedNode {
@@ -18,29 +18,41 @@ export interface RoutedNode extends LinkedNode {
   ports: Record<string, { own: number; public: number }>
 }
 
-/** engine → router: the processes of a node that has just started */
-export type RouterOrder = { type: 'started'; node: string; pids: number[] }
+/** engine → router: the processes of a node that has just started, or the end of a node */
+export type RouterOrder = { type: 'started'; node: string; pids: number[] } | { type: 'exited'; node: string }
 
 const LEAKS_EVERY_MS = 1_000
 /** the kinds that were reported */
 const leaks = new Set<string>()
 const { nodes, dial, token, nodesDir, ids, report, listenForLinks, begin } = linkProcess<RoutedNode>()
 const finder = new NodeFinder(token, nodesDir)
+/** by node and name */
+const publicPorts = new Map(
+  nodes.map(({ id, ports }) => [
+    id,
+    new Map(
+      Object.entries(ports).map(([service, pair]) => [
+        service,
+        new PublicPort(pair, (socket) => void route(socket, id, service, pair.own)),
+      ]),
+    ),
+  ]),
+)
+const refused = (node: string, service: string): void => void publicPorts.get(node)!.get(service)!.refused()
+
+// A public port that can't be opened ends this process, and with it the run.
 process.on('message', (message) => {
-  const { node, pids } = message as RouterOrder
-  for (const pid of pids) finder.add(node, pid)
+  const order = message as RouterOrder
+  const ports = publicPorts.get(order.node)!.values()
+  if (order.type === 'exited') return [...ports].forEach((port) => port.close())
+  for (const pid of order.pids) finder.add(order.node, pid)
+  for (const port of ports) void port.follow()
 })
 
 await Promise.all(
-  nodes.flatMap((node) => [
-    listenForLinks(node, (service) => node.ports[service]!.own),
-    ...Object.entries(node.ports).map(([service, { own, public: port }]) =>
-      listening(
-        createServer({ noDelay: true, pauseOnConnect: true }, (socket) => void route(socket, node.id, service, own)),
-        port,
-      ),
-    ),
-  ]),
+  nodes.map((node) =>
+    listenForLinks(node, (service) => node.ports[service]!.own, { refused: (service) => refused(node.id, service) }),
+  ),
 )
 setTimeout(() => void lookForLeaks(), LEAKS_EVERY_MS)
 begin()
@@ -51,7 +63,8 @@ async function route(socket: Socket, to: string, service: string, own: number): 
   const from = await dialler(socket)
   if (socket.destroyed) return
   const proxy = from === null || from === to ? undefined : dial[`${from}-${to}`]
-  passOn(socket, proxy ?? own, (onward) => proxy !== undefined && onward.write(firstLine(from!, service)))
+  if (proxy === undefined) whenRefused(passOn(socket, own), () => refused(to, service))
+  else passOn(socket, proxy, (onward) => onward.write(firstLine(from!, service)))
 }
 
 /** Returns the node whose process opened a connection; null for any other program. */

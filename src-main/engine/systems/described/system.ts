@@ -3,12 +3,13 @@
  * proxies.
  */
 import type { ChildProcess } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { type DescribedClient, requestsOf } from '@shared/system/client'
 import type { Description } from '@shared/system/description'
-import { fill, patternFor, type Scene } from '@shared/system/placeholders'
+import { fill, patternFor, type Place, type Scene } from '@shared/system/placeholders'
 import type { SettingValue } from '@shared/system/settings'
 import type { NodeSample, Role } from '@shared/run/event'
 import type { NodeReport } from '../../../node/protocol'
@@ -18,10 +19,11 @@ import { describedApi } from '../../../workload/described-api'
 import { programApi } from '../../../workload/program-api'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
+import { isAccepting } from '../../processes/ports'
 import { hasExited, tell } from '../../processes/processes'
 import { LinkProcess } from '../links/link-process'
-import { ask, askedText } from './ask'
-import { commandsOf, startable, writeFiles } from './commands'
+import { answerText, ask, askedText } from './ask'
+import { commandsOf, portsGivenTo, startable, writeFiles } from './commands'
 import { NodeProcesses } from './node-processes'
 import type { RoutedNode, RouterOrder } from './router'
 
@@ -58,6 +60,8 @@ class Described implements System {
   private readonly router: LinkProcess
   private readonly nodeProcesses: NodeProcesses
   private readonly statuses = new Map<string, Status>()
+  /** by node: what it has not done yet while it starts */
+  private readonly unmet = new Map<string, string>()
   private placed: Scene | null = null
   /** the engine's own clients, one for each node */
   private readonly clients = new Map<string, Client>()
@@ -130,14 +134,15 @@ class Described implements System {
     const nodes = mesh.nodes.map(({ id, peer }): RoutedNode => ({
       id,
       peer,
-      ports: this.scene.places.find((place) => place.id === id)!.ports,
+      ports: this.placeOf(id).ports,
     }))
     await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(report.what))
   }
 
   /** Starts all processes of a node. The first one stands for the node: if any of them ends, all do. */
   launch(node: NodeProcess, report: (report: NodeReport) => void): ChildProcess {
-    writeFiles(this.scene, node.id)
+    // Programs such as Sentinel keep their state in their config files, so a restart must not write these again.
+    if (node.lives.list.length === 0 || !existsSync(this.placeOf(node.id).dir)) writeFiles(this.scene, node.id)
     const children = this.nodeProcesses.start(commandsOf(this.scene, node.id))
     const [main] = children
     if (!main)
@@ -146,18 +151,26 @@ class Described implements System {
         `The description has no command for ${node.id}.`,
         'Add it to `run`, or use the nodes that the description names.',
       )
-    if (this.router.child)
-      tell(this.router.child, {
-        type: 'started',
-        node: node.id,
-        pids: children.map(({ pid }) => pid!),
-      } satisfies RouterOrder)
+    this.tellRouter({ type: 'started', node: node.id, pids: children.map(({ pid }) => pid!) })
+    main.once('exit', () => this.tellRouter({ type: 'exited', node: node.id }))
     const endOthers = (): void => {
       if (node.child === main) this.nodeProcesses.signal(node.id, 'SIGKILL') // otherwise the node runs again
     }
     for (const child of children) child.once('exit', endOthers)
     void this.follow(node, main, report)
     return main
+  }
+
+  private tellRouter(order: RouterOrder): void {
+    if (this.router.child) tell(this.router.child, order)
+  }
+
+  private placeOf(node: string): Place {
+    return this.scene.places.find(({ id }) => id === node)!
+  }
+
+  waitsFor(node: string): string | undefined {
+    return this.unmet.get(node)
   }
 
   shutDown(child: ChildProcess): void {
@@ -173,7 +186,7 @@ class Described implements System {
     const { status, ready, client } = this.options.description
     const asked = status?.ask ?? ready[0]?.ask
     if (!asked) return { command: '', answer: Promise.resolve(`The description has no status for ${node}.`) }
-    const port = this.scene.places.find(({ id }) => id === node)!.ports[asked.port ?? client.port]!.own
+    const port = this.placeOf(node).ports[asked.port ?? client.port]!.own
     const text = askedText(asked, this.scene, node, {})
     const command =
       asked.kind === 'http'
@@ -224,11 +237,15 @@ class Described implements System {
     const { clock, settings } = this.cluster
     const boot = `${node.id}-${child.pid}`
     const isOver = (): boolean => hasExited(child)
-    while (!isOver() && !(await this.passesChecks(node.id))) await delay(STATUS_EVERY_MS)
+    for (let unmet; !isOver() && (unmet = await this.unmetCheck(node.id)) !== null;) {
+      this.unmet.set(node.id, unmet)
+      await delay(STATUS_EVERY_MS)
+    }
+    this.unmet.delete(node.id)
     let last: (Status & { leader: string | null }) | null = null
     let sampledNs = -Infinity
     while (!isOver()) {
-      const status = await this.statusOf(node.id)
+      const status = await this.statusOf(node)
       if (isOver()) break
       const atNs = clock.nowNs()
       if (status) {
@@ -248,24 +265,36 @@ class Described implements System {
     this.statuses.delete(node.id)
   }
 
-  private async passesChecks(id: string): Promise<boolean> {
+  /**
+   * Returns the first check of `ready` that a node doesn't pass; null if it is ready. A node without checks is ready
+   * when one of the ports that it was given accepts connections.
+   */
+  private async unmetCheck(id: string): Promise<string | null> {
     const checks = this.options.description.ready.filter(({ node }) => node === null || node === id)
-    const passed = await Promise.all(
+    if (checks.length === 0) {
+      const ports = portsGivenTo(this.scene, id)
+      const accepting = await Promise.all(ports.map(isAccepting))
+      return ports.length === 0 || accepting.includes(true) ? null : `nothing listens on port ${ports.join(', ')}`
+    }
+    const unmet = await Promise.all(
       checks.map(async ({ ask: asked, ok }) => {
         const matches = (text: string): boolean => patternFor(ok, this.scene, id).test(text)
-        return matches((await ask(asked, this.scene, id, {}, matches, ANSWER_WITHIN_MS)).text)
+        const answer = await ask(asked, this.scene, id, {}, matches, ANSWER_WITHIN_MS)
+        if (matches(answer.text)) return null
+        return `${askedText(asked, this.scene, id, {})} should match ${ok}, but got: ${answerText(answer)}`
       }),
     )
-    return passed.every(Boolean)
+    return unmet.find((text) => text !== null) ?? null
   }
 
   /**
-   * @returns null without an answer that one of the patterns matches. Where no node leads, the requests of `ready` show
-   *   that a node runs
+   * Where no node leads, a node runs as long as its processes do: `ready` may check dependencies, so it is only asked at
+   * the start.
+   * @returns null without an answer that one of the patterns matches
    */
-  private async statusOf(id: string): Promise<Status | null> {
+  private async statusOf({ id, state }: NodeProcess): Promise<Status | null> {
     const { status } = this.options.description
-    if (status === null) return (await this.passesChecks(id)) ? { role: 'running', term: 0 } : null
+    if (status === null) return state === 'paused' ? null : { role: 'running', term: 0 }
     const matches = (pattern: string, text: string): boolean => patternFor(pattern, this.scene, id).test(text)
     const { text } = await ask(
       status.ask,

@@ -14,9 +14,9 @@ import { ClientPrograms } from '../../../workload/client-programs'
 import { Lab } from '../../lab'
 import type { DataFolder } from '../../processes/paths'
 import { freePorts, listening } from '../../processes/ports'
-import { logTail } from '../../processes/processes'
+import { logTail } from '../../processes/logs'
 import { passOn } from '../links/link-end'
-import { ask, type Answer, askedText } from './ask'
+import { type Answer, answerText, ask, askedText } from './ask'
 import { type Command, commandsOf, findPrograms, provideEtcd, startable, writeFiles } from './commands'
 import { findLeaks } from './leaks'
 import { openToOthers } from '../../processes/listeners'
@@ -182,7 +182,7 @@ class Trial {
           step: 'status',
           node,
           request: askedText(status.ask, this.scene, node, {}),
-          answer: shown(answer),
+          answer: answerText(answer),
           pattern:
             role === null
               ? `status.leader ${status.leader}, status.follower ${status.follower}`
@@ -328,7 +328,7 @@ class Trial {
           step,
           node,
           request: askedText(asked, this.scene, node, values),
-          answer: shown(answer),
+          answer: answerText(answer),
           pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '),
           ok: isDone,
           remedy,
@@ -400,11 +400,4 @@ async function relay(port: number, own: number): Promise<Server> {
   })
   await listening(server, port)
   return server
-}
-
-const SHOWN_MAX = 300
-
-function shown({ text, why }: Answer): string {
-  if (text === '') return why ?? ''
-  return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text
 }

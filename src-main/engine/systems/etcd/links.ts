@@ -38,11 +38,7 @@ const answers = new Answers(ids, nowNs)
 await Promise.all(
   members.flatMap((member) => [
     listenForDials(member),
-    listenForLinks(
-      member,
-      () => member.raft,
-      (from) => answers.arrived(from, member.id),
-    ),
+    listenForLinks(member, () => member.raft, { data: (from) => answers.arrived(from, member.id) }),
   ]),
 )
 setInterval(() => report({ type: 'answers', answeredNs: answers.answeredNs }), ANSWERS_EVERY_MS)

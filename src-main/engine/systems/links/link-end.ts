@@ -42,12 +42,13 @@ export function linkProcess<N extends LinkedNode>() {
    * Listens where the links to a node end.
    *
    * @param portOf returns the node's own port for a connection of the system
-   * @param onData called when data from another node has arrived
+   * @param on.data called when data from another node has arrived
+   * @param on.refused called when the node's own port has refused a connection
    */
   function listenForLinks(
     { id, peer }: N,
     portOf: (service: string) => number,
-    onData?: (from: string) => void,
+    on: { data?: (from: string) => void; refused?: (service: string) => void },
   ): Promise<number> {
     const others = new Set(ids.filter((other) => other !== id))
     const frames = new PeerListener(
@@ -77,7 +78,8 @@ export function linkProcess<N extends LinkedNode>() {
         }
         const [from = '', service = ''] = first.toString('latin1', 1, lineEnd).split(' ')
         if (lineEnd + 1 < first.length) socket.unshift(first.subarray(lineEnd + 1))
-        passOn(socket, portOf(service), () => onData && socket.on('data', () => onData(from)))
+        const onward = passOn(socket, portOf(service), () => on.data && socket.on('data', () => on.data!(from)))
+        whenRefused(onward, () => on.refused?.(service))
       }
       socket.on('data', read)
     })
@@ -108,4 +110,8 @@ export function passOn(socket: Socket, port: number, onOpen?: (onward: Socket) =
   onward.on('close', () => socket.destroy())
   socket.on('close', () => onward.destroy())
   return onward
+}
+
+export function whenRefused(socket: Socket, call: () => void): void {
+  socket.on('error', (error: NodeJS.ErrnoException) => error.code === 'ECONNREFUSED' && call())
 }

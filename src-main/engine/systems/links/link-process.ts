@@ -3,7 +3,8 @@ import type { ChildProcess } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
 import type { LinkSample } from '@shared/run/event'
 import type { ClusterContext } from '../../cluster/system'
-import { exited, firstMessage, logTail } from '../../processes/processes'
+import { logTail } from '../../processes/logs'
+import { exited, firstMessage } from '../../processes/processes'
 import { type LinkedNode, LINKS_CONFIG_ENV, type LinksConfig, type LinksReport } from './protocol'
 
 const READY_WITHIN_MS = 5_000

@@ -145,6 +145,8 @@ export const engine = messagesOf({
   "{1} don't know the leader": '{1} 不知道 leader 是谁',
   "the cluster is not ready: {1}; {2}'s log ends: {3}": '集群未就绪：{1}；{2} 的日志末尾：{3}',
   'the cluster is not ready: {1}': '集群未就绪：{1}',
+  'nothing listens on port {1}': '没有程序监听端口 {1}',
+  '{1} should match {2}, but got: {3}': '{1} 的应答应匹配 {2}，实际为：{3}',
   'Block {1} is repeated: {2}': '第 {1} 轮重做：{2}',
   'the computer was suspended or its clock was changed': '电脑休眠过，或者时钟被改过',
   'the computer was busy: only {1} cores were free during elections': '电脑繁忙：选举期间只有 {1} 个核空闲',
