@@ -3,8 +3,6 @@ import { readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import type { ShippedSystem } from '@shared/system/shipped'
-import { programsOf } from '../../../src-main/engine/systems/described/located'
 import type { TrialStep } from '../../../src-main/engine/systems/described/trial'
 import { unpackDebianPackage } from '../../../src-main/setup/debian.mjs'
 import { cacheFolder } from '../../../src-main/setup/places.mjs'
@@ -113,15 +111,10 @@ expect:
   - { metric: recovery, is: "<= 5s" }
 `
 
-function isInstalled(system: ShippedSystem): boolean {
-  try {
-    return programsOf(system).length > 0
-  } catch {
-    return false
-  }
-}
+const isInstalled = (program: string): boolean =>
+  findOnPath(program, [process.env['PATH'], '/usr/sbin'].join(delimiter)) !== null
 
-it.skipIf(!isInstalled('api-behind-haproxy'))(
+it.skipIf(!isInstalled('haproxy'))(
   'replicas behind HAProxy have no leader, are added and die, and leave nothing behind (needs haproxy)',
   async () => {
     const { stdout, stderr } = await sandbox.run('run', sandbox.file('replicas.yaml', REPLICAS), '--json')
@@ -134,7 +127,7 @@ it.skipIf(!isInstalled('api-behind-haproxy'))(
   },
 )
 
-it.skipIf(!isInstalled('postgresql-patroni') || process.getuid!() === 0)(
+it.skipIf(!isInstalled('patroni') || process.getuid!() === 0)(
   'PostgreSQL takes writes through its client program (needs patroni, and another user than root)',
   async () => {
     const { code, stdout } = await sandbox.run('system', 'try', 'postgresql-patroni')
