@@ -194,6 +194,8 @@ export interface LinkSample {
   sent: number
   received: number
   lastReceivedNs: number | null
+  /** when the link was read, if another process than the node did that; absent = at the time of the sample */
+  readNs?: number
   /** frames from the peer that were lost, duplicated, or out of order */
   gaps: number
   duplicates: number

@@ -35,7 +35,7 @@ export interface TimedNodeSample extends Timed<Omit<NodeSample, 'links' | 'monot
   links: TimedLinkSample[]
 }
 
-export interface TimedLinkSample extends Omit<LinkSample, 'lastReceivedNs'> {
+export interface TimedLinkSample extends Omit<LinkSample, 'lastReceivedNs' | 'readNs'> {
   /** time since the last message from the peer; null = none so far */
   silentMs: number | null
 }
@@ -82,9 +82,9 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   const acks = records.acks.map(({ node, term, atNs }) => ({ node, term, atMs: toMs(atNs) }))
   const nodeSamples = records.nodeSamples.map(({ monotonicNs: _monotonicNs, timersNs: _timersNs, ...sample }) => ({
     ...timed(sample),
-    links: sample.links.map(({ lastReceivedNs, ...link }) => ({
+    links: sample.links.map(({ lastReceivedNs, readNs = sample.atNs, ...link }) => ({
       ...link,
-      silentMs: lastReceivedNs === null ? null : Math.max(0, (sample.atNs - lastReceivedNs) / NS_PER_MS),
+      silentMs: lastReceivedNs === null ? null : Math.max(0, (readNs - lastReceivedNs) / NS_PER_MS),
     })),
   }))
   const requests = Array.from(operations, requestReader(plan, header.host.system === ELSEWHERE))

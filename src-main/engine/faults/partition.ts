@@ -58,9 +58,9 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
       if (links.length === 0) return null
       const areSilent = links.every(({ from, to }) => {
         const { sample } = cluster.node(to)
-        if (!sample || sample.atNs < acknowledgedNs + SILENT_NS) return false
-        const last = sample.links.find((link) => link.peer === from)?.lastReceivedNs ?? 0
-        return sample.atNs - last >= SILENT_NS
+        if (!sample) return false
+        const link = sample.links.find(({ peer }) => peer === from)
+        return (link?.readNs ?? sample.atNs) - Math.max(acknowledgedNs, link?.lastReceivedNs ?? 0) >= SILENT_NS
       })
       return areSilent ? `${links.length} links silent (${values.mode})` : null
     },

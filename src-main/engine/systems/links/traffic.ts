@@ -114,6 +114,7 @@ export class LinkPings {
         sent,
         received,
         lastReceivedNs,
+        readNs: this.nowNs(),
         gaps: 0,
         duplicates: 0,
         overtaken: 0,
