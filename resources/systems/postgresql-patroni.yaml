@@ -8,9 +8,11 @@ programs:
   etcd: "On Debian and Ubuntu: apt install etcd-server"
 settings:
   ttl: 30s                        # how long the lock of a silent primary lasts; at least 20s
-  loopWait: 10s                   # loopWait + 2 × retryTimeout must not exceed ttl
+  loopWait: 10s
   retryTimeout: 10s
   synchronous: false              # true: a write is acknowledged when a replica has it too
+rules:
+  - { is: loopWait + 2 * retryTimeout <= ttl, because: otherwise a healthy primary can lose its lock }
 values:
   members: { all: "${id}=http://${etcdPeer.public}" }
   stores: { all: "${etcd.public}" }

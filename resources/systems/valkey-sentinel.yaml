@@ -10,6 +10,8 @@ settings:
   downAfter: 5s                   # a primary that is silent for so long is replaced
   failoverTimeout: 5s
   minReplicas: 0                  # a primary with fewer connected replicas refuses writes
+rules:
+  - { is: nodes == 3, because: its quorum and its check for readiness count on three Sentinels }
 values:
   follows: { n1: "", else: "replicaof 127.0.0.1 ${n1.data.public.port}" }
 files:

@@ -3,6 +3,8 @@
  * them is checked.
  */
 import { type Description, textFor } from '../system/description'
+import { brokenRules } from '../system/rules'
+import { valuesOf } from '../system/settings'
 import { inOrder } from './expand'
 import { planDurationMs } from './phases'
 import type { LiveMetric, Metric, Plan, Target } from './plan'
@@ -25,7 +27,7 @@ const unreported: readonly (Metric | LiveMetric)[] = [
 
 /** Whether a call acts from outside the nodes. */
 function isOutside({ method, body }: Call): boolean {
-  return method === 'START' ? body === null : !['NODE', 'ADMIN'].includes(method)
+  return method === 'START' ? body === null || 'disk' in (body as object) : !['NODE', 'ADMIN'].includes(method)
 }
 
 /** @param description null = it isn't at hand, or has errors */
@@ -136,6 +138,15 @@ function checkWith(
       `${name} needs ${absent.join(', ')}, which this cluster doesn't have: leave out nodes to use ${nodes.join(', ')}`,
       remedy,
     )
+  if (!source.isBroken('cluster')) {
+    const count = cluster.nodes.filter((node) => !node.support && !node.spare).length
+    for (const { key, message } of brokenRules(
+      description,
+      valuesOf(description.settings, cluster.described!.settings),
+      count,
+    ))
+      source.error(`cluster.${key}`, message)
+  }
   if (client.kind === 'requests' && client.read === null && loads.some(({ mix }) => mix.get > 0))
     source.error(
       'load.mix',

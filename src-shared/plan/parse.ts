@@ -272,7 +272,7 @@ function readPlan(map: PlanMap, given: Given): Plan {
   if (cluster.described) cluster.nodes = withReplicas(cluster.nodes, map)
   const nodeIds = cluster.nodes.map((node) => node.id)
   const loads = readLoads(map, nodeIds)
-  const parts = { nodes: cluster.nodes, groups: loads.map(({ name }) => name) }
+  const parts = { system: cluster.system, nodes: cluster.nodes, groups: loads.map(({ name }) => name) }
   const timeline = readTimeline(map, parts)
   const monkey = readMonkey(map, parts)
   const slos = readSlos(map)

@@ -2,6 +2,7 @@
  * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
+import type { Rule } from './rules'
 import type { Setting } from './settings'
 
 export interface Description {
@@ -14,6 +15,8 @@ export interface Description {
   /** names of the ports that each node listens on */
   ports: string[]
   settings: Record<string, Setting>
+  /** for the settings and the number of nodes */
+  rules: Rule[]
   /** the programs that may have to be installed */
   programs: Record<string, Program>
   values: Record<string, Value>

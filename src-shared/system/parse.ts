@@ -9,6 +9,7 @@ import { type Source, writtenText } from '../plan/source'
 import type { ByNode, Description, Value } from './description'
 import { knownNames } from './placeholders'
 import { readClient, readReady, readStatus } from './requests'
+import { readRules } from './rules'
 import { settingFrom } from './settings'
 import { type Names, readText } from './texts'
 
@@ -24,6 +25,7 @@ const FORMAT: Format = {
     'support',
     'ports',
     'settings',
+    'rules',
     'programs',
     'values',
     'env',
@@ -80,6 +82,7 @@ function readDescription(root: PlanMap): Description {
     support,
     ports,
     settings,
+    rules: readRules(root, settings),
     programs: readPrograms(root),
     values,
     env: readTexts(root, 'env', names),

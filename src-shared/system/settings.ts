@@ -3,7 +3,7 @@
  * free texts: a plan can only choose among values that the description allows, so it can't put anything else into a
  * command.
  */
-import { isScalar, isSeq, type Node } from 'yaml'
+import { isScalar, isSeq, type Node, parseDocument } from 'yaml'
 import { choice, described, duration, type Field, flag, integer, size } from '../plan/field'
 import { anyOf } from '../plan/nearest'
 import { writtenText } from '../plan/source'
@@ -60,6 +60,23 @@ export function fieldOf(
     choice: () => choice({ help, options }),
   }[kind]() as Field<SettingValue>
   return { ...field, initial }
+}
+
+/** Reads the text of a setting's value, as a plan or `--set` has it. */
+export const readSetting = (name: string, setting: Setting, written: string) =>
+  fieldOf(name, setting).read(parseDocument(written).contents as Node | null)
+
+/** Returns the value of every setting. One without a valid text has its default. */
+export function valuesOf(
+  settings: Readonly<Record<string, Setting>>,
+  written: Readonly<Record<string, string>>,
+): Record<string, SettingValue> {
+  return Object.fromEntries(
+    Object.entries(settings).map(([name, setting]) => {
+      const reading = Object.hasOwn(written, name) ? readSetting(name, setting, written[name]!) : null
+      return [name, reading?.ok ? reading.value : setting.initial]
+    }),
+  )
 }
 
 /** A reading that is so many times larger or smaller than the default isn't meant. */

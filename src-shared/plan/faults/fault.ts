@@ -63,7 +63,7 @@ interface OptionalParts<V> {
   /** returns an error where each parameter is valid but their combination is not */
   conflict(values: V): Conflict | null
   /** returns an error where a parameter names a node that doesn't fit */
-  misfit(values: V, nodes: readonly PlanNode[]): Conflict | null
+  misfit(values: V, nodes: readonly PlanNode[], system: PlanSystem): Conflict | null
   /** @param nodes the target. @returns how it changes the membership; null = not at all */
   membersChange(values: V, nodes: readonly string[]): MembersChange | null
 }

@@ -273,9 +273,10 @@ function addition(
 /**
  * Replaces nodes that lost their data, one after another. A voter must not simply return without it: it would have
  * forgotten its vote and the entries that it has acknowledged, and the cluster could lose them. So it leaves, and joins
- * as a new node, which first catches up.
+ * as a new node, which first catches up. A described system has no operations for that: its node just starts.
  */
 export function replaceInTurn(scene: Pick<Scene, 'drawn' | 'system'>): Call[] {
+  if (scene.system === 'described') return scene.drawn.nodes.map(startEmpty)
   const how = { learner: false, force: false, atOnce: false }
   return scene.drawn.nodes.flatMap((node) => [
     adminOfLeader(scene, { verb: 'members', remove: node, force: false }),

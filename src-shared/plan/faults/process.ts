@@ -1,6 +1,6 @@
 /** Faults that kill, stop, restart or suspend node processes. */
 import { choice, duration, optional } from '../field'
-import type { PlanNode } from '../plan'
+import type { PlanNode, PlanSystem } from '../plan'
 import type { Call } from '../schedule'
 import { formatDuration } from '../units'
 import { type Conflict, faultsWith } from './fault'
@@ -23,8 +23,17 @@ const disk = choice<'kept' | 'empty'>({
 })
 
 /** A node can only be replaced while the others are a majority. */
-function needsOthers({ disk: state }: { disk: 'kept' | 'empty' }, nodes: readonly PlanNode[]): Conflict | null {
-  if (state === 'kept' || nodes.filter(({ learner, spare }) => !learner && !spare).length >= 3) return null
+function needsOthers(
+  { disk: state }: { disk: 'kept' | 'empty' },
+  nodes: readonly PlanNode[],
+  system: PlanSystem,
+): Conflict | null {
+  if (
+    state === 'kept' ||
+    system === 'described' ||
+    nodes.filter(({ learner, spare }) => !learner && !spare).length >= 3
+  )
+    return null
   return {
     parameter: 'disk',
     message: 'a node with an empty disk has to be replaced, which needs a majority without it: use at least 3 voters',

@@ -7,13 +7,14 @@ import { openMap, valuesIn, type PlanMap } from '../map'
 import { nearestWord } from '../nearest'
 import { sizeOfSet } from '../node-set'
 import { largestMinority, membersOf, votersOf } from '../outage'
-import type { FaultSpec, PlanNode, Target } from '../plan'
+import type { FaultSpec, PlanNode, PlanSystem, Target } from '../plan'
 import { writtenText } from '../source'
 import { type NamedTargets, settled } from '../same'
 import { groupTarget, NO_TARGET, parseTarget } from '../targets'
 
 /** The parts of a plan that faults can act on. */
 export interface Parts {
+  system: PlanSystem
   nodes: readonly PlanNode[]
   /** names of the client groups */
   groups: readonly string[]
@@ -72,7 +73,8 @@ export function readFault(
   const values = Object.fromEntries(Object.entries(fault.parameters).map(([key, field]) => [key, map.read(key, field)]))
   if (map.source.isBroken(map.path) || !target) return null
   const conflict =
-    fault.conflict(values) ?? (map.source.isBroken('cluster.nodes') ? null : fault.misfit(values, parts.nodes))
+    fault.conflict(values) ??
+    (map.source.isBroken('cluster.nodes') ? null : fault.misfit(values, parts.nodes, parts.system))
   if (conflict) map.source.error(map.at(conflict.parameter), conflict.message, conflict.suggestion)
   const spec = { fault: fault.kind, values, target }
   checkTarget(map, fault, spec, parts.nodes)

@@ -1,6 +1,5 @@
 /** Finds the description that a plan names, and checks that it can run here. */
 import { dirname } from 'node:path'
-import { type Node, parseDocument } from 'yaml'
 import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { nearestWord } from '@shared/plan/nearest'
@@ -8,7 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import type { Place } from '@shared/system/placeholders'
-import { fieldOf, type SettingValue } from '@shared/system/settings'
+import { readSetting, type SettingValue, valuesOf } from '@shared/system/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import type { SystemFactory } from '../../cluster/system'
 import { readSystem, readTextFile, systemPath } from '../../plans'
@@ -97,7 +96,6 @@ export function settingsOf(
   written: Readonly<Record<string, string>>,
   nameOf: (setting: string) => string,
 ): Record<string, SettingValue> {
-  const values = Object.fromEntries(Object.entries(settings).map(([name, { initial }]) => [name, initial]))
   for (const [name, value] of Object.entries(written)) {
     const setting = Object.hasOwn(settings, name) ? settings[name] : undefined
     if (!setting) {
@@ -108,16 +106,15 @@ export function settingsOf(
         near ? `Did you mean ${near}?` : `Its settings are: ${Object.keys(settings).join(', ') || 'none'}.`,
       )
     }
-    const reading = fieldOf(name, setting).read(parseDocument(value).contents as Node | null)
+    const reading = readSetting(name, setting, value)
     if (!reading.ok)
       throw new FaultlineError(
         'usage',
         `${nameOf(name)}: ${reading.message}.`,
         reading.suggestion && `Did you mean ${reading.suggestion}?`,
       )
-    values[name] = reading.value
   }
-  return values
+  return valuesOf(settings, written)
 }
 
 /**

@@ -9,6 +9,7 @@ import { formatDuration } from '@shared/plan/units'
 import type { Ask, ClientProgram, Description, Pattern } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import type { ProgramAnswer } from '@shared/system/program'
+import { brokenRules } from '@shared/system/rules'
 import type { SettingValue } from '@shared/system/settings'
 import { ClientPrograms } from '../../../workload/client-programs'
 import { Lab } from '../../lab'
@@ -61,6 +62,9 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
       'Described systems run only on Linux so far.',
       'Use a Linux computer, or a virtual machine with Linux.',
     )
+  const { description, settings } = options
+  const [broken] = brokenRules(description, settings, description.nodes.length - description.support.length)
+  if (broken) throw new FaultlineError('usage', `${broken.message}.`)
   const trial = new Trial(options, new Lab(options.data))
   try {
     await trial.run()
