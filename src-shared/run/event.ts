@@ -9,7 +9,7 @@ import type { Deciles } from '../stats/quantiles'
 import type { DrillEntry } from './drill'
 import type { AlertChange } from './slo'
 
-/** `running`: a node of a system in which no node leads */
+/** `running`: no node of the system leads, or the node's status shows no known role */
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'running'
 export type Phase = 'preflight' | 'warmup' | 'baseline' | 'faults' | 'recovery' | 'cleanup'
 

@@ -205,7 +205,7 @@ export interface Span<S extends string = string> {
 }
 
 /**
- * running: the system has no leader. down: no process. paused: stopped by a signal. stale-leader: claims to lead in an
+ * running: without a known role. down: no process. paused: stopped by a signal. stale-leader: claims to lead in an
  * older term than the newest.
  */
 export type NodeState = 'leader' | 'follower' | 'candidate' | 'learner' | 'running' | 'paused' | 'down' | 'stale-leader'

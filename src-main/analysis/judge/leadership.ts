@@ -24,9 +24,11 @@ export interface NodeSpan extends NodeStatus, Interval {
   node: string
 }
 
-/** Whether nodes lead in this system. If not, they report the role `running`. */
-export const hasLeaders = (events: readonly TimedEvent[]): boolean =>
-  !events.some((event) => event.kind === 'role' && event.role === 'running')
+/** Whether nodes lead in this system. If not, they only ever report the role `running`. */
+export function hasLeaders(events: readonly TimedEvent[]): boolean {
+  const roles = events.filter((event) => event.kind === 'role')
+  return roles.length === 0 || roles.some(({ role }) => role !== 'running')
+}
 
 /** Returns the spans of every node of the plan, from the first event to `endMs`, in order and without gaps. */
 export function nodeSpans(plan: Plan, events: readonly TimedEvent[], endMs: number): NodeSpan[] {

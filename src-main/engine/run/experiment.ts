@@ -100,6 +100,7 @@ export class Experiment {
       },
     )
     source.nodes = this.cluster.nodes // before they start, so that the live view shows them starting
+    source.isLed = this.cluster.system.isLeaderless !== true
   }
 
   async startGenerator(): Promise<void> {

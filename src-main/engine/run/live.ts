@@ -29,6 +29,8 @@ export interface LiveSource {
   plan: Plan
   /** with its version; empty until it is located */
   system: string
+  /** whether nodes of this system lead */
+  isLed: boolean
   phases: PhaseTimes[]
   phase: Phase
   step: string
@@ -94,13 +96,13 @@ export class LiveView {
       state,
       reason,
       stateForMs: Math.max(0, nowMs - sinceMs),
-      isLed: isLed(source),
+      isLed: source.isLed,
       leader: leader ? { node: leader.id, term: leader.term } : null,
       nodes: source.nodes.map((node) => ({
         id: node.id,
         zone: zones.get(node.id) ?? null,
         state: source.isDrill && node.state === 'paused' ? 'down' : nodeState(node, source.nodes),
-        term: isLed(source) ? node.term : null,
+        term: source.isLed ? node.term : null,
         commit: node.sample?.commit ?? 0,
         lag:
           source.plan.cluster.system === 'described'
@@ -171,7 +173,7 @@ export class LiveView {
     const { servedMs } = source.load
     const unservedMs = servedMs === null ? null : nowMs - servedMs
     const objective = objectiveOf(source.plan)
-    if (!isLed(source))
+    if (!source.isLed)
       return this.held.update(nowMs, stateWithoutLeader({ ...quorumOf(source), availability, unservedMs, objective }))
     return this.held.update(
       nowMs,
@@ -208,8 +210,6 @@ function asObserved(source: LiveSource): LiveSource {
     phase: phase === 'preflight' || phase === 'cleanup' ? phase : whole.phase,
   }
 }
-
-const isLed = ({ nodes }: LiveSource): boolean => !nodes.some(({ role }) => role === 'running')
 
 /** A described system doesn't report acknowledgements, so the node counts that claims to lead. */
 const leaderOf = ({ nodes, plan }: LiveSource, nowNs: number): NodeProcess | null =>

@@ -93,6 +93,7 @@ export class Run {
       run: this.id,
       plan: request.plan,
       system: '',
+      isLed: true,
       phases: phaseTimes(request.plan),
       phase: 'preflight',
       step: 'preflight',

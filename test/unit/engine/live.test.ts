@@ -15,6 +15,7 @@ let source: LiveSource
 let view: LiveView
 beforeEach(() => {
   source = {
+    isLed: true,
     run: 'r',
     plan: plan!,
     system: 'faultline 0.1.0',
@@ -44,6 +45,7 @@ const stateOf = (id: string, nowNs: number): string =>
 
 describe('a live frame', () => {
   it('of a system without a leader says so', () => {
+    source.isLed = false
     for (const one of source.nodes) one.role = 'running'
     expect(view.frame(1_000 * MS)).toMatchObject({ isLed: false, leader: null, state: 'SERVING' })
   })

@@ -244,3 +244,15 @@ it('in a system without a leader, what concerns leaders is absent, and nodes are
     ['running', 25_000, 50_000, undefined],
   ])
 })
+
+it('a leader whose status shows no known role any more does not lead, and the system still has leaders', () => {
+  const built = model({
+    events: [
+      role(-500, 'n1', 'leader', 1, 'n1'),
+      role(20_000, 'n1', 'running', 1, null),
+      role(27_000, 'n2', 'leader', 2, 'n2'),
+    ],
+  })
+  expect(built.report.leaderless_nominal_ms).toEqual({ total: 7_000, longest: 7_000 })
+  expect(lane(built, 'n1').at(-1)!.slice(0, 2)).toEqual(['running', 20_000])
+})

@@ -248,7 +248,8 @@ class Described implements System {
       const status = await this.statusOf(node)
       if (isOver()) break
       const atNs = clock.nowNs()
-      if (status) {
+      const isStarting = last === null && status?.role === 'running' && !this.isLeaderless
+      if (status && !isStarting) {
         this.statuses.set(node.id, status)
         if (last === null) report({ type: 'ready', atNs, boot, pid: child.pid!, tornBytes: 0 })
         const now = { ...status, leader: this.leader() }
@@ -290,13 +291,13 @@ class Described implements System {
   /**
    * Where no node leads, a node runs as long as its processes do: `ready` may check dependencies, so it is only asked at
    * the start.
-   * @returns null without an answer that one of the patterns matches
+   * @returns null without an answer. After one that matches no pattern, the node runs without a known role
    */
   private async statusOf({ id, state }: NodeProcess): Promise<Status | null> {
     const { status } = this.options.description
     if (status === null) return state === 'paused' ? null : { role: 'running', term: 0 }
     const matches = (pattern: string, text: string): boolean => patternFor(pattern, this.scene, id).test(text)
-    const { text } = await ask(
+    const { text, why } = await ask(
       status.ask,
       this.scene,
       id,
@@ -304,11 +305,11 @@ class Described implements System {
       (part) => matches(status.leader, part) || matches(status.follower, part),
       ANSWER_WITHIN_MS,
     )
-    const role =
-      text === '' ? null : matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : null
+    const role = matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : 'running'
+    if (text === '' || (role === 'running' && why !== null)) return null
     const known = this.statuses.get(id)?.term ?? 0 // some answers have no term, for example while a node starts
     const term = status.term === null ? 0 : Number(patternFor(status.term, this.scene, id).exec(text)?.[1] ?? known)
-    return role && { role, term }
+    return { role, term }
   }
 
   /** the node that leads in the newest term */
