@@ -8,6 +8,7 @@ import { brotliDecompressSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Report, RunSummary } from '@shared/run/report'
+import { parseDescription } from '@shared/system/parse'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { optionsOf } from '../../../src-main/cli/verb'
 import { verbNamed, type VerbName } from '../../../src-main/cli/verbs'
@@ -125,8 +126,8 @@ describe.each(releases)('release %s', (name) => {
   const plans = readFileSync(join(here, `${name}.plans.yaml`), 'utf8')
     .split(/^---\n/m)
     .map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
-  it.each(plans)('its plan %s is valid', (_, text) => {
-    const { plan, problems } = parsePlan(text)
-    expect(plan, JSON.stringify(problems)).not.toBeNull()
+  it.each(plans)('its plan or description %s is valid', (path, text) => {
+    const parsed = path.startsWith('resources/systems/') ? parseDescription(text) : parsePlan(text)
+    expect('plan' in parsed ? parsed.plan : parsed.description, JSON.stringify(parsed.problems)).not.toBeNull()
   })
 })
