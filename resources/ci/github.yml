@@ -42,8 +42,8 @@ jobs:
             code=0
             faultline gate faultline/*.yaml --out results || code=$?
           fi
-          # 98: no answer. Remove the condition if this should fail the job, too.
-          if [ "$code" != 98 ]; then exit "$code"; fi
+          # 98: no answer, which fails the job too. To let it pass with warnings: if [ "$code" = 98 ]; then exit 0; fi
+          exit "$code"
       - uses: actions/upload-artifact@v7
         if: always()
         with:

@@ -39,7 +39,7 @@ faultline-gate:
         faultline gate faultline/*.yaml --out results || code=$?
       fi
       exit "$code"
-  allow_failure: { exit_codes: 98 } # no answer: a warning. Remove this line if it should block the merge, too.
+  # 98: no answer, which blocks the merge too. To make it a warning, add: allow_failure: { exit_codes: 98 }
   artifacts:
     when: always
     paths: [results, baseline.json]

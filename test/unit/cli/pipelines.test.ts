@@ -52,7 +52,7 @@ describe('the script of a gate', () => {
   it.each([
     [0, 0, 0],
     [99, 99, 99],
-    [98, 0, 98],
+    [98, 98, 98],
     [3, 3, 3],
     [1, 1, 1],
   ])('ends with exit code %i: GitHub gets %i, and GitLab %i', (code, onGitHub, onGitLab) => {
@@ -73,8 +73,8 @@ describe('the script of a gate', () => {
     expect(run(script, [2, 2])).toEqual({ code: 2, calls: [withBaseline, without] })
   })
 
-  it('lets GitLab show a gate without an answer as a warning', () =>
-    expect(gitlab['faultline-gate']!.allow_failure).toEqual({ exit_codes: 98 }))
+  it('lets a gate without an answer block the merge in GitLab', () =>
+    expect(gitlab['faultline-gate']).not.toHaveProperty('allow_failure'))
 })
 
 describe('the jobs for GitLab', () => {
