@@ -1,4 +1,7 @@
-/** `run PLAN --repeat N`: one result of several runs, which continues after it was stopped. */
+/**
+ * `run PLAN --repeat N`: one result of several runs, which continues after it was stopped. These tests need the machine
+ * alone, because only valid runs count.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
