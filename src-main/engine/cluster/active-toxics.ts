@@ -21,8 +21,8 @@ export class ActiveToxics {
   private readonly history = new Map<string, Since[]>()
   /** by a fault */
   private readonly disabled = new Set<string>()
-  /** because their node is down */
-  private readonly closed = new Set<string>()
+  /** by proxy, once its node has been down: whether the node listens */
+  private readonly listening = new Map<string, boolean>()
 
   constructor(private readonly nowNs: () => number) {}
 
@@ -63,9 +63,13 @@ export class ActiveToxics {
 
   /** Records whether the node behind a proxy listens. A fault that disables the proxy comes first. @returns the calls */
   follow(proxy: string, isListening: boolean): Call[] {
-    if (isListening) this.closed.delete(proxy)
-    else this.closed.add(proxy)
+    this.listening.set(proxy, isListening)
     return this.disabled.has(proxy) ? [] : [enabling(proxy, isListening)]
+  }
+
+  /** Whether a proxy opens and closes with its node, and no fault has disabled it. */
+  followsNode(proxy: string): boolean {
+    return this.listening.has(proxy) && !this.disabled.has(proxy)
   }
 
   /** Returns how long the toxics of a proxy delay an answer at most. */
@@ -76,11 +80,12 @@ export class ActiveToxics {
 
   /** Returns the calls that bring a new Toxiproxy to the same state. */
   calls(): Call[] {
+    const closed = [...this.listening].flatMap(([proxy, isListening]) => (isListening ? [] : [proxy]))
     return [
       ...[...this.history.keys()].flatMap((proxy) =>
         summed(this.on(proxy)).map((body): Call => ({ method: 'POST', path: `/proxies/${proxy}/toxics`, body })),
       ),
-      ...[...new Set([...this.disabled, ...this.closed])].map((proxy) => enabling(proxy, false)),
+      ...[...new Set([...this.disabled, ...closed])].map((proxy) => enabling(proxy, false)),
     ]
   }
 
@@ -117,7 +122,7 @@ export class ActiveToxics {
   private enable(proxy: string, call: Call): Call[] {
     if ((call.body as { enabled: boolean }).enabled) this.disabled.delete(proxy)
     else this.disabled.add(proxy)
-    return this.closed.has(proxy) ? [enabling(proxy, false)] : [call]
+    return this.listening.get(proxy) === false ? [enabling(proxy, false)] : [call]
   }
 }
 

@@ -139,7 +139,7 @@ async function toxicsLeft(cluster: Cluster): Promise<string | null> {
       ...proxy.toxics
         .filter((toxic) => !permanent.has(`/proxies/${proxy.name}/toxics/${toxic.name}`))
         .map((toxic) => `${proxy.name}: ${toxic.name}`),
-      ...(proxy.enabled ? [] : [`${proxy.name}: disabled`]),
+      ...(proxy.enabled || cluster.links.toxics.followsNode(proxy.name) ? [] : [`${proxy.name}: disabled`]),
     ])
     return left.length === 0 ? null : left.join(', ')
   } catch (error) {
