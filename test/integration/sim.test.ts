@@ -182,11 +182,11 @@ describe('sim with a mutant of the core', () => {
     expect(answerOf({ stdout }).failed).toMatchObject([
       { seed: 1, kind: 'liveness', invariant: 'converges after the heal' },
     ])
-    const both = await sim(cli, '--seeds', '7..8', '--json')
+    const both = await sim(cli, '--seeds', '71..72', '--json')
     expect(both.code).toBe(99)
     const { failed, replay } = answerOf(both)
     expect(failed.map(({ kind }) => kind)).toEqual(['liveness', 'safety'])
-    expect(replay).toContain('--seeds 8..8')
+    expect(replay).toContain('--seeds 72..72')
   })
 
   it('ends with 98 and names the coverage goal that was missed when nothing else failed', async () => {

@@ -14,11 +14,12 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, afterEach } from 'vitest'
 import type { UpLine } from '../../../src-main/engine/run/up'
 import { readState, readVariable } from '../../../src-main/janitor/state'
+import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
 
 const CLI = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url))
@@ -144,6 +145,9 @@ export function emptySandbox(): Sandbox {
   afterAll(() => sandbox.close())
   return sandbox
 }
+
+export const isInstalled = (program: string): boolean =>
+  findOnPath(program, [process.env['PATH'], '/usr/sbin'].join(delimiter)) !== null
 
 export function kill(pid: number, signal: NodeJS.Signals): void {
   try {
