@@ -131,7 +131,7 @@ const foreignKinds: readonly FileKind[] = [
     name: 'a Chaos Mesh experiment',
     is: hasApi(/^chaos-mesh\.org\//),
     advice: 'write its faults into the `timeline` of a plan, which `faultline export PLAN` turns into a Workflow',
-    adviceFor: { journal: 'save the journal with `kubectl get workflownodes -o json`' },
+    adviceFor: { journal: 'save the journal with `kubectl get workflownodes,events -o json`' },
     page: 'beyond',
   },
   { name: 'a LitmusChaos experiment', is: hasApi(/^litmuschaos\.io\//), advice: WRITE_FAULTS, page: 'faults' },
@@ -146,7 +146,7 @@ const foreignKinds: readonly FileKind[] = [
     is: (sample) => hasApi(/./)(sample) && (has(sample.top, 'kind') || /^kind:/m.test(sample.text)),
     advice: 'write the command of each container into a system description',
     adviceFor: {
-      journal: 'save the journal with `kubectl get workflownodes -o json`',
+      journal: 'save the journal with `kubectl get workflownodes,events -o json`',
       target: 'move it away, export again, and fill in the new target.yaml',
     },
     page: 'systems',

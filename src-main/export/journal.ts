@@ -50,7 +50,7 @@ function check(moment: FaultMoment, all: readonly FaultMoment[], ids: readonly s
   if (!ids.includes(id))
     throw new FaultlineError(
       'usage',
-      `The journal has a fault ${lastLine(id)}, and the plan has none.`,
+      `The journal has a fault ${lastLine(id)}, which is not in the plan.`,
       `The plan's faults are ${ids.join(', ')}.`,
     )
   const first = all.find((other) => other.id === id)!

@@ -17,6 +17,9 @@ export type LinearizableVerdict = 'ok' | 'violated' | 'unknown'
 /** `Host.system` of a run that was judged from an imported history. */
 export const ELSEWHERE = 'a cluster elsewhere'
 
+/** Whether only the history and the journal of a run are known, and nothing about its nodes and computers. */
+export const ranElsewhere = ({ host }: { host: Pick<Host, 'system'> }): boolean => host.system === ELSEWHERE
+
 export interface Host {
   os: string
   cpu: string

@@ -5,7 +5,7 @@
 import type { Plan } from '@shared/plan/plan'
 import type { LatencyMs } from '@shared/run/latency'
 import type { OperationRecord } from '@shared/run/operation'
-import { ELSEWHERE, type ExpectationResult, type Report, type ReportModel, type Timeline } from '@shared/run/report'
+import { ranElsewhere, type ExpectationResult, type Report, type ReportModel, type Timeline } from '@shared/run/report'
 import { failedShareOf, type ResponseMs } from '@shared/run/response'
 import { chartBins } from './chart-bins'
 import { requestsOf } from './groups'
@@ -14,7 +14,7 @@ import { goodOf, type Request, requestReader, requestsIn, response } from './req
 /** Computes the times from the run's operations, for the intervals of its result. */
 export function withRecordedTimes(model: ReportModel, plan: Plan, operations: Iterable<OperationRecord>): ReportModel {
   const { report, timeline } = model
-  const all = Array.from(operations, requestReader(plan, report.host.system === ELSEWHERE))
+  const all = Array.from(operations, requestReader(plan, ranElsewhere(report)))
   const measured = requestsIn(all, { fromMs: plan.phases.warmupMs, toMs: timeline.toMs })
   const timed = <Part>(part: Part, requests: readonly Request[]) => ({ ...part, response_ms: response(requests) })
   return {

@@ -17,7 +17,7 @@ import type {
   RunEvent,
 } from '@shared/run/event'
 import { groupedByKey, type OperationRecord, type OperationsByKey } from '@shared/run/operation'
-import { ELSEWHERE } from '@shared/run/report'
+import { ranElsewhere } from '@shared/run/report'
 import type { LongRecords, RunClosing, RunHeader } from '../../store/records'
 import { recoveryBinMs } from './bins'
 import type { Interval } from './intervals'
@@ -87,7 +87,7 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
       silentMs: lastReceivedNs === null ? null : Math.max(0, (readNs - lastReceivedNs) / NS_PER_MS),
     })),
   }))
-  const requests = Array.from(operations, requestReader(plan, header.host.system === ELSEWHERE))
+  const requests = Array.from(operations, requestReader(plan, ranElsewhere(header)))
 
   const lastRecordMs = Math.max(toMs(0), ...[events, acks, nodeSamples].map((kind) => kind.at(-1)?.atMs ?? -Infinity))
   const endedMs = closing === null ? Math.max(lastRecordMs, latest(requests, 'settledMs'), 0) : toMs(closing.endedNs)

@@ -5,7 +5,7 @@ import type { Plan } from '@shared/plan/plan'
 import { sentenceOf } from '@shared/result/events'
 import { duration } from '@shared/result/numbers'
 import type { Phase, RunEventKind } from '@shared/run/event'
-import type { LogEntry, Span, Timeline } from '@shared/run/report'
+import { ranElsewhere, type LogEntry, type Span, type Timeline } from '@shared/run/report'
 import type { AlertResult } from '@shared/run/slo'
 import { chartBins } from './chart-bins'
 import { type FaultFinding, inForce } from './faults'
@@ -54,7 +54,10 @@ export function buildTimeline({
         effective: force === null ? null : [force.fromMs, force.toMs],
       }
     }),
-    nodes: plan.cluster.nodes.map(({ id }) => ({ id, spans: laneSpans(id, nodeSpans, shown.fromMs) })),
+    nodes: (ranElsewhere(run.header) ? [] : plan.cluster.nodes).map(({ id }) => ({
+      id,
+      spans: laneSpans(id, nodeSpans, shown.fromMs),
+    })),
     alerts: alerts.map(({ slo, rule, severity, fired_ms, resolved_ms }) => ({
       slo,
       rule,

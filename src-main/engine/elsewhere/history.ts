@@ -78,6 +78,9 @@ export function whyIncomplete(recorded: Recorded, untilMs: number): string | nul
   const silenceMs = longestSilenceMs(recorded)
   if (history.toMs + silenceMs < untilMs)
     return `the history covers ${spanText(history)}, and the experiment ${spanText({ ...history, toMs: untilMs })}`
+  const plansWrites = recorded.plan.loads.some(({ mix: { get: _, ...writes } }) => Object.values(writes).some(Boolean))
+  if (plansWrites && recorded.operations.every(({ op }) => op === 'get'))
+    return 'the plan has writes, and the history has none'
   let busyMs = history.fromMs
   for (const { fromMs, toMs } of sentIn(recorded)) {
     if (fromMs - busyMs > silenceMs && busyMs < untilMs && fromMs > history.fromMs + recorded.plan.phases.warmupMs)
@@ -153,6 +156,16 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
   return moment.evidence.kind === 'applied' && stopsAll && within.length >= IN_A_ROW && isServed
     ? `it stops every node, but all ${within.length} requests in its time were answered at once`
     : null
+}
+
+/** Returns when the last request of the last outage began, in ms since 1970; -Infinity without an outage. */
+export function lastOutageMs(recorded: Recorded): number {
+  let [lastMs, failures] = [-Infinity, 0]
+  for (const { fromMs, isOk } of sentIn(recorded)) {
+    failures = isOk ? 0 : failures + 1
+    if (failures >= IN_A_ROW) lastMs = fromMs
+  }
+  return lastMs
 }
 
 /** Returns when each outage began, in ms since 1970. */

@@ -5,7 +5,13 @@
 import { join } from 'node:path'
 import { drawTarget, targetStream } from '@shared/plan/draw'
 import { applyEdits, setValue } from '@shared/plan/edit'
-import { faultTimes, longestElectionTimeoutMs, planDurationMs, recoveryHoldMs } from '@shared/plan/phases'
+import {
+  faultTimes,
+  longestElectionTimeoutMs,
+  planDurationMs,
+  RECOVERY_MARGIN_MS,
+  recoveryHoldMs,
+} from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { PHASE_MAX_MS } from '@shared/plan/sections/timeline'
 import { unfold } from '@shared/plan/unfold'
@@ -24,7 +30,7 @@ import type { DataFolder } from '../processes/paths'
 import { writeRunFiles } from '../run/files'
 import { hostWith } from '../run/host'
 import type { RunResult } from '../run/run'
-import { checkSameTime, type Recorded, spanOfHistory, whyIncomplete, witnessed } from './history'
+import { checkSameTime, lastOutageMs, type Recorded, spanOfHistory, whyIncomplete, witnessed } from './history'
 
 const NS_PER_MS = 1e6
 /** An experiment that begins early leaves at least this much of the baseline. */
@@ -72,6 +78,24 @@ export function asItRan({
 }
 
 /**
+ * A history may last longer than the plan. An outage in that time must not be overlooked, so the phase `recovery` then
+ * lasts until its recovery can be shown. Healthy time after that is left out, since it would raise the availability.
+ */
+function withLateOutages(recorded: Recorded): Recorded {
+  const { plan, planText, startedWallMs } = recorded
+  const holdMs = recoveryHoldMs(longestElectionTimeoutMs(plan.cluster.raft))
+  const untilMs = Math.min(spanOfHistory(recorded).toMs, lastOutageMs(recorded) + holdMs + RECOVERY_MARGIN_MS)
+  const addedMs = Math.floor(untilMs - startedWallMs - planDurationMs(plan))
+  if (addedMs <= 0) return recorded
+  const recoveryMs = Math.min(PHASE_MAX_MS, plan.phases.recoveryMs + addedMs)
+  return {
+    ...recorded,
+    plan: { ...plan, phases: { ...plan.phases, recoveryMs } },
+    planText: applyEdits(planText, [(text) => setValue(text, 'phases.recovery', `${recoveryMs}ms`)]),
+  }
+}
+
+/**
  * Returns until when the history has to last, in ms since 1970: as long as planned, and long enough after the last
  * fault to show a recovery.
  */
@@ -96,7 +120,7 @@ export async function judgeRecorded(
   checkSameTime(given)
   const { toMs: lastMs } = spanOfHistory(given)
   const inside = given.faults.filter(({ requestedMs }) => requestedMs <= lastMs)
-  const ran = { ...given, ...asItRan({ ...given, faults: inside }) }
+  const ran = withLateOutages({ ...given, ...asItRan({ ...given, faults: inside }) })
   const recorded = { ...ran, faults: witnessed(ran) }
   const stoppedBy = whyIncomplete(recorded, neededUntilMs(given.plan, recorded))
   const { plan, planText, seed, startedWallMs } = recorded

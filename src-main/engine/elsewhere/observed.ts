@@ -2,7 +2,7 @@
 import { spreadText } from '@shared/result/repeat'
 import type { Archive } from '../archive'
 import { sha256Of } from '../plans'
-import { ELSEWHERE } from '@shared/run/report'
+import { ranElsewhere } from '@shared/run/report'
 
 /** Returns the result of the newest repeat of this plan, or else of its newest run; null = it never ran here. */
 export async function observedIn(archive: Archive, planText: string): Promise<string | null> {
@@ -16,7 +16,7 @@ export async function observedIn(archive: Archive, planText: string): Promise<st
   }
   for (const { run } of same) {
     const { report } = await archive.model(run)
-    if (report.host.system !== ELSEWHERE) return report.summary!
+    if (!ranElsewhere(report)) return report.summary!
   }
   return null
 }

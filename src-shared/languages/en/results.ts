@@ -586,6 +586,10 @@ export const results = {
       'Every link runs through a proxy, which adds latency. Absolute latencies apply to this lab, not to a deployment.',
       'One run is one trial. Run the plan with other seeds to see how much results vary.',
     ],
+    elsewhere: [
+      'This experiment ran elsewhere. Faultline saw only its history of requests and its journal of faults.',
+      'It knows nothing about the nodes, and could not check whether the computer that sent the requests was disturbed.',
+    ],
     etcd: [
       'etcd reports its roles on request, so the time of an election is known to ±10 ms.',
       'Clients use etcd’s JSON gateway, which takes longer than gRPC.',

@@ -2,7 +2,7 @@
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Gate } from '../../run/fidelity'
-import type { Report, ReportModel } from '../../run/report'
+import { ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import type { Deciles } from '../../stats/quantiles'
 import {
   type Block,
@@ -20,7 +20,8 @@ import {
 } from '../document'
 import { count, duration } from '../numbers'
 
-export function validity({ report }: ReportModel): Section {
+export function validity({ report }: ReportModel): Section | null {
+  if (ranElsewhere(report) && report.valid) return null
   const say = words.validity
   const { gates } = report.fidelity
   const value = ({ unit }: Gate, of: number | null): string => (unit === 'ms' ? duration(of) : count(of))
@@ -41,7 +42,9 @@ export function validity({ report }: ReportModel): Section {
   )
 }
 
-export function overhead({ report: { calibration, cpu } }: ReportModel): Section {
+export function overhead({ report }: ReportModel): Section | null {
+  if (ranElsewhere(report)) return null
+  const { calibration, cpu } = report
   const say = words.overhead
   const added = calibration?.hops.find(({ path }) => path === 'client')?.added_ms ?? null
   const use = cpu.map((one) => [one.process, one.cores_mean, one.rss_bytes_max])
@@ -92,13 +95,15 @@ function overheadBlocks({
   ]
 }
 
-export function limits({ report: { host } }: ReportModel): Section {
+export function limits({ report }: ReportModel): Section {
   const say = words.limits
-  const items = host.system?.startsWith('etcd') ? [...say.all, ...say.etcd] : say.all
+  if (ranElsewhere(report)) return section('limits', say.title, [list(say.elsewhere)])
+  const items = report.host.system?.startsWith('etcd') ? [...say.all, ...say.etcd] : say.all
   return section('limits', say.title, [list(items)], { summary: say.summary })
 }
 
-export function reproduce({ report, startedAt }: ReportModel): Section {
+export function reproduce({ report, startedAt }: ReportModel): Section | null {
+  if (ranElsewhere(report)) return null
   const say = words.reproduce
   const { host, plan, cleanup } = report
   return section(

@@ -1,4 +1,6 @@
 /** `faultline judge` says HELD only for faults that were shown to act within the history. No cluster runs here. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { emptySandbox } from './command-line'
 
@@ -129,6 +131,33 @@ it.each<[string, object[], Load, RegExp]>([
     said: expect.stringMatching(said),
     report: { verdict: 'INCONCLUSIVE' },
   })
+})
+
+it('an outage after the planned end counts, and healthy time there does not raise the availability', async () => {
+  const faults = [stated(6, 9)]
+  expect(await judged({ faults }, { seconds: 40, failing: [21, 40] })).toMatchObject({
+    code: 99,
+    report: { verdict: 'NOT_HELD', requests: { fail: expect.closeTo(380, -1) } },
+  })
+  const late = await judged({ faults }, { seconds: 60, failing: [7, 22] })
+  expect(late.report.expectations[0].observed).toBeCloseTo(16_000, -2)
+  const [planned, longer] = [await judged({ faults }, {}), await judged({ faults }, { seconds: 60 })]
+  expect(longer.report.requests).toEqual(planned.report.requests)
+})
+
+it('a history without writes is inconclusive, and no report describes a lab that was not there', async () => {
+  const reads = historyOf({}).replaceAll(/"op":"put","value":"\d+"/g, '"op":"get","result":null')
+  const out = join(sandbox.dir, 'out')
+  const { code, stdout } = await sandbox.run(
+    ...['judge', '--out', out, '--plan', sandbox.file('plan.yaml', planOf(3))],
+    ...['--history', sandbox.file('reads.jsonl', reads)],
+    ...['--journal', sandbox.file('journal.json', JSON.stringify({ faults: [stated(6, 9)] }))],
+  )
+  expect([code, stdout]).toEqual([98, expect.stringContaining('the plan has writes, and the history has none')])
+  expect(stdout).not.toMatch(/^n\d /m)
+  const html = readFileSync(join(out, 'report.html'), 'utf8')
+  expect(html).toContain('This experiment ran elsewhere')
+  expect(html).not.toMatch(/loopback|Validity checks|overhead was not measured|faultline run plan/)
 })
 
 it('a second fault counts if it came late, and not if it came after the history', async () => {

@@ -58,7 +58,7 @@ describe('a time', () => {
 
 it.each([
   [[null], 'no fault with an id in faults[0]'],
-  [[{ id: 'crash-2', began: at(5) }], 'has a fault crash-2, and the plan has none'],
+  [[{ id: 'crash-2', began: at(5) }], 'has a fault crash-2, which is not in the plan'],
   [[{ id: 'crash-1', began: at(8), ended: at(5) }], 'ended at 2026-03-04T09:30:05Z, before it began'],
   [[{ id: 'crash-1', began: at(5), end: at(8) }], 'unknown key "end"'],
   [[5, 9].map((second) => ({ id: 'crash-1', began: at(second) })), 'crash-1 twice'],

@@ -44,7 +44,8 @@ export const exports = messagesOf({
 
   'The journal has neither `run`, `items` nor `faults`.': '日志中没有 `run`、`items` 或 `faults`。',
   '`faultline handbook beyond` shows what each engine reports.': '`faultline handbook beyond` 说明了各个引擎输出什么。',
-  'The journal has a fault {1}, and the plan has none.': '日志中有故障 {1}，计划中却没有。',
+  'The journal has a fault {1}, which is not in the plan.': '日志中有故障 {1}，计划中却没有。',
+  'the plan has writes, and the history has none': '计划中有写请求，历史记录中却没有',
   "The plan's faults are {1}.": '计划中的故障：{1}。',
   'The journal is not JSON: {1}': '日志不是 JSON：{1}',
   'The journal is not a JSON object.': '日志不是 JSON 对象。',

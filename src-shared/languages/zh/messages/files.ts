@@ -67,7 +67,8 @@ export const files = messagesOf({
     '请把其中的故障写进计划的 `timeline`，再用 `faultline export PLAN` 导出为 Workflow',
   'write its faults into the `timeline` of a plan, which `faultline export PLAN` turns into an experiment':
     '请把其中的故障写进计划的 `timeline`，再用 `faultline export PLAN` 导出为实验',
-  'save the journal with `kubectl get workflownodes -o json`': '请用 `kubectl get workflownodes -o json` 保存故障日志',
+  'save the journal with `kubectl get workflownodes,events -o json`':
+    '请用 `kubectl get workflownodes,events -o json` 保存故障日志',
   'pass the journal.json that `chaos run` writes': '请传入 `chaos run` 生成的 journal.json',
   'move it away, export again, and fill in the new target.yaml': '请移走它，重新导出，再填写新的 target.yaml',
   'write its objectives into the `slos` of a plan': '请把其中的目标写进计划的 `slos`',
