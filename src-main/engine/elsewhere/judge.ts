@@ -170,10 +170,14 @@ function recordOf(operation: Operation, { loads }: Plan): OperationRecord {
 
 /** The roles of the nodes are unknown. A fault counts as observed only with evidence, which its event names. */
 function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: number): RunEvent[] {
-  const nodes = plan.cluster.nodes.flatMap(({ id }): RunEvent[] => [
-    { atNs: 0, kind: 'node-started', node: id, pid: 0 },
-    { atNs: 0, kind: 'role', node: id, role: 'running', term: 0, leader: null },
-  ])
+  const nodes = plan.cluster.nodes.map(({ id }): RunEvent => ({
+    atNs: 0,
+    kind: 'role',
+    node: id,
+    role: 'running',
+    term: 0,
+    leader: null,
+  }))
   const happened = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
     if (!moment) return []

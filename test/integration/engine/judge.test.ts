@@ -157,7 +157,7 @@ it('a history without writes is inconclusive, and no report describes a lab that
   expect(stdout).not.toMatch(/^n\d /m)
   const html = readFileSync(join(out, 'report.html'), 'utf8')
   expect(html).toContain('This experiment ran elsewhere')
-  expect(html).not.toMatch(/loopback|Validity checks|overhead was not measured|faultline run plan/)
+  expect(html).not.toMatch(/loopback|Validity checks|overhead was not measured|faultline run plan|is started/)
 })
 
 it('a second fault counts if it came late, and not if it came after the history', async () => {
