@@ -35,10 +35,12 @@ describe('a node with snapshots', () => {
     const session = (seq: number) => ({ 'faultline-client': 'c1', 'faultline-seq': String(seq) })
     const first = await cluster.request('n1', 'POST', '/kv/log/append', 'x', session(1))
     for (let round = 0; round < 4; round++) await write(cluster, 'n1', round * 60, round * 60 + 59, (i) => `value ${i}`)
-    await until('the log is cut', async () => {
+    // A snapshot shows in the status before the log is cut behind it, and the next one may already be due.
+    const isCut = async (): Promise<boolean> => {
       const { first: firstIndex, snapshot: at } = await statusOf(cluster, 'n1')
       return (at as number) > 150 && firstIndex === (at as number) - 9
-    })
+    }
+    await until('the log is cut', isCut)
     const before = await statusOf(cluster, 'n1')
     await cluster.killAll()
     cluster.start()
@@ -46,7 +48,8 @@ describe('a node with snapshots', () => {
     const after = await statusOf(cluster, 'n1')
     expect(after.snapshot).toBeGreaterThanOrEqual(before.snapshot as number)
     expect(after.commit).toBeGreaterThanOrEqual(before.commit as number)
-    expect(after.first).toBe((after.snapshot as number) - 9) // the entries that are kept for slow followers are restored
+    expect(after.first).toBeLessThanOrEqual((after.snapshot as number) - 9) // the entries for slow followers are restored
+    await until('the log keeps no more than these', isCut)
     for (const i of [0, 59, 60, 239])
       expect((await cluster.request('n1', 'GET', `/kv/k${i}`)).body.value).toBe(`value ${i}`)
     expect((await cluster.request('n1', 'POST', '/kv/log/append', 'x', session(1))).body).toEqual(first.body)
