@@ -2,9 +2,9 @@
  * Measures the latency that a proxy adds. The same small request goes alternately over two open connections, one direct
  * and one through the proxy, so that other work on the machine affects both equally.
  */
-import { once } from 'node:events'
-import { connect, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { ProbeAnswers } from '../../node/peers/probe'
+import { connectTo } from '../processes/ports'
 import { Line } from './conversation'
 import { HEALTH_REQUEST } from './health'
 import { helloOf } from './link'
@@ -73,18 +73,6 @@ async function roundTripMs(line: Line, request: string | Buffer): Promise<number
   throw new Error(
     outcome.failure === 'timeout' ? `no answer within ${ANSWER_WITHIN_MS} ms` : 'the connection was closed',
   )
-}
-
-/** Connects to a local port. @throws if that takes too long */
-export async function connectTo(port: number): Promise<Socket> {
-  const socket = connect({ host: '127.0.0.1', port, noDelay: true })
-  try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(ANSWER_WITHIN_MS) })
-    return socket
-  } catch (error) {
-    socket.destroy()
-    throw error
-  }
 }
 
 async function open(way: Way, { greeting, listen }: PingProtocol): Promise<Line> {

@@ -1,11 +1,11 @@
 /** Finds free ports on 127.0.0.1, below the range that the kernel uses for outgoing connections. */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { type AddressInfo, connect, createServer, type Server } from 'node:net'
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 
-const CONNECT_WITHIN_MS = 1_000
+const CONNECT_WITHIN_MS = 500
 const LOWEST = 10_000
 const DEFAULT_EPHEMERAL_START = 32_768
 
@@ -77,18 +77,27 @@ export async function listening(server: Server, port = 0): Promise<number> {
   return (server.address() as AddressInfo).port
 }
 
-/** Returns whether a port on 127.0.0.1 accepts a connection now. */
-export function isAccepting(port: number): Promise<boolean> {
-  return new Promise((settle) => {
-    const socket = connect({ host: '127.0.0.1', port, timeout: CONNECT_WITHIN_MS })
-    const end = (isAccepted: boolean): void => {
-      socket.destroy()
-      settle(isAccepted)
-    }
-    socket.on('connect', () => end(true))
-    socket.on('error', () => end(false))
-    socket.on('timeout', () => end(false))
-  })
+/** Connects to a local port. @throws if that takes too long */
+export async function connectTo(port: number): Promise<Socket> {
+  const socket = connect({ host: '127.0.0.1', port, noDelay: true })
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_WITHIN_MS) })
+    return socket
+  } catch (error) {
+    socket.destroy()
+    throw error
+  }
+}
+
+/** Returns whether a local port accepts a connection now. */
+export async function isAccepting(port: number): Promise<boolean> {
+  try {
+    const socket = await connectTo(port)
+    socket.destroy()
+    return true
+  } catch {
+    return false
+  }
 }
 
 /**

@@ -12,7 +12,7 @@ import { isStopped } from '../../janitor/identity'
 import type { Cluster } from '../cluster/cluster'
 import type { ActiveFault } from '../faults/active-fault'
 import type { Lab } from '../lab'
-import { connectTo } from '../probes/round-trips'
+import { isAccepting } from '../processes/ports'
 import { hasExited } from '../processes/processes'
 
 export interface Step {
@@ -149,7 +149,6 @@ async function toxicsLeft(cluster: Cluster): Promise<string | null> {
 
 async function openPorts(cluster: Cluster): Promise<number[]> {
   const ports = cluster.ports()
-  const connections = await Promise.all(ports.map((port) => connectTo(port).catch(() => null)))
-  for (const socket of connections) socket?.destroy()
-  return ports.filter((_, index) => connections[index] !== null)
+  const accepting = await Promise.all(ports.map(isAccepting))
+  return ports.filter((_, index) => accepting[index])
 }
