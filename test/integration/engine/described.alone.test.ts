@@ -1,4 +1,7 @@
-/** Systems that ship, run from their descriptions. */
+/**
+ * Systems that ship, run from their descriptions. This needs the machine alone: beside clusters that start, requests
+ * fail in the baseline, and the run is inconclusive.
+ */
 import { readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { expect, it } from 'vitest'
