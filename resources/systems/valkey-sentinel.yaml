@@ -37,12 +37,11 @@ run:
   sentinel: valkey-sentinel sentinel.conf
 ready:                            # every Sentinel knows both replicas and both other Sentinels
   - { port: sentinel, send: "SENTINEL MASTER lab\r\n", ok: 'num-slaves\r\n\$1\r\n2.*num-other-sentinels\r\n\$1\r\n2\r' }
-status:
-  port: sentinel
-  send: "SENTINEL MASTER lab\r\n"
-  leader: '\r\nport\r\n\$\d+\r\n${data.public.port}\r.*config-epoch\r\n\$\d+\r\n\d+\r'
-  follower: 'config-epoch\r\n\$\d+\r\n\d+\r'
-  term: 'config-epoch\r\n\$\d+\r\n(\d+)\r'
+status:                           # the server itself: it takes writes until Sentinel demotes it, whatever Sentinel says
+  port: data
+  send: "INFO replication\r\n"
+  leader: 'role:master\r'
+  follower: 'role:slave\r'
 client:
   port: data
   write: { send: "SET ${key} ${value}\r\n", ok: '^\+OK' }

@@ -109,7 +109,8 @@ function guardValue({ observed, unit = 'ratio' }: Of<'guard'>): string {
   }
 }
 
-function roleSentence({ node, role, term, leader }: Of<'role'>): string | null {
+function roleSentence({ node, role, term, leader, poll }: Of<'role'>): string | null {
+  if (poll) return poll.isChange ? say.reports(node, role) : null
   switch (role) {
     case 'leader':
       return say.elected(node, term)

@@ -316,11 +316,11 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
         value: atLeastText(longest),
         note: longest.observedMs === null ? longest.id : say.observedFor(longest.id, duration(longest.observedMs)),
       }
-    case 'restored':
-      return {
-        value: longest.ms,
-        note: isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id),
-      }
+    case 'restored': {
+      const from = isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id)
+      const strays = report.faults.find(({ id }) => id === longest.id)!.stray_failures
+      return { value: longest.ms, note: strays ? words.separate([from, say.strays(strays.requests)]) : from }
+    }
     case 'no impact':
       return { value: say.noImpact, note: noImpactNote(report) }
     case 'not measured':

@@ -6,7 +6,7 @@
 import { words } from '../languages'
 import { shipped } from '../languages/shipped'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
-import type { Report, ReportModel } from '../run/report'
+import { leaderlessOf, type Report, type ReportModel } from '../run/report'
 import { failedShareOf, type Percentile, type ResponseMs } from '../run/response'
 import {
   type Cell,
@@ -93,7 +93,7 @@ const metrics: Record<MetricName, Metric> = {
     isNotable: isNotableTime,
   },
   leaderless_longest_ms: {
-    value: ({ leaderless_ms }) => leaderless_ms?.longest ?? null,
+    value: (report) => leaderlessOf(report)?.longest ?? null,
     text: duration,
     isNotable: isNotableTime,
   },

@@ -46,6 +46,17 @@ export const faultSize = z.object({
 })
 export type FaultSize = z.infer<typeof faultSize>
 
+/**
+ * Marks a role that the engine polled from a described system. Such a node reports only its own role: the event's
+ * `leader` is the node that claims to lead, whether this one follows it or not.
+ */
+export interface Poll {
+  /** time since the previous poll that was answered; the role changed within it */
+  sinceMs: number
+  /** false: only the leader or a follower's term changed */
+  isChange: boolean
+}
+
 export type RunEvent = { atNs: number } & (
   | { kind: 'phase'; phase: Phase }
   | CalibrationEvent
@@ -58,7 +69,7 @@ export type RunEvent = { atNs: number } & (
   /** the last line in the log of a node that stopped itself, with the reason */
   | { kind: 'last-words'; node: string; text: string }
   /** the role of a node or its known leader changed */
-  | { kind: 'role'; node: string; role: Role; term: number; leader: string | null }
+  | { kind: 'role'; node: string; role: Role; term: number; leader: string | null; poll?: Poll }
   /** a node asks for votes, or for pre-votes if `pre` is set; `term` is the term of the election */
   | { kind: 'campaign'; node: string; term: number; pre: boolean }
   /** a leader steps down because it did not hear from a quorum for an election timeout */

@@ -83,6 +83,8 @@ export interface FaultResult {
    */
   suspected_ms?: number | null
   committed_ms?: number | null
+  /** bad requests after the service was back, which don't count for its recovery; absent if there were none */
+  stray_failures?: StrayFailures
   /** first page before the next fault took effect; absent if the plan has no alerts */
   alert_ms?: number | null
   /** absent if it can't be measured */
@@ -94,6 +96,13 @@ export interface FaultResult {
    * then, 0…1
    */
   good_before?: number
+}
+
+/** How many requests were bad, and when the first and the last of them were due, in ms since load start. */
+export interface StrayFailures {
+  requests: number
+  first_ms: number
+  last_ms: number
 }
 
 /** `requests`, `availability`, `latency_ms` and `response_ms` of one client group. */
@@ -181,6 +190,16 @@ export interface Report {
   /** when the records were deleted while the result was kept; ISO 8601 */
   records_deleted?: string
 }
+
+/** Whether the system is Faultline's own or etcd. Only these report campaigns and acknowledged heartbeats. */
+export const isRaft = ({ leaderless_ms }: Pick<Report, 'leaderless_ms'>): boolean => leaderless_ms !== undefined
+
+/**
+ * Returns the time without a leader, as everything shows it: the time without a quorum's acknowledgement, or else
+ * without a node that claims to lead. Undefined if no node of the system leads.
+ */
+export const leaderlessOf = (report: Report): TotalAndLongest | undefined =>
+  report.leaderless_ms ?? report.leaderless_nominal_ms
 
 export type JudgedAgain = Pick<
   Report,

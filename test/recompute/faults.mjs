@@ -87,6 +87,7 @@ export function faultsOf(run, window, alerts) {
       recovered_ms: service.recoveredMs,
       censored_at_ms: service.censoredAtMs,
       earliestMs: service.earliestMs,
+      stray_failures: service.strays,
       ...(goodBefore !== null && { good_before: goodBefore }),
     }
   })

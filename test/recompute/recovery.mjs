@@ -17,6 +17,11 @@
  * - recovered: the same with slow requests counted as bad, for the first bin during whose hold P99 ≤ max(1.5·P99₀, P99₀
  *   + 5 ms) as well, over
  *   a sliding window of max(1 s, 300/λ).
+ * - Stray failures: the service returns with 20 consecutive good requests after a bad one. Take the first return in
+ *   whose hold, extended to whole bins, no outage separates two good requests by 100 ms, and the failing bins have at
+ *   most 9 bad requests. These are left out of restored and recovered; so are all bad requests of that hold if there
+ *   are at most 9. All bad requests from the end of the outage to the next onset, or to one bin before the end, are
+ *   reported as strays.
  * - There is no recovery if the service was bad before the fault: in the baseline, less than 90 % of the requests were
  *   good, and less than the
  *   objective; or the last two bins before the effect failed. Requests in flight (those of the last P90) don't count.
@@ -28,7 +33,7 @@ import { goodRatio, isGood, latenciesMs, quantile } from './requests.mjs'
 import { binWidthMs, intendedWithin } from './window.mjs'
 
 /** The bins of a run and the values of its phase `baseline`, which are the same for all faults. */
-export function yardstick({ plan, operations }, window) {
+export function yardstick({ plan, operations }, window, known = null) {
   const [slo] = plan.slos
   const widthMs = binWidthMs(plan)
   const p99WindowMs = Math.max(1000, 300_000 / plan.ratePerS)
@@ -54,8 +59,14 @@ export function yardstick({ plan, operations }, window) {
     isGood: isGood({ latencyMs, ...rest }, slo),
   }))
   const badRatio = (baseline.filter((operation) => !isGood(operation, slo)).length + 1) / (baseline.length + 2)
-  const outages = outagesOf(requests, window, outageLength(badRatio, intendedWithin(operations, window).length))
+  const length = known?.length ?? outageLength(badRatio, intendedWithin(operations, window).length)
+  const outages = outagesOf(requests, window, length)
   return {
+    /** Returns the yardstick of the run without the requests that were due at these times. */
+    without: (timesMs) =>
+      yardstick({ plan, operations: operations.filter(({ intendedMs }) => !timesMs.includes(intendedMs)) }, window, {
+        length,
+      }),
     widthMs,
     bins: bins.map((bin) => ({
       ...bin,
@@ -172,16 +183,12 @@ export function beginsToFail(measure, atMs) {
  * @param window from the fault's effect until a later fault takes effect
  * @param observedToMs end of the time in which success has to hold
  */
-export function recoveryOf(measure, window, observedToMs) {
+export function recoveryOf(whole, window, observedToMs) {
   const scope = { fromMs: window.fromMs, toMs: observedToMs }
+  const onsetMs = Math.min(...startsOf(whole, window))
+  const measure = whole.without(straysOf(whole, onsetMs, scope).map(({ intendedMs }) => intendedMs))
   const { bins, holdMs, mostP99Ms, widthMs, ratePerS, requests } = measure
-  // What begins at the end of the scope is the next fault's: the bin there has its failures, and so may the request
-  // before it.
-  const own = measure.outages.filter((outage) => outage.toMs < scope.toMs || outage.fromMs <= scope.toMs - widthMs)
-  const failed = (bin) =>
-    (bin.toMs <= scope.toMs && isBad(measure, bin)) ||
-    own.some((outage) => outage.fromMs < bin.toMs && outage.toMs >= bin.fromMs)
-  const onsetMs = Math.min(...startsOf(measure, window))
+  const failed = (bin) => failsIn(measure, bin, scope)
   if (onsetMs === Infinity) {
     const lengthMs = window.toMs - window.fromMs
     const isProven = lengthMs >= 2 * widthMs && intendedWithin(requests, window).length >= (ratePerS * lengthMs) / 2000
@@ -207,12 +214,57 @@ export function recoveryOf(measure, window, observedToMs) {
     toMs: scope.toMs,
   }
   return {
+    strays: reportedStrays(whole, measure, holding[0] ?? next, scope),
     onsetMs,
     restoredMs,
     recoveredMs: calm === undefined ? null : Math.max(restoredMs, backMs(measure, calm, isFine)),
     censoredAtMs: restoredMs === null ? scope.toMs : null,
     earliestMs: Math.min(scope.toMs, backMs(measure, next)),
   }
+}
+
+/** What begins at the end of the scope is the next fault's: the bin there has its failures, and so may the request before. */
+const outagesIn = ({ outages, widthMs }, { toMs }) =>
+  outages.filter((outage) => outage.toMs < toMs || outage.fromMs <= toMs - widthMs)
+
+const failsIn = (measure, bin, scope) =>
+  (bin.toMs <= scope.toMs && isBad(measure, bin)) ||
+  outagesIn(measure, scope).some((outage) => outage.fromMs < bin.toMs && outage.toMs >= bin.fromMs)
+
+/** Returns the bad requests that are left out of the recovery. */
+function straysOf(measure, onsetMs, scope) {
+  const { bins, widthMs, holdMs } = measure
+  const sorted = measure.requests.toSorted((a, b) => a.intendedMs - b.intendedMs)
+  const isLong = (outage) =>
+    (sorted.find(({ intendedMs }) => intendedMs > outage.toMs)?.intendedMs ?? Infinity) -
+      sorted.findLast(({ intendedMs }) => intendedMs < outage.fromMs).intendedMs >=
+    100
+  const returns = sorted.filter(
+    ({ intendedMs }, at) =>
+      intendedMs >= onsetMs &&
+      intendedMs < scope.toMs &&
+      sorted[at - 1]?.isGood === false &&
+      sorted.slice(at, at + 20).filter(({ isGood }) => isGood).length === 20,
+  )
+  for (const { intendedMs: fromMs } of returns) {
+    const toMs = Math.min(scope.toMs, (Math.ceil(fromMs / widthMs) + Math.ceil(holdMs / widthMs)) * widthMs)
+    if (outagesIn(measure, scope).some((outage) => outage.fromMs < toMs && outage.toMs >= fromMs && isLong(outage)))
+      continue
+    const bad = intendedWithin(sorted, { fromMs, toMs }).filter(({ isGood }) => !isGood)
+    const failing = bins.filter((bin) => failsIn(measure, bin, scope)).flatMap((bin) => intendedWithin(bad, bin))
+    if (failing.length < 10) return bad.length < 10 ? bad : failing
+  }
+  return []
+}
+
+/** @param first the first bin of the service that was back */
+function reportedStrays(whole, measure, first, scope) {
+  const badMs = ({ requests }) => requests.filter(({ isGood }) => !isGood).map(({ intendedMs }) => intendedMs)
+  const afterMs = Math.max(...badMs(measure).filter((ms) => ms < first.fromMs))
+  const toMs = Math.min(scope.toMs - whole.widthMs, ...startsOf(measure, { fromMs: first.fromMs, toMs: scope.toMs }))
+  const timesMs = badMs(whole).filter((ms) => ms > afterMs && ms < toMs)
+  if (timesMs.length === 0) return undefined
+  return { requests: timesMs.length, first_ms: Math.min(...timesMs), last_ms: Math.max(...timesMs) }
 }
 
 /** Checks every window inside the hold, at least one. Requests before and after the hold don't count. */

@@ -9,12 +9,14 @@ import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { faultOf } from '@shared/plan/faults'
 import { unfold } from '@shared/plan/unfold'
 import type { FaultSize, FaultStage } from '@shared/run/event'
-import type { FaultResult } from '@shared/run/report'
+import type { FaultResult, StrayFailures } from '@shared/run/report'
 import type { AlertResult } from '@shared/run/slo'
 import { pageWithin } from './alerts'
 import { recoveryBinMs } from './bins'
+import type { Outage } from './due-requests'
 import { type Interval, roundToUs } from './intervals'
-import { badBefore, beginsToFail, findRecovery, type ObservedService, observeService, type Outage } from './recovery'
+import { newLeaders } from './leadership'
+import { badBefore, beginsToFail, findRecovery, type ObservedService, observeService } from './recovery'
 import type { Good, Request } from './requests'
 import type { TimedEvent, TimedRun } from './timed-run'
 
@@ -54,6 +56,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
   const all = unfold(plan, header.seed).map((spec) =>
     insideRecords(timesOf(spec, plan, events, service?.outages ?? []), run),
   )
+  const leaders = newLeaders(events)
 
   return all.map((times) => {
     const { spec } = times
@@ -70,7 +73,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
       window === null || service === null || goodBefore !== null
         ? null
         : findRecovery(service, window, observationOf(times, all, service, horizonMs).toMs)
-    const elected = firstIn(events, window, (event) => event.kind === 'role' && event.role === 'leader')
+    const elected = firstIn(leaders, window, () => true)
     const round = (ms: number | null | undefined): number | null =>
       ms === null || ms === undefined ? null : roundToUs(ms)
     return {
@@ -96,6 +99,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
         ...(recovery?.restoredNotBeforeMs != null && {
           restored_not_before_ms: roundToUs(recovery.restoredNotBeforeMs),
         }),
+        ...(recovery?.strays && { stray_failures: straysOf(recovery.strays) }),
         ...(plan.slos.some((slo) => rulesFor(slo, plan).length > 0) && { alert_ms: pageWithin(alerts, window) }),
         ...(times.size && { size: times.size }),
         ...(times.notShown !== null && { not_shown: times.notShown }),
@@ -107,6 +111,12 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
     }
   })
 }
+
+const straysOf = (strays: readonly Request[]): StrayFailures => ({
+  requests: strays.length,
+  first_ms: roundToUs(strays[0]!.dueMs),
+  last_ms: roundToUs(strays.at(-1)!.dueMs),
+})
 
 /** Whether an operator acted while the service failed. */
 function isRemedy({ spec, effectiveMs }: FaultTimes, service: ObservedService): boolean {

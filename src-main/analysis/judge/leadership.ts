@@ -5,6 +5,7 @@
  */
 import { votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
+import { Elections } from '@shared/run/elections'
 import type { Role } from '@shared/run/event'
 import type { NodeState, Span } from '@shared/run/report'
 import { clip, gapsBetween, type Interval, lengthMs, merged, overlap } from './intervals'
@@ -166,18 +167,20 @@ export function dualClaims(
   return { stale: merged(stale), splitBrain: merged(splitBrain) }
 }
 
-/**
- * Counts elections: terms in which at least one node was a candidate. A split vote counts, and two candidates in one
- * term are one election. A PreVote round doesn't count, because it raises no term. The time of an election is that of
- * its first campaign, or of its leader if no campaign was recorded.
- */
-export function countElections(events: readonly TimedEvent[], within: Interval): number {
-  const firstMs = new Map<number, number>()
-  for (const event of events) {
-    const isElection = (event.kind === 'campaign' && !event.pre) || (event.kind === 'role' && event.role === 'leader')
-    if (isElection && !firstMs.has(event.term)) firstMs.set(event.term, event.atMs)
-  }
-  return [...firstMs.values()].filter((atMs) => atMs >= within.fromMs && atMs < within.toMs).length
+/** Counts the elections that began in an interval. */
+export function countElections(events: readonly TimedEvent[], { fromMs, toMs }: Interval): number {
+  const elections = new Elections()
+  return events.filter((event) => elections.add(event) && event.atMs >= fromMs && event.atMs < toMs).length
+}
+
+/** Returns the events in which a node takes the lead. A leader that reports its term again is no new leader. */
+export function newLeaders(events: readonly TimedEvent[]): TimedEvent[] {
+  const known = new Set<string>()
+  return events.filter((event) => {
+    if (event.kind !== 'role' || event.role !== 'leader') return false
+    const leadership = `${event.node} ${event.term}`
+    return !known.has(leadership) && known.add(leadership)
+  })
 }
 
 /**

@@ -14,9 +14,10 @@
  *              after the last bad one before `held`, up to the end of that bin. It ignores a kind without such
  *              requests.
  *   recovered  the same with slow requests counted as bad, for the first such bin from which P99 is normal as well:
- *   over
- *              every sliding window of max(1 s, 300/λ) inside max(hold, window) it is at most max(1.5·P99₀, P99₀ + 5
- *              ms)
+ *              over every sliding window of max(1 s, 300/λ) inside max(hold, window), it is at most
+ *              max(1.5·P99₀, P99₀ + 5 ms)
+ *   strays     a few bad requests after the service was back (see `ignoredStrays`). The three moments above are
+ *              found as if these requests had not been made.
  *
  * Empty bins are neither good nor bad. If the records or the fault's window end during the hold, nothing is proven: the
  * result is censored there. Without an onset, the same applies if the window is shorter than two bins, or has less than
@@ -28,8 +29,8 @@ import { totalRatePerS } from '@shared/plan/loads'
 import { longestElectionTimeoutMs, recoveryHoldMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { median, medianAbsoluteDeviation, quantile } from '@shared/stats/quantiles'
-import { firstIndex } from '@shared/stats/search'
 import { binService, goodRatio, goodRatios, recoveryBinMs, type ServiceBins } from './bins'
+import { DueRequests, type Outage } from './due-requests'
 import { type Interval, lengthMs, roundToUs } from './intervals'
 import { type Good, latenciesMs, objectiveOf, type Request, requestsIn } from './requests'
 import type { TimedRun } from './timed-run'
@@ -44,6 +45,8 @@ export interface Recovery {
   censoredAtMs: number | null
   /** Only when censored after an onset: a lower bound for the time of restoration. */
   restoredNotBeforeMs: number | null
+  /** bad requests after the service was back, until it failed again; null = none */
+  strays: readonly Request[] | null
 }
 
 /** The requests of a run, prepared once for all its faults. */
@@ -68,7 +71,10 @@ export function observeService(
   const binMs = recoveryBinMs(ratePerS)
   const baseline = measureBaseline(requests, good, phases.baseline, binMs, objectiveOf(plan))
   if (baseline === null) return null
-  const dueRequests = new DueRequests(requests, good)
+  const dueRequests = new DueRequests(
+    requests.toSorted((a, b) => a.dueMs - b.dueMs),
+    good,
+  )
   return {
     bins: binService(requests, good, binMs, { fromMs: 0, toMs: horizonMs }),
     baseline,
@@ -114,19 +120,23 @@ export function beginsToFail(service: ObservedService, atMs: number): boolean {
  * @param window the time that is attributed to the fault, in which an outage has to begin
  * @param observedUntilMs end of the observation, in which service has to hold
  */
-export function findRecovery(service: ObservedService, window: Interval, observedUntilMs = window.toMs): Recovery {
-  const { bins, baseline, requests } = service
+export function findRecovery(observed: ObservedService, window: Interval, observedUntilMs = window.toMs): Recovery {
   const nothing: Recovery = {
     onsetMs: null,
     restoredMs: null,
     recoveredMs: null,
     censoredAtMs: null,
     restoredNotBeforeMs: null,
+    strays: null,
   }
-  const onset = onsetsIn(service, window)[0]
-  if (onset === undefined) return { ...nothing, censoredAtMs: canShowNoImpact(service, window) ? null : window.toMs }
+  const onset = onsetsIn(observed, window)[0]
+  if (onset === undefined) return { ...nothing, censoredAtMs: canShowNoImpact(observed, window) ? null : window.toMs }
 
   const onsetMs = onset.atMs
+  const service = without(observed, ignoredStrays(observed, onsetMs, observedUntilMs))
+  const { bins, baseline, requests } = service
+  const straysFrom = (bin: number | null) =>
+    bin === null ? null : straysAfter(observed, service, bin, observedUntilMs)
   const found = findHold(service, onset.bin + 1, observedUntilMs)
   const backMs = (bin: number): number => requests.backMs(binAt(bin, bins.widthMs)) ?? bin * bins.widthMs
   if (found.heldFrom === null) {
@@ -139,6 +149,7 @@ export function findRecovery(service: ObservedService, window: Interval, observe
       onsetMs,
       censoredAtMs: observedUntilMs,
       restoredNotBeforeMs: Math.min(observedUntilMs, sinceMs ?? observedUntilMs),
+      strays: straysFrom(found.streakFrom),
     }
   }
   const restoredMs = backMs(found.heldFrom)
@@ -146,7 +157,8 @@ export function findRecovery(service: ObservedService, window: Interval, observe
   const isFast: Good = ({ latencyMs }) => latencyMs <= baseline.p99LimitMs
   const fastMs =
     normalFrom === null ? null : (requests.backMs(binAt(normalFrom, bins.widthMs), isFast) ?? normalFrom * bins.widthMs)
-  return { ...nothing, onsetMs, restoredMs, recoveredMs: fastMs === null ? null : Math.max(restoredMs, fastMs) }
+  const recoveredMs = fastMs === null ? null : Math.max(restoredMs, fastMs)
+  return { ...nothing, onsetMs, restoredMs, recoveredMs, strays: straysFrom(found.heldFrom) }
 }
 
 /**
@@ -213,11 +225,76 @@ const isTouched = (outages: readonly Outage[], { fromMs, toMs }: Interval): bool
 
 const binAt = (bin: number, widthMs: number): Interval => ({ fromMs: bin * widthMs, toMs: (bin + 1) * widthMs })
 
+/** Returns the outages without the one that begins with the next fault, at `endMs`. */
+const outagesBefore = ({ bins, outages }: ObservedService, endMs: number): Outage[] =>
+  outages.filter(({ firstMs, lastMs }) => lastMs < endMs || firstMs <= endMs - bins.widthMs)
+
+/**
+ * Like `isFailing`, but without the failures of a next fault that begins at `endMs`: its outage, and the ratio of the
+ * bin that contains `endMs`.
+ */
+function isFailingBefore(service: ObservedService, bin: number, endMs: number): boolean | null {
+  const [outages, interval] = [outagesBefore(service, endMs), binAt(bin, service.bins.widthMs)]
+  return interval.toMs <= endMs ? isFailing({ ...service, outages }, bin) : isTouched(outages, interval)
+}
+
+/** The service is back after this many consecutive good requests, as many as a bin holds. */
+const BACK_REQUESTS = 20
+const STRAYS_MAX = 9
+/** An outage that leaves clients without a good request for this long is real, however few requests it hit. */
+const STRAY_GAP_MS = 100
+
+/**
+ * Returns the stray failures that would delay the recovery. They follow the first return of the service, 20 good
+ * requests in a row, after which the failing bins of a whole hold have at most 9 bad requests, and no outage lasts
+ * 100 ms. More failures, or a longer outage, mean that the service was not back yet.
+ */
+function ignoredStrays(service: ObservedService, onsetMs: number, endMs: number): Request[] {
+  const { bins, requests, holdMs } = service
+  const real = outagesBefore(service, endMs).filter((outage) => requests.gapMs(outage) >= STRAY_GAP_MS)
+  for (const fromMs of requests.returnsMs({ fromMs: onsetMs, toMs: endMs }, BACK_REQUESTS)) {
+    // The hold begins and ends with whole bins.
+    const heldMs = Math.ceil(fromMs / bins.widthMs) * bins.widthMs + holdMs
+    const hold = { fromMs, toMs: Math.min(endMs, Math.ceil(heldMs / bins.widthMs) * bins.widthMs) }
+    if (isTouched(real, hold)) continue
+    const bad = requests.badIn(hold)
+    const failing = bad.filter(({ dueMs }) => isFailingBefore(service, Math.floor(dueMs / bins.widthMs), endMs))
+    if (failing.length <= STRAYS_MAX) return bad.length <= STRAYS_MAX ? bad : failing
+  }
+  return []
+}
+
+/** Returns the service as if these bad requests had not been made. */
+function without(service: ObservedService, ignored: readonly Request[]): ObservedService {
+  if (ignored.length === 0) return service
+  const bins = { ...service.bins, due: service.bins.due.slice() }
+  for (const { dueMs } of ignored) bins.due[Math.floor(dueMs / bins.widthMs)]!--
+  const isIgnored = (atMs: number): boolean => ignored.some(({ dueMs }) => dueMs === atMs)
+  const outages = service.outages.filter(({ firstMs, lastMs }) => !isIgnored(firstMs) || !isIgnored(lastMs))
+  return { ...service, bins, outages, requests: service.requests.without(ignored) }
+}
+
+/**
+ * Returns the bad requests between the outage before `bin` and the next onset; null = none. The last bin before `endMs`
+ * is left out, because the next fault hits requests in flight.
+ *
+ * @param cleared the service without the strays of the hold
+ */
+function straysAfter(
+  observed: ObservedService,
+  cleared: ObservedService,
+  bin: number,
+  endMs: number,
+): Request[] | null {
+  const { widthMs } = observed.bins
+  const fromMs = cleared.requests.goodSinceMs(bin * widthMs)
+  const next = onsetsIn(cleared, { fromMs: bin * widthMs, toMs: endMs })[0]
+  const strays = observed.requests.badIn({ fromMs, toMs: Math.min(next?.atMs ?? Infinity, endMs - widthMs) })
+  return strays.length === 0 ? null : strays
+}
+
 /**
  * Finds the first bin ≥ `from` from which success holds.
- *
- * The next fault may begin at `endMs`. Its failures don't count: the outage that begins with it, and the ratio of the
- * bin that contains `endMs`.
  *
  * @returns `heldFrom` null when there is none; `streakFrom` is then the first bin of a success that lasts until the end
  */
@@ -227,11 +304,9 @@ function findHold(
   endMs: number,
 ): { heldFrom: number | null; streakFrom: number | null } {
   const { widthMs } = service.bins
-  const outages = service.outages.filter(({ firstMs, lastMs }) => lastMs < endMs || firstMs <= endMs - widthMs)
   let streakFrom: number | null = null
   for (let bin = from; bin * widthMs < endMs; bin++) {
-    const isWhole = (bin + 1) * widthMs <= endMs
-    const isBad = isWhole ? isFailing({ ...service, outages }, bin) : isTouched(outages, binAt(bin, widthMs))
+    const isBad = isFailingBefore(service, bin, endMs)
     if (isBad === true) streakFrom = null
     else if (isBad === false && streakFrom === null) streakFrom = bin
     if (streakFrom === null) continue
@@ -324,81 +399,4 @@ const OUTAGE_REQUESTS_MIN = 3
 export function outageRequestsMin(badRatio: number, requests: number): number {
   const byChance = Math.log(FALSE_OUTAGES_MAX / Math.max(1, requests)) / Math.log(badRatio)
   return Math.max(OUTAGE_REQUESTS_MIN, Math.ceil(byChance))
-}
-
-/** Consecutive bad requests: when the first and the last of them were due. */
-export interface Outage {
-  firstMs: number
-  lastMs: number
-}
-
-/** Requests in the order in which they were due, for exact moments inside a bin. */
-class DueRequests {
-  private readonly inOrder: readonly Request[]
-
-  constructor(
-    requests: readonly Request[],
-    private readonly good: Good,
-  ) {
-    this.inOrder = requests.toSorted((a, b) => a.dueMs - b.dueMs)
-  }
-
-  /** Returns all runs of at least `requestsMin` consecutive bad requests that were due before `untilMs`. */
-  outages(requestsMin: number, untilMs: number): Outage[] {
-    const found: Outage[] = []
-    const end = this.indexOf(untilMs)
-    let first = 0
-    for (let index = 0; index <= end; index++) {
-      if (index < end && !this.good(this.inOrder[index]!)) continue
-      if (index - first >= requestsMin)
-        found.push({ firstMs: this.inOrder[first]!.dueMs, lastMs: this.inOrder[index - 1]!.dueMs })
-      first = index + 1
-    }
-    return found
-  }
-
-  countIn({ fromMs, toMs }: Interval): number {
-    return Math.max(0, this.indexOf(toMs) - this.indexOf(fromMs))
-  }
-
-  /** Returns the P99 latency of the requests that were due in the interval; null without requests. */
-  p99Ms(interval: Interval): number | null {
-    return quantile(latenciesMs(this.dueIn(interval)), 0.99)
-  }
-
-  /** Returns when the first bad request of the interval was due; null when all were good. */
-  firstBadMs(interval: Interval): number | null {
-    return this.dueIn(interval).find((request) => !this.good(request))?.dueMs ?? null
-  }
-
-  /**
-   * Returns when service was back, for a bin that succeeds after one that failed.
-   *
-   * The last bad request before the bin ends the outage. Of the requests due after it, up to the bin's end, a read and
-   * a write must have had a good answer.
-   *
-   * @param isFast a further condition on a good answer
-   * @returns null when no request had a good answer
-   */
-  backMs(bin: Interval, isFast: Good = () => true): number | null {
-    const isGood: Good = (request) => this.good(request) && isFast(request)
-    let first = this.indexOf(bin.fromMs)
-    while (first > 0 && isGood(this.inOrder[first - 1]!)) first--
-    let [readMs, writeMs] = [Infinity, Infinity]
-    for (const { op, settledMs } of this.inOrder.slice(first, this.indexOf(bin.toMs)).filter(isGood)) {
-      if (op === 'get') readMs = Math.min(readMs, settledMs)
-      else writeMs = Math.min(writeMs, settledMs)
-    }
-    const answeredMs = [readMs, writeMs].filter(Number.isFinite)
-    return answeredMs.length === 0 ? null : Math.max(...answeredMs)
-  }
-
-  private dueIn({ fromMs, toMs }: Interval): readonly Request[] {
-    return this.inOrder.slice(this.indexOf(fromMs), this.indexOf(toMs))
-  }
-
-  /** Returns the index of the first request that was due at `atMs` or later. */
-  private indexOf(atMs: number): number {
-    return firstIndex(this.inOrder.length, (i) => this.inOrder[i]!.dueMs >= atMs)
-  }
 }

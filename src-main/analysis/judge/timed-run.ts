@@ -78,7 +78,11 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   const timed = <T extends { atNs: number }>({ atNs, ...rest }: T) =>
     ({ ...rest, atMs: toMs(atNs) }) as unknown as Timed<T>
 
-  const events = records.events.map((event) => timed(event))
+  const requests = Array.from(operations, requestReader(plan, ranElsewhere(header)))
+  const events = withEarliestLeaders(
+    records.events.map((event) => timed(event)),
+    requests,
+  )
   const acks = records.acks.map(({ node, term, atNs }) => ({ node, term, atMs: toMs(atNs) }))
   const nodeSamples = records.nodeSamples.map(({ monotonicNs: _monotonicNs, timersNs: _timersNs, ...sample }) => ({
     ...timed(sample),
@@ -87,7 +91,6 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
       silentMs: lastReceivedNs === null ? null : Math.max(0, (readNs - lastReceivedNs) / NS_PER_MS),
     })),
   }))
-  const requests = Array.from(operations, requestReader(plan, ranElsewhere(header)))
 
   const lastRecordMs = Math.max(toMs(0), ...[events, acks, nodeSamples].map((kind) => kind.at(-1)?.atMs ?? -Infinity))
   const endedMs = closing === null ? Math.max(lastRecordMs, latest(requests, 'settledMs'), 0) : toMs(closing.endedNs)
@@ -127,6 +130,26 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
     requests,
     operations: operations.byKey?.() ?? groupedByKey(operations),
   }
+}
+
+/**
+ * Moves a new leader that a poll found to the first write that was acknowledged since the previous poll, other than by
+ * the old leader. Clients can notice a new leader before the engine does.
+ */
+function withEarliestLeaders(events: readonly TimedEvent[], requests: readonly Request[]): TimedEvent[] {
+  let leader: string | null = null
+  const moved = events.map((event) => {
+    if (event.kind !== 'role' || event.role !== 'leader' || !event.poll?.isChange) return event
+    const [old, afterMs] = [leader, event.atMs - event.poll.sinceMs]
+    leader = event.node
+    let { atMs } = event
+    for (const { op, outcome, node, settledMs } of requests) {
+      const isProof = op !== 'get' && outcome === 'ok' && node !== old
+      if (isProof && settledMs > afterMs) atMs = Math.min(atMs, settledMs)
+    }
+    return { ...event, atMs }
+  })
+  return leader === null ? moved : moved.sort((a, b) => a.atMs - b.atMs)
 }
 
 /** Returns −∞ for an empty list. A loop, because a spread of 100,000 arguments overflows the stack. */

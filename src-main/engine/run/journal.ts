@@ -84,6 +84,7 @@ export class Journal {
   }
 
   private tell(event: RunEvent): void {
+    this.live.addEvent(event)
     const sentence = sentenceOf(event)
     if (sentence === null || (this.source.isDrill && !isObservable(event))) return
     const { source, text } = sentence

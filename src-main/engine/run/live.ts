@@ -5,7 +5,8 @@ import { faultOf } from '@shared/plan/faults'
 import { configuredText, shortText } from '@shared/plan/faults/configured'
 import type { PhaseTimes } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
-import type { Phase } from '@shared/run/event'
+import { Elections } from '@shared/run/elections'
+import type { Phase, RunEvent } from '@shared/run/event'
 import { objectiveOf } from '../../analysis/judge/requests'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
@@ -53,7 +54,8 @@ export class LiveView {
   private state: State = 'STARTING'
   private stateSinceMs = 0
   private readonly held = new HeldServiceState()
-  private readonly elections = new ElectionSeries()
+  private readonly elections = new Elections()
+  private readonly series = new ElectionSeries()
   private leaderAtMs: number | null = null
   private log: LiveFrame['log'] = []
   /** newest known commit index over time, ascending; a node's lag compares its report with the index at that time */
@@ -63,6 +65,10 @@ export class LiveView {
 
   private get source(): LiveSource {
     return this.recorded.isDrill ? asObserved(this.recorded) : this.recorded
+  }
+
+  addEvent(event: RunEvent): void {
+    this.elections.add(event)
   }
 
   /** Adds a line to the log of the next frame. */
@@ -181,7 +187,7 @@ export class LiveView {
         ...quorumOf(source),
         leader: leader && { node: leader.id, isCutFromClients: isCutFromClients(source, leader.id) },
         leaderlessMs: nowMs - this.leaderAtMs,
-        elections: this.elections.update(nowMs, Math.max(0, ...source.nodes.map(({ term }) => term))),
+        elections: this.series.update(nowMs, this.elections.count),
         availability,
         unservedMs,
         objective,

@@ -109,17 +109,17 @@ export class HeldServiceState {
 /** Elections closer together than this belong to one series. */
 const SERIES_GAP_MS = 3_000
 
-/** Counts elections in quick succession, by their new terms. */
+/** Counts elections in quick succession. */
 export class ElectionSeries {
-  private term: number | null = null
+  private total: number | null = null
   private count = 0
   private firstMs = 0
   private lastMs = -Infinity
 
-  /** @param term the newest term that any node reports */
-  update(nowMs: number, term: number): ServiceReadings['elections'] {
-    const begun = term - (this.term ?? term)
-    this.term = Math.max(term, this.term ?? term)
+  /** @param total all elections of the run so far */
+  update(nowMs: number, total: number): ServiceReadings['elections'] {
+    const begun = total - (this.total ?? total)
+    this.total = total
     if (nowMs - this.lastMs > SERIES_GAP_MS) [this.count, this.firstMs] = [0, nowMs]
     if (begun > 0) {
       this.count += begun

@@ -1,5 +1,5 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
-import type { FaultStage } from '../../run/event'
+import type { FaultStage, Role } from '../../run/event'
 import { listed } from '../../result/grammar'
 
 /** Members after a change. `learners` is empty or a list of names. */
@@ -30,6 +30,8 @@ export const events = {
     leader === null
       ? `${node} is a follower in term ${term} and knows no leader.`
       : `${node} follows ${leader} in term ${term}.`,
+  reports: (node: string, role: Role) =>
+    role === 'running' ? `${node} reports no known role.` : `${node} reports that it is a ${role}.`,
   learns: (node: string, term: number) => `${node} is a learner in term ${term}.`,
   campaign: (node: string, term: number, pre: boolean) =>
     pre

@@ -83,6 +83,7 @@ export const results = {
     observedFor: (fault: string, time: string) => `${fault}, observed for ${time}`,
     fromEnd: (fault: string) => `${fault}, from its end until requests succeeded again`,
     fromEffect: (fault: string) => `${fault}, from its effect until requests succeeded again`,
+    strays: (n: number) => `${plural(n, 'stray failure')} later`,
     continued: 'requests continued to succeed',
     slow: (longest: string) =>
       `no request failed, but the slowest took ${longest}; an objective with \`within\` counts late answers as failures`,
@@ -305,6 +306,8 @@ export const results = {
     },
     note: 'Times after the effect of the fault. Restored: requests succeed again, and continue to succeed as in the baseline. “≥”: requests succeeded again, but the observation ended before this had lasted long enough, for example because the next fault began.',
     notBy: (time: string) => `not by ${time}`,
+    strays: (fault: string, n: number, first: string, last: string) =>
+      `${fault}: ${plural(n, 'stray failure')} after the service was back, ${first === last ? first : `${first} to ${last}`} after the fault took effect. Stray failures don’t count for the recovery time.`,
     notVerified: 'not verified',
     byKind: 'Recovery by fault type',
     byKindColumns: {
@@ -328,7 +331,7 @@ export const results = {
     compared: (configured: string, measured: string) => `configured ${configured}, measured ${measured}`,
     effect: 'Effect',
     confirmed: 'confirmed',
-    noticed: { client: 'Noticed by clients', cluster: 'Noticed by the cluster', alert: 'Noticed by an alert' },
+    noticed: { client: 'Noticed by clients', cluster: 'Noticed by the cluster', alert: 'Page fired' },
     after: (time: string) => `after ${time}`,
     notNoticed: 'no',
     steps: {

@@ -34,6 +34,7 @@ export const events: typeof en.events = {
     leader === null
       ? `${node} 在任期 ${term} 中是 follower，尚不知道 leader 是谁。`
       : `${node} 跟随 ${leader}，任期 ${term}。`,
+  reports: (node, role) => (role === 'running' ? `${node} 未报告可识别的角色。` : `${node} 报告自己是 ${role}。`),
   learns: (node, term) => `${node} 在任期 ${term} 中是 learner。`,
   campaign: (node, term, pre) =>
     pre ? `${node} 发起预投票（PreVote），试探能否在任期 ${term} 当选。` : `${node} 发起选举，任期 ${term}。`,

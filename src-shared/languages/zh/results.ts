@@ -81,6 +81,7 @@ export const results: typeof en.results = {
     observedFor: (fault, time) => `${fault}，已观察 ${time}`,
     fromEnd: (fault) => `${fault}，从故障结束到请求恢复正常`,
     fromEffect: (fault) => `${fault}，从故障生效到请求恢复正常`,
+    strays: (n) => `此后有 ${n} 个零星失败`,
     continued: '请求一直正常',
     slow: (longest) => `没有请求失败，但最慢的用了 ${longest}；给 SLO 加上 \`within\`，迟到的响应就会算作失败`,
     badBeforeFault: '故障注入前服务就不正常',
@@ -285,6 +286,8 @@ export const results: typeof en.results = {
     },
     note: '“生效”和“结束”是时刻，其余都是故障生效后经过的时间。“服务恢复”：请求重新成功，并保持在基线水平。“≥”：请求已经恢复，但还没稳定够久，观察就结束了，例如下一个故障已经开始。',
     notBy: (time) => `到 ${time} 仍未恢复`,
+    strays: (fault, n, first, last) =>
+      `${fault}：服务恢复后有 ${n} 个零星失败，发生在故障生效后 ${first === last ? first : `${first} 至 ${last}`}。零星失败不计入恢复时间。`,
     notVerified: '未验证',
     byKind: '按故障类型统计恢复时间',
     byKindColumns: {

@@ -1,6 +1,6 @@
 /** What happened inside the cluster: leadership, and the log of events. */
 import { words } from '../../languages'
-import type { ReportModel } from '../../run/report'
+import { isRaft, leaderlessOf, type ReportModel } from '../../run/report'
 import { columnsOf, facts, note, paragraph, type Section, section, table } from '../document'
 import { logLines } from '../events'
 import { count, duration } from '../numbers'
@@ -11,18 +11,11 @@ const CHANGES_MAX = 40
 /** Returns null if no node of the system leads. */
 export function leadership({ report, timeline }: ReportModel): Section | null {
   const say = words.cluster
-  const {
-    leaderless_ms: leaderless,
-    leaderless_nominal_ms: nominal,
-    elections,
-    stale_leader_ms: stale,
-    split_brain_ms: splitBrain,
-  } = report
-  if (nominal === undefined || elections === undefined) return null
+  const { leaderless_nominal_ms: nominal, elections, stale_leader_ms: stale, split_brain_ms: splitBrain } = report
+  const leaderless = leaderlessOf(report)
+  if (leaderless === undefined || elections === undefined) return null
   /** Without requests, zero doesn't mean that all was well. */
   const measured = (text: string): string => (report.requests.total > 0 ? text : words.outcome.notMeasured)
-  const reported = (ms: number | undefined): string =>
-    measured(ms === undefined ? words.outcome.notReported : duration(ms))
   const shown = timeline.leadership
     .slice(0, CHANGES_MAX)
     .map((span) => [span.fromMs, span.toMs, span.toMs - span.fromMs, leaderIn(timeline, span)])
@@ -33,17 +26,17 @@ export function leadership({ report, timeline }: ReportModel): Section | null {
     [
       facts([
         [say.elections, measured(count(elections))],
-        [say.total, reported(leaderless?.total)],
-        [say.longest, reported(leaderless?.longest)],
-        [say.nominal, measured(duration(nominal.total))],
+        [say.total, measured(duration(leaderless.total))],
+        [say.longest, measured(duration(leaderless.longest))],
+        isRaft(report) && nominal && [say.nominal, measured(duration(nominal.total))],
         stale && [say.stale, measured(duration(stale.total))],
         splitBrain && [say.splitBrain, measured(duration(splitBrain.total))],
       ]),
       table('leaders', columnsOf(say.columns, { from: 'moment', to: 'moment', time: 'duration', leader: null }), shown),
       more > 0 && note(say.more(count(more))),
-      note(leaderless ? say.note : say.noteClaimed),
+      note(isRaft(report) ? say.note : say.noteClaimed),
     ],
-    { summary: measured(say.summary(elections, duration((leaderless ?? nominal).longest))) },
+    { summary: measured(say.summary(elections, duration(leaderless.longest))) },
   )
 }
 

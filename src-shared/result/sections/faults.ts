@@ -1,7 +1,7 @@
 /** Each fault: how service recovered from it, and its details from the plan to the last call. */
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { FaultRecord, FaultResult, Report, ReportModel } from '../../run/report'
+import { type FaultRecord, type FaultResult, isRaft, type Report, type ReportModel } from '../../run/report'
 import { meanOf, median } from '../../stats/quantiles'
 import {
   type Block,
@@ -37,6 +37,7 @@ export function faults(model: ReportModel): Section | null {
     say.title,
     [
       recoveryTable(report),
+      ...report.faults.map(strayFailures),
       note(say.note),
       [...kindsOf(report).values()].some(({ length }) => length > 1) && recoveryByKind(report),
     ],
@@ -46,13 +47,20 @@ export function faults(model: ReportModel): Section | null {
   )
 }
 
+function strayFailures({ id, effective_ms, stray_failures: strays }: FaultResult): Block | null {
+  if (strays === undefined) return null
+  const [first, last] = [strays.first_ms, strays.last_ms].map((atMs) => duration(Math.round(atMs - effective_ms!)))
+  return paragraph(say.strays(id, strays.requests, first!, last!))
+}
+
 function recoveryTable(report: Report): Table {
   const hasAlerts = report.faults.some(({ alert_ms }) => alert_ms !== undefined)
   const isLed = report.elections !== undefined
   const columns = columnsOf(say.columns, {
     ...({ fault: null, kind: null, targets: null, effective: 'moment', impact: 'duration' } as const),
     ...(hasAlerts && ({ alert: 'duration' } as const)),
-    ...(isLed && ({ campaign: 'duration', elected: 'duration' } as const)),
+    ...(isRaft(report) && ({ campaign: 'duration' } as const)),
+    ...(isLed && ({ elected: 'duration' } as const)),
     ...({ restored: 'duration', recovered: 'duration', undone: 'moment' } as const),
   })
   return table(
@@ -65,7 +73,8 @@ function recoveryTable(report: Report): Table {
       fault.effective_ms ?? (fault.not_shown ? translated(fault.not_shown) : say.notVerified),
       impact(fault, report),
       ...(hasAlerts ? [between(fault.effective_ms, fault.alert_ms ?? null)] : []),
-      ...(isLed ? [between(fault.effective_ms, fault.detected_ms), between(fault.effective_ms, fault.elected_ms)] : []),
+      ...(isRaft(report) ? [between(fault.effective_ms, fault.detected_ms)] : []),
+      ...(isLed ? [between(fault.effective_ms, fault.elected_ms)] : []),
       reached(fault, fault.restored_ms, report),
       reached(fault, fault.recovered_ms, report),
       fault.undone_ms,
@@ -178,7 +187,7 @@ function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Detai
         [say.effect, fault.not_shown ? translated(fault.not_shown) : say.confirmed],
       ]),
       fault.caution !== null && note(translated(fault.caution)),
-      ...(result && result.effective_ms !== null ? anatomy(result, report.elections !== undefined) : []),
+      ...(result && result.effective_ms !== null ? anatomy(result, report) : []),
       fault.moments.length > 0 && stages(fault),
       ...calls(say.calls, fault.calls),
       ...calls(say.undo, fault.undo),
@@ -187,12 +196,16 @@ function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Detai
   }
 }
 
-/** Steps that only a system with a leader has. */
-const LED: readonly AnatomyStep['name'][] = ['suspected', 'campaign', 'elected', 'committed']
+/** Whether the system reports a step. Others than Raft only show who leads, and some have no leader. */
+function isReported(step: AnatomyStep['name'], report: Report): boolean {
+  if (step === 'suspected' || step === 'campaign') return isRaft(report)
+  return (step !== 'elected' && step !== 'committed') || report.elections !== undefined
+}
 
-function anatomy(fault: FaultResult, isLed: boolean): Block[] {
+function anatomy(fault: FaultResult, report: Report): Block[] {
   const detection = detectionOf(fault)
-  const noticed = (isLed ? (['client', 'cluster', 'alert'] as const) : (['client', 'alert'] as const)).flatMap((by) => {
+  if (!isRaft(report)) detection.cluster ??= undefined // it may have noticed without an election
+  const noticed = (['client', 'cluster', 'alert'] as const).flatMap((by) => {
     const afterMs = detection[by]
     return afterMs === undefined
       ? []
@@ -203,7 +216,7 @@ function anatomy(fault: FaultResult, isLed: boolean): Block[] {
     return not_by_ms === null ? at_ms : say.notBy(moment(not_by_ms))
   }
   const rows = anatomyOf(fault)
-    .filter(({ name }) => isLed || !LED.includes(name))
+    .filter(({ name }) => isReported(name, report))
     .map((one) => [say.steps[one.name], reachedAt(one), one.from_injection_ms, one.from_heal_ms])
   return [
     facts(noticed),
@@ -275,17 +288,17 @@ export function anatomyOf(fault: FaultResult): AnatomyStep[] {
 /** How long after its effect a fault was noticed, in ms; null = not at all, undefined = not observed. */
 interface Detection {
   /** requests began to fail */
-  client: number | null
-  /** a node campaigned */
-  cluster: number | null
+  client: number | null | undefined
+  /** a node campaigned; without a campaign, it suspected its leader or was elected */
+  cluster: number | null | undefined
   /** an alert fired */
   alert: number | null | undefined
 }
 
 export function detectionOf(fault: FaultResult): Detection {
   return {
-    client: between(fault.effective_ms, fault.onset_ms),
-    cluster: between(fault.effective_ms, fault.detected_ms),
+    client: recoveryOf(fault).kind === 'not measured' ? undefined : between(fault.effective_ms, fault.onset_ms),
+    cluster: between(fault.effective_ms, fault.detected_ms ?? fault.suspected_ms ?? fault.elected_ms),
     alert: fault.alert_ms === undefined ? undefined : between(fault.effective_ms, fault.alert_ms),
   }
 }

@@ -24,6 +24,7 @@ import { hasExited, tell } from '../../processes/processes'
 import { LinkProcess } from '../links/link-process'
 import { answerText, ask, askedText } from './ask'
 import { commandsOf, portsGivenTo, startable, writeFiles } from './commands'
+import { CountedTerms } from './counted-terms'
 import { NodeProcesses } from './node-processes'
 import type { RoutedNode, RouterOrder } from './router'
 
@@ -60,6 +61,7 @@ class Described implements System {
   private readonly router: LinkProcess
   private readonly nodeProcesses: NodeProcesses
   private readonly statuses = new Map<string, Status>()
+  private readonly terms = new CountedTerms()
   /** by node: what it has not done yet while it starts */
   private readonly unmet = new Map<string, string>()
   private placed: Scene | null = null
@@ -244,7 +246,9 @@ class Described implements System {
     this.unmet.delete(node.id)
     let last: (Status & { leader: string | null }) | null = null
     let sampledNs = -Infinity
+    let polledNs = clock.nowNs()
     while (!isOver()) {
+      const askedNs = clock.nowNs()
       const status = await this.statusOf(node)
       if (isOver()) break
       const atNs = clock.nowNs()
@@ -253,8 +257,11 @@ class Described implements System {
         this.statuses.set(node.id, status)
         if (last === null) report({ type: 'ready', atNs, boot, pid: child.pid!, tornBytes: 0 })
         const now = { ...status, leader: this.leader() }
-        if (last?.role !== now.role || last.term !== now.term || last.leader !== now.leader)
-          report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now } })
+        const isChange = last?.role !== now.role || (now.role === 'leader' && last.term !== now.term)
+        const polled = !this.isLeaderless && { poll: { sinceMs: (atNs - polledNs) / 1e6, isChange } }
+        if (isChange || last?.term !== now.term || last.leader !== now.leader)
+          report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now, ...polled } })
+        polledNs = askedNs
         last = now
         if (this.isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6) {
           sampledNs = atNs
@@ -307,9 +314,12 @@ class Described implements System {
     )
     const role = matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : 'running'
     if (text === '' || (role === 'running' && why !== null)) return null
+    if (status.term === null) {
+      const hasRival = [...this.statuses].some(([other, known]) => other !== id && known.role === 'leader')
+      return { role, term: this.terms.of(id, role, hasRival) }
+    }
     const known = this.statuses.get(id)?.term ?? 0 // some answers have no term, for example while a node starts
-    const term = status.term === null ? 0 : Number(patternFor(status.term, this.scene, id).exec(text)?.[1] ?? known)
-    return { role, term }
+    return { role, term: Number(patternFor(status.term, this.scene, id).exec(text)?.[1] ?? known) }
   }
 
   /** the node that leads in the newest term */
