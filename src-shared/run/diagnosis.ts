@@ -17,6 +17,7 @@ export const causes = [
   'jitter',
   'latency',
   'membership',
+  'stuck-clients',
   'retry-storm',
   'overload',
   'metastable',
@@ -30,7 +31,7 @@ export const causeKinds = {
   computer: ['cpu', 'machine'],
   storage: ['slow-disk', 'disk-full', 'disk-error'],
   network: ['partition', 'flapping', 'latency', 'jitter', 'bandwidth'],
-  members: ['membership'],
+  members: ['membership', 'stuck-clients'],
   load: ['overload', 'retry-storm', 'metastable'],
 } as const satisfies Record<string, readonly Cause[]>
 
@@ -117,7 +118,10 @@ export interface TruthRow {
   toMs: number
   /** requests began to fail after it */
   isFelt: boolean
-  /** the cause that was found: the correct one if it is among the findings, otherwise the first; null = none */
+  /**
+   * the cause that was named first, apart from findings about other faults; null = none. `rank` is the place of the
+   * correct cause if it was named at all, and only the first place is right
+   */
   said: { cause: Cause; isRight: boolean; rank: number; afterMs: number } | null
 }
 

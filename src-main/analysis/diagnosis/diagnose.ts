@@ -8,13 +8,15 @@ import { Baseline, learn } from './baseline'
 import { episodesOf, findingsOf, SignLog } from './findings'
 import { incidentsOf, symptomsOf } from './incidents'
 import type { Observed } from './observed'
-import { DELAYS, LOOK_BACK_S, type RuleContext } from './rule'
-import { rules } from './rules'
+import { DELAYS, LOOK_BACK_S, PINGS_MISSED_MS, type RuleContext } from './rule'
+import { rules as allRules } from './rules'
 import { MACHINE, seconds } from './seconds'
 
 export function diagnose(observed: Observed): Diagnosis {
   const all = seconds(observed)
-  const { heartbeatMs, electionTimeoutMs } = observed
+  const { signals, timers } = observed
+  const rules = allRules.filter(({ needs = [] }) => needs.every((signal) => signals.includes(signal)))
+  const [heartbeatMs, silenceMs] = [timers?.heartbeatMs ?? 0, timers?.electionTimeoutMs ?? PINGS_MISSED_MS]
   const baseline = new Baseline()
   const logs = rules.map(() => new SignLog())
   for (const [index, second] of all.entries()) {
@@ -23,7 +25,7 @@ export function diagnose(observed: Observed): Diagnosis {
       const earlier = logs.slice(0, place)
       const explaining = earlier.filter((_, other) => !rules[other]!.explainsNothingElse)
       const context: RuleContext = {
-        ...{ second, before, baseline, heartbeatMs, electionTimeoutMs },
+        ...{ second, before, baseline, signals, heartbeatMs, silenceMs },
         isExplained: (about) => explaining.some((log) => log.explains(about, index)),
         quietS: index - Math.max(-Infinity, ...earlier.map(({ last }) => last)),
       }

@@ -4,9 +4,10 @@
  */
 
 export interface Observed {
-  /** configuration of the cluster */
-  heartbeatMs: number
-  electionTimeoutMs: number
+  /** what the system gives; a rule runs only if it gets all that it needs */
+  signals: readonly Signal[]
+  /** configuration of a Raft cluster; null for other systems, whose timeouts are not known */
+  timers: { heartbeatMs: number; electionTimeoutMs: number } | null
   voters: string[]
   learners: string[]
   /** end of the observations */
@@ -21,6 +22,15 @@ export interface Observed {
   alerts: Alert[]
 }
 
+/**
+ * - `probes`: the answers to health probes
+ * - `event-loop`, `fsync`: the nodes measure these delays themselves
+ * - `last-words`: a node that stops itself logs why
+ * - `raft`: the leader sends a log to its followers, and decisions need a majority of known voters
+ */
+export const signals = ['probes', 'event-loop', 'fsync', 'last-words', 'raft'] as const
+export type Signal = (typeof signals)[number]
+
 /** A node's report about itself, five times a second. */
 export interface NodeReport {
   atMs: number
@@ -28,6 +38,7 @@ export interface NodeReport {
   /** id of its process; a restart changes it */
   boot: string
   role: string
+  term: number
   commit: number
   /** longest event loop delay and longest fsync since the last report */
   loopLagMsMax: number
@@ -92,6 +103,8 @@ export interface Request {
   isGood: boolean
   isError: boolean
   attempts: number
+  /** the node that answered a write; null for a read, and without an answer */
+  writtenTo: string | null
 }
 
 export interface Alert {

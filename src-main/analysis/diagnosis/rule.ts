@@ -1,11 +1,14 @@
 /** The interface of a diagnosis rule: one cause, and the readings that show it in one second. */
 import type { Cause, Evidence } from '@shared/run/diagnosis'
 import type { Baseline } from './baseline'
+import type { Signal } from './observed'
 import type { LinkSecond, NodeSecond, Second } from './seconds'
 
 /** To add a rule, write it in a file of this folder's `rules/` and add it to the list in `rules/index.ts`. */
 export interface Rule {
   cause: Cause
+  /** without one of these, the rule has no evidence and doesn't run */
+  needs?: readonly Signal[]
   /** true: other anomalies of the same node or link still need a cause of their own */
   explainsNothingElse?: boolean
   /**
@@ -26,8 +29,11 @@ export interface RuleContext {
   /** the seconds before it, newest last; at most `LOOK_BACK_S` */
   before: readonly Second[]
   baseline: Baseline
+  signals: readonly Signal[]
+  /** 0 if the system's is not known */
   heartbeatMs: number
-  electionTimeoutMs: number
+  /** a link that is silent for longer is interrupted: the election timeout, or `PINGS_MISSED_MS` */
+  silenceMs: number
   /** whether an earlier rule found a sign about this node or link in this second or in the last two */
   isExplained(about: string): boolean
   /** seconds since an earlier rule found any sign; Infinity = never */
@@ -48,6 +54,9 @@ export interface Sign {
 
 /** The longest time that a rule looks back: a flapping link shows over this many seconds. */
 export const LOOK_BACK_S = 30
+
+/** Every link is pinged ten times a second. Where no timeout is known, five missed pings are an interruption. */
+export const PINGS_MISSED_MS = 500
 
 /** From this delay on, the event loop counts as delayed. */
 export const LOOP_LAG_MS = 50

@@ -21,6 +21,7 @@ export interface NodeSecond {
   /** its process was restarted since its previous report */
   isNewBoot: boolean
   leads: boolean
+  term: number
   commit: number
   /** longest delay of the second */
   loopLagMs: number
@@ -50,7 +51,7 @@ export interface Second {
 export function seconds(observed: Observed): Second[] {
   const count = Math.floor(observed.endMs / SECOND_MS)
   const reports = bySecond(observed.reports, count)
-  const probes = bySecond(observed.probes, count)
+  const probes = bySecond(fromFirstAnswer(observed.probes), count)
   const words = bySecond(observed.lastWords, count)
   const changes = bySecond(observed.members, count)
   const clients = clientSeconds(observed.requests, count)
@@ -105,6 +106,12 @@ interface Known {
   lastWords: string | null
 }
 
+/** Leaves out the probes of a node until it has answered one. Some nodes of a system don't serve clients at all. */
+function fromFirstAnswer(probes: readonly Probe[]): Probe[] {
+  const answered = new Set<string>()
+  return probes.filter(({ node, answeredMs }) => (answeredMs === null ? answered.has(node) : answered.add(node)))
+}
+
 /** Groups records by second. Those before load start are left out. */
 function bySecond<T extends { atMs: number }>(all: readonly T[], count: number): T[][] {
   const found = Array.from({ length: count }, (): T[] => [])
@@ -132,6 +139,7 @@ function nodeSecond(
     reports: own.length,
     isNewBoot,
     leads: last?.role === 'leader',
+    term: (last ?? before?.report)?.term ?? 0,
     commit: (last ?? before?.report)?.commit ?? 0,
     loopLagMs: largest(own.map(({ loopLagMsMax }) => loopLagMsMax)),
     fsyncMsMax: largest(own.map(({ fsyncMsMax }) => fsyncMsMax)),
@@ -178,22 +186,34 @@ export interface ClientsSecond {
   p99Ms: number | null
   /** attempts per request */
   attempts: number | null
+  /** by the node that answered: the writes that settled in this second, and those of them that it acknowledged */
+  writes: Map<string, { all: number; ok: number }>
 }
 
 const OVERDUE_MS = 1_000
 
 export function clientSeconds(requests: Iterable<Request>, count: number): ClientsSecond[] {
-  const settled = Array.from({ length: count }, (): Settled => ({ latenciesMs: [], good: 0, errors: 0, attempts: 0 }))
+  const settled = Array.from({ length: count }, (): Settled => ({
+    latenciesMs: [],
+    good: 0,
+    errors: 0,
+    attempts: 0,
+    writes: new Map(),
+  }))
   const tallies = Array.from({ length: count }, () => ({ due: 0, waiting: 0, unsent: 0, overdue: 0 }))
   const secondOf = (ms: number): number => Math.floor(ms / SECOND_MS)
   for (const request of requests) {
-    const { dueMs, sentMs, settledMs, isUntimed, isGood, isError, attempts } = request
+    const { dueMs, sentMs, settledMs, isUntimed, isGood, isError, attempts, writtenTo } = request
     const answers = settled[secondOf(settledMs)]
     if (answers) {
       answers.latenciesMs.push(isUntimed ? Infinity : settledMs - dueMs)
       answers.good += Number(isGood)
       answers.errors += Number(isError)
       answers.attempts += attempts
+      if (writtenTo !== null) {
+        const { all, ok } = answers.writes.get(writtenTo) ?? { all: 0, ok: 0 }
+        answers.writes.set(writtenTo, { all: all + 1, ok: ok + Number(!isError) })
+      }
     }
     const first = tallies[secondOf(dueMs)]
     if (first) first.due++
@@ -213,16 +233,18 @@ interface Settled {
   good: number
   errors: number
   attempts: number
+  writes: ClientsSecond['writes']
 }
 
 function answersOf(
-  { latenciesMs, good, errors, attempts }: Settled,
+  { latenciesMs, good, errors, attempts, writes }: Settled,
   overdue: number,
 ): Omit<ClientsSecond, 'due' | 'waiting' | 'unsent'> {
   const latencies = ascending(latenciesMs)
   return {
     good,
     errors,
+    writes,
     judged: latencies.length + overdue,
     bad: latencies.length - good + overdue,
     p50Ms: finite(quantile(latencies, 0.5)),

@@ -25,29 +25,34 @@ export function diagnosisOf(
 /** How long the effects of a fault can outlast it, such as a node that is restarting or a queue that drains. */
 export const AFTERMATH_MS = 3_000
 
-interface Ranked {
-  /** place in its incident, from 1 */
-  rank: number
-  finding: Finding
-}
-
 /**
- * Returns for each fault the finding about its time and place: the one with the right cause if there is one, else the
- * first.
+ * Returns for each fault what the diagnosis said of its time and place. The correct cause is only right if it comes
+ * first in its incident. Findings that other faults account for don't count against it.
  */
 export function compare(truth: readonly Truth[], incidents: readonly Incident[]): TruthRow[] {
-  const ranked = incidents.flatMap(({ findings }) =>
-    findings.map((finding, index): Ranked => ({ rank: index + 1, finding })),
-  )
+  const isAbout = (finding: Finding, fault: Truth): boolean => isMeanwhile(finding, fault) && touches(finding, fault)
+  const names = (finding: Finding, fault: Truth): boolean => finding.cause === fault.cause && isAbout(finding, fault)
   return truth.map((fault) => {
-    const near = ranked
-      .filter(({ finding }) => isMeanwhile(finding, fault) && touches(finding, fault))
-      .toSorted((a, b) => a.rank - b.rank)
-    const best = near.find(({ finding }) => finding.cause === fault.cause) ?? near[0]
+    const isAccountedFor = (finding: Finding): boolean =>
+      truth.some(
+        (other) =>
+          other !== fault && (names(finding, other) || (isMeanwhile(finding, other) && !isMeanwhile(finding, fault))),
+      )
+    const near = incidents
+      .flatMap(({ findings }) =>
+        findings.map((finding, index) => ({
+          finding,
+          ahead: findings.slice(0, index).filter((other) => !isAccountedFor(other)),
+        })),
+      )
+      .filter(({ finding }) => isAbout(finding, fault))
+      .toSorted((a, b) => a.ahead.length - b.ahead.length)
+    const right = near.find(({ finding }) => names(finding, fault))
+    const best = right ?? near[0]
     const said = best && {
-      cause: best.finding.cause,
-      isRight: best.finding.cause === fault.cause,
-      rank: best.rank,
+      cause: (right?.ahead[0] ?? best.finding).cause,
+      isRight: right?.ahead.length === 0,
+      rank: best.ahead.length + 1,
       afterMs: Math.round(best.finding.foundMs - fault.fromMs),
     }
     return { ...fault, said: said ?? null }

@@ -6,7 +6,7 @@ import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
 import { alertOf } from '@shared/result/alert-text'
 import type { AlertResult } from '@shared/run/slo'
-import type { Observed, Probe, Request } from '../diagnosis/observed'
+import { type Observed, type Probe, type Request, signals } from '../diagnosis/observed'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
 
@@ -15,9 +15,11 @@ const PROBE_TIMEOUT_MS = 1_000
 
 export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: readonly AlertResult[] = []): Observed {
   const { heartbeatMs, electionTimeoutMs } = plan.cluster.raft
+  const isDescribed = plan.cluster.system === 'described'
   return {
-    heartbeatMs,
-    electionTimeoutMs: electionTimeoutMs[0],
+    // A described system gives its role and its traffic, and answers probes unless only a client program can ask it.
+    signals: isDescribed ? (run.probes.length > 0 ? ['probes'] : []) : signals,
+    timers: isDescribed ? null : { heartbeatMs, electionTimeoutMs: electionTimeoutMs[0] },
     voters: votersOf(plan.cluster.nodes),
     learners: learnersOf(plan.cluster.nodes),
     endMs: run.horizonMs,
@@ -37,7 +39,7 @@ export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: read
 
 function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
   for (const request of requests) {
-    const { dueMs, sentMs, settledMs, responseMs, outcome, attempts } = request
+    const { dueMs, sentMs, settledMs, responseMs, op, outcome, attempts, node } = request
     yield {
       dueMs,
       sentMs,
@@ -46,6 +48,7 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<Request> {
       isGood: good(request),
       isError: outcome !== 'ok',
       attempts,
+      writtenTo: op === 'get' ? null : node,
     }
   }
 }

@@ -17,6 +17,7 @@ export const causeNames: Record<Cause, string> = {
   jitter: 'Jitter',
   latency: 'Latency',
   membership: 'Membership change',
+  'stuck-clients': 'Clients on a former leader',
   'retry-storm': 'Retry storm',
   overload: 'Overload',
   metastable: 'Metastable overload',
@@ -141,6 +142,10 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
   membership: ({ nodes }) => [
     `Start ${listed(nodes)}, or other voters until a majority runs. Without a majority, the members can’t be changed.`,
     'Next time, remove the dead member first, and add the new one as a learner until it has caught up.',
+  ],
+  'stuck-clients': ({ nodes }) => [
+    `Restart ${listed(nodes)} or close its connections, so that clients look for the new primary. Writes that it acknowledged after the failover may be lost.`,
+    'Make clients follow a failover, or make a node refuse writes when it has lost its replicas.',
   ],
   'retry-storm': () => [
     'Limit retries to a tenth of the requests, with exponential backoff and jitter.',

@@ -18,6 +18,7 @@ export const causeNames: typeof en.causeNames = {
   jitter: '延迟抖动',
   latency: '网络延迟',
   membership: '成员变更',
+  'stuck-clients': '客户端仍连着旧主',
   'retry-storm': '重试风暴',
   overload: '过载',
   metastable: '亚稳态过载',
@@ -130,6 +131,10 @@ export const remedies: typeof en.remedies = {
   membership: ({ nodes }) => [
     `启动 ${listed(nodes)} 或其他投票成员，直到凑齐多数派。没有多数派就无法变更成员。`,
     '下次先移除故障成员，再把新成员以 learner 身份加入，等它追上日志后再给投票权。',
+  ],
+  'stuck-clients': ({ nodes }) => [
+    `重启 ${listed(nodes)} 或断开它的连接，让客户端去找新主。它在故障切换之后确认的写入可能已经丢失。`,
+    '让客户端跟随故障切换，或者让失去副本的节点拒绝写入。',
   ],
   'retry-storm': () => [
     '把重试限制在请求量的十分之一以内，并加上指数退避和随机抖动。',

@@ -3,7 +3,7 @@ import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Evidence, Finding, Incident, TruthRow } from '../../run/diagnosis'
 import { layOut, type Violation } from '../../run/lanes'
-import type { ReportModel, Timeline } from '../../run/report'
+import { isRaft, type ReportModel, type Timeline } from '../../run/report'
 import {
   type Block,
   type Cell,
@@ -31,9 +31,8 @@ type Advice = (finding: Finding) => string[]
 
 export function diagnosis({ diagnosis: found, report }: ReportModel): Section | null {
   if (found === undefined) return null
-  const isRaft = report.leaderless_ms !== undefined // other systems don't report it
   const remediesOf: Advice = (finding) =>
-    words.remedies[finding.cause](finding).filter((text) => isRaft || !ABOUT_RAFT.test(text))
+    words.remedies[finding.cause](finding).filter((text) => isRaft(report) || !ABOUT_RAFT.test(text))
   const say = words.diagnosis
   const { incidents, truth } = found
   const causes = new Set(

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { words } from '@shared/languages'
+import { parsePlan } from '@shared/plan/parse'
 import type { ReportModel } from '@shared/run/report'
 import type { ScoredDiagnosis } from '@shared/run/diagnosis'
 import { withMarked } from '../../../src-main/engine/scenarios/table'
@@ -19,7 +20,7 @@ export interface Entry {
   /** of the plan in the file; absent = the plan as written */
   variant?: string
   text: string
-  kind: 'scenario' | 'control' | 'hard'
+  kind: 'scenario' | 'control' | 'hard' | 'described'
 }
 
 /** Everything that is scored; the plans in `practice` are what thresholds were tuned on, and are not. */
@@ -47,6 +48,7 @@ export function entries(): Entry[] {
     ),
     ...plansIn('hard', 'hard'),
     ...plansIn('controls', 'control'),
+    ...plansIn('described', 'described'),
   ]
 }
 
@@ -55,26 +57,35 @@ interface Row extends Entry {
   model: ReportModel
 }
 
-/** @returns what is not on record */
+/** The page has tables for Faultline's own nodes and etcd, and one for described systems. */
+export type Part = 'raft' | 'described'
+
+const partOf = ({ text }: Entry): Part => (parsePlan(text).plan!.cluster.system === 'described' ? 'described' : 'raft')
+
+/** Writes the tables of one part, if any of its runs is on record. @returns what is not on record */
 export function writePage(
   database: string,
   seeds: Readonly<Record<Entry['kind'], number>>,
+  part: Part,
 ): (Entry & { seed: number })[] {
-  const wanted = entries().map((entry) => ({ ...entry, seed: seeds[entry.kind] }))
+  const wanted = entries()
+    .filter((entry) => partOf(entry) === part && (part === 'raft' || entry.kind === 'described'))
+    .map((entry) => ({ ...entry, seed: seeds[entry.kind] }))
   const models = recorded(database, wanted)
   const rows = wanted.flatMap((entry, index): Row[] => (models[index] ? [{ ...entry, model: models[index] }] : []))
   let page = readFileSync(PAGE, 'utf8')
-  for (const [name, text] of Object.entries({
-    'diagnosis score': scores(rows),
-    'diagnosis confusion': confusions(rows),
-  }))
-    page = withMarked(page, name, text)
-  writeFileSync(PAGE, page)
+  const tables =
+    part === 'raft'
+      ? { 'diagnosis score': scores(rows), 'diagnosis confusion': confusions(rows) }
+      : { 'diagnosis described': `${bySystem(rows)}\n\n${confusions(rows.filter(isValid))}` }
+  for (const [name, text] of Object.entries(tables)) page = withMarked(page, name, text)
+  if (rows.length > 0) writeFileSync(PAGE, page)
   return wanted.filter((_, index) => models[index] === null)
 }
 
 const diagnosisOf = ({ model }: Row): ScoredDiagnosis => model.diagnosis!
 const of = (rows: readonly Row[], kind: Entry['kind']): Row[] => rows.filter((row) => row.kind === kind)
+const isValid = ({ model }: Row): boolean => model.report.valid
 const ratio = (value: number | null): string => (value === null ? '–' : value.toFixed(2))
 const inSeconds = (ms: number | null): string => (ms === null ? '–' : `${(ms / 1_000).toFixed(1)} s`)
 const table = (head: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
@@ -82,7 +93,7 @@ const table = (head: readonly string[], rows: readonly (readonly (string | numbe
 
 function scores(rows: readonly Row[]): string {
   const [all, hard, controls] = [of(rows, 'scenario'), of(rows, 'hard'), of(rows, 'control')]
-  const valid = all.filter(({ model }) => model.report.valid)
+  const valid = all.filter(isValid)
   const line = (name: string, runsOf: readonly Row[], found: Score): (string | number)[] => [
     name,
     runsOf.length,
@@ -108,6 +119,27 @@ function scores(rows: readonly Row[]): string {
     ['', 'runs', 'incidents', 'AC@1', 'AC@3', 'precision', 'recall', 'known after', 'slowest', 'false alarms'],
     sets.map((set) => line(...set)),
   )
+}
+
+/** Only valid runs count. A system whose programs are not installed has no row. */
+function bySystem(rows: readonly Row[]): string {
+  const lines = [...Map.groupBy(rows.filter(isValid), ({ text }) => /system: ([\w-]+)/.exec(text)![1]!)].map(
+    ([system, own]) => {
+      const all = own.map(diagnosisOf)
+      const healthy = own.filter(({ model }) => model.faults.length === 0).map(diagnosisOf)
+      const faults = all.flatMap(({ truth }) => truth)
+      const { medianMs, falseAlarms } = score(all)
+      return [
+        `\`${system}\``,
+        faults.length,
+        faults.length === 0 ? '–' : faults.filter(({ said }) => said?.isRight).length,
+        inSeconds(medianMs),
+        falseAlarms,
+        healthy.length === 0 ? '–' : healthy.flatMap(({ incidents }) => incidents).length,
+      ]
+    },
+  )
+  return table(['system', 'faults', 'named first', 'known after', 'false alarms', 'incidents in a healthy run'], lines)
 }
 
 /** Per cause: how many faults were named right, and what the others were taken for. */

@@ -1,5 +1,5 @@
 // Runs every scenario and control that is not on record yet, and writes the tables of resources/handbook/diagnosis.md:
-//   node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded]
+//   node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded] [--part raft|described]
 // DATA is a data folder of its own. It can be ended at any time and goes on where it was.
 import { spawnSync } from 'node:child_process'
 import { join, resolve } from 'node:path'
@@ -12,22 +12,26 @@ const options = /** @type {const} */ ({
   seed: { type: 'string', default: '43' },
   'hard-seed': { type: 'string', default: '45' },
   'only-recorded': { type: 'boolean' },
+  part: { type: 'string' },
 })
 const { values, positionals } = parseArgs({ allowPositionals: true, options })
-if (positionals.length !== 1) {
-  console.error('usage: node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded]')
+if (positionals.length !== 1 || ![undefined, 'raft', 'described'].includes(values.part)) {
+  console.error(
+    'usage: node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded] [--part raft|described]',
+  )
   process.exit(2)
 }
 const data = resolve(positionals[0])
 const [seed, hard] = [Number(values.seed), Number(values['hard-seed'])]
-const seeds = { scenario: seed, hard, control: hard }
+const seeds = { scenario: seed, hard, control: hard, described: hard }
 const { module } = await runnerImport(here('page.ts'), {
   configFile: false,
   logLevel: 'error',
   resolve: { alias: { '@shared': here('../../../src-shared') } },
 })
 
-const write = () => module.writePage(join(data, 'faultline.db'), seeds)
+const parts = values.part === undefined ? ['raft', 'described'] : [values.part]
+const write = () => parts.flatMap((part) => module.writePage(join(data, 'faultline.db'), seeds, part))
 const missing = write()
 for (const plan of values['only-recorded'] ? [] : missing) {
   console.error(`${plan.file}, seed ${plan.seed}`)

@@ -71,19 +71,35 @@ describe('the truth', () => {
       { id: 'slow-1', cause: 'latency', nodes: [], links: ['n1->n4'], isFelt: false },
     ])
   })
-  it('is compared with the finding of the right cause, or else with the first one about that place', () => {
+  it('is not named correctly if another cause comes first', () => {
     const incidents = [
       incident(finding('slow-disk', 17_000, { nodes: ['n2'] }), finding('crash', 18_000, { nodes: ['n2'] })),
       incident(finding('partition', 31_000, { links: ['n4->n5'] })),
     ]
     expect(compare(truth, incidents).map(({ said }) => said)).toEqual([
-      { cause: 'crash', isRight: true, rank: 2, afterMs: 3_980 },
+      { cause: 'slow-disk', isRight: false, rank: 2, afterMs: 3_980 },
       { cause: 'partition', isRight: false, rank: 1, afterMs: 3_990 },
     ])
     expect(compare(truth, [incident(finding('crash', 17_000, { nodes: ['n3'] }))]).map(({ said }) => said)).toEqual([
       null,
       null,
     ])
+  })
+  it('is named correctly in the first place, which the findings about other faults don’t take', () => {
+    const crash = finding('crash', 17_000, { nodes: ['n2'] })
+    const latency = finding('latency', truth[1]!.fromMs, { links: ['n1->n4'] })
+    const run = { incidents: [incident(crash, finding('overload', 18_000, {}), latency)], truth: [] }
+    const rows = compare(truth, run.incidents)
+    expect(rows.map(({ said }) => said)).toEqual([
+      { cause: 'crash', isRight: true, rank: 1, afterMs: 2_980 },
+      { cause: 'latency', isRight: true, rank: 1, afterMs: 3_000 },
+    ])
+    expect(score([{ ...run, truth: rows }]).medianMs).toBe(2_990)
+  })
+  it('is not named correctly behind false alarms from before any fault', () => {
+    const alarms = [9, 10, 11, 12, 13, 14].map((s) => finding('flapping', s * 1_000, { links: ['n4->n5'] }))
+    const [row] = compare(truth, [incident(...alarms, finding('crash', 17_000, { nodes: ['n2'] }))])
+    expect(row!.said).toMatchObject({ cause: 'flapping', isRight: false, rank: 7 })
   })
   it('is scored by the first cause, the first three, and by nodes and links', () => {
     const incidents = [
@@ -97,7 +113,7 @@ describe('the truth', () => {
       firstThree: 0.5,
       precision: 0.5,
       recall: 0.5,
-      medianMs: 3_980,
+      medianMs: null,
       falseAlarms: 1,
     })
     expect(score([run], ({ isFelt }) => isFelt)).toMatchObject({ incidents: 1, firstThree: 1 })
@@ -106,7 +122,7 @@ describe('the truth', () => {
       score([{ incidents: [incident(finding('jitter', 18_000, { links: ['n1->n2'] }))], truth: [coped] }]),
     ).toMatchObject({ incidents: 0, falseAlarms: 1 })
     expect([...confusion([run])].map(([was, said]) => [was, ...said])).toEqual([
-      ['crash', ['crash', 1]],
+      ['crash', ['slow-disk', 1]],
       ['latency', ['', 1]],
     ])
   })

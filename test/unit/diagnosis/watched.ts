@@ -1,7 +1,14 @@
 /** Observations of three healthy nodes, of which n1 leads. Each test overrides some of them in certain seconds. */
 import type { Cause, Finding } from '@shared/run/diagnosis'
 import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
-import type { LinkReport, NodeReport, Observed, Probe, Request } from '../../../src-main/analysis/diagnosis/observed'
+import {
+  type LinkReport,
+  type NodeReport,
+  type Observed,
+  type Probe,
+  type Request,
+  signals,
+} from '../../../src-main/analysis/diagnosis/observed'
 
 export interface Odd {
   seconds?: number
@@ -38,8 +45,8 @@ export function watched({
   const spentMs = new Map(nodes.map((node) => [node, 0]))
   return {
     ...{
-      heartbeatMs: 50,
-      electionTimeoutMs: 150,
+      signals,
+      timers: { heartbeatMs: 50, electionTimeoutMs: 150 },
       voters: [...nodes],
       learners: [],
       endMs: seconds * 1_000,
@@ -64,6 +71,7 @@ export function watched({
             node,
             boot: 'a',
             role: node === 'n1' ? 'leader' : 'follower',
+            term: 1,
             commit: 1,
             loopLagMsMax: 2,
             ...syncs,
@@ -89,7 +97,16 @@ export function watched({
     requests: every(REQUESTS, (second, atMs) => {
       const { lateMs = 3, ...other } = request?.(second) ?? {}
       return [
-        { dueMs: atMs, sentMs: atMs, settledMs: atMs + lateMs, isGood: true, isError: false, attempts: 1, ...other },
+        {
+          dueMs: atMs,
+          sentMs: atMs,
+          settledMs: atMs + lateMs,
+          isGood: true,
+          isError: false,
+          attempts: 1,
+          writtenTo: 'n1',
+          ...other,
+        },
       ]
     }),
     ...rest,

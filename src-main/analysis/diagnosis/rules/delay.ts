@@ -16,6 +16,7 @@ const SPREAD = 1
 /** As for latency, but the slowest round trips take more than twice the median: (p99 − p50) / p50 > 1. */
 export const jitter: Rule = {
   cause: 'jitter',
+  needs: ['event-loop'], // a busy machine looks the same on a link
   detect(context) {
     const { baseline } = context
     return linksBetweenHealthy(context).flatMap(({ from, to, roundTrip }): Sign[] => {
@@ -59,11 +60,13 @@ function isSlowAtBothEnds(
   })
 }
 
+/** Without event loops, nothing shows a busy machine. It seldom delays every round trip, so the fastest must be slow. */
 function peerLinks(context: RuleContext): Sign[] {
-  const { baseline } = context
+  const { baseline, signals } = context
   return linksBetweenHealthy(context).flatMap(({ from, to, roundTrip }): Sign[] => {
     const about = linkName(from, to)
     if (!roundTrip || context.isExplained(about) || !isSlowAtBothEnds(from, to, 'trip', context)) return []
+    if (!signals.includes('event-loop') && !isSlow(roundTrip.minMs, baseline.of(`trip ${about}`))) return []
     return [
       {
         about,
@@ -121,6 +124,7 @@ const GROWS = 1.2
  */
 export const bandwidth: Rule = {
   cause: 'bandwidth',
+  needs: ['raft'],
   detect(context) {
     const links = linksBetweenHealthy(context)
     return links
@@ -177,7 +181,7 @@ function variesOrGrows({ from, to, roundTrip }: LinkSecond, { before }: RuleCont
  */
 export function isQueued(link: LinkSecond, context: RuleContext): boolean {
   const back = context.second.links.get(linkName(link.to, link.from))
-  const arriveLate = slowestMs(link, context) > context.electionTimeoutMs
+  const arriveLate = slowestMs(link, context) > context.silenceMs
   return (
     arriveLate &&
     carriesLog(link, context) &&
@@ -201,8 +205,7 @@ const hasLed = (node: string, context: RuleContext): boolean =>
 const carriesLog = ({ from, to }: LinkSecond, context: RuleContext): boolean =>
   hasLed(from, context) !== hasLed(to, context)
 const followerOf = ({ from, to }: LinkSecond, context: RuleContext): string => (hasLed(from, context) ? to : from)
-const isSilent = ({ silentMs = 0 }: LinkSecond, { electionTimeoutMs }: RuleContext): boolean =>
-  silentMs > electionTimeoutMs
+const isSilent = ({ silentMs = 0 }: LinkSecond, { silenceMs }: RuleContext): boolean => silentMs > silenceMs
 
 /** Returns the slowest recent round trip, measured by either end. */
 function slowestMs({ from, to }: LinkSecond, context: RuleContext): number {

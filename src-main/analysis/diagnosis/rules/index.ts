@@ -4,7 +4,7 @@
  */
 import type { Rule } from '../rule'
 import { bandwidth, jitter, latency } from './delay'
-import { metastable, overload, retryStorm } from './load'
+import { metastable, overload, retryStorm, stuckClients } from './load'
 import { flapping, partition } from './partition'
 import { cpu, crash, machine, membership, pause } from './process'
 import { diskError, diskFull, slowDisk } from './storage'
@@ -23,6 +23,7 @@ export const rules: readonly Rule[] = [
   jitter,
   latency,
   membership,
+  stuckClients,
   retryStorm,
   metastable,
   overload,

@@ -1,4 +1,4 @@
-/** Load problems: overload, retry storms, and overload that outlasts its trigger. */
+/** Problems of clients and their load: a missed failover, overload, retry storms, and overload that lasts. */
 import type { Rule, RuleContext, Sign } from '../rule'
 import { CLIENTS } from '../seconds'
 
@@ -7,6 +7,30 @@ const ATTEMPTS = 1.5
 const LASTS_S = 30
 /** Earlier findings still explain a queue for this time. */
 const EXPLAINS_S = 2
+
+const WRITES_MIN = 3
+
+/**
+ * Clients send their writes to a former leader, although another node leads a newer term. The former leader still
+ * claims to lead, or no node takes their writes. A follower that passes writes on to the leader is no sign.
+ */
+export const stuckClients: Rule = {
+  cause: 'stuck-clients',
+  explainsNothingElse: true,
+  detect({ second: { nodes, clients }, before }) {
+    const [leader] = [...nodes.values()].filter(({ leads }) => leads).toSorted((a, b) => b.term - a.term)
+    if (leader === undefined) return []
+    const isOnlyAsked = clients.writes.size === 1
+    return [...clients.writes].flatMap(([node, { all, ok }]): Sign[] => {
+      if (node === leader.node || all < WRITES_MIN) return []
+      const own = nodes.get(node)
+      const hasLed = before.some((second) => second.nodes.get(node)?.leads)
+      if (!(own?.leads ? own.term < leader.term : hasLed && isOnlyAsked && ok === 0)) return []
+      const what = `writes sent to ${node} while ${leader.node} leads`
+      return [{ about: node, isContinuous: true, evidence: [{ what, value: all, usual: null, unit: '/s' }] }]
+    })
+  },
+}
 
 /** Clients send at least 1.5 attempts per request. */
 export const retryStorm: Rule = {
@@ -25,6 +49,7 @@ export const retryStorm: Rule = {
 /** The cluster is still overloaded 30 s after the trigger is gone (Bronson et al., HotOS '21). */
 export const metastable: Rule = {
   cause: 'metastable',
+  needs: ['probes'],
   detect(context) {
     const isTriggerGone = Number.isFinite(context.quietS) && context.quietS > LASTS_S
     return isTriggerGone && isOverloaded(context) ? [{ about: CLIENTS, evidence: evidenceOf(context) }] : []
@@ -34,6 +59,7 @@ export const metastable: Rule = {
 /** The cluster is overloaded, and no node or link has a problem. */
 export const overload: Rule = {
   cause: 'overload',
+  needs: ['probes'],
   detect: (context) =>
     context.quietS > EXPLAINS_S && isOverloaded(context) && !context.isExplained(CLIENTS)
       ? [{ about: CLIENTS, evidence: evidenceOf(context) }]

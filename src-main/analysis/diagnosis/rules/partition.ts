@@ -7,7 +7,7 @@ import { isQueued } from './delay'
 const MOST_OF_SECOND_MS = 700
 
 /**
- * Both ends respond to direct probes, but one has received nothing from the other for longer than an election timeout.
+ * Both ends respond to direct probes, but one has received nothing from the other for longer than `silenceMs`.
  * If only one direction is silent, the partition is one-way. A client path is cut if only the probe over it fails.
  */
 export const partition: Rule = {
@@ -20,7 +20,7 @@ function peerLinks(context: RuleContext): Sign[] {
   return linksBetweenHealthy(context).flatMap((link) => {
     const { from, to, silentMs = 0, roundTrip } = link
     const about = linkName(from, to)
-    const isSilent = silentMs > context.electionTimeoutMs && (!roundTrip || silentMs >= MOST_OF_SECOND_MS)
+    const isSilent = silentMs > context.silenceMs && (!roundTrip || silentMs >= MOST_OF_SECOND_MS)
     if (!isSilent || context.isExplained(about) || isQueued(link, context)) return []
     return [
       {
@@ -67,7 +67,7 @@ export const flapping: Rule = {
           [all[index - 1], second].every((one) => isHealthyOrUnknown(one?.nodes.get(id))),
         )
         return areEndsHealthy
-          ? (second.links.get(linkName(from, to))?.silences ?? []).filter((ms) => ms > context.electionTimeoutMs)
+          ? (second.links.get(linkName(from, to))?.silences ?? []).filter((ms) => ms > context.silenceMs)
           : []
       })
       if (long.length < SILENCES_MIN) return []

@@ -15,6 +15,7 @@ const AWAKE_CORES = 0.25
  */
 export const pause: Rule = {
   cause: 'pause',
+  needs: ['probes'],
   detect(context) {
     return [...context.second.nodes.values()].flatMap((node) =>
       context.isExplained(node.node) ? [] : (resumed(node, context) ?? stopped(node, context) ?? []),
@@ -77,6 +78,7 @@ const BUSY_SHARED_CORES = 1 / 3
  */
 export const cpu: Rule = {
   cause: 'cpu',
+  needs: ['event-loop'],
   detect({ second, baseline, isExplained }) {
     return [...second.nodes.values()].flatMap(({ node, cores, loopLagMs }) => {
       if (isExplained(node) || cores === null || loopLagMs < LOOP_LAG_MS) return []
@@ -127,6 +129,7 @@ const NODES_MIN = 3
  */
 export const machine: Rule = {
   cause: 'machine',
+  needs: ['event-loop'],
   detect({ second, baseline, isExplained }) {
     if (second.clients.due >= MORE_LOAD * (baseline.of('due') ?? Infinity)) return []
     const running = [...second.nodes.values()].filter(({ node, reports }) => reports > 0 && !isExplained(node))
@@ -152,6 +155,7 @@ export const machine: Rule = {
  */
 export const membership: Rule = {
   cause: 'membership',
+  needs: ['raft'],
   detect({ second, isExplained }) {
     if (second.changedMs === null) return []
     const isRunning = (id: string): boolean => (second.nodes.get(id)?.reports ?? 0) > 0

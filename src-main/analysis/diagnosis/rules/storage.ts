@@ -15,6 +15,7 @@ const SLOW_MS = 10
  */
 export const slowDisk: Rule = {
   cause: 'slow-disk',
+  needs: ['fsync'],
   explainsNothingElse: true, // links and event loops don't wait for the disk
   detect({ second, baseline, isExplained }) {
     return [...second.nodes.values()].flatMap(
@@ -47,6 +48,7 @@ export const slowDisk: Rule = {
  */
 const stoppedWith = (cause: Cause, pattern: RegExp): Rule => ({
   cause,
+  needs: ['last-words'],
   detect({ second }) {
     return [...second.nodes.values()].flatMap(({ node, reports, lastWords }) => {
       const found = reports === 0 && lastWords !== null ? pattern.exec(lastWords) : null

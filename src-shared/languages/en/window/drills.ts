@@ -146,6 +146,7 @@ export const drills = {
       jitter: 'Round trips of a link vary widely. The slowest take more than twice the median.',
       latency: 'Round trips of a link are longer, all by the same time.',
       membership: 'The list of voters has changed, and too few of them run.',
+      'stuck-clients': 'Another node leads, but the writes still go to the former leader.',
       'retry-storm': 'The nodes receive more requests than users send.',
       overload: 'Requests queue up while all nodes and links are healthy.',
       metastable: 'Requests still queue up although the load is normal again.',

@@ -144,6 +144,7 @@ export const drills = translationOf<typeof en.drills>()({
       jitter: '某条链路的往返时间忽长忽短，最慢的超过中位数的两倍。',
       latency: '某条链路的往返时间整体变长，增量基本一致。',
       membership: '投票成员列表变了，而在运行的成员不够多数派。',
+      'stuck-clients': '新的 leader 已经产生，写请求却仍然发往旧 leader。',
       'retry-storm': '节点收到的请求比用户发出的多。',
       overload: '节点和链路都健康，请求却在排队。',
       metastable: '负载已经回到正常水平，请求却还在排队。',

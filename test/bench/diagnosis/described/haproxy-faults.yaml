@@ -1,0 +1,12 @@
+# Four faults, one after the other.
+faultline: 1
+title: Diagnosis, faults of HAProxy
+seed: 301
+cluster: { system: api-behind-haproxy }
+load: { rate: 50/s, mix: { put: 100 }, client: { readTimeout: 1s } }
+phases: { warmup: 1s, baseline: 4s, faults: 32s, recovery: 3s }
+timeline:
+  - { id: slow-1, at: 0s, for: 4s, fault: latency, latency: 40ms, target: n2 }
+  - { id: cut-1, at: 9s, for: 4s, fault: partition, mode: drop, target: n2 }
+  - { id: pause-1, at: 18s, for: 4s, fault: pause, target: n2 }
+  - { id: crash-1, at: 27s, for: 4s, fault: crash, target: n1 }

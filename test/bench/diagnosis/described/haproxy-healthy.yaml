@@ -1,0 +1,7 @@
+# Nothing happens: any incident here is a false alarm.
+faultline: 1
+title: Diagnosis, healthy HAProxy
+seed: 301
+cluster: { system: api-behind-haproxy }
+load: { rate: 50/s, mix: { put: 100 }, client: { readTimeout: 1s } }
+phases: { warmup: 1s, baseline: 4s, faults: 7s, recovery: 3s }
