@@ -18,6 +18,7 @@ import {
 import type { Report } from '@shared/run/report'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
+import { newLeaders } from '../leadership'
 import { type Good, objectiveOf, type Request, requestsIn } from '../requests'
 import type { TimedRun } from '../timed-run'
 
@@ -78,7 +79,7 @@ export function debriefOf(
     void: reasonVoid,
     ...(isEarly ? { cause: null, remedy: null, lesson: null } : { cause, remedy, lesson }),
   }
-  const parts = scoreOf(known, plan)
+  const parts = scoreOf(known, plan, diagnosis)
   const judged = parts.filter(({ earned }) => earned !== null)
   const sum = (of: (part: (typeof parts)[number]) => number): number => judged.reduce((all, part) => all + of(part), 0)
   return {
@@ -120,12 +121,12 @@ function signalsOf(
   incident: { fromMs: number; toMs: number },
 ): Signal[] {
   const isWithin = (atMs: number): boolean => atMs >= incident.fromMs && atMs < incident.toMs
+  const leaders = new Set(newLeaders(run.events))
   const signals: Signal[] = [
     ...(firstBadMs === null ? [] : [{ atMs: firstBadMs, kind: 'requests', text: '' } as const]),
     ...alerts.map(({ fired_ms, severity, slo }): Signal => ({ atMs: fired_ms, kind: severity, text: slo })),
     ...run.events.flatMap((event): Signal[] => {
-      if (event.kind === 'role' && event.role === 'leader')
-        return [{ atMs: event.atMs, kind: 'leader', text: event.node }]
+      if (event.kind === 'role' && leaders.has(event)) return [{ atMs: event.atMs, kind: 'leader', text: event.node }]
       return event.kind === 'node-exited' ? [{ atMs: event.atMs, kind: 'node-down', text: event.node }] : []
     }),
     ...diagnosis.incidents.flatMap(({ findings }) =>
@@ -198,14 +199,15 @@ const NEEDLESS_OUTAGE_S = 30
 
 type Known = Pick<Debrief, 'truth' | 'signals' | 'entries' | 'damage' | 'onsetMs'>
 
-function scoreOf(drill: Known, plan: Plan): PartScore[] {
+function scoreOf(drill: Known, plan: Plan, { incidents }: ScoredDiagnosis): PartScore[] {
+  const areStuck = incidents.some(({ findings }) => findings.some(({ cause }) => cause === 'stuck-clients'))
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
   const hypothesis = last(drill.entries, 'hypothesis')?.hypothesis ?? null
   return [
     { part: 'declare', earned: declarePoints(drill, felt.length > 0), of: OF.declare },
     {
       part: 'diagnosis',
-      earned: diagnosisPoints(hypothesis, felt.length > 0 ? felt : drill.truth, felt.length > 0),
+      earned: diagnosisPoints(hypothesis, felt.length > 0 ? felt : drill.truth, felt.length > 0, areStuck),
       of: OF.diagnosis,
     },
     { part: 'damage', earned: damagePoints(drill, plan), of: OF.damage },
@@ -235,12 +237,21 @@ function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): n
 /**
  * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally. If users
  * felt nothing, "nothing is wrong" is right too.
+ *
+ * @param areStuck clients stayed with a former leader. No fault injects that, so it stands for the faults that led to it
  */
-function diagnosisPoints(hypothesis: Hypothesis | null, faults: Known['truth'], isFelt: boolean): number {
+function diagnosisPoints(
+  hypothesis: Hypothesis | null,
+  faults: Known['truth'],
+  isFelt: boolean,
+  areStuck: boolean,
+): number {
   if (hypothesis === null) return 0
   if (hypothesis.causes.length === 0) return isFelt ? 0 : OF.diagnosis
   if (faults.length === 0) return 0
-  const shares = faults.map((fault) => Math.max(0, ...hypothesis.causes.map((said) => rightShare(said, fault))))
+  const shareOf = (said: Hypothesis['causes'][number], fault: Known['truth'][number]): number =>
+    rightShare(said, areStuck && said.cause === 'stuck-clients' ? { ...fault, cause: said.cause } : fault)
+  const shares = faults.map((fault) => Math.max(0, ...hypothesis.causes.map((said) => shareOf(said, fault))))
   return Math.round((OF.diagnosis * shares.reduce((sum, share) => sum + share, 0)) / faults.length)
 }
 
