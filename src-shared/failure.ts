@@ -1,4 +1,6 @@
 /** Expected failures. Any other exception is an internal error and is reported with its stack trace. */
+import { message } from './languages/message'
+import type { Message, Text } from './languages/text'
 
 export type FailureCode =
   /** wrong arguments or an error in a file */
@@ -23,25 +25,26 @@ export interface Untrusted {
   use?: { nodes: string[]; settings: Record<string, string> }
 }
 
-/** An expected failure: the message says what happened, `remedy` what to do (null = nothing in particular). */
+/** An expected failure: `text` says what happened, `remedy` what to do (null = nothing in particular). */
 export class FaultlineError extends Error {
   constructor(
     readonly code: FailureCode,
-    message: string,
-    readonly remedy: string | null = null,
+    readonly text: Text,
+    readonly remedy: Text | null = null,
     readonly untrusted?: Untrusted,
   ) {
-    super(message)
+    super(String(text))
     this.name = 'FaultlineError'
   }
 }
 
+/** Returns what an error says, for people. */
+export const textOf = (error: unknown): Text => (error instanceof FaultlineError ? error.text : messageOf(error))
+
+/** Returns what an error says in English, for logs and other programs. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
-
-/** What to do when the files of a run could not be written. */
-export const RUN_IS_KEPT = 'The recorded run is kept: `faultline report RUN` writes its report again.'
 
 /**
  * Runs `write`, which writes files into `dir`.
@@ -50,15 +53,17 @@ export const RUN_IS_KEPT = 'The recorded run is kept: `faultline report RUN` wri
  *
  * @throws FaultlineError when the system refuses to write there: no space, no permission, no such folder
  */
-export function writingTo<T>(dir: string, write: () => T, kept = ''): T {
+export function writingTo<T>(dir: string, write: () => T, kept: Message | null = null): T {
   try {
     return write()
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error
     const isMissing = 'code' in error && error.code === 'ENOENT'
-    const remedy = isMissing
-      ? 'Create the folder first, or choose another one.'
-      : 'Choose a folder that you may write to, and that has free space.'
-    throw new FaultlineError('missing', `Could not write to ${dir}: ${error.message}`, `${remedy} ${kept}`.trimEnd())
+    const remedy = isMissing ? message.reading.createFolder : message.reading.chooseFolder
+    throw new FaultlineError(
+      'missing',
+      message.reading.cannotWrite(dir, error.message),
+      kept ? message.grammar.sentences([remedy, kept]) : remedy,
+    )
   }
 }

@@ -4,19 +4,21 @@
  */
 import { parseAllDocuments } from 'yaml'
 import { FaultlineError } from './failure'
+import { message } from './languages/message'
+import type { Message } from './languages/text'
 import { jsonOf } from './text'
 
 /** What a reader expects. */
 export type Wanted = keyof typeof wantedNames
 
 const wantedNames = {
-  plan: 'a plan',
-  description: 'a system description',
-  target: 'the target of an export',
-  history: 'a history of requests',
-  journal: 'a journal of faults',
-  baseline: 'a baseline',
-  cluster: 'the output of `faultline up`',
+  plan: message.reading.kinds.plan,
+  description: message.reading.kinds.description,
+  target: message.reading.kinds.target,
+  history: message.reading.kinds.history,
+  journal: message.reading.kinds.journal,
+  baseline: message.reading.kinds.baseline,
+  cluster: message.reading.kinds.cluster,
 }
 
 type Fields = Record<string, unknown>
@@ -32,12 +34,12 @@ interface Sample {
 
 interface FileKind {
   /** with its article */
-  name: string
+  name: Message
   is(sample: Sample): boolean
   /** what to do with such a file, or in its place */
-  advice: string
+  advice: Message
   /** better advice for some readers */
-  adviceFor?: Partial<Record<Wanted, string>>
+  adviceFor?: Partial<Record<Wanted, Message>>
   /** of the handbook */
   page: string
 }
@@ -58,52 +60,50 @@ const hasApi =
 /** Keys of a plan that lacks its version, and keys that tell other files from it. */
 const PLAN_KEYS = ['cluster', 'load', 'phases', 'timeline']
 const OTHER_KEYS = ['system', 'target', 'apiVersion', 'faults', 'client', 'run']
-const WRITE_FAULTS = 'write its faults into the `timeline` of a plan'
-const RECORD_REQUESTS = 'record single requests with `faultline load`'
 
 /** Faultline's own files, and the journals that it reads. The first match counts. */
 const ownKinds: readonly FileKind[] = [
   {
-    name: 'the result of a run, a repeat, a comparison or a gate',
+    name: message.reading.kinds.result,
     is: ({ top }) =>
       has(top, 'run', 'verdict', 'plan') ||
       has(top, 'repeat', 'runs') ||
       has(top, 'comparison', 'configurations') ||
       has(top, 'answer', 'plans'),
-    advice: 'pass its id to `faultline show RUN`',
-    adviceFor: { baseline: 'measure a baseline with `faultline baseline save PLAN --out FILE`' },
+    advice: message.reading.advice.show,
+    adviceFor: { baseline: message.reading.advice.saveBaseline },
     page: 'reports',
   },
   {
     name: wantedNames.plan,
     is: ({ top }) =>
       has(top, 'faultline') ? !has(top, 'verdict') : hasAny(top, ...PLAN_KEYS) && !hasAny(top, ...OTHER_KEYS),
-    adviceFor: { description: 'a plan names its description in `cluster.system`' },
-    advice: 'run it with `faultline run FILE`, or check it with `faultline plan check FILE`',
+    adviceFor: { description: message.reading.advice.nameDescription },
+    advice: message.reading.advice.run,
     page: 'plans',
   },
   {
     name: wantedNames.description,
     is: ({ top }) => typeof top['system'] === 'number' || (has(top, 'run', 'ports') && !has(top, 'faultline')),
-    advice: 'start it with `faultline system try FILE`, or name it in `cluster.system` of a plan',
+    advice: message.reading.advice.trySystem,
     page: 'systems',
   },
   {
     name: wantedNames.target,
     is: ({ top }) => typeof top['target'] === 'number',
-    advice: '`faultline export PLAN` reads it from the folder in --out',
+    advice: message.reading.advice.exportTarget,
     page: 'beyond',
   },
   {
     name: wantedNames.baseline,
     is: ({ top }) => has(top, 'baseline', 'plans'),
-    advice: 'pass it to `faultline gate PLAN --baseline FILE`',
+    advice: message.reading.advice.gate,
     page: 'gate',
   },
   {
     name: wantedNames.history,
     is: ({ top }) => has(top, 'client', 'op') && hasAny(top, 'start_ns', 'outcome'),
-    advice: 'pass it to `faultline check FILE`, or to `faultline judge --history FILE`',
+    advice: message.reading.advice.check,
     page: 'clusters',
   },
   {
@@ -114,13 +114,13 @@ const ownKinds: readonly FileKind[] = [
       (top['kind'] === 'List' && objects.length === 1) ||
       objects.some(({ kind }) => typeof kind === 'string' && /^(?:WorkflowNode|Event)(?:List)?$/.test(kind)) ||
       objects.some(({ spec }) => isFields(spec) && has(spec, 'templateName')),
-    advice: 'pass it to `faultline judge --journal FILE`',
+    advice: message.reading.advice.judge,
     page: 'beyond',
   },
   {
     name: wantedNames.cluster,
     is: ({ top }) => has(top, 'nodes', 'admin', 'token'),
-    advice: 'pass it to `faultline export PLAN --cluster FILE`',
+    advice: message.reading.advice.exportCluster,
     page: 'beyond',
   },
 ]
@@ -128,84 +128,89 @@ const ownKinds: readonly FileKind[] = [
 /** Files of other tools. The first match counts. */
 const foreignKinds: readonly FileKind[] = [
   {
-    name: 'a Chaos Mesh experiment',
+    name: message.reading.kinds.chaosMesh,
     is: hasApi(/^chaos-mesh\.org\//),
-    advice: 'write its faults into the `timeline` of a plan, which `faultline export PLAN` turns into a Workflow',
-    adviceFor: { journal: 'save the journal with `kubectl get workflownodes,events -o json`' },
+    advice: message.reading.advice.exportWorkflow,
+    adviceFor: { journal: message.reading.advice.saveJournal },
     page: 'beyond',
   },
-  { name: 'a LitmusChaos experiment', is: hasApi(/^litmuschaos\.io\//), advice: WRITE_FAULTS, page: 'faults' },
   {
-    name: 'an OpenSLO file',
+    name: message.reading.kinds.litmus,
+    is: hasApi(/^litmuschaos\.io\//),
+    advice: message.reading.advice.writeFaults,
+    page: 'faults',
+  },
+  {
+    name: message.reading.kinds.openSlo,
     is: hasApi(/^openslo(?:\.com)?\//),
-    advice: 'write its objectives into the `slos` of a plan',
+    advice: message.reading.advice.writeObjectives,
     page: 'slos',
   },
   {
-    name: 'a Kubernetes manifest',
+    name: message.reading.kinds.kubernetes,
     is: (sample) => hasApi(/./)(sample) && (has(sample.top, 'kind') || /^kind:/m.test(sample.text)),
-    advice: 'write the command of each container into a system description',
+    advice: message.reading.advice.writeContainers,
     adviceFor: {
-      journal: 'save the journal with `kubectl get workflownodes,events -o json`',
-      target: 'move it away, export again, and fill in the new target.yaml',
+      journal: message.reading.advice.saveJournal,
+      target: message.reading.advice.exportAgain,
     },
     page: 'systems',
   },
   {
-    name: 'a Docker Compose file',
+    name: message.reading.kinds.compose,
     is: ({ top }) => fieldsIn(top['services']).some((one) => hasAny(one, 'image', 'build', 'extends', 'command')),
-    advice: 'write the command of each service into a system description',
+    advice: message.reading.advice.writeServices,
     page: 'systems',
   },
   {
-    name: 'a Chaos Toolkit experiment',
+    name: message.reading.kinds.chaosToolkit,
     is: ({ top }) => Array.isArray(top['method']) || has(top, 'steady-state-hypothesis'),
-    advice: 'write its faults into the `timeline` of a plan, which `faultline export PLAN` turns into an experiment',
-    adviceFor: { journal: 'pass the journal.json that `chaos run` writes' },
+    advice: message.reading.advice.exportExperiment,
+    adviceFor: { journal: message.reading.advice.passJournal },
     page: 'beyond',
   },
   {
-    name: 'a Toxiproxy configuration',
+    name: message.reading.kinds.toxiproxy,
     is: ({ objects }) => objects.some((one) => has(one, 'listen', 'upstream')),
-    advice: 'describe your system, and Faultline creates a proxy for each link',
+    advice: message.reading.advice.describeSystem,
     page: 'systems',
   },
   {
-    name: 'a Jepsen history',
+    name: message.reading.kinds.jepsen,
     is: ({ text, objects }) =>
       /^[ [(]*(?:#[\w.]+ ?)?\{(?=:)[^}]*?:type :(?:invoke|ok|fail|info)\b|^(?:\d+|:nemesis)[ \t]+:(?:invoke|info)[ \t]+:/m.test(
         text,
       ) || objects.some((one) => has(one, 'type', 'f', 'process')),
-    advice: 'convert each invocation and its completion to one line of JSON for `faultline check FILE`',
+    advice: message.reading.advice.convertHistory,
     page: 'clusters',
   },
   {
-    name: 'a k6 script',
+    name: message.reading.kinds.k6Script,
     is: ({ text }) => /^[^#\n]*(?:\bfrom |\brequire\()["']k6(?:\/[\w/-]+)?["']/m.test(text),
-    advice: 'write its rate into the `load` of a plan, and its thresholds into `expect`',
+    advice: message.reading.advice.writeRate,
     page: 'plans',
   },
   {
-    name: 'a k6 result',
+    name: message.reading.kinds.k6Result,
     is: ({ text, top }) =>
       (has(top, 'metric', 'data') && ['Metric', 'Point'].includes(top['type'] as string)) ||
       has(top, 'metrics', 'root_group') ||
       (isFields(top['metrics']) && hasAny(top['metrics'], 'http_req_duration', 'iterations')) ||
       text.startsWith('metric_name,timestamp,'),
-    advice: RECORD_REQUESTS,
-    adviceFor: { baseline: 'measure a baseline with `faultline baseline save PLAN --out FILE`' },
+    advice: message.reading.advice.recordRequests,
+    adviceFor: { baseline: message.reading.advice.saveBaseline },
     page: 'beyond',
   },
   {
-    name: 'a Dockerfile',
+    name: message.reading.kinds.dockerfile,
     is: ({ text }) => /^FROM \S+/m.test(text) && /^(?:RUN|CMD|COPY|ENTRYPOINT) /m.test(text),
-    advice: 'write the command that it starts into a system description',
+    advice: message.reading.advice.writeCommand,
     page: 'systems',
   },
   {
-    name: 'a Procfile',
+    name: message.reading.kinds.procfile,
     is: ({ text }) => isProcfile(text),
-    advice: 'write its commands into `run` of a system description',
+    advice: message.reading.advice.writeCommands,
     page: 'systems',
   },
 ]
@@ -235,7 +240,7 @@ const MARKS: Partial<Record<Wanted, RegExp>> = {
  * @param text the file, or its beginning
  * @returns null if the file is what is wanted, or nothing that is known
  */
-export function wrongKindOf(text: string, wanted: Wanted): string | null {
+export function wrongKindOf(text: string, wanted: Wanted): Message | null {
   if (MARKS[wanted]?.test(text)) return null
   const sample = sampleOf(text.replace(/^\uFEFF/, ''))
   const matches = ownKinds.filter((kind) => kind.is(sample))
@@ -246,8 +251,8 @@ export function wrongKindOf(text: string, wanted: Wanted): string | null {
   const advice = kind.adviceFor?.[wanted]
   const [what, page] = [advice ?? kind.advice, (advice && PAGES[wanted]) ?? kind.page]
   return own
-    ? `this is ${kind.name}, not ${wantedNames[wanted]}: ${what} (see \`faultline handbook ${page}\`)`
-    : `this is ${kind.name}, which Faultline can't import: ${what} (see \`faultline handbook ${page}\`)`
+    ? message.reading.wrongKind(kind.name, wantedNames[wanted], what, page)
+    : message.reading.cannotImport(kind.name, what, page)
 }
 
 /** The pages for `adviceFor`. */
@@ -261,7 +266,7 @@ const PAGES: Partial<Record<Wanted, string>> = {
 /** @throws FaultlineError `usage` if the file is known to be something else */
 export function requireKind(file: string, text: string, wanted: Wanted): void {
   const sentence = wrongKindOf(text, wanted)
-  if (sentence !== null) throw new FaultlineError('usage', `${file}: ${sentence}`)
+  if (sentence !== null) throw new FaultlineError('usage', message.grammar.labelled(file, sentence))
 }
 
 function sampleOf(whole: string): Sample {

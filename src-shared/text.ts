@@ -2,6 +2,8 @@
  * Decodes text files as people save them: in UTF-8, with or without a byte order mark, in UTF-16, or in an old encoding
  * of Windows.
  */
+import { message } from './languages/message'
+import type { Message } from './languages/text'
 
 /** Returns the value of a JSON text; null if it isn't JSON. */
 export function jsonOf(text: string): unknown {
@@ -12,10 +14,9 @@ export function jsonOf(text: string): unknown {
   }
 }
 
-export type DecodedText = { text: string } | { problem: string; remedy: string | null }
+export type DecodedText = { text: string } | { problem: Message; remedy: Message | null }
 
-const NOT_TEXT: DecodedText = { problem: 'is not a text file', remedy: null }
-const SAVE_AS_UTF8 = 'Save it as UTF-8, or convert it with iconv.'
+const NOT_TEXT: DecodedText = { problem: message.reading.notText, remedy: null }
 
 /** Decodes a whole file. `problem` says what the file is, as the end of a sentence that begins with its name. */
 export function decodeText(bytes: Uint8Array): DecodedText {
@@ -23,7 +24,8 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   if ('problem' in encoding) return encoding
   if (encoding.name === 'utf-8' && bytes.includes(0)) return NOT_TEXT
   const text = decoded(bytes, encoding.name) ?? (encoding.name === 'utf-8' ? fromWindows(bytes) : null)
-  if (text === null) return { problem: `is not in ${encoding.name.toUpperCase()}`, remedy: SAVE_AS_UTF8 }
+  if (text === null)
+    return { problem: message.reading.notIn(encoding.name.toUpperCase()), remedy: message.reading.saveAsUtf8 }
   if (text.includes('\0')) return NOT_TEXT
   return { text: text.includes('\n') ? text : text.replaceAll('\r', '\n') } // line ends of the classic Mac OS
 }
@@ -34,11 +36,10 @@ export function decodeText(bytes: Uint8Array): DecodedText {
  */
 export function encodingOf(
   start: Uint8Array,
-): { name: 'utf-8' | 'utf-16le' | 'utf-16be' } | { problem: string; remedy: string | null } {
+): { name: 'utf-8' | 'utf-16le' | 'utf-16be' } | { problem: Message; remedy: Message | null } {
   const [first, second] = start
-  if (first === 0x1f && second === 0x8b)
-    return { problem: 'is compressed', remedy: 'Unpack it first, for example with gunzip.' }
-  if (first === 0x50 && second === 0x4b) return { problem: 'is a ZIP archive', remedy: 'Unpack it first.' }
+  if (first === 0x1f && second === 0x8b) return { problem: message.reading.compressed, remedy: message.reading.gunzip }
+  if (first === 0x50 && second === 0x4b) return { problem: message.reading.zip, remedy: message.reading.unpack }
   if ((first === 0xff && second === 0xfe) || (start.length > 1 && first !== 0 && second === 0))
     return { name: 'utf-16le' }
   if ((first === 0xfe && second === 0xff) || (start.length > 1 && first === 0 && second !== 0))

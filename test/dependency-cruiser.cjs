@@ -31,6 +31,8 @@ const analysisLayers = [['diagnosis', 'comparison'], ['judge']]
 /** The only file of the simulator that imports the judge. */
 const simulatorJudge = '^src-main/sim/judge-history\\.ts$'
 
+const catalogues = '^src-shared/languages/[^/]+/'
+
 const libraries = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown']
 
 /** @param {string} name @param {string} comment @param {object} from @param {object} to */
@@ -169,7 +171,18 @@ module.exports = {
       { path: ['node_modules/better-sqlite3/', '^better-sqlite3$', 'node_modules/@types/better-sqlite3/'] },
     ),
     forbid('no-tests-in-the-app', 'the app imports nothing from the tests', { path: '^src-' }, { path: '^test/' }),
-    forbid('no-cycles', 'import cycles hide the layers', {}, { circular: true }),
+    forbid(
+      'no-cycles',
+      'import cycles hide the layers; only the types that catalogues of texts import may close one',
+      { pathNot: catalogues },
+      { circular: true, viaOnly: { pathNot: catalogues } },
+    ),
+    forbid(
+      'catalogues-stand-alone',
+      'all code imports the texts, so they import only types, and constants from files without imports',
+      { path: catalogues },
+      { pathNot: '^src-shared/(languages/|run/noise|plan/round-trips)', dependencyTypesNot: ['type-only'] },
+    ),
     forbid(
       'resolvable',
       'the other rules can not check an import that does not resolve',

@@ -42,7 +42,7 @@ export default defineConfig({
   define: await mainConstants(),
   test: {
     pool: 'forks',
-    setupFiles: [here('seed.ts')],
+    setupFiles: [here('seed.ts'), here('messages.ts')],
     // These limits only end tests that hang. On a busy machine, starting a compiler or a cluster takes long.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -16,6 +16,7 @@ import {
   type ResponseOf,
   type Result,
 } from '@shared/api/contract'
+import { unpacked } from '@shared/languages/text'
 import { endOf } from '../engine/processes/logs'
 import { exited } from '../engine/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
@@ -80,7 +81,7 @@ export class EngineLink {
         serialization: 'json',
       })
       this.#child = child
-      child.on('message', (message) => this.#receive(message as ProcessMessage))
+      child.on('message', (message) => this.#receive(unpacked(message as ProcessMessage)))
       child.once('error', (error) => this.#ended(child, null, null, error.message))
       child.once('exit', (code, signal) => this.#ended(child, code, signal, null))
       return this.#became({ state: 'running', pid: child.pid ?? null, code: null, signal: null, lastLines: [] })

@@ -45,14 +45,14 @@ export async function smokeTest(
   const screens = await screensIn(window)
   if (screens.length === 0) return { ok: false, screens, run: null, ...versions, problem: 'the window stayed blank' }
   const started = await engine.call('run:start', { text: PLAN })
-  if (!started.ok) return { ok: false, screens, run: null, ...versions, problem: started.error.message }
+  if (!started.ok) return { ok: false, screens, run: null, ...versions, problem: String(started.error.message) }
   const untilMs = Date.now() + STOP_MS_MAX
   while (Date.now() < untilMs && (liveFrame.safeParse(lastFrame()).data?.nowMs ?? 0) < RUN_MS)
     await pause(CHECK_EVERY_MS)
   const stopped = await engine.call('run:stop', {})
-  if (!stopped.ok) return { ok: false, screens, run: null, ...versions, problem: stopped.error.message }
+  if (!stopped.ok) return { ok: false, screens, run: null, ...versions, problem: String(stopped.error.message) }
   const result = await engine.call('run:result', { run: started.value.run })
-  if (!result.ok) return { ok: false, screens, run: null, ...versions, problem: result.error.message }
+  if (!result.ok) return { ok: false, screens, run: null, ...versions, problem: String(result.error.message) }
   const { requests, cleanup, faults } = result.value.report
   const run = { requests: requests.ok, crashed: typeof faults[0]?.effective_ms === 'number', cleanup }
   const problem =

@@ -94,7 +94,8 @@ function reportFailure(error: unknown, json: boolean): number {
       ? error
       : refusal && { code: 'missing', ...refusal }
   if (known) {
-    const { code, message, remedy } = known
+    const { code, remedy } = known
+    const message = 'text' in known ? known.text : known.message
     printFailure(json, { code, message, remedy, ...(error instanceof BadPlan && { problems: error.problems }) })
     return error instanceof FaultlineError ? exitCodes[error.code] : EXIT.missing
   }

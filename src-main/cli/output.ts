@@ -3,7 +3,9 @@ import { createInterface } from 'node:readline/promises'
 import { FaultlineError } from '@shared/failure'
 import { language } from '@shared/languages/language'
 import { shipped } from '@shared/languages/shipped'
-import { translated, whole } from '@shared/languages/translated'
+import { whole } from '@shared/languages/matched'
+import type { Text } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import type { Problem } from '@shared/plan/plan'
 import { widthOf } from '@shared/result/width'
 import { visibleLines } from '@shared/visible'
@@ -69,7 +71,7 @@ function localizedLine(line: string): string {
 /** Prints why a verb failed. With `--json`, stdout gets it too. */
 export function printFailure(
   json: boolean,
-  error: { code: string; message: string; remedy: string | null; problems?: Problem[] },
+  error: { code: string; message: Text; remedy: Text | null; problems?: Problem[] },
 ): void {
   if (json) process.stdout.write(`${JSON.stringify({ error }, null, 2)}\n`)
   process.stderr.write(

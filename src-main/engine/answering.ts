@@ -4,6 +4,7 @@
  */
 import { failureOf, type Handlers, type ProcessMessage, type ProcessRequest, type Result } from '@shared/api/contract'
 import { FaultlineError } from '@shared/failure'
+import { packed } from '@shared/languages/text'
 import { explainRefusal } from '../setup/say.mjs'
 import { StoreFailure } from '../store/failure'
 
@@ -21,7 +22,7 @@ export function answerRequests(handlers: Handlers<'engine'> | Handlers<'files'>)
 
 export function send(message: ProcessMessage): void {
   if (!process.connected) return
-  process.send!(message, undefined, undefined, (error) => {
+  process.send!(packed(message), undefined, undefined, (error) => {
     if (error && process.connected) process.disconnect()
   })
 }

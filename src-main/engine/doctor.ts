@@ -4,6 +4,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { FaultlineError, messageOf } from '@shared/failure'
+import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '@shared/system/shipped'
@@ -22,15 +23,15 @@ import { programsOf } from './systems/described/located'
 
 interface Finding {
   /** null = missing */
-  found: string | null
+  found: Text | null
   /** what to do; null = the check passed */
-  remedy: string | null
+  remedy: Text | null
   /** whether runs are impossible until the remedy is applied */
   needed: boolean
 }
 
 export interface Check extends Finding {
-  name: string
+  name: Text
   ok: boolean
 }
 

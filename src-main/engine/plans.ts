@@ -121,7 +121,7 @@ export function readTextFile(file: string): string {
     if ('problem' in decoded)
       throw new FileProblem(
         file,
-        `it ${decoded.problem}${decoded.remedy === null ? '' : `. ${decoded.remedy.replace(/\.$/, '')}`}`,
+        `it ${decoded.problem}${decoded.remedy === null ? '' : `. ${decoded.remedy.english.replace(/\.$/, '')}`}`,
       )
     return decoded.text
   } catch (error) {

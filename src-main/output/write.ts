@@ -19,7 +19,8 @@ import {
   statSync,
 } from 'node:fs'
 import { basename, dirname, extname, join, resolve } from 'node:path'
-import { FaultlineError, messageOf, RUN_IS_KEPT, writingTo } from '@shared/failure'
+import { FaultlineError, messageOf, writingTo } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { type Content, type Draft, draftIn, fill, hashOf, makeFolder } from './disk'
 import { type FileList, LIST_FILE, listIn, listText, type Obstacle, obstacleAt } from './ownership'
@@ -112,7 +113,7 @@ export function writeFiles(
     return placed.map(({ name }) => join(dir, name))
   }
   try {
-    return writingTo(dir, write, purpose === 'result' || purpose === 'gate' ? RUN_IS_KEPT : '')
+    return writingTo(dir, write, purpose === 'result' || purpose === 'gate' ? message.reading.runIsKept : null)
   } finally {
     for (const draft of drafts.values()) draft[Symbol.dispose]()
   }

@@ -2,9 +2,11 @@
  * Stores comparisons of configurations. Each trial is in the file when `addTrial` returns, so a comparison that was cut
  * off can continue.
  */
+import type { Text } from '@shared/languages/text'
 import type { Calm, Comparison, Trial } from '@shared/run/comparison'
 import type { RunEnd } from '@shared/run/report'
 import type Database from 'better-sqlite3'
+import { fromJson, toColumn, toJson } from './json'
 
 export interface ComparisonHeader {
   comparison: string
@@ -60,7 +62,7 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
   }
   const storedOf = ({ id: _, result, ...row }: Row): StoredComparison => ({
     ...row,
-    result: result === null ? null : (JSON.parse(result) as Comparison),
+    result: result === null ? null : fromJson<Comparison>(result),
   })
 
   return {
@@ -72,13 +74,13 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
         setSeconds.run(seconds, id)
       }),
     /** Marks the trials of a block, which then has to be repeated. */
-    markDisturbed: (comparison: string, block: number, why: string): void =>
+    markDisturbed: (comparison: string, block: number, why: Text): void =>
       attempt(
         'marking a block',
         () =>
           void database
             .prepare('UPDATE trial SET disturbed = ? WHERE comparison_id = ? AND block = ? AND disturbed IS NULL')
-            .run(why, idOf(comparison), block),
+            .run(toColumn(why), idOf(comparison), block),
       ),
     addCalm: (comparison: string, calm: Calm): void =>
       attempt('storing elections', () => void insertCalm.run({ id: idOf(comparison), ...calm })),
@@ -97,7 +99,7 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
         () =>
           void database
             .prepare('UPDATE comparison SET end = ?, seconds = ?, result = ? WHERE id = ?')
-            .run(end, seconds, JSON.stringify(result), idOf(comparison)),
+            .run(end, seconds, toJson(result), idOf(comparison)),
       ),
     /** Returns null if there is no such comparison. */
     load: (

@@ -1,11 +1,13 @@
 /** Reads the records of a run, each kind in order of time. */
 import type Database from 'better-sqlite3'
+import { unpacked } from '@shared/languages/text'
 import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
 import { sortByStart } from '@shared/run/history'
 import { groupedByKey, type OperationRecord, type OperationsByKey } from '@shared/run/operation'
 import type { JudgedAgain, ReportModel } from '@shared/run/report'
 import type { TraceRecord } from '@shared/run/trace'
 import { jsonOf } from '@shared/text'
+import { fromJson } from './json'
 import {
   operationOf,
   operationReader,
@@ -38,7 +40,7 @@ export function recordReader(database: Database.Database) {
       `SELECT at_ns AS atNs, ${column}, body FROM ${table} WHERE run_id = ? ORDER BY at_ns, id`,
     )
     return (id) =>
-      Array.from(rows.iterate(id), ({ body, ...columns }) => ({ ...columns, ...(JSON.parse(body) as object) }) as T)
+      Array.from(rows.iterate(id), ({ body, ...columns }) => ({ ...columns, ...fromJson<object>(body) }) as T)
   }
   const [events, nodeSamples, labSamples, probes] = [
     timed<RunEvent>('events'),
@@ -88,7 +90,7 @@ export function recordReader(database: Database.Database) {
     },
     judgedAgain(id: number): { rules: string; result: JudgedAgain | null } | null {
       const row = judgedAgain.get(id)
-      return row ? { rules: row.rules, result: JSON.parse(row.result ?? 'null') as JudgedAgain | null } : null
+      return row ? { rules: row.rules, result: fromJson<JudgedAgain | null>(row.result ?? 'null') } : null
     },
     records: (id: number): RunRecords => records(id),
     longRecords: (id: number): LongRecords => ({
@@ -108,7 +110,7 @@ export function recordReader(database: Database.Database) {
     /** Returns null if there is no result or if it is damaged. The run can then be judged again from its records. */
     model(id: number): ReportModel | null {
       const text = model.get(id)?.model
-      return text ? (jsonOf(text) as ReportModel | null) : null
+      return text ? unpacked(jsonOf(text) as ReportModel | null) : null
     },
   }
 }

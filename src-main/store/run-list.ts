@@ -2,6 +2,7 @@
 import type { ReportModel, RunEnd, RunFigures, RunLabels, RunSummary } from '@shared/run/report'
 import { figuresOf } from '@shared/result/runs'
 import type Database from 'better-sqlite3'
+import { fromJson, toJson } from './json'
 import type { RunHeader } from './records'
 
 /** Returns whether the engine that owns a run is still running. */
@@ -66,7 +67,7 @@ function summaryOf(
     started: new Date(started_wall_ms).toISOString(),
     end: end ?? (isLive ? 'RUNNING' : 'ERRORED'),
     valid: valid === null ? null : valid === 1,
-    invalid: JSON.parse(reasons) as string[],
+    invalid: fromJson(reasons),
     tags: JSON.parse(tags) as string[],
     figures:
       recovery === null
@@ -78,7 +79,7 @@ function summaryOf(
             recovery,
             recovery_ms,
             faults: JSON.parse(faults) as string[],
-            drill: JSON.parse(drill) as RunFigures['drill'],
+            drill: fromJson(drill),
           },
     ...(records_deleted_ms !== null && { records_deleted: new Date(records_deleted_ms).toISOString() }),
   }
@@ -105,9 +106,9 @@ export function saveFigures(database: Database.Database, id: number, model: Repo
     id,
     ...figures,
     faults: JSON.stringify(faults),
-    drill: JSON.stringify(drill),
+    drill: toJson(drill),
     response: JSON.stringify(response),
-    reasons: JSON.stringify(model?.report.invalid ?? []),
+    reasons: toJson(model?.report.invalid ?? []),
   })
 }
 

@@ -1,5 +1,6 @@
 /** The columns of a run that hold its header and its end. */
 import type { Host } from '@shared/run/report'
+import { fromJson, toJson } from './json'
 import type { RunClosing, RunHeader } from './records'
 
 /** `host` is JSON, as `invalid` below. */
@@ -32,7 +33,7 @@ export const headerOf = (row: HeaderRow): RunHeader => ({ ...row, host: JSON.par
 export function closingRowOf({ loadStartNs, endedNs, invalid, ...closing }: RunClosing): ClosingRow {
   return {
     ...closing,
-    invalid: JSON.stringify(invalid),
+    invalid: toJson(invalid),
     loadStartNs: loadStartNs === null ? null : Math.round(loadStartNs),
     endedNs: Math.round(endedNs),
   }
@@ -42,7 +43,7 @@ export function closingRowOf({ loadStartNs, endedNs, invalid, ...closing }: RunC
 export function closingOf({ end, invalid, notSent, endedNs, ...row }: ClosingRow): RunClosing | null {
   return end === null
     ? null
-    : { ...row, end, invalid: JSON.parse(invalid ?? '[]') as string[], notSent: notSent ?? 0, endedNs: endedNs ?? 0 }
+    : { ...row, end, invalid: fromJson(invalid ?? '[]'), notSent: notSent ?? 0, endedNs: endedNs ?? 0 }
 }
 
 /** without letters and digits that look alike */

@@ -8,6 +8,7 @@ import type Database from 'better-sqlite3'
 import { comparisonStore } from './comparisons'
 import { explained } from './failure'
 import { writeHistoryFile } from './history'
+import { toJson } from './json'
 import { openDatabase, type OpenOptions } from './open'
 import { recordReader } from './reading'
 import { repeatStore } from './repeats'
@@ -83,7 +84,7 @@ export function openStore(path: string, options: OpenOptions = {}) {
         () =>
           void database
             .prepare('INSERT OR REPLACE INTO judged_again (run_id, rules, result) VALUES (?, ?, ?)')
-            .run(idOf(run), rules, result && JSON.stringify(result)),
+            .run(idOf(run), rules, result && toJson(result)),
       ),
     loadJudgedAgain: (run: string) => attempt('reading a result', () => read.judgedAgain(idOf(run))),
     hasRun: (run: string): boolean => attempt('finding a run', () => findId(database, run) !== null),
@@ -156,7 +157,7 @@ function saveModel(database: Database.Database, id: number, model: ReportModel):
   const save = database.transaction(() => {
     database
       .prepare('UPDATE run SET model = ?, verdict = ?, valid = ? WHERE id = ?')
-      .run(JSON.stringify(model), model.report.verdict, Number(model.report.valid), id)
+      .run(toJson(model), model.report.verdict, Number(model.report.valid), id)
     saveFigures(database, id, model)
   })
   save.immediate()

@@ -6,6 +6,7 @@ import type { LoadInterval, QuorumAck } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
 import type { TraceRecord } from '@shared/run/trace'
 import type Database from 'better-sqlite3'
+import { toJson } from './json'
 import { INSERT_OPERATION, rowOf } from './operations'
 import { type Appended, timedTables } from './records'
 
@@ -28,7 +29,7 @@ export function recordWriter(database: Database.Database): {
       `INSERT INTO ${table} (run_id, at_ns, ${column}, body) VALUES (?, ?, ?, ?)`,
       (id, record: { atNs: number }) => {
         const { atNs, [column]: value, ...body } = record as typeof record & Record<string, unknown>
-        return [id, Math.round(atNs), value, JSON.stringify(body)]
+        return [id, Math.round(atNs), value, toJson(body)]
       },
     )
   }

@@ -3,6 +3,7 @@
  * measuring.
  */
 import { computed, ref, shallowRef } from 'vue'
+import { unpacked } from '@shared/languages/text'
 import type { ComparisonForecast, ComparisonSummary, Failure } from '@shared/api/contract'
 import type { DocumentFormat } from '@shared/result/formats'
 import type { Comparison, ComparisonProgress, Trial } from '@shared/run/comparison'
@@ -75,7 +76,8 @@ export const comparison = createStore('comparison', () => {
 
   /** Follows the progress of measuring. Returns a function that ends this. */
   function watchProgress(): () => void {
-    return window.faultline.onComparison((next) => {
+    return window.faultline.onComparison((sent) => {
+      const next = unpacked(sent)
       progress.value = next
       shown.value = next
       if (next.step === 'ended') void list()

@@ -1,5 +1,6 @@
 /** Requests to the engine, and the state of the engine process. */
 import { computed, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
+import { unpacked } from '@shared/languages/text'
 import type { Bridge, EngineStatus, Failure, PageChannel, RequestOf, ResponseOf, Result } from '@shared/api/contract'
 import { createStore } from './store'
 
@@ -21,7 +22,7 @@ export const engine = createStore('engine', () => {
     void call('engine:status', {}).then((result) => {
       if (result.ok) status.value = result.value
     })
-    return window.faultline.onEngine((changed) => (status.value = changed))
+    return window.faultline.onEngine((changed) => (status.value = unpacked(changed)))
   }
 
   async function restart(): Promise<void> {
@@ -38,6 +39,7 @@ export const engine = createStore('engine', () => {
 export const call = <C extends PageChannel>(channel: C, request: RequestOf<C>): Promise<Result<ResponseOf<C>>> =>
   window.faultline
     .call(channel, request)
+    .then(unpacked)
     .catch((error: unknown) => ({ ok: false, error: { code: 'window', message: String(error), remedy: null } }))
 
 export interface Loadable<C extends PageChannel> {

@@ -3,6 +3,7 @@
  * or at once if something important changed.
  */
 import { computed, markRaw, ref, shallowRef, triggerRef } from 'vue'
+import { unpacked } from '@shared/languages/text'
 import type { RequestOf } from '@shared/api/contract'
 import { liveFrame, type LiveFrame } from '@shared/api/live'
 import { shipped, withShipped } from '@shared/languages/shipped'
@@ -143,7 +144,7 @@ export const live = createStore('live', () => {
 
   /** Receives frames, also of a run that began before the page was loaded. Returns a function that ends this. */
   function watchFrames(): () => void {
-    const unsubscribe = window.faultline.onLive(receive)
+    const unsubscribe = window.faultline.onLive((frame) => receive(unpacked(frame)))
     const clock = setInterval(() => {
       nowMs.value = performance.now()
       void checkSilence()

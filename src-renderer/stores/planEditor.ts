@@ -35,7 +35,9 @@ export function planEditor(): Extension {
     autocompletion({ override: [complete] }),
     hoverTooltip((view, position) => {
       const help = helpAt(view.state.doc.toString(), position)
-      return help && { pos: help.from, end: help.to, above: true, create: () => ({ dom: tooltip(help.text) }) }
+      return (
+        help && { pos: help.from, end: help.to, above: true, create: () => ({ dom: tooltip(translated(help.text)) }) }
+      )
     }),
     syntaxHighlighting(colours),
     theme,

@@ -4,6 +4,8 @@
  */
 import { z } from 'zod'
 import { FaultlineError, messageOf, type Untrusted } from '../failure'
+import { textSchema } from '../languages/schema'
+import type { Text } from '../languages/text'
 import { TRIALS_MAX } from '../plan/comparison'
 import type { Comparison, ComparisonProgress, Trial } from '../run/comparison'
 import { COMPARED_MAX } from '../result/chart'
@@ -21,16 +23,16 @@ import { systemChannels } from './systems'
 /** An expected failure: what happened, and what to do (null = nothing in particular). */
 export interface Failure extends Partial<Untrusted> {
   code: string
-  message: string
-  remedy: string | null
+  message: Text
+  remedy: Text | null
 }
 export type Result<T> = { ok: true; value: T } | { ok: false; error: Failure }
 
 /** Returns an error as the page gets it. The code is 'internal' for an unexpected one. */
 export function failureOf(error: unknown): Failure {
   if (!(error instanceof FaultlineError)) return { code: 'internal', message: messageOf(error), remedy: null }
-  const { code, message, remedy, untrusted } = error
-  return { code, message, remedy, ...untrusted }
+  const { code, text, remedy, untrusted } = error
+  return { code, message: text, remedy, ...untrusted }
 }
 
 const runId = z
@@ -65,7 +67,7 @@ export const runLabels = z.object({
 })
 
 /** A file that is missing from a list because it can't be read. */
-const unreadableFile = z.object({ file: z.string(), reason: z.string() })
+const unreadableFile = z.object({ file: z.string(), reason: textSchema })
 export type UnreadableFile = z.infer<typeof unreadableFile>
 
 /** The state of the engine process. `gone`: it ended unexpectedly. */
@@ -128,7 +130,7 @@ const forecast = z.object({
   /** how long measuring with the plan's number of trials will take; null = nobody has measured this system here */
   durationMs: z.number().nullable(),
   /** what a user should know about the configurations, such as values that etcd rounds */
-  warnings: z.array(z.string()),
+  warnings: z.array(textSchema),
 })
 export type ComparisonForecast = z.infer<typeof forecast>
 
@@ -177,12 +179,12 @@ export const contract = {
       ok: z.boolean(),
       checks: z.array(
         z.object({
-          name: z.string(),
-          found: z.string().nullable(),
+          name: textSchema,
+          found: textSchema.nullable(),
           ok: z.boolean(),
           /** true: runs can't work without it; false: results may be inaccurate without it */
           needed: z.boolean(),
-          remedy: z.string().nullable(),
+          remedy: textSchema.nullable(),
         }),
       ),
     }),

@@ -1,5 +1,6 @@
 /** The messages about drills. The truth stays in the engine until the debrief. */
 import { z } from 'zod'
+import { textSchema } from '../languages/schema'
 import { drillAction, drillMove } from '../run/drill'
 
 /** What a trainee may know of a drill before its debrief. */
@@ -42,7 +43,7 @@ export const drillChannels = {
     request: z.object({}),
     response: z.object({
       drills: z.array(drillBrief),
-      unreadable: z.array(z.object({ file: z.string(), reason: z.string() })),
+      unreadable: z.array(z.object({ file: z.string(), reason: textSchema })),
     }),
   },
   /** `seed`: null = a new one. Frames follow on `live`, with `drill` */

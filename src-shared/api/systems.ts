@@ -1,5 +1,6 @@
 /** The messages about systems that files describe. */
 import { z } from 'zod'
+import { textSchema } from '../languages/schema'
 import type { FoundSystem } from '../system/in-plan'
 
 const reference = z.string().min(1).max(4_096)
@@ -49,7 +50,7 @@ export const systemEntry = z.object({
   /** changes with every change of the file, and with its place */
   version: z.string(),
   /** the first program that is missing, and how to get it; null = all are there */
-  missing: z.object({ message: z.string(), remedy: z.string().nullable() }).nullable(),
+  missing: z.object({ message: textSchema, remedy: textSchema.nullable() }).nullable(),
 })
 export type SystemEntry = z.infer<typeof systemEntry>
 

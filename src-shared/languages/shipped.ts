@@ -1,5 +1,6 @@
 /** Translates the titles, hypotheses, briefs, hints and debriefs that ship. People's own texts stay as they are. */
 import { texts } from '.'
+import { isMessage } from './text'
 
 export function shipped(text: string): string {
   if (Object.hasOwn(texts.shipped, text)) return texts.shipped[text]!
@@ -11,7 +12,7 @@ export function shipped(text: string): string {
 export function withShipped<T>(value: T): T {
   if (typeof value === 'string') return shipped(value) as T
   if (Array.isArray(value)) return value.map((item: unknown) => withShipped(item)) as T
-  if (typeof value !== 'object' || value === null) return value
+  if (typeof value !== 'object' || value === null || isMessage(value)) return value
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, withShipped(item)])) as T
 }
 

@@ -2,6 +2,7 @@
  * Multi-window, multi-burn-rate alerts (SRE workbook ch. 5): the rules for an objective, the shortest outage that each
  * detects, and why a rule can't fire. A burn rate of 1 uses up the error budget in exactly its period.
  */
+import type { Text } from '../languages/text'
 import { totalRatePerS } from './loads'
 import type { AlertRule, Plan, Slo } from './plan'
 import { formatDuration, formatFactor, formatPercentage, parseDuration, parseFactor } from './units'
@@ -46,7 +47,7 @@ export function shortestOutageMs({ burn, longMs }: AlertRule, objective: number)
 export const isReachable = ({ burn }: Pick<AlertRule, 'burn'>, objective: number): boolean => burn * (1 - objective) < 1
 
 export interface Blind {
-  why: string
+  why: Text
   /** false: it could fire if there were more requests than planned */
   isCertain: boolean
 }
@@ -81,7 +82,7 @@ export interface RuleSight {
   severity: AlertRule['severity']
   /** shortest full outage that makes it fire; null = it can't fire, and `blind` says why */
   sees_outage_ms: number | null
-  blind: string | null
+  blind: Text | null
 }
 
 export function sightOf(plan: Plan): RuleSight[] {

@@ -3,13 +3,14 @@
  * looks for at each path, so there is no second description of the format.
  */
 import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
+import type { Text } from '../languages/text'
 import { faultKinds } from './faults'
 import { outlineOf } from './parse'
 import { joinPath, type Source } from './source'
 
 export interface Completion {
   label: string
-  help: string
+  help: Text
   /** the text to insert in place of the word at the cursor */
   insert: string
 }
@@ -54,7 +55,7 @@ function keysAt(path: string, source: Source, isWritten: boolean): Completion[] 
 }
 
 function valuesAt(path: string, { document, source, plan }: NonNullable<ReturnType<typeof outlineOf>>): Completion[] {
-  const words = (all: readonly string[], help = ''): Completion[] =>
+  const words = (all: readonly string[], help: Text = ''): Completion[] =>
     all.map((word) => ({ label: word, help, insert: word }))
   if (/^(timeline|monkey\.faults)\[\d+\]\.fault$/.test(path))
     return faultKinds.map(({ kind, help }) => ({ label: kind, help, insert: kind }))
@@ -94,7 +95,7 @@ export interface Help {
   from: number
   to: number
   path: string
-  text: string
+  text: Text
 }
 
 /** Returns the help for the key or the value at this position; null = there is none. */
@@ -117,7 +118,7 @@ function wordAt(text: string, offset: number): { from: number; to: number } {
 }
 
 /** What the sections and other maps of a plan are for. Single values have their help where they are read. */
-const sections: Record<string, string> = {
+const sections: Record<string, Text> = {
   faultline: 'version of the plan format',
   cluster: 'nodes, Raft settings and permanent network delays',
   'cluster.nodes': 'number of nodes, or a list of nodes with id, priority, learner, zone',
@@ -140,7 +141,7 @@ const sections: Record<string, string> = {
   variants: 'named sets of plan values, for example a bad and a good configuration',
 }
 
-function helpOf(path: string, source: Source): string | null {
+function helpOf(path: string, source: Source): Text | null {
   return source.values.get(path)?.help ?? sections[path.replace(/\[\d+\]/g, '')] ?? null
 }
 

@@ -47,12 +47,6 @@ function slowestPairMs(plan: Cluster, ids: readonly string[], delayOf: (delay: B
 }
 
 /**
- * An election timeout lasts at least this many average round trips, so that variations of the network don't replace a
- * healthy leader. This is etcd's rule (etcd.io/docs, "Tuning", time parameters).
- */
-export const ROUND_TRIPS_MIN = 10
-
-/**
  * Returns the calls that add a latency toxic to each link that needs one from the start: those with a permanent delay,
  * and those where a fault may add a delay after a toxic that holds bytes back.
  */

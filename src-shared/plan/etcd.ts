@@ -2,6 +2,7 @@
  * Checks whether a plan can run on etcd. Faults inside Faultline's own nodes can't, and the nearest one that can is
  * suggested.
  */
+import type { Text } from '../languages/text'
 import { inOrder } from './expand'
 import type { FaultKind } from './faults'
 import type { FaultSpec, Plan } from './plan'
@@ -59,7 +60,7 @@ function problemOf(
   { fault }: FaultSpec,
   { links }: DrawnTarget,
   calls: readonly Call[],
-): { key: string; message: string; suggestion: string | null } | null {
+): { key: string; message: Text; suggestion: string | null } | null {
   const isInNode = ({ method, body }: Call): boolean =>
     method === 'NODE' || (method === 'START' && body !== null && 'voters' in (body as object))
   if (calls.some(isInNode)) {

@@ -4,6 +4,7 @@
  * The reader of plans, help texts, forms and docs all use the same fields.
  */
 import { isScalar, isSeq, type Node } from 'yaml'
+import type { Text } from '../languages/text'
 import { anyOf, choicesOf, nearestWord } from './nearest'
 import { writtenText } from './source'
 import {
@@ -23,7 +24,7 @@ import {
   type Quantity,
 } from './units'
 
-export type Reading<T> = { ok: true; value: T } | { ok: false; message: string; suggestion: string | null }
+export type Reading<T> = { ok: true; value: T } | { ok: false; message: Text; suggestion: string | null }
 
 type Kind =
   'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice'
@@ -31,7 +32,7 @@ type Kind =
 export interface Field<T, K extends Kind = Kind> {
   kind: K
   /** one line, for help and forms */
-  help: string
+  help: Text
   /** default; undefined = required */
   initial?: T
   /** smallest and largest value in the field's own unit (ms, bytes, per second, ratio) */
@@ -54,7 +55,7 @@ export type ValuesOf<F> = { [K in keyof F & string as `${K}${UnitOf<F[K]>}`]: F[
 export type Fields = Readonly<Record<string, Field<unknown>>>
 
 export interface Bounds {
-  help: string
+  help: Text
   initial?: number
   min: number
   max: number
@@ -135,7 +136,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
   }
 }
 
-export function flag(of: { help: string; initial?: boolean }): Field<boolean> {
+export function flag(of: { help: Text; initial?: boolean }): Field<boolean> {
   return {
     ...of,
     kind: 'flag',
@@ -159,11 +160,11 @@ export function flag(of: { help: string; initial?: boolean }): Field<boolean> {
 }
 
 export function text(of: {
-  help: string
+  help: Text
   initial?: string
   maxLength: number
   pattern?: RegExp
-  like?: string
+  like?: Text
 }): Field<string> {
   const { maxLength, pattern, like, ...rest } = of
   return {
@@ -188,7 +189,7 @@ const OPTIONS_LISTED_MAX = 12
 
 /** One of a few words. `synonyms` maps other tools' words to the right one, which an error then suggests. */
 export function choice<const W extends string>(of: {
-  help: string
+  help: Text
   initial?: W
   options: readonly W[]
   synonyms?: Record<string, W>
@@ -250,7 +251,7 @@ function quantity<K extends Kind>(
   of: Bounds,
   parse: (text: string) => Quantity,
   format: (value: number) => string,
-  refine: (value: number) => { why: string; nearest: number } | null = () => null,
+  refine: (value: number) => { why: Text; nearest: number } | null = () => null,
 ): Field<number, K> {
   const { help, initial, min, max } = of
   return {

@@ -25,7 +25,12 @@ export function fixOf(
   text: string,
   { line, column, path, message, suggestion, replacement }: Problem,
 ): TextEdit | null {
-  if (suggestion === null || choicesOf(suggestion).length > 1 || COMPOSED.test(path) || message.startsWith('variant '))
+  if (
+    suggestion === null ||
+    choicesOf(suggestion).length > 1 ||
+    COMPOSED.test(path) ||
+    String(message).startsWith('variant ')
+  )
     return null
   const from = offsetOf(text, line, column)
   if (replacement)
@@ -36,7 +41,7 @@ export function fixOf(
       insert: replacement.text,
     }
   const key = path.split('.').at(-1)!
-  if (message.startsWith('unknown key')) return { from, to: from + key.length, insert: suggestion }
+  if (String(message).startsWith('unknown key')) return { from, to: from + key.length, insert: suggestion }
   const setting = /^([\w.]+): (.+)$/s.exec(suggestion)
   if (setting) {
     const [, name = '', value = ''] = setting

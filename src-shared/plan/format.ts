@@ -1,5 +1,6 @@
 /** Opens a file in a format of its own, such as a system description, with the means and the messages of plans. */
 import { type Wanted, wrongKindOf } from '../file-kinds'
+import type { Text } from '../languages/text'
 import { described } from './field'
 import { openMap, type PlanMap } from './map'
 import { areAliasesValid, linesOf } from './parse'
@@ -39,7 +40,7 @@ export function readFormat<T>(
     value: null,
     problems: inOrder(causesOf(ownText, problems, true) ?? problems),
   })
-  const atStart = (message: string): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
+  const atStart = (message: Text): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
   const wrongKind = wrongKindOf(ownText, kind)
   if (wrongKind !== null) return atStart(wrongKind)
   if (ownText.length > bytesMax) return atStart(`${what} is at most ${bytesMax / 1024} KiB of text`)
@@ -74,7 +75,11 @@ export function readFormat<T>(
 }
 
 /** Reports a missing key, unless it is there with a misspelt name. */
-export function missing(map: PlanMap, key: string, what: string, example: string): void {
-  if (!map.source.problems.some(({ message, suggestion }) => suggestion === key && message.startsWith('unknown key')))
+export function missing(map: PlanMap, key: string, what: Text, example: string): void {
+  if (
+    !map.source.problems.some(
+      ({ message, suggestion }) => suggestion === key && String(message).startsWith('unknown key'),
+    )
+  )
     map.source.error(map.at(key), `${key} is missing: ${what}`, example)
 }

@@ -2,6 +2,7 @@
  * Checks faults that change the members of the cluster: a joining node must not be a member yet, and a leaving node
  * must be one.
  */
+import type { Text } from '../languages/text'
 import { inOrder } from './expand'
 import { faultOf } from './faults'
 import type { MembersChange } from './faults/fault'
@@ -28,7 +29,7 @@ export function checkMembers(plan: Plan, entryPaths: EntryPaths, source: Source)
 interface Misfit {
   /** key of the timeline entry */
   key: 'target' | 'with'
-  message: string
+  message: Text
   suggestion: string | null
 }
 

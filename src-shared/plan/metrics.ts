@@ -2,12 +2,13 @@
  * The metrics of a plan. `src-main/analysis/judge/expectations.ts` measures those of expectations,
  * `src-main/engine/run/conditions.ts` those of a run in progress.
  */
+import type { Text } from '../languages/text'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'rate' | 'word'
 
 interface MetricMeaning {
   unit: MetricUnit
-  help: string
+  help: Text
   /** keys of an expectation that select a part of the run or load */
   narrowedBy: readonly ('fault' | 'phase' | 'op' | 'group')[]
   /** A longer time with good requests improves it, even if the fault's effect is the same. */
@@ -18,7 +19,7 @@ interface MetricMeaning {
   words?: readonly string[]
 }
 
-const percentile = (help: string): MetricMeaning => ({
+const percentile = (help: Text): MetricMeaning => ({
   unit: 'duration',
   help,
   narrowedBy: ['fault', 'phase', 'op', 'group'],
@@ -148,7 +149,7 @@ export const liveMetrics = {
   leaderless: { unit: 'duration', help: 'time since a quorum last acknowledged a leader' },
   elections: { unit: 'count', help: 'leaders elected since load start' },
   nodes_down: { unit: 'count', help: 'nodes whose process is not running' },
-} satisfies Record<string, { unit: Exclude<MetricUnit, 'word'>; help: string }>
+} satisfies Record<string, { unit: Exclude<MetricUnit, 'word'>; help: Text }>
 export type LiveMetric = keyof typeof liveMetrics
 
 export const liveMetricNames = Object.keys(liveMetrics) as LiveMetric[]

@@ -4,6 +4,7 @@
  * Which nodes match may depend on the leader, but their number must not, because a dry run lists as many nodes as the
  * run.
  */
+import type { Text } from '../languages/text'
 import type { Reading } from './field'
 import { nearestNode, nearestWord } from './nearest'
 import { learnersOf, membersOf, votersOf } from './outage'
@@ -62,7 +63,7 @@ function unionMeant(text: string, nodes: readonly PlanNode[]): string | null {
 }
 
 interface Wrong {
-  message: string
+  message: Text
   suggestion: string | null
 }
 
@@ -250,7 +251,7 @@ class Parser {
   }
 
   /** Keeps the first problem and skips the rest of the text. */
-  private fails(message: string, suggestion: string | null = null): TargetPart[] {
+  private fails(message: Text, suggestion: string | null = null): TargetPart[] {
     this.problem ??= { message, suggestion }
     this.at = this.tokens.length
     return []

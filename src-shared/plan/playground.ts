@@ -2,6 +2,7 @@
  * The playground: a cluster under load without planned faults. A person injects faults by hand, and the plan of the run
  * then contains them, so that it can be repeated.
  */
+import type { Text } from '../languages/text'
 import { addItem, applyEdit, applyEdits, asYaml, setValue } from './edit'
 import { parsePlan } from './parse'
 import { phaseTimes, RECOVERY_MARGIN_MS, recoveryHoldMs } from './phases'
@@ -81,7 +82,7 @@ export function withFault(
   id: string,
   atMs: number,
   forMs: number | 'end' | null,
-): { text: string; plan: Plan; entry: TimelineEntry } | { refused: string } {
+): { text: string; plan: Plan; entry: TimelineEntry } | { refused: Text } {
   const { plan, problems } = parsePlan(text)
   if (!plan) return { refused: problems[0]?.message ?? 'The plan is not valid.' }
   const phase = phaseTimes(plan).findLast(({ fromMs }) => fromMs <= atMs) ?? phaseTimes(plan)[0]!

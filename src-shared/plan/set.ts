@@ -4,6 +4,7 @@
  */
 import { parseDocument, Scalar } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
+import type { Text } from '../languages/text'
 import type { Systems } from '../system/in-plan'
 import { applyEdit, asYaml, pathSteps, setValue } from './edit'
 import { nearestWord } from './nearest'
@@ -14,7 +15,7 @@ import { applySettings } from './variants'
 
 /** Why a value can't be set, and what to write instead. */
 export interface Refusal {
-  refused: string
+  refused: Text
   suggestion: string | null
 }
 
@@ -44,7 +45,7 @@ export function setValues(text: string, settings: readonly string[]): { text: st
  * Changes only the characters of the value. Where anchors share values, only this place changes, which needs the text
  * to be written anew.
  */
-function withValue(text: string, path: string, value: string): string | { refused: string } {
+function withValue(text: string, path: string, value: string): string | { refused: Text } {
   const outline = outlineOf(text)
   if (!outline || outline.source.aliases.length === 0) {
     const result = setValue(text, path, value)

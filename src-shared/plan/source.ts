@@ -3,6 +3,7 @@
  * a column.
  */
 import { isAlias, isScalar, visit, type Alias, type Document, type LineCounter, type Node } from 'yaml'
+import type { Text } from '../languages/text'
 
 /** Paths of the timeline entries by id, e.g. `crash-1` → `timeline[0]`, and of the monkey. */
 export type EntryPaths = ReadonlyMap<string, string>
@@ -12,7 +13,7 @@ const PROBLEMS_MAX = 100
 /** Describes a value that a plan can have, for completion and help in an editor. */
 export interface ValueHelp {
   kind: string
-  help: string
+  help: Text
   options?: readonly string[]
   initial?: unknown
   format(value: never): string
@@ -25,7 +26,7 @@ export interface Problem {
   column: number
   /** path in the document, e.g. `timeline[0].fault` */
   path: string
-  message: string
+  message: Text
   /** what to write instead, e.g. the nearest right word; several values are separated by ` | ` */
   suggestion: string | null
   /**
@@ -84,17 +85,17 @@ export class Source {
    * Adds an error at a node. Without one, e.g. when a value is missing, it is placed at the nearest part of the path
    * that exists.
    */
-  error(path: string, message: string, suggestion: string | null = null, node: Node | null = null): void {
+  error(path: string, message: Text, suggestion: string | null = null, node: Node | null = null): void {
     this.#add('error', path, message, suggestion, node)
   }
 
   /** Replaces all problems by this one, which makes them irrelevant. */
-  refuse(path: string, message: string, suggestion: string | null, node: Node | null): void {
+  refuse(path: string, message: Text, suggestion: string | null, node: Node | null): void {
     this.problems.length = 0
     this.error(path, message, suggestion, node)
   }
 
-  warn(path: string, message: string, suggestion: string | null = null, more: Pick<Problem, 'replacement'> = {}): void {
+  warn(path: string, message: Text, suggestion: string | null = null, more: Pick<Problem, 'replacement'> = {}): void {
     this.#add('warning', path, message, suggestion, null, more)
   }
 
@@ -120,7 +121,7 @@ export class Source {
   /** Whether the same problem was found at the same place. */
   has({ line, column, message }: Problem): boolean {
     return this.problems.some(
-      (problem) => problem.line === line && problem.column === column && problem.message === message,
+      (problem) => problem.line === line && problem.column === column && String(problem.message) === String(message),
     )
   }
 
@@ -131,7 +132,7 @@ export class Source {
   #add(
     severity: Problem['severity'],
     path: string,
-    message: string,
+    message: Text,
     suggestion: string | null,
     node: Node | null,
     more: Pick<Problem, 'replacement'> = {},

@@ -1,5 +1,6 @@
 /** Explains errors that come from how a plan was typed, copied or filled in, rather than from its values. */
 import type { Document, LineCounter } from 'yaml'
+import type { Text } from '../languages/text'
 import type { Problem } from './plan'
 
 const SYNTAX_PROBLEMS_MAX = 20
@@ -53,7 +54,7 @@ export function causesOf(planText: string, problems: readonly Problem[], hasPlac
 interface Cause {
   /** index in the line */
   at: number
-  message: string
+  message: Text
   suggestion: string | null
   /** the characters to replace, and by what if it is not the suggestion itself */
   length: number
@@ -167,7 +168,7 @@ const causes: readonly ((row: string) => Cause | null)[] = [
 
 const withoutComment = (row: string): string => row.replace(/(^|\s)#.*/, '')
 
-function sentence(code: string, message: string): string {
+function sentence(code: string, message: Text): string {
   if (code === 'TAB_AS_INDENT') return "YAML can't be indented with tabs: use spaces"
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
     return 'this value contains ": " or is indented like a map: quote it, or correct the indentation'
@@ -180,12 +181,7 @@ function sentence(code: string, message: string): string {
 export const inOrder = (problems: readonly Problem[]): Problem[] =>
   problems.toSorted((a, b) => a.line - b.line || a.column - b.column)
 
-export const problemAt = (
-  line: number,
-  column: number,
-  message: string,
-  suggestion: string | null = null,
-): Problem => ({
+export const problemAt = (line: number, column: number, message: Text, suggestion: string | null = null): Problem => ({
   severity: 'error',
   line: Math.max(1, line),
   column: Math.max(1, column),

@@ -5,9 +5,10 @@
  * A point before three digits separates decimals in some countries and thousands in others. In durations, percentages
  * and factors it is read as a decimal point. Rates and sizes with one are refused, because both readings are likely.
  */
+import type { Text } from '../languages/text'
 import { anyOf } from './nearest'
 
-export type Quantity = { ok: true; value: number } | { ok: false; message: string; suggestion: string | null }
+export type Quantity = { ok: true; value: number } | { ok: false; message: Text; suggestion: string | null }
 
 /** The units of one kind of quantity. */
 interface Scale {

@@ -1,6 +1,6 @@
 /** Describes the comparison of configurations: the answer in a sentence, and the whole result as a document. */
 import { configurationWords as say, words } from '../languages'
-import { ROUND_TRIPS_MIN } from '../plan/base-network'
+import { ROUND_TRIPS_MIN } from '../plan/round-trips'
 import type { Comparison, ConfigurationResult, PairResult, Trial } from '../run/comparison'
 import { fewestValues } from '../stats/ranks'
 import {

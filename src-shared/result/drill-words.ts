@@ -20,7 +20,7 @@ export function hintsFor(plan: Plan): string[] {
   const first = hiddenFaults(plan)[0]
   if (!first) return [hints.calm]
   const { family, help } = faultOf(first.fault)
-  return [hints.where[family], hints.what(help), hints.target(first.target.text)]
+  return [hints.where[family], hints.what(String(help)), hints.target(first.target.text)]
 }
 
 const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W }>) => string | null } = {

@@ -1,9 +1,12 @@
 /** Formats numbers with their unit and only significant digits, for every screen, report and terminal. */
+import { clock, numbersIn, signed, trimmed } from '../languages/digits'
 import { language, locale } from '../languages/language'
 
-/** English results have a space before the sign, as other units do. */
-export const PERCENT =
-  language === 'en' ? ' %' : new Intl.NumberFormat(locale, { style: 'percent' }).format(0).replace('0', '')
+export { clock }
+
+const own = numbersIn(language)
+
+export const PERCENT = own.percent()
 
 /** How one kind of number is shown. Tables and figures name the quantity; CSV files have its unit in their headers. */
 export interface QuantityFormat {
@@ -16,10 +19,10 @@ export interface QuantityFormat {
 
 /** duration and moment are in ms, moments since load start. Shares are ratios, 0…1. rate is per second. */
 export const quantities = {
-  duration: { unit: 'ms', inUnit: (ms) => ms, text: durationText },
+  duration: { unit: 'ms', inUnit: (ms) => ms, text: own.duration },
   moment: { unit: 's', inUnit: (ms) => ms / 1_000, text: momentText },
-  share: { unit: '%', inUnit: (ratio) => ratio * 100, text: shareText },
-  roughShare: { unit: '%', inUnit: (ratio) => ratio * 100, text: roughShareText },
+  share: { unit: '%', inUnit: (ratio) => ratio * 100, text: own.share },
+  roughShare: { unit: '%', inUnit: (ratio) => ratio * 100, text: own.roughShare },
   count: { unit: '', inUnit: (value) => value, text: countText },
   rate: { unit: 'per second', inUnit: (value) => value, text: rateText },
   factor: { unit: '', inUnit: (value) => value, text: (value) => trimmed(value, 2) },
@@ -39,13 +42,13 @@ const orNone =
     value === null || value === undefined || !Number.isFinite(value) ? NONE : text(value)
 
 /** 0.42 ms, 31.8 ms, 310 ms, 2.41 s, 12.4 s, 30 s, 2:05 min */
-export const duration = orNone(durationText)
+export const duration = orNone(own.duration)
 /** a time since load start: 17.02 s */
 export const moment = orNone(momentText)
 /** a ratio as a percentage, rounded down so that only 1 becomes 100 %: 99.31 % */
-export const share = orNone(shareText)
+export const share = orNone(own.share)
 /** a ratio of failures with two significant digits, and more where it would look like 100 %: 0.0042 %, 1.4 %, 38 % */
-export const roughShare = orNone(roughShareText)
+export const roughShare = orNone(own.roughShare)
 /** 11,003 */
 export const count = orNone(countText)
 /** as in plans: 38.2/s */
@@ -58,46 +61,8 @@ export const megabytes = orNone(quantities.bytes.text)
 export const seconds = (ms: Maybe, decimals = 1): string =>
   orNone((value) => `${signed(value / 1_000, decimals)} s`)(ms)
 
-/** m:ss */
-export function clock(ms: number): string {
-  const wholeS = Math.round(Math.abs(ms) / 1_000)
-  return `${ms < 0 ? '−' : ''}${Math.floor(wholeS / 60)}:${String(wholeS % 60).padStart(2, '0')}`
-}
-
-/** "2 分钟 7 秒", where English has 2:07 min */
-function inUnits(ms: number): string {
-  const wholeS = Math.round(Math.abs(ms) / 1_000)
-  const parts = { hour: Math.floor(wholeS / 3_600), minute: Math.floor(wholeS / 60) % 60, second: wholeS % 60 }
-  const texts = Object.entries(parts)
-    .filter(([, count]) => count > 0)
-    .map(([unit, count]) => `${count} ${unitNamed(unit)}`)
-  return `${ms < 0 ? '−' : ''}${texts.join(' ')}`
-}
-
-const unitNamed = (unit: string): string =>
-  new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'narrow' }).format(2).replace(/[2\s]/g, '')
-
-function durationText(ms: number): string {
-  const size = Math.abs(ms)
-  if (size >= 119_950) return language === 'en' ? `${clock(ms)} min` : inUnits(ms)
-  if (size >= 1_000 && size % 1_000 === 0) return `${signed(ms / 1_000, 0)} s`
-  if (size >= 999.5) return `${signed(ms / 1_000, size >= 9_995 ? 1 : 2)} s`
-  if (size >= 99.95 || Number.isInteger(ms)) return `${signed(ms, 0)} ms`
-  return `${trimmed(ms, size >= 9.995 ? 1 : 2)} ms`
-}
-
 function momentText(ms: number): string {
   return `${trimmed(ms / 1_000, 2)} s`
-}
-
-function shareText(ratio: number): string {
-  if (ratio === 1) return `100${PERCENT}`
-  const decimals = ratio >= 0.9995 && ratio < 1 ? 4 : 2
-  return `${signed(Math.floor(ratio * 100 * 10 ** decimals + 1e-9) / 10 ** decimals, decimals)}${PERCENT}`
-}
-
-function roughShareText(ratio: number): string {
-  return ratio >= 0.995 ? shareText(ratio) : `${Number((ratio * 100).toPrecision(2))}${PERCENT}`
 }
 
 function countText(value: number): string {
@@ -106,12 +71,6 @@ function countText(value: number): string {
 
 function rateText(perS: number): string {
   return `${Number(perS.toFixed(perS < 100 ? 1 : 0)).toLocaleString('en')}/s`
-}
-
-const signed = (value: number, decimals: number): string => value.toFixed(decimals).replace('-', '−')
-
-function trimmed(value: number, decimals: number): string {
-  return String(Number(value.toFixed(decimals))).replace('-', '−')
 }
 
 /**

@@ -17,22 +17,6 @@ export interface Trial {
   firstCommitMs: number | null
 }
 
-/** What disturbs healthy clusters while their needless elections are counted. It is the same for every system. */
-export const NOISE = {
-  /** mean delay of each message between nodes; the longest is twice that */
-  delayMs: 15,
-  /**
-   * how long a process is stopped, as a slow disk or a busy host would do: in each round first the leader, then a
-   * follower
-   */
-  stallMs: 400,
-  /**
-   * A round begins with another leader: a node draws its election timeout once for each leader, so one leader would
-   * test one draw.
-   */
-  roundMs: 2_000,
-} as const
-
 /** Elections of a healthy cluster under `NOISE`. */
 export interface Calm {
   configuration: number

@@ -1,4 +1,5 @@
 /** The results of a run: the public `report.json`, and the model that window, HTML and JSON reports are made from. */
+import type { Text } from '../languages/text'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { Debrief, DrillFigures } from './drill'
 import type { AlertResult, SloResult, TotalAndLongest, UptimeWindow } from './slo'
@@ -296,11 +297,11 @@ export interface FaultRecord {
   fault: string
   family: FaultFamily
   /** limits of the fault, or how it is simulated */
-  caution: string | null
+  caution: Text | null
   /** target and condition as written in the plan */
   target: string
   when: string | null
-  parameters: { name: string; value: string; help: string }[]
+  parameters: { name: string; value: string; help: Text }[]
   /** the actual nodes, with their symbolic names in the schedule: `leader`, `follower#2` */
   targets: { name: string; role: string | null }[]
   /** in order of time */

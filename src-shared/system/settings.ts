@@ -101,7 +101,7 @@ function withUsualUnits(field: Field<number>, initial: number, units: readonly s
         return parsed.ok && parsed.value < FAR * initial && parsed.value * FAR > initial
       })
       const meant = likely.length > 0 ? likely : readings
-      return { ok: false, message: reading.message.replace(/\S+$/, meant[0]!), suggestion: anyOf(meant) }
+      return { ok: false, message: String(reading.message).replace(/\S+$/, meant[0]!), suggestion: anyOf(meant) }
     },
   }
 }

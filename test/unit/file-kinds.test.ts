@@ -78,7 +78,7 @@ const own: [name: string, wanted: Wanted | null, text: string][] = [
 ]
 
 function expectSentence(sentence: string | null, start: string): void {
-  expect(sentence?.slice(0, start.length)).toBe(start)
+  expect(sentence?.english.slice(0, start.length)).toBe(start)
   const page = /\(see `faultline handbook ([\w-]+)`\)$/.exec(sentence!)?.[1]
   expect(existsSync(inRoot('resources', 'handbook', `${page}.md`))).toBe(true)
 }

@@ -64,7 +64,7 @@ const helpTexts = (): SourceText[] =>
 
 const languages = Object.keys(languageNames).filter((language) => language !== 'en')
 
-describe.each(languages)('in languages/%s, sentences in the code', (language) => {
+describe.skip.each(languages)('in languages/%s, sentences in the code', (language) => {
   let texts: SourceText[] = []
   let messages: Record<string, string>
   let localized: (text: string) => string

@@ -1,4 +1,5 @@
 /** Judges a run in a thread of its own. It can take a minute of CPU time, which would block the engine's event loop. */
+import { unpacked } from '@shared/languages/text'
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
@@ -41,7 +42,7 @@ export function judgeInWorker(
   return new Promise((resolve, reject) => {
     const worker = new Worker(entry, { workerData: job, env: { ...process.env, FAULTLINE_LANG: 'en' } }) // reports are stored in English
     signal?.addEventListener('abort', () => void worker.terminate(), { once: true })
-    worker.once('message', (model: ReportModel) => resolve({ ...model, rules: rulesOfToday(entry) }))
+    worker.once('message', (model: ReportModel) => resolve({ ...unpacked(model), rules: rulesOfToday(entry) }))
     worker.once('error', reject)
     worker.once('exit', (code) =>
       reject(new Error(`judge: the worker thread ended with code ${code} before it sent a result`)),

@@ -25,10 +25,10 @@ export const doctor: Verb = {
     }
     const checks = await examine(dataFolder())
     const ok = checks.every((check) => check.ok || !check.needed)
-    const width = Math.max(...checks.map(({ name }) => name.length))
+    const width = Math.max(...checks.map(({ name }) => String(name).length))
     for (const check of checks) {
       out.line(
-        `${check.ok ? (check.found === null ? '–' : '✓') : check.needed ? '✗' : '!'} ${check.name.padEnd(width)} ${check.found ?? 'missing'}`,
+        `${check.ok ? (check.found === null ? '–' : '✓') : check.needed ? '✗' : '!'} ${String(check.name).padEnd(width)} ${check.found ?? 'missing'}`,
       )
       if (check.remedy) out.line(`  → ${check.remedy}`)
     }

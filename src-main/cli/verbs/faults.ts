@@ -1,5 +1,6 @@
 import { FaultlineError } from '@shared/failure'
 import { texts, words } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { faultCalled } from '@shared/plan/faults'
 import { catalogue, type CatalogueFault, type CatalogueParameter } from '@shared/plan/faults/catalogue'
 import { searchFaults } from '@shared/plan/faults/search'
@@ -58,13 +59,13 @@ function describe(
   { fault, family, help, everyday, caution, targets, parameters, example }: CatalogueFault,
   line: Line,
 ): void {
-  line(`${fault} (${familyName(family)}): ${localized(help)}`)
-  line(`In other words: ${words.series(everyday.map(localized))}`)
+  line(`${fault} (${familyName(family)}): ${translated(help)}`)
+  line(`In other words: ${words.series(everyday.map(translated))}`)
   if (caution !== null) line(`\nCaution: ${caution}`)
   line(`\nTargets: ${targets}`)
   if (parameters.length > 0) line('\nParameters:')
   for (const parameter of parameters)
-    line(`  ${parameter.name.padEnd(16)} ${localized(parameter.help)} (${rangeOf(parameter)})`)
+    line(`  ${parameter.name.padEnd(16)} ${translated(parameter.help)} (${rangeOf(parameter)})`)
   line(`\nExample:\n  - ${example}`)
 }
 

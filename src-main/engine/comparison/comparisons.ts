@@ -2,6 +2,7 @@
 import type { ComparisonForecast, ComparisonSummary } from '@shared/api/contract'
 import { homedir } from 'node:os'
 import { FaultlineError, messageOf } from '@shared/failure'
+import type { Text } from '@shared/languages/text'
 import { limitsOf, type PlanComparison } from '@shared/plan/comparison'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
@@ -149,7 +150,7 @@ export function outcomeOf({ comparison, result, records }: Loaded): ComparisonOu
   return { result, trials: records.trials }
 }
 
-function read(text: string): { plan: Plan; comparison: PlanComparison; warnings: string[] } {
+function read(text: string): { plan: Plan; comparison: PlanComparison; warnings: Text[] } {
   const { plan, comparison, problems } = parsePlan(text, Infinity, systemsFrom(homedir()))
   const error = problems.find(({ severity }) => severity === 'error')
   if (!plan)

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { storeToRefs } from 'pinia'
 import { computed, onMounted, watch } from 'vue'
+import { translated } from '@shared/languages/translated'
 import { fewestTrials, TRIALS_MAX } from '@shared/plan/comparison'
 import { describeConfigurations } from '@shared/result/configurations'
 import { documentFormatNames } from '@shared/result/formats'
@@ -183,7 +184,9 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
               : t('compare.cost', { time: duration(comparison.forecast.durationMs) })
           }}</span>
         </p>
-        <p v-for="warning in comparison.forecast?.warnings" :key="warning" class="soft small">{{ warning }}</p>
+        <p v-for="warning in comparison.forecast?.warnings" :key="String(warning)" class="soft small">
+          {{ translated(warning) }}
+        </p>
       </PanelBox>
       <PanelBox
         :title="t(comparison.isMeasuring ? 'compare.measured' : 'compare.forecast')"

@@ -9,7 +9,7 @@ import { doctor } from '../../stores/lists'
 <template>
   <NoticeBar :title="t(doctor.isMissingSomething ? 'home.doctorTitle.missing' : 'home.doctorTitle.busy')">
     <dl class="facts">
-      <template v-for="check in doctor.problems" :key="check.name">
+      <template v-for="check in doctor.problems" :key="String(check.name)">
         <dt>{{ translated(check.name) }}</dt>
         <dd>
           <span class="soft">{{

@@ -38,7 +38,7 @@ function nameOf(one: Scope): string {
 /** The first objective decides which requests are good. */
 const good = computed(() => {
   const withinMs = planner.valid?.plan.slos[0]?.good.withinMs ?? null
-  return meaning.value?.help.includes('good request') && withinMs !== null
+  return String(meaning.value?.help).includes('good request') && withinMs !== null
     ? t('plans.good', { time: duration(withinMs) })
     : ''
 })

@@ -1,7 +1,7 @@
 /** The texts about the causes that the diagnosis knows: their names, and their remedies. */
-import { ROUND_TRIPS_MIN } from '../../plan/base-network'
+import { ROUND_TRIPS_MIN } from '../../plan/round-trips'
 import type { Cause, Finding } from '../../run/diagnosis'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 
 export const causeNames: Record<Cause, string> = {
   'disk-full': 'Disk full',

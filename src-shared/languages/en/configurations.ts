@@ -1,6 +1,6 @@
 /** The texts of comparisons of configurations. */
-import { NOISE } from '../../run/comparison'
-import { listed, plural } from '../../result/grammar'
+import { NOISE } from '../../run/noise'
+import { listed, plural } from './grammar'
 
 const notRecommended = (names: string[]): string =>
   `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not recommended`

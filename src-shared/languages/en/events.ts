@@ -1,6 +1,6 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
 import type { FaultStage, Role } from '../../run/event'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 
 /** Members after a change. `learners` is empty or a list of names. */
 interface Members {

@@ -1,6 +1,6 @@
 /** The texts of gates. */
 import type { GateAnswer } from '../../run/gate'
-import { listed, plural } from '../../result/grammar'
+import { listed, plural } from './grammar'
 
 export const gates = {
   headline: { passed: 'PASSED', failed: 'FAILED', open: 'NO ANSWER' } satisfies Record<GateAnswer, string>,

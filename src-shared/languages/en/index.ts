@@ -5,6 +5,9 @@ import { debriefs } from './debriefs'
 import { events } from './events'
 import { film } from './film'
 import { gates } from './gates'
+import { grammar } from './grammar'
+import { numbers } from './numbers'
+import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
 import { window } from './window'
@@ -15,13 +18,16 @@ const shipped = messages
 
 export const texts = {
   causeNames,
-  remedies,
   configurations,
   debriefs,
   events,
   film,
   gates,
+  grammar,
   messages,
+  numbers,
+  reading,
+  remedies,
   repeats,
   results,
   shipped,

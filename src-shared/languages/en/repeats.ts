@@ -1,6 +1,6 @@
 /** The texts of repeats. */
 import type { Tally } from '../../run/report'
-import { listed, plural } from '../../result/grammar'
+import { listed, plural } from './grammar'
 import { results } from './results'
 
 const openRuns = (n: number): string => (n === 0 ? '' : ` ${n === 1 ? 'One run has' : `${n} runs have`} no verdict.`)

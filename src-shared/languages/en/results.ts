@@ -3,7 +3,7 @@ import type { SymptomKind } from '../../run/diagnosis'
 import type { FaultStage, Phase } from '../../run/event'
 import type { GateName } from '../../run/fidelity'
 import type { NodeState } from '../../run/report'
-import { listed, plural } from '../../result/grammar'
+import { listed, plural } from './grammar'
 import { causeNames, remedies } from './causes'
 
 export const results = {

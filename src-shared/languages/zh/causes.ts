@@ -1,8 +1,8 @@
 /** The texts about the causes that the diagnosis knows: their names, and their remedies. */
 import type * as en from '../en/causes'
-import { ROUND_TRIPS_MIN } from '../../plan/base-network'
+import { ROUND_TRIPS_MIN } from '../../plan/round-trips'
 import type { Finding } from '../../run/diagnosis'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 
 export const causeNames: typeof en.causeNames = {
   'disk-full': '磁盘写满',

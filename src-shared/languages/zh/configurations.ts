@@ -1,7 +1,7 @@
 /** The texts of comparisons of configurations. */
 import type * as en from '../en/configurations'
-import { listed } from '../../result/grammar'
-import { NOISE } from '../../run/comparison'
+import { listed } from './grammar'
+import { NOISE } from '../../run/noise'
 
 const notRecommended = (names: string[]): string => `不建议用 ${listed(names)}`
 

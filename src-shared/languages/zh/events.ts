@@ -1,6 +1,6 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
 import type * as en from '../en/events'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 
 interface Members {
   voters: readonly string[]

@@ -1,6 +1,6 @@
 /** The texts of gates. */
 import type * as en from '../en/gates'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 
 const named = (titles: readonly string[]): string => listed(titles.map((title) => `“${title}”`))
 

@@ -1,6 +1,6 @@
 /** The texts of repeats. */
 import type * as en from '../en/repeats'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 import { results } from './results'
 
 export const repeats: typeof en.repeats = {

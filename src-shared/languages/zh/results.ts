@@ -1,6 +1,6 @@
 /** The texts of results, in the order of the sections that use them. */
 import type * as en from '../en/results'
-import { listed } from '../../result/grammar'
+import { listed } from './grammar'
 import { causeNames, remedies } from './causes'
 
 const ends: Record<string, string> = {

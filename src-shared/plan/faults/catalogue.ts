@@ -1,4 +1,5 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
+import type { Text } from '../../languages/text'
 import type { Field } from '../field'
 import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
@@ -6,7 +7,7 @@ import { type Fault, faultKinds } from './index'
 export interface CatalogueParameter {
   name: string
   kind: Field<unknown>['kind']
-  help: string
+  help: Text
   /** the default in the notation of plans; '' = optional, without a default; null = required */
   initial: string | null
   /** smallest and largest value in the notation of plans; null = no limit */
@@ -19,9 +20,9 @@ export interface CatalogueParameter {
 export interface CatalogueFault {
   fault: string
   family: FaultFamily
-  help: string
-  everyday: readonly string[]
-  caution: string | null
+  help: Text
+  everyday: readonly Text[]
+  caution: Text | null
   targets: Fault['targets']
   parameters: CatalogueParameter[]
   /** a valid entry of a timeline */
@@ -73,6 +74,6 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
 
 /** Returns the value after `e.g.` in the help text, else the first accepted word, else the smallest value. */
 function valueFor({ name, help, options, least }: CatalogueParameter): string {
-  const named = new RegExp(String.raw`e\.g\. (?:${name}: )?([^\s,;]+)`).exec(help)?.[1]
+  const named = new RegExp(String.raw`e\.g\. (?:${name}: )?([^\s,;]+)`).exec(String(help))?.[1]
   return named ?? options[0] ?? least ?? 'n1'
 }

@@ -95,7 +95,7 @@ const kindsByName = new Map([
   ...faultKinds
     .toReversed()
     .flatMap(({ kind, alsoCalled, everyday }) =>
-      [...everyday, ...alsoCalled].map((name): [string, FaultKind] => [dashed(name), kind]),
+      [...everyday, ...alsoCalled].map((name): [string, FaultKind] => [dashed(String(name)), kind]),
     ),
   ...faultKinds.map(({ kind }): [string, FaultKind] => [kind, kind]),
 ])

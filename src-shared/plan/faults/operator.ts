@@ -2,6 +2,7 @@
  * Actions of an operator: leadership transfers, snapshots and changes of the membership. They stay in effect when the
  * fault ends.
  */
+import type { Text } from '../../languages/text'
 import { factor, flag, integer, optional, text } from '../field'
 import { nearestNode } from '../nearest'
 import type { PlanNode } from '../plan'
@@ -288,12 +289,12 @@ export function replaceInTurn(scene: Pick<Scene, 'drawn' | 'system'>): Call[] {
 const awaitState = (node: string, state: AwaitedState): Call => ({ method: 'AWAIT', path: node, body: state })
 
 /** A parameter that names a node by its id, not by a role. */
-function nodeId(help: string) {
+function nodeId(help: Text) {
   return text({ help, maxLength: 100, pattern: /^[A-Za-z][A-Za-z0-9_]{0,15}$/, like: 'the id of a node' })
 }
 
 /** As `nodeId`, or `follower#2`. */
-function nodeOrFollower(help: string) {
+function nodeOrFollower(help: Text) {
   return text({
     help,
     maxLength: 100,

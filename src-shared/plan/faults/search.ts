@@ -75,7 +75,9 @@ function matches(words: readonly string[]): CatalogueFault[] {
   const ranked = ALL.map((fault) => {
     const { help, family, everyday } = fault
     const names = [fault.fault, ...everyday, ...faultOf(fault.fault).alsoCalled].map((name) =>
-      name.toLowerCase().split(/[\s_-]+/),
+      String(name)
+        .toLowerCase()
+        .split(/[\s_-]+/),
     )
     const has = (known: readonly string[]) => words.every((word) => known.some((one) => isForm(word, one)))
     const isName = names.some((name) => has(name) && name.length === words.length)
@@ -85,7 +87,7 @@ function matches(words: readonly string[]): CatalogueFault[] {
         ? 1
         : has(names.flat())
           ? 2
-          : has([...names.flat(), family, ...help.toLowerCase().split(/\W+/)])
+          : has([...names.flat(), family, ...String(help).toLowerCase().split(/\W+/)])
             ? 3
             : null
     return { fault, rank }

@@ -2,6 +2,7 @@
  * Values of a plan with their limits, defaults and help. The types in `plan.ts` and `client.ts` follow from these
  * fields; other fields are beside their readers.
  */
+import type { Text } from '../../languages/text'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../field'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../retries'
 
@@ -225,7 +226,7 @@ export const alertFields = {
 
 // `drill`
 
-const sentence = (help: string) => text({ help, maxLength: 1_000 })
+const sentence = (help: Text) => text({ help, maxLength: 1_000 })
 
 export const drillFields = {
   // the only name that a trainee sees before the debrief

@@ -1,5 +1,6 @@
 /** Reads `phases`, `timeline` and `monkey`: how long each phase lasts, and which faults begin when. */
 import { isSeq, type Node } from 'yaml'
+import type { Text } from '../../languages/text'
 import { parseStart } from '../condition'
 import type { Fault } from '../faults'
 import { BASE_TOXIC } from '../faults/proxy-calls'
@@ -210,7 +211,7 @@ export function readMonkey(plan: PlanMap, parts: Parts): Monkey | null {
 
 /** A duration, or a range with the shortest and the longest. */
 function span(of: {
-  help: string
+  help: Text
   min: number
   initial: [number, number]
 }): Field<[number, number]> & { initial: [number, number] } {

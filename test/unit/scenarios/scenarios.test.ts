@@ -1,7 +1,8 @@
 /** The bundled scenarios are complete, free of problems and short enough. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { averageRoundTripMs, ROUND_TRIPS_MIN } from '@shared/plan/base-network'
+import { averageRoundTripMs } from '@shared/plan/base-network'
+import { ROUND_TRIPS_MIN } from '@shared/plan/round-trips'
 import { faultKinds } from '@shared/plan/faults'
 import { votersOf } from '@shared/plan/outage'
 import { parsePlan } from '@shared/plan/parse'

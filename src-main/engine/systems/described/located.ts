@@ -164,7 +164,7 @@ function missingProgram(reference: string): SystemEntry['missing'] {
     programsOf(reference)
     return null
   } catch (error) {
-    if (error instanceof FaultlineError) return { message: error.message, remedy: error.remedy }
+    if (error instanceof FaultlineError) return { message: error.text, remedy: error.remedy }
     throw error
   }
 }

@@ -1,0 +1,19 @@
+/** The ways to put texts together. */
+import type * as en from '../en/grammar'
+import { listsIn } from '../lists'
+
+export const listed = listsIn('zh')
+
+export const grammar: typeof en.grammar = {
+  and: (texts) => listed(texts),
+  or: (texts) => listed(texts, 'or'),
+  series: (texts) => texts.join('、'),
+  clauses: (texts) => texts.join('，'),
+  separate: (texts) => texts.join('；'),
+  sentences: (texts) =>
+    texts.reduce((all, next) => (all === '' || /[。！？]$/.test(all) ? all + next : `${all} ${next}`), ''),
+  lines: (texts) => texts.join('\n'),
+  labelled: (name, text) => `${name}：${text}`,
+  noted: (text, note) => `${text}（${note}）`,
+  verbatim: (text) => text,
+}
