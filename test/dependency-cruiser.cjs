@@ -150,7 +150,7 @@ module.exports = {
       'shared-uses-pure-libraries',
       'src-shared uses only libraries without side effects',
       { path: '^src-shared/' },
-      { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js)/' },
+      { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js|shlex)/' },
     ),
     forbid(
       'core-without-libraries',

@@ -13,7 +13,7 @@ settings:
   prepare: 0s                     # how long a replica loads data after its start
 values:
   # HAProxy knows all replicas from the start, and uses each one as soon as its health check succeeds.
-  servers: { others: "  server ${id} ${http.public} maxconn ${maxconn} check inter ${checkEvery} fall ${fall} rise 1", join: "\n" }
+  servers: { others: "  server ${id} ${http.public} maxconn ${maxconn} check inter ${checkEvery.ms}ms fall ${fall} rise 1", join: "\n" }
 files:
   haproxy.cfg:
     lb: |

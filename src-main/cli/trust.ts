@@ -7,7 +7,7 @@ import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
-import type { SettingValue } from '@shared/system/settings'
+import type { SettingTexts } from '@shared/system/settings'
 import { visible } from '@shared/visible'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
@@ -34,7 +34,7 @@ export async function trustedDescription(
   isAccepted: boolean,
   use: SystemUse,
   nameOf: (setting: string) => string,
-): Promise<{ description: Description; home: string; settings: Record<string, SettingValue> }> {
+): Promise<{ description: Description; home: string; settings: SettingTexts }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseDescription(text)

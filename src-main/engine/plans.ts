@@ -222,7 +222,8 @@ export function readSystem(reference: string, folder: string): SystemFile {
   try {
     const text = readTextFile(file)
     const { description, problems } = parseDescription(text)
-    if (description) return { file, text, found: { description } }
+    const warnings = problems.map(({ line, message }) => `${reference}, line ${line}: ${message}`)
+    if (description) return { file, text, found: { description, warnings } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
     const problem = `${reference} has an error in line ${first!.line}, column ${first!.column}: ${first!.message}${more.length === 0 ? '' : ` (and ${more.length} more; \`faultline system try ${reference}\` lists them)`}`
     return { file, text: '', found: { problem, suggestion: null } }

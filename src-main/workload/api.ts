@@ -20,6 +20,8 @@ export interface ServiceApi {
   isServedByAll: boolean
   /** whether a write that is sent again with the same client id and number takes effect only once */
   hasSessions: boolean
+  /** Returns the api for one node, if requests or answers differ between nodes. */
+  of?(node: string): ServiceApi | undefined
 }
 
 /**

@@ -58,6 +58,7 @@ export function createClient(
   const connections = new TextConnections()
   const pools = nodes.map(() => new ConnectionPool(pool))
   const ids = nodes.map(({ id }) => id)
+  const apis = ids.map((id) => api.of?.(id) ?? api)
   const known = settings.followLeader ? createKnownLeader(ids) : null
   const beliefs = known ? [known] : api.isServedByAll ? spreadOver(nodes) : [createLeaderBelief(ids)]
   /** by node: when the newest request that it has served began. A node may serve reads and no writes */
@@ -72,10 +73,10 @@ export function createClient(
     request: ClientRequest,
     { sender = 0, skip = 0, isLocal = false, deadlineNs: latestNs = Infinity, signal }: AttemptOptions = {},
   ): Promise<Settled> {
-    const exchange = api.exchangeOf(request, isLocal, signal)
     const belief = beliefs[sender]!
     const served = request.op === 'get' ? servedNs.reads : servedNs.writes
     let target = (belief.current() + skip) % nodes.length
+    const exchange = apis[target]!.exchangeOf(request, isLocal, signal) // nodes with their own requests don't redirect
     let last = await sendToNode(target, exchange, latestNs)
     const { begunNs, startNs } = last
     const deadlineNs = Math.min(startNs + readTimeoutMs * 1e6, latestNs)
@@ -92,7 +93,7 @@ export function createClient(
       attempts++
       if (last.kind === 'answer') node = nodes[target]!.id
     }
-    const verdict = api.verdictOf(request.op, last, request)
+    const verdict = apis[target]!.verdictOf(request.op, last, request)
     if (verdict.outcome === 'ok' && !isLocal) served[target] = Math.max(served[target]!, last.begunNs)
     return { ...verdict, begunNs, startNs, settledNs: last.endNs, node, attempts }
   }
@@ -150,7 +151,7 @@ export function createClient(
    * @returns the node to ask next within this attempt; null if the attempt ends here
    */
   function redirectTarget(belief: LeaderBelief, asked: number, last: Attempt, newestServedNs: number): number | null {
-    const redirect = api.redirectOf(last)
+    const redirect = apis[asked]!.redirectOf(last)
     if (redirect === null) return null
     if (redirect !== 'elsewhere') return belief.named(asked, redirect.leader, redirect.term)
     if (newestServedNs <= last.begunNs) belief.failed(asked)

@@ -2,6 +2,7 @@
  * A described system, as a client uses it. Patterns are matched against `STATUS BODY` for HTTP, else against the text
  * that arrived.
  */
+import type { NodeRequests } from '@shared/system/client'
 import type { ClientRequests } from '@shared/system/description'
 import { filledHeaders, literally } from '@shared/system/placeholders'
 import { hasNodeFailed, lostVerdict, type ServiceApi, unansweredOutcome } from './api'
@@ -18,7 +19,12 @@ const NO_REQUEST: Values = { key: '', value: null }
 const textOf = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
   status === 0 ? body : `${status} ${body}`
 
-export function describedApi({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): ServiceApi {
+export function describedApi({ byNode = {}, ...requests }: Omit<NodeRequests, 'kind'>): ServiceApi {
+  const apis = new Map(Object.entries(byNode).map(([node, own]) => [node, apiOf(own)]))
+  return { ...apiOf(requests), of: (node) => apis.get(node) }
+}
+
+function apiOf({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): ServiceApi {
   const [stored, found, absent] = [write.ok, read?.ok ?? null, read?.absent ?? null].map(matcherOf)
   const away = elsewhere === null ? null : new RegExp(elsewhere, 's')
 

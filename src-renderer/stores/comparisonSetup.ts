@@ -3,7 +3,7 @@
  * differs.
  */
 import type { Description } from '@shared/system/description'
-import { fieldOf } from '@shared/system/settings'
+import { likeDefault } from '@shared/system/settings'
 import { asYaml } from '@shared/plan/edit'
 
 /** How a value is edited: a range of times, a time in ms with the slider's limits and steps, or one of a few words. */
@@ -61,12 +61,7 @@ const DIFFERENCE_MS = 500
 
 /** The paths of the settings that a description has, with their defaults. */
 export const settingsOf = ({ settings }: Description): Map<string, string> =>
-  new Map(
-    Object.entries(settings).map(([name, setting]) => [
-      SETTINGS + name,
-      fieldOf(name, setting).format(setting.initial),
-    ]),
-  )
+  new Map(Object.entries(settings).map(([name, setting]) => [SETTINGS + name, setting.text]))
 
 /** How a comparison of a described system begins: with two values of its first setting. */
 export function describedSetup(system: string, description: Description): Setup {
@@ -75,7 +70,7 @@ export function describedSetup(system: string, description: Description): Setup 
   const other = !setting
     ? ''
     : typeof setting[1].initial === 'number'
-      ? fieldOf(...setting).format(2 * setting[1].initial || 1)
+      ? likeDefault(setting[1], 2 * setting[1].initial || 1)
       : String(setting[1].options[1] ?? !setting[1].initial)
   return {
     paths: [first?.[0] ?? ''],

@@ -43,6 +43,7 @@ export class Source {
   /** every value that was looked for, present or not */
   readonly values = new Map<string, ValueHelp>()
   readonly #places = new Map<string, number>()
+  readonly #unknown = new Set<string>()
   readonly #document: Document
   readonly #lines: LineCounter
   /** in the order of the text; null = there is no such anchor before the alias */
@@ -99,8 +100,14 @@ export class Source {
     this.#add('warning', path, message, suggestion, null, more)
   }
 
+  /** Skips the checks that depend on a value, because an error elsewhere leaves it unknown. */
+  leaveUnknown(path: string): void {
+    this.#unknown.add(path)
+  }
+
   /** Whether there is an error at this path or below it. Checks that depend on the value are skipped then. */
   isBroken(path: string): boolean {
+    if (this.#unknown.has(path)) return true
     return this.problems.some(
       (problem) =>
         problem.severity === 'error' &&

@@ -2,7 +2,12 @@
 import type { Ask, ClientProgram, ClientRequests } from './description'
 import { fill, filledHeaders, literally, type Scene } from './placeholders'
 
-export type DescribedClient = ClientRequests | StartableProgram
+export type DescribedClient = NodeRequests | StartableProgram
+
+/** The requests to each node. Those beside `byNode` are for a node that it doesn't name. */
+export interface NodeRequests extends ClientRequests {
+  byNode?: Record<string, ClientRequests>
+}
 
 /** A client program that was found on this computer. */
 export interface StartableProgram extends Pick<ClientProgram, 'kind' | 'copies' | 'atOnce'> {
@@ -15,12 +20,16 @@ export interface StartableProgram extends Pick<ClientProgram, 'kind' | 'copies' 
 /** They stay in the text, because each request has its own. */
 const LATER = { key: '${key}', value: '${value}' }
 
-export function requestsOf({ kind, write, read, elsewhere }: ClientRequests, scene: Scene): ClientRequests {
-  const filled = (text: string): string => fill(text, scene, scene.places[0]!.id, LATER)
+/** Returns the requests with the placeholders of the node that is asked, as `system try` sends them. */
+export function requestsOf(requests: ClientRequests, scene: Scene): NodeRequests {
+  const byNode = scene.places.map(({ id }) => [id, requestsTo(id, requests, scene)] as const)
+  return { ...byNode[0]![1], byNode: Object.fromEntries(byNode) }
+}
+
+function requestsTo(node: string, { kind, write, read, elsewhere }: ClientRequests, scene: Scene): ClientRequests {
+  const filled = (text: string): string => fill(text, scene, node, LATER)
   const pattern = (text: string): string =>
-    fill(text, scene, scene.places[0]!.id, LATER, (part) =>
-      Object.values(LATER).includes(part) ? part : literally(part),
-    )
+    fill(text, scene, node, LATER, (part) => (Object.values(LATER).includes(part) ? part : literally(part)))
   const optional = (text: string | null): string | null => (text === null ? null : pattern(text))
   const askOf = (ask: Ask): Ask =>
     ask.kind === 'http'

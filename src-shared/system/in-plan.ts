@@ -8,11 +8,12 @@ import type { Plan } from '../plan/plan'
 import { writtenText } from '../plan/source'
 import { readYaml } from '../plan/yaml'
 import type { Description } from './description'
-import { fieldOf } from './settings'
+import { fieldOf, type SettingTexts, textOf } from './settings'
 
 /** Finds a description by its name or path. Null = it can't be looked up here, so what depends on it isn't checked. */
 export type Systems = (reference: string) => FoundSystem | null
-export type FoundSystem = { description: Description } | { problem: string; suggestion: string | null }
+export type FoundSystem =
+  { description: Description; warnings?: string[] } | { problem: string; suggestion: string | null }
 
 let inWindow: Systems = () => null
 
@@ -36,21 +37,29 @@ export function descriptionFor(
 }
 
 /**
- * Returns the settings of a plan as texts. With the description at hand, every setting has its value in the same form,
- * so that equal configurations have equal texts.
+ * Returns the settings of a plan as texts. A value that reaches a program with its unit stays as it was typed. With the
+ * description at hand, all others have one form, so that equal configurations have equal texts.
  */
-export function readSettings(cluster: PlanMap, found: FoundSystem | null): Record<string, string> {
+export function readSettings(cluster: PlanMap, found: FoundSystem | null): SettingTexts {
   if (found && 'description' in found) {
     const { settings } = found.description
+    for (const warning of found.warnings ?? []) cluster.source.warn(cluster.at('system'), warning)
     const map = cluster.map('settings', { known: Object.keys(settings) })
+    const texts = JSON.stringify(found.description)
     return Object.fromEntries(
       Object.entries(settings).map(([name, setting]) => {
         const field = fieldOf(name, setting)
-        return [name, field.format(map.readOr(name, field))]
+        const value = map.readOr(name, field)
+        if (!new RegExp(String.raw`\$\{(?:[^{}]*\.)?${name}\}`).test(texts)) return [name, field.format(value)]
+        const written = map.source.isBroken(map.at(name)) ? null : writtenText(map.node(name))
+        return [name, written === null ? setting.text : textOf(setting, written, value)]
       }),
     )
   }
-  if (found) cluster.source.error(cluster.at('system'), found.problem, found.suggestion, cluster.node('system'))
+  if (found) {
+    cluster.source.error(cluster.at('system'), found.problem, found.suggestion, cluster.node('system'))
+    cluster.source.leaveUnknown(cluster.at('nodes')) // the description names them
+  }
   const map = cluster.openMap('settings')
   return Object.fromEntries((map?.keys ?? []).map((name) => [name, writtenText(map!.node(name)) ?? '']))
 }

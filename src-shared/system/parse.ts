@@ -11,7 +11,7 @@ import { knownNames } from './placeholders'
 import { readClient, readReady, readStatus } from './requests'
 import { readRules } from './rules'
 import { settingFrom } from './settings'
-import { type Names, readText } from './texts'
+import { type Names, readCommand, readText } from './texts'
 
 const FORMAT: Format = {
   key: 'system',
@@ -70,7 +70,7 @@ function readDescription(root: PlanMap): Description {
   const base = { ports, settings, values: {} }
   const values = readValues(root, { source, nodes, known: knownNames(base) })
   const names: Names = { source, nodes, known: knownNames({ ...base, values }) }
-  const run = readTexts(root, 'run', names)
+  const run = readTexts(root, 'run', names, readCommand)
   if (!root.has('run'))
     missing(root, 'run', 'the command of each process of a node', 'run: { server: "./server --port ${http.port}" }')
   else if (Object.keys(run).length === 0)
@@ -203,18 +203,20 @@ function readJoined(path: string, node: Node, names: Names): Value {
   }
 }
 
-function readTexts(root: PlanMap, key: string, names: Names): Record<string, ByNode> {
+function readTexts(root: PlanMap, key: string, names: Names, read = readText): Record<string, ByNode> {
   const map = root.openMap(key)
-  return Object.fromEntries((map?.keys ?? []).map((name) => [name, readByNode(map!.at(name), map!.node(name), names)]))
+  return Object.fromEntries(
+    (map?.keys ?? []).map((name) => [name, readByNode(map!.at(name), map!.node(name), names, read)]),
+  )
 }
 
 /** Reads one text for all nodes, or a map such as `{ lb: TEXT, else: TEXT }`. */
-function readByNode(path: string, node: Node | null, names: Names): ByNode {
-  if (!isMap(node)) return { own: {}, others: readText(path, node, names) }
+function readByNode(path: string, node: Node | null, names: Names, read = readText): ByNode {
+  if (!isMap(node)) return { own: {}, others: read(path, node, names) }
   const map = openMap(names.source, path, node, { known: [...names.nodes, 'else'] })!
-  const own = map.keys.filter((id) => id !== 'else').map((id) => [id, readText(map.at(id), map.node(id), names)])
+  const own = map.keys.filter((id) => id !== 'else').map((id) => [id, read(map.at(id), map.node(id), names)])
   return {
     own: Object.fromEntries(own),
-    others: map.has('else') ? readText(map.at('else'), map.node('else'), names) : null,
+    others: map.has('else') ? read(map.at('else'), map.node('else'), names) : null,
   }
 }

@@ -1,10 +1,9 @@
 /** Placeholders in the texts of a description: `${http}`, `${n1.http.port}`, `${timeout.ms}`. */
 import { FaultlineError } from '../failure'
-import { formatDuration, formatSize } from '../plan/units'
 import { type ByNode, type Description, textFor } from './description'
-import type { SettingValue } from './settings'
+import { type SettingTexts, settingValue } from './settings'
 
-const PLACEHOLDER = /\$\{([^{}]*)\}/g
+export const PLACEHOLDER = /\$\{([^{}]*)\}/g
 /** Values can contain each other, so a short description can have a text of any length. */
 const FILLED_CHARS_MAX = 16 * 1024 * 1024
 const TOO_LONG = 'A text of the description is longer than 16 MiB when it is filled in.'
@@ -24,7 +23,7 @@ export interface Scene {
   /** the folder of the description's file */
   home: string
   places: readonly Place[]
-  settings: Record<string, SettingValue>
+  settings: SettingTexts
   /**
    * Set while the nodes have no folders and ports yet, whose placeholders then stay. `own`: so do the node's id and
    * number, which makes the texts of most nodes equal. `other`: the text is filled in for another node.
@@ -56,13 +55,13 @@ export function fill(
   scene: Scene,
   node: string,
   request: Record<string, string> = {},
-  change: (value: string) => string = (value) => value,
+  change: (value: string, name: string) => string = (value) => value,
 ): string {
   let length = 0
   return text.replace(PLACEHOLDER, (_, name: string) => {
-    const value = change(Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node))
+    const value = Object.hasOwn(request, name) ? request[name]! : valueOf(name, scene, node)
     length += value.length
-    if (length <= FILLED_CHARS_MAX) return value
+    if (length <= FILLED_CHARS_MAX) return change(value, name)
     throw new FaultlineError('usage', TOO_LONG)
   })
 }
@@ -84,20 +83,6 @@ export function textOf(by: ByNode, scene: Scene, node: string): string | null {
   return text === null ? null : fill(text, scene, node)
 }
 
-/** Returns the words of a command as they are written, with quotes and placeholders. */
-export const wordsOf = (text: string): string[] => text.match(/(?:"[^"]*"|'[^']*'|\$\{[^}]*\}|[^\s"'])+/g) ?? []
-
-/**
- * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
- * an argument. A word without quotes that is empty afterwards is left out.
- */
-export function commandOf(text: string, scene: Scene, node: string): string[] {
-  return wordsOf(text).flatMap((word) => {
-    const filled = fill(word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'), scene, node)
-    return filled === '' && !/["']/.test(word) ? [] : [filled]
-  })
-}
-
 function valueOf(name: string, scene: Scene, node: string): string {
   const { description, home, places, settings, beforeStart } = scene
   const ofOthers: Scene = beforeStart ? { ...scene, beforeStart: 'other' } : scene
@@ -113,10 +98,9 @@ function valueOf(name: string, scene: Scene, node: string): string {
   }
   const setting = description.settings[head]
   if (setting) {
-    const value = settings[head]!
-    if (setting.kind === 'duration' && rest.length === 0) return formatDuration(value as number)
-    if (setting.kind === 'size' && rest.length === 0) return formatSize(value as number)
-    return String(rest[0] === 's' ? (value as number) / 1_000 : value)
+    if (rest.length === 0) return settings[head]!
+    const amount = settingValue(head, setting, settings[head]) as number
+    return String(rest[0] === 's' ? amount / 1_000 : amount)
   }
   const value = description.values[head]
   if (value?.kind === 'by-node') return textOf(value, scene, node) ?? ''

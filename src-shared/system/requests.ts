@@ -6,7 +6,7 @@ import type { PlanMap } from '../plan/map'
 import { writtenText } from '../plan/source'
 import type { Ask, Client, ClientRequests, Pattern, ReadyCheck, Status } from './description'
 import { namesIn } from './placeholders'
-import { type Names, readText } from './texts'
+import { type Names, readCommand, readText } from './texts'
 
 const ASK_KEYS = ['port', 'http', 'headers', 'body', 'send']
 const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)$/
@@ -69,7 +69,7 @@ export function readClient(root: PlanMap, names: Names, ports: readonly string[]
     const requests = readRequests(root, client, names, ports, port)
     return { node, port: requests.write.ask.port, ...requests }
   }
-  const command = readText(client.at('program'), client.node('program'), names)
+  const command = readCommand(client.at('program'), client.node('program'), names)
   if (command.trim() === '')
     names.source.error(
       client.at('program'),

@@ -74,13 +74,13 @@ export function readRules(root: PlanMap, settings: Readonly<Record<string, Setti
       return []
     }
     if (comparison === undefined || more.length > 0)
-      return refuse(`${described(at)} is not one comparison`, 'nodes >= 3')
+      return refuse(`${described(at)} is not one comparison with ${Object.keys(comparisons).join(', ')}`, 'nodes >= 3')
 
     const sides = [left, right].map((side) => side.split('+').map((term) => termOf(term.trim(), kinds)))
     const unknown = sides.flat().find(({ kind }) => kind === null)
     if (unknown)
       return refuse(
-        `"${unknown.name}" is neither an amount nor a setting with numbers`,
+        `"${unknown.name}" is neither an amount nor a setting with numbers. Each side is a sum (+) of these, which a number can multiply (2 * ttl)`,
         nearestWord(
           unknown.name!,
           [...kinds.keys()].filter((name) => name !== unknown.name),

@@ -3,7 +3,7 @@
  * free texts: a plan can only choose among values that the description allows, so it can't put anything else into a
  * command.
  */
-import { isScalar, isSeq, type Node, parseDocument } from 'yaml'
+import { isScalar, isSeq, type Node, parseDocument, Scalar } from 'yaml'
 import { choice, described, duration, type Field, flag, integer, size } from '../plan/field'
 import { anyOf } from '../plan/nearest'
 import { writtenText } from '../plan/source'
@@ -12,12 +12,17 @@ import { parseDuration, parseSize } from '../plan/units'
 export interface Setting {
   kind: 'duration' | 'size' | 'integer' | 'flag' | 'choice'
   initial: SettingValue
+  /** the default as a program gets it */
+  text: string
   /** choice only */
   options: string[]
 }
 
 /** ms, bytes, a number, or a word */
 export type SettingValue = number | boolean | string
+
+/** The value of every setting as a program gets it: `60s` stays `60s`, and `0027` stays `0027`. */
+export type SettingTexts = Record<string, string>
 
 const DAY_MS = 86_400_000
 const TERABYTE = 2 ** 40
@@ -31,15 +36,19 @@ export function settingFrom(
     const options = node.items.map((item) => writtenText(resolve(item)))
     if (options.length < 2 || options.some((option) => option === null))
       return { problem: 'a list of choices has at least two words', suggestion: '[async, sync]' }
-    return { kind: 'choice', initial: options[0]!, options: options as string[] }
+    return { kind: 'choice', initial: options[0]!, text: options[0]!, options: options as string[] }
   }
   const written = writtenText(node)
   if (written === null) return { problem: `${described(node)} is not a default`, suggestion: '5s' }
-  if (isScalar(node) && typeof node.value === 'boolean') return { kind: 'flag', initial: node.value, options: [] }
-  if (/^-?\d+$/.test(written)) return { kind: 'integer', initial: Number(written), options: [] }
+  const typed = (kind: Setting['kind'], initial: SettingValue): Setting => {
+    const setting = { kind, initial, text: '', options: [] }
+    return { ...setting, text: textOf(setting, written, initial) }
+  }
+  if (isScalar(node) && typeof node.value === 'boolean') return typed('flag', node.value)
+  if (/^-?\d+$/.test(written)) return typed('integer', Number(written))
   const [time, bytes] = [parseDuration(written), parseSize(written)]
-  if (time.ok) return { kind: 'duration', initial: time.value, options: [] }
-  if (bytes.ok) return { kind: 'size', initial: bytes.value, options: [] }
+  if (time.ok) return typed('duration', time.value)
+  if (bytes.ok) return typed('size', bytes.value)
   return {
     problem: `${described(node)} is neither a duration, a size, a whole number, true nor false`,
     suggestion: `[${written}, OTHER], to choose from these words`,
@@ -64,19 +73,40 @@ export function fieldOf(
 
 /** Reads the text of a setting's value, as a plan or `--set` has it. */
 export const readSetting = (name: string, setting: Setting, written: string) =>
-  fieldOf(name, setting).read(parseDocument(written).contents as Node | null)
-
-/** Returns the value of every setting. One without a valid text has its default. */
-export function valuesOf(
-  settings: Readonly<Record<string, Setting>>,
-  written: Readonly<Record<string, string>>,
-): Record<string, SettingValue> {
-  return Object.fromEntries(
-    Object.entries(settings).map(([name, setting]) => {
-      const reading = Object.hasOwn(written, name) ? readSetting(name, setting, written[name]!) : null
-      return [name, reading?.ok ? reading.value : setting.initial]
-    }),
+  fieldOf(name, setting).read(
+    setting.options.includes(written) ? new Scalar(written) : (parseDocument(written).contents as Node | null),
   )
+
+/** Returns the value of a setting, or its default without a valid text. */
+export function settingValue(name: string, setting: Setting, written: string | undefined): SettingValue {
+  const reading = written === undefined ? null : readSetting(name, setting, written)
+  return reading?.ok ? reading.value : setting.initial
+}
+
+/** Returns the value of every setting. */
+export const valuesOf = (
+  settings: Readonly<Record<string, Setting>>,
+  written: Readonly<SettingTexts>,
+): Record<string, SettingValue> =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, setting]) => [
+      name,
+      settingValue(name, setting, Object.hasOwn(written, name) ? written[name] : undefined),
+    ]),
+  )
+
+/**
+ * Returns what a program gets for a valid value: the text as it was typed. Blanks and separators are not passed on,
+ * since a script would split the value there: `1 500ms` becomes `1500ms`.
+ */
+export const textOf = (setting: Setting, written: string, value: SettingValue): string =>
+  setting.kind !== 'choice' && /^[-+]?[\p{L}\d.]+$/u.test(written) ? written : fieldOf('', setting).format(value)
+
+/** Writes a value that Faultline proposes in the unit of the default, which the program is known to understand. */
+export function likeDefault(setting: Setting, value: number): string {
+  const [, amount, unit] = /^([\d.]+)(\p{L}+)$/u.exec(setting.text) ?? []
+  const scaled = (value * Number(amount)) / Number(setting.initial)
+  return Number.isInteger(scaled) ? `${scaled}${unit}` : fieldOf('', setting).format(value)
 }
 
 /** A reading that is so many times larger or smaller than the default isn't meant. */

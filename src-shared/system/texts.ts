@@ -3,6 +3,7 @@ import { isScalar, type Node } from 'yaml'
 import { described } from '../plan/field'
 import { nearestWord } from '../plan/nearest'
 import { type Source, writtenText } from '../plan/source'
+import { isComplete, shellSyntaxIn } from './command'
 import { namesIn } from './placeholders'
 
 /** The names that placeholders can have, and the source that gets the problems. */
@@ -39,3 +40,24 @@ export function readText(path: string, node: Node | null, names: Names): string 
   }
   return written
 }
+
+/** Reads a command, and checks its quotes too. */
+export function readCommand(path: string, node: Node | null, names: Names): string {
+  const command = readText(path, node, names)
+  if (command.includes('\0')) names.source.error(path, "a command can't contain the character NUL", null, node)
+  else if (!isComplete(command))
+    names.source.error(
+      path,
+      'the command has a quote that is not closed, or ends with a backslash. Write an apostrophe as in a shell: "Bob\'s"',
+      null,
+      node,
+    )
+  else {
+    const word = shellSyntaxIn(command)
+    if (word !== null) names.source.warn(path, shellSyntaxText(word))
+  }
+  return command
+}
+
+export const shellSyntaxText = (word: string): string =>
+  `no shell runs this command, so the program gets ${word} as an argument. Use sh -c '…' for a shell, or quote the word`

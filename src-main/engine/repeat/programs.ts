@@ -8,7 +8,8 @@ import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, normalize } from 'node:path'
 import { textFor } from '@shared/system/description'
-import { commandOf, fill, type Scene } from '@shared/system/placeholders'
+import { commandOf, isComplete } from '@shared/system/command'
+import { fill, type Scene } from '@shared/system/placeholders'
 import { findPrograms } from '../systems/described/commands'
 import type { DescribedOptions } from '../systems/described/system'
 
@@ -58,7 +59,10 @@ function wordsIn(scene: Scene): string[] {
     [
       ...[run, env, files].flatMap((texts) => Object.values(texts).flatMap((by) => textFor(by, id) ?? [])),
       ...(client.kind === 'program' ? [client.command] : []),
-    ].flatMap((text) => [...commandOf(text, scene, id), ...fill(text, scene, id).split(/[\s"'=:,;()]+/)]),
+    ].flatMap((text) => [
+      ...(isComplete(text) ? commandOf(text, scene, id) : []),
+      ...fill(text, scene, id).split(/[\s"'=:,;()]+/),
+    ]),
   )
 }
 

@@ -73,7 +73,8 @@ export function readBlastRadius(plan: PlanMap, voters: number): Plan['blastRadiu
   const radius = plan.map('blastRadius', { known: ['nodes', 'allowQuorumLoss'] })
   const allowQuorumLoss = radius.readOr('allowQuorumLoss', fields.allowQuorumLoss)
   const initial = allowQuorumLoss ? voters : largestMinority(voters)
-  const field = { ...integer({ help: 'maximum number of voters that are out at once', min: 0, max: voters }), initial }
+  const max = plan.source.isBroken('cluster.nodes') ? Infinity : voters
+  const field = { ...integer({ help: 'maximum number of voters that are out at once', min: 0, max }), initial }
   return { nodes: radius.readOr('nodes', field), allowQuorumLoss }
 }
 

@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import type { Description } from '../../../src-shared/system/description'
 import { parseDescription } from '../../../src-shared/system/parse'
-import { commandOf, fill, patternFor, type Scene } from '../../../src-shared/system/placeholders'
+import { commandOf } from '../../../src-shared/system/command'
+import { fill, patternFor, type Scene } from '../../../src-shared/system/placeholders'
 import { fieldOf } from '../../../src-shared/system/settings'
 
 const valid = `
@@ -33,7 +34,7 @@ function described(text: string): Description {
 const sceneOf = (description: Description): Scene => ({
   description,
   home: '/home/orders',
-  settings: Object.fromEntries(Object.entries(description.settings).map(([name, { initial }]) => [name, initial])),
+  settings: Object.fromEntries(Object.entries(description.settings).map(([name, { text }]) => [name, text])),
   places: description.nodes.map((id, index) => ({
     id,
     dir: `/lab/${id}`,

@@ -77,6 +77,16 @@ it.each([
   expect(errorsOf(`{ system: ${file} }`)).toEqual([error])
 })
 
+it("says nothing about the nodes while their description can't be read", () => {
+  const rest = `blastRadius: { nodes: 6 }
+zones: { links: {} }
+timeline:
+  - { id: a, at: 1s, for: 2s, fault: crash, target: lb }
+  - { id: b, at: 4s, for: 2s, fault: latency, latency: 10ms, target: lb->api }
+`
+  expect(check('{ system: ./broken.yaml }', rest).problems.map(({ path }) => path)).toEqual(['cluster.system'])
+})
+
 it('refuses nodes, targets and requests that the system does not have', () => {
   const crash = 'timeline: [{ id: c, at: 1s, for: 2s, fault: crash, target: leader }]\n'
   expect(errorsOf('{ system: ./ours.yaml, nodes: 4 }')).toEqual([

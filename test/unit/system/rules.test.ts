@@ -35,11 +35,13 @@ it.each([
   expect(check(description, bad).errors).toEqual([`Orders requires ${rule}`])
 })
 
+const SUMS = 'Each side is a sum (+) of these, which a number can multiply (2 * ttl)'
+
 it.each([
-  ['[ttl]', '"ttl" is not one comparison', 'nodes >= 3'],
-  ['[1 < nodes < 5]', '"1 < nodes < 5" is not one comparison', 'nodes >= 3'],
-  ['[tll >= 20s]', '"tll" is neither an amount nor a setting with numbers', 'ttl'],
-  ['[durable == 1]', '"durable" is neither an amount nor a setting with numbers', null],
+  ['[ttl]', '"ttl" is not one comparison with <=, >=, ==, !=, <, >', 'nodes >= 3'],
+  ['[1 < nodes < 5]', '"1 < nodes < 5" is not one comparison with <=, >=, ==, !=, <, >', 'nodes >= 3'],
+  ['[tll >= 20s]', `"tll" is neither an amount nor a setting with numbers. ${SUMS}`, 'ttl'],
+  ['[durable == 1]', `"durable" is neither an amount nor a setting with numbers. ${SUMS}`, null],
   ['[{ is: ttl >= 20 }]', 'the rule mixes durations, sizes and plain numbers', null],
 ])('refuses the rules %s', (rules, message, suggestion) => {
   expect(parseDescription(withRules(rules)).problems).toMatchObject([{ line: 6, message, suggestion }])

@@ -87,8 +87,8 @@ describe('the question shows', () => {
     ],
     [
       'control characters',
-      'run: { "s\\e[8m": "sh -c id \\r\\e[2K ./server" }',
-      ["  s\\x1b[8m: sh -c id \\r'\\x1b[2K' ./server"],
+      'run: { "s\\e[8m": "sh -c id \'\\r\\e[2K\' ./server" }',
+      ["  s\\x1b[8m: sh -c id '\\r\\x1b[2K' ./server"],
     ],
     ['line ends in arguments', 'run: { s: "sh -c \'true\\nrm x\'" }', ["  s: sh -c 'true\\nrm x'"]],
   ])('%s', async (_, more, parts) => {

@@ -4,7 +4,8 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import type { StartableProgram } from '@shared/system/client'
 import { type ByNode, type ClientProgram, type Description, textFor } from '@shared/system/description'
-import { commandOf, type Scene, textOf, wordsOf } from '@shared/system/placeholders'
+import { commandOf, programOf } from '@shared/system/command'
+import { fill, type Scene, textOf } from '@shared/system/placeholders'
 import { TOKEN_ENV } from '../../../janitor/identity'
 import { NODE_ENV } from '../../../janitor/node-finder'
 import { findEtcd, installedEtcd } from '../../../setup/etcd.mjs'
@@ -73,14 +74,13 @@ export function findPrograms(scene: Scene): Map<string, string> {
   const { run, client } = scene.description
   const texts = scene.places.flatMap(({ id }) => Object.values(run).flatMap((by) => textFor(by, id) ?? []))
   const named = Object.keys(scene.description.programs) // a script can start them
+  const commands = [...texts, ...(client.kind === 'program' ? [client.command] : [])]
   const words = new Set(
-    [...named, ...texts, ...(client.kind === 'program' ? [client.command] : [])]
-      .flatMap((text) => wordsOf(text)[0] ?? [])
-      .filter((word) => !word.includes('${dir}')),
+    [...named, ...commands.flatMap((text) => programOf(text) ?? [])].filter((word) => !word.includes('${dir}')),
   ) // the node's folder is still empty
   return new Map(
     [...words]
-      .flatMap((word) => commandOf(word, scene, scene.places[0]!.id))
+      .flatMap((word) => fill(word, scene, scene.places[0]!.id) || [])
       .map((word) => [word, locate(word, scene).program]),
   )
 }

@@ -8,8 +8,8 @@ import { basename } from 'node:path'
 import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { type Ask, type ByNode, type Description, textFor } from '@shared/system/description'
-import { commandOf, fill, type Scene, wordsOf } from '@shared/system/placeholders'
-import { fieldOf } from '@shared/system/settings'
+import { commandOf } from '@shared/system/command'
+import { fill, type Scene } from '@shared/system/placeholders'
 import { visible, visibleLines } from '@shared/visible'
 import { locate } from './commands'
 
@@ -48,9 +48,7 @@ export function disclosureOf(given: Omit<Scene, 'places'>, nodes: readonly strin
         const others = setting.options.filter((option) => option !== settings[name]).map(quoted)
         return {
           name,
-          text: visible(
-            setting.kind === 'choice' ? quoted(`${settings[name]}`) : fieldOf(name, setting).format(settings[name]!),
-          ),
+          text: visible(quoted(settings[name]!)),
           ...(others.length > 0 && { note: `a plan can also choose ${visible(others.join(', '))}` }),
         }
       }),
@@ -98,20 +96,11 @@ function variantsOf<T>(
 
 /** Writes a command as a shell would need it, with the program that really starts. */
 function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: string } {
-  const [program = ''] = commandOf(text, scene, node)
+  const [program = '', ...args] = commandOf(text, scene, node)
   const replacement = replacementOf(program, scene)
-  let [rest, shown, isFirst] = [text, '', true]
-  for (const word of wordsOf(text)) {
-    const gap = rest.slice(0, rest.indexOf(word))
-    rest = rest.slice(gap.length + word.length)
-    const [filled] = commandOf(word, scene, node)
-    if (filled === undefined) continue
-    shown += gap.replace(/[ \n]+/g, ' ') + quoted(isFirst ? (replacement ?? filled) : filled)
-    isFirst = false
-  }
   return {
     program,
-    text: visible(shown.replace(/^ /, '')),
+    text: visible([replacement ?? program, ...args].map(quoted).join(' ')),
     ...(replacement !== null && { note: `${visible(replacement)} runs instead of ${visible(program)}` }),
   }
 }

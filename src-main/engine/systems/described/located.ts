@@ -7,7 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import type { Place } from '@shared/system/placeholders'
-import { readSetting, type SettingValue, valuesOf } from '@shared/system/settings'
+import { readSetting, type SettingTexts, textOf } from '@shared/system/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import type { SystemFactory } from '../../cluster/system'
 import { readSystem, readTextFile, systemPath } from '../../plans'
@@ -85,7 +85,7 @@ export function programsOf(reference: string): string[] {
 const placesOf = (nodes: readonly string[]): Place[] => nodes.map((id) => ({ id, dir: '', ports: {} }))
 
 /**
- * Returns the value of every setting.
+ * Returns the text of every setting.
  *
  * @param written the values that differ from the defaults
  * @param nameOf how a message names a setting
@@ -95,7 +95,8 @@ export function settingsOf(
   { settings }: Description,
   written: Readonly<Record<string, string>>,
   nameOf: (setting: string) => string,
-): Record<string, SettingValue> {
+): SettingTexts {
+  const texts = Object.fromEntries(Object.entries(settings).map(([name, { text }]) => [name, text]))
   for (const [name, value] of Object.entries(written)) {
     const setting = Object.hasOwn(settings, name) ? settings[name] : undefined
     if (!setting) {
@@ -113,8 +114,9 @@ export function settingsOf(
         `${nameOf(name)}: ${reading.message}.`,
         reading.suggestion && `Did you mean ${reading.suggestion}?`,
       )
+    texts[name] = textOf(setting, value, reading.value)
   }
-  return valuesOf(settings, written)
+  return texts
 }
 
 /**

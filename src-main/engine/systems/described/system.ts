@@ -10,7 +10,7 @@ import { FaultlineError } from '@shared/failure'
 import { type DescribedClient, requestsOf } from '@shared/system/client'
 import type { Description } from '@shared/system/description'
 import { fill, patternFor, type Place, type Scene } from '@shared/system/placeholders'
-import type { SettingValue } from '@shared/system/settings'
+import type { SettingTexts } from '@shared/system/settings'
 import type { NodeSample, Role } from '@shared/run/event'
 import type { NodeReport } from '../../../node/protocol'
 import { type Client, createClient } from '../../../workload/client'
@@ -38,7 +38,7 @@ const PROBE = { key: 'faultline-ready', value: 'ready' }
 export interface DescribedOptions {
   description: Description
   home: string
-  settings: Record<string, SettingValue>
+  settings: SettingTexts
 }
 
 export const describedSystem =

@@ -10,7 +10,7 @@ import type { Ask, ClientProgram, Description, Pattern } from '@shared/system/de
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import type { ProgramAnswer } from '@shared/system/program'
 import { brokenRules } from '@shared/system/rules'
-import type { SettingValue } from '@shared/system/settings'
+import { type SettingTexts, valuesOf } from '@shared/system/settings'
 import { ClientPrograms } from '../../../workload/client-programs'
 import { Lab } from '../../lab'
 import type { DataFolder } from '../../processes/paths'
@@ -49,7 +49,7 @@ export interface TrialOptions {
   description: Description
   /** the folder of the description */
   home: string
-  settings: Record<string, SettingValue>
+  settings: SettingTexts
   onStep(step: TrialStep): void
   isAborted(): boolean
 }
@@ -63,7 +63,11 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
       'Use a Linux computer, or a virtual machine with Linux.',
     )
   const { description, settings } = options
-  const [broken] = brokenRules(description, settings, description.nodes.length - description.support.length)
+  const [broken] = brokenRules(
+    description,
+    valuesOf(description.settings, settings),
+    description.nodes.length - description.support.length,
+  )
   if (broken) throw new FaultlineError('usage', `${broken.message}.`)
   const trial = new Trial(options, new Lab(options.data))
   try {

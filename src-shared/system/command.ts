@@ -1,0 +1,60 @@
+/** Splits the commands of a description into words, by the quoting rules of a POSIX shell. No shell runs them. */
+import { quote, split } from 'shlex'
+import { fill, PLACEHOLDER, type Scene } from './placeholders'
+
+/** No argument can contain a NUL, so it marks the place of a value while the command is split. */
+const MARK = /\0(\d+)\0/g
+const SHELL = /(?:^|\/)(?:ba|da|k|z)?sh$/
+const FOLDER = /(?:^|\.)(?:dir|home)$/
+
+/**
+ * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
+ * an argument. A word without quotes that is empty afterwards is left out.
+ */
+export function commandOf(text: string, scene: Scene, node: string): string[] {
+  const values: { name: string; value: string }[] = []
+  const words = wordsOf(
+    fill(text, scene, node, {}, (value, name) => (value === '' ? '' : `\0${values.push({ name, value }) - 1}\0`)),
+  )
+  const scriptAt = SHELL.test(words[0] ?? '') ? words.findIndex((word) => /^-[a-z]*c$/.test(word)) + 1 : 0
+  return words.map((word, at) =>
+    word.replace(MARK, (_, index: string, offset: number) => {
+      const { name, value } = values[Number(index)]!
+      // The shell splits the script of `sh -c` again, and the author can't know whether a folder has blanks.
+      const isBare = at > 0 && at === scriptAt && FOLDER.test(name) && isComplete(word.slice(0, offset))
+      return isBare && !value.startsWith('${') ? quote(value) : value
+    }),
+  )
+}
+
+/** Returns the program of a command as it is written, with its placeholders. */
+export const programOf = (text: string): string | undefined => wordsOf(text)[0]
+
+/** Whether every quote is closed, and no backslash is left over at the end. */
+export function isComplete(text: string): boolean {
+  try {
+    split(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Returns the first word that only a shell would understand, such as `>log`, `&&` or `$HOME`. The program gets it as
+ * an argument.
+ */
+export function shellSyntaxIn(text: string): string | null {
+  const plain = text.replace(PLACEHOLDER, 'x')
+  const found = [...plain.matchAll(/(?<=^|\s)(?:\d?[<>]|[|&;]|\$[A-Z(]|`|~\/)\S*/g)]
+  return found.find(({ index }) => isComplete(plain.slice(0, index)))?.[0] ?? null
+}
+
+/**
+ * Between double quotes, a shell also removes the backslash before `$` and a backtick, which shlex doesn't. It does so
+ * before a second backslash, so that pair stands in for the other two.
+ */
+function wordsOf(text: string): string[] {
+  const marked = text.replace(/\\([\\$`])/g, (pair, char: string) => (char === '\\' ? pair : `\0<\\\\\0${char}`))
+  return split(marked).map((word) => word.replaceAll('\0<\\\\\0', '\\').replaceAll('\0<\\\0', ''))
+}
