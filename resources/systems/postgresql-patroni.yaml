@@ -24,6 +24,7 @@ run:
     --listen-peer-urls http://${etcdPeer} --initial-advertise-peer-urls http://${etcdPeer.public} --initial-cluster ${members}
     --listen-client-urls http://${etcd} --advertise-client-urls http://${etcd.public}
   patroni: sh start.sh
+children: [postgres]              # Patroni starts it. A fault can name all three: process: postgres
 files:
   start.sh: |                     # Debian keeps the programs of PostgreSQL outside of PATH
     if [ "$(id -u)" = 0 ]; then echo "PostgreSQL refuses to run as root. Start Faultline as another user." >&2; exit 1; fi

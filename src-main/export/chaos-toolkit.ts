@@ -154,6 +154,7 @@ function reasonAgainst(
   if (steps.length > STEPS_MAX) return `it has more than ${STEPS_MAX} steps`
   for (const call of [...calls, ...undo]) {
     if (isOnProxy(call)) continue
+    if (call.process !== undefined) return 'it acts on one process of a node'
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method
     if (call.method !== 'SIGNAL' && call.body !== null) return "it acts inside Faultline's own nodes"
     if (!Object.hasOwn(commands, name)) return `target.yaml has no command ${name}`

@@ -3,6 +3,7 @@
  * so that one mistake is reported once.
  */
 import { descriptionFor, type Systems } from '../system/in-plan'
+import { checkProcesses } from '../system/processes'
 import { ruleName, whyBlind } from './alert-rules'
 import { longestRoundTripMs } from './base-network'
 import { checkBlastRadius, excess, worstMoments } from './blast-radius'
@@ -55,6 +56,7 @@ export function checkPlan(
   checkCapacity(plan, entryPaths, source, capacityPerS)
   checkRunLength(plan, source)
   checkSystem(plan, entryPaths, source)
+  checkProcesses(plan, entryPaths, source, descriptionFor(plan, systems))
   if (plan.cluster.system === 'etcd') checkEtcd(plan, entryPaths, source)
   if (plan.cluster.system === 'described') checkDescribed(plan, entryPaths, source, descriptionFor(plan, systems))
 }

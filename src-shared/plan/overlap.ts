@@ -48,6 +48,7 @@ type Times = ReturnType<typeof faultTimes>
 const overlap = (one: Times, two: Times): boolean => one.atMs < two.untilMs && two.atMs < one.untilMs
 
 function clashOf(a: FaultSpec, b: FaultSpec): 'certain' | 'possible' | null {
+  if (a.values.process && b.values.process && a.values.process !== b.values.process) return null
   if (isProcess(a) && isProcess(b)) return revives(a) || revives(b) ? null : nodesClash(a, b)
   const closesBoth = refuses(a) && refuses(b) && a.values.path === b.values.path
   if (!closesBoth) return null

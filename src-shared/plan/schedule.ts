@@ -29,6 +29,8 @@ export interface Call {
   method: (typeof callMethods)[number]
   path: string
   body: unknown
+  /** `SIGNAL`, `STOP` and `START` act only on this process of a described node; absent = on all */
+  process?: string
   /** earliest time since the fault began; absent = directly after the previous call */
   after_ms?: number
   /** minimum time since the previous call ended */
@@ -127,11 +129,11 @@ function momentText({ at_ms, until_ms, when, for_ms }: ScheduledFault): string {
 }
 
 /** Formats a call as one line with its waiting times: `at 2s: POST /proxies/n1-n2/toxics {…}`. */
-export function callText({ method, path, body, after_ms, gap_ms }: Call): string {
+export function callText({ method, path, body, process, after_ms, gap_ms }: Call): string {
   const waits = [
     after_ms === undefined ? '' : `at ${formatDuration(after_ms)}: `,
     gap_ms === undefined ? '' : `${formatDuration(gap_ms)} later: `,
   ]
   const what = body === null || body === undefined ? '' : ` ${JSON.stringify(body)}`
-  return `${waits.join('')}${method} ${path}${what}`
+  return `${waits.join('')}${method} ${path}${process === undefined ? '' : ` (${process})`}${what}`
 }

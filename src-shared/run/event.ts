@@ -111,6 +111,8 @@ export type RunEvent = { atNs: number } & (
       fault: string
       stage: FaultStage
       targets: string[]
+      /** the only process of its targets that it acts on, while their other ones run */
+      process?: string
       /** symbolic name in the schedule (`leader`, `follower#2`) → node, as drawn when the fault began */
       roles?: Record<string, string>
       /**

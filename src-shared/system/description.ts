@@ -26,6 +26,8 @@ export interface Description {
   files: Record<string, ByNode>
   /** the processes of a node by name */
   run: Record<string, ByNode>
+  /** names of programs that these processes start, so that a fault can name them too */
+  children: string[]
   readyWithinMs: number
   ready: ReadyCheck[]
   /** null = no node leads */

@@ -31,6 +31,7 @@ const FORMAT: Format = {
     'env',
     'files',
     'run',
+    'children',
     'readyWithin',
     'ready',
     'status',
@@ -88,6 +89,7 @@ function readDescription(root: PlanMap): Description {
     env: readTexts(root, 'env', names),
     files: readTexts(root, 'files', names),
     run,
+    children: readChildren(root, run),
     readyWithinMs: root.readOr('readyWithin', fields.readyWithin),
     ready: readReady(root, names, ports),
     status: readStatus(root, names, ports),
@@ -136,6 +138,17 @@ function readNames(root: PlanMap, key: string, reserved: readonly string[]): str
     else names.push(name)
   }
   return names
+}
+
+function readChildren(root: PlanMap, run: Description['run']): string[] {
+  return root.items('children').flatMap(({ path, node }) => {
+    const name = writtenText(node) ?? ''
+    if (!/^[\w.+-]+$/.test(name))
+      root.source.error(path, `${described(node)} is not the name of a program`, name.split('/').at(-1) || null, node)
+    else if (Object.hasOwn(run, name)) root.source.error(path, `"${name}" is already a process of run`, null, node)
+    else return [name]
+    return []
+  })
 }
 
 function readSettings(root: PlanMap, ports: readonly string[]): Description['settings'] {

@@ -67,7 +67,7 @@ function statusAfter(known: NodeStatus, node: string, first: Role, event: TimedE
         ? { ...known, role: event.role, term: event.role === 'running' ? null : event.term }
         : known
     case 'fault': {
-      if (event.fault !== 'pause' || !event.targets.includes(node) || known.isDown) return known
+      if (event.fault !== 'pause' || event.process || !event.targets.includes(node) || known.isDown) return known
       const pauses = event.stage === 'acknowledged' || event.stage === 'observed'
       const resumes = event.stage === 'undone' || event.stage === 'observed-gone'
       return (pauses && !known.isPaused) || (resumes && known.isPaused) ? { ...known, isPaused: pauses } : known

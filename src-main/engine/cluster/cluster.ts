@@ -198,6 +198,11 @@ export class Cluster implements ClusterContext {
     })
   }
 
+  clientPortChanged(node: NodeProcess, isStarted: boolean): void {
+    if (isStarted) this.clientPaths?.nodeStarted(node)
+    else this.clientPaths?.nodeExited(node)
+  }
+
   /** A removed member stops by itself. Described systems don't report their members. */
   private hasLeft(id: string): boolean {
     return this.system.client === undefined && !this.members.has(id)

@@ -1,9 +1,9 @@
 /** The engine's view of one node: its process, its newest reports, and the history of its processes. */
-import type { ChildProcess } from 'node:child_process'
 import type { RaftSettings } from '@shared/raft'
 import type { NodeSample, Role } from '@shared/run/event'
 import type { Failpoint, FailpointKind } from '@shared/run/failpoint'
 import type { ForcedMembers } from '../../node/protocol'
+import type { Running } from '../processes/processes'
 
 /** `starting` until the log is replayed; `paused` = suspended by the engine with SIGSTOP. */
 export type ProcessState = 'starting' | 'running' | 'paused' | 'down'
@@ -16,7 +16,7 @@ export interface NodeProcess {
   peer: number
   /** port on which the first client group reaches the node */
   client: number
-  child: ChildProcess | null
+  child: Running | null
   pid: number | null
   state: ProcessState
   role: Role

@@ -3,7 +3,6 @@
  * same for all systems; a system starts the nodes' processes and speaks their language. `../systems` has the
  * implementations.
  */
-import type { ChildProcess } from 'node:child_process'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import type { Plan, PlanNode } from '@shared/plan/plan'
 import type { Call } from '@shared/plan/schedule'
@@ -14,6 +13,7 @@ import type { Monitoring, NodeReport } from '../../node/protocol'
 import type { Lab } from '../lab'
 import type { PingProtocol, Way } from '../probes/round-trips'
 import type { RunClock } from '../processes/clock'
+import type { Running } from '../processes/processes'
 import type { Mesh } from './mesh'
 import type { NodeProcess } from './node-process'
 
@@ -43,6 +43,8 @@ export interface System {
   status?(node: string): { command: string; answer: Promise<string> }
   /** Sends a signal to all processes of a node; absent = there is one. */
   signal?(node: NodeProcess, signal: NodeJS.Signals): void
+  /** Returns the processes of a node by name, since its last start; absent = every node has only one. */
+  readonly parts?: ((node: string) => ReadonlyMap<string, NodePart>) | undefined
   /** Starts what the nodes share, if anything. The ports are known, and the proxies may still be starting. */
   open?(): Promise<void>
   /**
@@ -50,9 +52,9 @@ export interface System {
    *
    * @param report receives what the process, or the system on its behalf, reports until it exits
    */
-  launch(node: NodeProcess, report: (report: NodeReport) => void): ChildProcess
+  launch(node: NodeProcess, report: (report: NodeReport) => void): Running
   /** Asks a process to shut down. Does not wait for its exit. */
-  shutDown(child: ChildProcess): void
+  shutDown(child: Running): void
   /**
    * Returns how to measure a round trip from one node to another: directly, and on the way that the nodes' own messages
    * take. Absent = the peer ports answer probes.
@@ -70,6 +72,18 @@ export interface System {
   processes?(): Record<string, number | null>
   /** Ends what `open` has started, after all nodes. Returns the names of the processes that are still running. */
   close?(): Promise<string[]>
+}
+
+/** One of several processes of a node. The others keep running while a fault acts on it. */
+export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
+  /** Returns its pid and those of the processes that it has started. */
+  pids(): number[]
+  /** Resolves with whether it was there to get the signal. */
+  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<boolean>
+  /** Stops it gracefully, and kills it if that takes too long. */
+  stop(): Promise<void>
+  /** Does nothing if it runs, or if it is up to another process to start it. */
+  start(): Promise<void>
 }
 
 /**
@@ -94,6 +108,8 @@ export interface ClusterContext {
   readonly mesh: Mesh
   /** adds a line to the log of the run */
   note(level: 'info' | 'error', text: string): void
+  /** reports that the process behind a node's client port has exited or started, while the node keeps running */
+  clientPortChanged(node: NodeProcess, isStarted: boolean): void
   /** reports traffic between nodes that passes no proxy */
   leaked(what: string): void
   /** reports that the cluster can't continue */

@@ -150,7 +150,7 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
 
   const ids = membersOf(plan.cluster.nodes)
   const { nodes } = drawTarget(spec, symbolicView(ids), seededRandom(seed, targetStream(spec.id)))
-  const stopsAll = ['crash', 'pause'].includes(spec.fault) && nodes.length >= ids.length
+  const stopsAll = ['crash', 'pause'].includes(spec.fault) && !spec.values['process'] && nodes.length >= ids.length
   const within = sent.filter(({ fromMs, toMs }) => toMs >= own.fromMs && fromMs <= own.toMs)
   const isServed = within.every(({ isOk, fromMs, toMs }) => isOk && toMs - fromMs < Math.min(lastedMs, plannedMs) / 2)
   return moment.evidence.kind === 'applied' && stopsAll && within.length >= IN_A_ROW && isServed

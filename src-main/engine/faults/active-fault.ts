@@ -277,6 +277,7 @@ export class ActiveFault {
   ): number {
     const atNs = this.cluster.clock.nowNs()
     if (stage === 'failed') this.failure ??= facts.detail ?? ''
+    const process = this.spec.values['process']
     const event: RunEvent = {
       atNs,
       kind: 'fault',
@@ -284,6 +285,7 @@ export class ActiveFault {
       fault: this.spec.fault,
       stage,
       targets: this.targets,
+      ...(typeof process === 'string' && this.cluster.system.parts ? { process } : {}),
       ...(this.drawn && Object.keys(this.drawn.roles).length > 0 ? { roles: this.drawn.roles } : {}),
       ...facts,
     }

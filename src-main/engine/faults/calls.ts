@@ -6,6 +6,7 @@ import type { Failpoint } from '@shared/run/failpoint'
 import type { LoadChange } from '@shared/run/load-change'
 import type { Cluster } from '../cluster/cluster'
 import type { StartChange } from '../cluster/node-process'
+import type { NodePart } from '../cluster/system'
 import type { LoadOrders } from './client-load'
 
 const CHECK_EVERY_MS = 5
@@ -24,6 +25,9 @@ export class CallPerformer {
    * @param isCanceled becomes true when the fault ends, so that an `AWAIT` or `ADMIN` call stops waiting
    */
   async perform(call: Call, isCanceled: () => boolean = () => false): Promise<void> {
+    const { parts } = this.cluster.system
+    if (call.process !== undefined && parts && this.cluster.node(call.path).state !== 'down')
+      return actOnPart(parts(call.path).get(call.process), call)
     switch (call.method) {
       case 'GET':
       case 'POST':
@@ -75,6 +79,14 @@ export class CallPerformer {
     if (change && (isDown || !('disk' in change))) this.cluster.configure(id, change) // the disk of a running node is never emptied
     if (isDown) this.cluster.startNode(id)
   }
+}
+
+/** @throws Declined if there is no such process to kill or to suspend */
+async function actOnPart(part: NodePart | undefined, { method, path, body, process }: Call): Promise<void> {
+  if (method === 'START') return part?.start()
+  if (method === 'STOP') return part?.stop()
+  const isSent = await part?.signal(body as 'SIGKILL' | 'SIGSTOP' | 'SIGCONT')
+  if (!isSent && body !== 'SIGCONT') throw new Declined(`${process} is not running on ${path}`)
 }
 
 const AWAIT_CHECK_EVERY_MS = 10

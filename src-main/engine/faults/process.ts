@@ -3,9 +3,10 @@ import type { processFaults } from '@shared/plan/faults/process'
 import type { FaultSize } from '@shared/run/event'
 import { isStopped } from '../../janitor/identity'
 import type { NodeProcess } from '../cluster/node-process'
+import type { NodePart } from '../cluster/system'
 import { allNodes, type Evidence, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
 
-type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'>
+type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
 
 /** On a busy machine, a process that was started serves only after seconds. */
 const RETURN_MS_MAX = 5_000
@@ -75,13 +76,20 @@ export const processObservers: ObserversOf<typeof processFaults> = {
 
   pause: {
     withinMs: () => 2_000,
-    isThere: (observation) =>
-      allNodes(
-        observation,
-        ({ pid }) => pid !== null && isStopped(pid),
-        (nodes) => `${nodes} stopped (process state T)`,
-      ),
+    isThere(observation) {
+      const isSuspended = (target: NodeProcess | NodePart): boolean => {
+        const pids = 'pids' in target ? target.pids() : target.pid === null ? [] : [target.pid]
+        return pids.length > 0 && pids.every(isStopped)
+      }
+      return allTargets(observation, isSuspended, (targets) => `${targets} stopped (process state T)`)
+    },
     isGone(observation) {
+      if (partNamed(observation) !== null)
+        return allTargets(
+          observation,
+          (part) => part.state === 'running' && 'pids' in part && !part.pids().some(isStopped),
+          (targets) => `${targets} running`,
+        )
       const isReporting = ({ pid, sample }: NodeProcess): boolean =>
         pid !== null && !isStopped(pid) && (sample?.atNs ?? 0) > observation.acknowledgedNs
       return allNodes(observation, isReporting, (nodes) => `${nodes} running and reporting`)
@@ -90,13 +98,35 @@ export const processObservers: ObserversOf<typeof processFaults> = {
 }
 
 /** Returns the exits of the targets' processes since the fault was requested, in order of the targets. */
-export function exitsOf({ cluster, drawn, requestedNs }: Where) {
-  return drawn.nodes.flatMap((id) => cluster.node(id).lives.endsSince(requestedNs))
+export function exitsOf(observation: Where) {
+  return targetsOf(observation).flatMap((target) => target?.lives.endsSince(observation.requestedNs) ?? [])
+}
+
+/** Returns the process that the fault names, if the nodes have several. */
+function partNamed({ cluster, values }: Where): string | null {
+  return (cluster.system.parts && (values as { process?: string | null } | undefined)?.process) ?? null
+}
+
+/** Returns what the fault acts on: its nodes, or one process of each. */
+function targetsOf(observation: Where): (NodeProcess | NodePart | undefined)[] {
+  const { cluster, drawn } = observation
+  const name = partNamed(observation)
+  return drawn.nodes.map((id) => (name === null ? cluster.node(id) : cluster.system.parts!(id).get(name)))
+}
+
+function allTargets(
+  observation: Where,
+  holds: (target: NodeProcess | NodePart) => boolean,
+  says: (targets: string) => string,
+): Evidence {
+  const [name, nodes] = [partNamed(observation), observation.drawn.nodes.join(', ')]
+  const isTrue = targetsOf(observation).every((target) => target !== undefined && holds(target))
+  return isTrue ? says(name === null ? nodes : `${name} on ${nodes}`) : null
 }
 
 /** Every target's process has exited since the fault was requested. It may be running again. */
 export const allExited = (observation: Where, how: string): Evidence =>
-  allNodes(
+  allTargets(
     observation,
     ({ lives }) => lives.endsSince(observation.requestedNs).length > 0,
     (nodes) => `${nodes} ${how}`,
@@ -104,14 +134,14 @@ export const allExited = (observation: Where, how: string): Evidence =>
 
 /** Covers nodes that were down when their restart was requested. */
 const allStarted = (observation: Where): Evidence =>
-  allNodes(
+  allTargets(
     observation,
     ({ lives }) => (lives.list.at(-1)?.startedNs ?? -Infinity) >= observation.requestedNs,
     (nodes) => `${nodes} started`,
   )
 
 export function allServe(observation: Where): Evidence {
-  return allNodes(
+  return allTargets(
     observation,
     ({ state }) => state === 'running',
     (nodes) => `${nodes} serving`,

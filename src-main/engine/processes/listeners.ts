@@ -54,6 +54,13 @@ export const ownsListener = (pid: number, port: number): boolean | null =>
     ? readTables('tcp').some((row) => row.port === port && row.state === STATE.listening && hasSocket(pid, row.inode))
     : null
 
+/** Returns the TCP ports on which these processes listen. */
+export async function portsListenedBy(pids: readonly number[]): Promise<number[]> {
+  const sockets = new Set(pids.flatMap(socketsOf))
+  const rows = await openSockets('tcp')
+  return rows.flatMap(({ port, state, inode }) => (state === STATE.listening && sockets.has(inode) ? [port] : []))
+}
+
 /** Returns the ports of these processes that other computers can reach. */
 export function openToOthers(pids: readonly number[]): number[] {
   const sockets = new Set(pids.flatMap(socketsOf))

@@ -4,8 +4,8 @@
  * Each runs in its own process group, so that Ctrl-C reaches only the command line and the engine. Each has the
  * engine's token in its environment, by which the cleanup recognizes it.
  */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { ChildProcess, spawn } from 'node:child_process'
+import { type EventEmitter, once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { TOKEN_ENV } from '../../janitor/identity'
@@ -67,17 +67,20 @@ export function nodeRuntime(): { command: string; env: Record<string, string> } 
 }
 
 /** Sends a message over the IPC channel. Does nothing if the child is exiting. */
-export function tell(child: ChildProcess, message: object): void {
-  if (!child.connected) return
+export function tell(child: Running, message: object): void {
+  if (!(child instanceof ChildProcess) || !child.connected) return
   child.send(message, (error) => {
     if (error && child.connected) child.disconnect()
   })
 }
 
-export const hasExited = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode !== null || signalCode !== null
+/** A child process, or several that count as one. It emits `exit` with the code and the signal. */
+export type Running = EventEmitter & Pick<ChildProcess, 'pid' | 'exitCode' | 'signalCode' | 'kill'>
+
+export const hasExited = ({ exitCode, signalCode }: Running): boolean => exitCode !== null || signalCode !== null
 
 /** Resolves with true when the child has exited, or with false after the deadline. */
-export async function exited(child: ChildProcess, withinMs: number): Promise<boolean> {
+export async function exited(child: Running, withinMs: number): Promise<boolean> {
   return (
     hasExited(child) ||
     once(child, 'exit', { signal: AbortSignal.timeout(withinMs) }).then(
@@ -92,18 +95,14 @@ const KILLED_WITHIN_MS = 2_000
 /**
  * Waits for a child that was asked to end, and kills it if that takes too long. Resolves with whether it has exited.
  */
-export async function ended(child: ChildProcess, withinMs: number): Promise<boolean> {
+export async function ended(child: Running, withinMs: number): Promise<boolean> {
   if (await exited(child, withinMs)) return true
   child.kill('SIGKILL')
   return exited(child, KILLED_WITHIN_MS)
 }
 
 /** Resolves with the first message that is meant; null if the child exits before it, or after the deadline. */
-export function firstMessage<T>(
-  child: ChildProcess,
-  isMeant: (message: T) => boolean,
-  withinMs: number,
-): Promise<T | null> {
+export function firstMessage<T>(child: Running, isMeant: (message: T) => boolean, withinMs: number): Promise<T | null> {
   return new Promise((resolve) => {
     const settle = (message: T | null): void => {
       clearTimeout(timer)
@@ -128,7 +127,7 @@ let orders = 0
  * @param what names the order in error messages
  * @throws FaultlineError `instrument` if the order is refused or not answered in time, or the process exits
  */
-export async function order(child: ChildProcess, message: object, what: string): Promise<void> {
+export async function order(child: Running, message: object, what: string): Promise<void> {
   const number = ++orders
   const answered = firstMessage<{ order?: number; failure: string | null }>(
     child,

@@ -47,6 +47,12 @@ export const signalNode = (node: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCON
   body: signal,
 })
 
+/** Limits calls to one process of their nodes; null = they act on all. */
+export function onProcess(process: string | null, { calls, undo }: FaultCalls): FaultCalls {
+  const limited = (call: Call): Call => (process ? { ...call, process } : call)
+  return { calls: calls.map(limited), undo: undo.map(limited) }
+}
+
 /** @param failpoint null = clears the failpoint that this fault has set */
 export const setFailpoint = (id: string, node: string, failpoint: Failpoint | null): Call => ({
   method: 'NODE',

@@ -1,10 +1,10 @@
 /** Faults that kill, stop, restart or suspend node processes. */
-import { choice, duration, optional } from '../field'
+import { choice, duration, optional, text } from '../field'
 import type { PlanNode, PlanSystem } from '../plan'
 import type { Call } from '../schedule'
 import { formatDuration } from '../units'
 import { type Conflict, faultsWith } from './fault'
-import { restartInTurn, setFailpoint, signalNode, startNode, stopNode } from './node-calls'
+import { onProcess, restartInTurn, setFailpoint, signalNode, startNode, stopNode } from './node-calls'
 import { replaceInTurn } from './operator'
 
 const disk = choice<'kept' | 'empty'>({
@@ -21,6 +21,13 @@ const disk = choice<'kept' | 'empty'>({
     blank: 'empty',
   },
 })
+
+const process = optional(
+  text({
+    help: 'the only process to act on, by its name in the description of the system; default: all',
+    maxLength: 100,
+  }),
+)
 
 /** A node can only be replaced while the others are a majority. */
 function needsOthers(
@@ -81,6 +88,7 @@ export const processFaults = {
         }),
       ),
       disk,
+      process,
     },
     takesOut: () => 'nodes',
     fullAfterMs: ({ restart }) => restart ?? 0,
@@ -103,10 +111,10 @@ export const processFaults = {
         restart === null || restart >= durationMs
           ? []
           : nodes.map((node): Call => ({ ...startNode(node), after_ms: restart }))
-      return {
+      return onProcess(scene.values.process, {
         calls: [...nodes.map((node) => signalNode(node, 'SIGKILL')), ...restarts],
         undo: nodes.toReversed().map(startNode),
-      }
+      })
     },
   }),
 
@@ -118,6 +126,7 @@ export const processFaults = {
     parameters: {
       down: duration({ help: 'time from exit to start', initial: 1000, min: 0, max: 3_600_000, usual: 's' }),
       disk,
+      process,
     },
     takesOut: () => 'nodes',
     revives: true,
@@ -129,10 +138,10 @@ export const processFaults = {
         values: { down, disk: state },
       } = scene
       const [first, ...others] = state === 'empty' ? replaceInTurn(scene) : nodes.map(startNode)
-      return {
+      return onProcess(scene.values.process, {
         calls: [...nodes.map(stopNode), ...(first ? [{ ...first, gap_ms: down }, ...others] : [])],
         undo: nodes.toReversed().map(startNode),
-      }
+      })
     },
   }),
 
@@ -149,6 +158,7 @@ export const processFaults = {
         max: 600_000,
         usual: 's',
       }),
+      process,
     },
     takesOut: () => 'nodes',
     conflict({ period, up }) {
@@ -159,7 +169,7 @@ export const processFaults = {
         suggestion: formatDuration(period / 2),
       }
     },
-    calls({ drawn: { nodes }, durationMs, values: { period, up } }) {
+    calls({ drawn: { nodes }, durationMs, values: { period, up, process: name } }) {
       const calls: Call[] = []
       for (let atMs = 0; atMs < durationMs; atMs += period) {
         const at =
@@ -169,7 +179,7 @@ export const processFaults = {
         calls.push(...nodes.map((node) => signalNode(node, 'SIGKILL')).map(at(atMs)))
         if (atMs + period < durationMs) calls.push(...nodes.map(startNode).map(at(atMs + period - up)))
       }
-      return { calls, undo: nodes.toReversed().map(startNode) }
+      return onProcess(name, { calls, undo: nodes.toReversed().map(startNode) })
     },
   }),
 
@@ -225,10 +235,12 @@ export const processFaults = {
     help: 'suspends the node process with SIGSTOP and resumes it with SIGCONT when the fault ends',
     everyday: ['frozen node', 'not responding', 'stuck'],
     alsoCalled: ['stop', 'sigstop', 'freeze', 'suspend', 'hang', 'hammer-time', 'pause-process'],
+    parameters: { process },
     takesOut: () => 'nodes',
-    calls: ({ drawn: { nodes } }) => ({
-      calls: nodes.map((node) => signalNode(node, 'SIGSTOP')),
-      undo: nodes.toReversed().map((node) => signalNode(node, 'SIGCONT')),
-    }),
+    calls: ({ drawn: { nodes }, values }) =>
+      onProcess(values.process, {
+        calls: nodes.map((node) => signalNode(node, 'SIGSTOP')),
+        undo: nodes.toReversed().map((node) => signalNode(node, 'SIGCONT')),
+      }),
   }),
 }

@@ -102,7 +102,7 @@ describe('the included plans', () => {
           when: null,
           repeat: null,
           fault: 'crash',
-          values: { restart: null, disk: 'kept' },
+          values: { restart: null, disk: 'kept', process: null },
           target: { text: 'leader', kind: 'leader' },
         },
       ],

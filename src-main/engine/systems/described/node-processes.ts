@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ChildProcess } from 'node:child_process'
 import { NODE_ENV, NodeFinder } from '../../../janitor/node-finder'
+import { procFile, readVariable, statOf } from '../../../janitor/state'
 import type { Lab } from '../../lab'
 import { usageOf } from '../../processes/processes'
 import type { Command } from './commands'
@@ -12,13 +13,24 @@ const LOOKS_MAX = 20
 /** New processes are measured after this time at the latest. */
 const MEASURED_WITHIN_MS = 1_000
 
+/** the name in `run` of the process that has it, or has passed it on */
+const PROCESS_ENV = 'FAULTLINE_PROCESS'
+/** Linux cuts the name of a process to this length. */
+const NAME_CHARS = 15
+
 export class NodeProcesses {
   private readonly finder: NodeFinder
   /** by node: processor time of each process since the node's start, also of those that have ended */
   private readonly cpuMs = new Map<string, Map<number, number>>()
+  /** names in `run` by session: each of these processes begins its own */
+  private readonly sessions = new Map<number, string>()
   private last = { atMs: -Infinity, pids: new Map<string, number[]>() }
 
-  constructor(private readonly lab: Lab) {
+  /** @param children programs that count as processes of their own, whichever process has started them */
+  constructor(
+    private readonly lab: Lab,
+    private readonly children: readonly string[] = [],
+  ) {
     this.finder = new NodeFinder(lab.token, lab.nodesDir)
   }
 
@@ -28,12 +40,14 @@ export class NodeProcesses {
     return commands.map((command) => this.startOne(command))
   }
 
-  private startOne({ node, name, program, args, env, dir }: Command): ChildProcess {
+  /** Starts one more process of a node. */
+  startOne({ node, name, program, args, env, dir }: Command): ChildProcess {
     const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, {
-      env: { ...env, [NODE_ENV]: node },
+      env: { ...env, [NODE_ENV]: node, [PROCESS_ENV]: name },
       cwd: dir,
     })
     this.finder.add(node, child.pid!)
+    this.sessions.set(child.pid!, name)
     return child
   }
 
@@ -43,15 +57,34 @@ export class NodeProcesses {
     return this.last.pids
   }
 
-  /** Signals all processes of a node, also those that start in the meantime. */
-  signal(node: string, signal: NodeJS.Signals): void {
+  /** Returns the pids of a node: all, or those of the process with this name and of its descendants. */
+  pidsOf(node: string, name?: string): number[] {
+    const pids = this.look().get(node) ?? []
+    return name === undefined ? pids : pids.filter((pid) => this.nameOf(pid, pids) === name)
+  }
+
+  private nameOf(pid: number, ofNode: readonly number[]): string | undefined {
+    const program = procFile(pid, 'comm')?.trimEnd()
+    const [, parent, , session] = (statOf(pid) ?? []).map(Number)
+    return (
+      this.children.find((name) => name.slice(0, NAME_CHARS) === program) ??
+      (ofNode.includes(parent!) ? this.nameOf(parent!, ofNode) : undefined) ??
+      this.sessions.get(session!) ??
+      readVariable(pid, PROCESS_ENV)?.value ??
+      undefined
+    )
+  }
+
+  /** Signals the same processes, also those that start in the meantime. @returns their pids */
+  signal(node: string, signal: NodeJS.Signals, name?: string): number[] {
     const done = new Set<number>()
     for (let looks = 0; looks < LOOKS_MAX; looks++) {
-      const left = (this.look().get(node) ?? []).filter((pid) => !done.has(pid))
-      if (left.length === 0) return
+      const left = this.pidsOf(node, name).filter((pid) => !done.has(pid))
+      if (left.length === 0) break
       for (const pid of left) signalPid(pid, signal)
       for (const pid of left) done.add(pid)
     }
+    return [...done]
   }
 
   /** Returns the processor time of a node since its start, and its memory now. */

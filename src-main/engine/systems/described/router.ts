@@ -18,8 +18,10 @@ export interface RoutedNode extends LinkedNode {
   ports: Record<string, { own: number; public: number }>
 }
 
-/** engine → router: the processes of a node that has just started, or the end of a node */
-export type RouterOrder = { type: 'started'; node: string; pids: number[] } | { type: 'exited'; node: string }
+/** engine → router: processes of a node have just started or exited. `ports` names theirs; absent = all of the node */
+export type RouterOrder = { node: string; ports?: string[] } & (
+  { type: 'started'; pids: number[] } | { type: 'exited' }
+)
 
 const LEAKS_EVERY_MS = 1_000
 /** the kinds that were reported */
@@ -43,8 +45,9 @@ const refused = (node: string, service: string): void => void publicPorts.get(no
 // A public port that can't be opened ends this process, and with it the run.
 process.on('message', (message) => {
   const order = message as RouterOrder
-  const ports = publicPorts.get(order.node)!.values()
-  if (order.type === 'exited') return [...ports].forEach((port) => port.close())
+  const ofNode = publicPorts.get(order.node)!
+  const ports = (order.ports ?? [...ofNode.keys()]).map((name) => ofNode.get(name)!)
+  if (order.type === 'exited') return ports.forEach((port) => port.close())
   for (const pid of order.pids) finder.add(order.node, pid)
   for (const port of ports) void port.follow()
 })

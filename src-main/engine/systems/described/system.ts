@@ -2,7 +2,6 @@
  * Runs a system that a file describes: starts its processes, follows its leader, and routes its links through their
  * proxies.
  */
-import type { ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -10,6 +9,7 @@ import { FaultlineError } from '@shared/failure'
 import { type DescribedClient, requestsOf } from '@shared/system/client'
 import type { Description } from '@shared/system/description'
 import { fill, patternFor, type Place, type Scene } from '@shared/system/placeholders'
+import { processesOf } from '@shared/system/processes'
 import type { SettingTexts } from '@shared/system/settings'
 import type { NodeSample, Role } from '@shared/run/event'
 import type { NodeReport } from '../../../node/protocol'
@@ -20,13 +20,14 @@ import { programApi } from '../../../workload/program-api'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
 import { isAccepting } from '../../processes/ports'
-import { hasExited, tell } from '../../processes/processes'
+import { type Running, tell } from '../../processes/processes'
 import { LinkProcess } from '../links/link-process'
 import { answerText, ask, askedText } from './ask'
 import { commandsOf, portsGivenTo, startable, writeFiles } from './commands'
 import { CountedTerms } from './counted-terms'
 import { NodeProcesses } from './node-processes'
 import type { RoutedNode, RouterOrder } from './router'
+import { type Part, RunningNode } from './running-node'
 
 const GONE_WITHIN_MS = 3_000
 const STATUS_EVERY_MS = 50
@@ -58,8 +59,11 @@ class Described implements System {
   client?: DescribedClient
   readonly clientNode: string | null
   readonly isLeaderless: boolean
+  readonly parts: System['parts']
   private readonly router: LinkProcess
   private readonly nodeProcesses: NodeProcesses
+  /** by node: its processes since its last start */
+  private readonly running = new Map<string, RunningNode>()
   private readonly statuses = new Map<string, Status>()
   private readonly terms = new CountedTerms()
   /** by node: what it has not done yet while it starts */
@@ -73,12 +77,14 @@ class Described implements System {
     private readonly cluster: ClusterContext,
     private readonly options: DescribedOptions,
   ) {
-    const { ports, readyWithinMs, client, status } = options.description
+    const { ports, readyWithinMs, client, status, children } = options.description
     this.extraPorts = 2 * ports.length - 1
     this.readyWithinMs = readyWithinMs
     this.clientNode = client.node
     this.isLeaderless = status === null
-    this.nodeProcesses = new NodeProcesses(cluster.lab)
+    this.nodeProcesses = new NodeProcesses(cluster.lab, children)
+    if (cluster.settings.nodes.some(({ id }) => processesOf(options.description, id).length > 1))
+      this.parts = (node) => this.running.get(node)?.parts ?? new Map()
     this.router = new LinkProcess(cluster, 'router')
   }
 
@@ -141,26 +147,44 @@ class Described implements System {
     await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(report.what))
   }
 
-  /** Starts all processes of a node. The first one stands for the node: if any of them ends, all do. */
-  launch(node: NodeProcess, report: (report: NodeReport) => void): ChildProcess {
+  /** Starts all processes of a node. */
+  launch(node: NodeProcess, report: (report: NodeReport) => void): Running {
     // Programs such as Sentinel keep their state in their config files, so a restart must not write these again.
     if (node.lives.list.length === 0 || !existsSync(this.placeOf(node.id).dir)) writeFiles(this.scene, node.id)
-    const children = this.nodeProcesses.start(commandsOf(this.scene, node.id))
-    const [main] = children
-    if (!main)
+    const commands = commandsOf(this.scene, node.id)
+    if (commands.length === 0)
       throw new FaultlineError(
         'usage',
         `The description has no command for ${node.id}.`,
         'Add it to `run`, or use the nodes that the description names.',
       )
-    this.tellRouter({ type: 'started', node: node.id, pids: children.map(({ pid }) => pid!) })
-    main.once('exit', () => this.tellRouter({ type: 'exited', node: node.id }))
-    const endOthers = (): void => {
-      if (node.child === main) this.nodeProcesses.signal(node.id, 'SIGKILL') // otherwise the node runs again
-    }
-    for (const child of children) child.once('exit', endOthers)
-    void this.follow(node, main, report)
-    return main
+    const running: RunningNode = new RunningNode(
+      {
+        place: this.placeOf(node.id),
+        processes: this.nodeProcesses,
+        nowNs: () => this.cluster.clock.nowNs(),
+        onChange: (part) => this.partChanged(node, running, part),
+      },
+      commands,
+      this.options.description.children,
+    )
+    this.running.set(node.id, running)
+    this.tellRouter({ type: 'started', node: node.id, pids: running.children.map(({ pid }) => pid!) })
+    running.once('exit', () => this.tellRouter({ type: 'exited', node: node.id }))
+    void this.follow(node, running, report)
+    return running
+  }
+
+  /** While one process of a node is down, connections to its ports are refused. */
+  private partChanged(node: NodeProcess, running: RunningNode, { name, state, ports, child }: Part): void {
+    running.emit('change')
+    if (state !== 'down' && state !== 'starting') return
+    const isStarted = state === 'starting'
+    node.pid = running.pid ?? node.pid
+    this.cluster.note('info', isStarted ? `${name} on ${node.id} has started` : `${name} on ${node.id} has exited`)
+    const pids = child ? [child.pid!] : []
+    this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
+    if (ports.includes(this.options.description.client.port)) this.cluster.clientPortChanged(node, isStarted)
   }
 
   private tellRouter(order: RouterOrder): void {
@@ -175,13 +199,12 @@ class Described implements System {
     return this.unmet.get(node)
   }
 
-  shutDown(child: ChildProcess): void {
-    const node = this.cluster.nodes.find((one) => one.child === child)
-    if (node) this.nodeProcesses.signal(node.id, 'SIGTERM')
+  shutDown(child: Running): void {
+    child.kill('SIGTERM')
   }
 
   signal(node: NodeProcess, signal: NodeJS.Signals): void {
-    this.nodeProcesses.signal(node.id, signal)
+    node.child?.kill(signal)
   }
 
   status(node: string): { command: string; answer: Promise<string> } {
@@ -235,10 +258,11 @@ class Described implements System {
   }
 
   /** Reports readiness, changes of the role, and samples, until the process exits. */
-  private async follow(node: NodeProcess, child: ChildProcess, report: (report: NodeReport) => void): Promise<void> {
+  private async follow(node: NodeProcess, child: RunningNode, report: (report: NodeReport) => void): Promise<void> {
     const { clock, settings } = this.cluster
-    const boot = `${node.id}-${child.pid}`
-    const isOver = (): boolean => hasExited(child)
+    const pid = child.pid!
+    const boot = `${node.id}-${pid}`
+    const isOver = (): boolean => child.isEnding
     for (let unmet; !isOver() && (unmet = await this.unmetCheck(node.id)) !== null;) {
       this.unmet.set(node.id, unmet)
       await delay(STATUS_EVERY_MS)
@@ -247,30 +271,51 @@ class Described implements System {
     let last: (Status & { leader: string | null }) | null = null
     let sampledNs = -Infinity
     let polledNs = clock.nowNs()
+    const publish = (status: Status | null, askedNs: number): void => {
+      const isStarting = last === null && status?.role === 'running' && !this.isLeaderless
+      if (!status || isStarting || isOver()) return
+      const atNs = clock.nowNs()
+      this.statuses.set(node.id, status)
+      if (last === null) report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
+      const now = { ...status, leader: this.leader() }
+      const isChange = last?.role !== now.role || (now.role === 'leader' && last.term !== now.term)
+      const polled = !this.isLeaderless && { poll: { sinceMs: (atNs - polledNs) / 1e6, isChange } }
+      if (isChange || last?.term !== now.term || last.leader !== now.leader)
+        report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now, ...polled } })
+      polledNs = askedNs
+      last = now
+      if (this.isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6) {
+        sampledNs = atNs
+        report({ type: 'sample', sample: this.sampleOf(node, now, boot, atNs) })
+      }
+    }
+    child.on('change', () => publish(this.statusUnderFault(node.id), clock.nowNs()))
     while (!isOver()) {
       const askedNs = clock.nowNs()
       const status = await this.statusOf(node)
-      if (isOver()) break
-      const atNs = clock.nowNs()
-      const isStarting = last === null && status?.role === 'running' && !this.isLeaderless
-      if (status && !isStarting) {
-        this.statuses.set(node.id, status)
-        if (last === null) report({ type: 'ready', atNs, boot, pid: child.pid!, tornBytes: 0 })
-        const now = { ...status, leader: this.leader() }
-        const isChange = last?.role !== now.role || (now.role === 'leader' && last.term !== now.term)
-        const polled = !this.isLeaderless && { poll: { sinceMs: (atNs - polledNs) / 1e6, isChange } }
-        if (isChange || last?.term !== now.term || last.leader !== now.leader)
-          report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now, ...polled } })
-        polledNs = askedNs
-        last = now
-        if (this.isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6) {
-          sampledNs = atNs
-          report({ type: 'sample', sample: this.sampleOf(node, now, boot, atNs) })
-        }
-      }
+      publish(this.statusUnderFault(node.id) ?? status, askedNs)
       await delay(this.isLeaderless ? settings.reportEveryMs : STATUS_EVERY_MS)
     }
-    this.statuses.delete(node.id)
+    if (this.running.get(node.id) === child) this.statuses.delete(node.id)
+  }
+
+  /**
+   * A node can't report its role while a fault holds the process that answers `status`. A leader keeps the role as long
+   * as its clients' process runs and no other node leads: Valkey goes on without its Sentinel.
+   *
+   * @returns null unless the node has lost its role in this way
+   */
+  private statusUnderFault(id: string): Status | null {
+    const { status, client } = this.options.description
+    const known = this.statuses.get(id)
+    const held = [...this.running.get(id)!.parts.values()].flatMap(({ state, ports }) =>
+      state === 'running' ? [] : ports,
+    )
+    if (!status || !known || !held.includes(status.ask.port)) return null
+    const isReplaced =
+      known.role === 'leader' &&
+      [...this.statuses].some(([other, { role, term }]) => other !== id && role === 'leader' && term >= known.term)
+    return isReplaced || held.includes(client.port) ? { role: 'running', term: known.term } : null
   }
 
   /**

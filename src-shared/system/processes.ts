@@ -1,0 +1,55 @@
+/** The processes of a node that a fault can name: those of `run`, and the programs in `children`. */
+import { anyOf, nearestWord } from '../plan/nearest'
+import type { Plan, Target } from '../plan/plan'
+import { settled } from '../plan/same'
+import type { EntryPaths, Source } from '../plan/source'
+import { MONKEY } from '../plan/unfold'
+import { type Description, textFor } from './description'
+
+export const processesOf = ({ run, children }: Description, node: string): string[] => [
+  ...Object.keys(run).filter((name) => textFor(run[name]!, node) !== null),
+  ...children,
+]
+
+/**
+ * Checks the parameter `process` of all faults.
+ *
+ * @param description null = the system has none, or it isn't at hand
+ */
+export function checkProcesses(
+  { cluster, timeline, monkey }: Plan,
+  entryPaths: EntryPaths,
+  source: Source,
+  description: Description | null,
+): void {
+  const faults = [
+    ...timeline.map((spec) => ({ ...spec, path: `${entryPaths.get(spec.id)!}.process` })),
+    ...(monkey?.faults ?? []).map((spec) => ({ ...spec, path: MONKEY })),
+  ]
+  for (const { values, target, path } of faults) {
+    const { process: name, disk } = values
+    if (typeof name !== 'string') continue
+    if (!cluster.described) source.error(path, 'the nodes of this system have only one process: leave out process')
+    else if (disk === 'empty')
+      source.error(path, 'the processes of a node share its folder, so disk: empty stops them all')
+    if (!description) continue
+    const known = [...Object.keys(description.run), ...description.children]
+    const lacking = candidatesOf(target, cluster.nodes).filter((id) => !processesOf(description, id).includes(name))
+    if (!known.includes(name))
+      source.error(
+        path,
+        `${description.name} has no process "${name}", only ${known.join(', ')}. To name a program that one of them starts, list it in the description under children`,
+        nearestWord(name, known) ?? anyOf(known),
+      )
+    else if (lacking.length > 0)
+      source.error(path, `the target can be ${lacking.join(', ')}, where ${name} doesn't run`)
+  }
+}
+
+/** Returns the nodes that a target can select. */
+function candidatesOf(written: Target, nodes: Plan['cluster']['nodes']): string[] {
+  const target = settled(written)
+  if (target.kind === 'node') return [target.node]
+  if (target.kind === 'set' && !target.isByRole) return target.parts.flatMap(({ others }) => others)
+  return nodes.filter(({ support }) => !support).map(({ id }) => id)
+}
