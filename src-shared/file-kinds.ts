@@ -5,7 +5,7 @@
 import { parseAllDocuments } from 'yaml'
 import { FaultlineError } from './failure'
 import { message } from './languages/message'
-import type { Message } from './languages/text'
+import type { Message, Text } from './languages/text'
 import { jsonOf } from './text'
 
 /** What a reader expects. */
@@ -264,7 +264,7 @@ const PAGES: Partial<Record<Wanted, string>> = {
 }
 
 /** @throws FaultlineError `usage` if the file is known to be something else */
-export function requireKind(file: string, text: string, wanted: Wanted): void {
+export function requireKind(file: Text, text: string, wanted: Wanted): void {
   const sentence = wrongKindOf(text, wanted)
   if (sentence !== null) throw new FaultlineError('usage', message.grammar.labelled(file, sentence))
 }

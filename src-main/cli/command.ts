@@ -1,93 +1,85 @@
-/** Reads a command line: finds the verb and checks its arguments and options, without running it. */
+/** Reads a command line: finds the verb, and gives its argument and options their types, without running it. */
 import { parseArgs } from 'node:util'
-import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { nearestWord } from '@shared/plan/nearest'
+import { helpOf, usageOf } from './help'
+import type { Options } from './options'
 import { outputOf } from './output'
-import { optionsOf, type Verb, type VerbArguments } from './verb'
+import { suggesting, usageError, validValues } from './values'
+import { actionsOf, type Form, optionsOf, type Verb } from './verb'
 import { verbNamed, verbNames } from './verbs'
 
-export interface Command {
-  verb: Verb
-  /** null = its help is wanted */
-  args: VerbArguments | null
+const say = message.usage
+
+/** Runs the verb, or prints its help. @returns the exit code; nothing = success */
+export type Command = () => Promise<number | void>
+
+/** The values of each option that was given; a flag has an empty text. */
+type Given = ReadonlyMap<string, string[]>
+
+/** @throws (rejects) FaultlineError for an unknown verb, action or option, and for missing or invalid values */
+export async function commandOf([typed = '', ...rest]: readonly string[]): Promise<Command> {
+  const name = verbNames.find((known) => known === typed)
+  if (!name) throw usageError(say.unknownVerb(typed), suggesting(nearestWord(typed, verbNames), say.verbsAreListed))
+  const verb = await verbNamed(name)
+  const usage = say.usage(usageOf(name, verb))
+  const { given, positionals } = split(rest, optionsOf(verb.forms), usage)
+  if (given.has('help')) return async () => outputOf(false).line(helpOf(name, verb))
+  const form = formOf(verb, positionals[0], usage)
+  const words = positionals.slice(form.action === undefined ? 0 : 1)
+  const { least = 0, most = 0 } = form.argument ?? {}
+  if (words.length < least) throw usageError(say.missingArgument, usage)
+  if (words.length > most) throw usageError(say.unexpectedArgument(words[most]!), usage)
+  const options = valuesOf(optionsOf([form]), given, [name, form.action].join(' ').trim(), usage)
+  return () => form.run({ argument: form.argument?.read(words), options, out: outputOf(given.has('json')) })
 }
 
-/** @throws (rejects) FaultlineError for an unknown verb or option, and for missing or unexpected arguments */
-export async function commandOf([name = '', ...rest]: readonly string[]): Promise<Command> {
-  const verb = await loaded(name)
-  const { values, positionals } = parsed(verb, rest)
-  const { set = [], ...others } = values
-  if (values['help'] === true) return { verb, args: null }
-  const [fewest, most] = verb.words ?? [0, 0]
-  if (positionals.length < fewest || positionals.length > most) {
-    const [action] = positionals
-    const isUnknown = action !== undefined && verb.actions?.includes(action) === false
-    const what = isUnknown
-      ? `Unknown action "${action}".`
-      : positionals.length < fewest
-        ? 'An argument is missing.'
-        : `Unexpected argument "${positionals[most]}".`
-    throw new FaultlineError('usage', what, usageOf(verb))
-  }
-  // another option that may be repeated is a list separated by commas
-  const single = Object.fromEntries(
-    Object.entries(others).map(([option, value]) => [option, Array.isArray(value) ? value.join(',') : value]),
+/** Separates options from other words. `parseArgs` isn't strict here, because its errors exist only in English. */
+function split(args: string[], options: Options, usage: Message): { given: Given; positionals: string[] } {
+  const syntax = Object.entries(options).map(
+    ([name, { type, short }]) => [name, { type: type ? 'string' : 'boolean', ...(short && { short }) }] as const,
   )
-  return {
-    verb,
-    args: {
-      positionals,
-      values: single,
-      sets: Array.isArray(set) ? set.map(String) : [],
-      out: outputOf(values['json'] === true),
-    },
-  }
-}
-
-export const usageOf = (verb: Verb): string => `Usage: ${`faultline ${verb.name} ${verb.usage}`.trimEnd()}`
-
-function loaded(name: string): Promise<Verb> {
-  const known = verbNames.find((candidate) => candidate === name)
-  if (known) return verbNamed(known)
-  const near = nearestWord(name, verbNames)
-  throw new FaultlineError(
-    'usage',
-    `Unknown verb "${name}".`,
-    `${near ? `Did you mean "${near}"? ` : ''}\`faultline --help\` lists all verbs.`,
-  )
-}
-
-function parsed(verb: Verb, words: string[]) {
-  const options = optionsOf(verb)
-  const args: string[] = []
-  for (const word of words) {
-    const before = args.at(-1) ?? ''
-    const isNegative = /^-\d/.test(word) && before.startsWith('--') && options[before.slice(2)]?.type === 'string'
-    if (isNegative)
-      args[args.length - 1] = `${before}=${word}` // `parseArgs` would take the number for an option
-    else args.push(word)
-  }
-  try {
-    return parseArgs({ args, options, allowPositionals: true, strict: true }) as {
-      values: Record<string, string | boolean | (string | boolean)[] | undefined>
-      positionals: string[]
+  const { tokens, positionals } = parseArgs({ args, options: Object.fromEntries(syntax), strict: false, tokens: true })
+  const given = new Map<string, string[]>()
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue
+    const { name, rawName, value, inlineValue, index } = token
+    if (!Object.hasOwn(options, name) || (rawName !== `--${name}` && rawName !== `-${options[name]!.short}`)) {
+      const word = args[index]!.split('=')[0]! // `-seed` arrives as four short options
+      throw usageError(say.unknownOption(word, nearestWord(word.replace(/^-+/, ''), Object.keys(options))), usage)
     }
-  } catch (error) {
-    throw new FaultlineError(
-      'usage',
-      optionProblem(error as NodeJS.ErrnoException, Object.keys(options)),
-      usageOf(verb),
-    )
+    const { type } = options[name]!
+    if (!type && value !== undefined) throw usageError(say.takesNoValue(rawName), usage)
+    const isNextOption = !inlineValue && /^-\D/.test(value ?? '') // a negative number is a value
+    if (type && (value === undefined || isNextOption)) throw usageError(say.needsValue(rawName), usage)
+    given.set(name, [...(given.get(name) ?? []), value ?? ''])
   }
+  return { given, positionals }
 }
 
-/** Shortens an error of `parseArgs`, whose own messages suggest rarely used syntax. */
-function optionProblem({ code, message }: NodeJS.ErrnoException, known: string[]): string {
-  const option = /--?[\w-]+/.exec(message)?.[0]
-  if (option === undefined) return message
-  if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION') {
-    const near = nearestWord(option.replace(/^-+/, ''), known)
-    return `Unknown option ${option}.${near ? ` Did you mean --${near}?` : ''}`
+/** @param first the first word after the verb that is not an option */
+function formOf(verb: Verb, first: string | undefined, usage: Message): Form {
+  const named = verb.forms.find(({ action }) => action === first)
+  if (named) return named
+  if (first === undefined) throw usageError(say.missingArgument, usage)
+  const plain = verb.forms.find(({ action }) => action === undefined)
+  if (plain && (plain.argument || verb.forms.length === 1)) return plain
+  throw usageError(say.unknownAction(first), validValues(first, actionsOf(verb)))
+}
+
+/** @param command the verb with its action */
+function valuesOf(options: Options, given: Given, command: string, usage: Message): Record<string, unknown> {
+  for (const name of given.keys()) {
+    if (!Object.hasOwn(options, name)) throw usageError(say.notForAction(command, name), usage)
+    const { needs } = options[name]!
+    if (needs !== undefined && !given.has(needs)) throw usageError(say.needsOption(name, needs))
   }
-  return message.includes('does not take an argument') ? `${option} does not take a value.` : `${option} needs a value.`
+  const values = Object.entries(options).map(([name, option]) => {
+    const choices = option.type?.choices
+    if (option.isRequired && !given.has(name))
+      throw usageError(say.missingOption(name), choices ? say.validValues(choices) : usage)
+    return [name, option.read(given.get(name) ?? [], `--${name}`)] as const
+  })
+  return Object.fromEntries(values)
 }

@@ -1,4 +1,5 @@
 /** Calls a handler once when the process is to stop: on a signal, or when npm, which started it, has ended. */
+import { texts } from '@shared/languages'
 
 const PARENT_CHECK_MS = 250
 
@@ -18,7 +19,7 @@ export function onInterrupt(onStop: (reason: string) => void): Disposable {
   }
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
   for (const signal of signals) process.on(signal, stop)
-  const parentCheck = watchParent(() => stop('the parent process ended'))
+  const parentCheck = watchParent(() => stop(texts.commands.parentEnded))
   return {
     [Symbol.dispose]() {
       for (const signal of signals) process.off(signal, stop)

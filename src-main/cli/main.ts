@@ -1,17 +1,18 @@
-/** Entry point of the command line: runs the verb, prints help, and turns failures into messages and exit codes. */
+/** Entry point of the command line: runs the verb, and turns failures into messages and exit codes. */
 import { z } from 'zod'
-import { type FailureCode, FaultlineError } from '@shared/failure'
-import { language, languageNames, languageOf } from '@shared/languages/language'
+import { type FailureCode, FaultlineError, textOf } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { VERSION } from '@shared/version'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { explainRefusal } from '../setup/say.mjs'
 import { StoreFailure } from '../store/failure'
-import { commandOf, usageOf } from './command'
+import { commandOf } from './command'
+import { overview, welcome } from './help'
 import { guardLog } from './log-commands'
-import { answerTo, BadPlan, localized, named, note, printFailure, surviveLostReaders } from './output'
-import { commonHelp, type Verb } from './verb'
-import { allVerbs } from './verbs'
+import { languageCode } from './options'
+import { answerTo, BadPlan, note, printFailure, surviveLostReaders } from './output'
 
 z.config({ jitless: true })
 guardLog()
@@ -21,10 +22,20 @@ async function main([name, ...rest]: string[]): Promise<number> {
   if (name === undefined) return (await wantsQuickRun()) ? main(['run', 'quick']) : EXIT.usage
   if (name === '--version') return print(VERSION)
   if (name === 'help' && rest.length > 0) return main([...rest, '--help'])
-  if (name === '--help' || name === '-h' || name === 'help') return print(await overview())
+  if (name === '--help' || name === '-h' || name === 'help') return print(overview())
   if (name === '--json' && rest.some((word) => word !== name)) return main([...rest, name])
-  const { verb, args } = await commandOf([name, ...rest])
-  return args === null ? print(helpOf(verb)) : ((await verb.run(args)) ?? EXIT.held)
+  const command = await commandOf([name, ...rest])
+  return (await command()) ?? EXIT.held
+}
+
+/**
+ * Explains the first steps. In a terminal, it offers to run the quick experiment.
+ * @returns whether the user wants that
+ */
+async function wantsQuickRun(): Promise<boolean> {
+  note(welcome())
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return false
+  return /^(y(es)?)?$/i.test(await answerTo(`\n${texts.help.welcome.question}`))
 }
 
 /**
@@ -36,74 +47,33 @@ function withoutLanguage(words: string[]): string[] {
   if (at < 0) return words
   const isApart = words[at] === '--lang'
   const wanted = isApart ? (words[at + 1] ?? '') : words[at]!.slice('--lang='.length)
-  const found = languageOf(wanted)
-  if (found === null)
-    throw new FaultlineError(
-      'usage',
-      `Unknown language "${wanted}".`,
-      `Valid values: ${Object.keys(languageNames).join(', ')}.`,
-    )
-  process.env.FAULTLINE_LANG = found
+  process.env.FAULTLINE_LANG = languageCode.read(wanted, '--lang')
   return words.toSpliced(at, isApart ? 2 : 1)
 }
 
 function print(text: string): number {
-  process.stdout.write(`${localized(text)}\n`)
+  process.stdout.write(`${text}\n`)
   return EXIT.held
-}
-
-async function overview(): Promise<string> {
-  const verbs = await allVerbs()
-  return [
-    `Faultline ${VERSION}: chaos engineering for consensus clusters`,
-    '',
-    'Usage: faultline VERB [OPTIONS]',
-    '       npm run -s faultline -- VERB [OPTIONS]   (in a checkout)',
-    '',
-    'Verbs:',
-    ...verbs.map((verb) => `  ${named(verb.name.padEnd(10))} ${localized(verb.summary)}`),
-    '',
-    '`faultline VERB --help` shows the options of a verb. With --json, every verb prints one JSON document.',
-    '',
-    'Exit codes:',
-    `  ${EXIT.held}    done, or the hypothesis held`,
-    `  ${EXIT.internalError}    internal error`,
-    `  ${EXIT.usage}    wrong arguments, or an error in the plan`,
-    `  ${EXIT.missing}    something is missing or busy; \`faultline doctor\` shows what`,
-    `  ${EXIT.inconclusive}   no verdict: the run was inconclusive, invalid, stopped by a guard, or failed`,
-    `  ${EXIT.notHeld}   the hypothesis did not hold`,
-    `  ${EXIT.canceled}  canceled with Ctrl-C`,
-    '',
-    'Example:',
-    `  ${verbs.find((verb) => verb.name === 'run')!.example}`,
-  ].join('\n')
-}
-
-function helpOf(verb: Verb): string {
-  const hasArguments = verb.help !== undefined && !verb.help.startsWith('  -')
-  const summary = language === 'en' ? `${verb.summary.charAt(0).toUpperCase()}${verb.summary.slice(1)}.` : verb.summary
-  const help = language === 'en' ? verb.help : verb.help?.replace(/\n {20,}|(?<=\S)\n(?=[a-z])/g, ' ') // one line for each text
-  return `${usageOf(verb)}\n\n${summary}\n\n${hasArguments ? 'Arguments and options' : 'Options'}:\n${help ? `${help}\n` : ''}${commonHelp}\n\nExample:\n  ${verb.example}`
 }
 
 /** Prints why the verb failed. @returns the exit code */
 function reportFailure(error: unknown, json: boolean): number {
-  const refusal = explainRefusal(error)
-  const known =
-    error instanceof FaultlineError || error instanceof StoreFailure
-      ? error
-      : refusal && { code: 'missing', ...refusal }
-  if (known) {
-    const { code, remedy } = known
-    const message = 'text' in known ? known.text : known.message
-    printFailure(json, { code, message, remedy, ...(error instanceof BadPlan && { problems: error.problems }) })
+  if (error instanceof FaultlineError || error instanceof StoreFailure) {
+    const { code, remedy } = error
+    const problems = error instanceof BadPlan && { problems: error.problems }
+    printFailure(json, { code, message: textOf(error), remedy, ...problems })
     return error instanceof FaultlineError ? exitCodes[error.code] : EXIT.missing
+  }
+  const refusal = explainRefusal(error)
+  if (refusal) {
+    printFailure(json, { code: 'missing', ...refusal })
+    return EXIT.missing
   }
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error)
   printFailure(json, {
     code: 'internal',
-    message: `Internal error: ${details}`,
-    remedy: 'Please report this error with the text above.',
+    message: message.commands.internalError(details),
+    remedy: message.commands.pleaseReport,
   })
   return EXIT.internalError
 }
@@ -123,9 +93,8 @@ const exitCodes: Record<FailureCode, number> = {
 function exitAfterOutput(code: number): number {
   const problem = lostOutput()
   if (problem === null) return code
-  note(
-    `faultline: the output could not be written: ${problem}\n  Free some space, or write the output to another file.\n`,
-  )
+  const { outputLost, freeSpace } = message.commands
+  printFailure(false, { code: 'missing', message: outputLost(problem), remedy: freeSpace })
   return code === EXIT.held ? EXIT.missing : code
 }
 
@@ -139,21 +108,3 @@ Promise.resolve(args)
     // callback.
     process.stdout.write('', () => setImmediate(() => process.exit(exitAfterOutput(code))))
   })
-
-// What `faultline` without arguments says.
-const WELCOME = `Faultline breaks a real cluster on this computer and shows what its clients notice.
-  faultline run quick      crash the leader of five nodes under load, and judge the result (about 30 s)
-  faultline open           open the window: plan, watch, compare and train
-  faultline plans          list what else ships; \`faultline new my-plan.yaml\` writes a plan of your own
-  faultline --help         list everything that the command line can do
-`
-
-/**
- * Explains the first steps. In a terminal, it offers to run the quick experiment.
- * @returns whether the user wants that
- */
-async function wantsQuickRun(): Promise<boolean> {
-  note(WELCOME)
-  if (!process.stdin.isTTY || !process.stderr.isTTY) return false
-  return /^(y(es)?)?$/i.test(await answerTo('\nRun the quick experiment now? [Y/n] '))
-}

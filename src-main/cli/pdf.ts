@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { writeNew } from '../output/write'
 import type { Printer } from '../report/formats'
 import { appArguments, findElectron } from '../setup/electron.mjs'
@@ -15,18 +16,19 @@ const PRINTING_MS = 60_000
 const PRINT_SWITCH = '--print-report'
 
 export const papers = { a4: 'A4', letter: 'Letter' } as const
+export type Paper = keyof typeof papers
 
 /**
  * Finds Electron first, so that a missing one is reported before any other work.
  * @throws FaultlineError when there is none
  */
-export async function pdfPrinter(paper: keyof typeof papers): Promise<Printer> {
+export async function pdfPrinter(paper: Paper): Promise<Printer> {
   const electron = await findElectron({ log: say })
   if (!electron.ok) {
     throw new FaultlineError(
       'missing',
-      `A PDF report needs Electron. ${electron.message}`,
-      `${electron.remedy} You can also export HTML and print it in a browser.`,
+      message.commands.pdf.needsElectron(electron.message),
+      message.commands.pdf.printHtml(electron.remedy),
     )
   }
   return async (html) => {

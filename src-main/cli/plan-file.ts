@@ -2,8 +2,10 @@
 // oxlint-disable-next-line no-restricted-imports -- opens files only for reading
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { FaultlineError } from '@shared/failure'
 import { requireKind, type Wanted } from '@shared/file-kinds'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { problemsWithSeed } from '@shared/plan/check'
 import type { PlanComparison } from '@shared/plan/comparison'
 import type { ParsedPlan } from '@shared/plan/parse'
@@ -14,12 +16,21 @@ import { decodeText, encodingOf } from '@shared/text'
 import { fileErrorText, portable, systemsFrom, variantTextAt } from '../engine/plans'
 import { fileNamed } from '../engine/shipped'
 import { protectInput } from '../output/ownership'
+import { oneWord, optional, repeatable } from './options'
 import { BadPlan, note, problemLine } from './output'
-import { wholeNumber } from './values'
+import { integer, text as anyText, usageError } from './values'
 
-/** The option of every verb that takes a plan. */
-export const setHelp =
-  "  --set PATH=VALUE     use this value instead of the plan's, e.g. cluster.nodes=3 or timeline[0].for=5s; may be repeated"
+const say = message.input
+const help = texts.help.options
+
+export const planArgument = oneWord('PLAN', help.plan, 'plan')
+
+/** The options that change a plan. */
+export const planOptions = {
+  set: repeatable(anyText('PATH=VALUE'), help.set),
+  variant: optional(anyText('NAME'), help.variant),
+  seed: optional(integer(0), help.seed),
+}
 
 /**
  * Reads the text of a plan with the values given by `--set`.
@@ -36,7 +47,10 @@ export function withValues(text: string, sets: readonly string[]): string {
   if (sets.length === 0) return text
   const changed = setValues(text, sets)
   if ('text' in changed) return changed.text
-  throw new FaultlineError('usage', `${changed.refused}.`, changed.suggestion && `Did you mean ${changed.suggestion}?`)
+  throw usageError(
+    say.cannotSet(changed.refused),
+    changed.suggestion ? message.usage.didYouMean(changed.suggestion) : null,
+  )
 }
 
 /**
@@ -45,30 +59,21 @@ export function withValues(text: string, sets: readonly string[]): string {
  * @param variant the value of `--variant`; without it, the plan is used as written
  * @throws BadPlan for a plan with errors, FaultlineError for an unreadable file or an unknown variant
  */
-export function readPlan(
-  file: string,
-  sets: readonly string[],
-  variant?: string | boolean,
-): { text: string; plan: Plan } {
+export function readPlan(file: string, sets: readonly string[], variant?: string): { text: string; plan: Plan } {
   const {
     text,
     parsed: { plan, variants, problems },
   } = readPortable(file, sets)
   if (!plan) throw new BadPlan(file, problems)
-  for (const problem of problems) process.stderr.write(`${problemLine(file, problem)}\n`)
+  for (const problem of problems) note(problemLine(file, problem))
   const names = variants.map(({ name }) => name)
   if (variant === undefined) {
-    if (names.length > 0)
-      note(
-        `${file} has the variants ${names.join(', ')}. This uses the plan as written; --variant NAME selects a variant.\n`,
-      )
+    if (names.length > 0) note(texts.input.hasVariants(file, names))
     return { text, plan }
   }
   const chosen = variants.find(({ name }) => name === variant)
   if (chosen) return chosen
-  const remedy =
-    names.length > 0 ? `The variants are ${names.join(', ')}.` : 'Leave out --variant, or add `variants` to the plan.'
-  throw new FaultlineError('usage', `${file} has no variant "${String(variant)}".`, remedy)
+  throw usageError(say.noVariant(file, variant), names.length > 0 ? say.variants(names) : say.addVariants)
 }
 
 /** Returns how a plan finds its system description, whose path is relative to the plan's file. */
@@ -95,13 +100,9 @@ export function readComparisonPlan(
   } = readPortable(file, sets)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems.filter(({ path }) => /^(compare|cluster|zones)\b/.test(path)))
-    process.stderr.write(`${problemLine(file, problem)}\n`)
+    note(problemLine(file, problem))
   if (comparison) return { text, plan, comparison }
-  throw new FaultlineError(
-    'usage',
-    `${file} has nothing to compare.`,
-    'Add a section like `compare: { vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] } }`.',
-  )
+  throw usageError(say.nothingToCompare(file), say.addCompare)
 }
 
 /**
@@ -114,12 +115,12 @@ export function readText(file: string, wanted?: Wanted): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
   const decoded = decodeText(reading(file, () => readFileSync(file === '-' ? 0 : resolve(file))))
-  if ('problem' in decoded) throw new FaultlineError('usage', `${nameOf(file)} ${decoded.problem}.`, decoded.remedy)
+  if ('problem' in decoded) throw usageError(say.undecodable(nameOf(file), decoded.problem), decoded.remedy)
   if (wanted) requireKind(nameOf(file), decoded.text, wanted)
   return decoded.text
 }
 
-const nameOf = (file: string): string => (file === '-' ? 'Standard input' : file)
+const nameOf = (file: string): Text => (file === '-' ? say.standardInput : file)
 
 const PIECE_BYTES = 1024 * 1024
 
@@ -135,8 +136,7 @@ export function* readInPieces(file: string): Generator<string> {
       )
     let piece = next()
     const encoding = encodingOf(piece)
-    if ('problem' in encoding)
-      throw new FaultlineError('usage', `${nameOf(file)} ${encoding.problem}.`, encoding.remedy)
+    if ('problem' in encoding) throw usageError(say.undecodable(nameOf(file), encoding.problem), encoding.remedy)
     const decoder = new TextDecoder(encoding.name, { fatal: true })
     let text = decoder.decode(piece, { stream: true })
     requireKind(nameOf(file), text, 'history')
@@ -148,7 +148,7 @@ export function* readInPieces(file: string): Generator<string> {
     yield decoder.decode()
   } catch (error) {
     if (!(error instanceof TypeError)) throw error
-    throw new FaultlineError('usage', `${nameOf(file)} is not in UTF-8.`, 'Save it as UTF-8, or convert it with iconv.')
+    throw usageError(say.undecodable(nameOf(file), message.reading.notIn('UTF-8')), message.reading.saveAsUtf8)
   } finally {
     if (handle !== 0) closeSync(handle)
   }
@@ -161,10 +161,7 @@ function reading<T>(file: string, read: () => T): T {
     protectInput(file === '-' ? 0 : resolve(file))
     return result
   } catch (error) {
-    throw new FaultlineError(
-      'usage',
-      `${file === '-' ? nameOf(file) : resolve(file)} can't be read: ${fileErrorText(error)}.`,
-    )
+    throw usageError(say.unreadable(file === '-' ? nameOf(file) : resolve(file), fileErrorText(error)))
   }
 }
 
@@ -172,15 +169,9 @@ function reading<T>(file: string, read: () => T): T {
  * Returns the seed given with `--seed`, or the plan's own. Faults begin at other moments with another seed, so the plan
  * is checked again.
  */
-export function seedFor(plan: Plan, value: string | boolean | undefined): number {
-  if (value === undefined) return plan.seed
-  const seed = wholeNumber('--seed', value, 0)
+export function seedFor(plan: Plan, seed: number | undefined): number {
+  if (seed === undefined) return plan.seed
   const problems = problemsWithSeed(plan, seed)
-  if (problems.length > 0)
-    throw new FaultlineError(
-      'usage',
-      `The plan has errors with seed ${seed}: ${problems.join('; ')}`,
-      'Choose another seed, or change the plan.',
-    )
+  if (problems.length > 0) throw usageError(say.badSeed(seed, problems), say.otherSeed)
   return seed
 }

@@ -1,28 +1,54 @@
-/** Shows the progress of a run: one status line that is redrawn on a terminal, plain lines elsewhere. */
+/** Shows a run in progress: its story or its log, and a status line. */
 import type { LiveFrame } from '@shared/api/live'
+import { texts, words } from '@shared/languages'
+import { shipped } from '@shared/languages/shipped'
+import type { Text } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
+import { sentenceOf } from '@shared/result/events'
 import { duration, share } from '@shared/result/numbers'
 import { liveP99Text } from '@shared/result/times'
 import { padded } from '@shared/result/width'
-import { localized, note } from './output'
+import type { EventDetails } from '@shared/run/event'
+import type { Report } from '@shared/run/report'
+import type { JournalListener } from '../engine/run/journal'
+import { cut } from './layout'
+import { flag } from './options'
+import { note } from './output'
+import { recoveryLines, Story } from './story'
 
-/** time between two status lines when stderr is not a terminal */
-const PLAIN_EVERY_MS = 5_000
+const say = texts.story.status
+
+/** The option of every verb that follows runs. */
+export const verboseOption = flag(texts.help.options.verbose)
+
+/** Time between two status lines when stderr is not a terminal. A story shouldn't drown in them. */
+const PLAIN_EVERY_MS = { usual: 5_000, story: 30_000 }
+
+/** Events reach the engine by different ways, so a line of the story waits this long for earlier ones. */
+const SORTING_MS = 400
+
+type Print = (line: string) => void
 
 /** One line on stderr that is redrawn on a terminal. Elsewhere, it is printed every few seconds. */
 export class StatusLine {
-  private nextPlainMs = performance.now() + PLAIN_EVERY_MS
+  private nextPlainMs: number
   private isDrawn = false
 
-  constructor(protected readonly print: (line: string) => void = (line) => note(`${line}\n`)) {}
+  constructor(
+    private readonly print: Print = note,
+    private readonly plainEveryMs = PLAIN_EVERY_MS.usual,
+  ) {
+    this.nextPlainMs = performance.now() + plainEveryMs
+  }
 
   show(text: string): void {
     if (process.stderr.isTTY) {
       this.erase()
-      process.stderr.write(localized(text).slice(0, process.stderr.columns - 1))
+      process.stderr.write(cut(text, (process.stderr.columns || 80) - 1))
       this.isDrawn = true
     } else if (performance.now() >= this.nextPlainMs) {
-      this.nextPlainMs = performance.now() + PLAIN_EVERY_MS
+      this.nextPlainMs = performance.now() + this.plainEveryMs
       this.print(text)
     }
   }
@@ -37,39 +63,102 @@ export class StatusLine {
   }
 }
 
-export class Progress extends StatusLine {
-  constructor(print: (line: string) => void, plan: Plan) {
-    super(print)
-    print(`${plan.title}${plan.hypothesis ? `\n${plan.hypothesis}` : ''}`)
+/** How much of a run is printed: every event, its story, or nothing because it is one of many. */
+export type Detail = 'log' | 'story' | 'none'
+
+export class Progress {
+  private readonly status: StatusLine
+  private readonly story = new Story()
+  private waiting: { atMs: number; text: string }[] = []
+
+  constructor(
+    private readonly print: Print,
+    { title, hypothesis }: Plan,
+    private readonly detail: Detail,
+  ) {
+    this.status = new StatusLine(print, detail === 'story' ? PLAIN_EVERY_MS.story : PLAIN_EVERY_MS.usual)
+    print(shipped(title))
+    if (hypothesis) print(shipped(hypothesis))
+  }
+
+  /** What a run needs to report its progress. */
+  readonly listener = {
+    onEvent: (atMs, event) => this.event(atMs, event),
+    onStep: (step) => this.step(step),
+    onFrame: (frame) => this.frame(frame),
+  } satisfies JournalListener
+
+  /** Prints a line above the status line. */
+  line(text: string): void {
+    this.status.erase()
+    this.print(text)
+  }
+
+  /** Completes the story. */
+  end(report: Report): void {
+    this.flush(Infinity)
+    if (this.detail === 'story') for (const text of recoveryLines(report)) this.line(`${timeOf(null)}  ${text}`)
+    this.status.erase()
+  }
+
+  [Symbol.dispose](): void {
+    this.flush(Infinity)
+    this.status.erase()
+  }
+
+  private event(atMs: number | null, event: EventDetails): void {
+    if (this.detail === 'story') this.tell(atMs, this.story.event(event))
+    if (this.detail !== 'log') return
+    const sentence = sentenceOf(event)
+    if (sentence) this.line(`${timeOf(atMs)}  ${padded(sentence.source, 9)} ${sentence.text}`)
   }
 
   /** Shows what the engine is doing before and after the load. */
-  step(step: string): void {
-    if (process.stderr.isTTY && step !== '') this.show(`… ${step}`)
+  private step(step: Text): void {
+    if (process.stderr.isTTY && step !== '') this.status.show(`… ${translated(step)}`)
   }
 
-  /** Prints an event. @param atMs since load start; null = before it */
-  line(atMs: number | null, source: string, text: string): void {
-    this.erase()
-    const at = atMs === null ? '        ' : `${(atMs / 1000).toFixed(2).padStart(6)} s`
-    this.print(`${at}  ${padded(source, 9)} ${text}`)
+  private frame(frame: LiveFrame): void {
+    const { nowMs, bins, ended, phase } = frame
+    if (this.detail === 'story') for (const bin of bins) this.tell(nowMs, this.story.requests(bin))
+    this.flush(nowMs - SORTING_MS)
+    const isShown = process.stderr.isTTY || this.detail !== 'none'
+    if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup') this.status.show(statusOf(frame))
   }
 
-  frame(frame: LiveFrame): void {
-    if (frame.nowMs >= 0 && !frame.ended && frame.phase !== 'cleanup') this.show(statusOf(frame))
+  private tell(atMs: number | null, text: string | null): void {
+    if (text === null) return
+    if (atMs === null) this.line(`${timeOf(null)}  ${text}`)
+    else this.waiting.push({ atMs, text })
+  }
+
+  private flush(untilMs: number): void {
+    const due = this.waiting.filter(({ atMs }) => atMs <= untilMs).toSorted((a, b) => a.atMs - b.atMs)
+    this.waiting = this.waiting.filter(({ atMs }) => atMs > untilMs)
+    for (const { atMs, text } of due) this.line(`${timeOf(atMs)}  ${text}`)
   }
 }
 
-function statusOf({ nowMs, totalMs, phase, state, reason, isLed, leader, load }: LiveFrame): string {
+/** @param atMs since load start; null = the line has no time */
+const timeOf = (atMs: number | null): string => (atMs === null ? '' : `${(atMs / 1000).toFixed(2)} s`).padStart(8)
+
+function statusOf(frame: LiveFrame): string {
+  const { nowMs, totalMs, phase, isLed, leader, load } = frame
   const seconds = `${(nowMs / 1000).toFixed(0)}/${(totalMs / 1000).toFixed(0)} s`
   return [
     seconds.padStart(8),
-    phase,
-    reason === '' ? state : `${state} (${reason})`,
-    ...(isLed ? [leader ? `leader ${leader.node}, term ${leader.term}` : 'no leader'] : []),
-    `${load.ok} ok/s, ${load.fail} failed, ${load.unknown} unknown`,
-    `availability ${share(load.availability)}`,
+    words.timeline.phases[phase],
+    stateOf(frame),
+    ...(isLed ? [leader ? say.leader(leader.node, leader.term) : say.noLeader] : []),
+    say.requests(load.ok, load.fail, load.unknown),
+    say.availability(share(load.availability)),
     `p99 ${liveP99Text(load)}`,
-    ...(load.failedP50 === null ? [] : [`failed after ${duration(load.failedP50)}`]),
+    ...(load.failedP50 === null ? [] : [say.failedAfter(duration(load.failedP50))]),
   ].join('  ')
+}
+
+/** Returns the state of the service, with its reason if it has one. */
+export function stateOf({ state, reason }: Pick<LiveFrame, 'state' | 'reason'>): string {
+  const name = texts.window.live.state[state]
+  return reason === '' ? name : texts.grammar.noted(name, translated(reason))
 }

@@ -1,6 +1,7 @@
 /** Runs a repeat with its progress on the terminal. `run --repeat`, `gate` and `baseline` use it. */
-import { FaultlineError } from '@shared/failure'
-import { repeatWords as say } from '@shared/languages'
+import { repeatWords as say, texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
 import { planDurationMs, runsMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { duration } from '@shared/result/numbers'
@@ -13,6 +14,7 @@ import { note, type Output } from './output'
 import { readPlan } from './plan-file'
 import { Progress } from './progress'
 import { trustSystemOf } from './trust'
+import { usageError } from './values'
 
 interface Request extends Pick<RepeatRequest, 'isNew' | 'extended' | 'allowConcurrent'> {
   text: string
@@ -20,20 +22,18 @@ interface Request extends Pick<RepeatRequest, 'isNew' | 'extended' | 'allowConcu
   /** of the first run */
   seed: number
   count: number
+  isVerbose: boolean
 }
-
-const noteLine = (line: string): void => note(`${line}\n`)
 
 /** Performs all runs, or those until a person stops them. @throws FaultlineError when they can't begin */
 export async function repeatRuns(
-  { text, plan, seed, count, ...request }: Request,
+  { text, plan, seed, count, isVerbose, ...request }: Request,
   archive: Archive,
   out: Output,
 ): Promise<RepeatModel> {
   const { seeds, leftOut } = seedsFor(plan, seed, count)
-  if (leftOut.length > 0) noteLine(say.leftOut(leftOut))
-  using progress = new Progress(out.line, plan)
-  const isTerminal = process.stderr.isTTY
+  if (leftOut.length > 0) note(say.leftOut(leftOut))
+  using progress = new Progress(out.line, plan, isVerbose ? 'log' : 'none')
   const repeat = new RepeatRun({
     ...request,
     plan,
@@ -41,16 +41,14 @@ export async function repeatRuns(
     seeds,
     store: archive.store,
     data: archive.data,
-    onNote: noteLine,
-    onStep: (step) => progress.step(step),
-    onFrame: (frame) => void (isTerminal && progress.frame(frame)),
+    ...progress.listener,
+    onNote: (text) => note(translated(text)),
     onResult: (report) => {
-      progress.erase()
-      out.line(say.ended(seeds.indexOf(report.plan.seed) + 1, seeds.length, report.plan.seed, summaryOf(report)))
+      progress.line(say.ended(seeds.indexOf(report.plan.seed) + 1, seeds.length, report.plan.seed, summaryOf(report)))
     },
   })
   using _ = onInterrupt((reason) => {
-    noteLine(`\nStopping the run (${reason}) and cleaning up.`)
+    note(`\n${texts.commands.run.stopping(reason)}`)
     repeat.stop('person')
   })
   await repeat.begin()
@@ -76,12 +74,7 @@ export async function readPlans(
   for (const name of names) {
     const { text, plan } = readPlan(name, sets)
     const same = plans.find((other) => other.plan.title === plan.title)
-    if (same)
-      throw new FaultlineError(
-        'usage',
-        `${same.name} and ${name} have the same title: "${plan.title}".`,
-        'Give each plan a title of its own.',
-      )
+    if (same) throw usageError(message.input.sameTitle(same.name, name, plan.title), message.input.ownTitles)
     await trustSystemOf(plan, isTrusted)
     plans.push({ name, text, plan })
   }

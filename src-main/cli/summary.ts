@@ -3,10 +3,11 @@ import { words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, plainWith, textOf } from '@shared/result/document'
 import { localTime } from '@shared/result/numbers'
-import { padded, widthOf, wrapped } from '@shared/result/width'
+import { wrapped } from '@shared/result/width'
 import type { Report, ReportModel } from '@shared/run/report'
 import { timelineText } from '../report/timeline-text'
 import { EXIT } from '../setup/exit-codes.mjs'
+import { aligned, WIDTH } from './layout'
 
 /** The public exit codes of a run; the first that applies counts. */
 export function exitOf(report: Report): number {
@@ -14,8 +15,6 @@ export function exitOf(report: Report): number {
   if (report.end !== 'COMPLETED' || !report.valid || report.verdict === 'INCONCLUSIVE') return EXIT.inconclusive
   return report.verdict === 'NOT_HELD' ? EXIT.notHeld : EXIT.held
 }
-
-const WIDTH = Math.min(process.stdout.columns ?? 100, 120)
 
 /** Returns a text for the terminal. Times are local, as in the list of runs. */
 export const plain = plainWith(localTime)
@@ -58,14 +57,4 @@ export function linesOf(block: Block, width = WIDTH): string[] {
     case 'plot':
       return []
   }
-}
-
-export function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]!)))) ?? []
-  return rows.map((row) =>
-    row
-      .map((text, column) => padded(text, widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  )
 }

@@ -1,8 +1,8 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
 import { dirname, resolve } from 'node:path'
 import type { Disclosure, SystemUse } from '@shared/api/systems'
-import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
@@ -14,12 +14,13 @@ import { systemFileNamed } from '../engine/shipped'
 import { disclosureOf } from '../engine/systems/described/disclosure'
 import { settingsOf, useOf } from '../engine/systems/described/located'
 import { isTrusted, trust } from '../engine/systems/described/trust'
-import { answerTo, BadPlan } from './output'
+import { flag } from './options'
+import { answerTo, BadPlan, note as printNote } from './output'
 import { readText } from './plan-file'
+import { usageError } from './values'
 
 /** The option of every verb that can run a described system. */
-export const trustHelp =
-  '  --trust              run the commands of a system description that is new here, or has changed, without asking'
+export const trustOption = flag(texts.help.options.trust)
 
 /**
  * Reads a description whose commands may run.
@@ -38,7 +39,7 @@ export async function trustedDescription(
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseDescription(text)
-  if (!description) throw new BadPlan(name, problems, 'The description')
+  if (!description) throw new BadPlan(name, problems, 'description')
   const found = { description, home: dirname(resolve(file)), settings: settingsOf(description, use.settings, nameOf) }
   const data = dataFolder()
   if (!isShipped && !isTrusted(data, file, text)) {
@@ -64,11 +65,10 @@ export async function trustSystemOf({ cluster }: Plan, isAccepted: boolean): Pro
  * @throws FaultlineError if the answer isn't yes, or if nobody can answer
  */
 async function askForTrust(disclosure: Disclosure, file: string): Promise<void> {
-  process.stderr.write(questionOf(disclosure, file)) // not `note`, which would translate words in the commands
-  const refused = (message: string): FaultlineError =>
-    new FaultlineError('usage', message, 'Read the file, then add --trust to run its commands.')
-  if (!process.stdin.isTTY || !process.stderr.isTTY) throw refused(`Nobody has accepted the commands of ${file} yet.`)
-  if (!/^y(es)?$/i.test(await answerTo('Run them? [y/N] '))) throw refused(`The commands of ${file} were not run.`)
+  printNote(questionOf(disclosure, file))
+  const { notAccepted, notRun, addTrust } = message.commands.trust
+  if (!process.stdin.isTTY || !process.stderr.isTTY) throw usageError(notAccepted(file), addTrust)
+  if (!/^y(es)?$/i.test(await answerTo(texts.commands.trust.question))) throw usageError(notRun(file), addTrust)
 }
 
 /** Each line of a file begins with a bar, so that it can't pass for a line of the question. */
@@ -86,6 +86,6 @@ function questionOf(disclosure: Disclosure, file: string): string {
       ]),
     ]),
     '',
-    `${say.scope}\n`,
+    say.scope,
   ].join('\n')
 }

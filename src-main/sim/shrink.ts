@@ -53,9 +53,3 @@ export async function shrink(
 function half(count: number): number {
   return Math.ceil(count / 2)
 }
-
-/** Describes a fault in one line. */
-export function describeFault({ id, kind, atMs, forMs, target }: ScheduledFault): string {
-  const what = typeof target === 'number' ? `n${target + 1}` : target
-  return `#${id} at ${(atMs / 1000).toFixed(2)} s for ${(forMs / 1000).toFixed(2)} s: ${kind} ${what}`
-}

@@ -68,13 +68,20 @@ const IN_HALF_OF_THE_SEEDS: readonly CoverageEvent[] = ['snapshot installed or m
 /** An undecided history is not something to aim for. */
 const NO_GOAL: readonly CoverageEvent[] = ['history undecided']
 
+/** An event that occurred in `covered` seeds, and should have in `least`. */
+export interface MissedGoal {
+  event: CoverageEvent
+  covered: number
+  least: number
+}
+
 /**
- * Returns the coverage goals that a run missed, as text. A simulator whose faults no longer have an effect would find
+ * Returns the coverage goals that a run missed. A simulator whose faults no longer have an effect would find
  * nothing and prove nothing. So every event must occur in at least one seed.
  */
-export function missedCoverageGoals({ seeds, coverage }: Pick<Tally, 'seeds' | 'coverage'>): string[] {
+export function missedCoverageGoals({ seeds, coverage }: Pick<Tally, 'seeds' | 'coverage'>): MissedGoal[] {
   if (seeds < SEEDS_MIN) return []
-  const missed: string[] = []
+  const missed: MissedGoal[] = []
   for (const event of COVERAGE_EVENTS) {
     const covered = coverage[event] ?? 0
     const least = IN_EVERY_SEED.includes(event)
@@ -84,7 +91,7 @@ export function missedCoverageGoals({ seeds, coverage }: Pick<Tally, 'seeds' | '
         : NO_GOAL.includes(event)
           ? 0
           : 1
-    if (covered < least) missed.push(`${event}: met in ${covered} of ${seeds} seeds, at least ${least} were promised`)
+    if (covered < least) missed.push({ event, covered, least })
   }
   return missed
 }

@@ -10,11 +10,10 @@ export const widthOf = (text: string): number => columnsOf(text).length
 
 export const padded = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - widthOf(text)))
 
-/** Breaks a text at spaces, and between Chinese characters, but not before a closing mark. */
+/** Breaks a text at spaces, and between Chinese characters, but not after an opening or before a closing mark. */
 export function wrapped(text: string, width: number): string[] {
   const lines = ['']
-  for (const word of text.match(/\s*(?:[\u2E80-\u9FFF\uFF08《「][，。；：、？！）》」”]*|[^\s\u2E80-\u9FFF]+)/g) ??
-    []) {
+  for (const word of text.match(/\s*[（《「]*(?:[^\s\u2E80-\u9FFF（]+|\S)[，。；：、？！）》」”]*/g) ?? []) {
     const longer = `${lines.at(-1)}${word.replace(/^\s+/, ' ')}`.trimStart()
     if (widthOf(longer) > width && lines.at(-1) !== '') lines.push(word.trimStart())
     else lines[lines.length - 1] = longer

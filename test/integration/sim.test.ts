@@ -130,7 +130,7 @@ describe('sim', () => {
     [['--keep', '1'], 'one seed'],
     [['--seeds', '3..3', '--keep', '1000'], 'not an integer from 0'],
     [['--timeout', '150..300'], 'takes no --timeout'],
-    [['elections'], 'not a valid simulation'],
+    [['elections'], 'Unknown action "elections"'],
     [['--sedes', '4'], 'sedes'],
     [['election', '--keep', '1'], 'takes no --keep'],
     [['election', '--timeout', '300..150'], 'ends before it starts'],
@@ -163,9 +163,9 @@ describe('sim with a mutant of the core', () => {
     const [first] = failed
     expect(first).toMatchObject({ kind: 'safety', invariant: 'a leader counts only entries of its term' })
     expect(first!.step).toBeGreaterThan(0)
-    expect(stderr).toContain(`seed ${first!.seed}, step ${first!.step}`)
+    expect(stderr).toContain(`Seed ${first!.seed} violated safety at step ${first!.step}`)
 
-    const [, left, of] = /: (\d+) of (\d+) faults/.exec(stderr)!
+    const [, left, of] = /has (\d+) of (\d+) faults/.exec(stderr)!
     expect(Number(left)).toBeLessThan(Number(of))
     const replay = /faultline sim (--seeds .*)/.exec(stderr)![1]!.split(' ')
     expect(answerOf({ stdout }).replay).toBe(`faultline sim ${replay.join(' ')}`)
@@ -201,9 +201,9 @@ describe('sim with a mutant of the core', () => {
     const cli = await edited({ id: 'tame', edits })
     const { code, stdout, stderr } = await sim(cli, '--seeds', '1', '--json')
     expect(code, stderr).toBe(98)
-    const said = 'repeat answered from the session: met in 0 of 1 seeds, at least 1 were promised'
+    const said = 'duplicate request answered from the session: occurred in 0 of 1 seeds, but the goal is at least 1'
     expect(answerOf({ stdout })).toMatchObject({ failed: [], broken_promises: expect.arrayContaining([said]) })
-    expect(stderr).toContain(`coverage goal missed: ${said}`)
+    expect(stderr).toContain(`Coverage goal missed: ${said}`)
     const withoutFaults = await sim(cli, '--seeds', '1', '--faults', 'none', '--json')
     expect(withoutFaults.code, 'a run without faults has no coverage goals').toBe(0)
   })

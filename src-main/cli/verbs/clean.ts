@@ -1,19 +1,20 @@
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { dataFolder } from '../../engine/processes/paths'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
-import type { Verb } from '../verb'
+import { verb } from '../verb'
 
-export const clean: Verb = {
-  name: 'clean',
-  usage: '',
-  summary: 'clean up after a killed engine; runs in progress are not touched',
+const say = texts.commands.clean
+
+export const clean = verb({
   example: 'faultline clean',
   async run({ out }) {
     const { undone, failed } = await sweepAll(dataFolder().root)
-    for (const { kind, what } of undone) out.line(`cleaned up: ${kind} ${what}`)
-    for (const { kind, what, why } of failed) out.line(`failed: ${kind} ${what}: ${why}`)
-    if (undone.length === 0 && failed.length === 0) out.line('There is nothing to clean up.')
+    for (const { kind, what } of undone) out.line(say.undone(kind, translated(what)))
+    for (const { kind, what, why } of failed) out.line(say.failed(kind, translated(what), translated(why)))
+    if (undone.length === 0 && failed.length === 0) out.line(say.nothing)
     out.document({ undone, failed })
     return failed.length === 0 ? EXIT.held : EXIT.internalError
   },
-}
+})

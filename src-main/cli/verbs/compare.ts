@@ -1,10 +1,11 @@
 import { join, resolve } from 'node:path'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { fewestTrials, limitsOf, TRIALS_MAX } from '@shared/plan/comparison'
 import { COMPARED_MAX } from '@shared/result/chart'
 import { describeConfigurations, settingsBlocks } from '@shared/result/configurations'
 import { blocksOf } from '@shared/result/document'
 import { documentFormatNames } from '@shared/result/formats'
-import { plural } from '@shared/result/grammar'
 import { duration } from '@shared/result/numbers'
 import { compareRepeats, describeRepeatComparison } from '@shared/result/repeat-comparison'
 import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
@@ -17,37 +18,38 @@ import { renderDocument } from '../../report/formats'
 import { htmlOf } from '../../report/html'
 import { COMPARISON_FILES, saveComparison } from '../../report/save-comparison'
 import { EXIT } from '../../setup/exit-codes.mjs'
-import { exporter } from '../export'
+import { exporter, exportOptions } from '../export'
 import { onInterrupt } from '../interrupt'
+import { flag, optional, words } from '../options'
 import { note } from '../output'
-import { readComparisonPlan, setHelp } from '../plan-file'
+import { planOptions, readComparisonPlan } from '../plan-file'
 import { StatusLine } from '../progress'
 import { linesOf, plain, summaryOfDocument } from '../summary'
-import { trustHelp, trustSystemOf } from '../trust'
-import { wholeNumber } from '../values'
-import type { Verb, VerbArguments } from '../verb'
+import { trustOption, trustSystemOf } from '../trust'
+import { integer, path } from '../values'
+import { type Call, verb } from '../verb'
 import { JUDGING_MS_MAX } from './show'
 
-export const compare: Verb = {
-  name: 'compare',
-  usage: 'PLAN [--set PATH=VALUE] [--trials N] [--out DIR] | RUN RUN… [--out DIR]',
-  summary: 'measure which configuration of a plan recovers fastest, or show what differs between recorded runs',
-  example: 'faultline compare timeouts --out /tmp/timeouts',
-  words: [1, COMPARED_MAX],
-  accepts: ['plan', 'run'],
-  help: [
-    '  PLAN                 crash the leader of each configuration in the `compare` section again and again',
-    `  RUN RUN…             ids of 2 to ${COMPARED_MAX} recorded runs, or of 2 repeats; \`faultline runs\` lists them`,
-    setHelp,
-    "  --trials N           trials of each configuration (default: the plan's)",
-    trustHelp,
-    '  --new                start again instead of continuing a comparison that was cut off',
-    '  --out DIR            write comparison.json and an HTML report to DIR, and for a plan also trials.csv',
-    `  --format LIST        more reports, separated by commas: ${documentFormatNames.join(', ')}`,
-    '  --paper SIZE         paper of a PDF: a4 or letter (default a4)',
-  ].join('\n'),
-  run: (args) => (args.positionals.length > 1 ? compareStored(args) : comparePlan(args)),
+const help = texts.help.verbs.compare
+const say = texts.commands.compare
+
+const declared = {
+  set: planOptions.set,
+  trials: optional(integer(1, TRIALS_MAX), help.trials),
+  new: flag(help.new),
+  out: optional(path('DIR'), help.out),
+  ...exportOptions(documentFormatNames),
+  trust: trustOption,
 }
+
+type Request = Call<readonly string[], typeof declared>
+
+export const compare = verb({
+  example: 'faultline compare timeouts --out /tmp/timeouts',
+  argument: words('PLAN | RUN RUN…', [1, COMPARED_MAX], help.argument(COMPARED_MAX), 'plan', 'run'),
+  options: declared,
+  run: (call) => (call.argument.length > 1 ? compareStored(call) : comparePlan(call)),
+})
 
 async function compared(archive: Archive, ids: readonly string[]) {
   const pair = await archive.repeatPair(ids)
@@ -63,10 +65,10 @@ async function compared(archive: Archive, ids: readonly string[]) {
   return { title: runs[0]!.report.plan.title, comparison: compareRuns(runs), document: describeSideBySide(runs) }
 }
 
-async function compareStored({ positionals, values, out }: VerbArguments): Promise<number> {
-  const exportTo = await exporter(values, documentFormatNames, renderDocument)
+async function compareStored({ argument: ids, options, out }: Request): Promise<number> {
+  const exportTo = await exporter(options, documentFormatNames, renderDocument)
   using archive = await Archive.open()
-  const { title, comparison, document } = await compared(archive, positionals)
+  const { title, comparison, document } = await compared(archive, ids)
   out.line(
     [
       document.title,
@@ -74,34 +76,27 @@ async function compareStored({ positionals, values, out }: VerbArguments): Promi
       ...blocksOf(document).flatMap((block) => ['', ...linesOf(block)]),
     ].join('\n'),
   )
-  if (typeof values.out === 'string') {
+  if (options.out !== undefined) {
     const files = { 'comparison.json': `${JSON.stringify(comparison, null, 2)}\n`, 'comparison.html': htmlOf(document) }
-    for (const [name, text] of Object.entries(files)) out.line(writeNew(join(resolve(values.out), name), text))
+    for (const [name, text] of Object.entries(files)) out.line(writeNew(join(options.out, name), text))
   }
-  for (const path of await exportTo(
-    document,
-    title,
-    positionals.join('-'),
-    resolve(typeof values.out === 'string' ? values.out : '.'),
-  ))
-    out.line(path)
+  for (const file of await exportTo(document, title, ids.join('-'), options.out ?? resolve('.'))) out.line(file)
   out.document(comparison)
   return EXIT.held
 }
 
-// `compare PLAN`: measures the configurations of a plan and says which one recovers fastest.
-async function comparePlan({ positionals, values, sets, out }: VerbArguments): Promise<number> {
-  const { text, plan, comparison } = readComparisonPlan(positionals[0]!, sets)
-  const trials = wholeNumber('--trials', values.trials ?? comparison.trials, 1, TRIALS_MAX)
-  for (const { plan: one } of comparison.configurations) await trustSystemOf(one, values['trust'] === true)
-  const dir = typeof values.out === 'string' ? resolve(values.out) : null
+/** Measures the configurations of a plan and says which one recovers fastest. */
+async function comparePlan({ argument, options, out }: Request): Promise<number> {
+  const { text, plan, comparison } = readComparisonPlan(argument[0]!, options.set)
+  const trials = options.trials ?? comparison.trials
+  for (const { plan: one } of comparison.configurations) await trustSystemOf(one, options.trust)
+  const dir = options.out ?? null
   if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
-  const exportTo = await exporter(values, documentFormatNames, renderDocument, 'result')
+  const exportTo = await exporter(options, documentFormatNames, renderDocument, 'result')
   using archive = await Archive.open()
-  const cutOff =
-    values.new === true
-      ? undefined
-      : archive.store.comparisons.list().find(({ planText, end }) => planText === text && end !== 'COMPLETED')
+  const cutOff = options.new
+    ? undefined
+    : archive.store.comparisons.list().find(({ planText, end }) => planText === text && end !== 'COMPLETED')
   const estimateMs = estimatedMs({ ...comparison, trials }, archive.store.comparisons.list())
   const isWarnedOf = trials === comparison.trials && trials < fewestTrials(comparison.configurations.length)
   const limits = isWarnedOf ? null : limitsOf(comparison.configurations.length, trials)
@@ -116,19 +111,26 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
     ...(cutOff ? { continued: cutOff.comparison } : {}),
     onProgress({ step, done, of, leftMs, result }) {
       const medians = result.configurations
-        .map(({ name, first_commit_ms }) => `${name}: ${duration(first_commit_ms.median)}`)
+        .map(({ name, first_commit_ms }) => texts.grammar.labelled(translated(name), duration(first_commit_ms.median)))
         .join(', ')
-      status.show(`${step}  ${done}/${of} trials${leftMs === null ? '' : `, ${duration(leftMs)} left`}  ${medians}`)
+      status.show(
+        [translated(step), say.progress(done, of, leftMs === null ? null : duration(leftMs)), medians].join('  '),
+      )
     },
-    onNote: (text) => note(`${text}\n`),
+    onNote: (text) => note(translated(text)),
   })
-  if (cutOff) note(`Continuing comparison ${cutOff.comparison}, which was cut off. Use --new to start again.\n`)
-  else
-    note(
-      `${comparison.configurations.length} configurations with ${plural(trials, 'trial')} each, and a control: ${estimateMs === null ? 'the time is known after the first trial' : `about ${duration(estimateMs)}`}.${limits === null ? '' : ` ${limits}`}\n`,
-    )
+  const estimate = say.estimate(
+    comparison.configurations.length,
+    trials,
+    estimateMs === null ? null : duration(estimateMs),
+  )
+  note(
+    cutOff
+      ? say.continuing(cutOff.comparison)
+      : texts.grammar.sentences(limits === null ? [estimate] : [estimate, translated(limits)]),
+  )
   using _ = onInterrupt((reason) => {
-    note(`\nStopping the comparison (${reason}) and cleaning up. The same command continues it.\n`)
+    note(`\n${say.stopping(reason)}`)
     run.stop('person')
   })
   await run.begin()
@@ -142,7 +144,7 @@ async function comparePlan({ positionals, values, sets, out }: VerbArguments): P
     ...(dir === null ? [] : saveComparison(result, measured, dir)),
     ...(await exportTo(document, document.title, run.id, dir ?? join(archive.data.root, 'comparisons', run.id))),
   ]
-  for (const path of files) out.line(path)
+  for (const file of files) out.line(file)
   out.document(result)
   return result.end === 'CANCELED'
     ? EXIT.canceled

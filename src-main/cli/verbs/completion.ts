@@ -1,86 +1,15 @@
-import { FaultlineError } from '@shared/failure'
-import { languageNames } from '@shared/languages/language'
+import { texts } from '@shared/languages'
 import { faultKinds } from '@shared/plan/faults'
-import { reportFormatNames } from '@shared/result/formats'
 import { dataFolder } from '../../engine/processes/paths'
 import { shipped } from '../../engine/shipped'
 import { recordedIds } from '../../store/recorded-ids'
-import { type Named, optionsOf, type Verb } from '../verb'
+import { words as someWords } from '../options'
+import type { Named } from '../values'
+import { actionsOf, form, optionsOf, type Verb } from '../verb'
 import { handbookPages } from './handbook'
 
-/** @param allVerbs returns this one, too */
-export const completion = (allVerbs: () => Promise<readonly Verb[]>): Verb => ({
-  name: 'completion',
-  usage: 'bash | zsh | fish',
-  summary: 'print a script that lets the Tab key complete verbs, options, plans and runs',
-  example: 'source <(faultline completion bash)',
-  words: [1, Number.MAX_SAFE_INTEGER],
-  actions: shellNames,
-  help: [
-    '  bash                 add `source <(faultline completion bash)` to ~/.bashrc',
-    '  zsh                  add `source <(faultline completion zsh)` to ~/.zshrc, after `compinit`',
-    '  fish                 run `faultline completion fish > ~/.config/fish/completions/faultline.fish`',
-  ].join('\n'),
-  async run({ positionals: [action, ...words] }) {
-    const shell = shellNames.find((name) => name === action)
-    if (action !== 'words' && !shell)
-      throw new FaultlineError(
-        'usage',
-        `There is no completion for "${action}".`,
-        `The shells are ${shellNames.join(', ')}.`,
-      )
-    process.stdout.write(
-      shell
-        ? shells[shell]
-        : completions(words, await allVerbs(), names)
-            .map((word) => `${word}\n`)
-            .join(''),
-    )
-  },
-})
-
-const names: Names = {
-  plan: () => shipped().map(({ name }) => name),
-  run: () => recordedIds(dataFolder().database, 'run'),
-  comparison: () => recordedIds(dataFolder().database, 'comparison'),
-  fault: () => faultKinds.map(({ kind }) => kind),
-  page: handbookPages,
-  format: () => [...reportFormatNames],
-}
-
-// What the shell offers when the user presses Tab: verbs, options, plans that ship, and recorded runs.
-export type Names = Record<Named, () => string[]>
-
-/** Options whose value can be named. */
-const namedOptions: Record<string, Named> = { plan: 'plan', format: 'format' }
-
-/**
- * Returns the words that can stand in place of the last one. The shell adds files itself.
- *
- * @param words after `faultline`; the last one is what was typed of the word to complete, or empty
- */
-export function completions(words: readonly string[], verbs: readonly Verb[], names: Names): string[] {
-  const typed = words.at(-1) ?? ''
-  const verb = verbs.find(({ name }) => name === words[0])
-  return candidates().filter((word) => word.startsWith(typed))
-
-  function candidates(): string[] {
-    if (words.length <= 1) return [...verbs.map(({ name }) => name), '--help', '--version']
-    if (!verb) return []
-    if (typed.startsWith('-')) return Object.keys(optionsOf(verb)).map((option) => `--${option}`)
-    const before = words.at(-2) ?? ''
-    if (before.startsWith('--') && takesValue(verb, before)) return valuesOf(verb, before.slice(2))
-    if (words.length === 2 && verb.actions) return [...verb.actions]
-    return (verb.accepts ?? []).flatMap((kind) => names[kind]())
-  }
-
-  function valuesOf({ choices }: Verb, option: string): string[] {
-    const kind = namedOptions[option]
-    return kind ? names[kind]() : [...({ lang: Object.keys(languageNames), ...choices }[option] ?? [])]
-  }
-}
-
-const takesValue = (verb: Verb, option: string): boolean => optionsOf(verb)[option.slice(2)]?.type === 'string'
+/** Loads each verb, by its name. */
+type Verbs = Readonly<Record<string, () => Promise<Verb>>>
 
 /** The scripts that the shells read at their start. */
 const shells = {
@@ -103,4 +32,66 @@ compdef _faultline faultline
 `,
 }
 
-const shellNames = Object.keys(shells) as (keyof typeof shells)[]
+export const completion = (verbs: Verbs): Verb => ({
+  example: 'source <(faultline completion bash)',
+  forms: [
+    ...(Object.keys(shells) as (keyof typeof shells)[]).map((shell) =>
+      form({
+        action: shell,
+        help: texts.help.verbs.completion[shell],
+        run: async () => void process.stdout.write(shells[shell]),
+      }),
+    ),
+    // The scripts call this one.
+    form({
+      action: 'words',
+      argument: someWords('WORD…', [0, Infinity], ''),
+      async run({ argument: words }) {
+        const found = await completions(words, verbs, names)
+        process.stdout.write(found.map((word) => `${word}\n`).join(''))
+      },
+    }),
+  ],
+})
+
+export type Names = Record<Named, () => string[]>
+
+const names: Names = {
+  plan: () => shipped().map(({ name }) => name),
+  run: () => recordedIds(dataFolder().database, 'run'),
+  comparison: () => recordedIds(dataFolder().database, 'comparison'),
+  fault: () => faultKinds.map(({ kind }) => kind),
+  page: handbookPages,
+}
+
+/**
+ * Returns the words that can stand in place of the last one. The shell adds files itself.
+ *
+ * @param words after `faultline`; the last one is what was typed of the word to complete, or empty
+ */
+export async function completions(words: readonly string[], verbs: Verbs, known: Names): Promise<string[]> {
+  const [name = '', ...rest] = words
+  const typed = words.at(-1) ?? ''
+  const candidates =
+    rest.length === 0
+      ? [...Object.keys(verbs), '--help', '--version']
+      : Object.hasOwn(verbs, name)
+        ? candidatesOf(await verbs[name]!(), rest.slice(0, -1), typed, known)
+        : []
+  return candidates.filter((word) => word.startsWith(typed))
+}
+
+/** @param before the complete words after the verb */
+function candidatesOf(verb: Verb, before: readonly string[], typed: string, known: Names): readonly string[] {
+  const chosen = verb.forms.find(({ action }) => action !== undefined && before.includes(action))
+  const plain = verb.forms.find(({ action }) => action === undefined)
+  const current = chosen ?? plain
+  const options = optionsOf(current ? [current] : verb.forms)
+  if (typed.startsWith('-')) return Object.keys(options).map((option) => `--${option}`)
+  const type = Object.entries(options).find(([option]) => before.at(-1) === `--${option}`)?.[1].type
+  if (type) {
+    const earlier = type.isList ? typed.slice(0, typed.lastIndexOf(',') + 1) : ''
+    return (type.choices ?? (type.names ? known[type.names]() : [])).map((word) => earlier + word)
+  }
+  return [...(chosen ? [] : actionsOf(verb)), ...(current?.argument?.names ?? []).flatMap((kind) => known[kind]())]
+}

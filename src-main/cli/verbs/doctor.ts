@@ -1,6 +1,9 @@
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
-import { examine } from '../../engine/doctor'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
+import { type Check, examine } from '../../engine/doctor'
 import { dataFolder } from '../../engine/processes/paths'
 import { appArguments, appEnvironment, findElectron } from '../../setup/electron.mjs'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -8,39 +11,37 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { hasDisplay } from '../../setup/packages.mjs'
 import { reasonOf, run } from '../../setup/run.mjs'
 import { say } from '../../setup/say.mjs'
+import { aligned } from '../layout'
+import { flag } from '../options'
 import { temporaryFolder } from '../temporary-folder'
-import type { Verb } from '../verb'
+import { verb } from '../verb'
 
-export const doctor: Verb = {
-  name: 'doctor',
-  usage: '[--smoke]',
-  summary: 'check whether experiments can run on this computer, and how to fix what is missing',
+export const doctor = verb({
   example: 'faultline doctor',
-  help: '  --smoke              prove this installation: open the window, run a test of five seconds, and print one JSON line',
-  async run({ values, out }) {
-    if (values.smoke === true) {
+  options: { smoke: flag(texts.help.verbs.doctor.smoke) },
+  async run({ options, out }) {
+    if (options.smoke) {
       const result = await smoke()
       process.stdout.write(`${JSON.stringify(result)}\n`)
       return result.ok ? EXIT.held : EXIT.missing
     }
     const checks = await examine(dataFolder())
     const ok = checks.every((check) => check.ok || !check.needed)
-    const width = Math.max(...checks.map(({ name }) => String(name).length))
-    for (const check of checks) {
-      out.line(
-        `${check.ok ? (check.found === null ? '–' : '✓') : check.needed ? '✗' : '!'} ${String(check.name).padEnd(width)} ${check.found ?? 'missing'}`,
-      )
-      if (check.remedy) out.line(`  → ${check.remedy}`)
-    }
-    out.line(
-      ok
-        ? 'Experiments can run on this computer.'
-        : 'Experiments can’t run on this computer yet. Fix the items marked with ✗.',
+    const lines = aligned(
+      checks.map((check) => [
+        `${signOf(check)} ${translated(check.name)}`,
+        check.found === null ? texts.commands.doctor.missing : translated(check.found),
+      ]),
     )
+    for (const [i, { remedy }] of checks.entries())
+      out.line(remedy ? `${lines[i]}\n  → ${translated(remedy)}` : lines[i]!)
+    out.line(ok ? texts.commands.doctor.ready : texts.commands.doctor.notReady)
     out.document({ ok, checks: checks.map(({ needed: _, ...check }) => check) })
     return ok ? EXIT.held : EXIT.missing
   },
-}
+})
+
+const signOf = ({ ok, found, needed }: Check): string => (ok ? (found === null ? '–' : '✓') : needed ? '✗' : '!')
 
 // Starts the window of this installation for a test, with a data folder of its own.
 const SMOKE_MS_MAX = 120_000
@@ -64,8 +65,8 @@ async function smoke(): Promise<{ ok: boolean }> {
   if (line === undefined)
     throw new FaultlineError(
       'missing',
-      `The window could not be opened: ${reasonOf(ended)}`,
-      'Start `faultline open` in a terminal to see all messages.',
+      message.commands.doctor.noWindow(reasonOf(ended)),
+      message.commands.doctor.openInTerminal,
     )
   return JSON.parse(line) as { ok: boolean }
 }

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
-import { FaultlineError, messageOf } from '@shared/failure'
-import { drillWords, words } from '@shared/languages'
+import { textOf } from '@shared/failure'
+import { drillWords, texts, words } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { type DrillAction, drillActions } from '@shared/plan/drill'
 import { nearestWord } from '@shared/plan/nearest'
 import { alertOf } from '@shared/result/alert-text'
@@ -19,64 +20,57 @@ import { measureReference, saveReference, sessionFor } from '../../engine/drills
 import type { DrillSession } from '../../engine/drills/session'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { setHelp, withValues } from '../plan-file'
-import { aligned, summaryOf } from '../summary'
-import { wholeNumber } from '../values'
-import type { Verb } from '../verb'
+import { aligned, described } from '../layout'
+import { flag, optional, optionalWord } from '../options'
+import { planOptions, withValues } from '../plan-file'
+import { stateOf } from '../progress'
+import { summaryOf } from '../summary'
+import { integer, path, suggesting, usageError } from '../values'
+import { verb } from '../verb'
 
 const STATUS_EVERY_MS = 10_000
 
-export const drill: Verb = {
-  name: 'drill',
-  usage: '[NAME | FILE | RUN] [--set PATH=VALUE] [--seed N] [--measure] [--out FILE] [--allow-concurrent]',
-  summary: 'find out what is wrong with a real cluster, and mend it; without a name, list the drills',
+const help = texts.help.verbs.drill
+const say = texts.commands.drill
+const refusal = message.commands.drill
+
+export const drill = verb({
   example: 'faultline drill 01-carts',
-  words: [0, 1],
-  accepts: ['plan', 'run'],
-  help: [
-    '  NAME | FILE | RUN    a drill from the list, a sealed drill file, any plan, or what happened in a recorded run',
-    setHelp,
-    '  --seed N             repeat the drill with this seed (default: a new one)',
-    '  --measure            play it without you: once nobody acts, once the remedy is applied. The debrief compares you with both',
-    '  --out FILE           with --measure: store the result in FILE (default: in the data folder)',
-    '  --allow-concurrent   with --measure: measure even if another run does',
-  ].join('\n'),
-  async run({ positionals, values, sets, out }) {
-    if (positionals[0] === undefined) {
+  argument: optionalWord('NAME|FILE|RUN', help.argument, 'plan', 'run'),
+  options: {
+    set: planOptions.set,
+    seed: optional(integer(0), help.seed),
+    measure: flag(help.measure),
+    out: optional(path('FILE'), help.out),
+    'allow-concurrent': flag(help.allowConcurrent),
+  },
+  async run({ argument: name, options, out }) {
+    if (name === undefined) {
       const { found } = bundledDrills()
       const rows = found.map(({ brief }) => [
         brief.id,
-        `level ${brief.level}`,
+        say.level(String(brief.level)),
         brief.system,
-        `up to ${duration(brief.durationMs)}`,
-        brief.service,
+        say.upTo(duration(brief.durationMs)),
+        shipped(brief.service),
       ])
-      out.line(
-        [...aligned(rows), '', 'Play one with `faultline drill NAME`. The window has the full version.'].join('\n'),
-      )
+      out.line([...aligned(rows), '', say.hint].join('\n'))
       out.document({ drills: found.map(({ brief }) => brief) })
       return EXIT.held
     }
-    const seed = values.seed === undefined ? null : wholeNumber('--seed', values.seed, 0)
+    const seed = options.seed ?? null
     using archive = await Archive.open()
-    const allowConcurrent = values['allow-concurrent'] === true
-    const chosen = findDrill(positionals[0], archive, (text) => withValues(text, sets))
-    if (values.measure === true) {
-      out.line(
-        `Measuring ${chosen.brief.id} with seed ${seed ?? 1}: this takes up to ${duration(2 * chosen.brief.durationMs)}.`,
-      )
+    const allowConcurrent = options['allow-concurrent']
+    const chosen = findDrill(name, archive, (text) => withValues(text, options.set))
+    if (options.measure) {
+      out.line(say.measuring(chosen.brief.id, seed ?? 1, duration(2 * chosen.brief.durationMs)))
       const measured = await measureReference(archive, chosen, seed ?? 1, {
         allowConcurrent,
         onFrame: statusPrinter(out.line),
       })
-      saveReference(
-        archive,
-        chosen.brief.id,
-        measured,
-        typeof values.out === 'string' ? resolve(values.out) : undefined,
-      )
+      saveReference(archive, chosen.brief.id, measured, options.out)
       out.line(
-        `Nobody acts: ${measured.unattended} user-seconds. The remedy at once: ${measured.byTheBook ?? 'none'}. Outside the objective after ${duration(measured.visibleMs)}, first page after ${duration(measured.pageMs)}.`,
+        say.measured(measured.unattended, measured.byTheBook, duration(measured.visibleMs), duration(measured.pageMs)),
       )
       out.document(measured)
       return EXIT.held
@@ -88,7 +82,7 @@ export const drill: Verb = {
     out.document(model.drill ?? null)
     return model.drill?.void === null ? EXIT.held : EXIT.inconclusive
   },
-}
+})
 
 /** @param change is applied to a plan, but not to a bundled or sealed drill */
 export function findDrill(
@@ -109,11 +103,7 @@ export function findDrill(
     name,
     found.map(({ brief }) => brief.id),
   )
-  throw new FaultlineError(
-    'usage',
-    `There is no drill, no file and no run "${name}".`,
-    near ? `Did you mean ${near}?` : '`faultline drill` lists the drills, and `faultline runs` the recorded runs.',
-  )
+  throw usageError(refusal.unknown(name), suggesting(near, refusal.areListed))
 }
 
 /**
@@ -136,9 +126,7 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
         ]
       }),
       ...(live?.actions ?? []).map(actionText),
-      ...(live?.over
-        ? [`${drillWords.over[live.over]} Say what it was with \`suspect\`, then read the debrief with \`done\`.`]
-        : []),
+      ...(live?.over ? [texts.grammar.sentences([drillWords.over[live.over], say.whenOver])] : []),
     ]
     for (const line of news.filter((one) => !told.has(one) && told.add(one)))
       print(`${moment(nowMs).padStart(8)}  ${line}`)
@@ -147,42 +135,43 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
     if (now === last && nowMs < nextMs) return
     last = now
     nextMs = nowMs + STATUS_EVERY_MS
+    const { status } = texts.story
     const parts = [
-      reason === '' ? state : `${state} (${reason})`,
-      leader ? `${leader.node} leads` : 'no leader',
-      ...(load.availability === null ? [] : [`${share(load.availability)} good`]),
+      stateOf({ state, reason }),
+      leader ? say.leads(leader.node) : status.noLeader,
+      ...(load.availability === null ? [] : [say.good(share(load.availability))]),
       `p99 ${load.p99 === null ? duration(load.max) : liveP99Text(load)}`,
-      ...(load.failedP50 === null ? [] : [`failed after ${duration(load.failedP50)}`]),
+      ...(load.failedP50 === null ? [] : [status.failedAfter(duration(load.failedP50))]),
     ]
-    print(
-      `${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [`no answer from ${down.join(', ')}`] : [])].join('  ')}`,
-    )
+    print(`${moment(nowMs).padStart(8)}  ${[...parts, ...(down.length > 0 ? [say.noAnswer(down)] : [])].join('  ')}`)
   }
 }
 
 function actionText({ id, action, node, state, reason }: LiveDrill['actions'][number]): string {
   const name = `${drillWords.actions[action]}${node === '' ? '' : ` ${node}`}`
-  if (state === 'failed') return `${name}: not possible: ${reason}`
-  return state === 'on'
-    ? `${name}: in effect. \`end ${id}\` ends it.`
-    : `${name}: ${state === 'done' ? 'done' : 'in progress'}.`
+  if (state === 'failed') return say.action.failed(name, translated(reason ?? ''))
+  if (state === 'on') return say.action.on(name, id)
+  return state === 'done' ? say.action.done(name) : say.action.running(name)
 }
 
-const actionNames = (on: (typeof drillActions)[DrillAction]['on']): string =>
-  Object.entries(drillActions)
-    .flatMap(([name, action]) => (action.on === on ? [name] : []))
-    .join(' · ')
+const actionNames = (...on: (typeof drillActions)[DrillAction]['on'][]): string[] =>
+  Object.entries(drillActions).flatMap(([name, action]) => (on.includes(action.on) ? [name] : []))
 
-const COMMANDS = `Commands:
-  metrics NODE [WORD] · status NODE · log NODE [WORD]   look at a node; WORD selects lines, e.g. metrics n1 fsync
-  declare                                 declare an incident
-  suspect CAUSE [NODE…] [and CAUSE [NODE…]]   say what is wrong, and where; or: suspect nothing
-      ${causes.join(', ')}
-  ${actionNames('node')}   act on a node: restart n2
-  ${[actionNames('clients'), actionNames('cluster')].join(' · ')}   act on the clients, or on all nodes
-  end ID                                  end an action that lasts
-  hint                                    only after \`declare\`; costs ${HINT_POINTS} points
-  done                                    end the drill and read the debrief`
+const COMMANDS = [
+  say.commands.heading,
+  ...described([
+    ['metrics NODE [WORD]', say.commands.metrics],
+    ['status NODE', say.commands.status],
+    ['log NODE [WORD]', say.commands.log],
+    ['declare', say.commands.declare],
+    ['suspect CAUSE [NODE…]', say.commands.suspect(causes)],
+    ['ACTION NODE', say.commands.onNode(actionNames('node'))],
+    ['ACTION', say.commands.onAll(actionNames('clients', 'cluster'))],
+    ['end ID', say.commands.end],
+    ['hint', say.commands.hint(HINT_POINTS)],
+    ['done', say.commands.done],
+  ]),
+].join('\n')
 
 /** Reads commands from standard input until the drill ends. */
 async function play(
@@ -192,9 +181,9 @@ async function play(
 ) {
   print(
     [
-      `${service}: ${nodes} nodes (${system}), ${requestsPerS} requests per second`,
-      brief,
-      ...(objective === null ? [] : [`Objective: ${objective}.`]),
+      say.service(shipped(service), nodes, system, requestsPerS),
+      shipped(brief),
+      ...(objective === null ? [] : [say.objective(translated(objective))]),
       '',
     ].join('\n'),
   )
@@ -208,13 +197,13 @@ async function play(
     try {
       move = moveOf(line)
     } catch (error) {
-      return print(messageOf(error))
+      return print(translated(textOf(error)))
     }
     done = done
       .then(() => session.move(move))
       .then(
-        (text) => print(outcomeOf(move, text, line)),
-        (error: unknown) => print(messageOf(error)),
+        (text) => print(outcomeOf(move, text === null ? null : shipped(translated(text)), line)),
+        (error: unknown) => print(translated(textOf(error))),
       )
   })
   try {
@@ -234,31 +223,31 @@ function outcomeOf(move: DrillMove, text: string | null, line: string): string {
           .split('\n')
           .filter((one) => one.toLowerCase().includes(word.toLowerCase()))
           .join('\n')
-  return move.kind === 'declare' ? drillWords.story.entries.declared : 'OK'
+  return move.kind === 'declare' ? drillWords.story.entries.declared : say.ok
 }
 
 /** @throws FaultlineError for a line that is not a command */
 export function moveOf(line: string): DrillMove {
-  const [verb = '', ...words] = line.trim().split(/[\s,]+/)
+  const [command = '', ...words] = line.trim().split(/[\s,]+/)
   const [node = ''] = words
-  switch (verb) {
+  switch (command) {
     case 'declare':
     case 'hint':
-      return { kind: verb }
+      return { kind: command }
     case 'done':
       return { kind: 'finish' }
     case 'metrics':
     case 'status':
     case 'log':
-      if (node === '') throw new FaultlineError('usage', `Whose? For example: ${verb} n1`)
-      return { kind: 'look', at: (verb === 'log' ? 'node-log' : verb) satisfies Lookout, node }
+      if (node === '') throw usageError(refusal.whichNode(command))
+      return { kind: 'look', at: (command === 'log' ? 'node-log' : command) satisfies Lookout, node }
     case 'end':
       return { kind: 'end-action', id: node }
     case 'suspect':
       return { kind: 'hypothesis', hypothesis: hypothesisOf(words) }
     default:
-      if (Object.hasOwn(drillActions, verb)) return { kind: 'act', action: verb as DrillAction, node }
-      throw new FaultlineError('usage', `"${verb}" is not a command.\n${COMMANDS}`)
+      if (Object.hasOwn(drillActions, command)) return { kind: 'act', action: command as DrillAction, node }
+      throw usageError(refusal.notCommand(command, COMMANDS))
   }
 }
 
@@ -272,10 +261,6 @@ function hypothesisOf(words: readonly string[]): Hypothesis {
   const [word = '', ...nodes] = words
   if (word === 'nothing') return { causes: [], text: '' }
   const cause = causes.find((one) => one === word)
-  if (!cause)
-    throw new FaultlineError(
-      'usage',
-      `"${word}" is not a cause${nearestWord(word, [...causes]) ? `: did you mean ${nearestWord(word, [...causes])}?` : '.'} The causes are ${causes.join(', ')}, and "nothing".`,
-    )
+  if (!cause) throw usageError(refusal.notCause(word, nearestWord(word, causes), causes))
   return { causes: [{ cause: cause satisfies Cause, nodes }], text: '' }
 }

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
 import type { Opened } from '@shared/plan/format'
 import type { Plan } from '@shared/plan/plan'
 import { Archive } from '../../engine/archive'
@@ -12,51 +14,43 @@ import { type Exported, noteLines, type Observed } from '../../export/exported'
 import { newProxyTarget, parseProxyTarget, type UpLine } from '../../export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../export/target'
 import { createFile, requireOutput, writeFiles } from '../../output/write'
+import { optional, required } from '../options'
 import { BadPlan } from '../output'
-import { readPlan, readText, seedFor, setHelp } from '../plan-file'
-import { oneOf, required } from '../values'
-import type { Verb, VerbArguments } from '../verb'
+import { planArgument, planOptions, readPlan, readText, seedFor } from '../plan-file'
+import { choice, path, text as anyText, usageError } from '../values'
+import { verb } from '../verb'
 
 const engines = ['chaos-mesh', 'chaos-toolkit'] as const
 const TARGET = 'target.yaml'
 
-export const exportPlan: Verb = {
-  name: 'export',
-  usage: `PLAN --to ${engines.join('|')} [--out DIR]`,
-  summary: 'write a plan as an experiment for Kubernetes or the Chaos Toolkit',
+const help = texts.help.verbs.export
+const say = texts.commands.export
+
+export const exportPlan = verb({
   example: 'faultline export leader-crash --to chaos-mesh --out staging',
-  words: [1, 1],
-  accepts: ['plan'],
-  choices: { to: engines },
-  help: [
-    '  --to ENGINE          chaos-mesh: a Workflow for Kubernetes; chaos-toolkit: an experiment for links that pass Toxiproxy',
-    `  --out DIR            folder for the files (default: the name of the engine). Its ${TARGET} says where the faults act, and is kept`,
-    '  --cluster FILE       the line that `faultline up` printed, to act on that cluster (chaos-toolkit)',
-    setHelp,
-    '  --variant NAME       export the plan with the values of this variant',
-    "  --seed N             export with this seed instead of the plan's",
-  ].join('\n'),
-  async run({ positionals, values, sets, out }) {
-    const engine = oneOf(engines, required(values, 'to', `Valid values: ${engines.join(', ')}.`), 'engine')
-    const { text, plan } = readPlan(positionals[0]!, sets, values.variant)
-    const seed = seedFor(plan, values.seed)
-    const dir = resolve(String(values.out ?? engine))
+  argument: planArgument,
+  options: {
+    to: required(choice('ENGINE', engines), help.to),
+    out: optional(path('DIR'), help.out(TARGET)),
+    cluster: optional(anyText('FILE'), help.cluster),
+    ...planOptions,
+  },
+  async run({ argument: file, options, out }) {
+    const { to: engine, cluster } = options
+    const { text, plan } = readPlan(file, options.set, options.variant)
+    const seed = seedFor(plan, options.seed)
+    const dir = options.out ?? resolve(engine)
     const isNew = !existsSync(join(dir, TARGET))
     const observed = await observedHere(text)
-    if (observed === null)
-      out.line(
-        `This plan has not run here, so the export lacks a result. To add it: faultline run ${positionals[0]!} --repeat 5, then export again.`,
-      )
-    const { faults, notes, files } = exported(engine, plan, seed, observed, dir, values)
-    for (const line of noteLines(notes)) out.line(line)
-    if (faults === 0)
-      throw new FaultlineError('usage', 'Nothing can be exported: no fault of this plan has a counterpart.')
+    if (observed === null) out.line(say.noResult(file))
+    const { faults, notes, files } = exported(engine, plan, seed, observed, dir, cluster)
+    for (const line of noteLines(notes)) out.line(translated(line))
+    if (faults === 0) throw usageError(message.commands.export.nothing)
     requireOutput(dir, 'export', Object.keys(files))
     writeFiles(dir, 'export', files)
-    out.line(
-      `${faults} of ${faults + notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what)).length} faults in ${dir}: ${Object.keys(files).join(', ')}`,
-    )
-    if (isNew && values.cluster === undefined) out.line(`Next: fill in ${join(dir, TARGET)}, and export again.`)
+    const lost = notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what))
+    out.line(say.written(faults, faults + lost.length, dir, Object.keys(files)))
+    if (isNew && cluster === undefined) out.line(say.next(join(dir, TARGET)))
     out.document({
       dir,
       files: Object.keys(files),
@@ -64,7 +58,7 @@ export const exportPlan: Verb = {
       notes: notes.map(({ what, isLost, why }) => ({ what, exported: !isLost, why })),
     })
   },
-}
+})
 
 function exported(
   engine: (typeof engines)[number],
@@ -72,7 +66,7 @@ function exported(
   seed: number,
   observed: Observed,
   dir: string,
-  { cluster }: VerbArguments['values'],
+  cluster: string | undefined,
 ): Exported {
   if (engine === 'chaos-mesh') {
     const target = targetIn(
@@ -84,7 +78,7 @@ function exported(
   }
   const target = targetIn(
     dir,
-    () => newProxyTarget(cluster === undefined ? null : upLine(String(cluster)), plan.cluster.system === 'faultline'),
+    () => newProxyTarget(cluster === undefined ? null : upLine(cluster), plan.cluster.system === 'faultline'),
     parseProxyTarget,
     cluster !== undefined,
   )
@@ -108,7 +102,7 @@ function targetIn<T>(dir: string, first: () => string, parse: (text: string) => 
     writeFiles(dir, 'export', { [TARGET]: text })
   } else if (!existsSync(file)) createFile(file, first(), 'export')
   const { value, problems } = parse(readText(file))
-  if (value === null) throw new BadPlan(file, problems, 'The target')
+  if (value === null) throw new BadPlan(file, problems, 'target')
   return value
 }
 
@@ -119,9 +113,5 @@ function upLine(file: string): UpLine {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
   }
-  throw new FaultlineError(
-    'usage',
-    `${file} is not the line that \`faultline up\` prints.`,
-    'Start a cluster with `faultline up > cluster.json`, without --direct.',
-  )
+  throw usageError(message.commands.export.notUpLine(file), message.commands.export.startCluster)
 }

@@ -1,20 +1,12 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { FaultlineError } from '@shared/failure'
-import { gateWords as say } from '@shared/languages'
+import { join } from 'node:path'
+import { gateWords as say, texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { describeGate, gateSummary } from '@shared/result/gate'
 import type { RepeatModel } from '@shared/result/repeat'
-import {
-  type Baseline,
-  canChange,
-  type Gate,
-  type GatedPlan,
-  gatePlan,
-  type Tolerance,
-  WORSE_BY,
-  worst,
-} from '@shared/run/gate'
+import { type Baseline, canChange, type Gate, type GatedPlan, gatePlan, type Tolerance, worst } from '@shared/run/gate'
 import { REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineFor, parseBaselines } from '../../engine/repeat/baseline'
@@ -22,52 +14,50 @@ import { requireOutput } from '../../output/write'
 import { GATE_FILES, saveGate } from '../../report/save-gate'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { tellGitHub } from '../github'
+import { optional, withDefault, words } from '../options'
 import { note, type Output } from '../output'
-import { readText, setHelp } from '../plan-file'
+import { planOptions, readText } from '../plan-file'
+import { verboseOption } from '../progress'
 import { type NamedPlan, readPlans, repeatRuns } from '../repeating'
 import { summaryOfDocument } from '../summary'
-import { toleranceOf } from '../tolerance'
-import { trustHelp } from '../trust'
-import { wholeNumber } from '../values'
-import type { Verb } from '../verb'
+import { toleranceOptions } from '../tolerance'
+import { trustOption } from '../trust'
+import { integer, path, text as anyText, usageError } from '../values'
+import { verb } from '../verb'
 
 type Compared = Parameters<typeof gatePlan>[2]
 
 const RUNS = 5
 const exits = { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }
 
-export const gate: Verb = {
-  name: 'gate',
-  usage:
-    'PLAN… [--baseline FILE|DIR] [--repeat N] [--worse-by PERCENT] [--least-difference LIST] [--out DIR] [--trust]',
-  summary: 'decide whether a change may pass: run plans several times, and compare with a baseline',
+const help = texts.help.verbs.gate
+
+export const gate = verb({
   example: 'faultline gate plans/*.yaml --baseline baseline.json --out results',
-  words: [1, 100],
-  accepts: ['plan'],
-  help: [
-    '  --baseline FILE|DIR  compare with these values, which `baseline save` wrote; without it, only the limits of the plans decide',
-    `  --repeat N           runs of each plan (default ${RUNS}); a plan that does not pass gets as many again`,
-    `  --worse-by PERCENT   fail if a value is worse by this share of the baseline (default ${100 * WORSE_BY}%)`,
-    '  --least-difference LIST  smaller differences never fail, such as 5ms,0.2%,elections=2 (default: the spread of the baseline)',
-    '  --out DIR            write summary.md, junit.xml, gate.json and a report for each plan to DIR',
-    setHelp,
-    trustHelp,
-  ].join('\n'),
-  async run({ positionals, values, sets, out }) {
-    const count = wholeNumber('--repeat', values['repeat'] ?? RUNS, 1, REPEATS_MAX)
-    const tolerance = toleranceOf(values['worse-by'], values['least-difference'])
-    const dir = typeof values.out === 'string' ? resolve(values.out) : null
-    const plans = await readPlans(positionals, sets, values['trust'] === true)
-    const all = values['baseline'] === undefined ? null : readBaselines(String(values['baseline']))
+  argument: words('PLAN…', [1, 100], texts.help.options.plans, 'plan'),
+  options: {
+    baseline: optional(anyText('FILE|DIR'), help.baseline),
+    repeat: withDefault(integer(1, REPEATS_MAX), RUNS, help.repeat),
+    ...toleranceOptions,
+    out: optional(path('DIR'), help.out),
+    set: planOptions.set,
+    verbose: verboseOption,
+    trust: trustOption,
+  },
+  async run({ argument: files, options, out }) {
+    const { repeat: count, verbose: isVerbose, out: dir = null } = options
+    const tolerance = { worseBy: options['worse-by'], least: options['least-difference'] ?? {} }
+    const plans = await readPlans(files, options.set, options.trust)
+    const all = options.baseline === undefined ? null : readBaselines(options.baseline)
     const baselines: Compared[] = []
     for (const plan of plans)
-      baselines.push(all && ((await baselineFor(plan, all, (text) => note(`${text}\n`))) ?? 'not in baseline'))
+      baselines.push(all && ((await baselineFor(plan, all, (text) => note(translated(text)))) ?? 'not in baseline'))
     if (dir !== null) requireOutput(dir, 'gate', GATE_FILES)
     using archive = await Archive.open()
     const startedMs = performance.now()
     const [gated, models]: [GatedPlan[], RepeatModel[]] = [[], []]
     for (const [i, plan] of plans.entries()) {
-      const { result, model } = await decide(plan, baselines[i]!, { count, tolerance }, archive, out)
+      const { result, model } = await decide(plan, baselines[i]!, { count, tolerance, isVerbose }, archive, out)
       gated.push(result)
       models.push(model)
       if (result.end === 'CANCELED') return EXIT.canceled
@@ -80,22 +70,22 @@ export const gate: Verb = {
       plans: gated,
     }
     out.line(summaryOfDocument(describeGate(whole)))
-    if (dir !== null) for (const file of await saveGate(whole, models, dir)) out.line(`Report: ${file}`)
+    if (dir !== null) for (const file of await saveGate(whole, models, dir)) out.line(texts.commands.report(file))
     tellGitHub(whole, plans)
     out.document(whole)
     return exits[answer]
   },
-}
+})
 
 /** Runs a plan, and once more if it does not pass. */
 async function decide(
   { name, text, plan }: NamedPlan,
   baseline: Compared,
-  { count, tolerance }: { count: number; tolerance: Tolerance },
+  { count, tolerance, isVerbose }: { count: number; tolerance: Tolerance; isVerbose: boolean },
   archive: Archive,
   out: Output,
 ): Promise<{ result: GatedPlan; model: RepeatModel }> {
-  const request = { text, plan, seed: plan.seed, isNew: true }
+  const request = { text, plan, seed: plan.seed, isNew: true, isVerbose }
   const first = await repeatRuns({ ...request, count }, archive, out)
   const early = gatePlan(name, first.result, baseline, tolerance)
   if (early.end !== 'COMPLETED' || !canChange(early)) return { result: early, model: first }
@@ -105,24 +95,15 @@ async function decide(
 }
 
 /** Reads a baseline, or all in a folder. */
-function readBaselines(path: string): Baseline[] {
-  if (!existsSync(path))
-    throw new FaultlineError(
-      'usage',
-      `There is no baseline ${path}.`,
-      '`faultline baseline save plan.yaml --out baseline.json` writes one.',
-    )
-  const files = statSync(path).isDirectory()
-    ? readdirSync(path)
+function readBaselines(place: string): Baseline[] {
+  const { noBaseline, emptyFolder, saveBaseline } = message.commands.gate
+  if (!existsSync(place)) throw usageError(noBaseline(place), saveBaseline)
+  const files = statSync(place).isDirectory()
+    ? readdirSync(place)
         .filter((name) => name.endsWith('.json'))
         .toSorted()
-        .map((name) => join(path, name))
-    : [path]
-  if (files.length === 0)
-    throw new FaultlineError(
-      'usage',
-      `${path} has no baseline.`,
-      '`faultline baseline save plan.yaml --out baseline.json` writes one.',
-    )
+        .map((name) => join(place, name))
+    : [place]
+  if (files.length === 0) throw usageError(emptyFolder(place), saveBaseline)
   return files.flatMap((file) => parseBaselines(readText(file, 'baseline'), file))
 }

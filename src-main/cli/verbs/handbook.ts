@@ -1,21 +1,20 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
+import { message } from '@shared/languages/message'
 import { nearestWord } from '@shared/plan/nearest'
 import { resourcePath } from '../../engine/processes/paths'
-import { aligned } from '../summary'
-import type { Verb } from '../verb'
+import { aligned } from '../layout'
+import { optionalWord } from '../options'
+import { suggesting, usageError } from '../values'
+import { verb } from '../verb'
 
 const INDEX = 'README'
 
-export const handbook: Verb = {
-  name: 'handbook',
-  usage: '[PAGE]',
-  summary: 'list the pages of the handbook, or print one',
+export const handbook = verb({
   example: 'faultline handbook plans | less',
-  words: [0, 1],
-  accepts: ['page'],
-  async run({ positionals: [wanted], out }) {
+  argument: optionalWord('PAGE', texts.help.verbs.handbook.page, 'page'),
+  async run({ argument: wanted, out }) {
     const pages = handbookPages()
     if (wanted === undefined) {
       const all = pages.map((name) => ({ name, title: titleOf(read(name)) }))
@@ -29,17 +28,13 @@ export const handbook: Verb = {
       .toLowerCase()
     if (!pages.includes(page)) {
       const near = pages.find((name) => name.startsWith(page)) ?? nearestWord(page, pages)
-      throw new FaultlineError(
-        'usage',
-        `The handbook has no page "${wanted}".`,
-        near ? `Did you mean ${near}?` : '`faultline handbook` lists the pages.',
-      )
+      throw usageError(message.commands.handbook.noPage(wanted), suggesting(near, message.commands.handbook.areListed))
     }
     const text = read(page)
     out.line(text.trimEnd())
     out.document({ name: page, title: titleOf(text), text })
   },
-}
+})
 
 export const handbookPages = (): string[] =>
   readdirSync(resourcePath('handbook'))

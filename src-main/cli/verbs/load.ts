@@ -1,7 +1,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { dirname, resolve } from 'node:path'
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { shipped } from '@shared/languages/shipped'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { formatOperation } from '@shared/run/history'
@@ -14,33 +16,33 @@ import { requireOutput, requireOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import type { Address } from '../../workload/attempt'
 import { onInterrupt } from '../interrupt'
-import { readPlan, seedFor, setHelp } from '../plan-file'
-import { required } from '../values'
-import type { Verb } from '../verb'
+import { optional, required, words } from '../options'
+import { planOptions, readPlan, seedFor } from '../plan-file'
+import { path, planName, text, usageError } from '../values'
+import { verb } from '../verb'
 
 const PROGRESS_EVERY_MS = 5_000
+const HISTORY = 'history.jsonl'
 
-export const load: Verb = {
-  name: 'load',
-  usage: '--plan PLAN --to URL… [--with COMMAND] [--out FILE]',
-  summary: "send a plan's load to a cluster that runs elsewhere, and write the history",
+const help = texts.help.verbs.load
+const say = texts.commands.load
+
+export const load = verb({
   example: 'faultline load --plan leader-crash --to http://etcd-0.staging:2379 http://etcd-1.staging:2379',
-  words: [0, 8],
-  help: [
-    '  --plan PLAN          the plan with the load, its clients and the system',
-    '  --to URL…            where clients connect: one address for each node of the plan, or a single one for all',
-    '  --with COMMAND       start this shell command when the load begins, such as `chaos run experiment.yaml`, and wait for its end',
-    setHelp,
-    '  --variant NAME       use the values of this variant',
-    "  --seed N             use this seed instead of the plan's",
-    '  --out FILE           write the history to FILE (default history.jsonl)',
-  ].join('\n'),
-  async run({ positionals, values, sets, out }) {
-    const { plan } = readPlan(required(values, 'plan', '`faultline plans` lists all plans.'), sets, values.variant)
-    const urls = [required(values, 'to', 'Name the addresses of the cluster: there is no default.'), ...positionals]
+  argument: words('URL…', [0, 8], help.urls),
+  options: {
+    plan: required(planName, help.plan),
+    to: required(text('URL'), help.to),
+    with: optional(text('COMMAND'), help.with),
+    ...planOptions,
+    out: optional(path('FILE'), help.out(HISTORY)),
+  },
+  async run({ argument: moreUrls, options, out }) {
+    const { plan } = readPlan(options.plan, options.set, options.variant)
+    const urls = [options.to, ...moreUrls]
     const addresses = addressesOf(urls, plan)
-    const wanted = resolve(String(values.out ?? 'history.jsonl'))
-    if (values.out === undefined) requireOutput(dirname(wanted), 'load', [])
+    const wanted = options.out ?? resolve(HISTORY)
+    if (options.out === undefined) requireOutput(dirname(wanted), 'load', [])
     else requireOutputFile(wanted, 'load')
     const data = dataFolder()
     await sweepAll(data.root)
@@ -51,7 +53,7 @@ export const load: Verb = {
         stop()
       }),
     )
-    out.line(`${plan.title}: ${planDurationMs(plan) / 1000} s of load to ${urls.join(', ')}`)
+    out.line(say.start(shipped(plan.title), planDurationMs(plan) / 1000, urls))
     let experiment: Promise<void> | null = null
     const failures: unknown[] = []
     const failed = new AbortController()
@@ -60,10 +62,10 @@ export const load: Verb = {
       failed.abort()
     }
     const over = Promise.race([halted, once(failed.signal, 'abort').then(() => undefined)])
-    const sent = await sendLoad(plan, seedFor(plan, values.seed), addresses, data, over, {
+    const sent = await sendLoad(plan, seedFor(plan, options.seed), addresses, data, over, {
       started() {
-        out.line('The load begins.')
-        if (typeof values.with === 'string') experiment = ended(values.with).then(warnIfEarly(plan, out.line), fail)
+        out.line(say.begins)
+        if (options.with !== undefined) experiment = ended(options.with).then(warnIfEarly(plan, out.line), fail)
         return experiment
       },
       settled: progress(out.line),
@@ -73,33 +75,24 @@ export const load: Verb = {
     const file = saveRecording(wanted, () => historyLines(sent), { isComplete, spareDir: data.root })
     await experiment
     if (failures.length > 0 && !isStopped) {
-      out.line(`The ${sent.operations.length} requests until then are in ${file}.`)
+      out.line(say.savedSoFar(sent.operations.length, file))
       throw failures[0]
     }
-    if (sent.notSent > 0) out.line(`${sent.notSent} requests could not be sent in time: lower the rate.`)
-    out.line(
-      `${sent.operations.length} requests in ${file}. Next, with the times of the faults:\n  faultline judge --plan ${String(values.plan)} --history ${file} --journal journal.json`,
-    )
+    if (sent.notSent > 0) out.line(say.notSent(sent.notSent))
+    out.line(say.written(sent.operations.length, file, options.plan))
     out.document({ history: file, requests: sent.operations.length, not_sent: sent.notSent })
     return isStopped ? EXIT.canceled : EXIT.held
   },
-}
+})
 
 function addressesOf(urls: readonly string[], { cluster }: Plan): Address[] {
+  const { wrongCount, oneForEach, notAddress, noEncryption } = message.commands.load
   if (urls.length !== 1 && urls.length !== cluster.nodes.length)
-    throw new FaultlineError(
-      'usage',
-      `The plan has ${cluster.nodes.length} nodes, and ${urls.length} addresses are given.`,
-      'Name one address for each node, or a single one for all.',
-    )
+    throw usageError(wrongCount(cluster.nodes.length, urls.length), oneForEach)
   return urls.map((url) => {
     const parsed = URL.parse(/^[\w.-]+:\d+$/.test(url) ? `http://${url}` : url)
     if (!parsed || parsed.protocol !== 'http:' || parsed.pathname !== '/')
-      throw new FaultlineError(
-        'usage',
-        `${url} is not an address like http://host:2379.`,
-        'Encrypted connections are not possible: use `kubectl port-forward`, for example.',
-      )
+      throw usageError(notAddress(url), noEncryption)
     return { host: parsed.hostname.replace(/^\[|\]$/g, ''), port: Number(parsed.port || 80) }
   })
 }
@@ -108,21 +101,14 @@ function addressesOf(urls: readonly string[], { cluster }: Plan): Address[] {
 async function ended(command: string): Promise<void> {
   const child = spawn('sh', ['-c', command], { stdio: ['ignore', process.stderr.fd, process.stderr.fd] })
   const [code] = (await once(child, 'exit')) as [number | null]
-  if (code !== 0)
-    throw new FaultlineError(
-      'usage',
-      `The command ended with code ${code}: ${command}`,
-      'The history is not complete: repeat the experiment.',
-    )
+  if (code !== 0) throw usageError(message.commands.load.commandFailed(code, command), message.commands.load.incomplete)
 }
 
 /** Returns what to call when the command has ended. One such as `kubectl apply` only starts the experiment. */
 function warnIfEarly({ phases }: Plan, print: (line: string) => void): () => void {
   const dueMs = performance.now() + phases.warmupMs + phases.baselineMs
   return () => {
-    if (performance.now() >= dueMs) return
-    print('The command has ended before the faults are due, so the load may end too early.')
-    print('Use one that waits for the experiment: for Chaos Mesh, `sh run.sh`.')
+    if (performance.now() < dueMs) print(say.endedEarly)
   }
 }
 
@@ -133,7 +119,7 @@ function progress(print: (line: string) => void): (operations: readonly Operatio
     all += operations.length
     ok += operations.filter(({ outcome }) => outcome === 'ok').length
     if (performance.now() < nextMs) return
-    print(`${ok} of ${all} requests succeeded`)
+    print(say.progress(ok, all))
     ;[nextMs, ok, all] = [performance.now() + PROGRESS_EVERY_MS, 0, 0]
   }
 }

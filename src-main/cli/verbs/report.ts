@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { basename, join } from 'node:path'
+import { texts } from '@shared/languages'
 import { describeConfigurations } from '@shared/result/configurations'
 import { documentFormatNames, repeatFormatNames, reportFormatNames } from '@shared/result/formats'
 import type { ReportModel } from '@shared/run/report'
@@ -8,39 +9,34 @@ import { outcomeOf } from '../../engine/comparison/comparisons'
 import { areWritable } from '../../output/write'
 import { render, renderDocument, renderRepeat } from '../../report/formats'
 import { isCopyName, saveReport } from '../../report/save'
-import { exporter, exportHelp } from '../export'
+import { exporter, exportOptions, type ExportValues, formatList } from '../export'
+import { oneWord, withDefault } from '../options'
 import { note } from '../output'
-import type { Verb, VerbArguments } from '../verb'
+import { path as pathOf } from '../values'
+import { verb } from '../verb'
 import { JUDGING_MS_MAX } from './show'
 
-export const report: Verb = {
-  name: 'report',
-  usage: 'RUN | REPEAT | COMPARISON [--format LIST] [--paper SIZE] [--out DIR]',
-  summary: 'export the report of a recorded run, repeat or comparison to files',
+const help = texts.help.verbs.report
+const say = texts.commands.reportFiles
+
+export const report = verb({
   example: 'faultline report 20261123-213805-k3f9 --format pdf,md --out ./report',
-  words: [1, 1],
-  accepts: ['run', 'comparison'],
-  help: [
-    ...exportHelp,
-    '  --out DIR            folder for the files (default: the current folder)',
-    '',
-    'Without --format, the report is HTML. File names contain title and id, and no file is replaced. HTML and JSON are also written as',
-    'report.html and report.json, which only replace those of the same run.',
-  ].join('\n'),
-  async run({ positionals, values, out }) {
+  notes: help.notes,
+  argument: oneWord('ID', texts.help.options.id, 'run', 'comparison'),
+  options: {
+    ...exportOptions(reportFormatNames),
+    format: withDefault(formatList(reportFormatNames), 'html', help.format),
+    out: withDefault(pathOf('DIR'), '.', help.out),
+  },
+  async run({ argument: id, options, out }) {
     using archive = await Archive.open()
-    const files = await exported(
-      archive,
-      positionals[0]!,
-      { format: 'html', ...values },
-      resolve(String(values.out ?? '.')),
-    )
+    const files = await exported(archive, id, options, options.out)
     for (const file of files) out.line(file)
     out.document({ files })
   },
-}
+})
 
-async function exported(archive: Archive, id: string, values: VerbArguments['values'], dir: string): Promise<string[]> {
+async function exported(archive: Archive, id: string, values: ExportValues, dir: string): Promise<string[]> {
   const repeat = await archive.repeat(id)
   if (repeat) return (await exporter(values, repeatFormatNames, renderRepeat))(repeat, repeat.result.title, id, dir)
   const comparison = archive.store.comparisons.load(id)
@@ -66,10 +62,8 @@ function withFixedNames(model: ReportModel, files: readonly string[], dir: strin
     )
     .flatMap((format) => {
       const path = join(dir, `report.${format}`)
-      if (!areWritable(dir, 'result', [basename(path)]))
-        note(`${path} was written or changed by another program, and was not replaced.\n`)
-      else if (existsSync(path) && !readFileSync(path, 'utf8').includes(model.report.run))
-        note(`${path} belongs to another run and was not replaced.\n`)
+      if (!areWritable(dir, 'result', [basename(path)])) note(say.foreign(path))
+      else if (existsSync(path) && !readFileSync(path, 'utf8').includes(model.report.run)) note(say.otherRun(path))
       else return [saveReport(model, format, dir)]
       return []
     })

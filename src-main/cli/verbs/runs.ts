@@ -1,6 +1,8 @@
 import { runLabels } from '@shared/api/contract'
 import { FaultlineError } from '@shared/failure'
-import { repeatWords as say, words } from '@shared/languages'
+import { repeatWords, texts, words } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { shipped } from '@shared/languages/shipped'
 import { parseDuration } from '@shared/plan/units'
 import { megabytes } from '@shared/result/numbers'
 import { invalidText } from '@shared/result/outcome'
@@ -15,10 +17,11 @@ import {
 } from '@shared/result/runs'
 import type { RunSummary } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
+import { aligned } from '../layout'
+import { flag, optional, words as someWords } from '../options'
 import type { Output } from '../output'
-import { aligned } from '../summary'
-import { oneOf } from '../values'
-import type { Verb, VerbArguments } from '../verb'
+import { choice, listOf, oneOf, text as anyText, usageError, type ValueType } from '../values'
+import { verb } from '../verb'
 
 /** The list waits this long for missing verdicts and key figures; the next call continues. */
 const COMPLETING_MS_MAX = 2_000
@@ -26,82 +29,79 @@ const COMPLETING_MS_MAX = 2_000
 const wordOf = (kind: OutcomeKind): string => kind.toLowerCase().replace(' ', '-')
 const verdictWords = outcomeKinds.map(wordOf)
 
-export const runs: Verb = {
-  name: 'runs',
-  usage:
-    '[--search TEXT] [--tag TAG] [--verdict VERDICT] [--plan TITLE] [--older-than AGE] | RUN… [--set-note TEXT] [--set-tags LIST] [--delete [--keep-results]]',
-  summary: 'list and search the recorded runs, newest first; add a note or tags to runs, or delete them',
+const help = texts.help.verbs.runs
+const say = texts.commands.runs
+const refusal = message.commands.runs
+
+/** Also reads a verdict as reports write it: `NOT HELD`, `NOT_HELD`. */
+const outcome: ValueType<OutcomeKind> = {
+  ...choice('VERDICT', verdictWords),
+  read(text, option) {
+    const word = oneOf(verdictWords, text.toLowerCase().replace(/[ _]/, '-'), option)
+    return outcomeKinds[verdictWords.indexOf(word)]!
+  },
+}
+
+const DAY_MS = 24 * 3600_000
+
+/** Reads an age such as 30d, 2w or 12h, in ms. */
+const age: ValueType<number> = {
+  placeholder: 'AGE',
+  read(text, option) {
+    const [, amount, unit] = /^\s*(\d+)\s*(d|days?|w|weeks?)\s*$/i.exec(text) ?? []
+    if (amount !== undefined) return Number(amount) * DAY_MS * (unit!.toLowerCase().startsWith('w') ? 7 : 1)
+    const duration = parseDuration(text)
+    if (duration.ok && duration.value >= 0) return duration.value
+    throw usageError(refusal.notAge(option, text), refusal.writeAge)
+  },
+}
+
+export const runs = verb({
   example: 'faultline runs --tag nightly --search "crash leader"',
-  words: [0, Infinity],
-  accepts: ['run'],
-  choices: { verdict: verdictWords },
-  help: [
-    '  RUN…                 only these runs, or the runs of a repeat; required to change them',
-    '  --search TEXT        words that occur in the title, run id, note, tags or faults',
-    '  --tag TAG            only runs with this tag',
-    `  --verdict VERDICT    ${verdictWords.join(', ')}`,
-    '  --plan TITLE         only runs of the plan with this title',
-    '  --older-than AGE     only runs that began longer ago, e.g. 30d, 2w or 12h',
-    '  --set-note TEXT      replace the note of each RUN',
-    '  --set-tags LIST      replace the tags of each RUN, separated by commas; "" removes all',
-    '  --delete             delete each RUN, or all runs found with --older-than, which can’t be undone',
-    '  --keep-results       with --delete: delete only the records; verdict and report stay',
-  ].join('\n'),
-  async run({ positionals: ids, values, out }) {
-    const hasLabels = values['set-note'] !== undefined || values['set-tags'] !== undefined
-    const isDeletion = values.delete === true
-    if (ids.length === 0 && (hasLabels || (isDeletion && values['older-than'] === undefined))) {
-      throw new FaultlineError(
-        'usage',
-        'The run to change is missing.',
-        'Put its id after `runs`, or use --older-than with --delete. `faultline runs` lists the recorded runs.',
-      )
-    }
-    if (values['keep-results'] === true && !isDeletion)
-      throw new FaultlineError('usage', '--keep-results needs --delete.')
-    const word =
-      values.verdict === undefined
-        ? null
-        : oneOf(verdictWords, String(values.verdict).toLowerCase().replace(/[ _]/, '-'), 'verdict')
-    const verdict = outcomeKinds.find((kind) => wordOf(kind) === word) ?? null
-    const startedBeforeMs =
-      values['older-than'] === undefined ? Infinity : Date.now() - ageOf(String(values['older-than']))
+  argument: someWords('RUN…', [0, Infinity], help.argument, 'run'),
+  options: {
+    search: optional(anyText('TEXT'), help.search),
+    tag: optional(anyText('TAG'), help.tag),
+    verdict: optional(outcome, help.verdict),
+    plan: optional(anyText('TITLE'), help.plan),
+    'older-than': optional(age, help.olderThan),
+    'set-note': optional(anyText('TEXT'), help.setNote),
+    'set-tags': optional(listOf(anyText('TAG')), help.setTags),
+    delete: flag(help.delete),
+    'keep-results': { ...flag(help.keepResults), needs: 'delete' },
+  },
+  async run({ argument: ids, options, out }) {
+    const { search = '', tag = null, plan = null, verdict = null, delete: isDeletion } = options
+    const { 'set-note': note, 'set-tags': tags, 'older-than': ageMs } = options
+    const hasLabels = note !== undefined || tags !== undefined
+    if (ids.length === 0 && (hasLabels || (isDeletion && ageMs === undefined)))
+      throw usageError(refusal.noneNamed, refusal.nameOne)
+    const startedBeforeMs = ageMs === undefined ? Infinity : Date.now() - ageMs
     using archive = await Archive.open()
-    if (hasLabels) for (const id of ids) changeLabels(archive, id, values)
+    if (hasLabels) for (const id of ids) changeLabels(archive, id, note, tags)
     const signal = AbortSignal.timeout(COMPLETING_MS_MAX)
     if (!isDeletion) await archive.completeList(() => !signal.aborted, signal)
     const entries = archive.entries()
     const recorded = withParts(entries)
     const unknown = ids.find((id) => !recorded.some(({ run }) => run === id))
-    if (unknown !== undefined)
-      throw new FaultlineError(
-        'not-found',
-        `There is no run "${unknown}".`,
-        '`faultline runs` lists the recorded runs.',
-      )
+    if (unknown !== undefined) throw new FaultlineError('not-found', refusal.unknown(unknown), refusal.areListed)
     const all = ids.length === 0 ? entries : recorded.filter(({ run }) => ids.includes(run))
-    const list = filterRuns(all, {
-      search: textOr('', values.search),
-      tag: textOr(null, values.tag),
-      plan: textOr(null, values.plan),
-      verdict,
-    }).filter(({ started }) => Date.parse(started) < startedBeforeMs)
-    if (isDeletion) return await deleteRuns(archive, list, values['keep-results'] === true, out)
-    if (all.length === 0) out.line('There are no recorded runs yet. Start with: faultline run quick')
+    const list = filterRuns(all, { search, tag, plan, verdict }).filter(
+      ({ started }) => Date.parse(started) < startedBeforeMs,
+    )
+    if (isDeletion) return await deleteRuns(archive, list, options['keep-results'], out)
+    if (all.length === 0) out.line(say.none)
     else
       out.line(
         list.length === 0
-          ? `None of the ${all.length} recorded runs match.`
+          ? say.noMatch(all.length)
           : tableOf(ids.length === 0 ? list : list.flatMap((one) => [one, ...(one.repeat?.runs ?? [])])),
       )
     const missing = list.filter(({ verdict: judged, figures }) => judged !== null && figures === null).length
-    if (missing > 0)
-      out.line(
-        `The key figures of ${missing} runs from an earlier version are not calculated yet. Repeat the command to continue.`,
-      )
+    if (missing > 0) out.line(say.figuresMissing(missing))
     out.document({ runs: list })
   },
-}
+})
 
 /** Deletes runs that are not in progress, or only their records. */
 async function deleteRuns(
@@ -114,24 +114,8 @@ async function deleteRuns(
     .filter(({ end, records_deleted }) => end !== 'RUNNING' && !(keepResults && records_deleted))
     .map(({ run }) => run)
   const freedBytes = await archive.delete(runs, { keepResults })
-  const what = runs.length === 1 ? `run ${runs[0]}` : `${runs.length} runs`
-  out.line(`Deleted ${keepResults ? `the records of ${what}` : what} (${megabytes(freedBytes)}).`)
+  out.line((keepResults ? say.deletedRecords : say.deleted)(runs, megabytes(freedBytes)))
   out.document({ deleted: runs.length === 1 ? runs[0] : runs, freed_bytes: freedBytes })
-}
-
-const DAY_MS = 24 * 3600_000
-
-/** Reads an age such as 30d, 2w or 12h. @returns ms */
-function ageOf(text: string): number {
-  const [, amount, unit] = /^\s*(\d+)\s*(d|days?|w|weeks?)\s*$/i.exec(text) ?? []
-  if (amount !== undefined) return Number(amount) * DAY_MS * (unit!.toLowerCase().startsWith('w') ? 7 : 1)
-  const duration = parseDuration(text)
-  if (duration.ok && duration.value >= 0) return duration.value
-  throw new FaultlineError(
-    'usage',
-    `--older-than ${text} is not an age.`,
-    'Write a number and its unit, such as 30d, 2w or 12h.',
-  )
 }
 
 /** Returns all entries, and the runs of each repeat. */
@@ -140,27 +124,11 @@ const withParts = (entries: readonly RunSummary[]): RunSummary[] => [
   ...entries.flatMap(({ repeat }) => repeat?.runs ?? []),
 ]
 
-const textOr = <T>(otherwise: T, value: string | boolean | undefined): string | T =>
-  typeof value === 'string' ? value : otherwise
-
 /** Keeps the part that isn't given. */
-function changeLabels(archive: Archive, id: string, values: VerbArguments['values']): void {
+function changeLabels(archive: Archive, id: string, note: string | undefined, tags: string[] | undefined): void {
   const before = withParts(archive.entries()).find(({ run }) => run === id)
-  const note = textOr(before?.note ?? '', values['set-note'])
-  const tags =
-    values['set-tags'] === undefined
-      ? (before?.tags ?? [])
-      : String(values['set-tags'])
-          .split(',')
-          .map((tag) => tag.trim())
-          .filter(Boolean)
-  const labels = runLabels.safeParse({ note, tags })
-  if (!labels.success)
-    throw new FaultlineError(
-      'usage',
-      'The note or a tag is too long, or there are too many tags.',
-      'A note has at most 2,000 characters, a tag 40, and a run 20 tags.',
-    )
+  const labels = runLabels.safeParse({ note: note ?? before?.note ?? '', tags: tags ?? before?.tags ?? [] })
+  if (!labels.success) throw usageError(refusal.tooLong, refusal.limits)
   archive.label(id, labels.data)
 }
 
@@ -170,13 +138,13 @@ function changeLabels(archive: Archive, id: string, values: VerbArguments['value
  */
 const detailsOf = (run: RunSummary): string =>
   [
-    run.title,
+    shipped(run.title),
     detailOf(run) && `(${detailOf(run)})`,
-    run.repeat && `(${say.entry(run.repeat)})`,
+    run.repeat && `(${repeatWords.entry(run.repeat)})`,
     ...run.tags.map((tag) => `#${tag}`),
     run.note.split('\n')[0],
     run.valid === false && invalidText(run),
-    run.records_deleted && '(records deleted)',
+    run.records_deleted && say.recordsDeleted,
   ]
     .filter(Boolean)
     .join('  ')

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { planDurationMs } from '@shared/plan/phases'
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
@@ -32,56 +35,56 @@ import { shippedNamed } from '../../engine/shipped'
 import { replaceFile, requireOutputFile, writeOutputFile } from '../../output/write'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { note } from '../output'
+import { aligned } from '../layout'
+import { flag, optional, optionalWord, type ValuesOf } from '../options'
+import { note, type Output } from '../output'
+import { Progress, verboseOption } from '../progress'
 import { exitOf, summaryOf } from '../summary'
-import type { Verb, VerbArguments } from '../verb'
+import { path, usageError, validValues } from '../values'
+import { type Call, form, type Verb } from '../verb'
 
-export const scenarios: Verb = {
-  name: 'scenarios',
-  usage: '[run [NUMBERS] | recovery [SYSTEM]] [--recorded] [--out FILE] [--update]',
-  summary: 'list real incidents, and reproduce them with a bad and a good configuration',
-  example: 'faultline scenarios run 1,7',
-  words: [0, 2],
-  actions: ['run', 'recovery'],
-  help: [
-    '  run [NUMBERS]        run both configurations of all scenarios, or of these, e.g. 1,7,13',
-    '                       (exit code 0: every run ended with the expected verdict; 99: at least one did not; 98: a run was invalid)',
-    '  recovery [SYSTEM]    inject faults repeatedly, and compare the recovery times of the cluster, or of an application on valkey or postgresql',
-    '  --recorded           run nothing; use the newest valid recorded run of each plan',
-    '  --out FILE           write the result table to FILE (Markdown)',
-    '  --update             update the result table in the handbook; rows of other scenarios stay',
-  ].join('\n'),
-  async run(args) {
-    const [action, numbers] = args.positionals
-    if (action !== undefined && typeof args.values.out === 'string')
-      requireOutputFile(resolve(args.values.out), 'table')
-    switch (action) {
-      case undefined:
-        return list(args)
-      case 'run':
-        return withResults(args, (resultOf) => runScenarios(chosen(numbers), resultOf, args))
-      case 'recovery':
-      case 'drill': // the name in the first version
-        return withResults(args, (resultOf) => compareRecovery(numbers, resultOf, args))
-      default:
-        throw new FaultlineError(
-          'usage',
-          `Unknown action "scenarios ${action}".`,
-          'The actions are "scenarios", "scenarios run [NUMBERS]" and "scenarios recovery [valkey | postgresql]".',
-        )
-    }
-  },
+const help = texts.help.verbs.scenarios
+const say = message.commands.scenarios
+
+const declared = {
+  recorded: flag(help.recorded),
+  out: optional(path('FILE'), help.out),
+  update: flag(help.update),
+  verbose: verboseOption,
 }
 
-function list({ out }: VerbArguments): number {
+type Request = Call<string | undefined, typeof declared>
+
+const recovery = {
+  argument: optionalWord('SYSTEM', help.system(Object.keys(recoveryPlans))),
+  options: declared,
+  run: (call: Request) => withResults(call, compareRecovery),
+}
+
+export const scenarios: Verb = {
+  example: 'faultline scenarios run 1,7',
+  notes: help.notes,
+  forms: [
+    form({ options: declared, run: async ({ out }) => list(out) }),
+    form({
+      action: 'run',
+      help: help.run,
+      argument: optionalWord('NUMBERS', help.numbers),
+      options: declared,
+      run: (call) => withResults(call, runScenarios),
+    }),
+    form({ action: 'recovery', help: help.recovery, ...recovery }),
+    form({ action: 'drill', ...recovery }), // its name in the first version
+  ],
+}
+
+function list(out: Output): number {
   const all = readableScenarios()
-  const width = Math.max(...all.map(({ title }) => title.length))
-  for (const scenario of all) {
-    const seconds = configurations.map((which) => planDurationMs(scenario.plans[which].plan) / 1000)
-    out.line(
-      `${pad(scenario.number)}  ${scenario.title.padEnd(width)}  ${seconds.join(' + ')} s  ${scenario.incident.when}`,
-    )
-  }
+  const rows = all.map(({ number, title, plans, incident }) => {
+    const seconds = configurations.map((which) => planDurationMs(plans[which].plan) / 1000)
+    return [pad(number), shipped(title), `${seconds.join(' + ')} s`, shipped(incident.when)]
+  })
+  out.line(aligned(rows).join('\n'))
   out.document({
     scenarios: all.map((scenario) => {
       const { plans: _plans, file, ...rest } = scenario
@@ -98,29 +101,26 @@ function list({ out }: VerbArguments): number {
   return EXIT.held
 }
 
-async function runScenarios(
-  which: readonly Scenario[],
-  resultOf: Results,
-  { out, values }: VerbArguments,
-): Promise<number> {
+async function runScenarios({ argument: numbers, options, out }: Request, resultOf: Results): Promise<number> {
   const done: ScenarioRun[] = []
   const skipped: { scenario: number; why: FaultlineError }[] = []
-  for (const scenario of which) {
+  for (const scenario of chosen(numbers)) {
     for (const configuration of configurations) {
       const result = await resultOf(scenario.plans[configuration]).catch(asMissing)
       if (!result) return EXIT.canceled
       if (result instanceof FaultlineError) {
         skipped.push({ scenario: scenario.number, why: result })
-        out.line(`– ${pad(scenario.number)} ${scenario.title} was skipped. ${result.message} ${result.remedy ?? ''}`)
+        const why = message.grammar.sentences(result.remedy ? [result.text, result.remedy] : [result.text])
+        out.line(translated(say.skipped(pad(scenario.number), shipped(scenario.title), why)))
         break
       }
       const run: ScenarioRun = { scenario, configuration, report: result.report }
       done.push(run)
-      out.line(lineOf(run))
+      out.line(translated(lineOf(run)))
     }
   }
   if (done.length === 0 && skipped[0]) throw skipped[0].why
-  saveTable(values, 'scenario verdicts', (before) => mergedTable(before, done))
+  saveTable(options, 'scenario verdicts', (before) => mergedTable(before, done))
   out.document({
     runs: done.map((run) => ({
       scenario: run.scenario.number,
@@ -146,20 +146,15 @@ export function exitOfScenarios(runs: readonly ScenarioRun[]): number {
   return conclusive.length === runs.length ? EXIT.held : EXIT.inconclusive
 }
 
-async function compareRecovery(on = 'nodes', resultOf: Results, { out, values }: VerbArguments): Promise<number> {
-  if (!isRecoveryPlan(on))
-    throw new FaultlineError(
-      'usage',
-      `There is no recovery table for ${on}.`,
-      `There is one for ${Object.keys(recoveryPlans).join(', ')}.`,
-    )
+async function compareRecovery({ argument: on = 'nodes', options, out }: Request, resultOf: Results): Promise<number> {
+  if (!isRecoveryPlan(on)) throw usageError(say.noTable(on), validValues(on, Object.keys(recoveryPlans)))
   const result = await resultOf(recoveryPlan(on))
   if (!result) return EXIT.canceled
   const { report } = result
   const table = recoveryTable(report)
   out.line(summaryOf(result))
   out.line(`\n${table}`)
-  saveTable(values, on === 'nodes' ? 'recovery table' : `recovery table ${on}`, () => table)
+  saveTable(options, on === 'nodes' ? 'recovery table' : `recovery table ${on}`, () => table)
   out.document(report)
   return exitOf(report)
 }
@@ -167,7 +162,7 @@ async function compareRecovery(on = 'nodes', resultOf: Results, { out, values }:
 /** Returns the scenarios that can be read, and names the others on stderr. */
 function readableScenarios(): Scenario[] {
   const { found, unreadable } = readScenarios()
-  for (const { file, reason } of unreadable) note(`Skipped ${file}: ${reason}\n`)
+  for (const { file, reason } of unreadable) note(translated(say.unreadable(file, reason)))
   return found
 }
 
@@ -177,12 +172,7 @@ function chosen(numbers: string | undefined): Scenario[] {
   return numbers.split(',').map((text) => {
     const named = shippedNamed(text)?.name
     const scenario = all.find(({ id, number }) => id === named || String(number) === text.trim().replace(/^0/, ''))
-    if (!scenario)
-      throw new FaultlineError(
-        'usage',
-        `There is no scenario ${text}.`,
-        `The scenarios are ${all.map(({ number }) => number).join(', ')}, or their names in \`faultline plans\`.`,
-      )
+    if (!scenario) throw usageError(say.unknown(text), say.known(all.map(({ number }) => String(number))))
     return scenario
   })
 }
@@ -192,22 +182,33 @@ type PlanText = Pick<PlanFile, 'plan' | 'text'>
 /** Returns the result of a plan, from a new or a recorded run; null when the user has interrupted the command. */
 type Results = (plan: PlanText) => Promise<ReportModel | null>
 
-async function withResults({ values }: VerbArguments, use: (resultOf: Results) => Promise<number>): Promise<number> {
-  if (values.recorded !== true) await locateToxiproxy() // without it, no scenario can run
+async function withResults(call: Request, use: (call: Request, resultOf: Results) => Promise<number>): Promise<number> {
+  const { out: file, recorded, verbose } = call.options
+  if (file !== undefined) requireOutputFile(file, 'table')
+  if (!recorded) await locateToxiproxy() // without it, no scenario can run
   using archive = await Archive.open()
-  if (values.recorded === true) return await use((plan) => newestResult(archive, plan))
+  if (recorded) return await use(call, (plan) => newestResult(archive, plan))
   let current: Run | null = null
   let isStopped = false
   using _ = onInterrupt((reason) => {
     isStopped = true
-    note(`\nStopping the run (${reason}) and cleaning up\n`)
+    note(`\n${texts.commands.run.stopping(reason)}`)
     current?.stop('person')
   })
-  return await use(async ({ plan, text }) => {
+  return await use(call, async ({ plan, text }) => {
     if (isStopped) return null
-    current = new Run({ plan, planText: text, seed: plan.seed, store: archive.store, data: archive.data })
+    using progress = new Progress(note, plan, verbose ? 'log' : 'story') // stdout has only the results
+    current = new Run({
+      plan,
+      planText: text,
+      seed: plan.seed,
+      store: archive.store,
+      data: archive.data,
+      ...progress.listener,
+    })
     await current.begin()
     const { model } = await current.execute()
+    progress.end(model.report)
     return isStopped ? null : model
   })
 }
@@ -215,12 +216,7 @@ async function withResults({ values }: VerbArguments, use: (resultOf: Results) =
 async function newestResult(archive: Archive, plan: PlanText): Promise<ReportModel> {
   const completed = recordedRuns(archive.list(), archive)(plan).filter(({ end }) => end === 'COMPLETED')
   const newest = completed.find(({ valid }) => valid) ?? completed[0]
-  if (!newest)
-    throw new FaultlineError(
-      'not-found',
-      `There is no completed run of the current plan "${plan.plan.title}".`,
-      'Run it once without --recorded.',
-    )
+  if (!newest) throw new FaultlineError('not-found', say.notRecorded(plan.plan.title), say.runOnce)
   return archive.model(newest.run)
 }
 
@@ -230,9 +226,9 @@ async function newestResult(archive: Archive, plan: PlanText): Promise<ReportMod
  * @param name of the section in the handbook page
  * @param table gets the existing table, or '' for a new file
  */
-function saveTable(values: VerbArguments['values'], name: string, table: (before: string) => string): void {
-  if (typeof values.out === 'string') writeOutputFile(resolve(values.out), 'table', `${table('')}\n`)
-  if (values.update !== true) return
+function saveTable({ out, update }: ValuesOf<typeof declared>, name: string, table: (before: string) => string): void {
+  if (out !== undefined) writeOutputFile(out, 'table', `${table('')}\n`)
+  if (!update) return
   const file = resourcePath('handbook', 'scenarios.md')
   const page = readFileSync(file, 'utf8')
   replaceFile(file, withMarked(page, name, table(marked(page, name))))

@@ -1,25 +1,21 @@
+import { texts } from '@shared/languages'
 import { describeConfigurations } from '@shared/result/configurations'
 import { describeRepeat } from '@shared/result/repeat'
 import { Archive } from '../../engine/archive'
 import { outcomeOf } from '../../engine/comparison/comparisons'
+import { flag, oneWord } from '../options'
 import { summaryOf, summaryOfDocument } from '../summary'
-import type { Verb } from '../verb'
+import { verb } from '../verb'
 
 /** Reports of long runs don't wait longer for today's rules. */
 export const JUDGING_MS_MAX = 5_000
 
-export const show: Verb = {
-  name: 'show',
-  usage: 'RUN [--judge-again] | REPEAT | COMPARISON',
-  summary:
-    'show the verdict and key figures of a recorded run or repeat, or the answer of a comparison; with --json, its JSON file',
+export const show = verb({
   example: 'faultline show 20261123-213805-k3f9',
-  words: [1, 1],
-  accepts: ['run', 'comparison'],
-  help: '  --judge-again        judge an old run by today’s rules, however long it takes (default: at most 5 s)',
-  async run({ positionals, values, out }) {
+  argument: oneWord('ID', texts.help.options.id, 'run', 'comparison'),
+  options: { 'judge-again': flag(texts.help.verbs.show.judgeAgain(JUDGING_MS_MAX / 1000)) },
+  async run({ argument: id, options, out }) {
     using archive = await Archive.open()
-    const id = positionals[0]!
     const comparison = archive.store.comparisons.load(id)
     if (comparison) {
       const { result, trials } = outcomeOf(comparison)
@@ -33,11 +29,10 @@ export const show: Verb = {
       out.document(repeat.result)
       return
     }
-    const isJudged = await archive.judgeAgain(id, values['judge-again'] === true ? undefined : JUDGING_MS_MAX)
+    const isJudged = await archive.judgeAgain(id, options['judge-again'] ? undefined : JUDGING_MS_MAX)
     const model = await archive.model(id)
     out.line(summaryOf(model))
-    if (!isJudged)
-      out.line('This is the reported result. `--judge-again` shows whether today’s rules lead to the same.')
+    if (!isJudged) out.line(texts.commands.show.notJudgedAgain)
     out.document(model.report)
   },
-}
+})

@@ -1,7 +1,9 @@
 /**
  * `sim election`: measures how long a cluster has no leader after a crash, in virtual time. Prints a table and a curve.
  */
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { widthOf } from '@shared/result/width'
 import {
   ELECTION_LIMIT_MS,
   type ElectionOptions,
@@ -10,18 +12,14 @@ import {
   electionTimes,
   type ElectionTimes,
 } from '../../sim/election'
+import { rightAligned } from '../layout'
+import { withDefault } from '../options'
 import { StatusLine } from '../progress'
-import { oneOf, wholeNumber } from '../values'
-import type { VerbArguments } from '../verb'
+import { choice, integer, usageError, type ValueType } from '../values'
+import { form } from '../verb'
 
-export const electionHelp = [
-  '  --nodes N            nodes of the cluster, including the leader that crashes (default 5)',
-  '  --timeout MIN..MAX   shortest and longest election timeout in ms (default 150..300)',
-  '  --broadcast MS       time for a request and its answer; one way takes half of it ± 10 % (default 15)',
-  '  --trials N           number of crashes (default 1000)',
-  '  --seed N             equal seeds give equal elections (default 1)',
-  '  --logs NAME          equal: every survivor can win; handicapped (default): half of them have shorter logs and can not',
-].join('\n')
+const help = texts.help.verbs.sim.election
+const say = texts.simulator.election
 
 const MOST_NODES = 15
 const MOST_TRIALS = 1_000_000
@@ -31,85 +29,72 @@ const TRIALS_PER_STATUS = 100
 const CURVE_COLUMNS = 60
 const LEVELS = ' ▁▂▃▄▅▆▇█'
 
-export async function simElection({ values, out }: VerbArguments): Promise<void> {
-  const unsupported = ['seeds', 'faults', 'keep'].find((name) => values[name] !== undefined)
-  if (unsupported !== undefined) {
-    const remedy = 'use --seed N for the random numbers and --trials N for the number of crashes'
-    throw new FaultlineError('usage', `sim election takes no --${unsupported}`, remedy)
-  }
-  const options = readOptions(values)
-  const startMs = performance.now()
-  using status = new StatusLine()
-  const times = electionTimes(
-    options,
-    (done) => done % TRIALS_PER_STATUS === 0 && status.show(`${done}/${options.trials} crashes`),
-  )
-  status.erase()
-  const seconds = Math.round(performance.now() - startMs) / 1000
-  const result = electionResult(options, times)
-  for (const line of describe(options, result, times)) out.line(line)
-  out.line(`${seconds.toFixed(2)} s`)
-  out.document({ ...result, seconds })
+const milliseconds = (least: number, most: number): ValueType<number> => ({
+  placeholder: 'MS',
+  read(text, option) {
+    const value = /^\s*\d+(\.\d+)?\s*$/.test(text) ? Number(text) : NaN
+    if (value >= least && value <= most) return value
+    throw usageError(message.usage.invalidValue(option, text), message.simulator.election.writeMs(least, most))
+  },
+})
+
+const timeouts: ValueType<[number, number]> = {
+  placeholder: 'MIN..MAX',
+  read(text, option) {
+    const { writeRange, reversed, shorterFirst } = message.simulator.election
+    const ends = text.split('..')
+    if (ends.length !== 2) throw usageError(message.usage.invalidValue(option, text), writeRange)
+    const [minMs, maxMs] = ends.map((end) => milliseconds(1, LONGEST_TIMEOUT_MS).read(end, option)) as [number, number]
+    if (minMs > maxMs) throw usageError(reversed(option, text), shorterFirst)
+    return [minMs, maxMs]
+  },
 }
 
-function readOptions(values: VerbArguments['values']): ElectionOptions {
-  return {
-    nodes: wholeNumber('--nodes', values.nodes ?? 5, 3, MOST_NODES),
-    timeoutMs: range(String(values.timeout ?? '150..300')),
-    broadcastMs: milliseconds('broadcast', String(values.broadcast ?? '15'), 0, LONGEST_BROADCAST_MS),
-    trials: wholeNumber('--trials', values.trials ?? 1000, 1, MOST_TRIALS),
-    seed: wholeNumber('--seed', values.seed ?? 1, 0),
-    logs: oneOf(['handicapped', 'equal'], values.logs ?? 'handicapped', 'value of --logs'),
-  }
-}
-
-function milliseconds(name: string, text: string, least: number, most: number): number {
-  const value = /^\s*\d+(\.\d+)?\s*$/.test(text) ? Number(text) : NaN
-  if (value >= least && value <= most) return value
-  throw new FaultlineError(
-    'usage',
-    `"${text}" is not a valid value for --${name}`,
-    `use milliseconds from ${least} to ${most}, without a unit`,
-  )
-}
-
-function range(text: string): [number, number] {
-  const ends = text.split('..')
-  const example = 'e.g. --timeout 150..300'
-  if (ends.length !== 2)
-    throw new FaultlineError('usage', `"${text}" is not a valid value for --timeout`, `use two times in ms, ${example}`)
-  const [minMs, maxMs] = ends.map((end) => milliseconds('timeout', end, 1, LONGEST_TIMEOUT_MS)) as [number, number]
-  if (minMs > maxMs)
-    throw new FaultlineError(
-      'usage',
-      `--timeout ${text}: the range ends before it starts`,
-      `put the shorter timeout first, ${example}`,
+export const simElection = form({
+  action: 'election',
+  help: help.summary,
+  options: {
+    nodes: withDefault(integer(3, MOST_NODES), 5, help.nodes),
+    timeout: withDefault(timeouts, '150..300', help.timeout),
+    broadcast: withDefault(milliseconds(0, LONGEST_BROADCAST_MS), 15, help.broadcast),
+    trials: withDefault(integer(1, MOST_TRIALS), 1000, help.trials),
+    seed: withDefault(integer(0), 1, help.seed),
+    logs: withDefault(choice('KIND', ['handicapped', 'equal']), 'handicapped', help.logs),
+  },
+  async run({ options: { nodes, timeout: timeoutMs, broadcast: broadcastMs, trials, seed, logs }, out }) {
+    const options = { nodes, timeoutMs, broadcastMs, trials, seed, logs }
+    const startMs = performance.now()
+    using status = new StatusLine()
+    const times = electionTimes(
+      options,
+      (done) => done % TRIALS_PER_STATUS === 0 && status.show(say.progress(done, trials)),
     )
-  return [minMs, maxMs]
-}
+    status.erase()
+    const seconds = Math.round(performance.now() - startMs) / 1000
+    const result = electionResult(options, times)
+    for (const line of describe(options, result, times)) out.line(line)
+    out.line(say.took(seconds.toFixed(2)))
+    out.document({ ...result, seconds })
+  },
+})
 
 function describe(options: ElectionOptions, result: ElectionResult, times: ElectionTimes): string[] {
   const { nodes, timeoutMs, broadcastMs, logs, seed } = options
-  const columns = ['mean', 'p50', 'p90', 'p99', 'max', 'closed form']
+  const columns = [say.mean, 'p50', 'p90', 'p99', say.max, say.closedForm]
   const { mean_ms, p50_ms, p90_ms, p99_ms, max_ms, closed_form_ms } = result
   const figures = [mean_ms, p50_ms, p90_ms, p99_ms, max_ms, closed_form_ms].map((ms) =>
     ms === null ? '–' : ms.toFixed(1),
   )
-  const row = (cells: string[]) => cells.map((cell, i) => cell.padStart(i === 5 ? 13 : 10)).join('')
+  const row = (cells: string[]) => cells.map((cell, i) => rightAligned(cell, i === 5 ? 13 : 10)).join('')
   return [
-    `${nodes} nodes, timeouts ${timeoutMs.join('–')} ms, broadcast ${broadcastMs} ms, ${logs} logs, seed ${seed}`,
-    `time without a leader in ms, leader crashes: ${result.trials}`,
+    say.settings(nodes, timeoutMs.join('–'), broadcastMs, logs, seed),
+    say.heading(result.trials),
     row(columns),
     row(figures),
-    ...(logs === 'handicapped' && closed_form_ms !== null ? ['(the closed form is for --logs equal)'] : []),
-    ...(result.censored > 0 ? [censoredNote(result)] : []),
+    ...(logs === 'handicapped' && closed_form_ms !== null ? [say.closedFormNote] : []),
+    ...(result.censored > 0 ? [say.censored(result.censored, result.trials, ELECTION_LIMIT_MS / 1000)] : []),
     ...curve(times),
   ]
-}
-
-function censoredNote({ censored, trials }: ElectionResult): string {
-  const limit = `${ELECTION_LIMIT_MS / 1000} s`
-  return `${censored} of ${trials} elections were not over after ${limit} of virtual time; they count with ${limit}, so the figures are lower bounds`
 }
 
 /**
@@ -126,7 +111,7 @@ function curve({ sortedMs, censored }: ElectionTimes): string[] {
     return LEVELS[finished === 0 ? 0 : Math.max(1, Math.floor((finished / sortedMs.length) * (LEVELS.length - 1)))]
   })
   return [
-    `share of elections   |${bars.join('')}|`,
-    `${' '.repeat(21)}0${`${endMs.toFixed(0)} ms`.padStart(CURVE_COLUMNS)}`,
+    `${say.curve}  |${bars.join('')}|`,
+    `${' '.repeat(widthOf(say.curve) + 2)}0${`${endMs.toFixed(0)} ms`.padStart(CURVE_COLUMNS)}`,
   ]
 }

@@ -2,31 +2,59 @@
  * `sim`: runs whole clusters in virtual time, one for each seed. Prints what was covered, and the shortest replay of a
  * failure.
  */
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
 import { EXIT } from '../../setup/exit-codes.mjs'
-import { COVERAGE_EVENTS } from '../../sim/coverage'
+import { COVERAGE_EVENTS, type CoverageEvent } from '../../sim/coverage'
+import type { ScheduledFault } from '../../sim/fault-schedule'
 import { hex } from '../../sim/history-hash'
 import { judgeHistory } from '../../sim/judge-history'
 import { planOf, type PlanOptions, type SimulationPlan } from '../../sim/plan'
 import { runSeeds, type RunSeedsOptions } from '../../sim/runner'
-import { describeFault, shrink } from '../../sim/shrink'
+import { shrink } from '../../sim/shrink'
 import { runSimulation } from '../../sim/simulation'
 import { addResult, emptyTally, missedCoverageGoals, type SeedFailure, type Tally } from '../../sim/tally'
 import { onInterrupt } from '../interrupt'
+import { optional, type ValuesOf, withDefault } from '../options'
 import type { Output } from '../output'
 import { StatusLine } from '../progress'
-import { oneOf, wholeNumber } from '../values'
-import type { VerbArguments } from '../verb'
+import { choice, integer, usageError, type ValueType } from '../values'
+import { type Call, form } from '../verb'
 
-export const seedHelp = [
-  '  --seeds N | A..B     seeds 1 to N, or A to B, both included (default 100)',
-  '  --nodes N            voters of every cluster, 1 to 9 (default: 3 to 7, drawn from the seed)',
-  '  --faults all | none  whether faults are injected (default all)',
-  '  --keep 3,7           replays one seed with only these faults; a failure lists the ones that it needs',
-].join('\n')
+const help = texts.help.verbs.sim
+const say = texts.simulator.seeds
+const refusal = message.simulator.seeds
 
-const SEEDS_DEFAULT = 100
 const NODES_MAX = 9
+
+/** Reads the first and the last seed. */
+const seedRange: ValueType<[number, number]> = {
+  placeholder: 'N|A..B',
+  read(text, option) {
+    const ends = text.split('..')
+    if (ends.length === 1) return [1, integer(1).read(text, option)]
+    if (ends.length > 2 || ends.some((end) => end.trim() === '' || !Number.isInteger(Number(end))))
+      throw usageError(message.usage.invalidValue(option, text), refusal.writeRange)
+    const range = ends.map((end) => integer(0).read(end, option)) as [number, number]
+    if (range[1] < range[0]) throw usageError(refusal.emptyRange(option, text), refusal.smallerFirst)
+    return range
+  },
+}
+
+const faultIds: ValueType<number[]> = {
+  placeholder: 'N,N…',
+  read: (text, option) => text.split(',').map((id) => integer(0).read(id, option)),
+}
+
+const declared = {
+  seeds: withDefault(seedRange, 100, help.seeds),
+  nodes: optional(integer(1, NODES_MAX), help.nodes),
+  faults: withDefault(choice('WHICH', ['all', 'none']), 'all', help.faults),
+  keep: optional(faultIds, help.keep),
+}
+
+export const simSeeds = form({ options: declared, run: simulate })
 
 interface SeedOptions extends PlanOptions {
   from: number
@@ -34,39 +62,38 @@ interface SeedOptions extends PlanOptions {
   keep: readonly number[] | null
 }
 
-export async function simSeeds({ values, out }: VerbArguments): Promise<number> {
-  const options = readOptions(values)
+async function simulate({ options: values, out }: Call<unknown, typeof declared>): Promise<number> {
+  const options = seedOptions(values)
   const { from, to, faults, nodes, keep } = options
   const wanted = to - from + 1
-  out.line(
-    `seeds ${from}..${to}, faults ${faults}${keep === null ? '' : `, of these only ${keep.join(', ')}`}${nodes === null ? '' : `, voters ${nodes}`}`,
-  )
+  out.line(say.start(from, to, faults === 'all', keep?.map(String) ?? null, nodes))
   const startMs = performance.now()
   const seconds = (): number => Math.round(performance.now() - startMs) / 1000
   using status = new StatusLine()
   const onProgress = ({ seeds, failed }: Tally): void =>
-    status.show(
-      `${seeds}/${wanted} seeds, ${(seeds / Math.max(0.001, seconds())).toFixed(0)} per second, ${failed.length} failed`,
-    )
+    status.show(say.progress(seeds, wanted, Math.round(seeds / Math.max(0.001, seconds())), failed.length))
   const tally = keep === null ? await runUntilInterrupted({ ...options, onProgress }) : await replay(options)
   status.erase()
   const took = seconds()
-  for (const [event, seeds] of coverageOf(tally)) if (seeds > 0) out.line(`${String(seeds).padStart(8)}  ${event}`)
+  out.line(say.covered)
+  for (const [event, seeds] of coverageOf(tally))
+    if (seeds > 0) out.line(`${String(seeds).padStart(8)}  ${texts.simulator.coverage[event]}`)
   const { seeds, elections, steps, virtualMs, failed } = tally
   const isCanceled = seeds < wanted
-  out.line(
-    `seeds ${seeds}, steps ${steps}, elections ${elections}, ${Math.round(virtualMs / 1000)} s of virtual time in ${took} s`,
-  )
-  out.line(`${(seeds / took).toFixed(1)} seeds/s, hash ${hex(tally.hash)}`)
+  out.line(say.total(seeds, steps, elections, Math.round(virtualMs / 1000), took))
+  out.line(say.speed((seeds / took).toFixed(1), hex(tally.hash)))
   const safety = failed.filter(({ kind }) => kind === 'safety')
   const first = safety[0] ?? failed[0]
-  if (isCanceled) out.line(`canceled after ${seeds} of ${wanted} seeds`)
-  if (first === undefined) out.line('all invariants held, and every cluster converged')
-  else out.line(`failed seeds: ${failed.length} (safety ${safety.length}, liveness ${failed.length - safety.length})`)
+  if (isCanceled) out.line(say.canceled(seeds, wanted))
+  if (first === undefined) out.line(say.held)
+  else out.line(say.failed(safety.length, failed.length - safety.length))
   const replayCommand = first === undefined ? null : await explain(first, options, out, isCanceled)
   // Larger or smaller clusters than usual may miss some events by chance.
-  const missedGoals = faults === 'all' && nodes === null ? missedCoverageGoals(tally) : []
-  for (const goal of missedGoals) out.line(`coverage goal missed: ${goal}`)
+  const missedGoals = (faults === 'all' && nodes === null ? missedCoverageGoals(tally) : []).map(
+    ({ event, covered, least }) =>
+      message.simulator.seeds.goal(message.simulator.coverage[event], covered, seeds, least),
+  )
+  for (const goal of missedGoals) out.line(say.goalMissed(translated(goal)))
   out.document({
     seeds,
     failed: failed.map(({ seed, kind, invariant, step, detail }) => ({ seed, kind, invariant, step, detail })),
@@ -91,7 +118,7 @@ async function runUntilInterrupted(options: RunSeedsOptions): Promise<Tally> {
   return await runSeeds({ ...options, signal: stop.signal })
 }
 
-function coverageOf({ coverage }: Tally): [string, number][] {
+function coverageOf({ coverage }: Tally): [CoverageEvent, number][] {
   return COVERAGE_EVENTS.map((event) => [event, coverage[event] ?? 0])
 }
 
@@ -104,7 +131,7 @@ async function replay({ from, keep, ...planOptions }: SeedOptions): Promise<Tall
 
 /** Prints a failure and the fewest faults found that cause it. @returns the command that replays it */
 async function explain(failure: SeedFailure, options: SeedOptions, out: Output, isCanceled: boolean): Promise<string> {
-  out.line(`seed ${failure.seed}, step ${failure.step}, ${(failure.atMs / 1000).toFixed(3)} s: ${failure.kind} failure`)
+  out.line(say.failure(failure.seed, failure.step, (failure.atMs / 1000).toFixed(3), failure.kind))
   out.line(`  ${failure.detail}`)
   let keep = ''
   if (!isCanceled) {
@@ -114,9 +141,7 @@ async function explain(failure: SeedFailure, options: SeedOptions, out: Output, 
       failure: replayed,
       runs,
     } = await shrink(onlyKept(whole, options.keep), failure, (smaller) => runSimulation(smaller, judgeHistory))
-    out.line(
-      `shortest replay found in ${runs} runs: ${plan.faultSchedule.length} of ${whole.faultSchedule.length} faults, step ${replayed.step}`,
-    )
+    out.line(say.shortest(runs, plan.faultSchedule.length, whole.faultSchedule.length, replayed.step))
     for (const fault of plan.faultSchedule) out.line(`  ${describeFault(fault)}`)
     keep = options.faults === 'all' ? ` --keep ${plan.faultSchedule.map(({ id }) => id).join(',') || '0'}` : ''
   }
@@ -127,36 +152,21 @@ async function explain(failure: SeedFailure, options: SeedOptions, out: Output, 
   return command
 }
 
+function describeFault({ id, kind, atMs, forMs, target }: ScheduledFault): string {
+  const [at, lasts] = [(atMs / 1000).toFixed(2), (forMs / 1000).toFixed(2)]
+  return say.fault(id, at, lasts, kind, typeof target === 'number' ? `n${target + 1}` : target)
+}
+
 const onlyKept = (plan: SimulationPlan, keep: readonly number[] | null): SimulationPlan =>
   keep === null ? plan : { ...plan, faultSchedule: plan.faultSchedule.filter(({ id }) => keep.includes(id)) }
 
-function readOptions(values: VerbArguments['values']): SeedOptions {
-  const faults = oneOf(['all', 'none'], values.faults ?? 'all', 'value of --faults')
-  const [from, to] = readSeeds(values.seeds)
-  const nodes = values.nodes === undefined ? null : wholeNumber('--nodes', String(values.nodes), 1, NODES_MAX)
-  if (values.keep === undefined) return { from, to, faults, nodes, keep: null }
-  if (from !== to)
-    throw new FaultlineError('usage', '--keep replays exactly one seed', 'select it, e.g. --seeds 42..42')
+/** @throws FaultlineError if `--keep` doesn't fit the other options */
+function seedOptions({ seeds: [from, to], faults, nodes: voters, keep }: ValuesOf<typeof declared>): SeedOptions {
+  const nodes = voters ?? null
+  if (keep === undefined) return { from, to, faults, nodes, keep: null }
+  if (from !== to) throw usageError(refusal.keepNeedsOne, refusal.selectOne)
   const { length } = planOf(from, { faults, nodes }).faultSchedule
-  return {
-    from,
-    to,
-    faults,
-    nodes,
-    keep: String(values.keep)
-      .split(',')
-      .map((id) => wholeNumber('--keep', id, 0, length)),
-  }
-}
-
-function readSeeds(value: string | boolean | undefined): [number, number] {
-  if (value === undefined) return [1, SEEDS_DEFAULT]
-  const ends = String(value).split('..')
-  if (ends.length === 1) return [1, wholeNumber('--seeds', value, 1)]
-  if (ends.length > 2 || ends.some((end) => end.trim() === '' || !Number.isInteger(Number(end))))
-    throw new FaultlineError('usage', `"${String(value)}" is not a valid value for --seeds`, 'use a number, or A..B')
-  const range = ends.map((end) => wholeNumber('--seeds', end, 0)) as [number, number]
-  if (range[1] < range[0])
-    throw new FaultlineError('usage', `--seeds ${String(value)}: the range is empty`, 'put the smaller seed first')
-  return range
+  const unknown = keep.find((id) => id > length)
+  if (unknown !== undefined) throw usageError(message.usage.notInteger('--keep', String(unknown), 0, String(length)))
+  return { from, to, faults, nodes, keep }
 }

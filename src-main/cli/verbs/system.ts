@@ -1,33 +1,36 @@
-import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
+import { padded, widthOf } from '@shared/result/width'
 import { dataFolder } from '../../engine/processes/paths'
 import { type TrialStep, trySystem } from '../../engine/systems/described/trial'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { trustedDescription, trustHelp } from '../trust'
-import type { Verb } from '../verb'
+import { oneWord, repeatable } from '../options'
+import { trustedDescription, trustOption } from '../trust'
+import type { ValueType } from '../values'
+import { verb } from '../verb'
 
-export const system: Verb = {
-  name: 'system',
-  usage: 'try NAME|FILE [--trust] [--set SETTING=VALUE]',
-  summary: 'start a system that a file describes, and compare its answers with the description',
+const help = texts.help.verbs.system
+const say = texts.commands.system
+
+const assignment: ValueType<[string, string]> = {
+  placeholder: 'SETTING=VALUE',
+  read: (text) => [text.split('=')[0]!, text.slice(text.indexOf('=') + 1)],
+}
+
+export const system = verb({
   example: 'faultline system try http-service',
-  words: [2, 2],
-  actions: ['try'],
-  help: [
-    trustHelp,
-    "  --set SETTING=VALUE  use this value for one of the description's settings, e.g. timeout=5s; may be repeated",
-    '',
-    '`faultline handbook systems` explains how to describe a system. Exit 0 = it works, 99 = it does not, 3 = a program is missing.',
-  ].join('\n'),
-  async run({ positionals: [action, name = ''], values, sets, out }) {
-    if (action !== 'try')
-      throw new FaultlineError('usage', `Unknown action "${action}".`, 'Use `faultline system try FILE`.')
-    const written = sets.map((set): [string, string] => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)])
-    const use = { nodes: [], settings: Object.fromEntries(written) }
+  notes: help.notes,
+  action: 'try',
+  help: help.try,
+  argument: oneWord('NAME|FILE', help.argument),
+  options: { set: repeatable(assignment, help.set), trust: trustOption },
+  async run({ argument: name, options, out }) {
+    const use = { nodes: [], settings: Object.fromEntries(options.set) }
     const { description, home, settings } = await trustedDescription(
       name,
-      values['trust'] === true,
+      options.trust,
       use,
       (setting) => `--set ${setting}`,
     )
@@ -36,7 +39,7 @@ export const system: Verb = {
     const steps: TrialStep[] = []
     let isAborted = false
     using _ = onInterrupt(() => (isAborted = true))
-    out.line(`${description.name}: ${description.nodes.length} nodes`)
+    out.line(say.start(description.name, description.nodes.length))
     const ok = await trySystem({
       data,
       description,
@@ -48,19 +51,20 @@ export const system: Verb = {
         out.line(linesOf(step))
       },
     })
-    if (!isAborted) out.line(ok ? 'The system works as described.' : 'The system does not work as described yet.')
+    if (!isAborted) out.line(ok ? say.works : say.fails)
     out.document({ ok, name: description.name, steps })
     return isAborted ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
   },
-}
+})
 
 function linesOf({ step, node, request, answer, pattern, ok, remedy }: TrialStep): string {
+  const labelWidth = Math.max(...Object.values(say.details).map(widthOf)) + 1
   const detail = (label: string, text: string | null): string[] =>
-    text === null ? [] : [`      ${label.padEnd(8)} ${text.trimEnd().replaceAll('\n', '\n               ')}`]
+    (text?.trimEnd().split('\n') ?? []).map((line, i) => `      ${padded(i === 0 ? label : '', labelWidth)} ${line}`)
   return [
-    `${ok ? '  ok  ' : 'FAILED'} ${[step, node, request].filter(Boolean).join('  ')}`,
-    ...detail('answer', answer),
-    ...detail('pattern', pattern),
-    ...detail(ok ? 'note' : 'correct', remedy),
+    `${padded(ok ? say.ok : say.failed, 6)} ${[translated(step), node, request && translated(request)].filter(Boolean).join('  ')}`,
+    ...detail(say.details.answer, answer && translated(answer)),
+    ...detail(say.details.pattern, pattern),
+    ...detail(ok ? say.details.note : say.details.fix, remedy && translated(remedy)),
   ].join('\n')
 }

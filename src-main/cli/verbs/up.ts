@@ -1,5 +1,7 @@
-import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
 import { baseToxics } from '@shared/plan/base-network'
 import { groupNames } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
@@ -12,49 +14,40 @@ import { locateSystem } from '../../engine/systems'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { readPlan, setHelp } from '../plan-file'
-import { trustHelp, trustSystemOf } from '../trust'
-import { wholeNumber } from '../values'
-import type { Verb } from '../verb'
+import { flag, optional } from '../options'
+import { note } from '../output'
+import { planOptions, readPlan } from '../plan-file'
+import { trustOption, trustSystemOf } from '../trust'
+import { integer, path, planName, text, usageError } from '../values'
+import { verb } from '../verb'
 
 const MOST_NODES = 9
 
-export const up: Verb = {
-  name: 'up',
-  usage: '[--system etcd] [--nodes N] [--plan FILE [--set PATH=VALUE]] [--direct] [--keep DIR] [--trust]',
-  summary: 'start a cluster without an experiment; it prints its addresses as JSON and runs until Ctrl-C',
+const help = texts.help.verbs.up
+const say = message.commands.up
+
+export const up = verb({
   example: 'faultline up --nodes 3',
-  choices: { system: SYSTEMS },
-  help: [
-    '  --system NAME        faultline (default) or etcd: the addresses are then those of real etcd members, for etcdctl and any client',
-    '  --nodes N            number of nodes, 1 to 9 (default 5)',
-    '  --plan FILE          use the `cluster` section of this plan; --nodes then replaces its nodes with N equal voters',
-    setHelp,
-    '  --direct             connect nodes and clients directly, without Toxiproxy',
-    "  --keep DIR           store the nodes' data, the Prometheus files and any traces in DIR, and keep them",
-    trustHelp,
-    '',
-    '`faultline handbook clusters` lists the HTTP requests that a cluster answers.',
-  ].join('\n'),
-  async run({ values, sets }) {
-    if (sets.length > 0 && values.plan === undefined)
-      throw new FaultlineError('usage', '--set changes a plan, and none is given.', 'Add --plan FILE.')
-    const plan = typeof values.plan === 'string' ? readPlan(values.plan, sets).plan : defaultPlan(values.system)
-    if (typeof values.plan === 'string' && values.system !== undefined && values.system !== plan.cluster.system)
-      throw new FaultlineError(
-        'usage',
-        `The plan's system is ${plan.cluster.system}.`,
-        'Leave out --system, or change `cluster.system` in the plan.',
-      )
-    await trustSystemOf(plan, values['trust'] === true)
+  notes: help.notes,
+  options: {
+    system: optional({ ...text('NAME'), choices: SYSTEMS }, help.system),
+    nodes: optional(integer(1, MOST_NODES), help.nodes),
+    plan: optional(planName, help.plan),
+    set: { ...planOptions.set, needs: 'plan' },
+    direct: flag(help.direct),
+    keep: optional(path('DIR'), help.keep),
+    trust: trustOption,
+  },
+  async run({ options }) {
+    const plan = options.plan === undefined ? defaultPlan(options.system) : readPlan(options.plan, options.set).plan
+    if (options.plan !== undefined && options.system !== undefined && options.system !== plan.cluster.system)
+      throw usageError(say.otherSystem(plan.cluster.system), say.omitSystem)
+    await trustSystemOf(plan, options.trust)
     const system = await locateSystem(plan.cluster)
     const nodes =
-      values.nodes === undefined
+      options.nodes === undefined
         ? plan.cluster.nodes
-        : [
-            ...numberedNodes(wholeNumber('--nodes', values.nodes, 1, MOST_NODES)),
-            ...plan.cluster.nodes.filter(({ support }) => support),
-          ]
+        : [...numberedNodes(options.nodes), ...plan.cluster.nodes.filter(({ support }) => support)]
     const data = dataFolder()
     await sweepAll(data.root)
     const session = new UpSession(
@@ -64,15 +57,14 @@ export const up: Verb = {
         system: system.create,
         nodes,
         raft: plan.cluster.raft,
-        baseToxics:
-          values.direct === true
-            ? []
-            : baseToxics({ ...plan, cluster: { ...plan.cluster, nodes }, timeline: [], monkey: null }),
+        baseToxics: options.direct
+          ? []
+          : baseToxics({ ...plan, cluster: { ...plan.cluster, nodes }, timeline: [], monkey: null }),
         groups: groupNames(plan),
-        direct: values.direct === true,
+        direct: options.direct,
         reportEveryMs: plan.observe.everyMs,
       },
-      typeof values.keep === 'string' ? resolve(values.keep) : null,
+      options.keep ?? null,
     )
     const stopped = new Promise<void>((resolve) =>
       onInterrupt(() => {
@@ -88,20 +80,20 @@ export const up: Verb = {
       }
     } finally {
       const left = await session.stop()
-      for (const { what, detail } of left) process.stderr.write(`faultline: ${what}: ${detail ?? 'failed'}\n`)
+      for (const { what, detail } of left) note(`faultline: ${translated(say.notCleaned(what, detail ?? null))}`)
     }
     if (session.failure) throw new FaultlineError('missing', session.failure)
     return EXIT.held
   },
-}
+})
 
 /** A plan with all defaults. Its load is never sent, but every system accepts writes. */
-function defaultPlan(system: string | boolean = 'faultline'): Plan {
+function defaultPlan(system = 'faultline'): Plan {
   const { plan, problems } = parsePlan(
     `faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\nload: { mix: { put: 100 } }\n`,
     Infinity,
     systemsFrom(process.cwd()),
   )
-  if (!plan) throw new FaultlineError('usage', `--system ${String(system)}: ${problems[0]?.message}`)
+  if (!plan) throw usageError(message.grammar.labelled(`--system ${system}`, problems[0]!.message))
   return plan
 }

@@ -1,4 +1,4 @@
-/** Distributes the events of a run: to the database, to the live view, and as sentences to the listener. */
+/** Distributes the events of a run: to the database, to the live view, and to the listener. */
 import { sentenceOf } from '@shared/result/events'
 import type { LiveFrame } from '@shared/api/live'
 import type { Phase, RunEvent } from '@shared/run/event'
@@ -8,8 +8,8 @@ import type { Recorder } from './recorder'
 
 export interface JournalListener {
   onFrame?: (frame: LiveFrame) => void
-  /** an event as a sentence; `atMs` counts from load start and is null before it */
-  onLine?: (atMs: number | null, source: string, text: string) => void
+  /** an event of the log; `atMs` counts from load start and is null before it */
+  onEvent?: (atMs: number | null, event: RunEvent) => void
   /** what the engine is doing now, e.g. "starting 5 nodes" */
   onStep?: (step: string) => void
 }
@@ -90,6 +90,6 @@ export class Journal {
     const { source, text } = sentence
     this.live.note(event.atNs, source, text)
     const { loadStartNs } = this.source
-    this.listener.onLine?.(loadStartNs === null ? null : (event.atNs - loadStartNs) / 1e6, source, text)
+    this.listener.onEvent?.(loadStartNs === null ? null : (event.atNs - loadStartNs) / 1e6, event)
   }
 }

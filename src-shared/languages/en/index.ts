@@ -1,15 +1,21 @@
 /** All English texts. A text about a value is a function, and placeholders in the texts of the window have names. */
 import { causeNames, remedies } from './causes'
+import { commands } from './commands'
 import { configurations } from './configurations'
 import { debriefs } from './debriefs'
 import { events } from './events'
 import { film } from './film'
 import { gates } from './gates'
 import { grammar } from './grammar'
+import { help } from './help'
+import { input } from './input'
 import { numbers } from './numbers'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
+import { simulator } from './simulator'
+import { story } from './story'
+import { usage } from './usage'
 import { window } from './window'
 
 /** Other languages have these texts by their English form. */
@@ -18,12 +24,15 @@ const shipped = messages
 
 export const texts = {
   causeNames,
+  commands,
   configurations,
   debriefs,
   events,
   film,
   gates,
   grammar,
+  help,
+  input,
   messages,
   numbers,
   reading,
@@ -31,5 +40,8 @@ export const texts = {
   repeats,
   results,
   shipped,
+  simulator,
+  story,
+  usage,
   window,
 }

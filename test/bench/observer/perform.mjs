@@ -21,7 +21,7 @@ export async function perform(build, plan, whileLoaded = async () => null) {
     child.stdout.on('data', (chunk) => (out += chunk))
     child.stderr.on('data', (chunk) => {
       said += chunk
-      if (loaded === null && said.includes('Load begins')) loaded = whileLoaded(cpuOf(processesOf(dir)))
+      if (loaded === null && /load (starts|begins)/i.test(said)) loaded = whileLoaded(cpuOf(processesOf(dir)))
     })
     await new Promise((resolve) => child.once('close', resolve))
     const report = out.startsWith('{') ? JSON.parse(out) : null

@@ -100,14 +100,10 @@ describe.each(releases)('release %s', (name) => {
 
   it('its options exist', async () => {
     for (const [verb, flags] of Object.entries(release.flags)) {
-      const options = optionsOf(await verbNamed(verb as VerbName))
-      const types = Object.fromEntries(
-        Object.entries(flags).map(([flag, hasValue]) => [
-          flag,
-          expect.objectContaining({ type: hasValue ? 'string' : 'boolean' }),
-        ]),
+      const options = Object.entries(optionsOf((await verbNamed(verb as VerbName)).forms))
+      expect(Object.fromEntries(options.map(([flag, { type }]) => [flag, type !== undefined])), verb).toMatchObject(
+        flags,
       )
-      expect(options, verb).toMatchObject(types)
     }
   })
 

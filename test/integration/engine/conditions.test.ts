@@ -50,7 +50,7 @@ describe('a plan with timed, conditional and random faults', () => {
   let leases: LeaseLine[]
   beforeAll(async () => {
     const file = sandbox.file('plan.yaml', PLAN)
-    const going = sandbox.start(['run', file, '--json'])
+    const going = sandbox.start(['run', file, '--json', '--verbose'])
     const otherEnd = other.run('run', file, '--json')
     await until('the recovery phase begins', () => going.stderr().includes('Phase recovery begins'))
     leases = ledgerOf(sandbox)
@@ -153,7 +153,7 @@ guards:
   - { when: "nodes_down >= 1 for 4s", then: stop }
 `,
     )
-    const going = sandbox.start(['run', file, '--json'])
+    const going = sandbox.start(['run', file, '--json', '--verbose'])
     await until('load starts', () => going.stderr().includes('Load begins'))
     const n3 = sandbox.byEntry('node.js').find((pid) => going.stderr().includes(`n3 is started (pid ${pid})`))!
     kill(n3, 'SIGKILL')

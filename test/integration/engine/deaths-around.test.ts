@@ -46,6 +46,7 @@ describe('the database', () => {
       'run',
       sandbox.file('plan.yaml', PAUSE_PLAN.replace('20/s', '50/s')),
       '--json',
+      '--verbose',
     ])
     const mid = await waitForLog(sandbox, going, 'Phase baseline begins')
     const ended = await mid.going.ended

@@ -32,7 +32,7 @@ function pipeline(command: string) {
 it('Ctrl-C to a whole pipeline ends `run 2>&1 | tee` with 130 and a report, although tee ends first', async () => {
   const [out, log] = [join(sandbox.dir, 'out'), join(sandbox.dir, 'log')]
   const { going, codes } = pipeline(
-    `npm run -s faultline -- run ${sandbox.file('plan.yaml', LONG_PLAN)} --out ${out} 2>&1 | tee ${log}`,
+    `npm run -s faultline -- run ${sandbox.file('plan.yaml', LONG_PLAN)} --verbose --out ${out} 2>&1 | tee ${log}`,
   )
   await until('the run measures', () => readOr(log, '').includes('Phase baseline begins'))
   process.kill(-going.pid, 'SIGINT')

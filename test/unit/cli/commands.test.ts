@@ -5,12 +5,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { commandOf } from '../../../src-main/cli/command'
-import { allVerbs } from '../../../src-main/cli/verbs'
+import { verbNamed, verbNames } from '../../../src-main/cli/verbs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { filesIn, type ShownCommand, shownCommands, wordsOf } from '../../shown-commands'
 
 const found = shownCommands()
-const verbs = await allVerbs()
 
 it('the search finds the commands of all kinds of texts', () => {
   for (const [folder, least] of [
@@ -28,7 +27,7 @@ it('is accepted by the command line, and names existing files and actions', asyn
   const problems = await Promise.all(
     found.map(async (one) => {
       const { file, command, words } = one
-      const problem = await problemWith(isName(one) ? [words[0]!, '--help'] : words)
+      const problem = await problemWith(isName(one) ? [words[0]!, '--help'] : words, !file.startsWith('resources/ci'))
       return problem === null ? [] : [`${file}: faultline ${command}: ${problem}`]
     }),
   )
@@ -39,19 +38,20 @@ it('is accepted by the command line, and names existing files and actions', asyn
 const isName = ({ file, words }: ShownCommand): boolean =>
   /\.(md|yaml)$/.test(file) && words.length <= 2 && words.every((word) => /^[a-z]+$/.test(word))
 
-async function problemWith(words: readonly string[]): Promise<string | null> {
+/** @param mayOmit a sentence may name only the option that it is about, and leave out other required ones */
+async function problemWith(words: readonly string[], mayOmit = false): Promise<string | null> {
   try {
-    const { verb, args } = await commandOf(words)
+    await commandOf(words.map((word) => (word === 'N' ? '3' : word)))
     const missing = words.find((word) => word.startsWith('resources/') && !existsSync(inRoot(word)))
-    if (missing !== undefined) return `${missing} does not exist`
-    const action = args?.positionals[0]
-    return action !== undefined && verb.actions?.includes(action) === false ? `unknown action ${action}` : null
+    return missing === undefined ? null : `${missing} does not exist`
   } catch (error) {
-    return (error as Error).message
+    const { message } = error as Error
+    return mayOmit && /^--\S+ is missing/.test(message) ? null : message
   }
 }
 
-it.each(verbs.map((verb) => [verb.name, verb.example]))('the example of %s is accepted', async (_name, example) => {
+it.each(verbNames)('the example of %s is accepted', async (name) => {
+  const { example } = await verbNamed(name)
   expect(await problemWith(wordsOf(/faultline ([^()]*)/.exec(example)![1]!))).toBeNull()
 })
 

@@ -1,24 +1,30 @@
 // What the Tab key offers.
 import { expect, it } from 'vitest'
 import { completions, type Names } from '../../../src-main/cli/verbs/completion'
-import { allVerbs } from '../../../src-main/cli/verbs'
+import { verbNamed, verbNames } from '../../../src-main/cli/verbs'
 
-const verbs = await allVerbs()
+const verbs = Object.fromEntries(verbNames.map((name) => [name, () => verbNamed(name)]))
 const names: Names = {
   plan: () => ['quick', 'steady'],
   run: () => ['20261223-1'],
   comparison: () => ['20261224-1'],
   fault: () => ['crash'],
   page: () => ['plans'],
-  format: () => ['html', 'pdf'],
 }
-const offered = (line: string): string[] => completions(line.split(' '), verbs, names)
+const offered = (line: string): Promise<string[]> => completions(line.split(' '), verbs, names)
 
 it.each([
   ['ru', ['run', 'runs']],
   ['run q', ['quick']],
   ['run quick --se', ['--set', '--seed']],
   ['run quick --format p', ['pdf']],
+  ['run quick --format md,p', ['md,pdf']],
+  ['run quick --paper ', ['a4', 'letter']],
+  ['compare timeouts --format j', []],
+  ['sim ', ['election']],
+  ['sim --t', []],
+  ['sim election --t', ['--timeout', '--trials']],
+  ['sim election --logs e', ['equal']],
   ['run quick --seed ', []],
   ['runs --verdict not', ['not-held']],
   ['export quick --to ', ['chaos-mesh', 'chaos-toolkit']],
@@ -33,6 +39,6 @@ it.each([
   ['faults c', ['crash']],
   ['handbook ', ['plans']],
   ['nonsense ', []],
-])('%j', (line, words) => {
-  expect(offered(line).toSorted()).toEqual(words.toSorted())
+])('%j', async (line, words) => {
+  expect((await offered(line)).toSorted()).toEqual(words.toSorted())
 })

@@ -31,7 +31,7 @@ it.each([
 
 it.each([
   ['reboot n1', /"reboot" is not a command/],
-  ['status', /Whose\? For example: status n1/],
+  ['status', /Name a node, for example: status n1/],
   ['suspect slow-disc n1', /did you mean slow-disk\?/],
 ])('explains what is wrong with "%s"', (line, message) => {
   expect(() => moveOf(line)).toThrow(message)
@@ -60,7 +60,7 @@ describe('a recorded run', () => {
 
   it('is missing: the message names what there is', () => {
     expect(() => findDrill('RUN-2', archiveWith({ text, drill: null }), asWritten)).toThrow(
-      'There is no drill, no file and no run "RUN-2".',
+      'There is no drill, file or run "RUN-2".',
     )
   })
 })

@@ -7,8 +7,7 @@ import { chmodSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } fro
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { parse } from 'yaml'
-import { outputOf } from '../../../src-main/cli/output'
-import { newPlan } from '../../../src-main/cli/verbs/new'
+import { commandOf } from '../../../src-main/cli/command'
 import { EXIT } from '../../../src-main/setup/exit-codes.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
@@ -110,7 +109,7 @@ describe('faultline new --ci', () => {
     process.chdir(home)
   })
   const create = async (ci: string, ...positionals: string[]): Promise<number> =>
-    (await newPlan.run({ positionals, values: { ci }, sets: [], out: outputOf(false) })) ?? EXIT.held
+    (await (await commandOf(['new', '--ci', ci, ...positionals]))()) ?? EXIT.held
 
   it.each([
     ['github', '.github/workflows/faultline.yml', 'github.yml'],
@@ -121,14 +120,14 @@ describe('faultline new --ci', () => {
     expect(readFileSync(file, 'utf8')).toBe(template(name))
     expect(printed).toContain(`Wrote ${file}. Next:\n  Set FAULTLINE_PACKAGE`)
     writeFileSync(file, 'mine')
-    await expect(create(ci)).rejects.toThrow(`${file} exists already.`)
+    await expect(create(ci)).rejects.toThrow(`${file} already exists.`)
     expect(readFileSync(file, 'utf8')).toBe('mine')
   })
 
   it('says how to include the jobs in an existing .gitlab-ci.yml', async () => {
     writeFileSync('.gitlab-ci.yml', 'mine')
     await expect(create('gitlab')).rejects.toMatchObject({
-      remedy: expect.stringContaining('faultline new --ci gitlab .gitlab/faultline.yml'),
+      remedy: { english: expect.stringContaining('faultline new --ci gitlab .gitlab/faultline.yml') },
     })
     await create('gitlab', '.gitlab/faultline.yml')
     expect(printed).toContain('include: [{ local: .gitlab/faultline.yml }]')
@@ -139,6 +138,4 @@ describe('faultline new --ci', () => {
 })
 
 it('faultline new needs a file for a plan', () =>
-  expect(newPlan.run({ positionals: [], values: {}, sets: [], out: outputOf(false) })).rejects.toThrow(
-    'An argument is missing.',
-  ))
+  expect(commandOf(['new']).then((command) => command())).rejects.toThrow('An argument is missing.'))

@@ -7,13 +7,19 @@ import type { RepeatModel } from '@shared/result/repeat'
 import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/gate'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { tellGitHub } from '../../../src-main/cli/github'
-import { toleranceOf } from '../../../src-main/cli/tolerance'
+import { toleranceOptions } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/engine/repeat/baseline'
 import { renderGateJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { schemaProblems } from './junit-schema'
 import { repeated, runOf } from './repeated'
 import { newFolder } from '../../folder'
+
+/** Reads `--worse-by` and `--least-difference`. */
+const toleranceOf = (worseBy: string | undefined, least: string) => ({
+  worseBy: toleranceOptions['worse-by'].read(worseBy === undefined ? [] : [worseBy], '--worse-by'),
+  least: toleranceOptions['least-difference'].read([least], '--least-difference')!,
+})
 
 const host = {
   os: 'Linux 6',

@@ -16,23 +16,19 @@ describe('coverage goals', () => {
 
   it('name an event that a single seed missed although every seed needs it', () => {
     expect(missedCoverageGoals(tallyOf(1000, { 'two network faults': 999 }))).toEqual([
-      'two network faults: met in 999 of 1000 seeds, at least 1000 were promised',
+      { event: 'two network faults', covered: 999, least: 1000 },
     ])
   })
 
   it('require an installed snapshot or a finished membership change in half of the seeds', () => {
     const event = 'snapshot installed or membership change finished'
     expect(missedCoverageGoals(tallyOf(1001, { [event]: 501 }))).toEqual([])
-    expect(missedCoverageGoals(tallyOf(1001, { [event]: 500 }))).toEqual([
-      `${event}: met in 500 of 1001 seeds, at least 501 were promised`,
-    ])
+    expect(missedCoverageGoals(tallyOf(1001, { [event]: 500 }))).toEqual([{ event, covered: 500, least: 501 }])
   })
 
   it('require every other event in at least one seed', () => {
     const { 'timeout adapted': _adapted, ...coverage } = tallyOf(1000, {}).coverage
-    expect(missedCoverageGoals({ seeds: 1000, coverage })).toEqual([
-      'timeout adapted: met in 0 of 1000 seeds, at least 1 were promised',
-    ])
+    expect(missedCoverageGoals({ seeds: 1000, coverage })).toEqual([{ event: 'timeout adapted', covered: 0, least: 1 }])
     expect(missedCoverageGoals({ seeds: 999, coverage }), 'a short run may miss rare events').toEqual([])
   })
 })

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { FaultlineError } from '@shared/failure'
-import { outputOf } from '../../../src-main/cli/output'
-import { sim } from '../../../src-main/cli/verbs/sim'
+import { commandOf } from '../../../src-main/cli/command'
 import { EXIT } from '../../../src-main/setup/exit-codes.mjs'
 import { type ElectionOptions, electionResult, electionTimes } from '../../../src-main/sim/election'
 
@@ -15,7 +14,9 @@ async function run(values: Record<string, string>, json = true): Promise<{ stdou
     return true
   })
   vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  const exit = (await sim.run({ positionals: ['election'], values, sets: [], out: outputOf(json) })) ?? EXIT.held
+  const options = Object.entries(values).flatMap(([name, value]) => [`--${name}`, value])
+  const command = await commandOf(['sim', 'election', ...options, ...(json ? ['--json'] : [])])
+  const exit = (await command()) ?? EXIT.held
   return { stdout, exit }
 }
 

@@ -1,0 +1,116 @@
+/** Writes the help from the declarations of the verbs. */
+import { texts } from '@shared/languages'
+import { wrapped } from '@shared/result/width'
+import { VERSION } from '@shared/version'
+import { EXIT } from '../setup/exit-codes.mjs'
+import { described, WIDTH } from './layout'
+import { commonOptions, type Option } from './options'
+import { type Form, listedForms, type Verb } from './verb'
+import { verbGroups, type VerbName } from './verbs'
+
+const say = texts.help
+
+/** Returns what `faultline` without arguments prints. */
+export const welcome = (): string =>
+  [
+    say.welcome.what,
+    ...described([
+      ['faultline run quick', say.welcome.quick],
+      ['faultline open', say.welcome.open],
+      ['faultline plans', say.welcome.plans],
+      ['faultline new my-plan.yaml', say.welcome.new],
+      ['faultline --help', say.welcome.help],
+    ]),
+  ].join('\n')
+
+/** Returns what `faultline --help` prints. It loads no verb. */
+export function overview(): string {
+  const nameWidth = Math.max(...verbGroups.flatMap(({ names }) => names.map(({ length }) => length)))
+  const exits = Object.entries(say.exits).map(([name, text]): Row => [
+    String(EXIT[name as keyof typeof say.exits]),
+    text,
+  ])
+  return paragraphs([
+    [say.title(VERSION)],
+    [texts.usage.usage(['faultline VERB [OPTIONS]', `npm run -s faultline -- VERB [OPTIONS]   ${say.inCheckout}`])],
+    ...verbGroups.map(({ group, names }) => [
+      say.groups[group],
+      ...described(names.map((name) => [name.padEnd(nameWidth), say.verbs[name].summary])),
+    ]),
+    wrapped(say.more, WIDTH),
+    [say.headings.exits, ...described(exits)],
+    [say.headings.example, '  faultline run quick'],
+  ])
+}
+
+type Row = [name: string, text: string]
+
+export function helpOf(name: VerbName, verb: Verb): string {
+  const forms = listedForms(verb)
+  const [first, ...others] = forms.map((form) => ({ action: form.action, rows: optionRows(form) }))
+  const isInFirst = (row: Row): boolean => first!.rows.some((one) => one.join() === row.join())
+  return paragraphs([
+    [texts.usage.usage(usageOf(name, verb))],
+    wrapped(say.sentence(say.verbs[name].summary), WIDTH),
+    section(
+      say.headings.actions,
+      forms.flatMap(({ action, help }): Row[] => (action && help ? [[action, help]] : [])),
+    ),
+    section(
+      say.headings.arguments,
+      [...new Set(forms.flatMap(({ argument }) => argument ?? []))].map(({ placeholder, help }) => [placeholder, help]),
+    ),
+    section(say.headings.options, [...first!.rows, ...optionRows({ options: commonOptions })]),
+    ...others.map(({ action, rows }) =>
+      section(
+        say.headings.optionsOf(`${name} ${action}`),
+        rows.filter((row) => !isInFirst(row)),
+      ),
+    ),
+    verb.notes === undefined ? [] : wrapped(verb.notes, WIDTH),
+    [say.headings.example, `  ${verb.example}`],
+  ])
+}
+
+/** Returns a line for each form, with its argument and its required options. */
+export const usageOf = (name: VerbName, verb: Verb): string[] =>
+  listedForms(verb).map(({ action, argument, options = {} }) =>
+    [
+      'faultline',
+      name,
+      action,
+      argument && argument.least > 0 && argument.placeholder,
+      ...Object.entries(options).map(([option, declared]) => declared.isRequired && syntaxOf(option, declared)),
+      argument?.least === 0 && `[${argument.placeholder}]`,
+      '[OPTIONS]',
+    ]
+      .filter(Boolean)
+      .join(' '),
+  )
+
+const optionRows = ({ options = {} }: Pick<Form, 'options'>): Row[] =>
+  Object.entries(options).map(([name, option]) => [syntaxOf(name, option), descriptionOf(option)])
+
+const syntaxOf = (name: string, { short, type }: Option<unknown>): string =>
+  `${short ? `-${short}, ` : ''}--${name}${type ? ` ${type.placeholder}` : ''}`
+
+/** Returns the text of an option, followed by what its declaration says. */
+function descriptionOf({ help, type, default: value, isRequired, isRepeatable, needs }: Option<unknown>): string {
+  const facts = [
+    isRequired && say.required,
+    needs !== undefined && say.needs(needs),
+    type?.choices && texts.grammar.series(type.choices),
+    type?.range,
+    type?.isList ? say.list : isRepeatable && say.repeatable,
+    value !== undefined && say.default(value),
+  ].filter((fact) => typeof fact === 'string')
+  return facts.length === 0 ? help : texts.grammar.noted(help, texts.grammar.separate(facts))
+}
+
+const section = (heading: string, rows: Row[]): string[] => (rows.length === 0 ? [] : [heading, ...described(rows)])
+
+const paragraphs = (all: string[][]): string =>
+  all
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')

@@ -1,0 +1,136 @@
+/**
+ * Tells a run in a few lines: its start, each fault, what clients noticed, new leaders, and the recovery. Every line
+ * comes from an event, a counted request or the judged result, and none from the plan.
+ */
+import type { LiveFrame } from '@shared/api/live'
+import { texts } from '@shared/languages'
+import { sentenceOf } from '@shared/result/events'
+import { recoveryOf, recoveryText } from '@shared/result/outcome'
+import type { EventDetails, Phase } from '@shared/run/event'
+import type { FaultResult, Report } from '@shared/run/report'
+
+const say = texts.story
+
+/** Between two faults, further changes of the leader get one line together. */
+const LEADER_CHANGES_MAX = 3
+
+type Of<K extends EventDetails['kind']> = Extract<EventDetails, { kind: K }>
+
+export class Story {
+  private phase: Phase = 'preflight'
+  private isLoadRunning = false
+  private readonly ready = new Set<string>()
+  private leader: { node: string; term: number } | null = null
+  /** These two begin again with each fault. */
+  private leaderChanges = 0
+  private readonly told = new Set<string>()
+
+  /** Returns what to say about an event; null = nothing. */
+  event(event: EventDetails): string | null {
+    switch (event.kind) {
+      case 'phase':
+        this.phase = event.phase
+        if (event.phase === 'cleanup') this.isLoadRunning = false
+        return null
+      case 'load-start':
+        this.isLoadRunning = true
+        return say.start(this.ready.size, this.leader?.node ?? null)
+      case 'load-end':
+        this.isLoadRunning = false
+        return say.end
+      case 'node-ready':
+        return this.nodeReady(event.node)
+      case 'role':
+        return this.role(event)
+      case 'fault':
+        return this.fault(event)
+      case 'alert':
+        return event.state === 'fired' ? this.once(`${event.slo} ${event.severity}`, logged(event)) : null
+      default:
+        return isTrouble(event) ? this.once(logged(event)) : null
+    }
+  }
+
+  /** Returns what clients noticed in 200 ms, if that is new since the last fault; null = nothing. */
+  requests({ ok, good, fail, unknown, overdue }: Counts): string | null {
+    if (!this.isLoadRunning || this.phase === 'warmup') return null
+    if (fail + unknown > 0) return this.once(say.clients.failed)
+    if (overdue > 0) return this.once(say.clients.waiting)
+    return good < ok ? this.once(say.clients.missedObjective) : null
+  }
+
+  private nodeReady(node: string): string | null {
+    const isBack = this.ready.has(node)
+    this.ready.add(node)
+    return !this.isLoadRunning ? null : isBack ? say.nodeBack(node) : say.nodeNew(node)
+  }
+
+  private role({ node, role, term }: Of<'role'>): string | null {
+    const before = this.leader
+    if (role !== 'leader' || (before !== null && term < before.term)) return null
+    if (before?.node === node && before.term === term) return null
+    this.leader = { node, term }
+    if (!this.isLoadRunning) return null
+    if (++this.leaderChanges > LEADER_CHANGES_MAX) return this.once(say.moreLeaders)
+    return before?.node === node ? say.sameLeader(node) : say.newLeader(node)
+  }
+
+  private fault(event: Of<'fault'>): string | null {
+    const { id, fault, stage, targets } = event
+    if (stage === 'failed') return logged(event)
+    if (stage === 'undone') return say.faultEnded(id)
+    if (stage !== 'acknowledged') return null
+    this.leaderChanges = 0
+    this.told.clear()
+    return say.fault(id, fault, targets)
+  }
+
+  /** Returns a text only the first time since the last fault. */
+  private once(key: string | null, text = key): string | null {
+    if (key === null || this.told.has(key)) return null
+    this.told.add(key)
+    return text
+  }
+}
+
+type Counts = Pick<LiveFrame['bins'][number], 'ok' | 'good' | 'fail' | 'unknown' | 'overdue'>
+
+/** Returns how the service recovered from each fault. Only the judge knows, so these lines end the story. */
+export const recoveryLines = (report: Report): string[] =>
+  report.faults.flatMap((fault) => recoveryLine(fault, report) ?? [])
+
+function recoveryLine(fault: FaultResult, report: Report): string | null {
+  const { id } = fault
+  if (fault.effective_ms === null) return null
+  if (fault.not_shown !== undefined) return say.recovery.notConfirmed(id)
+  if (fault.good_before !== undefined) return say.recovery.badBefore(id)
+  const recovery = recoveryOf(fault)
+  switch (recovery.kind) {
+    case 'restored':
+      return recovery.ms === 0
+        ? say.recovery.noOutage(id)
+        : say.recovery.restored(id, recoveryText(recovery.ms, report))
+    case 'no impact':
+      return say.recovery.noOutage(id)
+    case 'not restored':
+      return say.recovery.notRestored(id)
+    case 'not measured':
+      return say.recovery.notMeasured(id)
+  }
+}
+
+const logged = (event: EventDetails): string | null => sentenceOf(event)?.text ?? null
+
+/** Whether the event is something that nobody planned, or that makes the result doubtful. */
+function isTrouble(event: EventDetails): boolean {
+  switch (event.kind) {
+    case 'node-exited':
+      return !event.expected
+    case 'cleanup':
+      return !event.ok
+    case 'note':
+      return event.level !== 'info'
+    default:
+      return ['last-words', 'guard', 'instrument', 'leak'].includes(event.kind)
+  }
+}

@@ -1,0 +1,110 @@
+/** What `faultline sim` prints. */
+import { plural } from './grammar'
+
+export const simulator = {
+  seeds: {
+    /** @param kept the only faults to inject, and `voters` the size of each cluster; null = the seed decides */
+    start: (from: number, to: number, hasFaults: boolean, kept: readonly string[] | null, voters: number | null) =>
+      `Simulating ${from === to ? `seed ${from}` : `seeds ${from}..${to}`} ${!hasFaults ? 'without faults' : kept === null ? 'with all faults' : `with only the faults ${kept.join(', ')}`}${voters === null ? '' : `, on ${plural(voters, 'voter')}`}.`,
+    progress: (done: number, all: number, rate: number, failed: number) =>
+      `${done}/${all} seeds, ${rate} per second, ${failed} failed`,
+    covered: 'Number of seeds in which each event occurred:',
+    total: (seeds: number, steps: number, elections: number, virtualS: number, seconds: number) =>
+      `${plural(seeds, 'seed')}, ${plural(steps, 'step')}, ${plural(elections, 'election')}: ${virtualS} s of virtual time in ${seconds} s`,
+    speed: (rate: string, hash: string) => `${rate} seeds/s, hash ${hash}`,
+    canceled: (done: number, all: number) => `Canceled after ${done} of ${all} seeds.`,
+    held: 'All invariants held, and every cluster converged.',
+    failed: (safety: number, liveness: number) =>
+      `${plural(safety + liveness, 'seed')} failed (safety: ${safety}, liveness: ${liveness}).`,
+    failure: (seed: number, step: number, seconds: string, kind: 'safety' | 'liveness') =>
+      `Seed ${seed} violated ${kind} at step ${step} (${seconds} s):`,
+    shortest: (tries: number, faults: number, all: number, step: number) =>
+      `The shortest replay found in ${plural(tries, 'run')} has ${faults} of ${plural(all, 'fault')}, and fails at step ${step}:`,
+    fault: (id: number, at: string, lasts: string, kind: string, target: string) =>
+      `#${id} at ${at} s for ${lasts} s: ${kind} ${target}`,
+    goalMissed: (goal: string) => `Coverage goal missed: ${goal}`,
+    goal: (event: string, covered: number, seeds: number, least: number) =>
+      `${event}: occurred in ${covered} of ${seeds} seeds, but the goal is at least ${least}`,
+    writeRange: 'Write a number, or A..B.',
+    emptyRange: (option: string, value: string) => `${option} ${value}: the range is empty.`,
+    smallerFirst: 'Put the smaller seed first.',
+    keepNeedsOne: '--keep replays exactly one seed.',
+    selectOne: 'Select it, e.g. --seeds 42..42.',
+  },
+  election: {
+    progress: (done: number, all: number) => `${done}/${all} crashes`,
+    settings: (nodes: number, timeouts: string, broadcastMs: number, logs: 'equal' | 'handicapped', seed: number) =>
+      `${nodes} nodes, timeouts ${timeouts} ms, broadcast ${broadcastMs} ms, ${logs} logs, seed ${seed}`,
+    heading: (crashes: number) =>
+      `Time without a leader in ms, over ${plural(crashes, 'leader crash', 'leader crashes')}:`,
+    mean: 'mean',
+    max: 'max',
+    closedForm: 'closed form',
+    closedFormNote: 'The closed form applies to --logs equal.',
+    censored: (open: number, all: number, limitS: number) =>
+      `${open} of ${all} elections were not over after ${limitS} s of virtual time. They count as ${limitS} s, so the figures are lower bounds.`,
+    curve: 'share of elections',
+    took: (seconds: string) => `Simulated in ${seconds} s.`,
+    writeMs: (least: number, most: number) => `Write milliseconds from ${least} to ${most}, without a unit.`,
+    writeRange: 'Write two times in ms, e.g. --timeout 150..300.',
+    reversed: (option: string, value: string) => `${option} ${value}: the range ends before it starts.`,
+    shorterFirst: 'Put the shorter timeout first, e.g. --timeout 150..300.',
+  },
+  /** by their keys in `sim --json` */
+  coverage: {
+    '60 s of virtual time': '60 s of virtual time',
+    '200 client operations': '200 client operations',
+    'crash that lost unsynced data': 'crash lost unsynced data',
+    'two network faults': 'two network faults',
+    'snapshot installed or membership change finished': 'snapshot installed or membership change finished',
+    'leader elected': 'leader elected',
+    'leader lost its quorum': 'leader lost its quorum',
+    'log truncated': 'log truncated',
+    crash: 'crash',
+    'torn write cut': 'torn write truncated',
+    'unsynced batch survived': 'unsynced batch survived',
+    'bit flipped and detected': 'bit flipped and detected',
+    'disk full': 'disk full',
+    'disk slow': 'disk slow',
+    'node paused': 'node paused',
+    'clock drifted': 'clock drifted',
+    partition: 'partition',
+    'one-way partition': 'one-way partition',
+    'link cut': 'link cut',
+    'path clogged': 'path congested',
+    'link narrow': 'link throttled',
+    'storm of loss and replays': 'burst of lost and replayed messages',
+    'message lost': 'message lost',
+    'message cut off': 'message cut off',
+    'message replayed': 'message replayed',
+    'messages overtook': 'messages reordered',
+    'write acknowledged': 'write acknowledged',
+    'write retried and acknowledged': 'write retried and acknowledged',
+    'repeat answered from the session': 'duplicate request answered from the session',
+    'session expired': 'session expired',
+    'write of unknown fate': 'write with unknown outcome',
+    'read served': 'read served',
+    'lease read served': 'lease read served',
+    'read failed': 'read failed',
+    'cas swapped': 'cas swapped',
+    'cas refused': 'cas refused',
+    append: 'append',
+    delete: 'delete',
+    'snapshot made': 'snapshot taken',
+    'snapshot installed': 'snapshot installed',
+    'snapshot transfer failed': 'snapshot transfer failed',
+    'crash between snapshot and log cut': 'crash between snapshot and log compaction',
+    'membership change finished': 'membership change finished',
+    'membership change undone': 'membership change reverted',
+    'membership change refused': 'membership change refused',
+    'leader crashed while it added a node': 'leader crashed while it added a node',
+    'node added': 'node added',
+    'node removed': 'node removed',
+    'members forced': 'membership forced',
+    'leadership transferred': 'leadership transferred',
+    'leadership transfer given up': 'leadership transfer abandoned',
+    'timeout adapted': 'timeout adapted',
+    'leader suspected': 'leader suspected',
+    'history undecided': 'history undecided',
+  },
+}
