@@ -1,17 +1,21 @@
 /** Translates faults into objects of Chaos Mesh. To add one, add its entry to `translations`. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import type { FaultSpec, FaultValues } from '@shared/plan/plan'
 import type { Pods } from './pods'
 import type { KubernetesTarget } from './target'
+
+const say = message.exporting.chaosMesh
 
 export interface ChaosObject {
   kind: 'PodChaos' | 'NetworkChaos' | 'IOChaos' | 'TimeChaos' | 'StressChaos'
   spec: Record<string, unknown>
   /** how its effect differs from that of the fault */
-  changed: string[]
+  changed: Text[]
 }
 
 /** A text says why there is no such object. */
-export type Translation = ChaosObject | string
+export type Translation = ChaosObject | Text
 
 interface Scene {
   spec: FaultSpec
@@ -21,8 +25,6 @@ interface Scene {
 
 type Translate<V> = (values: V, scene: Scene) => Translation
 
-const NO_SELECTOR = 'no selector describes its target'
-const ONE_WAY = 'the drawn pod is affected in one direction only: name a node, or give leader a command in target.yaml'
 /** Values of Chaos Mesh's own examples; they only matter for bursts. */
 const QUEUE = { limit: 20_971_520, buffer: 10_000 }
 const [ENOSPC, EIO] = [28, 5]
@@ -30,70 +32,37 @@ const [ENOSPC, EIO] = [28, 5]
 export function translate(spec: FaultSpec, pods: Pods, target: KubernetesTarget): Translation {
   if (spec.values['process']) return 'it acts on one process of a node'
   const found = translations[spec.fault] as Translate<FaultValues> | undefined
-  return found ? found(spec.values, { spec, pods, target }) : 'Chaos Mesh has no such fault'
+  return found ? found(spec.values, { spec, pods, target }) : say.noSuchFault
 }
 
 /* eslint-disable-next-line @typescript-eslint/no-explicit-any -- each entry has the values of its own fault */
 const translations: Record<string, Translate<any>> = {
   crash: ({ disk }: { disk: string }, scene) =>
-    disk === 'empty'
-      ? 'no volume is emptied'
-      : onPods(
-          scene,
-          'PodChaos',
-          { action: 'pod-failure' },
-          'all containers of the pod get SIGTERM, not SIGKILL: a leader such as etcd’s hands over, so no election is measured',
-        ),
+    disk === 'empty' ? say.noEmptyDisk : onPods(scene, 'PodChaos', { action: 'pod-failure' }, say.sigterm),
   restart: ({ disk }: { disk: string }, scene) =>
     disk === 'empty'
-      ? 'no volume is emptied'
-      : onPods(
-          scene,
-          'PodChaos',
-          { action: 'pod-kill', gracePeriod: 30 },
-          'the controller of the pod decides how long it is down',
-        ),
+      ? say.noEmptyDisk
+      : onPods(scene, 'PodChaos', { action: 'pod-kill', gracePeriod: 30 }, say.downtime),
 
   latency: ({ latency, jitter }: { latency: number; jitter: number }, scene) =>
     onLinks(scene, { action: 'delay', delay: { latency: `${latency}ms`, jitter: `${jitter}ms` } }),
   bandwidth: ({ rate }: { rate: number }, scene) =>
-    onLinks(
-      scene,
-      { action: 'bandwidth', bandwidth: { rate: `${rate / 1000}kbps`, ...QUEUE } },
-      'the limit applies to all connections together',
-    ),
+    onLinks(scene, { action: 'bandwidth', bandwidth: { rate: `${rate / 1000}kbps`, ...QUEUE } }, say.sharedLimit),
   partition({ mode, shape }: { mode: string; shape: string }, scene) {
-    if (shape !== 'around') return `no selector describes the shape ${shape}`
-    if (mode === 'refuse')
-      return onLinks(
-        scene,
-        { action: 'partition', partitionBehavior: 'reject' },
-        'partitionBehavior needs a Chaos Mesh from late 2026',
-      )
-    return onLinks(
-      scene,
-      { action: 'partition' },
-      ...(mode === 'drop' ? ['TCP sends lost packets again when the partition ends, as with mode: stall'] : []),
-    )
+    if (shape !== 'around') return say.noShape(shape)
+    if (mode === 'refuse') return onLinks(scene, { action: 'partition', partitionBehavior: 'reject' }, say.newVersion)
+    return onLinks(scene, { action: 'partition' }, ...(mode === 'drop' ? [say.retransmitted] : []))
   },
   loss: ({ share }: { share: number }, scene) =>
-    onLinks(
-      scene,
-      { action: 'loss', loss: { loss: percent(share) } },
-      'packets are lost, not messages, and TCP sends them again',
-    ),
+    onLinks(scene, { action: 'loss', loss: { loss: percent(share) } }, say.packetsLost),
   duplicate: ({ share }: { share: number }, scene) =>
-    onLinks(
-      scene,
-      { action: 'duplicate', duplicate: { duplicate: percent(share) } },
-      'packets come twice, not messages, and TCP drops the second',
-    ),
+    onLinks(scene, { action: 'duplicate', duplicate: { duplicate: percent(share) } }, say.packetsDuplicated),
 
   'fsync-slow': ({ delay, grow }: { delay: number; grow: number }, scene) =>
     onDisk(
       scene,
       { action: 'latency', delay: `${delay}ms`, methods: ['fsync'] },
-      ...(grow > 0 ? ['the delay does not grow'] : []),
+      ...(grow > 0 ? [say.constantDelay] : []),
     ),
   'disk-full': (_values, scene) => onDisk(scene, { action: 'fault', errno: ENOSPC, methods: ['write'] }),
   'disk-error': (_values, scene) => onDisk(scene, { action: 'fault', errno: EIO, methods: ['write', 'fsync'] }),
@@ -112,46 +81,46 @@ function onPods(
   { spec, pods, target: { container } }: Scene,
   kind: ChaosObject['kind'],
   what: Record<string, unknown>,
-  ...changed: string[]
+  ...changed: Text[]
 ): Translation {
   const selected = pods.of(spec.target)
   return selected
     ? { kind, spec: { ...selected, ...(container === null ? {} : { containerNames: [container] }), ...what }, changed }
-    : NO_SELECTOR
+    : say.noSelector
 }
 
-function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: string[]): Translation {
+function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: Text[]): Translation {
   const { data } = scene.target
   return data === null
-    ? 'target.yaml has no data'
+    ? say.noData
     : onPods(
         scene,
         'IOChaos',
         { volumePath: data, path: `${data}/**/*`, percent: 100, ...what },
         ...changed,
-        'IOChaos works only on amd64',
+        say.onlyAmd64,
       )
 }
 
-function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...changed: string[]): Translation {
+function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...changed: Text[]): Translation {
   if (spec.values.path === 'client') {
     const selected = pods.of(spec.target)
     return selected
       ? {
           kind: 'NetworkChaos',
           spec: { ...selected, ...what, direction: 'to' },
-          changed: [...changed, 'it acts on everything that the pods send, not only to clients'],
+          changed: [...changed, say.allTraffic],
         }
-      : NO_SELECTOR
+      : say.noSelector
   }
   const links = pods.linksOf(spec.target)
-  if (!links) return NO_SELECTOR
+  if (!links) return say.noSelector
   const { target, ...source } = links
   // Only a partition keeps both sides of a pod that is also among the targets.
   const isOneWay = what['action'] !== 'partition' && pods.isAmongTargets(links)
   return {
     kind: 'NetworkChaos',
     spec: { ...source, ...(target && { target }), ...what },
-    changed: [...changed, ...(isOneWay ? [ONE_WAY] : [])],
+    changed: [...changed, ...(isOneWay ? [say.oneWay] : [])],
   }
 }

@@ -1,4 +1,6 @@
 /** Writes a plan's timeline as a `Workflow` of Chaos Mesh: one branch for each fault, all in parallel. */
+import { message } from '@shared/languages/message'
+import { isText, type Text } from '@shared/languages/text'
 import { inOrder } from '@shared/plan/expand'
 import { planDurationMs, faultTimes } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
@@ -10,6 +12,8 @@ import { activeMs, type Exported, headOf, type Note, type Observed, unusedSectio
 import { ENTRY, FIND_LEADER, nameOf, type TemplateNames, templateNames } from './names'
 import { type Draw, Pods } from './pods'
 import { EXAMPLE_IMAGE, type KubernetesTarget, LEADER_LABEL } from './target'
+
+const say = message.exporting.chaosMesh
 
 interface Template {
   name: string
@@ -31,8 +35,8 @@ export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTa
     const names = allNames.get(spec.id)!
     const draw = { nodes: drawn.nodes, label: `faultline/${names.branch}` }
     const pods = new Pods(target, plan.cluster.nodes, draw)
-    const found = spec.when ? `it waits for a condition (${spec.when.text})` : translate(spec, pods, target)
-    if (typeof found === 'string') notes.push({ what: spec.id, isLost: true, why: `${spec.fault}: ${found}` })
+    const found = spec.when ? message.exporting.conditional(spec.when.text) : translate(spec, pods, target)
+    if (isText(found)) notes.push({ what: spec.id, isLost: true, why: message.grammar.labelled(spec.fault, found) })
     else {
       for (const why of [...found.changed, ...roundings(spec, plan)]) notes.push({ what: spec.id, isLost: false, why })
       branches.push(branchOf(spec, found, { plan, target, names, draw }))
@@ -79,23 +83,15 @@ const lastsMs = (spec: FaultSpec, plan: Plan): number =>
   Math.max(FAULT_MIN_MS, Math.ceil(activeMs(spec, plan) / 1_000) * 1_000)
 
 /** A restart has no duration of its own. */
-function roundings(spec: FaultSpec, plan: Plan): string[] {
+function roundings(spec: FaultSpec, plan: Plan): Text[] {
   const [planned, exported] = [activeMs(spec, plan), lastsMs(spec, plan)].map(formatDuration)
-  return planned === exported || spec.fault === 'restart'
-    ? []
-    : [
-        `it lasts up to ${exported} instead of ${planned}, and may overlap the next fault: Chaos Mesh counts whole seconds`,
-      ]
+  return planned === exported || spec.fault === 'restart' ? [] : [say.rounded(exported!, planned!)]
 }
 
 function finderNotes({ leader }: KubernetesTarget, faults: number): Note[] {
   const whys = [
-    ...('image' in leader && leader.image === EXAMPLE_IMAGE
-      ? ['its image in target.yaml is only an example: write one that has kubectl and the programs of the command']
-      : []),
-    ...(faults > 1
-      ? ['a fault on a role waits for a pod that finds the leader, so it may overlap the next fault']
-      : []),
+    ...('image' in leader && leader.image === EXAMPLE_IMAGE ? [say.exampleImage] : []),
+    ...(faults > 1 ? [say.waitsForFinder] : []),
   ]
   return whys.map((why) => ({ what: 'leader', isLost: false, why }))
 }

@@ -2,6 +2,8 @@
  * Writes a plan's timeline as an experiment of the Chaos Toolkit. Its actions call `faults.py`, which finds the leader
  * when a fault begins and makes the same calls as a run: to Toxiproxy, and commands of `target.yaml` for processes.
  */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { expand } from '@shared/plan/expand'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan, Target } from '@shared/plan/plan'
@@ -10,6 +12,8 @@ import { type Call, isOnProxy, type ScheduledFault } from '@shared/plan/schedule
 import { unfold } from '@shared/plan/unfold'
 import { type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
 import type { ProxyTarget } from './proxy-target'
+
+const say = message.exporting.toolkit
 
 /** More steps would make an experiment of many pages. */
 const STEPS_MAX = 20
@@ -36,11 +40,9 @@ export function chaosToolkitExperiment(
   for (const fault of schedule) {
     const steps = stepsOf(fault)
     const spec = specs.find(({ id }) => id === fault.id)!
-    const why = hasRoleInZone(spec.target, voters)
-      ? 'its target is a role among some of the nodes'
-      : reasonAgainst(fault, steps, target)
+    const why = hasRoleInZone(spec.target, voters) ? say.roleInZone : reasonAgainst(fault, steps, target)
     if (why !== null) {
-      notes.push({ what: fault.id, isLost: true, why: `${fault.fault}: ${why}` })
+      notes.push({ what: fault.id, isLost: true, why: message.grammar.labelled(fault.fault, why) })
       continue
     }
     faults[fault.id] = {
@@ -63,7 +65,7 @@ export function chaosToolkitExperiment(
       schedule.filter(({ id }) => Object.hasOwn(faults, id)),
       plan,
     ),
-    ...unusedSections(plan, 'The Chaos Toolkit'),
+    ...unusedSections(plan, 'Chaos Toolkit'),
   )
   const inOrder = actions.toSorted((a, b) => a.atMs - b.atMs)
   const experiment = {
@@ -140,7 +142,7 @@ function overlappingDelays(faults: readonly ScheduledFault[], { cluster }: Plan)
     delays.some((other) => other !== one && other.at_ms! < one.until_ms! && one.at_ms! < other.until_ms!)
   return delays
     .filter((one) => cluster.network.latencyMs > 0 || overlaps(one))
-    .map(({ id }) => ({ what: id, isLost: false, why: 'on a link that has another delay, the two do not add up' }))
+    .map(({ id }) => ({ what: id, isLost: false, why: say.delaysOverlap }))
 }
 
 /** @returns why a fault can't be exported; null = it can */
@@ -148,16 +150,16 @@ function reasonAgainst(
   { calls, undo, when, target }: ScheduledFault,
   steps: readonly Step[],
   { commands }: ProxyTarget,
-): string | null {
-  if (when !== undefined) return `it waits for a condition (${when})`
-  if (/^(same|other)#/.test(target)) return 'its target depends on an earlier fault'
-  if (steps.length > STEPS_MAX) return `it has more than ${STEPS_MAX} steps`
+): Text | null {
+  if (when !== undefined) return message.exporting.conditional(when)
+  if (/^(same|other)#/.test(target)) return say.dependent
+  if (steps.length > STEPS_MAX) return say.tooManySteps(STEPS_MAX)
   for (const call of [...calls, ...undo]) {
     if (isOnProxy(call)) continue
     if (call.process !== undefined) return 'it acts on one process of a node'
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method
-    if (call.method !== 'SIGNAL' && call.body !== null) return "it acts inside Faultline's own nodes"
-    if (!Object.hasOwn(commands, name)) return `target.yaml has no command ${name}`
+    if (call.method !== 'SIGNAL' && call.body !== null) return say.insideNodes
+    if (!Object.hasOwn(commands, name)) return say.noCommand(name)
   }
   return null
 }

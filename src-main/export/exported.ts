@@ -3,6 +3,8 @@
  * file.
  */
 import { Document, Scalar, visit } from 'yaml'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { faultDurationMs } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 
@@ -11,7 +13,7 @@ export interface Note {
   what: string
   /** it is missing in the export; else it is there, with another effect */
   isLost: boolean
-  why: string
+  why: Text
 }
 
 export interface Exported {
@@ -33,7 +35,7 @@ export function activeMs(spec: FaultSpec, plan: Plan): number {
 
 /** Lists the sections of a plan that inject nothing. */
 export function unusedSections({ guards, expect, loads }: Plan, engine: string): Note[] {
-  const why = `${engine} sends no load and judges nothing`
+  const why = message.exporting.unused(engine)
   return [
     ...(loads.length > 0 ? [{ what: 'load', isLost: true, why }] : []),
     ...(expect.length > 0 ? [{ what: 'expect', isLost: true, why }] : []),
@@ -42,17 +44,17 @@ export function unusedSections({ guards, expect, loads }: Plan, engine: string):
 }
 
 /** What is lost comes first. */
-export const noteLines = (notes: readonly Note[]): string[] =>
+export const noteLines = (notes: readonly Note[]): Text[] =>
   notes
     .toSorted((a, b) => Number(b.isLost) - Number(a.isLost))
-    .map(({ what, isLost, why }) => `${isLost ? 'not exported' : 'differs'}: ${what}: ${why}`)
+    .map(({ what, isLost, why }) => message.exporting[isLost ? 'lost' : 'changed'](what, why))
 
 /** Control characters, and what else ends a line in YAML 1.1 or is forbidden there. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\u2028\u2029\uFEFF\uFFFE\uFFFF]/gu
 
-/** The comment at the top of a file. @param usage lines that say how to start and stop it */
+/** The comment at the top of a file, in English. @param usage lines that say how to start and stop it */
 export function headOf({ title }: Plan, notes: readonly Note[], ...usage: string[]): string {
-  return [`${title}, exported by Faultline`, ...noteLines(notes), ...usage]
+  return [`${title}, exported by Faultline`, ...noteLines(notes).map(String), ...usage]
     .map((line) => `# ${line.replaceAll(UNPRINTABLE, ' ')}\n`)
     .join('')
 }

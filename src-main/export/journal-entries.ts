@@ -1,4 +1,5 @@
 /** What all journals have in common: the record of a fault, and reading JSON whose shape nobody has checked. */
+import type { Text } from '@shared/languages/text'
 
 /** What a journal shows about the effect of a fault. `text` says it in words, for the report. */
 export interface Evidence {
@@ -8,7 +9,7 @@ export interface Evidence {
    * - `failed`: it was not injected, or not completely.
    */
   kind: 'applied' | 'scheduled' | 'failed'
-  text: string
+  text: Text
 }
 
 export interface FaultMoment {
@@ -21,7 +22,7 @@ export interface FaultMoment {
   endedMs: number | null
   evidence: Evidence
   /** why it could not be undone */
-  undoFailure?: string
+  undoFailure?: Text
   /** symbolic name in the plan's calls → node */
   roles?: Record<string, string>
 }

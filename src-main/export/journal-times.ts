@@ -1,5 +1,9 @@
 /** Reads the times of journals. A time has exactly one meaning, or it is refused: `Date.parse` would guess. */
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+
+const say = message.journals.time
 
 /** ms since 1970 */
 export interface Span {
@@ -29,18 +33,15 @@ const forms = [
  * @throws FaultlineError for anything but one definite time
  */
 export function timeOf(value: unknown, place: string): number {
-  const refused = (message: string): FaultlineError =>
-    new FaultlineError('usage', message, 'Write times like 2026-12-24T10:00:05Z.')
-  if (value === undefined || value === null || value === '') throw refused(`The journal has no time in ${place}.`)
+  const refused = (what: Text): FaultlineError => new FaultlineError('usage', what, say.remedy)
+  if (value === undefined || value === null || value === '') throw refused(say.missing(place))
   const text = typeof value === 'object' ? '' : String(value).trim().toLowerCase().replaceAll(/\s+/g, ' ')
   const ms = ofNumber(text) ?? ofCalendar(text)
   if (ms !== null) return ms
   const written = JSON.stringify(value).slice(0, 60)
-  if (/^\d\d?[-/.]\d\d?[-/.]\d/.test(text))
-    throw refused(`The journal has ${written} in ${place}, which doesn't say what is the day and what the month.`)
-  if (ofCalendar(text.replace(/ [a-z]{2,5}(?=(?: \d{4})?$)/, '')) !== null)
-    throw refused(`The journal has ${written} in ${place}, which names a time zone without its offset.`)
-  throw refused(`The journal has ${written} in ${place}, which is not a valid date with a time.`)
+  if (/^\d\d?[-/.]\d\d?[-/.]\d/.test(text)) throw refused(say.ambiguous(written, place))
+  if (ofCalendar(text.replace(/ [a-z]{2,5}(?=(?: \d{4})?$)/, '')) !== null) throw refused(say.noOffset(written, place))
+  throw refused(say.invalid(written, place))
 }
 
 /** Seconds, ms, µs or ns since 1970. From 2001 to 2286, the number of digits tells which. */

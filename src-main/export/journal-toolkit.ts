@@ -1,7 +1,11 @@
 /** Reads the `journal.json` of the Chaos Toolkit. Each action that calls `faults.py` is named by its arguments. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { jsonOf } from '@shared/text'
 import { type FaultMoment, isObject, lastLine, listAt, textAt, valueAt } from './journal-entries'
 import { timeOf } from './journal-times'
+
+const say = message.journals.evidence
 
 /** @param activities those of the method, then the rollbacks */
 export function momentsOfToolkit(activities: readonly unknown[]): FaultMoment[] {
@@ -19,9 +23,7 @@ export function momentsOfToolkit(activities: readonly unknown[]): FaultMoment[] 
         effectiveMs: time('end'),
         endedMs: null,
         evidence:
-          failure === null
-            ? { kind: 'applied', text: `the action "${name}" succeeded` }
-            : { kind: 'failed', text: failure },
+          failure === null ? { kind: 'applied', text: say.actionSucceeded(name) } : { kind: 'failed', text: failure },
         ...rolesIn(textAt(activity, 'output', 'stdout')),
       })
       continue
@@ -37,14 +39,12 @@ export function momentsOfToolkit(activities: readonly unknown[]): FaultMoment[] 
 }
 
 /** The Toolkit says that an action has succeeded whatever its exit code, and also in a dry run. */
-function failureOf(activity: unknown, name: string): string | null {
+function failureOf(activity: unknown, name: string): Text | null {
   const code = valueAt(activity, 'output', 'status')
   if (code === 0 && valueAt(activity, 'status') === 'succeeded') return null
   const said = lastLine(textAt(activity, 'output', 'stderr')) || lastLine(listAt(activity, 'exception').join(''))
-  if (said !== '') return `the action "${name}" failed: ${said}`
-  return typeof code === 'number'
-    ? `the action "${name}" ended with exit code ${code}`
-    : `the action "${name}" was interrupted, or only a dry run`
+  if (said !== '') return say.actionFailed(name, said)
+  return typeof code === 'number' ? say.actionExited(name, code) : say.actionInterrupted(name)
 }
 
 function rolesIn(text: string): Pick<FaultMoment, 'roles'> {

@@ -5,10 +5,14 @@
  * Mesh then deletes the fault's object, so Kubernetes' events are the only record of what was injected.
  */
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { jsonOf } from '@shared/text'
 import { type Evidence, type FaultMoment, lastLine, listAt, textAt, valueAt } from './journal-entries'
 import { type Span, spanOf, spanText, timeOf } from './journal-times'
 import { FIND_LEADER, nameOf, templateNames } from './names'
+
+const say = message.journals
 
 /** The experiment that a journal is read for. */
 export interface Wanted {
@@ -42,7 +46,7 @@ export function momentsOfWorkflow(items: readonly unknown[], wanted: Wanted): Fa
     if (own.length > 0) return own.map((node) => momentOf(id, node, eventsOf(node, items), finderOf(node, nodes)))
     const finder = nodes.find((node) => leadsTo(node, fault))
     if (finder === undefined) return []
-    const text = finderFailure(finder) ?? 'the task that labels the leader did not finish'
+    const text = finderFailure(finder) ?? say.evidence.finderUnfinished
     const atMs = startOf(finder)
     return [{ id, requestedMs: atMs, effectiveMs: atMs, endedMs: null, evidence: { kind: 'failed', text } }]
   })
@@ -61,12 +65,7 @@ const leadsTo = (node: unknown, template: string): boolean =>
 
 /** Returns the nodes of the plan's Workflow. Of several runs, the one counts that overlaps the history. */
 function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted): unknown[] {
-  if (nodes.length === 0)
-    throw new FaultlineError(
-      'usage',
-      'The journal has no WorkflowNodes.',
-      'Save it before the Workflow is deleted: `kubectl get workflownodes,events -n NAMESPACE -o json`.',
-    )
+  if (nodes.length === 0) throw new FaultlineError('usage', say.workflow.noNodes, say.workflow.saveEarlier)
   const runs = [...Map.groupBy(nodes, (node) => `${textAt(node, 'metadata', 'namespace')}/${workflowOf(node)}`)].map(
     ([path, own]) => ({ path: path.replace(/^\//, ''), name: workflowOf(own[0]), own, ...spanOf(own.map(startOf)) }),
   )
@@ -78,13 +77,13 @@ function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted):
   const during = named.filter(({ fromMs, toMs }) => fromMs <= span.toMs && toMs >= span.fromMs)
   const found = during.length > 0 ? during : named.toSorted((a, b) => b.fromMs - a.fromMs).slice(0, 1)
   if (found.length === 1) return found[0]!.own
-  const listed = (found.length > 0 ? found : runs).map((run) => `${lastLine(run.path)} (${spanText(run)})`).join(', ')
+  const listed = (found.length > 0 ? found : runs).map((run) => `${lastLine(run.path)} (${spanText(run)})`)
   throw new FaultlineError(
     'usage',
     found.length > 0
-      ? `The history covers ${spanText(span)}, and several Workflows of this plan ran then: ${listed}.`
-      : `The history covers ${spanText(span)}, and the journal has no Workflow ${workflow ?? nameOf(title)}, only ${listed}.`,
-    'Use the journal of this experiment, or name its Workflow with --workflow NAME.',
+      ? say.workflow.several(spanText(span), listed)
+      : say.workflow.none(spanText(span), workflow ?? nameOf(title), listed),
+    say.workflow.nameIt,
   )
 }
 
@@ -121,15 +120,13 @@ function finderOf(fault: unknown, nodes: readonly unknown[]): unknown {
 }
 
 /** Returns why the task that labels the leader has failed; null = the journal has no such exit code. */
-function finderFailure(finder: unknown): string | null {
+function finderFailure(finder: unknown): Text | null {
   const [context] = [valueAt(finder, 'status', 'conditionalBranchesStatus', 'context')].flat()
   const result = jsonOf(String(context))
   const code = valueAt(result, 'exitCode')
   if (typeof code !== 'number' || code === 0) return null
   const said = lastLine(textAt(result, 'stdout'))
-  return said === ''
-    ? `the task that labels the leader ended with exit code ${code}; it needs the rights in rights.yaml`
-    : `the task that labels the leader ended with exit code ${code}: ${said}`
+  return said === '' ? say.evidence.finderLacksRights(code) : say.evidence.finderFailed(code, said)
 }
 
 function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], finder: unknown): FaultMoment {
@@ -139,7 +136,7 @@ function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], find
     (condition) => valueAt(condition, 'type') === 'DeadlineExceed' && valueAt(condition, 'status') === 'False',
   )
   const isOpen = isRunning && !events.some(({ reason }) => reason === 'Recovered')
-  const failure = finderFailure(finder) ?? (isOpen ? 'the journal was saved before its step had ended' : null)
+  const failure = finderFailure(finder) ?? (isOpen ? say.evidence.savedEarly : null)
   const evidence: Evidence = failure === null ? evidenceOf(node, events, deadlineMs) : { kind: 'failed', text: failure }
   const lastMs = (reason: string): number | undefined =>
     evidence.kind === 'applied' ? events.findLast((event) => event.reason === reason)?.atMs : undefined
@@ -157,7 +154,7 @@ function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: nu
   if (events.length === 0)
     return {
       kind: 'scheduled',
-      text: 'the journal shows only that its turn came; the proof is its event Applied in the output of `kubectl get workflownodes,events -o json`, within an hour',
+      text: say.evidence.onlyScheduled,
     }
   // A busy controller applies a fault after its deadline too. Then only the event Recovered tells how long it lasted.
   const endMs = events.findLast(({ reason }) => reason === 'Recovered')?.atMs ?? deadlineMs ?? Infinity
@@ -165,14 +162,14 @@ function evidenceOf(node: unknown, events: readonly ChaosEvent[], deadlineMs: nu
   const isFailure = ({ reason, message }: ChaosEvent): boolean =>
     reason === 'Failed' && !/^Failed to (?:update|recover)/.test(message)
   const last = inTime.findLast((event) => event.reason === 'Applied' || isFailure(event))
-  if (last === undefined) return { kind: 'failed', text: 'Chaos Mesh applied it to no pod before its deadline' }
-  if (isFailure(last)) return { kind: 'failed', text: `Chaos Mesh reports: ${last.message}` }
+  if (last === undefined) return { kind: 'failed', text: say.evidence.noPod }
+  if (isFailure(last)) return { kind: 'failed', text: say.evidence.reported(last.message) }
   // "Successfully apply chaos for NAMESPACE/POD", with /CONTAINER for some kinds
   const hit = inTime.filter(({ reason }) => reason === 'Applied').map(({ message }) => message.split('/')[1] ?? '?')
   const missed = namedPods(node).filter((pod) => !hit.includes(pod))
   return missed.length > 0
-    ? { kind: 'failed', text: `Chaos Mesh did not apply it to ${missed.join(', ')}` }
-    : { kind: 'applied', text: `Chaos Mesh applied it to ${[...new Set(hit)].join(', ')}` }
+    ? { kind: 'failed', text: say.evidence.missed(missed) }
+    : { kind: 'applied', text: say.evidence.applied([...new Set(hit)]) }
 }
 
 /** Returns the pods that a node's fault selects by name. Chaos Mesh silently skips those that don't exist. */

@@ -2,10 +2,13 @@
  * The `target.yaml` of an export to the Chaos Toolkit: a cluster whose links pass Toxiproxy, as those of `faultline up`
  * do.
  */
+import { message } from '@shared/languages/message'
 import { text } from '@shared/plan/field'
 import { type Opened, readFormat } from '@shared/plan/format'
 import { nodeMethods } from '@shared/plan/schedule'
 import { targetFormat } from './target'
+
+const say = message.exporting.target
 
 export interface ProxyTarget {
   toxiproxy: string
@@ -21,12 +24,12 @@ export interface ProxyTarget {
 const signals = ['SIGKILL', 'SIGSTOP', 'SIGCONT']
 
 const address = text({
-  help: 'an address, e.g. http://127.0.0.1:8474',
+  help: say.address,
   maxLength: 500,
   pattern: /^https?:\/\/\S+$/,
-  like: 'an address that begins with http://',
+  like: say.addressLike,
 })
-const command = text({ help: 'a shell command', maxLength: 2_000 })
+const command = text({ help: say.command, maxLength: 2_000 })
 
 export function parseProxyTarget(written: string): Opened<ProxyTarget> {
   return readFormat(written, targetFormat('toxiproxy', 'status', 'commands'), (root) => {

@@ -3,11 +3,15 @@
  * Toxiproxy listens.
  * It is written once, with values to replace, and read again by every later export to the same folder.
  */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { text } from '@shared/plan/field'
 import { type Format, missing, type Opened, readFormat } from '@shared/plan/format'
 import type { PlanMap } from '@shared/plan/map'
 import type { Plan } from '@shared/plan/plan'
 import { writtenText } from '@shared/plan/source'
+
+const say = message.exporting.target
 
 export interface KubernetesTarget {
   namespace: string
@@ -31,38 +35,38 @@ export const LEADER_LABEL = { key: 'faultline-role', value: 'leader' }
 export const targetFormat = (...keys: string[]): Format => ({
   key: 'target',
   version: 1,
-  what: 'the target of an export',
+  what: String(say.what),
   kind: 'target',
   keys: ['target', ...keys],
   bytesMax: 64 * 1024,
 })
 
-const name = (help: string) =>
+const name = (help: Text) =>
   text({
     help,
     maxLength: 253,
     pattern: /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/,
-    like: 'a name in Kubernetes, such as etcd-0',
+    like: say.nameLike,
   })
-const shortName = (help: string) =>
+const shortName = (help: Text) =>
   text({
     help,
     maxLength: 63,
     pattern: /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/,
-    like: 'a name in Kubernetes, such as etcd-0',
+    like: say.nameLike,
   })
 const path = text({
-  help: 'where the volume with the data is mounted, e.g. /var/lib/etcd',
+  help: say.data,
   maxLength: 500,
   pattern: /^\//,
-  like: 'an absolute path',
+  like: say.pathLike,
 })
-const command = text({ help: "a shell command that prints the name of the leader's pod", maxLength: 2_000 })
+const command = text({ help: say.leaderCommand, maxLength: 2_000 })
 const image = text({
-  help: 'an image with kubectl and the programs of the command',
+  help: say.image,
   maxLength: 500,
   pattern: /^[A-Za-z0-9][\w./:@-]*$/,
-  like: 'the name of an image, such as registry.example/tools:1',
+  like: say.imageLike,
 })
 
 /** The syntax of labels in Kubernetes. A value may be empty, and a key may begin with a domain. */
@@ -73,20 +77,19 @@ export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, '
   return readFormat(written, targetFormat('namespace', 'labels', 'pods', 'container', 'data', 'leader'), (root) => {
     const pods = root.map('pods', { known: cluster.nodes.map(({ id }) => id) })
     cluster.nodes.forEach(({ id }, index) => {
-      if (!pods.has(id)) missing(pods, id, 'the pod that stands for this node', `${id}: etcd-${index}`)
+      if (!pods.has(id)) missing(pods, id, say.podOfNode, `${id}: etcd-${index}`)
       const [pod, other] = [
         writtenText(pods.node(id)),
         cluster.nodes.slice(0, index).find((one) => writtenText(pods.node(one.id)) === writtenText(pods.node(id))),
       ]
-      if (pod !== null && other)
-        root.source.error(`pods.${id}`, `${pod} already stands for ${other.id}`, null, pods.node(id))
+      if (pod !== null && other) root.source.error(`pods.${id}`, say.podTaken(pod, other.id), null, pods.node(id))
     })
     const labels = labelsOf(root, 'labels')
     return {
-      namespace: root.read('namespace', shortName('the namespace of the cluster')) ?? '',
+      namespace: root.read('namespace', shortName(say.namespace)) ?? '',
       labels,
-      pods: Object.fromEntries(pods.keys.map((id) => [id, pods.read(id, name('a pod')) ?? ''])),
-      container: root.readOptional('container', shortName('a container')),
+      pods: Object.fromEntries(pods.keys.map((id) => [id, pods.read(id, name(say.pod)) ?? ''])),
+      container: root.readOptional('container', shortName(say.container)),
       data: root.readOptional('data', path)?.replace(/(?<=.)\/+$/, '') ?? null,
       leader: leaderOf(root, labels),
     }
@@ -95,18 +98,17 @@ export function parseKubernetesTarget(written: string, { cluster }: Pick<Plan, '
 
 function labelsOf(map: PlanMap, key: string): Record<string, string> {
   const labels = map.openMap(key)
-  if (!labels || labels.keys.length === 0) missing(map, key, 'labels that select the pods', `${key}: { app: etcd }`)
+  if (!labels || labels.keys.length === 0) missing(map, key, say.labels, `${key}: { app: etcd }`)
   return Object.fromEntries((labels?.keys ?? []).map((label) => [label, labelIn(labels!, label)]))
 }
 
 /** Returns a label's value as it is written: `1.10` and `no` are texts here. */
 function labelIn(labels: PlanMap, key: string): string {
   const value = writtenText(labels.node(key))
-  const refuse = (message: string): void => void labels.source.error(labels.at(key), message, null, labels.node(key))
+  const refuse = (problem: Text): void => void labels.source.error(labels.at(key), problem, null, labels.node(key))
   const wrong = !LABEL_KEY.test(key) ? key : value !== null && !LABEL_VALUE.test(value) ? value : null
-  if (wrong !== null)
-    refuse(`${JSON.stringify(wrong)} is not valid in a label: use up to 63 letters and digits, with - _ . between them`)
-  else if (value === null) refuse(`the label ${key} needs exactly one value`)
+  if (wrong !== null) refuse(say.badLabel(JSON.stringify(wrong)))
+  else if (value === null) refuse(say.oneValue(key))
   return value ?? ''
 }
 
@@ -117,7 +119,7 @@ function leaderOf(root: PlanMap, common: Record<string, string>): LeaderTarget {
     // Followers are the pods that have none of these labels, so those of all pods are left out.
     const own = Object.entries(labelsOf(leader, 'labels')).filter(([key, value]) => common[key] !== value)
     if (own.length === 0 && root.source.problems.length === 0)
-      root.source.error('leader.labels', 'all pods have these labels: name one that only the leader has', null)
+      root.source.error('leader.labels', say.commonLabels, null)
     return { labels: Object.fromEntries(own) }
   }
   return { command: leader.read('command', command) ?? '', image: leader.read('image', image) ?? '' }

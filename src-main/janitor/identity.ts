@@ -4,6 +4,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { readBootId, readState, readVariable } from './state'
 
 /** Environment variable with the lab's token. Every process of a lab has it. */
@@ -54,7 +56,7 @@ export function isStopped(pid: number): boolean {
  * gone: the process has ended, now or earlier (`wasThere`).
  * alive: it still exists after SIGKILL (stuck in the kernel), or this user may not signal it.
  */
-export type Ending = { result: 'gone'; wasThere: boolean } | { result: 'alive'; why: string }
+export type Ending = { result: 'gone'; wasThere: boolean } | { result: 'alive'; why: Text }
 
 const POLL_MS = 5
 /** SIGKILL does not take effect immediately while a process writes to disk. */
@@ -71,20 +73,20 @@ export async function endProcess(identity: Identity): Promise<Ending> {
   const deadline = performance.now() + KILL_WAIT_MS
   while (isSame(identity)) {
     if (performance.now() >= deadline)
-      return { result: 'alive', why: `pid ${identity.pid} still exists ${KILL_WAIT_MS} ms after SIGKILL` }
+      return { result: 'alive', why: message.janitor.survived(identity.pid, KILL_WAIT_MS) }
     await delay(POLL_MS)
   }
   return { result: 'gone', wasThere: true }
 }
 
 /** @returns why the signal could not be sent; null if it was sent, or if the process has ended */
-export function sendSignal(identity: Identity, name: NodeJS.Signals): string | null {
+export function sendSignal(identity: Identity, name: NodeJS.Signals): Text | null {
   if (!isSame(identity)) return null
   try {
     process.kill(identity.pid, name)
     return null
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ESRCH') return null
-    return `${name} to pid ${identity.pid}: ${(error as Error).message}`
+    return message.janitor.signalRefused(name, identity.pid, (error as Error).message)
   }
 }

@@ -7,7 +7,11 @@ import { accessSync, constants, existsSync, lstatSync, mkdirSync, readdirSync, r
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { isFileLocked, lockFile, type Lock } from './lock'
+
+const say = message.janitor
 
 export interface Measuring extends Lock {
   /** false once another run was allowed to measure at the same time; both runs are then invalid */
@@ -22,7 +26,7 @@ let taken = 0
 /**
  * @param allowConcurrent measure even if other runs do; `wasAlone` then returns false for all of them
  * @returns null while another run is measuring
- * @throws Error if the runtime folder can't be used; the message says why
+ * @throws FaultlineError if the runtime folder can't be used; the message says why
  */
 export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFolder() } = {}): Measuring | null {
   const gate = lockFile(join(folder, GATE)) // makes the check and the new lock one atomic step
@@ -53,18 +57,14 @@ export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFold
  * @param alternative what the user can do instead of waiting
  * @throws FaultlineError 'busy' while another run is measuring
  */
-export function reserveMeasuring({ allowConcurrent = false, alternative = '' } = {}): Measuring {
+export function reserveMeasuring({
+  allowConcurrent = false,
+  alternative,
+}: { allowConcurrent?: boolean; alternative?: Text } = {}): Measuring {
   const measuring = acquireMeasuring({ allowConcurrent })
   if (measuring) return measuring
-  const others = otherMeasuringPids()
-    .map((pid) => `process ${pid}`)
-    .join(', ')
-  const remedy = ['Wait until it ends, then start again.', alternative].filter(Boolean).join(' ')
-  throw new FaultlineError(
-    'busy',
-    `Another run is measuring on this computer${others && ` (${others})`}. Two runs at once would distort both results.`,
-    remedy,
-  )
+  const remedy = message.grammar.sentences(alternative ? [say.wait, alternative] : [say.wait])
+  throw new FaultlineError('busy', say.busy(otherMeasuringPids()), remedy)
 }
 
 /** @returns pids of the other engines whose runs are measuring now */
@@ -100,7 +100,7 @@ export function runtimeFolder(env: NodeJS.ProcessEnv = process.env): string {
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   const found = lstatSync(folder)
   if (!found.isDirectory() || (uid >= 0 && found.uid !== uid)) {
-    throw new Error(`${folder} belongs to another user. Set XDG_RUNTIME_DIR to a folder of your own.`)
+    throw new FaultlineError('missing', say.foreignFolder(folder), say.setRuntimeFolder)
   }
   return folder
 }

@@ -4,21 +4,26 @@
  */
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
 import { NodeFinder } from './node-finder'
 import { readLedger, type Outstanding } from './ledger'
 import { LOCK_FILE, lockFile, type Lock } from './lock'
 import { pidsWithVariable } from './state'
 
+const say = message.janitor
+
 export interface Undone {
   kind: 'stopped process' | 'process' | 'fault'
-  what: string
+  what: Text
 }
 
 export interface Failed {
   kind: Undone['kind'] | 'folder' | 'ledger'
-  what: string
-  why: string
+  what: Text
+  why: Text
 }
 
 export interface Swept {
@@ -41,7 +46,7 @@ export async function sweepAll(dataDir: string): Promise<Swept> {
   const failed =
     (folder: string) =>
     (error: unknown): void => {
-      const why = `it can't be read (${error instanceof Error ? error.message : String(error)}). End what is left by hand, then delete the folder`
+      const why = say.unreadableFolder(messageOf(error))
       all.failed.push({ kind: 'folder', what: folder, why })
     }
   for (const labDir of (await labFolders(labs).catch(failed(labs))) ?? []) {
@@ -81,7 +86,7 @@ export async function sweep(labDir: string): Promise<Swept> {
     if (swept.failed.length === 0) await endProcesses(unrecorded(left, finder), swept) // those that were just starting
     settleFaults(left, swept)
     if (left.unreadable > 0) {
-      const why = `${left.unreadable} lines can't be read (another version?). End what is left by hand, then delete the folder`
+      const why = say.unreadableLines(left.unreadable)
       swept.failed.push({ kind: 'ledger', what: labDir, why })
     }
     if (swept.failed.length === 0) removeLab(labDir, lock)
@@ -102,14 +107,14 @@ async function endProcesses(found: readonly Found[], swept: Swept): Promise<void
   const processes = found.filter(({ identity }) => identity.pid !== process.pid)
   for (const { name, identity } of processes) {
     if (!isSame(identity) || !isStopped(identity.pid)) continue
-    const what = `${name} (pid ${identity.pid})`
+    const what = say.process(name, identity.pid)
     const refused = sendSignal(identity, 'SIGCONT')
     if (refused) swept.failed.push({ kind: 'stopped process', what, why: refused })
     else swept.undone.push({ kind: 'stopped process', what })
   }
   await Promise.all(
     processes.map(async ({ name, identity }) => {
-      const what = `${name} (pid ${identity.pid})`
+      const what = say.process(name, identity.pid)
       const ending = await endProcess(identity)
       if (ending.result === 'alive') swept.failed.push({ kind: 'process', what, why: ending.why })
       else if (ending.wasThere) swept.undone.push({ kind: 'process', what })
@@ -118,7 +123,7 @@ async function endProcesses(found: readonly Found[], swept: Swept): Promise<void
 }
 
 interface Found {
-  name: string
+  name: Text
   identity: Identity
 }
 
@@ -132,7 +137,7 @@ function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
   const pids = new Set([...pidsWithVariable(TOKEN_ENV, left.token), ...[...finder.look().values()].flat()])
   return [...pids].flatMap((pid) => {
     const identity = known.has(pid) ? null : identify(pid)
-    return identity && (identity.token ?? left.token) === left.token ? [{ name: 'unrecorded process', identity }] : []
+    return identity && (identity.token ?? left.token) === left.token ? [{ name: say.unrecorded, identity }] : []
   })
 }
 
@@ -148,6 +153,6 @@ function settleFaults(left: Outstanding, swept: Swept): void {
   for (const { id, fault } of left.leases) {
     const what = `${fault} ${id}`
     if (alive.length === 0) swept.undone.push({ kind: 'fault', what })
-    else swept.failed.push({ kind: 'fault', what, why: `still running: ${alive.join(', ')}` })
+    else swept.failed.push({ kind: 'fault', what, why: say.stillRunning(alive) })
   }
 }

@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { writeNew, writeOutputFile } from './write'
 
 /**
@@ -22,6 +23,6 @@ export function saveRecording(
   } catch (error) {
     if (!(error instanceof FaultlineError)) throw error
     const spare = writeNew(join(spareDir, 'histories', basename(path)), lines())
-    throw new FaultlineError(error.code, error.message, `The history was saved as ${spare} instead.`)
+    throw new FaultlineError(error.code, error.text, message.output.historySaved(spare))
   }
 }

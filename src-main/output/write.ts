@@ -26,15 +26,7 @@ import { type Content, type Draft, draftIn, fill, hashOf, makeFolder } from './d
 import { type FileList, LIST_FILE, listIn, listText, type Obstacle, obstacleAt } from './ownership'
 import type { Purpose } from './recognize'
 
-const obstacleTexts: Record<Obstacle, (path: string) => string> = {
-  input: (path) => `${path} is an input of this command.`,
-  foreign: (path) => `${path} is not known to be Faultline's output.`,
-  edited: (path) => `${path} was changed after Faultline wrote it.`,
-  'other-purpose': (path) => `${path} is the output of another Faultline command.`,
-  'read-only': (path) => `${path} is read-only.`,
-  link: (path) => `${path} is a symbolic link.`,
-  folder: (path) => `${path} is a folder.`,
-}
+const say = message.output
 
 /**
  * Creates a folder, and checks that files can be written into it under these names.
@@ -48,8 +40,8 @@ export function requireOutput(dir: string, purpose: Purpose, names: readonly str
   } catch (error) {
     throw new FaultlineError(
       'usage',
-      `Nothing can be written to ${option} ${dir}: ${messageOf(error).replace(/, open '.*\.partial'$/, '')}`,
-      'Choose a folder that you may write to, and that has free space.',
+      say.unwritable(option, dir, messageOf(error).replace(/, open '.*\.partial'$/, '')),
+      message.reading.chooseFolder,
     )
   }
   const list = writingTo(dir, () => listIn(dir))
@@ -58,10 +50,8 @@ export function requireOutput(dir: string, purpose: Purpose, names: readonly str
     if (obstacle === null) continue
     throw new FaultlineError(
       'usage',
-      obstacleTexts[obstacle](join(dir, name)),
-      obstacle === 'input'
-        ? `Faultline does not replace it. Choose another ${option}.`
-        : `Faultline does not replace it. Move or delete it, or choose another ${option}.`,
+      say.obstacles[obstacle](join(dir, name)),
+      obstacle === 'input' ? say.chooseAnother(option) : say.moveIt(option),
     )
   }
 }
@@ -236,8 +226,8 @@ const isLeftOver = (dir: string, name: string, purpose: Purpose, list: FileList)
 const sizeOf = (path: string): number => lstatSync(path, { throwIfNoEntry: false })?.size ?? 0
 
 function explain(obstacle: Obstacle, dir: string, wanted: string, name: string): void {
-  const sentences = [obstacleTexts[obstacle](join(dir, wanted)), `It stays as it is, and the new file is ${name}.`]
-  process.stderr.write(`${sentences.map(translated).join(' ')}\n`)
+  const sentences = [say.obstacles[obstacle](join(dir, wanted)), say.renamed(name)]
+  process.stderr.write(`${translated(message.grammar.sentences(sentences))}\n`)
 }
 
 /** The new file gets the permissions of the one that it replaces. */

@@ -11,8 +11,9 @@ export const clean = verb({
   example: 'faultline clean',
   async run({ out }) {
     const { undone, failed } = await sweepAll(dataFolder().root)
-    for (const { kind, what } of undone) out.line(say.undone(kind, translated(what)))
-    for (const { kind, what, why } of failed) out.line(say.failed(kind, translated(what), translated(why)))
+    for (const { kind, what } of undone) out.line(say.undone(texts.janitor.kinds[kind], translated(what)))
+    for (const { kind, what, why } of failed)
+      out.line(say.failed(texts.janitor.kinds[kind], translated(what), translated(why)))
     if (undone.length === 0 && failed.length === 0) out.line(say.nothing)
     out.document({ undone, failed })
     return failed.length === 0 ? EXIT.held : EXIT.internalError

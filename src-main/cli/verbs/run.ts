@@ -51,7 +51,7 @@ export const run = verb({
     if (count !== undefined) return repeatPlan({ text, plan, seed, count }, options, out)
     const save = await exporter(options, reportFormatNames, render, 'result')
     using archive = await Archive.open()
-    for (const { kind, what } of archive.swept.undone) note(say.run.swept(kind, translated(what)))
+    for (const { kind, what } of archive.swept.undone) note(say.run.swept(texts.janitor.kinds[kind], translated(what)))
     using progress = new Progress(out.line, plan, options.verbose ? 'log' : 'story')
     const going = new Run({
       plan,

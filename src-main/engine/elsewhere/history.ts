@@ -4,6 +4,8 @@
  * This decides what the records of the run claim about each fault. The verdict on these records is the judge's.
  */
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { drawTarget, symbolicView, targetStream } from '@shared/plan/draw'
 import { faultOf } from '@shared/plan/faults'
 import { longestDeadlineMs, totalRatePerS } from '@shared/plan/loads'
@@ -17,6 +19,8 @@ import { seededRandom } from '@shared/stats/random'
 import { activeMs } from '../../export/exported'
 import type { Evidence, FaultMoment } from '../../export/journal-entries'
 import { type Span, spanOf, spanText, timeText } from '../../export/journal-times'
+
+const say = message.journals
 
 export interface Recorded {
   plan: Plan
@@ -61,10 +65,8 @@ export function checkSameTime(recorded: Recorded): void {
   const zone = `${zoneMs < 0 ? '-' : '+'}${timeText(Math.abs(zoneMs)).slice(11, 16)}`
   throw new FaultlineError(
     'usage',
-    `The faults lie outside the history: the journal covers ${spanText(journal)}, and the history ${spanText(history)}.`,
-    isZone
-      ? `Times without a time zone are read as UTC. If the journal has local times, add their zone, probably ${zone}.`
-      : 'Use the journal and the history of the same experiment, and check the clocks of both computers.',
+    say.outside(spanText(journal), spanText(history)),
+    isZone ? say.addZone(zone) : say.checkClocks,
   )
 }
 
@@ -73,18 +75,17 @@ export function checkSameTime(recorded: Recorded): void {
  *
  * @param untilMs up to when the plan needs requests; ms since 1970
  */
-export function whyIncomplete(recorded: Recorded, untilMs: number): string | null {
+export function whyIncomplete(recorded: Recorded, untilMs: number): Text | null {
   const history = spanOfHistory(recorded)
   const silenceMs = longestSilenceMs(recorded)
   if (history.toMs + silenceMs < untilMs)
-    return `the history covers ${spanText(history)}, and the experiment ${spanText({ ...history, toMs: untilMs })}`
+    return say.incomplete.short(spanText(history), spanText({ ...history, toMs: untilMs }))
   const plansWrites = recorded.plan.loads.some(({ mix: { get: _, ...writes } }) => Object.values(writes).some(Boolean))
-  if (plansWrites && recorded.operations.every(({ op }) => op === 'get'))
-    return 'the plan has writes, and the history has none'
+  if (plansWrites && recorded.operations.every(({ op }) => op === 'get')) return say.incomplete.noWrites
   let busyMs = history.fromMs
   for (const { fromMs, toMs } of sentIn(recorded)) {
     if (fromMs - busyMs > silenceMs && busyMs < untilMs && fromMs > history.fromMs + recorded.plan.phases.warmupMs)
-      return `the history covers ${spanText(history)}, but has no request in ${spanText({ fromMs: busyMs, toMs: fromMs })}`
+      return say.incomplete.gap(spanText(history), spanText({ fromMs: busyMs, toMs: fromMs }))
     busyMs = Math.max(busyMs, toMs)
   }
   return null
@@ -125,28 +126,28 @@ export function witnessed(recorded: Recorded): FaultMoment[] {
       doubt !== null
         ? { kind: 'scheduled', text: doubt }
         : isSeen
-          ? { kind: 'applied', text: 'clients saw an outage begin during this step' }
+          ? { kind: 'applied', text: say.evidence.outageSeen }
           : moment.evidence
     return { ...moment, evidence }
   })
 }
 
 /** Returns why the history can't show the effect of a fault, or contradicts it; null = nothing speaks against it. */
-function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[], recorded: Recorded): string | null {
+function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[], recorded: Recorded): Text | null {
   const { plan, seed } = recorded
   const history = spanOfHistory(recorded)
   const plannedMs = activeMs(spec, plan)
   const own = { fromMs: moment.requestedMs, toMs: moment.endedMs ?? moment.effectiveMs + plannedMs }
   const [ownText, historyText] = [spanText(own), spanText(history)]
-  if (own.fromMs > history.toMs) return `it lasted ${ownText}, after the history of ${historyText}`
+  if (own.fromMs > history.toMs) return say.evidence.afterHistory(ownText, historyText)
   const baselineEndMs = history.fromMs + plan.phases.warmupMs + plan.phases.baselineMs
   if (['faults', 'recovery'].includes(spec.phase) && own.fromMs < baselineEndMs - PRECISION_MS)
-    return `it lasted ${ownText}, and the history of ${historyText} has no baseline before it`
+    return say.evidence.noBaseline(ownText, historyText)
 
   const lastedMs = Math.max(0, own.toMs - moment.effectiveMs)
   const precisionMs = own.toMs % 1_000 === 0 ? PRECISION_MS : 0
   if (!faultOf(spec.fault).isRemedy && spec.when === null && lastedMs + precisionMs < plannedMs / 2)
-    return `it lasted only ${formatDuration(Math.round(lastedMs))} of the planned ${formatDuration(plannedMs)}`
+    return say.evidence.tooShort(formatDuration(Math.round(lastedMs)), formatDuration(plannedMs))
 
   const ids = membersOf(plan.cluster.nodes)
   const { nodes } = drawTarget(spec, symbolicView(ids), seededRandom(seed, targetStream(spec.id)))
@@ -154,7 +155,7 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
   const within = sent.filter(({ fromMs, toMs }) => toMs >= own.fromMs && fromMs <= own.toMs)
   const isServed = within.every(({ isOk, fromMs, toMs }) => isOk && toMs - fromMs < Math.min(lastedMs, plannedMs) / 2)
   return moment.evidence.kind === 'applied' && stopsAll && within.length >= IN_A_ROW && isServed
-    ? `it stops every node, but all ${within.length} requests in its time were answered at once`
+    ? say.evidence.stillServed(within.length)
     : null
 }
 

@@ -3,6 +3,7 @@
  * stores it as a run.
  */
 import { join } from 'node:path'
+import type { Text } from '@shared/languages/text'
 import { drawTarget, targetStream } from '@shared/plan/draw'
 import { applyEdits, setValue } from '@shared/plan/edit'
 import {
@@ -142,7 +143,7 @@ export async function judgeRecorded(
   store.append(run, 'events', eventsOf(recorded, endedNs))
   store.closeRun(run, {
     end: stoppedBy === null ? 'COMPLETED' : 'ERRORED',
-    stoppedBy,
+    stoppedBy: stoppedBy && String(stoppedBy),
     invalid: [],
     notSent: 0,
     loadStartNs: 0,
@@ -186,7 +187,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
     const event = (
       wallMs: number,
       stage: Extract<EventDetails, { kind: 'fault' }>['stage'],
-      detail?: string,
+      detail?: Text,
     ): RunEvent => ({
       atNs: Math.round((wallMs - startedWallMs) * NS_PER_MS),
       kind: 'fault',
@@ -195,7 +196,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
       stage,
       targets,
       ...(roles && { roles }),
-      ...(detail !== undefined && { detail }),
+      ...(detail !== undefined && { detail: String(detail) }),
     })
     const effect = {
       applied: [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed', evidence.text)],

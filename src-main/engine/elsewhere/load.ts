@@ -3,6 +3,7 @@
  * the end.
  */
 import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
 import { planDurationMs } from '@shared/plan/phases'
 import type { OperationRecord } from '@shared/run/operation'
@@ -117,11 +118,7 @@ export async function sendLoad(
 function requestsFor({ cluster }: Plan, addresses: readonly Address[]): WorkloadConfig['described'] {
   const { description, home, settings } = descriptionFor(cluster.described!)
   if (description.client.kind !== 'requests')
-    throw new FaultlineError(
-      'usage',
-      'The clients of this system are a program, which connects only to clusters on this computer.',
-      'Describe the requests of a client instead.',
-    )
+    throw new FaultlineError('usage', message.journals.clientIsProgram, message.journals.describeRequests)
   const places = cluster.nodes.map(({ id }, index) => {
     const { port } = addresses[index] ?? addresses[0]!
     return {

@@ -4,12 +4,16 @@ import { commands } from './commands'
 import { configurations } from './configurations'
 import { debriefs } from './debriefs'
 import { events } from './events'
+import { exporting } from './exporting'
 import { film } from './film'
 import { gates } from './gates'
 import { grammar } from './grammar'
 import { help } from './help'
 import { input } from './input'
+import { janitor } from './janitor'
+import { journals } from './journals'
 import { numbers } from './numbers'
+import { output } from './output'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
@@ -28,13 +32,17 @@ export const texts = {
   configurations,
   debriefs,
   events,
+  exporting,
   film,
   gates,
   grammar,
   help,
   input,
+  janitor,
+  journals,
   messages,
   numbers,
+  output,
   reading,
   remedies,
   repeats,

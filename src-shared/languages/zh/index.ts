@@ -4,13 +4,17 @@ import { commands } from './commands'
 import { configurations } from './configurations'
 import { debriefs } from './debriefs'
 import { events } from './events'
+import { exporting } from './exporting'
 import { film } from './film'
 import { gates } from './gates'
 import { help } from './help'
 import { input } from './input'
+import { janitor } from './janitor'
+import { journals } from './journals'
 import { messages } from './messages'
 import { grammar } from './grammar'
 import { numbers } from './numbers'
+import { output } from './output'
 import { repeats } from './repeats'
 import { results } from './results'
 import { shipped } from './shipped'
@@ -27,13 +31,17 @@ export const texts: Translation = {
   configurations,
   debriefs,
   events,
+  exporting,
   film,
   gates,
   grammar,
   help,
   input,
+  janitor,
+  journals,
   messages,
   numbers,
+  output,
   reading,
   remedies,
   repeats,

@@ -1,0 +1,62 @@
+/** Experiments for other chaos tools: what an export loses or changes, and its `target.yaml`. */
+
+export const exporting = {
+  lost: (what: string, why: string) => `not exported: ${what}: ${why}`,
+  changed: (what: string, why: string) => `differs: ${what}: ${why}`,
+  unused: (engine: string) => `${engine} sends no load and judges nothing`,
+  conditional: (when: string) => `it waits for a condition (${when})`,
+  chaosMesh: {
+    noSuchFault: 'Chaos Mesh has no such fault',
+    noSelector: 'no selector describes its target',
+    noShape: (shape: string) => `no selector describes the shape ${shape}`,
+    noEmptyDisk: "Chaos Mesh can't empty a volume",
+    noData: 'target.yaml has no data',
+    oneWay: 'the drawn pod is affected in one direction only: name a node, or give leader a command in target.yaml',
+    sigterm:
+      'all containers of the pod get SIGTERM, not SIGKILL: a leader such as etcd’s hands over, so no election is measured',
+    downtime: 'the controller of the pod decides how long it is down',
+    sharedLimit: 'the limit applies to all connections together',
+    newVersion: 'partitionBehavior needs a Chaos Mesh from late 2026',
+    retransmitted: 'TCP sends lost packets again when the partition ends, as with mode: stall',
+    packetsLost: 'packets are lost, not messages, and TCP sends them again',
+    packetsDuplicated: 'packets are duplicated, not messages, and TCP drops the copies',
+    constantDelay: 'the delay does not grow',
+    onlyAmd64: 'IOChaos works only on amd64',
+    allTraffic: 'it acts on everything that the pods send, not only to clients',
+    rounded: (exported: string, planned: string) =>
+      `it lasts up to ${exported} instead of ${planned}, and may overlap the next fault: Chaos Mesh counts whole seconds`,
+    exampleImage:
+      'its image in target.yaml is only an example: write one that has kubectl and the programs of the command',
+    waitsForFinder: 'a fault on a role waits for a pod that finds the leader, so it may overlap the next fault',
+  },
+  toolkit: {
+    roleInZone: 'its target is a role among some of the nodes',
+    delaysOverlap: 'on a link that has another delay, the two do not add up',
+    dependent: 'its target depends on an earlier fault',
+    tooManySteps: (most: number) => `it has more than ${most} steps`,
+    insideNodes: "it acts inside Faultline's own nodes",
+    noCommand: (name: string) => `target.yaml has no command ${name}`,
+  },
+  target: {
+    what: 'the target of an export',
+    address: 'an address, e.g. http://127.0.0.1:8474',
+    addressLike: 'an address that begins with http://',
+    command: 'a shell command',
+    nameLike: 'a name in Kubernetes, such as etcd-0',
+    data: 'where the volume with the data is mounted, e.g. /var/lib/etcd',
+    pathLike: 'an absolute path',
+    leaderCommand: "a shell command that prints the name of the leader's pod",
+    image: 'an image with kubectl and the programs of the command',
+    imageLike: 'the name of an image, such as registry.example/tools:1',
+    podOfNode: 'the pod that stands for this node',
+    namespace: 'the namespace of the cluster',
+    pod: 'a pod',
+    container: 'a container',
+    labels: 'labels that select the pods',
+    podTaken: (pod: string, node: string) => `${pod} already stands for ${node}`,
+    badLabel: (text: string) =>
+      `${text} is not valid in a label: use up to 63 letters and digits, with - _ . between them`,
+    oneValue: (label: string) => `the label ${label} needs exactly one value`,
+    commonLabels: 'all pods have these labels: name one that only the leader has',
+  },
+}

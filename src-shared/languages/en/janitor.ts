@@ -1,0 +1,26 @@
+/** The clean-up after an engine that was killed, and the lock that lets one run measure at a time. */
+import { plural } from './grammar'
+
+export const janitor = {
+  kinds: {
+    'stopped process': 'stopped process',
+    process: 'process',
+    fault: 'fault',
+    folder: 'folder',
+    ledger: 'ledger',
+  },
+  unrecorded: 'unrecorded process',
+  process: (name: string, pid: number) => `${name} (pid ${pid})`,
+  unreadableFolder: (reason: string) =>
+    `it can't be read (${reason}). End the remaining processes by hand, then delete the folder`,
+  unreadableLines: (lines: number) =>
+    `${plural(lines, 'line')} can't be read (another version?). End the remaining processes by hand, then delete the folder`,
+  stillRunning: (processes: readonly string[]) => `still running: ${processes.join(', ')}`,
+  signalRefused: (signal: string, pid: number, reason: string) => `${signal} to pid ${pid}: ${reason}`,
+  survived: (pid: number, ms: number) => `pid ${pid} still exists ${ms} ms after SIGKILL`,
+  busy: (pids: readonly number[]) =>
+    `Another run is measuring on this computer${pids.length === 0 ? '' : ` (${pids.map((pid) => `process ${pid}`).join(', ')})`}. Two runs at once would distort both results.`,
+  wait: 'Wait until it ends, then start again.',
+  foreignFolder: (folder: string) => `${folder} belongs to another user.`,
+  setRuntimeFolder: 'Set XDG_RUNTIME_DIR to a folder of your own.',
+}

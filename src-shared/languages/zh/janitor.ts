@@ -1,0 +1,24 @@
+/** The clean-up after an engine that was killed, and the lock that lets one run measure at a time. */
+import type * as en from '../en/janitor'
+
+export const janitor: typeof en.janitor = {
+  kinds: {
+    'stopped process': '已挂起的进程',
+    process: '进程',
+    fault: '故障',
+    folder: '目录',
+    ledger: '进程登记表',
+  },
+  unrecorded: '未登记的进程',
+  process: (name, pid) => `${name}（pid ${pid}）`,
+  unreadableFolder: (reason) => `无法读取（${reason}）。请手动结束残留的进程，再删除该目录`,
+  unreadableLines: (lines) => `有 ${lines} 行无法读取（可能来自其他版本）。请手动结束残留的进程，再删除该目录`,
+  stillRunning: (processes) => `仍在运行：${processes.join('、')}`,
+  signalRefused: (signal, pid, reason) => `无法向进程 ${pid} 发送 ${signal}：${reason}`,
+  survived: (pid, ms) => `SIGKILL 之后 ${ms} ms，进程 ${pid} 仍然存在`,
+  busy: (pids) =>
+    `本机有另一次运行正在测量${pids.length === 0 ? '' : `（进程 ${pids.join('、')}）`}。同时运行会互相影响结果。`,
+  wait: '请等它结束后再开始。',
+  foreignFolder: (folder) => `${folder} 属于其他用户。`,
+  setRuntimeFolder: '请把 XDG_RUNTIME_DIR 设为自己的目录。',
+}
