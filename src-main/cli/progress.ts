@@ -26,7 +26,7 @@ export const verboseOption = flag(texts.help.options.verbose)
 const PLAIN_EVERY_MS = { usual: 5_000, story: 30_000 }
 
 /** Events reach the engine by different ways, so a line of the story waits this long for earlier ones. */
-const SORTING_MS = 400
+const SORTING_MS = 500
 
 type Print = (line: string) => void
 
@@ -69,7 +69,9 @@ export type Detail = 'log' | 'story' | 'none'
 export class Progress {
   private readonly status: StatusLine
   private readonly story = new Story()
-  private waiting: { atMs: number; text: string }[] = []
+  private waiting: { atMs: number; line: string }[] = []
+  /** when the last fault began */
+  private faultMs = 0
 
   constructor(
     private readonly print: Print,
@@ -107,6 +109,7 @@ export class Progress {
   }
 
   private event(atMs: number | null, event: EventDetails): void {
+    if (event.kind === 'fault' && event.stage === 'acknowledged') this.faultMs = atMs ?? 0
     if (this.detail === 'story') this.tell(atMs, this.story.event(event))
     if (this.detail !== 'log') return
     const sentence = sentenceOf(event)
@@ -120,27 +123,35 @@ export class Progress {
 
   private frame(frame: LiveFrame): void {
     const { nowMs, bins, ended, phase } = frame
-    if (this.detail === 'story') for (const bin of bins) this.tell(nowMs, this.story.requests(bin))
+    if (this.detail === 'story')
+      for (const bin of bins) {
+        const atMs = Math.max(bin.atMs, this.faultMs)
+        this.tell(atMs, this.story.requests(bin), roughTimeOf(atMs))
+      }
     this.flush(nowMs - SORTING_MS)
     const isShown = process.stderr.isTTY || this.detail !== 'none'
     if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup') this.status.show(statusOf(frame))
   }
 
-  private tell(atMs: number | null, text: string | null): void {
+  private tell(atMs: number | null, text: string | null, time = timeOf(atMs)): void {
     if (text === null) return
-    if (atMs === null) this.line(`${timeOf(null)}  ${text}`)
-    else this.waiting.push({ atMs, text })
+    const line = `${time}  ${text}`
+    if (atMs === null) this.line(line)
+    else this.waiting.push({ atMs, line })
   }
 
   private flush(untilMs: number): void {
     const due = this.waiting.filter(({ atMs }) => atMs <= untilMs).toSorted((a, b) => a.atMs - b.atMs)
     this.waiting = this.waiting.filter(({ atMs }) => atMs > untilMs)
-    for (const { atMs, text } of due) this.line(`${timeOf(atMs)}  ${text}`)
+    for (const { line } of due) this.line(line)
   }
 }
 
 /** @param atMs since load start; null = the line has no time */
 const timeOf = (atMs: number | null): string => (atMs === null ? '' : `${(atMs / 1000).toFixed(2)} s`).padStart(8)
+
+/** Requests are counted in bins of 200 ms, so their time is not exact. */
+const roughTimeOf = (atMs: number): string => `~${(atMs / 1000).toFixed(1)} s`.padStart(8)
 
 function statusOf(frame: LiveFrame): string {
   const { nowMs, totalMs, phase, isLed, leader, load } = frame

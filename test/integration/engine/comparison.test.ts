@@ -58,7 +58,7 @@ it('continues, also after the engine was killed, and finds that the shorter time
   mid.going.child.kill('SIGKILL')
   await expectGone(sandbox, mid)
   const { stdout, stderr, code } = await sandbox.run(...words, ...(electron.ok ? ['--format', 'pdf'] : []))
-  expect(stderr).toContain('which was cut off')
+  expect(stderr).toContain('which was interrupted')
   const comparison = JSON.parse(stdout) as Comparison
   expect(code).toBe(comparison.valid ? 0 : 98)
   if (comparison.valid)

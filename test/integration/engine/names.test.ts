@@ -21,3 +21,16 @@ it('--json may stand before the verb, but does not replace it', async () => {
     stderr: expect.stringContaining('Unknown verb "--json"'),
   })
 })
+
+it('an error is Chinese for the reader, and English in JSON', async () => {
+  const { code, stdout, stderr } = await sandbox.run('run', 'quick', '--paper', 'a5', '--lang', 'zh', '--json')
+  expect(code).toBe(2)
+  expect(stderr).toContain('可选值：a4、letter。')
+  expect(JSON.parse(stdout)).toEqual({
+    error: {
+      code: 'usage',
+      message: 'Unknown value "a5" for --paper.',
+      remedy: 'Did you mean "a4"? Valid values: a4, letter.',
+    },
+  })
+})

@@ -7,6 +7,7 @@ import { chmodSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } fro
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { parse } from 'yaml'
+import type { FaultlineError } from '@shared/failure'
 import { commandOf } from '../../../src-main/cli/command'
 import { EXIT } from '../../../src-main/setup/exit-codes.mjs'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -110,6 +111,7 @@ describe('faultline new --ci', () => {
   })
   const create = async (ci: string, ...positionals: string[]): Promise<number> =>
     (await (await commandOf(['new', '--ci', ci, ...positionals]))()) ?? EXIT.held
+  const remedyOf = (refused: Promise<number>) => refused.catch(({ remedy }: FaultlineError) => remedy)
 
   it.each([
     ['github', '.github/workflows/faultline.yml', 'github.yml'],
@@ -126,15 +128,13 @@ describe('faultline new --ci', () => {
 
   it('says how to include the jobs in an existing .gitlab-ci.yml', async () => {
     writeFileSync('.gitlab-ci.yml', 'mine')
-    await expect(create('gitlab')).rejects.toMatchObject({
-      remedy: { english: expect.stringContaining('faultline new --ci gitlab .gitlab/faultline.yml') },
-    })
+    expect(await remedyOf(create('gitlab'))).toContain('faultline new --ci gitlab .gitlab/faultline.yml')
     await create('gitlab', '.gitlab/faultline.yml')
     expect(printed).toContain('include: [{ local: .gitlab/faultline.yml }]')
   })
 
-  it('names the valid values', () =>
-    expect(create('jenkins')).rejects.toMatchObject({ remedy: 'Valid values: github, gitlab, container.' }))
+  it('names the valid values', async () =>
+    expect(await remedyOf(create('jenkins'))).toBe('Valid values: github, gitlab, container.'))
 })
 
 it('faultline new needs a file for a plan', () =>

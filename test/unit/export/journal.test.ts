@@ -41,8 +41,8 @@ describe('a time', () => {
   it('keeps its fraction', () => expect(beganOf('2026-03-04T09:30:05.250500+00:00')).toBeCloseTo(5_250.5, 1))
 
   it.each([
-    ['04.03.2026 09:30:05', 'what is the day and what the month'],
-    ['3/4/26 09:30:05', 'what is the day and what the month'],
+    ['04.03.2026 09:30:05', 'day and month could be in either order'],
+    ['3/4/26 09:30:05', 'day and month could be in either order'],
     ['2026-03-04 10:30:05 CET', 'time zone without its offset'],
     ['Wed Mar 4 10:30:05 IST 2026', 'time zone without its offset'],
     ['2026-02-30T09:30:05Z', 'not a valid date'],
