@@ -42,6 +42,7 @@ export default defineConfig({
           burner: here('src-main/burner/main.ts'),
           links: here('src-main/engine/systems/etcd/links.ts'),
           router: here('src-main/engine/systems/described/router.ts'),
+          relay: here('src-main/engine/relay/main.ts'),
           judge: here('src-main/analysis/judge/worker.ts'),
           sim: here('src-main/sim/worker.ts'),
           english: here('src-main/report/english.ts'),

@@ -10,6 +10,7 @@ import { checkBlastRadius, excess, worstMoments } from './blast-radius'
 import { checkCapacity } from './capacity'
 import { metrics } from './metrics'
 import { checkDescribed } from './described'
+import { checkDrops } from './drops'
 import { checkEtcd } from './etcd'
 import { faultOf } from './faults'
 import { clientToxics } from './faults/proxy-calls'
@@ -57,6 +58,7 @@ export function checkPlan(
   checkRunLength(plan, source)
   checkSystem(plan, entryPaths, source)
   checkProcesses(plan, entryPaths, source, descriptionFor(plan, systems))
+  checkDrops(plan, entryPaths, source)
   if (plan.cluster.system === 'etcd') checkEtcd(plan, entryPaths, source)
   if (plan.cluster.system === 'described') checkDescribed(plan, entryPaths, source, descriptionFor(plan, systems))
 }

@@ -124,6 +124,8 @@ export type RunEvent = { atNs: number } & (
       detail?: string
       /** only in the stage `measured` */
       size?: FaultSize
+      /** only in the stage `acknowledged`: the fault drops data, but new connections still open */
+      connectionsOpen?: true
     }
   /** `atNs` is when the alert changed; the engine detects this up to half a second later */
   | ({ kind: 'alert' } & AlertChange)
@@ -218,10 +220,11 @@ export interface LinkSample {
 /** A sample of one of the lab's own processes, taken every second. The fidelity checks use its CPU time and stalls. */
 export interface LabSample {
   atNs: number
-  /** engine, generator, toxiproxy, janitor */
+  /** engine, generator, toxiproxy, janitor, relay, links, router */
   process: string
   cpuMs: number
   rssBytes: number
+  /** longest stall since the last sample; for the router also the longest wait of a connection; null = not measured */
   loopLagMsMax: number | null
   /** engine only: difference between wall and monotonic clock since the origin, which shows a suspended host */
   skewMs?: number

@@ -12,6 +12,7 @@ export const RUN_ENTRIES = {
   workload: 'src-main/workload/main.ts',
   timer: 'src-main/workload/timer-thread.ts',
   janitor: 'src-main/janitor/main.ts',
+  relay: 'src-main/engine/relay/main.ts',
   judge: 'src-main/analysis/judge/worker.ts',
 }
 

@@ -5,7 +5,7 @@
  *   of them or those due
  *   within 250 ms
  * - every request is sent
- * - engine and generator stall for at most 250 ms
+ * - engine, generator and the processes that carry connections stall for at most 250 ms
  * - the wall clock and the monotonic clock drift apart by at most 500 ms within a second
  * - the engine reported no problem of its own
  *
@@ -23,6 +23,7 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
   const stallMs = (name) =>
     underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax))
   const [engineMs, generatorMs] = [stallMs('engine'), stallMs('generator')]
+  const linksMs = ['router', 'links', 'relay'].flatMap(underLoad).flatMap(({ loopLagMsMax }) => loopLagMsMax ?? [])
   const withinMs = plan.slos[0]?.withinMs ?? 0
   return {
     send_lag_ms_p99: lagMs(99),
@@ -35,6 +36,7 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
       gate('generator_stall', generatorMs, 250),
       gate('engine_stall', engineMs, 250),
       gate('host_suspended', largestStep(labSamples, toMs), 500),
+      ...(linksMs.length === 0 ? [] : [gate('link_stall', Math.max(...linksMs), 250)]),
     ],
   }
 }

@@ -9,6 +9,8 @@ import type { FaultEvent, FaultFinding } from './faults'
 import { roundToUs } from './intervals'
 import type { TimedRun } from './timed-run'
 
+const CONNECTIONS_OPEN = 'New connections still opened, and only their data was lost. So no connect timeout was tested'
+
 export function faultRecords(plan: Plan, run: TimedRun, findings: readonly FaultFinding[]): FaultRecord[] {
   const events = faultEvents(plan, run)
   return findings.map((finding) => {
@@ -17,6 +19,7 @@ export function faultRecords(plan: Plan, run: TimedRun, findings: readonly Fault
     const { roles = {}, calls = [], undo = [] } = own.find(({ stage }) => stage === 'requested') ?? {}
     return {
       ...configurationOf(spec),
+      ...(own.some(({ connectionsOpen }) => connectionsOpen) && { caution: CONNECTIONS_OPEN }),
       targets: result.targets.map((name) => ({ name, role: rolesOf(name, roles) })),
       moments: momentsOf(own, finding),
       size: result.size ?? null,

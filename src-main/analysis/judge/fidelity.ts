@@ -13,6 +13,8 @@ import { requestsIn } from './requests'
 import type { TimedLabSample, TimedRun } from './timed-run'
 
 const STALL_LIMIT_MS = 250
+/** the lab's processes that carry connections of the cluster, and report how long they held them up */
+const FORWARDERS = ['router', 'links', 'relay']
 /** a quarter of the shortest bin (100 ms) in which availability and recovery are counted */
 const SEND_LAG_FLOOR_MS = 25
 /** The limit is at least this share of the latency that the first objective permits. */
@@ -45,6 +47,8 @@ export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
     gate('engine_stall', figures.engine_stall_ms_max, STALL_LIMIT_MS),
     gate('host_suspended', suspendedMsMax(run), SUSPENDED_LIMIT_MS),
   ]
+  const linkStallsMs = FORWARDERS.flatMap((process) => stallMsMax(run, process) ?? [])
+  if (linkStallsMs.length > 0) gates.push(gate('link_stall', Math.max(...linkStallsMs), STALL_LIMIT_MS))
   const broken = gates.filter(({ passed }) => !passed)
   const reasons = broken.map(({ gate: name, measured, limit }, at) => {
     const { says, remedy } = problems[name]
@@ -99,6 +103,10 @@ const problems: Record<GateName, { says(measured: number, limit: number): string
   },
   generator_stall: { says: stalled('load generator'), remedy: CALM },
   engine_stall: { says: stalled('engine'), remedy: CALM },
+  link_stall: {
+    says: (ms, limit) => `Faultline held up connections of the cluster for ${Math.round(ms)} ms, limit ${limit} ms.`,
+    remedy: CALM,
+  },
   host_suspended: {
     says: (ms, limit) =>
       `The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by ${Math.round(ms)} ms, limit ${limit} ms.`,
@@ -143,8 +151,8 @@ function sendLagMs({ intervals, measured, requests }: TimedRun, share: number): 
 function stallMsMax(run: TimedRun, process: string): number | null {
   let longest: number | null = null
   for (const sample of run.labSamples) {
-    if (sample.process === process && isDuringLoad(sample, run))
-      longest = Math.max(longest ?? 0, sample.loopLagMsMax ?? 0)
+    if (sample.process === process && sample.loopLagMsMax !== null && isDuringLoad(sample, run))
+      longest = Math.max(longest ?? 0, sample.loopLagMsMax)
   }
   return longest
 }

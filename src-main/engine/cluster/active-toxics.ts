@@ -9,6 +9,8 @@
 import { clientToxics } from '@shared/plan/faults/proxy-calls'
 import type { Call } from '@shared/plan/schedule'
 import type { Toxic } from '../processes/toxiproxy-api'
+import type { LinkState } from '../relay/protocol'
+import { isStall, StalledStream } from './stalls'
 
 /** The toxics on a proxy from a moment on, until the next record. */
 interface Since {
@@ -23,6 +25,8 @@ export class ActiveToxics {
   private readonly disabled = new Set<string>()
   /** by proxy, once its node has been down: whether the node listens */
   private readonly listening = new Map<string, boolean>()
+  /** by `streamKey` */
+  private readonly stalled = new Map<string, StalledStream>()
 
   constructor(private readonly nowNs: () => number) {}
 
@@ -30,9 +34,48 @@ export class ActiveToxics {
    * Records a call of the schedule, even if Toxiproxy does not answer it later: a restarted Toxiproxy has to get it
    * too.
    *
-   * @returns the calls to make, in order: the given one, and those that update the sum of the delays on its stream
+   * @returns the calls to make, in order: the given one, and those that update the sum of the delays on its stream.
+   *   Around a stall they differ: see `stalls.ts`
    */
   take(call: Call): Call[] {
+    const { proxy, toxic: name } = placeOf(call.path)
+    const stream = (call.method === 'POST' ? (call.body as Toxic) : this.on(proxy).find((one) => one.name === name))
+      ?.stream
+    const calls = this.change(call)
+    if (stream === undefined) return calls
+    const stalled = this.stalled.get(streamKey(proxy, stream))
+    if (stalled) return stalled.become(this.onStream(proxy, stream))
+    this.noteStall(proxy, stream)
+    return calls
+  }
+
+  /** Returns the calls that remove the toxics of a proxy's stalls that have ended. */
+  tidy(proxy: string): Call[] {
+    return STREAMS.flatMap((stream) => {
+      const stalled = this.stalled.get(streamKey(proxy, stream))
+      if (!stalled || stalled.isStalled) return []
+      this.stalled.delete(streamKey(proxy, stream))
+      return stalled.removal()
+    })
+  }
+
+  /** Returns what happens to a new connection to a proxy. A drop hides that the node behind it is down. */
+  stateOf(proxy: string): LinkState {
+    if (this.on(proxy).some(isDrop)) return 'dropping'
+    if (this.disabled.has(proxy) || this.listening.get(proxy) === false) return 'refusing'
+    return this.on(proxy).length > 0 ? 'affected' : 'clear'
+  }
+
+  private onStream(proxy: string, stream: string): Toxic[] {
+    return summed(this.on(proxy)).filter((toxic) => toxic.stream === stream)
+  }
+
+  private noteStall(proxy: string, stream: string): void {
+    const toxics = this.onStream(proxy, stream)
+    if (toxics.some(isStall)) this.stalled.set(streamKey(proxy, stream), new StalledStream(proxy, toxics))
+  }
+
+  private change(call: Call): Call[] {
     const { proxy, toxic: name } = placeOf(call.path)
     const before = this.on(proxy)
     switch (call.method) {
@@ -80,6 +123,8 @@ export class ActiveToxics {
 
   /** Returns the calls that bring a new Toxiproxy to the same state. */
   calls(): Call[] {
+    this.stalled.clear()
+    for (const proxy of this.history.keys()) for (const stream of STREAMS) this.noteStall(proxy, stream)
     const closed = [...this.listening].flatMap(([proxy, isListening]) => (isListening ? [] : [proxy]))
     return [
       ...[...this.history.keys()].flatMap((proxy) =>
@@ -125,6 +170,11 @@ export class ActiveToxics {
     return this.listening.get(proxy) === false ? [enabling(proxy, false)] : [call]
   }
 }
+
+const STREAMS = ['upstream', 'downstream']
+const streamKey = (proxy: string, stream: string): string => `${proxy} ${stream}`
+
+export const isDrop = ({ type }: Toxic): boolean => type === 'timeout'
 
 const enabling = (proxy: string, enabled: boolean): Call => ({
   method: 'PATCH',

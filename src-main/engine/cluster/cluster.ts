@@ -20,8 +20,10 @@ import { freePorts } from '../processes/ports'
 import { logTail } from '../processes/logs'
 import { ended } from '../processes/processes'
 import type { RunningToxiproxy } from '../processes/toxiproxy'
+import type { LinkState } from '../relay/protocol'
 import { Burners } from './burners'
 import { ClientPaths } from './client-paths'
+import { Forwarder } from './forwarder'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
 import {
@@ -52,6 +54,7 @@ export class Cluster implements ClusterContext {
   private planned: Mesh | null = null
   private stopping = false
   private proxies: Proxies | null = null
+  private readonly relay = new Forwarder(this, 'relay')
   private clientPaths: ClientPaths | null = null
 
   constructor(
@@ -68,11 +71,10 @@ export class Cluster implements ClusterContext {
   /** Starts the proxies, then all nodes at once. Resolves when the processes run; they may not be ready yet. */
   async start(): Promise<void> {
     const { nodes, direct, groups } = this.settings
-    const ids = nodes.map((node) => node.id)
-    const ports = await freePorts(
-      portsNeeded(ids.length, groups.length, direct, this.system.extraPorts) + (direct ? 0 : 1),
-    )
-    const mesh = planMesh(ids, ports, groups, direct, this.system.extraPorts)
+    const relayed = process.platform === 'linux' ? (this.settings.relayed ?? []) : [] // it relies on Linux's queues
+    const shape = { ids: nodes.map(({ id }) => id), groups, direct, extra: this.system.extraPorts, relayed }
+    const ports = await freePorts(portsNeeded(shape) + (direct ? 0 : 1))
+    const mesh = planMesh(shape, ports)
     this.planned = mesh
     if (!direct) {
       this.proxies = new Proxies(
@@ -80,6 +82,9 @@ export class Cluster implements ClusterContext {
         {
           replaced: this.disturbed,
           broken: (what) => this.broken(what),
+          setLink: (proxy, state) => this.setLink(proxy, state),
+          isPaused: (proxy) =>
+            this.nodes.some(({ id, state }) => state === 'paused' && proxy.endsWith(linkName('', id))),
         },
         () => this.clock.nowNs(),
       )
@@ -98,7 +103,9 @@ export class Cluster implements ClusterContext {
     await Promise.all([
       this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics),
       this.system.open?.(),
+      Object.keys(mesh.relayed).length > 0 && this.relay.launch(mesh.relayed),
     ])
+    await this.proxies?.announceStanding()
     for (const node of this.nodes) {
       if (this.isSpare(node.id)) this.clientPaths?.nodeExited(node)
       else this.startNode(node.id)
@@ -106,6 +113,18 @@ export class Cluster implements ClusterContext {
     this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
+  }
+
+  /** Tells the new state of a proxy to the process in front of it, if there is one. */
+  private async setLink(proxy: string, state: LinkState): Promise<void> {
+    const isPeerLink = this.nodes.some(({ id }) => proxy.startsWith(linkName(id, '')))
+    if (proxy in this.mesh.relayed) await this.relay.order({ type: 'link', proxy, state })
+    else if (isPeerLink) await this.system.setLink?.(proxy, state)
+  }
+
+  /** Returns the pids of the lab's processes that carry connections, by name. */
+  forwarders(): Record<string, number | null> {
+    return { toxiproxy: this.toxiproxy?.child.pid ?? null, ...this.relay.processes(), ...this.system.processes?.() }
   }
 
   /** The ports and proxies. They are known once the cluster has been started. */
@@ -265,6 +284,7 @@ export class Cluster implements ClusterContext {
     return [
       ...this.planned.nodes.flatMap((node) => [node.http, node.peer, ...node.extra]),
       ...this.planned.proxyPorts.values(),
+      ...Object.values(this.planned.relayed).map(({ proxy }) => proxy),
       ...api,
     ]
   }
@@ -309,7 +329,7 @@ export class Cluster implements ClusterContext {
         if (!(await ended(child, STOP_GRACE_MS))) left.push(node.id)
       }),
     )
-    return [...left, ...((await this.system.close?.()) ?? [])]
+    return [...left, ...((await this.system.close?.()) ?? []), ...(await this.relay.close())]
   }
 
   /** Stops Toxiproxy with all proxies and toxics. Call it after `stop`. Resolves with whether it has exited. */
@@ -325,6 +345,10 @@ export class Cluster implements ClusterContext {
   /** Records that the lab itself has disturbed the measurement. */
   private readonly disturbed = (what: string): void =>
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what })
+
+  stalled(process: string, ms: number): void {
+    this.listener.stall?.(process, ms)
+  }
 
   leaked(what: string): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'leak', what })
@@ -379,6 +403,8 @@ export interface ClusterListener {
   sample?: (sample: NodeSample) => void
   /** a control probe has ended, with or without an answer */
   probe?: (reading: ProbeReading) => void
+  /** a process that carries connections has held them up for this time; it reports several times a second */
+  stall?: (process: string, ms: number) => void
   /** traces of single requests, if the settings enable them */
   traces?: (node: string, report: TraceReport) => void
   /** the cluster can't continue, e.g. because Toxiproxy can't be restarted */

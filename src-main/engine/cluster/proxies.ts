@@ -7,14 +7,17 @@
  * the same proxies and toxics. All links are down in between, so the replacement is reported: it affects the
  * measurements.
  */
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Call } from '@shared/plan/schedule'
 import { messageOf } from '@shared/failure'
 import { ended, exited } from '../processes/processes'
 import { type RunningToxiproxy, startToxiproxy } from '../processes/toxiproxy'
 import { ToxiproxySilent } from '../processes/toxiproxy-api'
 import type { Lab } from '../lab'
+import { LINK_STATES, type LinkState } from '../relay/protocol'
 import { ActiveToxics, placeOf } from './active-toxics'
 import type { Proxy } from './mesh'
+import { isRelease } from './stalls'
 
 /** A hang delays the calls of the plan. It is detected within this interval plus the deadline of a call. */
 const CHECK_EVERY_MS = 1_000
@@ -22,12 +25,20 @@ const STOP_GRACE_MS = 2_000
 const MISSES_MAX = 2
 /** With more restarts than this, measurements can't be trusted. */
 const RESTARTS_MAX = 5
+/** After a stall, Toxiproxy needs a moment to notice the connections that have died. Changes wait for that. */
+const DRAIN_MS = 50
+/** The toxic of a stall that has ended does nothing, so there is no hurry to remove it. */
+const TIDY_AFTER_MS = 1_000
 
 export interface ProxiesListener {
   /** Toxiproxy was replaced: measurements of that time don't show the cluster's own behavior */
   replaced(what: string): void
   /** Toxiproxy can't be replaced: links and client paths are unreliable from now on */
   broken(what: string): void
+  /** Is told each new state of a proxy: a stricter one before Toxiproxy gets it, a milder one afterwards. */
+  setLink?(proxy: string, state: LinkState): Promise<void>
+  /** whether the node behind a proxy is suspended, so that it reads nothing */
+  isPaused?(proxy: string): boolean
 }
 
 export class Proxies {
@@ -37,6 +48,8 @@ export class Proxies {
   readonly toxics: ActiveToxics
   /** the last call on each proxy: the next one waits for it */
   private readonly turns = new Map<string, Promise<void>>()
+  /** by proxy: when its last stall ended, and the timer that removes its toxic */
+  private readonly released = new Map<string, { atMs: number; tidying: NodeJS.Timeout }>()
   private replaced: RunningToxiproxy | null = null
   private healing: Promise<void> = Promise.resolve()
   private restarts = 0
@@ -56,6 +69,12 @@ export class Proxies {
     this.proxies = proxies
     for (const call of standing) this.toxics.take(call)
     await this.startOne()
+  }
+
+  /** Tells the listener of the proxies that have toxics from the start. */
+  async announceStanding(): Promise<void> {
+    for (const { name } of this.proxies)
+      if (this.toxics.stateOf(name) !== 'clear') await this.listener.setLink?.(name, this.toxics.stateOf(name))
   }
 
   /**
@@ -80,6 +99,7 @@ export class Proxies {
   async stop(): Promise<boolean> {
     this.stopping = true
     if (this.watch) clearTimeout(this.watch)
+    for (const { tidying } of this.released.values()) clearTimeout(tidying)
     await this.healing
     const child = this.running?.child
     if (!child) return true
@@ -90,7 +110,7 @@ export class Proxies {
   /** @param take records the change when its turn has come, and returns its calls */
   private inTurn(proxy: string, take: () => Call[], act: 'perform' | 'undo'): Promise<void> {
     const before = this.turns.get(proxy) ?? Promise.resolve()
-    const turn = before.then(() => this.act(take, act))
+    const turn = before.then(() => this.act(proxy, take, act))
     this.turns.set(
       proxy,
       turn.catch(() => undefined),
@@ -98,25 +118,50 @@ export class Proxies {
     return turn
   }
 
-  /** @throws the first error, after all calls were attempted */
-  private async act(take: () => Call[], act: 'perform' | 'undo'): Promise<void> {
+  /** @throws the first error, after everything was attempted */
+  private async act(proxy: string, take: () => Call[], act: 'perform' | 'undo'): Promise<void> {
     await this.healing
     const toxiproxy = this.running!
-    const calls = take()
+    const [before, calls, after] = [this.toxics.stateOf(proxy), take(), this.toxics.stateOf(proxy)]
+    const announce = async (): Promise<unknown> => after !== before && this.listener.setLink?.(proxy, after)
+    const send = (): Promise<void> => this.send(toxiproxy, proxy, calls, act)
+    const isStricter = LINK_STATES.indexOf(after) > LINK_STATES.indexOf(before)
+    await (isStricter ? announce().finally(send) : send().finally(announce))
+  }
+
+  private async send(
+    toxiproxy: RunningToxiproxy,
+    proxy: string,
+    calls: Call[],
+    act: 'perform' | 'undo',
+  ): Promise<void> {
     const failures: unknown[] = []
     for (const one of calls) {
+      const drainMs = (this.released.get(proxy)?.atMs ?? -Infinity) + DRAIN_MS - performance.now()
+      if (drainMs > 0 && !isRelease(one)) await delay(drainMs)
       try {
         await toxiproxy.api[act](one)
+        if (isRelease(one)) this.tidyLater(proxy)
       } catch (error) {
         if (error instanceof ToxiproxySilent && !this.stopping) {
           await this.replace(toxiproxy, `Toxiproxy hung (${error.message})`)
-          await this.running!.api.confirm(calls.at(-1)!) // earlier calls may have been adjusted by later ones, so only the last is checked
+          await this.running!.api.version() // its start has set and read back all toxics, unless it failed
           return
         }
         failures.push(error)
       }
     }
     if (failures.length > 0) throw failures[0]
+  }
+
+  /** Removes the toxic of a stall when its data has drained, which takes a receiver that reads. */
+  private tidyLater(proxy: string): void {
+    clearTimeout(this.released.get(proxy)?.tidying)
+    const tidy = (): void => {
+      if (this.listener.isPaused?.(proxy)) return this.tidyLater(proxy)
+      this.inTurn(proxy, () => this.toxics.tidy(proxy), 'undo').catch(() => undefined) // a toxic that stays has no effect
+    }
+    if (!this.stopping) this.released.set(proxy, { atMs: performance.now(), tidying: setTimeout(tidy, TIDY_AFTER_MS) })
   }
 
   private async startOne(): Promise<void> {

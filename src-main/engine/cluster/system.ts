@@ -4,6 +4,7 @@
  * implementations.
  */
 import type { AdminBody } from '@shared/plan/faults/operator'
+import type { Path } from '@shared/plan/faults/proxy-calls'
 import type { Plan, PlanNode } from '@shared/plan/plan'
 import type { Call } from '@shared/plan/schedule'
 import type { RaftSettings } from '@shared/raft'
@@ -14,6 +15,7 @@ import type { Lab } from '../lab'
 import type { PingProtocol, Way } from '../probes/round-trips'
 import type { RunClock } from '../processes/clock'
 import type { Running } from '../processes/processes'
+import type { LinkState } from '../relay/protocol'
 import type { Mesh } from './mesh'
 import type { NodeProcess } from './node-process'
 
@@ -45,6 +47,8 @@ export interface System {
   signal?(node: NodeProcess, signal: NodeJS.Signals): void
   /** Returns the processes of a node by name, since its last start; absent = every node has only one. */
   readonly parts?: ((node: string) => ReadonlyMap<string, NodePart>) | undefined
+  /** Is called just before a node gets SIGKILL. */
+  beforeCrash?(node: NodeProcess): Promise<void>
   /** Starts what the nodes share, if anything. The ports are known, and the proxies may still be starting. */
   open?(): Promise<void>
   /**
@@ -60,6 +64,8 @@ export interface System {
    * take. Absent = the peer ports answer probes.
    */
   peerPing?(from: NodeProcess, to: NodeProcess): { protocol: PingProtocol; direct: Way; proxied: Way }
+  /** Is told the new state of a link between nodes, such as `n1-n2`. A fault takes effect after this has resolved. */
+  setLink?(link: string, state: LinkState): Promise<void>
   /** Sends an operator's request to a node. Never rejects. */
   operate(node: NodeProcess, request: AdminBody): Promise<OperatorAnswer>
   /**
@@ -112,6 +118,8 @@ export interface ClusterContext {
   clientPortChanged(node: NodeProcess, isStarted: boolean): void
   /** reports traffic between nodes that passes no proxy */
   leaked(what: string): void
+  /** reports that a process of the lab has held up connections of the cluster for this time */
+  stalled(process: string, ms: number): void
   /** reports that the cluster can't continue */
   broken(what: string): void
 }
@@ -126,6 +134,8 @@ export interface ClusterSettings extends Monitoring {
   groups: readonly string[]
   /** without proxies */
   direct: boolean
+  /** the paths whose addresses belong to the relay, so that new connections can hang; absent = none */
+  relayed?: readonly Path[]
   /** interval of the nodes' reports */
   reportEveryMs: number
 }

@@ -11,7 +11,9 @@ import { faultOf } from '@shared/plan/faults'
 import type { FaultSpec } from '@shared/plan/plan'
 import type { Call, DrawnTarget } from '@shared/plan/schedule'
 import type { FaultSize, FaultStage, RunEvent } from '@shared/run/event'
+import { isDrop, placeOf } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
+import type { Toxic } from '../processes/toxiproxy-api'
 import { type CallPerformer, Declined } from './calls'
 import type { FaultObserver, Observation } from './fault'
 import { observerOf } from './index'
@@ -99,7 +101,10 @@ export class ActiveFault {
       return this.isDeclined ? null : failure
     }
     if (this.undoing) return null // the run was stopped in the meantime
-    this.acknowledgedNs = this.emit('acknowledged')
+    this.acknowledgedNs = this.emit(
+      'acknowledged',
+      atOnce.some((call) => this.letsConnect(call)) ? { connectionsOpen: true } : {},
+    )
     this.state = 'active'
     this.cluster.prober.start(
       this.spec.id,
@@ -108,6 +113,11 @@ export class ActiveFault {
     this.script = this.perform(calls.slice(atOnce.length))
     void this.watch('observed', this.acknowledgedNs)
     return null
+  }
+
+  /** Whether a call drops the data of a link on which new connections can't be made to hang. */
+  private letsConnect({ method, path, body }: Call): boolean {
+    return method === 'POST' && isDrop(body as Toxic) && !(placeOf(path).proxy in this.cluster.mesh.relayed)
   }
 
   /** Performs the first calls until the undo begins. Resolves with the error of the first one that fails, or null. */
@@ -273,7 +283,7 @@ export class ActiveFault {
 
   private emit(
     stage: FaultStage,
-    facts: Pick<RunEvent & { kind: 'fault' }, 'calls' | 'undo' | 'detail' | 'size'> = {},
+    facts: Pick<RunEvent & { kind: 'fault' }, 'calls' | 'undo' | 'detail' | 'size' | 'connectionsOpen'> = {},
   ): number {
     const atNs = this.cluster.clock.nowNs()
     if (stage === 'failed') this.failure ??= facts.detail ?? ''

@@ -35,6 +35,7 @@ export class CallPerformer {
       case 'DELETE':
         return this.cluster.links.perform(call)
       case 'SIGNAL':
+        if (call.body === 'SIGKILL') await this.cluster.system.beforeCrash?.(this.cluster.node(call.path))
         return this.cluster.signal(call.path, call.body as 'SIGKILL' | 'SIGSTOP' | 'SIGCONT')
       case 'START':
         return this.start(call.path, call.body as StartChange | null)

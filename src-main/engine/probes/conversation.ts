@@ -15,7 +15,8 @@ export interface Conversation {
 export type OnEnd = (failure: Failure) => Outcome
 
 /**
- * A probe that opens a new connection to a local port each time.
+ * A probe that opens a new connection to a local port each time. It gives up one that is not open when the next is due:
+ * the kernel repeats a lost SYN only after a second, and the path may work long before.
  *
  * @param begin called once connected. If it returns nothing, the end of the connection counts as a failure
  */
@@ -33,11 +34,14 @@ export function connecting(
       let failure: Failure = 'closed'
       const settle = (outcome: Outcome): void => {
         clearTimeout(timer)
+        clearTimeout(opening)
         signal.removeEventListener('abort', aborted)
         socket.destroy()
         resolve(outcome)
       }
       const timer = setTimeout(() => settle({ failure: 'timeout' }), deadlineMs)
+      const giveUp = (): unknown => socket.connecting && settle({ failure: 'timeout' })
+      const opening = setTimeout(() => setImmediate(giveUp), everyMs) // a late timer comes before the news of a connection
       const aborted = (): void => settle({ failure: 'closed' })
       signal.addEventListener('abort', aborted)
 

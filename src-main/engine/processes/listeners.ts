@@ -7,25 +7,27 @@ export const STATE = { connected: '01', listening: '0A' }
 const LOCAL = /^(?:[0-9A-F]{6}7F|0{24}01000000|0{16}FFFF0000[0-9A-F]{6}7F)$/
 
 /**
- * Returns the inode of the other end of a local connection, or null if it is gone. `ss` lets the kernel search: the
+ * Returns the inode of the other end of each local connection, or null if it is gone. `ss` lets the kernel search: the
  * tables can have thousands of rows.
  */
-export async function inodeOfPeer({
-  localPort,
-  remotePort,
-}: {
-  localPort: number
-  remotePort: number
-}): Promise<string | null> {
-  const found = await ss('-tnHe', `sport = :${remotePort} and dport = :${localPort}`)
-  if (found !== null) return /\bino:(\d+)/.exec(found)?.[1] ?? null
-  return readTables('tcp').find((row) => row.port === remotePort && row.remotePort === localPort)?.inode ?? null
+export async function inodesOfPeers(
+  ends: readonly { localPort?: number | undefined; remotePort?: number | undefined }[],
+): Promise<(string | null)[]> {
+  const dialed = [...new Set(ends.map(({ localPort = 0 }) => `dport = :${localPort}`))]
+  const text = await ss('-tnHe', 'exclude', 'time-wait', dialed.join(' or '))
+  const rows = text === null ? readTables('tcp') : rowsIn(text)
+  const inodes = new Map(rows.map(({ port, remotePort, inode }) => [`${port} ${remotePort}`, inode]))
+  return ends.map(({ localPort, remotePort }) => inodes.get(`${remotePort} ${localPort}`) ?? null)
 }
 
 /** Lists open sockets without blocking this process: the tables can take a long time to read. */
 export async function openSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]> {
   const text = await (protocol === 'tcp' ? ss('-tnHe', 'state', 'established', 'state', 'listening') : ss('-uanHe'))
-  if (text === null) return readTables(protocol)
+  return text === null ? readTables(protocol) : rowsIn(text)
+}
+
+/** Reads the output of `ss`. */
+function rowsIn(text: string): SocketRow[] {
   return [...text.matchAll(/(\S+):(\d+)\s+\S+:(\d+|\*)\s.*\bino:(\d+)/g)].map(
     ([, address = '', port, remote, inode = '']) => {
       const remotePort = remote === '*' ? 0 : Number(remote)
@@ -46,7 +48,7 @@ const ss = (...args: string[]): Promise<string | null> =>
     execFile('ss', args, { maxBuffer: 64 * 2 ** 20 }, (error, text) => resolve(error ? null : text)),
   )
 
-export const hasSocket = (pid: number, inode: string): boolean => socketsOf(pid).includes(inode)
+const hasSocket = (pid: number, inode: string): boolean => socketsOf(pid).includes(inode)
 
 /** Returns whether a process listens on a port; null on other systems than Linux. */
 export const ownsListener = (pid: number, port: number): boolean | null =>

@@ -31,7 +31,7 @@ function platformFolder(env: NodeJS.ProcessEnv): string {
 }
 
 /** The built files that run as processes of their own. */
-export type Entry = 'node' | 'workload' | 'janitor' | 'burner' | 'judge' | 'links' | 'router'
+export type Entry = 'node' | 'workload' | 'janitor' | 'burner' | 'judge' | 'links' | 'router' | 'relay'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const built = basename(here) === 'chunks' ? dirname(here) : here // the bundler puts shared code into out/main/chunks

@@ -96,6 +96,7 @@ export class ToxiproxyApi {
       found !== undefined &&
       found.type === wanted.type &&
       found.stream === wanted.stream &&
+      found.toxicity === (wanted.toxicity ?? found.toxicity) &&
       Object.entries(wanted.attributes ?? {}).every(([key, value]) => found.attributes[key] === value)
     if (!holds) throw readBack(call, JSON.stringify(found ?? null))
   }

@@ -1,6 +1,7 @@
 /** The parts of a run that its steps start and end: the cluster, the load, and the phases with their faults. */
 import { messageOf } from '@shared/failure'
 import { baseToxics } from '@shared/plan/base-network'
+import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/drops'
 import { liveMetrics } from '@shared/plan/metrics'
 import { groupNames, longestSettlingMs } from '@shared/plan/loads'
 import { faultTimes, planDurationMs } from '@shared/plan/phases'
@@ -31,6 +32,8 @@ import { performFault, type PlannedFault, type TimelineContext } from './timelin
 
 /** limits the size of the database; a trace takes about 5 KB */
 const TRACES_MAX = 10_000
+/** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
+const DIRECT_ENV = 'FAULTLINE_DIRECT'
 
 export interface ExperimentContext {
   plan: Plan
@@ -45,6 +48,8 @@ export interface ExperimentContext {
   /** ends the run as ERRORED, because the engine can't continue */
   fail: (what: string) => void
   system: SystemFactory
+  /** a person chooses the faults while it runs */
+  isPlayground: boolean
 }
 
 export class Experiment {
@@ -79,10 +84,13 @@ export class Experiment {
       }).start(clock)
     const { nodes, raft } = plan.cluster
     const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
+    const relayed = context.isPlayground ? pathsWithOwnAddresses(plan) : pathsThatHang(plan)
+    const direct = process.env[DIRECT_ENV] === '1'
+    if (direct) journal.note('warning', `${DIRECT_ENV} is set: nodes and clients connect directly, without proxies.`)
     this.cluster = new Cluster(
       lab,
       clock,
-      { system, nodes, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct: false, ...observed },
+      { system, nodes, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct, relayed, ...observed },
       {
         event: (event) => {
           this.leaders.addEvent(event)
@@ -96,6 +104,7 @@ export class Experiment {
         sample: (sample) => recorder.add('nodeSamples', [sample]),
         probe: (reading) => recorder.add('probes', [reading]),
         traces: (node, report) => this.tracing?.addReport(node, report),
+        stall: (process, ms) => this.monitor?.stalled(process, ms),
         broken: fail,
       },
     )
@@ -170,22 +179,14 @@ export class Experiment {
   async startLoad(): Promise<void> {
     const { cluster } = this
     const { clock, halt, journal, lab, recorder, source } = this.context
-    this.monitor = new ProcessMonitor(
-      clock,
-      () => ({
-        toxiproxy: cluster.toxiproxy?.child.pid ?? null,
-        janitor: lab.janitorPid,
-        ...cluster.system.processes?.(),
-      }),
-      {
-        sample: (sample) => recorder.add('labSamples', [sample]),
-        suspended: (skewMs) =>
-          journal.note(
-            'error',
-            `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(skewMs)} ms.`,
-          ),
-      },
-    )
+    this.monitor = new ProcessMonitor(clock, () => ({ ...cluster.forwarders(), janitor: lab.janitorPid }), {
+      sample: (sample) => recorder.add('labSamples', [sample]),
+      suspended: (skewMs) =>
+        journal.note(
+          'error',
+          `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(skewMs)} ms.`,
+        ),
+    })
     const loadStartNs = this.generator!.start(clock)
     source.loadStartNs = loadStartNs
     await this.until(0)

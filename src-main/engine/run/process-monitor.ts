@@ -20,6 +20,8 @@ export class ProcessMonitor {
   private readonly loopLag = new LoopLag()
   private readonly timer: NodeJS.Timeout
   private skewMs: number
+  /** by process: its longest stall since the last sample */
+  private readonly stallsMs = new Map<string, number>()
 
   /** @param others returns the pids of the other processes; called for each sample, because they may be restarted */
   constructor(
@@ -37,6 +39,11 @@ export class ProcessMonitor {
     this.loopLag.stop()
   }
 
+  /** Records what another process reports about itself. */
+  stalled(process: string, ms: number): void {
+    this.stallsMs.set(process, Math.max(ms, this.stallsMs.get(process) ?? 0))
+  }
+
   private sample(): void {
     const atNs = this.clock.nowNs()
     const { user, system } = process.cpuUsage()
@@ -52,8 +59,9 @@ export class ProcessMonitor {
     })
     for (const [name, pid] of Object.entries(this.others())) {
       const usage = pid === null ? null : usageOf(pid)
-      if (usage) this.listener.sample({ atNs, process: name, ...usage, loopLagMsMax: null })
+      if (usage) this.listener.sample({ atNs, process: name, ...usage, loopLagMsMax: this.stallsMs.get(name) ?? null })
     }
+    this.stallsMs.clear()
     if (Math.abs(skewMs - this.skewMs) > SUSPENDED_LIMIT_MS) this.listener.suspended(skewMs - this.skewMs)
     this.skewMs = skewMs
   }

@@ -164,6 +164,7 @@ export class Run {
         source,
         fail,
         system: system.create,
+        isPlayground: Boolean(this.request.isOpenEnded) && !this.request.isDrill,
       })
       this.experiment = experiment
       const { cluster } = experiment

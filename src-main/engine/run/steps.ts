@@ -137,6 +137,7 @@ async function toxicsLeft(cluster: Cluster): Promise<string | null> {
   try {
     const left = (await toxiproxy.api.proxies()).flatMap((proxy) => [
       ...proxy.toxics
+        .filter(({ toxicity }) => toxicity > 0) // a stall that has just ended
         .filter((toxic) => !permanent.has(`/proxies/${proxy.name}/toxics/${toxic.name}`))
         .map((toxic) => `${proxy.name}: ${toxic.name}`),
       ...(proxy.enabled || cluster.links.toxics.followsNode(proxy.name) ? [] : [`${proxy.name}: disabled`]),

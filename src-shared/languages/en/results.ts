@@ -560,6 +560,7 @@ export const results = {
       not_sent: 'Requests that were never sent',
       generator_stall: 'Longest stall of the load generator',
       engine_stall: 'Longest stall of the engine',
+      link_stall: 'Longest delay of a connection by Faultline',
       host_suspended: 'Difference between wall and monotonic clock',
     } satisfies Record<GateName, string>,
     yes: '✓ yes',

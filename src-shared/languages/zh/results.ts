@@ -529,6 +529,7 @@ export const results: typeof en.results = {
       not_sent: '未能发出的请求',
       generator_stall: '压测端最长卡顿',
       engine_stall: '引擎最长卡顿',
+      link_stall: 'Faultline 造成的最长连接延迟',
       host_suspended: '系统时钟与单调时钟的偏差',
     },
     yes: '✓ 是',

@@ -1,10 +1,13 @@
-/** A Toxiproxy that hangs or dies is replaced, and the new process gets all proxies and toxics of the old one. */
+/**
+ * A stall doesn't make Toxiproxy hang. One that hangs or dies is replaced, and the new process gets all proxies and
+ * toxics of the old one.
+ */
 import { createServer, connect, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { Call } from '@shared/plan/schedule'
 import { Proxies } from '../../../src-main/engine/cluster/proxies'
-import { freePorts } from '../../../src-main/engine/processes/ports'
+import { freePorts, listening } from '../../../src-main/engine/processes/ports'
 import { kill } from './command-line'
 import { until } from '../../until'
 import { newFolder } from '../../folder'
@@ -40,19 +43,20 @@ class DeafReceiver {
   }
 }
 
-/** Sends until all buffers on the way are full. */
-async function fill(port: number): Promise<Socket> {
-  const socket = connect({ port, host: '127.0.0.1' }).on('error', () => undefined)
+/** Sends until all buffers on the way are full. Resolves with the number of bytes. */
+async function fill(socket: Socket): Promise<number> {
+  let bytes = 0
   const chunk = Buffer.alloc(256 * 1024)
   let blockedSinceMs = 0
   await until('every buffer on the way is full', () => {
     if (socket.writableLength === 0) {
       socket.write(chunk)
+      bytes += chunk.length
       blockedSinceMs = performance.now()
     }
     return performance.now() - blockedSinceMs > 500
   })
-  return socket
+  return bytes
 }
 
 let dir: string
@@ -94,6 +98,70 @@ afterEach(async () => {
 const stateOf = async (proxy: string) => (await proxies.running!.api.proxies()).find(({ name }) => name === proxy)!
 const toxicsOf = async (proxy: string) => (await stateOf(proxy)).toxics.map(({ name }) => name)
 
+const STALL = add('cut', 'bandwidth', { rate: 0 })
+
+/** Keeps what arrives behind the proxy `n1-n2`. */
+async function receiving() {
+  const got = { text: '', sockets: [] as Socket[] }
+  const server = createServer((socket) => {
+    got.sockets.push(socket.on('error', () => undefined))
+    socket.on('data', (chunk) => (got.text += chunk))
+  })
+  await listening(server, ports[2])
+  const sender = connect({ port: ports[1]!, host: '127.0.0.1' }).on('error', () => undefined)
+  sender.write('before ')
+  await until('the connection carries data', () => got.text === 'before ')
+  onTestFinished(() => {
+    for (const socket of [sender, ...got.sockets]) socket.destroy()
+    server.close()
+  })
+  return { got, sender }
+}
+
+describe('a stall', () => {
+  it('ends without a hang although its receiver has closed the connection meanwhile', async () => {
+    const { got, sender } = await receiving()
+    await proxies.perform(STALL)
+    await fill(sender)
+    got.sockets[0]!.resetAndDestroy()
+    await proxies.undo(remove('cut'))
+    await until('its toxic is removed', async () => (await toxicsOf('n1-n2')).length === 1)
+    expect(replaced).toEqual([])
+  })
+
+  it('lets a toxic in front of it end, and delivers all that it held back, in order', async () => {
+    const { got, sender } = await receiving()
+    await proxies.perform(add('slow', 'latency', { latency: 2, jitter: 0 }))
+    await proxies.perform(STALL)
+    sender.write('during ')
+    const sent = await fill(sender)
+    await proxies.undo(remove('slow'))
+    expect(got.text).toBe('before ')
+    await proxies.undo(remove('cut'))
+    sender.write('after')
+    await until('all has arrived', () => got.text.endsWith('after'))
+    expect(got.text.length).toBe('before during after'.length + sent)
+    expect(got.text.replaceAll('\0', '')).toBe('before during after')
+    await until('both toxics are removed', async () => (await toxicsOf('n1-n2')).length === 1)
+    expect(replaced).toEqual([])
+  })
+
+  it('can begin again at once, and lasts until the last of two has ended', async () => {
+    const { got, sender } = await receiving()
+    await proxies.perform(STALL)
+    await proxies.undo(remove('cut'))
+    await proxies.perform(STALL)
+    await proxies.perform(add('other', 'bandwidth', { rate: 0 }))
+    await proxies.undo(remove('cut'))
+    await fill(sender)
+    expect(got.text).toBe('before ')
+    await proxies.undo(remove('other'))
+    sender.write('after')
+    await until('all has arrived', () => got.text.endsWith('after'))
+    expect(replaced).toEqual([])
+  })
+})
+
 describe('Toxiproxy', () => {
   it('is replaced when it hangs on a link whose receiver reads nothing, and the toxic is removed', async () => {
     const receiver = await DeafReceiver.listen(ports[2]!)
@@ -101,7 +169,8 @@ describe('Toxiproxy', () => {
     await proxies.perform(add('stays', 'bandwidth', { rate: 1_000_000 }))
     await proxies.perform(open('n2-n1', false))
     const before = proxies.running!.child.pid
-    const sender = await fill(ports[1]!)
+    const sender = connect({ port: ports[1]!, host: '127.0.0.1' }).on('error', () => undefined)
+    await fill(sender)
     await proxies.undo(remove('slow'))
     sender.destroy()
     receiver.close()

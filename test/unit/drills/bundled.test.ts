@@ -8,6 +8,7 @@ import { drillActions } from '@shared/plan/drill'
 import { totalRatePerS } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { DrillReference } from '@shared/run/drill'
+import { mistakesIn } from '../plan/mistakes'
 
 const folder = 'resources/drills/'
 const references = JSON.parse(readFileSync(`${folder}references.json`, 'utf8')) as Record<string, DrillReference[]>
@@ -16,7 +17,7 @@ const drills = readdirSync(folder)
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => {
     const { plan, problems } = parsePlan(readFileSync(folder + name, 'utf8'))
-    expect(problems, name).toEqual([])
+    expect(mistakesIn(problems), name).toEqual([])
     return { id: name.replace('.yaml', ''), plan: plan!, drill: plan!.drill! }
   })
 const needAction = drills.filter(({ drill }) => drill.steps.length > 0)

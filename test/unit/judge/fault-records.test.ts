@@ -46,3 +46,10 @@ it('a fault that never started has no calls, and gives the reason', () => {
   })
   expect(b!.moments.map(({ name }) => name)).toEqual(['planned', 'planned-end'])
 })
+
+it('a fault under which connections still opened says so, and no other does', () => {
+  const events = stages.map((event, index) => (index === 1 ? { ...event, connectionsOpen: true } : event))
+  const [found] = judge(records({ events: events as typeof stages }), asked).faults
+  expect(found!.caution).toContain('no connect timeout was tested')
+  expect(a!.caution ?? '').not.toContain('connect timeout')
+})

@@ -9,6 +9,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
 import { configurations, scenarios } from '../../../src-main/engine/scenarios/scenario'
 import { recoveryPlans } from '../../../src-main/engine/scenarios/table'
+import { mistakesIn } from '../plan/mistakes'
 
 const folder = new URL('../../../resources/scenarios/', import.meta.url).pathname
 const { found: all, unreadable } = scenarios(folder)
@@ -27,7 +28,8 @@ describe('the bundled scenarios', () => {
       'its variant %s has no problems, expects the metrics that differ, and is short enough',
       (configuration) => {
         const { plan, text } = scenario.plans[configuration]
-        expect(parsePlan(text)).toEqual({ plan, variants: [], problems: [] })
+        const parsed = parsePlan(text)
+        expect({ ...parsed, problems: mistakesIn(parsed.problems) }).toEqual({ plan, variants: [], problems: [] })
         expect(planDurationMs(plan)).toBeLessThan(DURATION_MS_MAX)
         expect(plan.expect.map(({ metric }) => metric)).toEqual(expect.arrayContaining(scenario.tells.metrics))
       },

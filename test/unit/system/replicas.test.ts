@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { expand, prepareFault } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
+import { mistakesIn } from '../plan/mistakes'
 
 const planWith = (entry: string, more = ''): string => `faultline: 1
 title: replicas
@@ -15,7 +16,7 @@ ${more}`
 
 function planOf(entry: string, more?: string): Plan {
   const { plan, problems } = parsePlan(planWith(entry, more))
-  expect(problems).toEqual([])
+  expect(mistakesIn(problems)).toEqual([])
   return plan!
 }
 

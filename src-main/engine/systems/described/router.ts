@@ -2,16 +2,17 @@
  * The router process of a described system: gives each directed link between nodes a proxy of its own.
  *
  * All nodes dial another one at the same public port. The router listens there, finds out from the kernel's tables
- * which node dials, and joins the connection to the proxy of that link. This costs some milliseconds for each new
- * connection, and nothing for each message.
+ * which node dials, and joins the connection to the proxy of that link: see `../links/routes.ts`.
  */
 import type { Socket } from 'node:net'
 import { NodeFinder } from '../../../janitor/node-finder'
-import { firstLine, linkProcess, passOn, whenRefused } from '../links/link-end'
+import { inodesOfPeers, socketsOf } from '../../processes/listeners'
+import type { LinkOrder } from '../../relay/protocol'
+import { linkProcess } from '../links/link-end'
 import type { LinkedNode } from '../links/protocol'
+import { Routes } from '../links/routes'
 import { findLeaks } from './leaks'
 import { PublicPort } from './public-port'
-import { hasSocket, inodeOfPeer } from '../../processes/listeners'
 
 export interface RoutedNode extends LinkedNode {
   /** by name: the node's own port, and the public one that the router listens on */
@@ -26,7 +27,7 @@ export type RouterOrder = { node: string; ports?: string[] } & (
 const LEAKS_EVERY_MS = 1_000
 /** the kinds that were reported */
 const leaks = new Set<string>()
-const { nodes, dial, token, nodesDir, ids, report, listenForLinks, begin } = linkProcess<RoutedNode>()
+const { nodes, dial, token, nodesDir, ids, report, onOrder, listenForLinks, begin } = linkProcess<RoutedNode>()
 const finder = new NodeFinder(token, nodesDir)
 /** by node and name */
 const publicPorts = new Map(
@@ -35,16 +36,17 @@ const publicPorts = new Map(
     new Map(
       Object.entries(ports).map(([service, pair]) => [
         service,
-        new PublicPort(pair, (socket) => void route(socket, id, service, pair.own)),
+        new PublicPort(pair, (socket) => routes.accept({ socket, to: id, service, own: pair.own })),
       ]),
     ),
   ]),
 )
 const refused = (node: string, service: string): void => void publicPorts.get(node)!.get(service)!.refused()
+const routes = new Routes({ proxies: dial, dialersOf, refused })
 
 // A public port that can't be opened ends this process, and with it the run.
-process.on('message', (message) => {
-  const order = message as RouterOrder
+onOrder<RouterOrder | LinkOrder>((order) => {
+  if (order.type === 'link') return routes.setAffected(order.proxy, order.state !== 'clear')
   const ofNode = publicPorts.get(order.node)!
   const ports = (order.ports ?? [...ofNode.keys()]).map((name) => ofNode.get(name)!)
   if (order.type === 'exited') return ports.forEach((port) => port.close())
@@ -54,30 +56,25 @@ process.on('message', (message) => {
 
 await Promise.all(
   nodes.map((node) =>
-    listenForLinks(node, (service) => node.ports[service]!.own, { refused: (service) => refused(node.id, service) }),
+    listenForLinks(node, (service) => node.ports[service]!.own, {
+      refused: (service) => refused(node.id, service),
+      moved: (number, socket) => routes.arrived(number, socket),
+    }),
   ),
 )
 setTimeout(() => void lookForLeaks(), LEAKS_EVERY_MS)
-begin()
+begin(() => routes.takeWaitMs())
 
-/** Passes a connection on: through the link's proxy if a node dials, otherwise directly. */
-async function route(socket: Socket, to: string, service: string, own: number): Promise<void> {
-  socket.on('error', () => socket.destroy())
-  const from = await dialler(socket)
-  if (socket.destroyed) return
-  const proxy = from === null || from === to ? undefined : dial[`${from}-${to}`]
-  if (proxy === undefined) whenRefused(passOn(socket, own), () => refused(to, service))
-  else passOn(socket, proxy, (onward) => onward.write(firstLine(from!, service)))
-}
-
-/** Returns the node whose process opened a connection; null for any other program. */
-async function dialler({ localPort = 0, remotePort = 0 }: Socket): Promise<string | null> {
-  const inode = await inodeOfPeer({ localPort, remotePort })
-  if (inode === null) return null
-  return (
-    [...finder.look()].find(([node, pids]) => ids.includes(node) && pids.some((pid) => hasSocket(pid, inode)))?.[0] ??
-    null
-  )
+/** Returns the node whose process opened each connection; null for any other program. */
+async function dialersOf(sockets: readonly Socket[]): Promise<(string | null)[]> {
+  const inodes = await inodesOfPeers(sockets)
+  const owners = new Map<string | null, string>()
+  for (const [node, pids] of finder.look())
+    for (const pid of ids.includes(node) ? pids : []) {
+      if (inodes.every((inode) => inode === null || owners.has(inode))) break
+      for (const inode of socketsOf(pid)) owners.set(inode, node)
+    }
+  return inodes.map((inode) => owners.get(inode) ?? null)
 }
 
 /** Reports the first leak of each kind. */

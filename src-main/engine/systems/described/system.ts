@@ -21,6 +21,7 @@ import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
 import { isAccepting } from '../../processes/ports'
 import { type Running, tell } from '../../processes/processes'
+import type { LinkState } from '../../relay/protocol'
 import { LinkProcess } from '../links/link-process'
 import { answerText, ask, askedText } from './ask'
 import { commandsOf, portsGivenTo, startable, writeFiles } from './commands'
@@ -185,6 +186,15 @@ class Described implements System {
     const pids = child ? [child.pid!] : []
     this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
     if (ports.includes(this.options.description.client.port)) this.cluster.clientPortChanged(node, isStarted)
+  }
+
+  setLink(link: string, state: LinkState): Promise<void> {
+    return this.router.order({ type: 'link', proxy: link, state })
+  }
+
+  /** Closes the public ports first. Otherwise they would accept connections until the exit has been noticed. */
+  beforeCrash({ id }: NodeProcess): Promise<void> {
+    return this.router.order<RouterOrder>({ type: 'exited', node: id })
   }
 
   private tellRouter(order: RouterOrder): void {

@@ -11,7 +11,8 @@
 import { createServer as createHttpServer } from 'node:http'
 import type { Socket } from 'node:net'
 import { listening } from '../../processes/ports'
-import { firstLine, linkProcess, passOn } from '../links/link-end'
+import { passOn } from '../../processes/sockets'
+import { firstLine, linkProcess } from '../links/link-end'
 import type { LinkedNode } from '../links/protocol'
 import { Answers } from '../links/traffic'
 

@@ -6,12 +6,14 @@
  * and the pings of this process use the same proxies and are answered here, so that they measure the link and not the
  * system.
  */
-import { connect, createServer, type Socket } from 'node:net'
+import { createServer, type Socket } from 'node:net'
 import { FrameType } from '../../../node/peers/frame'
 import { clusterHash } from '../../../node/peers/hello'
 import { PeerListener } from '../../../node/peers/listener'
 import { listening } from '../../processes/ports'
-import { type LinkedNode, LINKS_CONFIG_ENV, type LinksConfig, type LinksReport } from './protocol'
+import { passOn, whenRefused } from '../../processes/sockets'
+import { forwarderProcess } from '../../relay/protocol'
+import type { LinkedNode, LinksConfig, LinksReport } from './protocol'
 import { LinkPings } from './traffic'
 
 /**
@@ -19,24 +21,16 @@ import { LinkPings } from './traffic'
  */
 const MARK = '>'
 
-/** Returns the line that begins a connection of the system. */
-export const firstLine = (from: string, service = ''): string => `${MARK}${from} ${service}\n`
+/** Returns the line that begins a connection of the system. @param moved its number, if it is open already */
+export const firstLine = (from: string, service = '', moved = ''): string => `${MARK}${from} ${service} ${moved}\n`
 
 /** Reads the configuration of this process. It exits when the engine does. */
 export function linkProcess<N extends LinkedNode>() {
-  const config = JSON.parse(process.env[LINKS_CONFIG_ENV] ?? 'null') as LinksConfig<N> | null
-  if (config === null || !process.send) {
-    process.stderr.write(`This process is started by the engine. It needs an IPC channel and ${LINKS_CONFIG_ENV}\n`)
-    process.exit(2)
-  }
-  process.on('disconnect', () => process.exit(0))
+  const { config, report, onOrder, ready } = forwarderProcess<LinksConfig<N>, LinksReport>()
   const ids = config.nodes.map(({ id }) => id)
   const hash = clusterHash(config.token)
   const nowNs = (): number => Number(process.hrtime.bigint() - BigInt(config.originNs))
   const pings = new LinkPings(ids, config.dial, hash, nowNs)
-  const report = (message: LinksReport): void => {
-    if (process.connected) process.send!(message, undefined, undefined, () => undefined) // a closed channel ends this process
-  }
 
   /**
    * Listens where the links to a node end.
@@ -44,11 +38,16 @@ export function linkProcess<N extends LinkedNode>() {
    * @param portOf returns the node's own port for a connection of the system
    * @param on.data called when data from another node has arrived
    * @param on.refused called when the node's own port has refused a connection
+   * @param on.moved receives a connection that continues one which is open already
    */
   function listenForLinks(
     { id, peer }: N,
     portOf: (service: string) => number,
-    on: { data?: (from: string) => void; refused?: (service: string) => void },
+    on: {
+      data?: (from: string) => void
+      refused?: (service: string) => void
+      moved?: (number: string, socket: Socket) => void
+    },
   ): Promise<number> {
     const others = new Set(ids.filter((other) => other !== id))
     const frames = new PeerListener(
@@ -76,8 +75,9 @@ export function linkProcess<N extends LinkedNode>() {
           frames.accept(socket)
           return void socket.resume()
         }
-        const [from = '', service = ''] = first.toString('latin1', 1, lineEnd).split(' ')
+        const [from = '', service = '', moved = ''] = first.toString('latin1', 1, lineEnd).split(' ')
         if (lineEnd + 1 < first.length) socket.unshift(first.subarray(lineEnd + 1))
+        if (moved !== '') return on.moved?.(moved, socket)
         const onward = passOn(socket, portOf(service), () => on.data && socket.on('data', () => on.data!(from)))
         whenRefused(onward, () => on.refused?.(service))
       }
@@ -87,31 +87,10 @@ export function linkProcess<N extends LinkedNode>() {
   }
 
   /** Begins to measure the links, and tells the engine that all servers listen. */
-  function begin(): void {
+  function begin(takeWaitMs?: () => number): void {
     pings.start()
-    setInterval(() => report({ type: 'links', links: pings.take() }), config!.reportEveryMs)
-    report({ type: 'ready' })
+    setInterval(() => report({ type: 'links', links: pings.take() }), config.reportEveryMs)
+    ready(takeWaitMs)
   }
-  return { ...config, ids, nowNs, report, listenForLinks, begin }
-}
-
-/**
- * Connects a socket with a local port. If one of the two ends, the other one does.
- *
- * @param onOpen called before data passes
- */
-export function passOn(socket: Socket, port: number, onOpen?: (onward: Socket) => void): Socket {
-  const onward = connect({ host: '127.0.0.1', port, noDelay: true })
-  onward.on('connect', () => {
-    onOpen?.(onward)
-    socket.pipe(onward).pipe(socket)
-  })
-  onward.on('error', () => socket.destroy())
-  onward.on('close', () => socket.destroy())
-  socket.on('close', () => onward.destroy())
-  return onward
-}
-
-export function whenRefused(socket: Socket, call: () => void): void {
-  socket.on('error', (error: NodeJS.ErrnoException) => error.code === 'ECONNREFUSED' && call())
+  return { ...config, ids, nowNs, report, onOrder, listenForLinks, begin }
 }

@@ -4,9 +4,6 @@
  */
 import type { LinkSample } from '@shared/run/event'
 
-/** Environment variable that holds the `LinksConfig` as JSON. */
-export const LINKS_CONFIG_ENV = 'FAULTLINE_LINKS'
-
 /** `peer`: where the links to this node end */
 export interface LinkedNode {
   id: string
@@ -29,7 +26,6 @@ export interface LinksConfig<N extends LinkedNode = LinkedNode> {
 
 /** What the process reports. Times are ns since the run's origin. */
 export type LinksReport =
-  | { type: 'ready' }
   /** traffic between nodes that passes no proxy */
   | { type: 'leak'; what: string }
   /**

@@ -1,0 +1,32 @@
+/**
+ * Where `mode: drop` makes new connections hang. That takes an address that only one link uses. Each client path has
+ * one, and so has each link between Faultline's own nodes. Members of other systems all reach a peer at the same one.
+ */
+import type { FaultValues, Plan } from './plan'
+import type { Path } from './faults/proxy-calls'
+import type { EntryPaths, Source } from './source'
+import { MONKEY } from './unfold'
+
+/** Returns the paths whose links have addresses of their own. */
+export const pathsWithOwnAddresses = ({ cluster }: Plan): Path[] =>
+  cluster.system === 'faultline' ? ['client', 'peer'] : ['client']
+
+const dropsOn = (path: Path, { values }: { values: FaultValues }): boolean =>
+  values['mode'] === 'drop' && values['path'] === path
+
+/** Returns the paths on which a fault of the plan makes new connections hang. */
+export const pathsThatHang = (plan: Plan): Path[] =>
+  pathsWithOwnAddresses(plan).filter((path) =>
+    [...plan.timeline, ...(plan.monkey?.faults ?? [])].some((fault) => dropsOn(path, fault)),
+  )
+
+/** Warns about the first fault under which connections still open. */
+export function checkDrops(plan: Plan, entryPaths: EntryPaths, source: Source): void {
+  if (pathsWithOwnAddresses(plan).includes('peer')) return
+  const entry = plan.timeline.find((fault) => dropsOn('peer', fault))
+  if (!entry && !plan.monkey?.faults.some((fault) => dropsOn('peer', fault))) return
+  source.warn(
+    entry ? `${entryPaths.get(entry.id)!}.mode` : MONKEY,
+    'new connections between these nodes still open under mode: drop, and only their data is lost, so no connect timeout is tested',
+  )
+}

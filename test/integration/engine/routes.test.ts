@@ -1,0 +1,125 @@
+/** The router's decisions, on real sockets: which connections wait for a look-up, and which pass their link's proxy. */
+import { once } from 'node:events'
+import { createServer, type Server, type Socket } from 'node:net'
+import { expect, it, onTestFinished } from 'vitest'
+import { inodesOfPeers, socketsOf } from '../../../src-main/engine/processes/listeners'
+import { listening } from '../../../src-main/engine/processes/ports'
+import { dial, passOn } from '../../../src-main/engine/processes/sockets'
+import { Routes } from '../../../src-main/engine/systems/links/routes'
+import { until } from '../../until'
+
+/** Listens until the test ends. */
+function serve(onConnection: (socket: Socket) => void): Promise<number> {
+  const server: Server = createServer({ pauseOnConnect: true }, (socket) => {
+    onTestFinished(() => void socket.destroy())
+    onConnection(socket.on('error', () => undefined))
+  })
+  onTestFinished(() => void server.close())
+  return listening(server)
+}
+
+/** n1 dials an echo server on n2. Look-ups end only when the test answers them. */
+async function network() {
+  const seen = { proxied: '', lookUps: [] as { size: number; answer: () => void }[] }
+  const own = await serve((socket) => socket.pipe(socket))
+  const proxy = await serve((socket) => {
+    socket.once('readable', () => {
+      const first = String(socket.read())
+      const [line = '', rest = ''] = first.split('\n')
+      if (rest !== '') socket.unshift(rest)
+      const [, , moved = ''] = line.split(' ')
+      const count = (): unknown => socket.on('data', (chunk) => (seen.proxied += chunk))
+      if (moved === '') return void passOn(socket, own, count)
+      routes.arrived(moved, socket)
+      count()
+    })
+  })
+  const routes: Routes = new Routes({
+    proxies: { 'n1-n2': proxy },
+    dialersOf: (sockets) =>
+      new Promise((resolve) =>
+        seen.lookUps.push({ size: sockets.length, answer: () => resolve(sockets.map(() => 'n1')) }),
+      ),
+    refused: () => undefined,
+  })
+  let accepted = 0
+  const port = await serve((socket) => {
+    accepted++
+    routes.accept({ socket, to: 'n2', service: 'http', own })
+  })
+  async function open() {
+    const client = { socket: dial(port), echoed: '' }
+    client.socket.on('data', (chunk) => (client.echoed += chunk))
+    onTestFinished(() => void client.socket.destroy())
+    const before = accepted
+    await until('the connection is accepted', () => accepted > before)
+    return client
+  }
+  return { routes, seen, open }
+}
+
+it('a connection waits for no look-up while the links to its receiver are clear', async () => {
+  const { routes, open } = await network()
+  await routes.setAffected('n2-n1', true)
+  const client = await open()
+  client.socket.write('ping')
+  await until('it is answered', () => client.echoed === 'ping')
+  expect(routes.takeWaitMs()).toBe(0)
+})
+
+it('an open connection moves to its proxy before a fault begins, and loses no byte', async () => {
+  const { routes, seen, open } = await network()
+  const client = await open()
+  let sent = ''
+  const sending = setInterval(() => client.socket.write((sent += `${sent.length},`).split(',').at(-2)! + ','), 1)
+  const affected = routes.setAffected('n1-n2', true)
+  await until('it is looked up, while data flows', () => seen.lookUps.length > 0 && client.echoed.length > 20)
+  seen.lookUps[0]!.answer()
+  await affected
+  clearInterval(sending)
+  client.socket.write('end')
+  await until('all is answered', () => client.echoed.endsWith('end'))
+  expect(client.echoed).toBe(`${sent}end`)
+  expect(seen.proxied).toMatch(/end$/)
+})
+
+it('a connection that lasts moves to its proxy by itself', async () => {
+  const { seen, open } = await network()
+  const client = await open()
+  await until('it is looked up', () => seen.lookUps.length > 0)
+  seen.lookUps[0]!.answer()
+  await until('data passes the proxy', () => client.socket.write('.') && seen.proxied !== '')
+})
+
+it('during a fault, connections wait for one look-up together, and their wait is reported', async () => {
+  const { routes, seen, open } = await network()
+  await routes.setAffected('n1-n2', true)
+  const clients = [await open(), await open(), await open()]
+  const sinceMs = performance.now()
+  for (const { socket } of clients) socket.write('a')
+  seen.lookUps[0]!.answer()
+  await until('the others are looked up', () => seen.lookUps.length === 2)
+  expect(seen.lookUps.map(({ size }) => size)).toEqual([1, 2])
+  const waitedMs = performance.now() - sinceMs
+  expect(routes.takeWaitMs()).toBeGreaterThanOrEqual(waitedMs)
+  expect(clients[2]!.echoed).toBe('')
+  seen.lookUps[1]!.answer()
+  await until('all are answered', () => clients.every(({ echoed }) => echoed === 'a'))
+  expect(seen.proxied).toBe('aaa')
+})
+
+it.skipIf(process.platform !== 'linux')(
+  'one look-up finds the dialing ends of connections to several ports',
+  async () => {
+    const accepted: Socket[] = []
+    const ports = [await serve((socket) => accepted.push(socket)), await serve((socket) => accepted.push(socket))]
+    const clients = [...ports, ...ports].map((port) => dial(port))
+    onTestFinished(() => clients.forEach((client) => client.destroy()))
+    await Promise.all(clients.map((client) => once(client, 'connect')))
+    await until('all are accepted', () => accepted.length === 4)
+    const inodes = await inodesOfPeers([...accepted, { localPort: ports[0], remotePort: 1 }])
+    expect(inodes.pop()).toBeNull()
+    expect(new Set(inodes).size).toBe(4)
+    expect(socketsOf(process.pid)).toEqual(expect.arrayContaining(inodes))
+  },
+)
