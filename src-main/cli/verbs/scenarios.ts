@@ -120,7 +120,7 @@ async function runScenarios({ argument: numbers, options, out }: Request, result
     }
   }
   if (done.length === 0 && skipped[0]) throw skipped[0].why
-  saveTable(options, 'scenario verdicts', (before) => mergedTable(before, done))
+  saveTable(options, 'scenario verdicts', done, mergedTable)
   out.document({
     runs: done.map((run) => ({
       scenario: run.scenario.number,
@@ -140,8 +140,10 @@ function asMissing(error: unknown): FaultlineError {
 }
 
 /** Runs that are invalid or ended early show nothing about their configuration. */
+const isConclusive = ({ report }: Pick<ReportModel, 'report'>): boolean => report.valid && report.end === 'COMPLETED'
+
 export function exitOfScenarios(runs: readonly ScenarioRun[]): number {
-  const conclusive = runs.filter(({ report }) => report.valid && report.end === 'COMPLETED')
+  const conclusive = runs.filter(isConclusive)
   if (conclusive.some((run) => !isAsWanted(run))) return EXIT.notHeld
   return conclusive.length === runs.length ? EXIT.held : EXIT.inconclusive
 }
@@ -154,7 +156,7 @@ async function compareRecovery({ argument: on = 'nodes', options, out }: Request
   const table = recoveryTable(report)
   out.line(summaryOf(result))
   out.line(`\n${table}`)
-  saveTable(options, on === 'nodes' ? 'recovery table' : `recovery table ${on}`, () => table)
+  saveTable(options, on === 'nodes' ? 'recovery table' : `recovery table ${on}`, [result], () => table)
   out.document(report)
   return exitOf(report)
 }
@@ -221,15 +223,24 @@ async function newestResult(archive: Archive, plan: PlanText): Promise<ReportMod
 }
 
 /**
- * Writes a table to the file named with `--out`, and into the handbook with `--update`.
+ * Writes a table to the file named with `--out`, and into the handbook with `--update`. The handbook gets only
+ * the figures of conclusive runs.
  *
  * @param name of the section in the handbook page
- * @param table gets the existing table, or '' for a new file
+ * @param table gets the existing table, or '' for a new file, and the runs to show
  */
-function saveTable({ out, update }: ValuesOf<typeof declared>, name: string, table: (before: string) => string): void {
-  if (out !== undefined) writeOutputFile(out, 'table', `${table('')}\n`)
+function saveTable<R extends Pick<ReportModel, 'report'>>(
+  { out, update }: ValuesOf<typeof declared>,
+  name: string,
+  runs: readonly R[],
+  table: (before: string, runs: readonly R[]) => string,
+): void {
+  if (out !== undefined) writeOutputFile(out, 'table', `${table('', runs)}\n`)
   if (!update) return
+  const conclusive = runs.filter(isConclusive)
+  if (conclusive.length < runs.length) note('The handbook keeps its figures where a run was invalid or ended early.\n')
+  if (conclusive.length === 0) return
   const file = resourcePath('handbook', 'scenarios.md')
   const page = readFileSync(file, 'utf8')
-  replaceFile(file, withMarked(page, name, table(marked(page, name))))
+  replaceFile(file, withMarked(page, name, table(marked(page, name), conclusive)))
 }
