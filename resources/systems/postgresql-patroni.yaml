@@ -18,7 +18,7 @@ values:
   stores: { all: "${etcd.public}" }
 run:
   # Patroni 3.0.2, as in Debian 12, has a bug with version 3 of etcd's API: after a partition, the old primary may take the lock from the new
-  # one (patroni/patroni#2689). etcd 3.6 has no version 2: with it, use a newer Patroni, leave out --enable-v2, and write etcd3 below.
+  # one (patroni/patroni#2689). etcd 3.6 has no version 2: with it, use a newer Patroni, leave out, and write etcd3 below.
   etcd: >-
     etcd --name ${id} --data-dir ${dir}/etcd --logger zap --log-level error --enable-v2 --pre-vote
     --listen-peer-urls http://${etcdPeer} --initial-advertise-peer-urls http://${etcdPeer.public} --initial-cluster ${members}
@@ -34,7 +34,7 @@ files:
     scope: faultline
     name: ${id}
     restapi: { listen: "${rest}", connect_address: "${rest.public}" }
-    etcd: { hosts: "${stores}" }
+    etcd3: { hosts: "${stores}" }
     bootstrap:
       dcs:
         ttl: ${ttl.s}

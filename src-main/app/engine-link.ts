@@ -17,7 +17,7 @@ import {
   type Result,
 } from '@shared/api/contract'
 import { unpacked } from '@shared/languages/text'
-import { endOf } from '../engine/processes/logs'
+import { readLog } from '../janitor/log-limit'
 import { exited } from '../engine/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
 import type { Runtime } from './runtime'
@@ -179,7 +179,8 @@ function openLog(path: string): number {
 }
 
 const lastLinesOf = (path: string): string[] =>
-  endOf(path, TAIL_BYTES)
+  readLog(path)
+    .subarray(-TAIL_BYTES)
     .toString('utf8')
     .split('\n')
     .filter((line) => line.trim() !== '')

@@ -4,17 +4,17 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import type { Call } from '@shared/plan/schedule'
 import { identify } from '../janitor/identity'
 import { type Ledger, type LedgerRecord, openLedger } from '../janitor/ledger'
 import { acquireLock, type Lock } from '../janitor/lock'
+import { logsIn, readLog } from '../janitor/log-limit'
 import { JANITOR_CONFIG_ENV } from '../janitor/protocol'
 import { removeLab, sweep } from '../janitor/sweep'
 import type { DataFolder, Entry } from './processes/paths'
-import { endOf } from './processes/logs'
 import { ended, launchEntry, type LaunchOptions, launchProgram, tell } from './processes/processes'
 
 export interface LabOptions {
@@ -161,16 +161,14 @@ export class Lab {
   }
 }
 
-const LOG_BYTES_MAX = 1024 * 1024
-
-/** Copies the last part of each log that has content. */
+/** Copies the start and the end of each log that has content. */
 function keepLogs(from: string, to: string): void {
   try {
-    for (const name of readdirSync(from)) {
-      const end = endOf(join(from, name), LOG_BYTES_MAX)
-      if (end.length === 0) continue
+    for (const name of logsIn(from)) {
+      const log = readLog(join(from, name))
+      if (log.length === 0) continue
       mkdirSync(to, { recursive: true })
-      writeFileSync(join(to, name), end)
+      writeFileSync(join(to, name), log)
     }
   } catch {
     // The report is written next to them, and says what is wrong with the disk or the folder.

@@ -3,12 +3,13 @@
  *
  * The engine starts it with an IPC channel, which closes as soon as the engine dies for any reason. The janitor ignores
  * signals from a terminal or to a process group. It exits when the engine reports that everything is undone, or after
- * its own cleanup.
+ * its own cleanup. Until then it limits the size of the lab's logs, which would disturb the engine's timing.
  */
 import { appendFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
+import { CUT_EVERY_MS, cutLogs } from './log-limit'
 import { JANITOR_CONFIG_ENV, type JanitorConfig } from './protocol'
 import { sweep } from './sweep'
 
@@ -29,8 +30,17 @@ if (!config || !process.send) {
 }
 const { labDir } = config
 
+const cutting = setInterval(() => {
+  try {
+    cutLogs(join(labDir, 'logs'))
+  } catch {
+    // The folder is gone, or the disk is full. Neither may end the janitor, and the next turn tries again.
+  }
+}, CUT_EVERY_MS)
+
 process.on('message', () => process.exit(0))
 process.once('disconnect', () => {
+  clearInterval(cutting)
   cleanUp().then(
     (isClean) => process.exit(isClean ? 0 : 1),
     (error: unknown) => {

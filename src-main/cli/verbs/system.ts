@@ -51,18 +51,18 @@ export const system = verb({
         out.line(linesOf(step))
       },
     })
-    if (!isAborted) out.line(ok ? say.works : say.fails)
+    if (!isAborted) out.line(!ok ? say.fails : steps.every((step) => step.ok) ? say.works : say.worksInPart)
     out.document({ ok, name: description.name, steps })
     return isAborted ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
   },
 })
 
-function linesOf({ step, node, request, answer, pattern, ok, remedy }: TrialStep): string {
+function linesOf({ step, node, request, answer, pattern, ok, warning, remedy }: TrialStep): string {
   const labelWidth = Math.max(...Object.values(say.details).map(widthOf)) + 1
   const detail = (label: string, text: string | null): string[] =>
     (text?.trimEnd().split('\n') ?? []).map((line, i) => `      ${padded(i === 0 ? label : '', labelWidth)} ${line}`)
   return [
-    `${padded(ok ? say.ok : say.failed, 6)} ${[translated(step), node, request && translated(request)].filter(Boolean).join('  ')}`,
+    `${padded(warning ? say.warning : ok ? say.ok : say.failed, 6)} ${[translated(step), node, request && translated(request)].filter(Boolean).join('  ')}`,
     ...detail(say.details.answer, answer && translated(answer)),
     ...detail(say.details.pattern, pattern),
     ...detail(ok ? say.details.note : say.details.fix, remedy && translated(remedy)),

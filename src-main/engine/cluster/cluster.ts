@@ -307,7 +307,9 @@ export class Cluster implements ClusterContext {
       if (down || Date.now() > deadlineMs) {
         throw new FaultlineError(
           'missing',
-          `the cluster is not ready: ${missing}${down ? `; ${down.id}'s log ends: ${logTail(this.lab.logFile(down.id))}` : ''}`,
+          down
+            ? `${down.id} exited while the cluster was starting; its log ends: ${logTail(this.lab.logFile(down.id))}`
+            : `the cluster is not ready: ${missing}`,
         )
       }
       await delay(CHECK_EVERY_MS)

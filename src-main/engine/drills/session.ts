@@ -2,7 +2,6 @@
  * A drill in progress: a run whose faults the trainee doesn't see. It delivers the messages, carries out the trainee's
  * moves, records everything for the debrief, and notices when the incident is over.
  */
-import { readFileSync } from 'node:fs'
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
@@ -11,6 +10,7 @@ import { phaseTimes } from '@shared/plan/phases'
 import type { DrillSection, Plan } from '@shared/plan/plan'
 import { hintsFor } from '@shared/result/drill-words'
 import type { DrillMove, DrillReference, Lookout } from '@shared/run/drill'
+import { readLog } from '../../janitor/log-limit'
 import { objectiveOf } from '../../analysis/judge/requests'
 import { Run, type RunRequest } from '../run/run'
 
@@ -177,7 +177,7 @@ export class DrillSession {
 
   private async look(at: Lookout, node: string): Promise<string> {
     const { http, logFile } = this.run.nodeAccess(node)
-    if (at === 'node-log') return readFileSync(logFile, 'utf8').slice(-LOG_CHARACTERS)
+    if (at === 'node-log') return readLog(logFile).toString().slice(-LOG_CHARACTERS)
     const ofSystem = this.run.statusOf(node)
     if (ofSystem) return ofSystem.answer
     try {

@@ -1,6 +1,6 @@
 /** Reads the end of a process's log, which can have any size. */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { messageOf } from '@shared/failure'
+import { readLog } from '../../janitor/log-limit'
 
 const TAIL_BYTES = 64 * 1024
 const LINE_CHARS_MAX = 300
@@ -14,7 +14,7 @@ const NOISE = /^(?:[\s{}[\]^~,]*|\s+at .*|Node\.js v[\d.]+)$/
 export function logTail(logFile: string, count = 3): string {
   let text: string
   try {
-    text = endOf(logFile, TAIL_BYTES).toString('utf8')
+    text = readLog(logFile).subarray(-TAIL_BYTES).toString('utf8')
   } catch (error) {
     return `(can't read the log ${logFile}: ${messageOf(error)})`
   }
@@ -26,16 +26,4 @@ export function logTail(logFile: string, count = 3): string {
   const errorAt = lines.findLastIndex((line) => ERROR.test(line))
   const isAbove = errorAt >= 0 && errorAt < lines.length - count
   return [...(isAbove ? [lines[errorAt], '…'] : []), ...lines.slice(-count)].join(' | ')
-}
-
-/** Returns the last bytes of a file. */
-export function endOf(file: string, bytesMax: number): Buffer {
-  const handle = openSync(file, 'r')
-  try {
-    const { size } = fstatSync(handle)
-    const bytes = Buffer.alloc(Math.min(size, bytesMax))
-    return bytes.subarray(0, readSync(handle, bytes, 0, bytes.length, size - bytes.length))
-  } finally {
-    closeSync(handle)
-  }
 }

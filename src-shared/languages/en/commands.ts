@@ -255,6 +255,7 @@ export const commands = {
   system: {
     start: (name: string, nodes: number) => `${name}: ${plural(nodes, 'node')}`,
     ok: '  ok',
+    warning: ' WARN',
     failed: 'FAILED',
     details: {
       answer: 'answer',
@@ -263,6 +264,7 @@ export const commands = {
       fix: 'fix',
     },
     works: 'The system works as described.',
+    worksInPart: 'The system works as described, but not every fault will work on it: see the warnings.',
     fails: 'The system does not work as described yet.',
   },
   up: {

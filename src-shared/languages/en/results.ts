@@ -220,6 +220,7 @@ export const results = {
       invalid: 'Remove the cause, then run the plan again with the same seed.',
       violated: 'Open “Data consistency” first: clients read wrong values.',
       missed: 'Read the probable cause under “Why?”. After a change, run the plan again with the same seed.',
+      errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
       badBefore:
         'Find out why the service was bad before the fault, or correct the objective. Then run the plan again.',

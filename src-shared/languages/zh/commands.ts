@@ -237,6 +237,7 @@ export const commands: typeof en.commands = {
   system: {
     start: (name, nodes) => `${name}：${nodes} 个节点`,
     ok: ' 通过',
+    warning: ' 警告',
     failed: ' 失败',
     details: {
       answer: '响应',
@@ -245,6 +246,7 @@ export const commands: typeof en.commands = {
       fix: '建议',
     },
     works: '系统与描述一致。',
+    worksInPart: '系统与描述一致，但有些故障无法正常使用，请看上面的警告。',
     fails: '系统与描述还不一致。',
   },
   up: {

@@ -68,6 +68,7 @@ function nextAction(report: Report): string {
   if (!report.valid) return actions.invalid
   if (report.linearizable.verdict === 'violated') return actions.violated
   if (report.expectations.some(({ held }) => held === false)) return actions.missed
+  if (report.end === 'ERRORED') return actions.errored
   if (report.end !== 'COMPLETED') return actions.unfinished
   if (report.faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
   if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined))

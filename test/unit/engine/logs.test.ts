@@ -1,9 +1,10 @@
-/** What a message quotes from the log of a process that has failed. */
+/** What is kept of the log of a process, and what a message quotes from it. */
 import { spawnSync } from 'node:child_process'
-import { appendFileSync, truncateSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { appendFileSync, closeSync, openSync, statSync, truncateSync, writeFileSync, writeSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { logTail } from '../../../src-main/engine/processes/logs'
+import { CUT_ABOVE_BYTES, cutLogs, readLog } from '../../../src-main/janitor/log-limit'
 import { newFolder } from '../../folder'
 
 function logWith(text: string): string {
@@ -28,4 +29,33 @@ it('reads only the end of a log that is larger than any string', () => {
   truncateSync(file, 600e6) // takes no space on the disk
   appendFileSync(file, '\nthe reason\n')
   expect(logTail(file, 1)).toBe('the reason')
+})
+
+it.each([0, 100, 300_000, 1_000_000])('leaves a log of %i bytes whole', (size) => {
+  const text = Array.from({ length: size / 10 }, (_, index) => `${index}\n`.padStart(10)).join('')
+  const file = logWith(text)
+  cutLogs(dirname(file))
+  expect(readLog(file).toString() === text).toBe(true)
+})
+
+it('keeps the start and the end of a log that a process goes on writing, and says how much is missing', () => {
+  const file = logWith('the first line\n')
+  const handle = openSync(file, 'a')
+  for (let turn = 0; turn < 10; turn++) {
+    writeSync(handle, `${'x'.repeat(99)}\n`.repeat(30_000))
+    writeSync(handle, `turn ${turn}\n`)
+    cutLogs(dirname(file))
+    expect(statSync(file).size).toBeLessThanOrEqual(CUT_ABOVE_BYTES)
+  }
+  expect(logTail(file, 1)).toBe('turn 9') // directly after a cut
+  writeSync(handle, 'the last line\n')
+  closeSync(handle)
+  const log = readLog(file).toString()
+  expect(log.length).toBeLessThanOrEqual(2 ** 20)
+  expect(log.split('\n').filter((line) => !/^x*$/.test(line))).toEqual([
+    'the first line',
+    '[Faultline cut about 29 MB from this log here]',
+    'turn 9',
+    'the last line',
+  ])
 })

@@ -5,7 +5,7 @@ import { FaultlineError } from '@shared/failure'
 import type { StartableProgram } from '@shared/system/client'
 import { type ByNode, type ClientProgram, type Description, textFor } from '@shared/system/description'
 import { commandOf, programOf } from '@shared/system/command'
-import { fill, type Scene, textOf } from '@shared/system/placeholders'
+import { fill, type Place, type Scene, textOf } from '@shared/system/placeholders'
 import { TOKEN_ENV } from '../../../janitor/identity'
 import { NODE_ENV } from '../../../janitor/node-finder'
 import { findEtcd, installedEtcd } from '../../../setup/etcd.mjs'
@@ -55,14 +55,15 @@ export function writeFiles(scene: Scene, node: string): void {
   }
 }
 
-/** Returns the own ports of a node that its commands, variables or files name. It can't listen on the others. */
-export function portsGivenTo(scene: Scene, node: string): number[] {
+/** Returns the own ports of all nodes that the commands, variables or files of a node name. */
+export function givenPorts(scene: Scene, node: string): number[] {
   const { run, env, files } = scene.description
   const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => textOf(by, scene, node) ?? '')
   const numbers = new Set(texts.join('\n').match(/\d+/g))
-  const { ports } = scene.places.find(({ id }) => id === node)!
-  return Object.values(ports).flatMap(({ own }) => (numbers.has(String(own)) ? [own] : []))
+  return scene.places.flatMap(ownPorts).filter((port) => numbers.has(String(port)))
 }
+
+export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map(({ own }) => own)
 
 /**
  * Finds the programs of all nodes and of the client, so that nothing starts if one is missing.
@@ -96,11 +97,12 @@ export const replacementsIn = (found: ReadonlyMap<string, string>, { programs }:
 
 /**
  * Finds a program, or the one that can replace it: at its path, relative to the description's folder, or in PATH.
- * Node.js is always there: Faultline runs on it. etcd may have been installed by `provideEtcd`.
+ * Node.js is always there: Faultline runs on it. etcd is the one that plans on etcd use.
  */
 export function locate(word: string, { description, home }: Scene): { program: string; env: Record<string, string> } {
   const { get, or = null } = description.programs[basename(word)] ?? {}
-  const program = find(word, home) ?? (or === null ? null : find(or, home))
+  const chosen = word === 'etcd' ? process.env['FAULTLINE_ETCD'] : undefined
+  const program = find(chosen ? resolve(chosen) : word, home) ?? (or === null ? null : find(or, home))
   if (program !== null) return { program, env: {} }
   if (word === 'node') {
     const { command, env } = nodeRuntime()

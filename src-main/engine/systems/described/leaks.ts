@@ -15,6 +15,9 @@ export interface Leak {
   remedy: string
 }
 
+/** A node, and the own ports of nodes that the description gives to it (`givenPorts`). */
+export type Addressed = Pick<Place, 'id' | 'ports'> & { given?: readonly number[] }
+
 interface Owner {
   node: string
   pid: number
@@ -29,7 +32,7 @@ type Owned = SocketRow & Owner
  */
 export async function findLeaks(
   pids: ReadonlyMap<string, readonly number[]>,
-  nodes: readonly Pick<Place, 'id' | 'ports'>[],
+  nodes: readonly Addressed[],
 ): Promise<Leak[]> {
   const owners = new Map<string, Owner>()
   for (const { id: node } of nodes)
@@ -42,7 +45,7 @@ export async function findLeaks(
 }
 
 /** Finds connections of which both ends belong to nodes. Behind a proxy, the other end is the proxy. */
-function directConnection(rows: readonly Owned[], nodes: readonly Pick<Place, 'id' | 'ports'>[]): Leak | null {
+function directConnection(rows: readonly Owned[], nodes: readonly Addressed[]): Leak | null {
   const listening = new Set(rows.filter(({ state }) => state === STATE.listening).map(({ port }) => port))
   const byPorts = new Map(
     rows.filter(({ state }) => state === STATE.connected).map((row) => [`${row.port} ${row.remotePort}`, row]),
@@ -60,7 +63,9 @@ function directConnection(rows: readonly Owned[], nodes: readonly Pick<Place, 'i
   return {
     kind: 'tcp',
     what: `${nameOf(from)} is connected to port ${to.port} of ${nameOf(to)} without a proxy${more}`,
-    remedy: `Faults on links can't reach this traffic. Let the nodes tell each other their public addresses, such as \${${name}.public}.`,
+    remedy: nodes.find(({ id }) => id === from.node)!.given?.includes(to.port)
+      ? `Faults on links can't reach this traffic. The description gives ${from.node} the address \${${name}} of ${to.node}: write \${${name}.public} there.`
+      : `Faults on links can't reach this traffic. ${from.node} has learned the address while running, so set the address that the program advertises to \${${name}.public}. ZooKeeper has no such setting, but advertises nothing if its own server line has the host 0.0.0.0, which also opens these ports to other computers. For a program that can do neither, there is no remedy: use faults on processes only.`,
   }
 }
 

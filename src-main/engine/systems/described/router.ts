@@ -17,6 +17,8 @@ import { PublicPort } from './public-port'
 export interface RoutedNode extends LinkedNode {
   /** by name: the node's own port, and the public one that the router listens on */
   ports: Record<string, { own: number; public: number }>
+  /** the own ports of nodes that the description gives to it */
+  given: number[]
 }
 
 /** engine → router: processes of a node have just started or exited. `ports` names theirs; absent = all of the node */

@@ -19,14 +19,14 @@ import { describedApi } from '../../../workload/described-api'
 import { programApi } from '../../../workload/program-api'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
-import { isAccepting } from '../../processes/ports'
 import { type Running, tell } from '../../processes/processes'
 import type { LinkState } from '../../relay/protocol'
 import { LinkProcess } from '../links/link-process'
-import { answerText, ask, askedText } from './ask'
-import { commandsOf, portsGivenTo, startable, writeFiles } from './commands'
+import { ask, askedText } from './ask'
+import { commandsOf, givenPorts, startable, writeFiles } from './commands'
 import { CountedTerms } from './counted-terms'
 import { NodeProcesses } from './node-processes'
+import { unmetCheck } from './ready'
 import type { RoutedNode, RouterOrder } from './router'
 import { type Part, RunningNode } from './running-node'
 
@@ -144,6 +144,7 @@ class Described implements System {
       id,
       peer,
       ports: this.placeOf(id).ports,
+      given: givenPorts(this.scene, id),
     }))
     await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(report.what))
   }
@@ -273,7 +274,7 @@ class Described implements System {
     const pid = child.pid!
     const boot = `${node.id}-${pid}`
     const isOver = (): boolean => child.isEnding
-    for (let unmet; !isOver() && (unmet = await this.unmetCheck(node.id)) !== null;) {
+    for (let unmet; !isOver() && (unmet = await unmetCheck(this.scene, node.id)) !== null;) {
       this.unmet.set(node.id, unmet)
       await delay(STATUS_EVERY_MS)
     }
@@ -326,28 +327,6 @@ class Described implements System {
       known.role === 'leader' &&
       [...this.statuses].some(([other, { role, term }]) => other !== id && role === 'leader' && term >= known.term)
     return isReplaced || held.includes(client.port) ? { role: 'running', term: known.term } : null
-  }
-
-  /**
-   * Returns the first check of `ready` that a node doesn't pass; null if it is ready. A node without checks is ready
-   * when one of the ports that it was given accepts connections.
-   */
-  private async unmetCheck(id: string): Promise<string | null> {
-    const checks = this.options.description.ready.filter(({ node }) => node === null || node === id)
-    if (checks.length === 0) {
-      const ports = portsGivenTo(this.scene, id)
-      const accepting = await Promise.all(ports.map(isAccepting))
-      return ports.length === 0 || accepting.includes(true) ? null : `nothing listens on port ${ports.join(', ')}`
-    }
-    const unmet = await Promise.all(
-      checks.map(async ({ ask: asked, ok }) => {
-        const matches = (text: string): boolean => patternFor(ok, this.scene, id).test(text)
-        const answer = await ask(asked, this.scene, id, {}, matches, ANSWER_WITHIN_MS)
-        if (matches(answer.text)) return null
-        return `${askedText(asked, this.scene, id, {})} should match ${ok}, but got: ${answerText(answer)}`
-      }),
-    )
-    return unmet.find((text) => text !== null) ?? null
   }
 
   /**

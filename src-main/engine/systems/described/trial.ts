@@ -1,60 +1,46 @@
 /**
- * Starts a described system once, without faults, and compares each answer with the pattern that is meant to match it.
+ * Starts a described system once, and compares each answer with the pattern that is meant to match it. At the end it
+ * restarts one node, and looks for traffic that no fault on a link could reach.
  */
 import { createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { formatDuration } from '@shared/plan/units'
-import type { Ask, ClientProgram, Description, Pattern } from '@shared/system/description'
+import { shellSyntaxIn } from '@shared/system/command'
+import { type Description, type Pattern, textFor } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
-import type { ProgramAnswer } from '@shared/system/program'
 import { brokenRules } from '@shared/system/rules'
 import { type SettingTexts, valuesOf } from '@shared/system/settings'
-import { ClientPrograms } from '../../../workload/client-programs'
+import { shellSyntaxText } from '@shared/system/texts'
 import { Lab } from '../../lab'
+import { openToOthers } from '../../processes/listeners'
 import type { DataFolder } from '../../processes/paths'
 import { freePorts, listening } from '../../processes/ports'
-import { logTail } from '../../processes/logs'
 import { passOn } from '../../processes/sockets'
-import { type Answer, answerText, ask, askedText } from './ask'
-import { type Command, commandsOf, findPrograms, provideEtcd, startable, writeFiles } from './commands'
-import { findLeaks } from './leaks'
-import { openToOthers } from '../../processes/listeners'
+import { answerText, askedText } from './ask'
+import { type Command, commandsOf, findPrograms, givenPorts, provideEtcd, writeFiles } from './commands'
+import { findLeaks, type Leak } from './leaks'
 import { NodeProcesses } from './node-processes'
+import { unmetCheck } from './ready'
+import { checkClient } from './trial-client'
+import { ASK_EVERY_MS, Failed, type TrialListener, TrialSteps } from './trial-steps'
 
-const ANSWER_WITHIN_MS = 2_000
-const ASK_EVERY_MS = 100
+export type { TrialStep } from './trial-steps'
+
 const GONE_WITHIN_MS = 5_000
-const VALUES = { key: 'faultline', value: 'tried1' }
-const LOG_LINES = 8
+/** A node can be ready before its peers have connected to it again. */
+const RECONNECTED_WITHIN_MS = 1_000
 
-/** One line of the result. The keys are public. */
-export interface TrialStep {
-  step: 'start' | 'ready' | 'status' | 'write' | 'read' | 'links' | 'addresses' | 'stop'
-  node: string | null
-  /** the command or the request */
-  request: string | null
-  /** what came back: the answer, or the end of the node's output */
-  answer: string | null
-  /** the pattern that matched, or should have matched, with its key in the description */
-  pattern: string | null
-  ok: boolean
-  /** what to correct; also a hint after a step that worked */
-  remedy: string | null
-}
-
-export interface TrialOptions {
+export interface TrialOptions extends TrialListener {
   data: DataFolder
   description: Description
   /** the folder of the description */
   home: string
   settings: SettingTexts
-  onStep(step: TrialStep): void
-  isAborted(): boolean
 }
 
-/** @returns whether every step worked. @throws FaultlineError `missing` for a program that is not installed */
+/** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
 export async function trySystem(options: TrialOptions): Promise<boolean> {
   if (process.platform !== 'linux')
     throw new FaultlineError(
@@ -69,7 +55,10 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
     description.nodes.length - description.support.length,
   )
   if (broken) throw new FaultlineError('usage', `${broken.message}.`)
-  const trial = new Trial(options, new Lab(options.data))
+  await provideEtcd(description)
+  const free = await freePorts(2 * description.nodes.length * description.ports.length)
+  const lab = new Lab(options.data)
+  const trial = new Trial(new TrialSteps(sceneOf(options, lab, free), lab, options))
   try {
     await trial.run()
   } finally {
@@ -78,47 +67,46 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
   return trial.hasWorked
 }
 
-/** Ends the steps: the others depend on the one that failed. */
-class Failed extends Error {}
+function sceneOf({ description, home, settings }: TrialOptions, lab: Lab, free: number[]): Scene {
+  const places = description.nodes.map((id) => ({
+    id,
+    dir: join(lab.nodesDir, id),
+    ports: Object.fromEntries(description.ports.map((port) => [port, { own: free.pop()!, public: free.pop()! }])),
+  }))
+  return { description, home, places, settings }
+}
 
 class Trial {
   hasWorked = false
-  private scene!: Scene
+  private readonly scene: Scene
   private readonly processes: NodeProcesses
   private readonly relays: Server[] = []
-  private readonly exits = new Map<string, string>()
-  private deadlineMs = 0
+  /** the first one of each kind */
+  private readonly leaks = new Map<Leak['kind'], Leak>()
+  /** the processes whose exit would be a failure, by pid */
+  private readonly watched = new Set<number>()
 
-  constructor(
-    private readonly options: TrialOptions,
-    private readonly lab: Lab,
-  ) {
-    this.processes = new NodeProcesses(lab)
+  constructor(private readonly steps: TrialSteps) {
+    this.scene = steps.scene
+    this.processes = new NodeProcesses(steps.lab)
   }
 
   async run(): Promise<void> {
-    const { description, home, settings } = this.options
-    const { nodes, ports } = description
-    const free = await freePorts(2 * nodes.length * ports.length)
-    const places = nodes.map((id) => ({
-      id,
-      dir: join(this.lab.nodesDir, id),
-      ports: Object.fromEntries(ports.map((port) => [port, { own: free.pop()!, public: free.pop()! }])),
-    }))
-    this.scene = { description, home, places, settings }
-    await provideEtcd(description)
+    const { description, places } = this.scene
+    const { nodes } = description
     findPrograms(this.scene)
-    const commands = nodes.flatMap((node) => commandsOf(this.scene, node)) // first all of them, so that nothing starts if a program is missing
-    this.deadlineMs = Date.now() + description.readyWithinMs
+    const commands = nodes.flatMap((node) => commandsOf(this.scene, node)) // nothing starts if a program is missing
+    this.steps.beginWaiting()
     try {
       for (const { own, public: port } of places.flatMap((place) => Object.values(place.ports)))
         this.relays.push(await relay(port, own))
       for (const node of nodes) writeFiles(this.scene, node)
       for (const command of commands) this.start(command)
+      for (const command of commands) this.reportStart(command)
       await this.checkReady()
-      const leader = await this.checkStatus()
-      await this.checkClient(leader)
+      await checkClient(this.steps, await this.checkStatus())
       this.hasWorked = true
+      if (nodes.length > 1) await this.checkRestart(nodes[0]!)
     } catch (error) {
       if (!(error instanceof Failed)) throw error
     } finally {
@@ -128,28 +116,40 @@ class Trial {
 
   async end(): Promise<void> {
     const left = await this.processes.killAll(GONE_WITHIN_MS)
-    for (const relay of this.relays) relay.close()
+    for (const server of this.relays) server.close()
     if (left.length > 0) {
       this.hasWorked = false
-      this.report({ step: 'stop', answer: `still running: ${left.join(', ')}`, remedy: 'End these processes by hand.' })
+      this.steps.report({
+        step: 'stop',
+        answer: `still running: ${left.join(', ')}`,
+        remedy: 'End these processes by hand.',
+      })
     }
-    await this.lab.close()
+    await this.steps.lab.close()
   }
 
   private start(command: Command): void {
-    const { node, name, program, args } = command
+    const { node, name } = command
+    const child = this.processes.start([command])[0]!
+    this.watched.add(child.pid!)
+    child.once('exit', (code, signal) => {
+      if (this.watched.has(child.pid!)) this.steps.exit ??= { node, name, how: signal ?? `code ${code}` }
+    })
+  }
+
+  private reportStart({ node, name, program, args }: Command): void {
     const request = [program, ...args]
       .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)))
       .join(' ')
-    const [child] = this.processes.start([command])
-    child!.once('exit', (code, signal) => this.exits.set(node, `${name} exited with ${signal ?? `code ${code}`}`))
-    this.report({ step: 'start', node, request, ok: true })
+    const word = shellSyntaxIn(textFor(this.scene.description.run[name]!, node)!)
+    const warning = word !== null && { warning: true, remedy: shellSyntaxText(word) }
+    this.steps.report({ step: 'start', node, request, ok: true, ...warning })
   }
 
   private async checkReady(): Promise<void> {
     for (const [index, { node, ask: asked, ok }] of this.scene.description.ready.entries()) {
       for (const id of node === null ? this.scene.description.nodes : [node])
-        await this.until('ready', id, asked, [[`ready[${index}].ok`, ok]])
+        await this.steps.until('ready', id, asked, [[`ready[${index}].ok`, ok]])
     }
   }
 
@@ -159,7 +159,7 @@ class Trial {
     if (status === null) return null
     for (;;) {
       const answers = await Promise.all(
-        nodes.map((node) => this.ask(status.ask, node, [status.leader, status.follower])),
+        nodes.map((node) => this.steps.ask(status.ask, node, [status.leader, status.follower])),
       )
       const rows = answers.map((answer, index) => {
         const matches = (pattern: Pattern): boolean =>
@@ -171,7 +171,7 @@ class Trial {
         } as const
       })
       const leaders = rows.filter(({ role }) => role === 'leader')
-      const isOver = this.isOver()
+      const isOver = this.steps.isOver()
       if (!isOver && (leaders.length !== 1 || rows.some(({ role }) => role === null))) {
         await delay(ASK_EVERY_MS)
         continue
@@ -185,8 +185,8 @@ class Trial {
             : null
           : leaders.length > 1 && role === 'leader'
             ? `status.leader matches the answers of ${leaders.map((row) => row.node).join(' and ')}. It must match only that of the leader.`
-            : this.remedyFor(node, answer)
-        this.report({
+            : this.steps.remedyFor(node, answer)
+        this.steps.report({
           step: 'status',
           node,
           request: askedText(status.ask, this.scene, node, {}),
@@ -202,7 +202,7 @@ class Trial {
       if (rows.some(({ role }) => role === null)) throw new Failed()
       if (leaders.length !== 1) {
         if (leaders.length === 0)
-          this.report({
+          this.steps.report({
             step: 'status',
             answer: 'no node leads',
             pattern: `status.leader ${status.leader}`,
@@ -214,190 +214,58 @@ class Trial {
     }
   }
 
-  private async checkClient(leader: string | null): Promise<void> {
-    const { client, nodes } = this.scene.description
-    const node = client.node ?? leader ?? nodes[0]!
-    if (client.kind === 'program') return this.checkProgram(client, node)
-    await this.until('write', node, client.write.ask, [['client.write.ok', client.write.ok]])
-    const { read } = client
-    if (!read) return
-    await this.until('read', node, read.ask, [['client.read.ok', read.ok]], (answer) => {
-      const value = patternFor(read.ok, this.scene, node, VALUES).exec(answer.text)?.[1]
-      return value === VALUES.value
-        ? null
-        : `The group in client.read.ok holds ${JSON.stringify(value ?? '')}, but ${VALUES.value} was written. Move the brackets around the value.`
+  /**
+   * Kills a node and starts it again, as the fault `crash` does. Some direct connections are opened only then: when the
+   * ZooKeeper server with the lowest id returns, its peers call it back at the address on which it listens.
+   */
+  private async checkRestart(node: string): Promise<void> {
+    const { steps, processes } = this
+    await this.lookForLeaks()
+    steps.beginWaiting()
+    for (const pid of processes.pidsOf(node)) this.watched.delete(pid)
+    while (processes.signal(node, 'SIGKILL').length > 0 && !steps.isOver()) await delay(ASK_EVERY_MS)
+    for (const command of commandsOf(this.scene, node)) this.start(command)
+    let unmet: string | null
+    while ((unmet = await unmetCheck(this.scene, node)) !== null && !steps.isOver()) await delay(ASK_EVERY_MS)
+    if (unmet === null) await delay(RECONNECTED_WITHIN_MS)
+    const interruption = steps.interruption()
+    if (unmet === null && interruption === null) return steps.report({ step: 'restart', node, ok: true })
+    steps.report({
+      step: 'restart',
+      node,
+      answer: unmet,
+      warning: true,
+      remedy: `The system didn't come back after ${node} was killed and started again with the same folder, so it won't after the fault crash either. ${interruption ?? `${node}'s output ends: ${steps.outputOf(node)}`}`,
     })
-    if (read.absent === null) return
-    const absent = { ...VALUES, key: 'absent' }
-    await this.until('read', node, read.ask, [['client.read.absent', read.absent]], () => null, absent)
   }
 
-  /**
-   * Lets one copy of the client program write and read. The two reads are passed to it together, if it works on several
-   * requests.
-   */
-  private async checkProgram(client: ClientProgram, node: string): Promise<void> {
-    let broken: string | null = null
-    const programs = new ClientPrograms(
-      { ...startable(client, this.scene, this.lab), copies: 1 },
-      (what) => (broken = `${what[0]!.toUpperCase()}${what.slice(1)}`),
-    )
-    const check = async (op: 'write' | 'read', key: string, expected: string | null): Promise<void> => {
-      for (;;) {
-        const { answer, why } = await askProgram(
-          programs,
-          this.scene,
-          op,
-          node,
-          key,
-          op === 'write' ? VALUES.value : undefined,
-          ANSWER_WITHIN_MS,
-        )
-        const isAnswered = answer?.outcome === 'ok'
-        const ok = isAnswered && (op === 'write' || answer.value === expected)
-        if (ok || broken !== null || this.isOver()) {
-          const remedy = ok
-            ? null
-            : (broken ??
-              (isAnswered
-                ? `The value must be ${JSON.stringify(expected)}.`
-                : answer
-                  ? 'The client program reports this. See the log of the node too.'
-                  : this.remedyFor(node, { text: '', why })))
-          this.report({
-            step: op,
-            node,
-            request: `${op} ${key}`,
-            answer: answer ? JSON.stringify(answer) : why,
-            ok,
-            remedy,
-          })
-          if (ok) return
-          throw new Failed()
-        }
-        await delay(ASK_EVERY_MS)
-      }
-    }
-    try {
-      await check('write', VALUES.key, null)
-      const reads = await Promise.allSettled([check('read', VALUES.key, VALUES.value), check('read', 'absent', null)])
-      for (const read of reads) if (read.status === 'rejected') throw read.reason
-    } finally {
-      programs.close()
-    }
+  private async lookForLeaks(): Promise<void> {
+    const nodes = this.scene.places.map((place) => ({ ...place, given: givenPorts(this.scene, place.id) }))
+    for (const leak of await findLeaks(this.processes.look(), nodes))
+      if (!this.leaks.has(leak.kind)) this.leaks.set(leak.kind, leak)
   }
 
   /**
    * Names the ports that other computers can reach, and the traffic between nodes that no fault on a link can reach.
-   * That is no failure, since not every system can be told its address, and other faults work.
+   * These are warnings, since not every system can be told its address, and other faults work.
    */
   private async checkAddresses(): Promise<void> {
-    const pids = this.processes.look()
-    for (const { what, remedy } of await findLeaks(pids, this.scene.places))
-      this.report({ step: 'links', answer: what, ok: true, remedy })
+    await this.lookForLeaks()
+    for (const { what, remedy } of this.leaks.values())
+      this.steps.report({ step: 'links', answer: what, warning: true, remedy })
     for (const node of this.scene.description.nodes) {
-      const ports = openToOthers(pids.get(node) ?? [])
+      const ports = openToOthers(this.processes.pidsOf(node))
       if (ports.length > 0)
-        this.report({
+        this.steps.report({
           step: 'addresses',
           node,
           answer: `port ${ports.join(', ')} is open to other computers`,
           ok: true,
+          warning: true,
           remedy: 'Let the program listen on 127.0.0.1, if it has a setting for that.',
         })
     }
   }
-
-  /** Repeats a request until its answer matches and has no other problem. */
-  private async until(
-    step: TrialStep['step'],
-    node: string,
-    asked: Ask,
-    patterns: [key: string, pattern: Pattern][],
-    problemOf: (answer: Answer) => string | null = () => null,
-    values = VALUES,
-  ): Promise<void> {
-    for (;;) {
-      const answer = await this.ask(
-        asked,
-        node,
-        patterns.map(([, pattern]) => pattern),
-        values,
-      )
-      const matching =
-        answer.text === ''
-          ? undefined
-          : patterns.find(([, pattern]) => patternFor(pattern, this.scene, node, values).test(answer.text))
-      const problem = matching ? problemOf(answer) : null
-      const isDone = matching !== undefined && problem === null
-      if (isDone || this.isOver()) {
-        const remedy = isDone ? null : (problem ?? this.remedyFor(node, answer))
-        this.report({
-          step,
-          node,
-          request: askedText(asked, this.scene, node, values),
-          answer: answerText(answer),
-          pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '),
-          ok: isDone,
-          remedy,
-        })
-        if (isDone) return
-        throw new Failed()
-      }
-      await delay(ASK_EVERY_MS)
-    }
-  }
-
-  private ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<Answer> {
-    return ask(
-      asked,
-      this.scene,
-      node,
-      values,
-      (text) => patterns.some((pattern) => patternFor(pattern, this.scene, node, values).test(text)),
-      ANSWER_WITHIN_MS,
-    )
-  }
-
-  /** Whether waiting is in vain: a process has exited, the time is up, or a person has stopped the trial. */
-  private isOver(): boolean {
-    return this.exits.size > 0 || Date.now() > this.deadlineMs || this.options.isAborted()
-  }
-
-  private remedyFor(node: string, answer: Answer): string {
-    const [exited] = [...this.exits]
-    if (exited) return `${exited[0]}: ${exited[1]}. Its output ends: ${logTail(this.lab.logFile(exited[0]), LOG_LINES)}`
-    if (this.options.isAborted()) return 'The trial was stopped.'
-    if (answer.text !== '') return 'Change the pattern so that it matches this answer, or change the request.'
-    return `${answer.why ?? 'There was no answer'}. Does the command pass the port to the program? ${node}'s output ends: ${logTail(this.lab.logFile(node), LOG_LINES)}`
-  }
-
-  private report(step: Partial<TrialStep> & Pick<TrialStep, 'step'>): void {
-    const { step: name, node = null, request = null, answer = null, pattern = null, ok = false, remedy = null } = step
-    this.options.onStep({ step: name, node, request, answer, pattern, ok, remedy })
-  }
-}
-
-/** Passes one request to a client program, directly to the port of the node. Returns null without an answer in time. */
-async function askProgram(
-  programs: ClientPrograms,
-  { places, description }: Scene,
-  op: 'read' | 'write',
-  node: string,
-  key: string,
-  value: string | undefined,
-  withinMs: number,
-): Promise<{ answer: ProgramAnswer | null; why: string | null }> {
-  const address = `127.0.0.1:${places.find(({ id }) => id === node)!.ports[description.client.port]!.own}`
-  const now = (): number => performance.now() * 1e6
-  const attempt = await programs.attempt(
-    { op, key, ...(value !== undefined && { value }), node, address },
-    { connectByNs: now() + withinMs * 1e6, readTimeoutMs: withinMs, deadlineNs: Infinity },
-    now,
-  )
-  return attempt.kind === 'answer'
-    ? { answer: attempt.ofProgram!, why: null }
-    : { answer: null, why: `no answer within ${withinMs} ms` }
 }
 
 /** Passes on what arrives at a node's public port, as the router does in a run. */

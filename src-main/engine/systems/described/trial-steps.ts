@@ -1,0 +1,135 @@
+/** What the steps of `system try` share: asking a node until its answer matches, and reporting the result. */
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Ask, Pattern } from '@shared/system/description'
+import { patternFor, type Scene } from '@shared/system/placeholders'
+import type { Lab } from '../../lab'
+import { logTail } from '../../processes/logs'
+import { type Answer, answerText, ask, askedText } from './ask'
+
+export const ANSWER_WITHIN_MS = 2_000
+export const ASK_EVERY_MS = 100
+export const VALUES = { key: 'faultline', value: 'tried1' }
+const LOG_LINES = 8
+
+/** One line of the result. The keys are public. */
+export interface TrialStep {
+  step: 'start' | 'ready' | 'status' | 'write' | 'read' | 'restart' | 'links' | 'addresses' | 'stop'
+  node: string | null
+  /** the command or the request */
+  request: string | null
+  /** what came back: the answer, or the end of the node's output */
+  answer: string | null
+  /** the pattern that matched, or should have matched, with its key in the description */
+  pattern: string | null
+  ok: boolean
+  /** the system can be used, but not without limits; such a step doesn't fail the trial */
+  warning: boolean
+  /** what to correct; also a hint after a step that worked */
+  remedy: string | null
+}
+
+export interface TrialListener {
+  onStep(step: TrialStep): void
+  isAborted(): boolean
+}
+
+/** Ends the steps: the others depend on the one that failed. */
+export class Failed extends Error {}
+
+export class TrialSteps {
+  /** the first process that has ended by itself */
+  exit: { node: string; name: string; how: string } | null = null
+  private deadlineMs = 0
+
+  constructor(
+    readonly scene: Scene,
+    readonly lab: Lab,
+    private readonly listener: TrialListener,
+  ) {}
+
+  /** Gives the next steps the time that the system may take to start. */
+  beginWaiting(): void {
+    this.deadlineMs = Date.now() + this.scene.description.readyWithinMs
+  }
+
+  /** Repeats a request until its answer matches and has no other problem. */
+  async until(
+    step: TrialStep['step'],
+    node: string,
+    asked: Ask,
+    patterns: [key: string, pattern: Pattern][],
+    problemOf: (answer: Answer) => string | null = () => null,
+    values = VALUES,
+  ): Promise<void> {
+    for (;;) {
+      const answer = await this.ask(
+        asked,
+        node,
+        patterns.map(([, pattern]) => pattern),
+        values,
+      )
+      const matching =
+        answer.text === ''
+          ? undefined
+          : patterns.find(([, pattern]) => patternFor(pattern, this.scene, node, values).test(answer.text))
+      const problem = matching ? problemOf(answer) : null
+      const isDone = matching !== undefined && problem === null
+      if (isDone || this.isOver()) {
+        const remedy = isDone ? null : (problem ?? this.remedyFor(node, answer))
+        this.report({
+          step,
+          node,
+          request: askedText(asked, this.scene, node, values),
+          answer: answerText(answer),
+          pattern: (matching ? [matching] : patterns).map((pair) => pair.join(' ')).join(', '),
+          ok: isDone,
+          remedy,
+        })
+        if (isDone) return
+        throw new Failed()
+      }
+      await delay(ASK_EVERY_MS)
+    }
+  }
+
+  ask(asked: Ask, node: string, patterns: readonly Pattern[], values = VALUES): Promise<Answer> {
+    return ask(
+      asked,
+      this.scene,
+      node,
+      values,
+      (text) => patterns.some((pattern) => patternFor(pattern, this.scene, node, values).test(text)),
+      ANSWER_WITHIN_MS,
+    )
+  }
+
+  /** Whether waiting is in vain: a process has exited, the time is up, or a person has stopped the trial. */
+  isOver(): boolean {
+    return this.exit !== null || Date.now() > this.deadlineMs || this.listener.isAborted()
+  }
+
+  /** Says which process has exited, or that a person has stopped the trial; null if neither has happened. */
+  interruption(): string | null {
+    if (this.exit === null) return this.listener.isAborted() ? 'The trial was stopped.' : null
+    const { node, name, how } = this.exit
+    return `${node}: ${name} exited with ${how}. Its output ends: ${this.outputOf(node)}`
+  }
+
+  remedyFor(node: string, answer: Answer): string {
+    return (
+      this.interruption() ??
+      (answer.text === ''
+        ? `${answer.why ?? 'There was no answer'}. Does the command pass the port to the program? ${node}'s output ends: ${this.outputOf(node)}`
+        : 'Change the pattern so that it matches this answer, or change the request.')
+    )
+  }
+
+  outputOf(node: string): string {
+    return logTail(this.lab.logFile(node), LOG_LINES)
+  }
+
+  report({ step, ...given }: Partial<TrialStep> & Pick<TrialStep, 'step'>): void {
+    const empty = { node: null, request: null, answer: null, pattern: null, ok: false, warning: false, remedy: null }
+    this.listener.onStep({ step, ...empty, ...given })
+  }
+}
