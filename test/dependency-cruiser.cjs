@@ -79,7 +79,14 @@ module.exports = {
       'diagnosis-reads-observations-only',
       'the diagnosis sees what an operator could see: no plan, no fault and no event of the engine, not even as a type',
       { path: '^src-main/analysis/diagnosis/' },
-      { pathNot: ['^src-main/analysis/diagnosis/', '^src-shared/stats/', '^src-shared/run/diagnosis\\.ts$'] },
+      {
+        pathNot: [
+          '^src-main/analysis/diagnosis/',
+          '^src-shared/stats/',
+          '^src-shared/run/diagnosis\\.ts$',
+          '^src-shared/languages/(message|text)\\.ts$',
+        ],
+      },
     ),
     forbid(
       'sim-runs-nodes-without-http',

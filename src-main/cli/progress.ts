@@ -5,7 +5,7 @@ import { shipped } from '@shared/languages/shipped'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
-import { sentenceOf } from '@shared/result/events'
+import { lineOf } from '@shared/result/events'
 import { duration, share } from '@shared/result/numbers'
 import { liveP99Text } from '@shared/result/times'
 import { padded } from '@shared/result/width'
@@ -112,7 +112,7 @@ export class Progress {
     if (event.kind === 'fault' && event.stage === 'acknowledged') this.faultMs = atMs ?? 0
     if (this.detail === 'story') this.tell(atMs, this.story.event(event))
     if (this.detail !== 'log') return
-    const sentence = sentenceOf(event)
+    const sentence = lineOf(event)
     if (sentence) this.line(`${timeOf(atMs)}  ${padded(sentence.source, 9)} ${sentence.text}`)
   }
 

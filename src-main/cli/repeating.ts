@@ -44,7 +44,9 @@ export async function repeatRuns(
     ...progress.listener,
     onNote: (text) => note(translated(text)),
     onResult: (report) => {
-      progress.line(say.ended(seeds.indexOf(report.plan.seed) + 1, seeds.length, report.plan.seed, summaryOf(report)))
+      progress.line(
+        say.ended(seeds.indexOf(report.plan.seed) + 1, seeds.length, report.plan.seed, translated(summaryOf(report))),
+      )
     },
   })
   using _ = onInterrupt((reason) => {

@@ -4,7 +4,7 @@
  */
 import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
-import { sentenceOf } from '@shared/result/events'
+import { lineOf } from '@shared/result/events'
 import { recoveryOf, recoveryText } from '@shared/result/outcome'
 import type { EventDetails, Phase } from '@shared/run/event'
 import type { FaultResult, Report } from '@shared/run/report'
@@ -119,7 +119,7 @@ function recoveryLine(fault: FaultResult, report: Report): string | null {
   }
 }
 
-const logged = (event: EventDetails): string | null => sentenceOf(event)?.text ?? null
+const logged = (event: EventDetails): string | null => lineOf(event)?.text ?? null
 
 /** Whether the event is something that nobody planned, or that makes the result doubtful. */
 function isTrouble(event: EventDetails): boolean {

@@ -3,6 +3,7 @@
  * `@shared/result/formats`.
  */
 import { FaultlineError, messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Document } from '@shared/result/document'
 import type { DocumentFormat, RepeatFormat, ReportFormat } from '@shared/result/formats'
 import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
@@ -61,8 +62,8 @@ async function printed(html: string, print: Printer): Promise<Uint8Array> {
     if (error instanceof FaultlineError) throw error
     throw new FaultlineError(
       'missing',
-      `The PDF could not be printed: ${messageOf(error)}`,
-      'Save the report as HTML, and print it in a browser.',
+      message.results.files.pdfFailed(messageOf(error)),
+      message.results.files.printInBrowser,
     )
   }
 }

@@ -43,7 +43,10 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
         { name: words.summary.title, value: headlineOf(report) },
         ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(textOf(value, quantity)) })),
         { name: words.times.failed, value: failuresText(responseFiguresOf(report)) ?? NONE },
-        ...missedObjectives(report).map((value) => ({ name: words.objectives.columns.objective, value })),
+        ...missedObjectives(report).map((value) => ({
+          name: words.objectives.columns.objective,
+          value: String(value),
+        })),
         { name: words.reproduce.run, value: report.run },
         { name: words.reproduce.seed, value: String(report.plan.seed) },
       ],

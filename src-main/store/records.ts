@@ -1,4 +1,5 @@
 /** The records of a run, as the store keeps them. Event times are in ns since the run's origin. */
+import type { Text } from '@shared/languages/text'
 import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
 import type { OperationRecord, OperationsByKey } from '@shared/run/operation'
 import type { Host, RunEnd } from '@shared/run/report'
@@ -24,9 +25,9 @@ export interface RunHeader {
 
 export interface RunClosing {
   end: RunEnd
-  stoppedBy: string | null
+  stoppedBy: Text | null
   /** reasons why the engine considers the run invalid, such as a concurrent run */
-  invalid: string[]
+  invalid: Text[]
   /** requests that the load generator never sent */
   notSent: number
   /** load start in ns since the origin; null when load never began */

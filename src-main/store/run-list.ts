@@ -2,7 +2,7 @@
 import type { ReportModel, RunEnd, RunFigures, RunLabels, RunSummary } from '@shared/run/report'
 import { figuresOf } from '@shared/result/runs'
 import type Database from 'better-sqlite3'
-import { fromJson, toJson } from './json'
+import { fromColumn, fromJson, toJson } from './json'
 import type { RunHeader } from './records'
 
 /** Returns whether the engine that owns a run is still running. */
@@ -11,10 +11,11 @@ export type IsLive = (owner: Pick<RunHeader, 'run' | 'lab'>) => boolean
 /** Lists and figures are stored as JSON. Columns with other names than in the summary are not part of it. */
 interface ListRow
   extends
-    Pick<RunSummary, 'run' | 'title' | 'stopped_by' | 'verdict' | 'sha256' | 'seed' | 'note' | 'duration_ms'>,
+    Pick<RunSummary, 'run' | 'title' | 'verdict' | 'sha256' | 'seed' | 'note' | 'duration_ms'>,
     Pick<RunFigures, 'availability' | 'p99_ms' | 'recovery_ms'> {
   lab: string
   started_wall_ms: number
+  stopped_by: string | null
   end: RunEnd | null
   valid: number | null
   tags: string
@@ -47,6 +48,7 @@ function summaryOf(
     lab: _,
     started_wall_ms,
     end,
+    stopped_by,
     valid,
     tags,
     reasons,
@@ -66,6 +68,7 @@ function summaryOf(
     ...same,
     started: new Date(started_wall_ms).toISOString(),
     end: end ?? (isLive ? 'RUNNING' : 'ERRORED'),
+    stopped_by: stopped_by && fromColumn(stopped_by),
     valid: valid === null ? null : valid === 1,
     invalid: fromJson(reasons),
     tags: JSON.parse(tags) as string[],

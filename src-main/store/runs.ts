@@ -1,12 +1,12 @@
 /** The columns of a run that hold its header and its end. */
 import type { Host } from '@shared/run/report'
-import { fromJson, toJson } from './json'
+import { fromColumn, fromJson, toColumn, toJson } from './json'
 import type { RunClosing, RunHeader } from './records'
 
 /** `host` is JSON, as `invalid` below. */
 export type HeaderRow = Omit<RunHeader, 'host'> & { host: string }
 
-type ClosingRow = { [K in keyof RunClosing]: (K extends 'invalid' ? string : RunClosing[K]) | null }
+type ClosingRow = { [K in keyof RunClosing]: (K extends 'invalid' | 'stoppedBy' ? string : RunClosing[K]) | null }
 
 const HEADER =
   'run, title, plan_text AS planText, plan_sha256 AS planSha256, seed, started_wall_ms AS startedWallMs, host, version, lab'
@@ -30,9 +30,10 @@ export const headerRowOf = (header: RunHeader): HeaderRow => ({
 
 export const headerOf = (row: HeaderRow): RunHeader => ({ ...row, host: JSON.parse(row.host) as Host })
 
-export function closingRowOf({ loadStartNs, endedNs, invalid, ...closing }: RunClosing): ClosingRow {
+export function closingRowOf({ loadStartNs, endedNs, invalid, stoppedBy, ...closing }: RunClosing): ClosingRow {
   return {
     ...closing,
+    stoppedBy: stoppedBy && toColumn(stoppedBy),
     invalid: toJson(invalid),
     loadStartNs: loadStartNs === null ? null : Math.round(loadStartNs),
     endedNs: Math.round(endedNs),
@@ -40,10 +41,17 @@ export function closingRowOf({ loadStartNs, endedNs, invalid, ...closing }: RunC
 }
 
 /** Returns null for a run that was never closed. */
-export function closingOf({ end, invalid, notSent, endedNs, ...row }: ClosingRow): RunClosing | null {
+export function closingOf({ end, stoppedBy, invalid, notSent, endedNs, ...row }: ClosingRow): RunClosing | null {
   return end === null
     ? null
-    : { ...row, end, invalid: fromJson(invalid ?? '[]'), notSent: notSent ?? 0, endedNs: endedNs ?? 0 }
+    : {
+        ...row,
+        end,
+        stoppedBy: stoppedBy && fromColumn(stoppedBy),
+        invalid: fromJson(invalid ?? '[]'),
+        notSent: notSent ?? 0,
+        endedNs: endedNs ?? 0,
+      }
 }
 
 /** without letters and digits that look alike */

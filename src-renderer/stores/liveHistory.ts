@@ -1,5 +1,6 @@
 /** The recent past of a live run: request bins, leadership, preflight steps and events. */
 import type { LiveFrame } from '@shared/api/live'
+import { shownLine } from '@shared/result/events'
 import type { Span } from '@shared/run/report'
 
 export const WINDOW_MS = 60_000
@@ -21,7 +22,7 @@ export interface Step {
   tookMs: number | null
 }
 
-export type LogLine = LiveFrame['log'][number] & { key: number }
+export type LogLine = { atMs: number; source: string; text: string; key: number }
 
 /** Not reactive: the live store tells its readers when it has changed. */
 export class LiveHistory {
@@ -64,7 +65,7 @@ export class LiveHistory {
 
   #addLog(added: LiveFrame['log']): void {
     const log = [...this.log]
-    for (const line of added) {
+    for (const line of added.map((one) => ({ ...one, ...shownLine(one) }))) {
       if (!log.slice(-REPEAT_AFTER_LINES).some(({ text }) => text === line.text))
         log.push({ ...line, key: this.#logKey++ })
     }

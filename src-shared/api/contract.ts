@@ -143,7 +143,7 @@ const comparisonSummary = z.object({
   /** planned for each configuration */
   trials: z.number(),
   /** the answer; null = not measured to the end */
-  sentence: z.string().nullable(),
+  sentence: textSchema.nullable(),
 })
 
 export type ComparisonSummary = z.infer<typeof comparisonSummary>

@@ -14,7 +14,7 @@ export const drillBrief = z.object({
   nodes: z.number(),
   requestsPerS: z.number(),
   /** a good request, as text; null = any successful one */
-  objective: z.string().nullable(),
+  objective: textSchema.nullable(),
   /** the longest that it can take */
   durationMs: z.number(),
 })
@@ -55,7 +55,7 @@ export const drillChannels = {
   'drill:move': {
     by: 'engine',
     request: drillMove,
-    response: z.object({ text: z.string().nullable(), command: z.string().nullable() }),
+    response: z.object({ text: textSchema.nullable(), command: z.string().nullable() }),
   },
   /** saves a drill as a sealed file, for somebody else to play; null = the dialog was canceled */
   'drill:seal': {
@@ -87,7 +87,7 @@ export const liveDrill = z.object({
   brief: drillBrief,
   messages: z.array(z.object({ atMs: z.number(), from: z.string(), text: z.string() })),
   declaredMs: z.number().nullable(),
-  hints: z.array(z.string()),
+  hints: z.array(textSchema),
   hintsLeft: z.number(),
   actions: z.array(
     z.object({
@@ -98,7 +98,7 @@ export const liveDrill = z.object({
       /** on: it lasts and can be ended */
       state: z.enum(['running', 'on', 'done', 'failed']),
       /** why it failed; '' = it didn't */
-      reason: z.string(),
+      reason: textSchema,
     }),
   ),
   /** the trainee now says what it was, then finishes; null = the drill goes on */

@@ -3,6 +3,7 @@
  * not on the request rate. The renderer rejects frames of another version.
  */
 import { z } from 'zod'
+import { textSchema } from '../languages/schema'
 import { faultFamilies } from '../plan/faults/fault'
 import { faultSize } from '../run/event'
 import { liveDrill } from './drills'
@@ -160,7 +161,7 @@ export const liveFrame = z.object({
     }),
   ),
   /** new log lines since the last frame, at most 20 */
-  log: z.array(z.object({ atMs: z.number(), source: z.string(), text: z.string() })),
+  log: z.array(z.object({ atMs: z.number(), source: textSchema, text: textSchema })),
   /**
    * null = not a drill. In a drill, the frame shows only what an operator can see: no faults, phases or changed links
    */
@@ -175,7 +176,7 @@ export const liveFrame = z.object({
       planned: z.number(),
       leftMs: z.number(),
       /** what a person should know, such as that a stopped repeat continues; may be empty */
-      note: z.string(),
+      note: textSchema,
       /** true in the last frame of the repeat, which follows the last one of its last run */
       isOver: z.boolean(),
     })
@@ -184,11 +185,11 @@ export const liveFrame = z.object({
   ended: z
     .object({
       end: z.enum(['COMPLETED', 'CANCELED', 'ERRORED']),
-      stopped_by: z.string().nullable(),
+      stopped_by: textSchema.nullable(),
       verdict: z.enum(['HELD', 'NOT_HELD', 'INCONCLUSIVE']),
       valid: z.boolean(),
       /** reason for the verdict, or why the run is not valid */
-      reason: z.string(),
+      reason: textSchema,
       cleanup: z.object({ done: z.number(), of: z.number() }),
     })
     .nullable(),

@@ -3,14 +3,15 @@
  * else.
  */
 import { filmWords, words } from '../languages'
+import { translated } from '../languages/translated'
 import { faultKinds } from '../plan/faults'
 import { failedShareOf } from '../run/response'
 import type { FaultFamily } from '../plan/faults/fault'
-import type { FaultRecord, NodeState, ReportModel, Timeline } from '../run/report'
+import type { FaultRecord, NodeState, ReportModel, Span, Timeline } from '../run/report'
 
 export interface FilmFault {
   id: string
-  /** kind, delay and targets: `crash · n2`, `latency 80ms · n4` */
+  /** kind, delay and targets: `crash on n2`, `latency 80ms on n4` */
   text: string
   family: FaultFamily
   fromMs: number
@@ -24,7 +25,8 @@ export interface FilmFault {
   delayMs: number
 }
 
-export interface Film extends Pick<Timeline, 'fromMs' | 'toMs' | 'nodes' | 'leadership'> {
+export interface Film extends Pick<Timeline, 'fromMs' | 'toMs' | 'leadership'> {
+  nodes: { id: string; spans: (Span<NodeState> & { label?: string })[] }[]
   faults: FilmFault[]
   bins: Pick<Timeline['bins'], 'widthMs' | 'availability' | 'max' | 'failedP50'> & {
     /** ratio of the requests in the window of each bin that failed */
@@ -44,7 +46,11 @@ export function filmOf(
   const { fromMs, toMs, nodes, leadership, bins } = timeline
   const ids = nodes.map(({ id }) => id)
   return {
-    ...{ fromMs, toMs, nodes, leadership },
+    ...{ fromMs, toMs, leadership },
+    nodes: nodes.map(({ id, spans }) => ({
+      id,
+      spans: spans.map(({ label, ...span }) => (label === undefined ? span : { ...span, label: translated(label) })),
+    })),
     bins: {
       widthMs: bins.widthMs,
       availability: bins.availability,
@@ -86,7 +92,7 @@ function acting(
   const nodes = all.length > 0 ? reached : targets.filter((target) => ids.includes(target))
   return {
     id,
-    text: [delay === undefined ? fault : `${fault} ${delay}`, targets.join(', ')].filter(Boolean).join(' · '),
+    text: words.timeline.faultOn(delay === undefined ? fault : `${fault} ${delay}`, targets),
     family,
     fromMs,
     toMs,

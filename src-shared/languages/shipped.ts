@@ -1,8 +1,10 @@
 /** Translates the titles, hypotheses, briefs, hints and debriefs that ship. People's own texts stay as they are. */
 import { texts } from '.'
-import { isMessage } from './text'
+import { isMessage, type Text } from './text'
+import { translated } from './translated'
 
-export function shipped(text: string): string {
+export function shipped(text: Text): string {
+  if (typeof text !== 'string') return translated(text)
   if (Object.hasOwn(texts.shipped, text)) return texts.shipped[text]!
   const service = /^Drill: (.+)$/.exec(text)?.[1]
   return service === undefined ? text : texts.debriefs.named(shipped(service))

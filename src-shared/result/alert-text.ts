@@ -2,9 +2,11 @@
  * Says in words what an alert reports. Pager, log, timeline and reports use the same ones; records and JSON have the
  * name of its rule.
  */
-import { words } from '../languages'
+import { message } from '../languages/message'
+import type { Message, Text } from '../languages/text'
+import { translated } from '../languages/translated'
 import { ruleNamed } from '../plan/alert-rules'
-import { duration, PERCENT } from './numbers'
+import { NONE } from './numbers'
 
 interface Alert {
   /** its name, such as `14.4x over 5s` */
@@ -14,19 +16,25 @@ interface Alert {
 }
 
 /** "more than 14.4 % of the requests in 5 s failed or took too long" */
-export function alertText({ rule, objective }: Alert): string {
-  const named = ruleNamed(rule)
-  if (named === null) return rule
-  const window = duration(named.longMs)
-  if (objective === undefined) return words.alerts.burns(named.burn, window)
-  const bad = named.burn * (1 - objective)
-  return bad === 0
-    ? words.alerts.firesAtOnce
-    : words.alerts.fires(`${Number((bad * 100).toPrecision(3))}${PERCENT}`, window)
-}
+export const alertText = (alert: Alert): string => translated(conditionOf(alert))
 
 /** The same after the name of the SLO. */
-export const alertOf = (alert: Alert & { slo: string }): string => words.labelled(alert.slo, alertText(alert))
+export const alertOf = (alert: Alert & { slo: string }): string => translated(alertMessage(alert))
+
+export const alertMessage = (alert: Alert & { slo: string }): Message =>
+  message.grammar.labelled(alert.slo, conditionOf(alert))
 
 /** The window tells two alerts for the same SLO apart. */
-export const windowOf = ({ rule }: Alert): string => duration(ruleNamed(rule)?.longMs)
+export function windowOf({ rule }: Alert): Text {
+  const named = ruleNamed(rule)
+  return named === null ? NONE : message.numbers.duration(named.longMs)
+}
+
+function conditionOf({ rule, objective }: Alert): Text {
+  const say = message.results.alerts
+  const named = ruleNamed(rule)
+  if (named === null) return rule
+  if (objective === undefined) return say.burns(named.burn, named.longMs)
+  const bad = named.burn * (1 - objective)
+  return bad === 0 ? say.firesAtOnce : say.fires(Number((bad * 100).toPrecision(3)), named.longMs)
+}

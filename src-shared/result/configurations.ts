@@ -1,5 +1,9 @@
 /** Describes the comparison of configurations: the answer in a sentence, and the whole result as a document. */
 import { configurationWords as say, words } from '../languages'
+import { message } from '../languages/message'
+import { shipped } from '../languages/shipped'
+import type { Message } from '../languages/text'
+import { translated } from '../languages/translated'
 import { ROUND_TRIPS_MIN } from '../plan/round-trips'
 import type { Comparison, ConfigurationResult, PairResult, Trial } from '../run/comparison'
 import { fewestValues } from '../stats/ranks'
@@ -40,11 +44,15 @@ const NEEDLESS_MAX = 3
 /** etcd's recommendation for the p99 of an fsync */
 const HEALTHY_FSYNC_MS = 10
 
+/** The answer is stored, so it is a message. */
+const tell = message.configurations
+const time = message.numbers.duration
+
 export interface Recommendation {
   /** null = another one may be better, or none is suitable */
   name: string | null
   provisional: boolean
-  sentence: string
+  sentence: Message
 }
 
 /**
@@ -59,12 +67,12 @@ export function answerOf(
 ): Recommendation {
   const all = configurations.filter(({ trials }) => trials > 0)
   const measured = all.filter(({ same_as: same }) => same == null || !all.some(({ name }) => name === same))
-  const equal = all.filter((one) => !measured.includes(one)).map(({ name, same_as: same }) => say.same(name, same!))
+  const equal = all.filter((one) => !measured.includes(one)).map(({ name, same_as: same }) => tell.same(name, same!))
   if (measured.length < 2)
     return {
       name: null,
       provisional: false,
-      sentence: equal.length > 0 ? [...equal, say.sameOnly].join(' ') : say.tooFew,
+      sentence: equal.length > 0 ? message.grammar.sentences([...equal, tell.sameOnly]) : tell.tooFew,
     }
   const tooShort = measured.filter((one) => one.election_timeout_ms && one.election_timeout_ms[0] < leastTimeoutMs(one))
   const nervous = measured.filter(
@@ -75,20 +83,20 @@ export function answerOf(
     ...(tooShort.length === 0
       ? []
       : [
-          say.tooShort(
+          tell.tooShort(
             tooShort.map(({ name }) => name),
-            [...new Set(tooShort.map((one) => duration(leastTimeoutMs(one))))],
+            [...new Set(tooShort.map(leastTimeoutMs))].map((ms) => time(ms)),
           ),
         ]),
     ...(nervous.length === 0
       ? []
       : [
-          say.nervous(
+          tell.nervous(
             nervous.map(({ name }) => name),
             nervous.map((one) => one.needless_elections_per_min!),
           ),
         ]),
-    ...(lost.length === 0 ? [] : [say.lost(lost.map(({ name }) => name))]),
+    ...(lost.length === 0 ? [] : [tell.lost(lost.map(({ name }) => name))]),
   ]
   const safe = measured.filter((one) => ![...tooShort, ...nervous, ...lost].includes(one))
   const { best, sentences } = fastestOf(safe.length > 0 ? safe : measured, pairs, differenceMs)
@@ -96,21 +104,21 @@ export function answerOf(
   const missing =
     uncounted.length === 0
       ? []
-      : [say.uncounted(uncounted.length < measured.length ? uncounted.map(({ name }) => name) : [])]
-  const only = safe.length === 1 && missing.length === 0 ? [say.onlySafe(safe[0]!.name)] : []
+      : [tell.uncounted(uncounted.length < measured.length ? uncounted.map(({ name }) => name) : [])]
+  const only = safe.length === 1 && missing.length === 0 ? [tell.onlySafe(safe[0]!.name)] : []
   const isRecommended = safe.length > 0 && missing.length === 0
-  const untested = isRecommended && best !== null && isDescribed(measured) ? [say.longStalls] : []
+  const untested = isRecommended && best !== null && isDescribed(measured) ? [tell.longStalls] : []
   return {
     name: isRecommended ? best : null,
     provisional: missing.length > 0,
-    sentence: [
-      ...(safe.length > 0 ? only : [say.noneSafe]),
+    sentence: message.grammar.sentences([
+      ...(safe.length > 0 ? only : [tell.noneSafe]),
       ...sentences,
       ...doubts,
       ...equal,
       ...missing,
       ...untested,
-    ].join(' '),
+    ]),
   }
 }
 
@@ -125,7 +133,7 @@ function fastestOf(
   compared: readonly ConfigurationResult[],
   pairs: readonly PairResult[],
   differenceMs: number,
-): { best: string | null; sentences: string[] } {
+): { best: string | null; sentences: Message[] } {
   const [fastest, ...others] = compared.toSorted(
     (a, b) => (a.first_commit_ms.median ?? Infinity) - (b.first_commit_ms.median ?? Infinity),
   )
@@ -143,20 +151,19 @@ function fastestOf(
     return {
       best: null,
       sentences: [
-        say.few(
+        tell.few(
           trials,
           fewest,
-          [fastest!, ...others].map(
-            (one) =>
-              `${one.first_commit_ms.median === null ? 'unknown' : duration(one.first_commit_ms.median)} (${one.name})`,
-          ),
+          [fastest!, ...others].map((one) => tell.median(one.first_commit_ms.median, one.name)),
         ),
       ],
     }
   if (unclear.length > 0)
     return {
       best: null,
-      sentences: [say.unclear([name, ...unclear.map(({ b }) => b)], missingTrials(unclear, compared), atMost(unclear))],
+      sentences: [
+        tell.unclear([name, ...unclear.map(({ b }) => b)], missingTrials(unclear, compared), atMost(unclear)),
+      ],
     }
   const calm = (one: ConfigurationResult): number => one.needless_elections_per_min ?? 0
   const best = [fastest!, ...others.filter((other) => equivalent.some(({ b }) => b === other.name))].reduce((a, b) =>
@@ -166,15 +173,15 @@ function fastestOf(
     ...slower
       .slice(0, 1)
       .map(({ a, b, difference_ms, low, high }) =>
-        say.faster(
+        tell.faster(
           a,
           b,
-          difference_ms === null ? null : duration(-difference_ms),
-          low === null || high === null ? null : [duration(-high), duration(-low)],
+          difference_ms === null ? null : time(-difference_ms),
+          low === null || high === null ? null : [time(-high), time(-low)],
         ),
       ),
-    ...(slower.length > 1 ? [say.fasterToo(slower.slice(1).map(({ b }) => b))] : []),
-    ...(equivalent.length > 0 ? [say.equivalent([name, ...equivalent.map(({ b }) => b)], duration(differenceMs))] : []),
+    ...(slower.length > 1 ? [tell.fasterToo(slower.slice(1).map(({ b }) => b))] : []),
+    ...(equivalent.length > 0 ? [tell.equivalent([name, ...equivalent.map(({ b }) => b)], time(differenceMs))] : []),
   ]
   return { best: best.name, sentences }
 }
@@ -190,9 +197,9 @@ function missingTrials(unclear: readonly PairResult[], compared: readonly Config
 }
 
 /** Returns the largest difference that the trials so far allow; null if they don't limit it. */
-function atMost(unclear: readonly PairResult[]): string | null {
+function atMost(unclear: readonly PairResult[]): Message | null {
   const ends = unclear.flatMap(({ low, high }) => [low, high])
-  return ends.includes(null) ? null : duration(Math.max(...ends.map((ms) => Math.abs(ms!))))
+  return ends.includes(null) ? null : time(Math.max(...ends.map((ms) => Math.abs(ms!))))
 }
 
 /** Turns a pair around if necessary, so that `name` comes first. */
@@ -220,11 +227,11 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
     curves.length === 0 ? null : drawn(plot(curves))
   const isOfFile = isDescribed(comparison.configurations)
   return {
-    title,
+    title: shipped(title),
     facts: [
       { kind: 'time', iso: started },
-      ['comparison ', code(comparison.comparison)],
-      ['seed ', code(String(seed))],
+      [`${words.facts.comparison} `, code(comparison.comparison)],
+      [`${words.facts.seed} `, code(String(seed))],
       system,
     ],
     parts: partsOf([
@@ -285,7 +292,7 @@ function verdict(comparison: Comparison): Block {
     sign,
     headline,
     tone,
-    sentence,
+    sentence: translated(sentence),
     end: words.clauses([
       say.end(
         configurations.reduce((sum, { trials }) => sum + trials, 0),
@@ -317,7 +324,9 @@ function conditionsOf({ configurations, recommendation, fsync_p99_ms: fsyncMs }:
 }
 
 const warnings = (comparison: Comparison): Block[] =>
-  [...comparison.invalid, ...comparison.warnings, ...(isOutdated(comparison) ? [say.outdated] : [])].map(warning)
+  [...comparison.invalid, ...comparison.warnings, ...(isOutdated(comparison) ? [say.outdated] : [])].map((text) =>
+    warning(translated(text)),
+  )
 
 function configurationTable({ configurations, limit_ms }: Comparison): Table {
   const time = (ms: number | null, { trials }: ConfigurationResult): Cell =>
@@ -382,8 +391,8 @@ export function settingsBlocks(comparison: Comparison, systems = Infinity): Bloc
     ...recommendation.settings
       .slice(0, systems)
       .flatMap(({ system, since, text, limits }): Block[] => [
-        { kind: 'code', title: since === undefined ? system : say.since(system, since), text },
-        note(limits),
+        { kind: 'code', title: since === undefined ? translated(system) : say.since(translated(system), since), text },
+        note(translated(limits)),
       ]),
   ]
 }

@@ -4,7 +4,7 @@
  */
 import { words } from '../languages'
 import { shipped } from '../languages/shipped'
-import type { ReportModel } from '../run/report'
+import { ranElsewhere, type ReportModel } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
 import { data, diagnosis } from './sections/causes'
@@ -36,7 +36,7 @@ export function describeRun(model: ReportModel): Document {
       { kind: 'time', iso: startedAt },
       [`${words.facts.run} `, code(report.run)],
       [`${words.facts.seed} `, code(String(report.plan.seed))],
-      ...(report.host.system === undefined ? [] : [report.host.system]),
+      ...(report.host.system === undefined ? [] : [ranElsewhere(report) ? words.facts.elsewhere : report.host.system]),
     ],
     parts: partsOf(
       parts.map(([id, question, sections]) => [id, question, sections.map((describe) => describe(model))]),

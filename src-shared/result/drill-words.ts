@@ -1,26 +1,27 @@
 /** Describes a drill's entries, and derives hints for drills without hints of their own. */
 import { drillWords, words } from '../languages'
+import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
+import type { Text } from '../languages/text'
+import { translated } from '../languages/translated'
 import { faultOf } from '../plan/faults'
 import { hiddenFaults } from '../plan/drill'
 import type { Plan } from '../plan/plan'
 import type { DrillEntry, Hypothesis } from '../run/drill'
 import { listed } from './grammar'
 
-const {
-  hints,
-  story: { entries },
-} = drillWords
+const { entries } = drillWords.story
+const { hints } = message.debriefs
 
 /**
  * Returns the hints of a drill, from vague to clear. Without hints of its own, they are derived from its first fault.
  */
-export function hintsFor(plan: Plan): string[] {
+export function hintsFor(plan: Plan): Text[] {
   if (plan.drill && plan.drill.hints.length > 0) return plan.drill.hints
   const first = hiddenFaults(plan)[0]
   if (!first) return [hints.calm]
   const { family, help } = faultOf(first.fault)
-  return [hints.where[family], hints.what(String(help)), hints.target(first.target.text)]
+  return [hints.where[family], hints.what(help), hints.target(first.target.text)]
 }
 
 const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W }>) => string | null } = {
@@ -31,7 +32,8 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
     hypothesis.causes.length === 0
       ? entries.nothingWrong
       : entries.hypothesis(hypothesisText(hypothesis), hypothesis.text),
-  action: ({ action, node, refused }) => entries.action(drillWords.actions[action], node, refused),
+  action: ({ action, node, refused }) =>
+    entries.action(drillWords.actions[action], node, refused && translated(refused)),
   'action-ended': () => entries.actionEnded,
   look: ({ at, node }) => entries.look(drillWords.looks[at], node),
   hint: ({ text }) => entries.hint(shipped(text)),

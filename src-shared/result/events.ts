@@ -1,13 +1,17 @@
 /** Describes each event of a run in one sentence, for the live log, the terminal and the report's log. */
-import { eventWords as say, words } from '../languages'
+import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
-import { translated } from '../languages/translated'
+import type { Message, Text } from '../languages/text'
 import type { DrillEntry } from '../run/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../run/event'
 import type { Timeline } from '../run/report'
-import { alertOf, windowOf } from './alert-text'
-import { count, duration, rate, roughShare, share } from './numbers'
-import { sizeText } from './size'
+import { alertMessage, windowOf } from './alert-text'
+import { faultName } from './fault-name'
+import { count, rate } from './numbers'
+import { sizeMessage } from './size'
+
+const say = message.events
+const { duration, roughShare, share } = message.numbers
 
 type Of<K extends RunEventKind> = Extract<EventDetails, { kind: K }>
 
@@ -17,18 +21,29 @@ export interface LogLine {
   text: string
 }
 
+/** Returns the source and the sentence of an event in the language of this process; null = it is not logged. */
+export function lineOf(event: EventDetails): Omit<LogLine, 'atMs'> | null {
+  const sentence = sentenceOf(event)
+  return sentence && shownLine(sentence)
+}
+
+export const shownLine = ({ source, text }: NonNullable<Sentence>): Omit<LogLine, 'atMs'> => ({
+  source: shipped(source),
+  text: shipped(text),
+})
+
 /** Describes the events of a result. Those of earlier versions already are sentences. */
 export function logLines(log: Timeline['log']): LogLine[] {
   return log.flatMap((entry) => {
     const sentence = 'event' in entry ? sentenceOf(entry.event) : entry
-    return sentence === null ? [] : [{ atMs: entry.atMs, source: sentence.source, text: sentence.text }]
+    return sentence === null ? [] : [{ atMs: entry.atMs, ...shownLine(sentence) }]
   })
 }
 
-type Sentence = { source: string; text: string } | null
+type Sentence = { source: Text; text: Text } | null
 type NodeEvent = Extract<EventDetails, { node: string }>
 
-const lab = (text: string): Sentence => ({ source: say.sources.lab, text })
+const lab = (text: Text): Sentence => ({ source: say.sources.lab, text })
 
 /** null = the event is not logged */
 const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K>) => Sentence } = {
@@ -45,23 +60,23 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
         ? say.guard(event.when, guardValue(event))
         : say.guardByFailures(event.when, roughShare(event.failedShare)),
   }),
-  instrument: ({ what }) => lab(translated(what)),
-  leak: ({ what }) => lab(translated(what)),
+  instrument: ({ what }) => lab(what),
+  leak: ({ what }) => lab(what),
   cleanup: (event) => ({
     source: say.sources.cleanup,
-    text: say.withDetail(say.cleanup(translated(event.what), event.ok), detailOf(event)),
+    text: say.withDetail(say.cleanup(event.what, event.ok), event.detail || null),
   }),
-  note: ({ text }) => lab(translated(text)),
+  note: ({ text }) => lab(text),
   drill: ({ entry }) => drillSentence(entry),
 }
 
 /** What a node does; null = another event reports it. */
-const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => string | null } = {
+const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => Message | null } = {
   'node-started': ({ node, pid }) => say.started(node, pid),
   'node-ready': ({ node }) => say.ready(node),
   'node-exited': ({ node, code, signal, expected }) =>
     signal !== null ? say.killed(node, signal, expected) : say.exited(node, code, expected),
-  'last-words': ({ node, text }) => say.lastWords(node, translated(text)),
+  'last-words': ({ node, text }) => say.lastWords(node, text),
   role: roleSentence,
   campaign: ({ node, term, pre }) => say.campaign(node, term, pre),
   'quorum-lost': ({ node, term }) => say.quorumLost(node, term),
@@ -76,7 +91,7 @@ const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => string | null
   snapshot: ({ node, what, index }) => say.snapshot[what](node, index),
 }
 
-/** Returns the event's source and a sentence; null for events that are not logged. */
+/** Returns the event's source and a sentence, to send or to store; null for events that are not logged. */
 export function sentenceOf(event: EventDetails): Sentence {
   // TypeScript doesn't see that the function for a kind gets an event of that kind.
   if (!('node' in event)) return sentences[event.kind](event as never)
@@ -86,17 +101,18 @@ export function sentenceOf(event: EventDetails): Sentence {
 
 /** The entries that the trainee causes are listed in the debrief. */
 function drillSentence(entry: DrillEntry): Sentence {
-  return entry.what === 'message' ? { source: shipped(entry.from), text: shipped(entry.text) } : null
+  return entry.what === 'message' ? { source: entry.from, text: entry.text } : null
 }
 
-function alertSentence(alert: Of<'alert'>): string {
-  const severity = words.timeline.severity[alert.severity]
+function alertSentence(alert: Of<'alert'>): Message {
+  const { alerts, timeline } = message.results
+  const severity = timeline.severity[alert.severity]
   return alert.state === 'fired'
-    ? words.alerts.fired(severity, alertOf(alert))
-    : words.alerts.resolved(severity, alert.slo, windowOf(alert))
+    ? alerts.fired(severity, alertMessage(alert))
+    : alerts.resolved(severity, alert.slo, windowOf(alert))
 }
 
-function guardValue({ observed, unit = 'ratio' }: Of<'guard'>): string {
+function guardValue({ observed, unit = 'ratio' }: Of<'guard'>): Text {
   switch (unit) {
     case 'ratio':
       return share(observed)
@@ -109,7 +125,7 @@ function guardValue({ observed, unit = 'ratio' }: Of<'guard'>): string {
   }
 }
 
-function roleSentence({ node, role, term, leader, poll }: Of<'role'>): string | null {
+function roleSentence({ node, role, term, leader, poll }: Of<'role'>): Message | null {
   if (poll) return poll.isChange ? say.reports(node, role) : null
   switch (role) {
     case 'leader':
@@ -124,29 +140,28 @@ function roleSentence({ node, role, term, leader, poll }: Of<'role'>): string | 
   }
 }
 
-function faultSentence(event: Of<'fault'>): string {
+function faultSentence(event: Of<'fault'>): Message {
   const { id, fault, stage, targets, size } = event
-  const what = `${fault} ${id}`
+  const name = faultName(id, fault)
   const sentence =
     stage === 'measured'
-      ? say.measured(what, size ? say.size(translated(size.what), sizeText(size), size.n) : say.notMeasured)
-      : say.fault[stage](what, targets)
-  return say.withDetail(sentence, detailOf(event))
+      ? say.measured(name, size ? say.size(size.what, sizeMessage(size), size.n) : say.notMeasured)
+      : say.fault[stage](name, targets)
+  return say.withDetail(sentence, event.detail || null)
 }
 
-function detailOf({ detail }: { detail?: string }): string | null {
-  return detail === undefined || detail === '' ? null : translated(detail.replace(/\.$/, ''))
-}
-
-const ms = (value: number): string => duration(Math.round(value))
+const ms = (value: number): Message => duration(Math.round(value))
 
 /** All values are medians. */
-function calibrationSentence({ hops, fsync_ms, timer_lag_ms, missing }: Calibration): string {
+function calibrationSentence({ hops, fsync_ms, timer_lag_ms, missing }: Calibration): Message {
   const { hop, fsync, timer, measured, notMeasured, missing: others } = say.calibration
   const costs = [
     ...hops.map(({ path, added_ms }) => hop(duration(added_ms), path)),
     ...(fsync_ms ? [fsync(duration(fsync_ms.p50))] : []),
     ...(timer_lag_ms ? [timer(duration(timer_lag_ms.p50))] : []),
   ]
-  return (costs.length > 0 ? measured(costs) : notMeasured) + (missing.length > 0 ? others(missing) : '')
+  return message.grammar.sentences([
+    costs.length > 0 ? measured(costs) : notMeasured,
+    ...(missing.length > 0 ? [others(missing)] : []),
+  ])
 }

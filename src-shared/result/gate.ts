@@ -1,6 +1,9 @@
 /** Describes the result of a gate as a document: one line for each plan, with the reasons, then all values. */
 import { configurationWords, gateWords as say, repeatWords, words } from '../languages'
+import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
+import type { Message } from '../languages/text'
+import { translated } from '../languages/translated'
 import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
 import type { FailedPercentile } from '../run/repeat'
@@ -13,19 +16,19 @@ import { failedPercentileText } from './times'
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
 export const gateSigns: Record<GateAnswer, string> = { passed: '✓', failed: '✕', open: '?' }
 
-export function gateSummary(plans: readonly GatedPlan[]): string {
-  const outcome = say.summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length)
-  const unknown = plans.filter(({ not_compared }) => not_compared !== null).map(({ title }) => shipped(title))
+export function gateSummary(plans: readonly GatedPlan[]): Message {
+  const { summary, notCompared } = message.gates
+  const unknown = plans.filter(({ not_compared }) => not_compared !== null).map(({ title }) => title)
   const added = plans.flatMap(({ expectations }) => expectations.filter(({ not_compared }) => not_compared)).length
-  return together([
-    outcome,
-    ...(unknown.length === 0 ? [] : [say.notCompared.plans(unknown.length === plans.length ? null : unknown)]),
-    ...(added === 0 ? [] : [say.notCompared.expectations(added)]),
+  return message.grammar.sentences([
+    summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length),
+    ...(unknown.length === 0 ? [] : [notCompared.plans(unknown.length === plans.length ? null : unknown)]),
+    ...(added === 0 ? [] : [notCompared.expectations(added)]),
   ])
 }
 
 const titlesOf = (plans: readonly GatedPlan[], wanted: GateAnswer): string[] =>
-  plans.filter(({ answer }) => answer === wanted).map(({ title }) => shipped(title))
+  plans.filter(({ answer }) => answer === wanted).map(({ title }) => title)
 
 /** A sentence about a plan. */
 export interface Remark {
@@ -55,8 +58,8 @@ function generalReason({ runs, end, held, usable, planned, guard, problem, expec
   if (expectations.length === 0 && runs !== 'failed') return say.noExpectations
   if (guard !== null && runs !== 'passed') return say.guard(guard.runs, planned, guard.when)
   if (expectations.some(({ limit }) => limit === 'failed')) return null
-  if (!isMost(usable, planned)) return say.tooFew(usable, planned, problem)
-  if (end !== 'COMPLETED') return say.stopped(problem)
+  if (!isMost(usable, planned)) return say.tooFew(usable, planned, problem && translated(problem))
+  if (end !== 'COMPLETED') return say.stopped(problem && translated(problem))
   const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs)
   return isExplained ? null : say.fewHeld(held, planned)
 }
@@ -114,10 +117,8 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
   const results = plans.map((plan): Cell[] => [
     colored(plan.answer),
     shipped(plan.title),
-    repeatWords.heldIn(plan.held, plan.of),
-    reasonsOf(plan)
-      .map(({ text }) => text)
-      .join(' ') || (plan.held === plan.of ? say.allMet : say.mostHeld),
+    repeatWords.metIn(plan.held, plan.not_held, plan.of),
+    together(reasonsOf(plan).map(({ text }) => text)) || (plan.held === plan.of ? say.allMet : say.mostHeld),
   ])
   const omissions = plans.flatMap((plan) =>
     omissionsOf(plan).map(({ text }) => warning(words.labelled(shipped(plan.title), text))),
@@ -127,7 +128,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
       shipped(title),
       nameOf(one),
       one.expected,
-      repeatWords.heldIn(one.held, one.of),
+      repeatWords.metIn(one.held, one.missed, one.of),
       one.median === null ? String(one.worst ?? '–') : valueText(one, one.median, one.failures),
       baselineText(one),
       rangeText(one),
@@ -148,7 +149,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
               tone: gateTones[answer],
               sign: gateSigns[answer],
               headline: say.headline[answer],
-              sentence: summary,
+              sentence: translated(summary),
               end: say.end(plans.length, runs, duration(1_000 * seconds)),
             },
             table('plans', [columns.answer, columns.plan, columns.held, columns.why], results),

@@ -3,7 +3,9 @@
  * same ones.
  */
 import { words } from '../languages'
+import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
+import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import { faultKinds } from '../plan/faults'
 import { type Metric, metrics } from '../plan/metrics'
@@ -11,11 +13,13 @@ import { PLAYGROUND_TITLE } from '../plan/playground'
 import { hasViolation } from '../run/evidence'
 import type { ExpectationResult, FaultResult, Report, RunEnd, RunSummary, Verdict } from '../run/report'
 import type { Figure, Tone } from './document'
-import { together } from './grammar'
-import { count, duration, factor, PERCENT, rate, share } from './numbers'
+import { faultName } from './fault-name'
+import { count, duration, factor, rate } from './numbers'
 import { observedTime, responseFigure } from './times'
 
 const say = words.outcome
+/** The reasons for a verdict are stored, so they are messages. */
+const tell = message.results.outcome
 
 export type Headline = 'INVALID' | 'HELD' | 'NOT HELD' | 'INCONCLUSIVE' | 'CANCELED' | 'PLAYGROUND'
 
@@ -41,7 +45,7 @@ export interface Judged {
   verdict: Verdict
   valid: boolean | null
   end?: RunEnd | 'RUNNING'
-  stopped_by?: string | null
+  stopped_by?: Text | null
   /** of the plan; a report has it in `plan` */
   title?: string
   plan?: { title: string }
@@ -63,124 +67,113 @@ export const isPlayground = (title: string | undefined): boolean =>
   title === PLAYGROUND_TITLE || title === shipped(PLAYGROUND_TITLE)
 
 /** Returns the `summary` in `report.json`, which is also the first line on the terminal. */
-export const summaryOf = (report: Report): string => say.summary(words.headlines[headlineOf(report)], reasonOf(report))
+export const summaryOf = (report: Report): Message =>
+  tell.summary(message.results.headlines[headlineOf(report)], reasonOf(report))
 
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
-export function reasonOf(report: Report): string {
-  if (report.valid) return together([decisionOf(report), ...missedObjectives(report)])
-  const violations = report.expectations
-    .filter((one) => hasViolation([one]))
-    .map((one) => say.missedOne(nameOf(one), observedText(one, report), one.expected))
-  return together([invalidText(report), ...(violations.length > 0 ? [say.despiteDisturbance(violations)] : [])])
+export function reasonOf(report: Report): Message {
+  if (report.valid) return message.grammar.sentences([decisionOf(report), ...missedObjectives(report)])
+  const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
+  return message.grammar.sentences([
+    tell.asSentences(report.invalid),
+    ...(violations.length > 0 ? [tell.despiteDisturbance(violations)] : []),
+  ])
 }
 
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */
-export function missedObjectives({ slos = [], expectations }: Report): string[] {
+export function missedObjectives({ slos = [], expectations }: Report): Message[] {
   const missed = slos.filter(({ name, met }) => met === false && !expectations.some(({ slo }) => slo === name))
   return missed.map(({ name, achieved, objective, budget_used: used }) =>
-    say.missedObjective(
-      name,
-      share(achieved),
-      share(objective),
-      used === null ? null : `${count(Math.round(used * 100))}${PERCENT}`,
-    ),
+    tell.missedObjective(name, achieved!, objective, used === null ? null : Math.round(used * 100)),
   )
 }
 
-function decisionOf(report: Report): string {
-  const { verdict, expectations, faults, end } = report
+function decisionOf(report: Report): Message {
+  const { verdict, expectations, faults, end, stopped_by } = report
   const met = expectations.filter(({ held }) => held === true).length
   const all = expectations.length
   switch (verdict) {
     case 'HELD':
-      return say.allMet(all)
+      return tell.allMet(all)
     case 'NOT_HELD': {
       const missed = expectations.filter(({ held }) => held === false)
-      return say.missed(
+      return tell.missed(
         all,
         missed.map((one) => missedText(one, report)),
       )
     }
     case 'INCONCLUSIVE': {
-      if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? say.playground : say.noExpectations
-      const open = expectations.filter(({ held }) => held === null).map(nameOf)
+      if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? tell.playground : tell.noExpectations
+      const open = expectations.filter(({ held }) => held === null).map(expectationName)
+      const ended =
+        end === 'ERRORED' && stopped_by ? message.grammar.noted(tell.endedEarly, stopped_by) : tell.endedEarly
       const why = [
-        ...(open.length > 0 ? [say.noValue(open)] : []),
+        ...(open.length > 0 ? [tell.noValue(open)] : []),
         ...withoutEffect(faults),
         ...alreadyBad(faults),
-        ...(end === 'COMPLETED'
-          ? []
-          : [
-              end === 'ERRORED' && report.stopped_by
-                ? `${say.endedEarly} (${translated(report.stopped_by)})`
-                : say.endedEarly,
-            ]),
+        ...(end === 'COMPLETED' ? [] : [ended]),
       ]
-      return say.inconclusive(met, all, why)
+      return tell.inconclusive(met, all, why)
     }
   }
 }
 
-function missedText(one: ExpectationResult, report: Report): string {
-  const sentence = one.on_failure ? say.missedByFailures : say.missedOne
-  return sentence(nameOf(one), observedText(one, report), one.expected)
+function missedText(one: ExpectationResult, report: Report): Message {
+  const sentence = one.on_failure ? tell.missedByFailures : tell.missedOne
+  return sentence(expectationName(one), observedValue(one, report), one.expected)
 }
 
 /** Returns the reasons why a run is invalid, as sentences. */
-export function invalidText({ invalid }: Pick<RunSummary, 'invalid'>): string {
-  return together(
-    invalid
-      .map(translated)
-      .map((reason) =>
-        /[。！？]$/.test(reason) ? reason : `${reason.charAt(0).toUpperCase()}${reason.slice(1).replace(/\.$/, '')}.`,
-      ),
-  )
-}
+export const invalidText = ({ invalid }: Pick<RunSummary, 'invalid'>): string => translated(tell.asSentences(invalid))
 
 /** Many faults often have the same reason, so only a few are listed. */
 const NAMED_MAX = 3
 /** An answer after this time is worth a word, even if the plan has no time limit. */
 const SLOW_MS = 1_000
 
-function withoutEffect(faults: readonly FaultResult[]): string[] {
+function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
   const named = found
     .slice(0, NAMED_MAX)
-    .map(({ id, fault, not_shown }) => say.noEffect(id.includes(fault) ? id : `${fault} ${id}`, translated(not_shown!)))
-  return found.length <= NAMED_MAX ? named : [...named, say.noEffectEither(found.length - NAMED_MAX)]
+    .map(({ id, fault, not_shown }) => tell.noEffect(faultName(id, fault), not_shown!))
+  return found.length <= NAMED_MAX ? named : [...named, tell.noEffectEither(found.length - NAMED_MAX)]
 }
 
-function alreadyBad(faults: readonly FaultResult[]): string[] {
+function alreadyBad(faults: readonly FaultResult[]): Message[] {
   return faults
-    .flatMap(({ id, good_before: good }) => (good === undefined ? [] : [say.badBefore(id, share(good))]))
+    .flatMap(({ id, good_before: good }) => (good === undefined ? [] : [tell.badBefore(id, good)]))
     .slice(0, NAMED_MAX)
 }
 
+type Expected = Omit<ExpectationResult, 'expected' | 'observed' | 'held'>
+
 /** Returns the name of an expectation, e.g. `recovery of crash-1`. */
-export function nameOf(expectation: Omit<ExpectationResult, 'expected' | 'observed' | 'held'>): string {
+export function expectationName(expectation: Expected): Message {
   const { metric, fault, during } = expectation
-  const time = fault === undefined ? [] : [during === 'fault' ? say.about.during(fault) : say.about.fault(fault)]
+  const time = fault === undefined ? [] : [during === 'fault' ? tell.about.during(fault) : tell.about.fault(fault)]
   const parts = (['phase', 'op', 'group', 'slo'] as const).flatMap((key) =>
-    expectation[key] ? [say.about[key](expectation[key])] : [],
+    expectation[key] ? [tell.about[key](expectation[key])] : [],
   )
-  return say.named(metric, [...time, ...parts])
+  return tell.named(metric, [...time, ...parts])
 }
 
+export const nameOf = (expectation: Expected): string => translated(expectationName(expectation))
+
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
-export function observedText(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): string {
+function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
   if (observed === null) {
-    if (metric === 'caught_up') return held === false ? say.notCaughtUp : say.notMeasured
+    if (metric === 'caught_up') return held === false ? tell.notCaughtUp : tell.notMeasured
     const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
     const longest = metric.startsWith('recovery') ? longestRecovery({ ...report, faults: own }) : null
-    if (longest?.kind !== 'not restored') return say.notMeasured
-    return metric === 'recovery' ? atLeastText(longest) : say.notRestored
+    if (longest?.kind !== 'not restored') return tell.notMeasured
+    return metric === 'recovery' ? lowerBound(longest) : tell.notRestored
   }
   if (typeof observed === 'string') return observed
-  if (metric.startsWith('recovery')) return recoveryText(observed, report)
+  if (metric.startsWith('recovery')) return recoveryTime(observed, report)
   switch (metrics[metric as Metric]?.unit) {
     case 'ratio':
-      return share(observed)
+      return message.numbers.share(observed)
     case 'rate':
       return rate(observed)
     case 'count':
@@ -189,6 +182,9 @@ export function observedText(expectation: ExpectationResult, report: Pick<Report
       return observedTime(observed, expectation)
   }
 }
+
+export const observedText = (expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): string =>
+  translated(observedValue(expectation, report))
 
 /** How service recovered from a fault. `ms` counts from the fault's effect, or from `sinceMs`. */
 export type Recovery =
@@ -219,13 +215,17 @@ export function recoveryOf(
 }
 
 /** Formats the time of a recovery that was not confirmed. */
-export const atLeastText = ({ atLeastMs }: { atLeastMs: number | null }): string =>
-  atLeastMs === null ? say.notRestored : say.atLeast(duration(atLeastMs))
+export const atLeastText = (recovery: { atLeastMs: number | null }): string => translated(lowerBound(recovery))
+
+const lowerBound = ({ atLeastMs }: { atLeastMs: number | null }): Message =>
+  atLeastMs === null ? tell.notRestored : tell.atLeast(message.numbers.duration(atLeastMs))
 
 /** Formats a recovery time; 0 = requests never failed. */
-export function recoveryText(ms: number, report: Pick<Report, 'goodput'>): string {
-  return ms === 0 ? say.noImpact : duration(atPrecision(ms, report))
-}
+const recoveryTime = (ms: number, report: Pick<Report, 'goodput'>): Message =>
+  ms === 0 ? tell.noImpact : message.numbers.duration(atPrecision(ms, report))
+
+export const recoveryText = (ms: number, report: Pick<Report, 'goodput'>): string =>
+  translated(recoveryTime(ms, report))
 
 /**
  * Rounds a recovery time up to its precision: the power of ten in ms that is closest below the interval between

@@ -1,5 +1,5 @@
 /** Summarizes the reports of a repeat in one result. */
-import { repeatWords as say } from '../languages'
+import { message } from '../languages/message'
 import { type Condition, conditionOf } from '../plan/condition'
 import { countedAnswer, countedVerdict, isDisturbed, isUsable, verdictOfAll } from '../run/evidence'
 import {
@@ -16,8 +16,10 @@ import { failedShareOf } from '../run/response'
 import { ascending, finite, median } from '../stats/quantiles'
 import { medianInterval } from '../stats/ranks'
 import { firstNumber } from '../stats/search'
-import { atPrecision, headlineOf, nameOf, summaryOf } from './outcome'
+import { atPrecision, expectationName, headlineOf, reasonOf, summaryOf } from './outcome'
 import { figuresOf } from './runs'
+
+const say = message.repeats
 
 type Header = Pick<RepeatRecord, 'repeat' | 'title' | 'started' | 'end' | 'seeds'>
 
@@ -36,14 +38,14 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
     title,
     summary: say.summary(
       tally,
-      expectations.filter(({ missed }) => missed > 0).map((one) => say.missed(nameOf(one), one.missed)),
+      expectations.filter(({ missed }) => missed > 0).map((one) => say.missed(expectationName(one), one.missed)),
     ),
     started,
     end: end ?? 'CANCELED',
     verdict: verdictOfAll(tally),
     valid: counted.length === 0 || counted.some((report) => !isDisturbed(report)),
     usable: counted.filter(isUsable).length,
-    problem: unusable ? summaryOf(unusable) : null, // the stored summary is always in English
+    problem: unusable ? summaryOf(unusable) : null,
     plan: { title, sha256, seed: seeds[0]! },
     ...tally,
     share: decided === 0 ? null : shareInterval(tally.held, decided),
@@ -66,6 +68,7 @@ function runOf(report: Report, counts: boolean): RepeatedRun {
     counts,
     usable: isUsable(report),
     summary: report.summary ?? summaryOf(report),
+    reason: reasonOf(report),
     figures: figuresOf({ report }),
     observed: expectations.map(({ observed }) => observed),
   }

@@ -3,6 +3,7 @@
  * every run.
  */
 import { configurationWords, repeatWords as say, words } from '../languages'
+import { shipped } from '../languages/shipped'
 import { translated } from '../languages/translated'
 import { metrics, type MetricUnit } from '../plan/metrics'
 import type { Metric } from '../plan/plan'
@@ -65,7 +66,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   const { sections, questions } = say
   const chart = runsPlot(result, tracks)
   return {
-    title,
+    title: shipped(title),
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
     parts: partsOf([
       [
@@ -140,7 +141,7 @@ function expectationTable({ expectations }: Repeat): Table {
       return [
         nameOf(one),
         one.expected,
-        { kind: 'tone', tone, text: say.heldIn(one.held, one.of) },
+        { kind: 'tone', tone, text: say.metIn(one.held, one.missed, one.of) },
         valueText(one, one.median),
         rangeText(one),
         valueText(one, one.worst),
@@ -156,7 +157,7 @@ export function spreadText(one: RepeatedExpectation): string {
     [say.columns.range, rangeText(one)],
     [say.columns.worst, valueText(one, one.worst)],
   ].flatMap(([name, text]) => (text ? `${name!.toLowerCase()} ${text}` : []))
-  return `${nameOf(one)}: ${say.expected(one.expected, say.heldIn(one.held, one.of))}${spread.map((text) => `, ${text}`).join('')}.`
+  return `${nameOf(one)}: ${say.expected(one.expected, one.held, one.missed, one.of)}${spread.map((text) => `, ${text}`).join('')}.`
 }
 
 /** Returns what to show instead of a latency that falls on a failed request; null for all other values. */
@@ -190,12 +191,12 @@ function runTable(runs: readonly RepeatedRun[]): Table {
     [outcome, runName, seedName, ...figureColumns, why],
     runs.map((run): Cell[] => {
       const headline = headlineOf(run)
-      const { run: id, seed, figures, counts, summary } = run
+      const { run: id, seed, figures, counts } = run
       const reason =
         headline === 'HELD'
           ? null
           : counts
-            ? translated(summary.replace(/^[A-Z ]+: /, ''))
+            ? translated(run.reason)
             : headline === 'CANCELED'
               ? say.stoppedRun
               : say.replaced

@@ -3,8 +3,12 @@
  * the source code of these systems, or from their documentation. A text can be pasted as it is, so what a file has
  * already is not in it.
  */
+import { message } from '../languages/message'
 import type { RaftSettings } from '../raft'
 import type { SettingsToPaste } from '../run/comparison'
+
+const say = message.pasting
+const { sentences } = message.grammar
 
 type Timers = Pick<RaftSettings, 'heartbeatMs' | 'electionTimeoutMs'>
 
@@ -37,17 +41,17 @@ function etcd(heartbeatMs: number, shortestMs: number, longestMs: number): Setti
   const intervalMs = Math.max(1, Math.floor(Math.min(heartbeatMs, timeoutMs / ETCD_HEARTBEATS_MIN)))
   const heartbeats = Math.floor(timeoutMs / intervalMs)
   const isExact = timeoutMs === shortestMs && Math.abs(longestMs - 2 * shortestMs) <= 0.1 * longestMs
-  const sentences = [
-    `Timeouts are ${heartbeats} to ${2 * heartbeats - 1} heartbeats, that is ${heartbeats * intervalMs} to ${(2 * heartbeats - 1) * intervalMs} ms.`,
-    ...(isExact ? [] : [`This differs from the measured ${shortestMs} to ${longestMs} ms.`]),
-    ...(timeoutMs < shortestMs ? ['etcd accepts no election timeout above 50 s.'] : []),
-    'Use the same values on all members.',
+  const notes = [
+    say.etcd.timeouts(heartbeats, 2 * heartbeats - 1, heartbeats * intervalMs, (2 * heartbeats - 1) * intervalMs),
+    ...(isExact ? [] : [say.etcd.differs(shortestMs, longestMs)]),
+    ...(timeoutMs < shortestMs ? [say.etcd.tooLong] : []),
+    say.etcd.allMembers,
   ]
   return {
     system: 'etcd',
     since: '3.0',
     text: `--heartbeat-interval=${intervalMs} --election-timeout=${timeoutMs}`,
-    limits: sentences.join(' '),
+    limits: sentences(notes),
   }
 }
 
@@ -57,20 +61,19 @@ function etcd(heartbeatMs: number, shortestMs: number, longestMs: number): Setti
  */
 function hashicorp(shortestMs: number): SettingsToPaste[] {
   const multiplier = within(1, Math.ceil(shortestMs / 1_000), 10)
-  const end = shortestMs < 1_000 ? ' Less is not possible.' : shortestMs > 10_000 ? ' More is not possible.' : ''
-  const contact = `A node campaigns ${multiplier} to ${3 * multiplier} s after the last contact with its leader.${end}`
+  const contact = say.multiplier(multiplier, shortestMs < 1_000 ? 'least' : shortestMs > 10_000 ? 'most' : null)
   return [
     {
       system: 'Consul',
       since: '0.7',
       text: `performance {\n  raft_multiplier = ${multiplier}\n}`,
-      limits: `${contact} If the file has a block performance, add only the inner line.`,
+      limits: sentences([contact, say.consul]),
     },
     {
-      system: 'Vault (integrated storage)',
+      system: say.vault.name,
       since: '1.4',
       text: `performance_multiplier = ${multiplier}`,
-      limits: `Add this line to the existing block storage "raft". ${contact}`,
+      limits: sentences([say.vault.place, contact]),
     },
     {
       system: 'hashicorp/raft',
@@ -80,7 +83,7 @@ function hashicorp(shortestMs: number): SettingsToPaste[] {
         `config.ElectionTimeout = ${shortestMs} * time.Millisecond`,
         `config.LeaderLeaseTimeout = ${Math.max(5, Math.floor(shortestMs / 2))} * time.Millisecond`,
       ].join('\n'),
-      limits: `A node campaigns ${shortestMs} to ${3 * shortestMs} ms after the last contact with its leader.`,
+      limits: say.hashicorp(shortestMs, 3 * shortestMs),
     },
   ]
 }
@@ -92,13 +95,11 @@ const COCKROACH_TICKS_MIN = 4
 
 function cockroach(shortestMs: number): SettingsToPaste {
   const ticks = Math.max(COCKROACH_TICKS_MIN, Math.ceil(shortestMs / COCKROACH_TICK_MS))
-  const least =
-    ticks === COCKROACH_TICKS_MIN ? ' This is the default, and less leaves no time for a late heartbeat.' : ''
   return {
     system: 'CockroachDB',
     since: '23.1',
     text: `COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS=${ticks}`,
-    limits: `An environment variable of each node. Timeouts are ${ticks / 2} to ${ticks} s.${least} Do not set it before version 23.1, whose ticks are shorter. It has no effect with leader leases, where store liveness (3 s) detects failures.`,
+    limits: say.cockroach(ticks, ticks === COCKROACH_TICKS_MIN),
   }
 }
 
@@ -123,8 +124,8 @@ function tikv(shortestMs: number): SettingsToPaste[] {
     `raft-election-timeout-ticks = ${ticks}`,
     `raft-store-max-leader-lease = "${ticks - 1}s"`,
   ]
-  const place = 'If the file has a section [raftstore], add only the lines below its name.'
-  const meaning = `Timeouts are ${ticks} to ${2 * ticks} s.`
+  const place = say.tikv.place
+  const meaning = say.tikv.timeouts(ticks, 2 * ticks)
   const shared = { since: '5.0' }
   if (ticks >= TIKV_TICKS)
     return [
@@ -132,21 +133,21 @@ function tikv(shortestMs: number): SettingsToPaste[] {
         system: 'TiKV',
         ...shared,
         text: [header, election].join('\n'),
-        limits: `${meaning} Use the same value on all stores. ${place}`,
+        limits: sentences([meaning, say.tikv.allStores, place]),
       },
     ]
   return [
     {
-      system: 'TiKV, step 1 of 2',
+      system: say.tikv.step(1),
       ...shared,
       text: [header, lease].join('\n'),
-      limits: `Restart every store with it before step 2. Otherwise old leaders serve stale reads while others are elected. ${place}`,
+      limits: sentences([say.tikv.first, place]),
     },
     {
-      system: 'TiKV, step 2 of 2',
+      system: say.tikv.step(2),
       ...shared,
       text: [header, lease, election].join('\n'),
-      limits: `${meaning} When all stores run with step 1, replace its lines, and restart every store again.`,
+      limits: sentences([meaning, say.tikv.second]),
     },
   ]
 }
@@ -165,7 +166,7 @@ function kafka(shortestMs: number): SettingsToPaste {
       `controller.quorum.fetch.timeout.ms=${fetchMs}`,
       `controller.quorum.election.timeout.ms=${Math.max(1_000, shortestMs)}`,
     ].join('\n'),
-    limits: `For all controllers. The fetch timeout detects a failed leader, and includes ${KAFKA_FETCH_WAIT_MS} ms for which a fetch may wait.`,
+    limits: say.kafka(KAFKA_FETCH_WAIT_MS),
   }
 }
 
@@ -178,7 +179,7 @@ function mongo(shortestMs: number): SettingsToPaste {
       `cfg.settings.electionTimeoutMillis = ${Math.max(4_000, shortestMs)}`,
       'rs.reconfig(cfg)',
     ].join('\n'),
-    limits: 'For the shell, on the primary. Two heartbeats, 2 s apart, have to fit into the timeout.',
+    limits: say.mongo,
   }
 }
 
@@ -191,8 +192,7 @@ function sentinel(longestMs: number): SettingsToPaste {
     system: 'Redis Sentinel',
     since: '2.8',
     text: `redis-cli -p 26379 SENTINEL SET mymaster down-after-milliseconds ${Math.max(1_000, longestMs)}`,
-    limits:
-      'Run it for every Sentinel, with its port and the name in its line sentinel monitor. It takes effect at once, and Sentinel saves it to its config file. Votes and the promotion of a replica add to this time.',
+    limits: say.sentinel,
   }
 }
 

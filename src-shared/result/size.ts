@@ -1,12 +1,16 @@
 /** Formats the size of a fault: "configured 100 ms, measured 101.3 ± 0.8 ms". */
-import { words } from '../languages'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
+import { translated } from '../languages/translated'
 import type { FaultSize } from '../run/event'
 
 const DECIMALS_MAX = 6
 
-export function sizeText({ asked, seen, spread, unit }: FaultSize): string {
+export const sizeText = (size: FaultSize): string => translated(sizeMessage(size))
+
+export function sizeMessage({ asked, seen, spread, unit }: FaultSize): Message {
   const figure = (value: string): string => (unit === '' ? value : `${value} ${unit}`)
-  return words.faults.compared(figure(rounded(asked)), figure(spread ? within(seen, spread) : rounded(seen)))
+  return message.results.faults.compared(figure(rounded(asked)), figure(spread ? within(seen, spread) : rounded(seen)))
 }
 
 /** Shows only the decimals that are significant for the confidence interval. */

@@ -9,6 +9,7 @@ import type { NodeState, Span, Timeline } from '../run/report'
 import type { Debrief } from '../run/drill'
 import { alertOf } from './alert-text'
 import { availabilityChart, type Chart, type Points, requestsChart, responseChart } from './chart'
+import { faultName } from './fault-name'
 import { duration, moment } from './numbers'
 import { entryText } from './drill-words'
 
@@ -179,16 +180,16 @@ export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MA
     const lane = free ?? (isCrowded ? lanes.at(-1)! : { spans: [], outlines: [], freeFromMs: endMs })
     if (free === undefined && !isCrowded) lanes.push(lane)
     lane.freeFromMs = Math.max(lane.freeFromMs, endMs)
-    const name = `${key} · ${fault.fault} · ${fault.targets.join(', ')}`
+    const name = say.faultOn(translated(faultName(key, fault.fault)), fault.targets)
     if (planned) {
       const [fromMs, toMs] = planned
-      const problem = effective === null ? `, ${say.noEffect}` : ''
+      const problem = effective === null ? [say.noEffect] : []
       lane.outlines.push({
         key,
         family,
         fromMs,
         toMs,
-        title: words.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}${problem}`]),
+        title: words.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}`, ...problem]),
       })
     }
     if (effective) {

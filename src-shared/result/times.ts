@@ -1,6 +1,8 @@
 /** Says how long clients waited and how many requests failed, in the same words everywhere. */
 import type { LiveFrame } from '../api/live'
 import { words } from '../languages'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { conditionOf, isMet } from '../plan/condition'
 import type { FailedPercentile } from '../run/repeat'
 import type { ExpectationResult, Report } from '../run/report'
@@ -47,10 +49,12 @@ export function failuresText(figures: Omit<ResponseFigures, 'p99_ms'> | null | u
 export function observedTime(
   ms: number,
   { on_failure: isOnFailure, failed_share: share, unanswered, held }: ExpectationResult,
-): string {
-  if (!isOnFailure) return share === undefined ? duration(ms) : say.withFailures(duration(ms), roughShare(share))
-  const failures = share === undefined ? say.failedCount(unanswered ?? 0) : say.failedShare(roughShare(share))
-  return held === false ? say.missed(failures) : say.countedAsSlow(failures)
+): Message {
+  const [tell, { numbers }] = [message.results.times, message]
+  const time = numbers.duration(ms)
+  if (!isOnFailure) return share === undefined ? time : tell.withFailures(time, numbers.roughShare(share))
+  const failures = share === undefined ? tell.failedCount(unanswered ?? 0) : tell.failedShare(numbers.roughShare(share))
+  return held === false ? tell.missed(failures) : tell.countedAsSlow(failures)
 }
 
 /** Returns what to show instead of a latency of several runs, such as their median; null = it is a measured time. */

@@ -1,4 +1,5 @@
 /** The public result of comparing configurations, as in `comparison.json`, and the trials that it is computed from. */
+import type { Text } from '../languages/text'
 import type { RunEnd } from './report'
 
 /**
@@ -82,13 +83,13 @@ export interface PairResult {
 
 /** Settings to paste into the configuration of another system. */
 export interface SettingsToPaste {
-  system: string
+  system: Text
   /** the first version for which they are right; absent in comparisons of earlier versions */
   since?: string
   /** exactly as it has to stand in the file, also if it has several lines */
   text: string
   /** where it belongs, and what it can't express */
-  limits: string
+  limits: Text
 }
 
 export interface Comparison {
@@ -97,9 +98,9 @@ export interface Comparison {
   started: string
   end: RunEnd
   valid: boolean
-  invalid: string[]
+  invalid: Text[]
   /** reasons to doubt small differences */
-  warnings: string[]
+  warnings: Text[]
   seconds: number
   seed: number
   /** with its version; several are listed as in a sentence */
@@ -122,7 +123,7 @@ export interface Comparison {
     name: string | null
     /** true: needless elections have not been counted, so a fast configuration may replace healthy leaders */
     provisional?: boolean
-    sentence: string
+    sentence: Text
     settings: SettingsToPaste[]
   }
 }
@@ -137,7 +138,7 @@ export interface ComparisonProgress {
   done: number
   of: number
   /** the block that is being repeated, and what disturbed it; null = none */
-  repeated: { block: number; why: string } | null
+  repeated: { block: number; why: Text } | null
   /** null = not known yet */
   leftMs: number | null
   /** the result so far */

@@ -2,6 +2,7 @@
  * The diagnosis of a run. It uses only data that an operator would have, and follows the steps of an incident: alert →
  * symptom → evidence → cause → remedy. All `*Ms` are times since load start.
  */
+import type { Text } from '../languages/text'
 
 export const causes = [
   'disk-full',
@@ -43,7 +44,7 @@ export const kindOf = (cause: Cause): CauseKind =>
 /** A measured value that supports a finding, with its baseline. */
 export interface Evidence {
   /** name of the value, e.g. "round trip n1->n3" */
-  what: string
+  what: Text
   /** null = the name is enough */
   value: number | null
   /** baseline: the median before; null = none */
@@ -60,7 +61,7 @@ export interface Finding {
   nodes: string[]
   links: string[]
   /** further information, e.g. the shape of a partition or the leader */
-  detail: string | null
+  detail: Text | null
   /**
    * the nodes that reach a majority without anything affected at that time, so that they could lead well; absent in
    * runs of earlier versions
@@ -91,7 +92,7 @@ export interface Incident {
   fromMs: number
   toMs: number
   /** the first alert that fired; null = none */
-  alert: { atMs: number; text: string } | null
+  alert: { atMs: number; text: Text } | null
   /** null = clients were not affected */
   symptom: Symptom | null
   /** causes before effects; empty = the symptom has no explanation */

@@ -1,5 +1,6 @@
 /** What happens in a drill, and its debrief. Times `*Ms` count from load start. */
 import { z } from 'zod'
+import type { Text } from '../languages/text'
 import { type DrillAction, drillActions } from '../plan/drill'
 import { type Cause, causes, type Evidence } from './diagnosis'
 
@@ -62,10 +63,10 @@ export type DrillEntry =
   | { what: 'declared' }
   | { what: 'hypothesis'; hypothesis: Hypothesis }
   /** `id` of its fault; `refused`: why it could not be carried out */
-  | { what: 'action'; id: string; action: DrillAction; node: string; refused: string | null }
+  | { what: 'action'; id: string; action: DrillAction; node: string; refused: Text | null }
   | { what: 'action-ended'; id: string }
   | { what: 'look'; at: Lookout; node: string | null }
-  | { what: 'hint'; number: number; text: string }
+  | { what: 'hint'; number: number; text: Text }
   /** held: the service has been within its objective for a while after the incident */
   | { what: 'over'; why: 'held' | 'time' | 'trainee' }
 
@@ -86,7 +87,7 @@ export interface Signal {
   atMs: number
   kind: 'requests' | 'page' | 'ticket' | 'leader' | 'node-down' | 'evidence'
   /** node or alert; '' = the kind is enough */
-  text: string
+  text: Text
   /** only for the kind `evidence` */
   evidence?: Evidence
 }
@@ -135,7 +136,7 @@ export interface Debrief {
    * why it is void: the lab failed, or the trainee ended the drill before anything could happen. The truth is then left
    * out
    */
-  void: { kind: 'lab'; reason: string } | { kind: 'early' } | null
+  void: { kind: 'lab'; reason: Text } | { kind: 'early' } | null
   cause: string | null
   remedy: string | null
   lesson: string | null

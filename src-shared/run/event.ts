@@ -4,6 +4,8 @@
  * `atNs` counts from the run's origin, the time at which the engine created the run.
  */
 import { z } from 'zod'
+import { textSchema } from '../languages/schema'
+import type { Text } from '../languages/text'
 import type { Call } from '../plan/schedule'
 import type { Deciles } from '../stats/quantiles'
 import type { DrillEntry } from './drill'
@@ -31,7 +33,7 @@ export type FaultStage =
 /** The configured and the measured size of a fault. */
 export const faultSize = z.object({
   /** the measured quantity: `round trip`, `fsync`, `throughput` … */
-  what: z.string(),
+  what: textSchema,
   /** as configured; `asked` and `seen` are public names in `report.json` */
   asked: z.number(),
   /** mean while the fault was active, or the median if `what` says so; minus the baseline if the fault adds to it */
@@ -67,7 +69,7 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'node-ready'; node: string; pid: number; boot: string }
   | { kind: 'node-exited'; node: string; pid: number; code: number | null; signal: string | null; expected: boolean }
   /** the last line in the log of a node that stopped itself, with the reason */
-  | { kind: 'last-words'; node: string; text: string }
+  | { kind: 'last-words'; node: string; text: Text }
   /** the role of a node or its known leader changed */
   | { kind: 'role'; node: string; role: Role; term: number; leader: string | null; poll?: Poll }
   /** a node asks for votes, or for pre-votes if `pre` is set; `term` is the term of the election */
@@ -121,7 +123,7 @@ export type RunEvent = { atNs: number } & (
        */
       calls?: Call[]
       undo?: Call[]
-      detail?: string
+      detail?: Text
       /** only in the stage `measured` */
       size?: FaultSize
       /** only in the stage `acknowledged`: the fault drops data, but new connections still open */
@@ -142,13 +144,13 @@ export type RunEvent = { atNs: number } & (
    * a failure of the lab itself, which makes the run invalid: the generator was late, Toxiproxy hung, the host was
    * suspended
    */
-  | { kind: 'instrument'; what: string }
+  | { kind: 'instrument'; what: Text }
   /**
    * traffic between nodes passes no proxy, so faults on links don't affect it; the run is invalid if it has such faults
    */
-  | { kind: 'leak'; what: string }
-  | { kind: 'cleanup'; what: string; ok: boolean; detail?: string }
-  | { kind: 'note'; level: 'info' | 'warning' | 'error'; text: string }
+  | { kind: 'leak'; what: Text }
+  | { kind: 'cleanup'; what: Text; ok: boolean; detail?: Text }
+  | { kind: 'note'; level: 'info' | 'warning' | 'error'; text: Text }
   | { kind: 'drill'; entry: DrillEntry }
 )
 
@@ -267,7 +269,7 @@ export interface Calibration {
   /** delay of the load generator's timers */
   timer_lag_ms: Deciles | null
   /** measurements that failed, with the reason */
-  missing: string[]
+  missing: Text[]
 }
 
 export interface Hop {

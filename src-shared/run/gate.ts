@@ -4,6 +4,7 @@
  *
  * Most of the planned runs decide, by the rule in `evidence.ts`.
  */
+import type { Text } from '../languages/text'
 import { conditionOf } from '../plan/condition'
 import { metrics, type MetricUnit } from '../plan/metrics'
 import type { Metric } from '../plan/plan'
@@ -32,7 +33,7 @@ export type GateAnswer = 'passed' | 'failed' | 'open'
 export interface Gate {
   answer: GateAnswer
   /** the outcome in one sentence */
-  summary: string
+  summary: Text
   seconds: number
   plans: GatedPlan[]
 }
@@ -47,7 +48,7 @@ export interface GatedPlan extends Pick<
   /** whether most runs held as a whole, with all expectations at once */
   runs: GateAnswer
   /** why runs are missing, from the first one that is not usable; null = none is */
-  problem: string | null
+  problem: Text | null
   /** how many undisturbed runs a guard stopped, and the condition of the first; null = none */
   guard: { runs: number; when: string } | null
   /** why only the limits decided: the gate had no baseline, or the baseline lacks this plan; null = it has a baseline */

@@ -3,12 +3,16 @@
  * Histories may come from other tools, so all fields are validated, without a schema library because that would be ten
  * times slower. Unknown keys are ignored, so that the format can grow.
  */
+import { message } from '../languages/message'
+import { Message } from '../languages/text'
 import type { Operation } from './operation'
+
+const say = message.histories.format
 
 /** Lines count from 1. */
 export interface HistoryError {
   line: number
-  message: string
+  message: Message
 }
 
 /** Formats an operation as one line without a newline. Keys that don't apply are absent. */
@@ -52,7 +56,7 @@ export function readHistory(
   for (const { line, text } of recordsIn(chunks)) {
     if (text.trim() === '' || text.startsWith('```')) continue // marks of a Markdown code block
     const parsed = parseOperation(text, clock)
-    if (typeof parsed === 'string') return { line, message: parsed }
+    if (parsed instanceof Message) return { line, message: parsed }
     take(parsed)
   }
   return null
@@ -81,63 +85,62 @@ function fromStart(fields: Fields, text: string, clock: Clock): void {
 }
 
 /** Returns the operation, or an error message. */
-function parseOperation(text: string, clock: Clock): Operation | string {
+function parseOperation(text: string, clock: Clock): Operation | Message {
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch (error) {
-    return `not JSON: ${error instanceof Error ? error.message : String(error)}`
+    return say.notJson(error instanceof Error ? error.message : String(error))
   }
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) return 'not a JSON object'
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) return say.notAnObject
   const fields = json as Fields
   fromStart(fields, text, clock)
   const wrong = wrongRequest(fields) ?? wrongTimes(fields, clock) ?? wrongAnswer(fields)
   return wrong ?? pick(fields)
 }
 
-function wrongRequest({ client, key, op, value, expect, outcome }: Fields): string | null {
-  if (typeof client !== 'string' || client === '') return must('client', 'a non-empty string', client)
-  if (typeof key !== 'string' || key === '') return must('key', 'a non-empty string', key)
-  if (!['get', 'put', 'delete', 'cas', 'append'].includes(op as string))
-    return must('op', 'get, put, delete, cas or append', op)
-  if (!['ok', 'fail', 'unknown'].includes(outcome as string)) return must('outcome', 'ok, fail or unknown', outcome)
+function wrongRequest({ client, key, op, value, expect, outcome }: Fields): Message | null {
+  if (typeof client !== 'string' || client === '') return must('client', say.nonEmptyString, client)
+  if (typeof key !== 'string' || key === '') return must('key', say.nonEmptyString, key)
+  if (!['get', 'put', 'delete', 'cas', 'append'].includes(op as string)) return must('op', say.operations, op)
+  if (!['ok', 'fail', 'unknown'].includes(outcome as string)) return must('outcome', say.outcomes, outcome)
   if (op === 'get' || op === 'delete') {
-    if (value !== undefined) return `a ${op} has no value`
-  } else if (typeof value !== 'string') return must('value', 'a string', value)
+    if (value !== undefined) return say.notFor(op, 'value')
+  } else if (typeof value !== 'string') return must('value', say.string, value)
   if (op === 'cas') {
-    if (!isStringOrNull(expect)) return must('expect', 'a string, or null for an absent key', expect)
-  } else if (expect !== undefined) return `a ${op} has no expect`
+    if (!isStringOrNull(expect)) return must('expect', say.stringOrNull, expect)
+  } else if (expect !== undefined) return say.notFor(op as string, 'expect')
   return null
 }
 
-function wrongTimes({ outcome, intended_ns, start_ns, end_ns }: Fields, { startNs }: Clock): string | null {
-  const moment = 'an integer of nanoseconds since load start, 0 … 2^53−1'
+function wrongTimes({ outcome, intended_ns, start_ns, end_ns }: Fields, { startNs }: Clock): Message | null {
+  const moment = say.moment
   // The first operation of a file may have begun later than others.
   const isMoment = (value: unknown): value is number =>
     startNs === null ? isCount(value) : Number.isSafeInteger(value)
   if (!isMoment(start_ns)) return must('start_ns', moment, start_ns)
   if (intended_ns !== undefined && !isMoment(intended_ns)) return must('intended_ns', moment, intended_ns)
-  if (outcome === 'unknown') return end_ns === null ? null : must('end_ns', 'null where the outcome is unknown', end_ns)
+  if (outcome === 'unknown') return end_ns === null ? null : must('end_ns', say.nullIfUnknown, end_ns)
   if (end_ns === null && outcome === 'fail') return null
   if (!isMoment(end_ns)) return must('end_ns', moment, end_ns)
-  return end_ns < start_ns ? `end_ns ${end_ns} is before start_ns ${start_ns}` : null
+  return end_ns < start_ns ? say.endBeforeStart(end_ns, start_ns) : null
 }
 
 /** Only ok operations have the fields of a response. */
-function wrongAnswer({ op, outcome, result, swapped, index, prior }: Fields): string | null {
+function wrongAnswer({ op, outcome, result, swapped, index, prior }: Fields): Message | null {
   if (op === 'get' && outcome === 'ok') {
-    if (!isStringOrNull(result)) return must('result', 'a string, or null for an absent key', result)
-  } else if (result !== undefined) return 'only a get that is ok has a result'
+    if (!isStringOrNull(result)) return must('result', say.stringOrNull, result)
+  } else if (result !== undefined) return say.onlyGet
   if (op === 'cas' && outcome === 'ok') {
-    if (typeof swapped !== 'boolean') return must('swapped', 'true or false', swapped)
-  } else if (swapped !== undefined) return 'only a cas that is ok has swapped'
+    if (typeof swapped !== 'boolean') return must('swapped', say.boolean, swapped)
+  } else if (swapped !== undefined) return say.onlyCas
   if (index !== undefined) {
-    if (outcome !== 'ok') return 'only an operation that is ok has an index'
-    if (!isCount(index)) return must('index', 'an integer, 0 … 2^53−1', index)
+    if (outcome !== 'ok') return say.onlyOk
+    if (!isCount(index)) return must('index', say.index, index)
   }
   if (prior !== undefined) {
-    if (op === 'get' || outcome !== 'ok') return 'only a write that is ok has a prior'
-    if (!isStringOrNull(prior)) return must('prior', 'a string, or null for an absent key', prior)
+    if (op === 'get' || outcome !== 'ok') return say.onlyWrite
+    if (!isStringOrNull(prior)) return must('prior', say.stringOrNull, prior)
   }
   return null
 }
@@ -166,10 +169,10 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
 }
 
-function must(key: string, be: string, value: unknown): string {
-  if (value === undefined) return `${key} is missing: it must be ${be}`
+function must(key: string, valid: Message, value: unknown): Message {
+  if (value === undefined) return say.missing(key, valid)
   const shown = JSON.stringify(value)
-  return `${key} must be ${be}, not ${shown.length > 40 ? `${shown.slice(0, 40)}…` : shown}`
+  return say.wrong(key, valid, shown.length > 40 ? `${shown.slice(0, 40)}…` : shown)
 }
 
 interface TextRecord {

@@ -3,7 +3,10 @@
  * shows the order of events, not their times, because a stale read may come seconds after writes that took
  * microseconds.
  */
+import { texts } from '../languages'
 import type { Operation } from './operation'
+
+const say = texts.histories.violation
 
 export interface LaneBar {
   /** position in the violation's operations */
@@ -63,18 +66,18 @@ function endOf({ to }: LaneBar): number {
 
 function describe(operation: Operation, shorten: (value: string | null) => string): string {
   const { op, value = '', expect = null, outcome, result, swapped, prior } = operation
-  const before = prior === undefined ? '' : `, before it ${shorten(prior)}`
-  const answer = outcome === 'unknown' ? ' → unknown' : before
+  const before = prior === undefined ? '' : say.replaced(shorten(prior))
+  const answer = outcome === 'unknown' ? ` → ${say.unknown}` : before
   switch (op) {
     case 'get':
-      return outcome === 'ok' ? `get → ${shorten(result ?? null)}` : 'get → unknown'
+      return `get → ${outcome === 'ok' ? shorten(result ?? null) : say.unknown}`
     case 'delete':
       return `delete${answer}`
     case 'put':
     case 'append':
       return `${op} ${shorten(value)}${answer}`
     case 'cas':
-      return `cas ${shorten(expect)} to ${shorten(value)}${outcome === 'ok' ? ` → ${swapped === true ? 'swapped' : 'left as it was'}` : ''}${answer}`
+      return say.cas(shorten(expect), shorten(value), outcome === 'ok' ? swapped === true : null) + answer
   }
 }
 
@@ -90,7 +93,7 @@ function shortenerFor(operations: readonly Operation[]): (value: string | null) 
   let shown = SHOWN_MIN
   while (shown < SHOWN_MAX && new Set([...values].map((value) => value.slice(0, shown))).size < values.size) shown++
   return (value) => {
-    if (value === null) return 'absent'
+    if (value === null) return say.absent
     return value.length > shown ? `"${value.slice(0, shown)}…"` : `"${value}"`
   }
 }
@@ -120,17 +123,17 @@ export function violationLines(violation: Violation): string[] {
   const bars = lanes.flatMap((lane) => lane.bars).sort((a, b) => a.position - b.position)
   const labelWidth = Math.max(...bars.map(({ label }) => label.length))
   return [
-    `no order explains the first ${prefix.operations} operations on key "${key}", up to ${inMs(prefix.until_ns)} ms after load start;`,
-    `these ${operations.length} are enough to see it:`,
+    say.noOrder(prefix.operations, key, inMs(prefix.until_ns)),
+    say.shownBy(operations.length),
     '',
     ...laneLines(violation),
     '',
     ...bars.map(({ position, label }) => {
       const { start_ns, end_ns } = operations[position]!
-      return `  ${numberOf(position).padStart(2)}  ${label.padEnd(labelWidth)}  ${inMs(start_ns)} ms to ${end_ns === null ? 'no end' : `${inMs(end_ns)} ms`}`
+      return `  ${numberOf(position).padStart(2)}  ${label.padEnd(labelWidth)}  ${say.lasted(inMs(start_ns), end_ns === null ? null : inMs(end_ns))}`
     }),
     '',
-    `the longest order that fits: ${longest_order.length === 0 ? 'none' : longest_order.map(numberOf).join(', ')}; nothing that is left can come next`,
+    say.longestOrder(longest_order.map(numberOf)),
   ]
 }
 

@@ -2,6 +2,7 @@
  * A repeat: the same plan run several times with one seed after another. Each seed is a trial. Its runs are ordinary
  * runs, and this file decides which of them count.
  */
+import type { Text } from '../languages/text'
 import { countedVerdict, hasViolation, isDisturbed, type Standing } from './evidence'
 import type { ExpectationResult, Report, RunEnd, RunFigures, RunLabels, Tally, Verdict } from './report'
 
@@ -11,7 +12,7 @@ export const REPEATS_MAX = 100
 export interface Attempt extends Standing {
   run: string
   seed: number
-  stoppedBy: string | null
+  stoppedBy: Text | null
 }
 
 export interface RepeatRecord extends RunLabels {
@@ -41,7 +42,7 @@ export const attemptOf = ({ run, plan, end, stopped_by, verdict, valid, expectat
 })
 
 /** Returns the condition of the guard that stopped a run; null = none did, for example because the window closed. */
-export const guardOf = (stoppedBy: string | null): string | null => /^guard: (.*)/s.exec(stoppedBy ?? '')?.[1] ?? null
+export const guardOf = (stoppedBy: Text | null): string | null => /^guard: (.*)/s.exec(String(stoppedBy))?.[1] ?? null
 
 /** A disturbed run is repeated once. */
 const ATTEMPTS_MAX = 2
@@ -71,7 +72,9 @@ export interface RepeatedRun extends Pick<Report, 'run' | 'end' | 'stopped_by' |
   /** it was valid and complete, and every fault was seen to act */
   usable: boolean
   /** the outcome in one sentence */
-  summary: string
+  summary: Text
+  /** the same without its verdict */
+  reason: Text
   figures: RunFigures
   /** a value for each expectation, as in `report.json` */
   observed: ExpectationResult['observed'][]
@@ -115,7 +118,7 @@ export interface Repeat extends Tally {
   repeat: string
   title: string
   /** the outcome in one sentence */
-  summary: string
+  summary: Text
   started: string
   end: RunEnd
   verdict: Verdict
@@ -124,7 +127,7 @@ export interface Repeat extends Tally {
   /** runs that count and are usable */
   usable: number
   /** the outcome of the first run that counts and is not usable, in one sentence; null = there is none */
-  problem: string | null
+  problem: Text | null
   plan: Report['plan']
   /** 95 % interval of the share of runs that hold, 0…1; null without a run that held or did not */
   share: { low: number; high: number } | null

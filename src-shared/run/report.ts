@@ -91,7 +91,7 @@ export interface FaultResult {
   /** absent if it can't be measured */
   size?: FaultSize
   /** why the fault has no confirmed effect, which makes the verdict inconclusive; absent if it has one */
-  not_shown?: string
+  not_shown?: Text
   /**
    * only if the service was already bad before the fault, which therefore has no recovery: the ratio of good requests
    * then, 0…1
@@ -119,7 +119,7 @@ export interface Report {
   /**
    * the outcome in one sentence, which begins with INVALID for an invalid run; absent in reports of earlier versions
    */
-  summary?: string
+  summary?: Text
   /**
    * when the run began, and when its load did, which is 0 for all `*_ms`; ISO 8601 in UTC. Absent in reports of earlier
    * versions; null: load never started
@@ -129,8 +129,8 @@ export interface Report {
   end: RunEnd
   verdict: Verdict
   valid: boolean
-  invalid: string[]
-  stopped_by: string | null
+  invalid: Text[]
+  stopped_by: Text | null
   plan: { title: string; sha256: string; seed: number }
   host: Host
   expectations: ExpectationResult[]
@@ -143,7 +143,7 @@ export interface Report {
   slos?: SloResult[]
   alerts?: AlertResult[]
   /** objectives with bad requests but no alert, and why none of their rules fired */
-  no_alert?: { slo: string; reasons: string[] }[]
+  no_alert?: { slo: string; reasons: Text[] }[]
   /** lowest user-uptime for each length of window, shortest first */
   uptime_windows?: UptimeWindow[]
   /** each time that requests began to fail, with or without an active fault */
@@ -175,7 +175,7 @@ export interface Report {
     keys?: number
     keys_by_index?: number
     seconds?: number
-    reason?: string
+    reason?: Text
   }
   fidelity: Fidelity
   /** absent if load never started, and in runs of earlier versions */
@@ -224,7 +224,7 @@ export interface Span<S extends string = string> {
   fromMs: number
   toMs: number
   state: S
-  label?: string
+  label?: Text
 }
 
 /**
@@ -288,7 +288,7 @@ export interface FaultMoment {
   name: Exclude<FaultStage, 'measured'> | 'planned-end'
   /** since load start */
   at_ms: number
-  detail: string | null
+  detail: Text | null
 }
 
 /** The complete record of a fault: its settings in the plan, its stages and its measured size. */
@@ -307,7 +307,7 @@ export interface FaultRecord {
   /** in order of time */
   moments: FaultMoment[]
   size: FaultSize | null
-  not_shown: string | null
+  not_shown: Text | null
   /** calls with the actual nodes; empty if the fault was never requested */
   calls: string[]
   undo: string[]
@@ -353,11 +353,11 @@ export interface RunSummary extends RunLabels {
   started: string
   end: RunEnd | 'RUNNING'
   /** as in the report; absent for a repeat */
-  stopped_by?: string | null
+  stopped_by?: Text | null
   verdict: Verdict | null
   valid: boolean | null
   /** why it isn't valid */
-  invalid: string[]
+  invalid: Text[]
   /** hash of the plan's text, which is equal for runs of the same plan */
   sha256: string
   /** absent for a repeat */

@@ -93,7 +93,9 @@ test('a repeat, and runs side by side, are in Chinese', async ({ lab }) => {
   await page.getByLabel('运行次数').fill('2')
   await shows('plan')
   await page.getByRole('button', { name: '运行 2 次' }).click()
-  await expect(page.getByText(/^(\d\/2 次成立|结果无效)$/).first()).toBeVisible({ timeout: 400_000 }) // disturbed runs are repeated
+  await expect(page.getByText(/^(2 次运行(中 \d 次不?成立|均无结论)|结果无效)$/).first()).toBeVisible({
+    timeout: 400_000,
+  }) // disturbed runs are repeated
   await shows('repeat')
   await page
     .getByRole('button', { name: /^\d{8}-\d{6}-\w{4}$/ })

@@ -46,7 +46,7 @@ test('a run goes by clicking from Home over Live and Result to Runs; its faults 
   for (const chart of ['Requests', 'Availability', 'Response']) {
     await expect(page.getByRole('img', { name: new RegExp(`^${chart}: [1-9]\\d* values`) })).toBeVisible()
   }
-  const lane = page.getByRole('button', { name: /^slow-disk · fsync-slow · n5/ })
+  const lane = page.getByRole('button', { name: /^slow-disk \(fsync-slow\) on n5/ })
   await lane.focus()
   await page.keyboard.press('Enter')
   const record = page.getByRole('dialog', { name: 'slow-disk' })

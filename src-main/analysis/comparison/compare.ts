@@ -1,5 +1,5 @@
 /** Computes the result of a comparison from its trials. The trial is the unit of all statistics. */
-import { configurationWords as say } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { averageRoundTripMs } from '@shared/plan/base-network'
 import { type PlanComparison, sameConfiguration } from '@shared/plan/comparison'
 import { votersOf } from '@shared/plan/outage'
@@ -36,6 +36,8 @@ type Header = Pick<
   | 'limit_ms'
   | 'fsync_p99_ms'
 >
+
+const say = message.configurations
 
 const ALPHA = 0.05
 /**

@@ -2,6 +2,7 @@
  * Groups findings, symptoms and alerts that overlap in time into incidents. Findings are in order of time, and in order
  * of the rules if they begin together, because a cause precedes its effects.
  */
+import { message } from '@shared/languages/message'
 import type { Cause, Evidence, Finding, Incident, Symptom, SymptomKind } from '@shared/run/diagnosis'
 import { median } from '@shared/stats/quantiles'
 import type { Alert } from './observed'
@@ -141,14 +142,20 @@ function symptomOf(
   const evidence: Evidence[] = []
   if (badShare(worstSecond) > 0)
     evidence.push({
-      what: 'bad requests',
+      what: message.evidence.badRequests,
       value: 100 * badShare(worstSecond),
       usual: null,
       unit: '%',
       atMs: worstSecond.atMs,
     })
   if (slowestMs > SLOW_TIMES * (baselineMs ?? 0))
-    evidence.push({ what: 'median response time', value: slowestMs, usual: baselineMs, unit: 'ms', atMs: slowest.atMs })
+    evidence.push({
+      what: message.evidence.medianResponse,
+      value: slowestMs,
+      usual: baselineMs,
+      unit: 'ms',
+      atMs: slowest.atMs,
+    })
   return [{ kind, fromMs: own[0]!.atMs - SECOND_MS, toMs: own.at(-1)!.atMs, evidence }]
 }
 

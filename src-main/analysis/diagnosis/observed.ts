@@ -2,6 +2,7 @@
  * The input of the diagnosis: what an on-call operator could observe. It has its own types, so that a fault, a plan or
  * a toxic can't get in. Every `atMs` is a time in ms since load start.
  */
+import type { Text } from '@shared/languages/text'
 
 export interface Observed {
   /** what the system gives; a rule runs only if it gets all that it needs */
@@ -109,5 +110,5 @@ export interface Request {
 
 export interface Alert {
   atMs: number
-  text: string
+  text: Text
 }

@@ -1,4 +1,5 @@
 /** The interface of a diagnosis rule: one cause, and the readings that show it in one second. */
+import type { Message } from '@shared/languages/text'
 import type { Cause, Evidence } from '@shared/run/diagnosis'
 import type { Baseline } from './baseline'
 import type { Signal } from './observed'
@@ -20,7 +21,7 @@ export interface Rule {
    *
    * @param members the members of the cluster that were running
    */
-  detail?(links: readonly string[], members: readonly string[]): string | null
+  detail?(links: readonly string[], members: readonly string[]): Message | null
 }
 
 /** The readings of one second, with the baseline and the results of earlier rules. */

@@ -7,6 +7,8 @@
  *
  * Requests that were due during warm-up don't count.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { ALERT_EVENTS_MIN, ruleName, rulesFor, shortestOutageMs, whyBlind } from '@shared/plan/alert-rules'
 import { ALERT_STEP_MS } from '@shared/plan/sections/fields'
 import type { AlertRule, Plan } from '@shared/plan/plan'
@@ -150,7 +152,7 @@ interface JudgedAlerts {
   /** in the order in which they fired */
   alerts: AlertResult[]
   /** for each objective, why each of its rules didn't fire */
-  silent: ReadonlyMap<string, string[]>
+  silent: ReadonlyMap<string, Message[]>
 }
 
 /** Determines from the records which alerts fired, in the same way as the engine does during the run. */
@@ -177,7 +179,7 @@ export function silentObjectives(
   const quiet = slos.filter(({ name, valid, good }) => good < valid && !alerts.some(({ slo }) => slo === name))
   return quiet.map(({ name }) => {
     const reasons = silent.get(name) ?? []
-    return { slo: name, reasons: reasons.length > 0 ? reasons : ['the plan has no alert rule for this objective'] }
+    return { slo: name, reasons: reasons.length > 0 ? reasons : [message.judging.silent.noRule] }
   })
 }
 
@@ -186,19 +188,15 @@ function whySilent(
   { rule, peak, lackedRequests }: Readonly<WatchedRule>,
   slo: Plan['slos'][number],
   plan: Plan,
-): string {
-  const name = ruleName(rule)
+): Message {
+  const say = message.judging.silent
+  const name = say.rule(rule.burn, rule.longMs)
   const blind = whyBlind(rule, slo, plan)
-  if (blind !== null) return `${name} ${blind.isCertain ? "can't fire" : 'can hardly fire'} in this plan: ${blind.why}`
-  const window = formatDuration(rule.shortMs)
-  if (lackedRequests)
-    return `${name} could not be evaluated during the outage: fewer than ${ALERT_EVENTS_MIN} requests were settled within ${window}`
-  if (peak === null)
-    return `${name} was never evaluated: the run ended before its window of ${formatDuration(rule.longMs)} was full`
-  const needed = formatDuration(Math.round(shortestOutageMs(rule, slo.objective)))
-  if (peak > rule.burn)
-    return `${name} did not fire: when its long window burned too fast, the last ${window} no longer did`
-  return `${name} needs a full outage of more than ${needed}; its burn rate reached ${formatFactor(Number(peak.toPrecision(2)))}`
+  if (blind !== null) return say.blind(name, blind.isCertain, blind.why)
+  if (lackedRequests) return say.fewRequests(name, ALERT_EVENTS_MIN, rule.shortMs)
+  if (peak === null) return say.runTooShort(name)
+  if (peak > rule.burn) return say.overTooSoon(name, rule.shortMs)
+  return say.outageTooShort(name, Math.round(shortestOutageMs(rule, slo.objective)), Number(peak.toPrecision(2)))
 }
 
 /**

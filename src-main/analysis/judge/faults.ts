@@ -2,6 +2,8 @@
  * Determines the times of every planned fault: requested → effective → suspected → campaign → elected → first commit →
  * restored.
  */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { rulesFor } from '@shared/plan/alert-rules'
 import { totalRatePerS } from '@shared/plan/loads'
 import { faultDurationMs, faultTimes } from '@shared/plan/phases'
@@ -46,7 +48,7 @@ interface FaultTimes {
   effectiveMs: number | null
   undoneMs: number | null
   size: FaultSize | undefined
-  notShown: string | null
+  notShown: Text | null
 }
 
 export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: readonly AlertResult[]): FaultFinding[] {
@@ -176,11 +178,11 @@ function timesOf(spec: FaultSpec, plan: Plan, events: readonly TimedEvent[], out
 function insideRecords(times: FaultTimes, { requests, horizonMs, closing }: TimedRun): FaultTimes {
   const { effectiveMs, undoneMs } = times
   if (effectiveMs === null || closing?.end !== 'COMPLETED') return times
-  const outside = (notShown: string): FaultTimes => ({ ...times, effectiveMs: null, notShown })
-  if (effectiveMs >= horizonMs) return outside('it took effect after the last recorded request')
-  if (effectiveMs < 0) return outside('it took effect before the load began')
+  const outside = (notShown: Text): FaultTimes => ({ ...times, effectiveMs: null, notShown })
+  if (effectiveMs >= horizonMs) return outside(message.judging.notShown.afterRecords)
+  if (effectiveMs < 0) return outside(message.judging.notShown.beforeLoad)
   const isOverBefore = undoneMs !== null && requests.every(({ dueMs }) => dueMs > undoneMs)
-  return isOverBefore ? outside('it ended before the first recorded request') : times
+  return isOverBefore ? outside(message.judging.notShown.beforeRecords) : times
 }
 
 /** A fault that waits for a condition is planned from the moment at which the condition became true. */
@@ -193,15 +195,15 @@ function plannedFor(spec: FaultSpec, plan: Plan, cameTrueMs: number | null): Int
 }
 
 /** Returns in words why the effect of a fault was not shown; null when it was observed, and as large as configured. */
-function whyNotShown(own: readonly FaultEvent[]): string | null {
+function whyNotShown(own: readonly FaultEvent[]): Text | null {
   const has = (stage: FaultStage): boolean => own.some((event) => event.stage === stage)
   const size = own.findLast((event) => event.size !== undefined)?.size
-  if (has('observed')) return size?.isWeaker ? 'it was weaker than configured' : null
+  if (has('observed')) return size?.isWeaker ? message.judging.notShown.weaker : null
   const failed = own.find((event) => event.stage === 'failed')
-  if (failed) return failed.detail ?? 'it failed'
+  if (failed) return failed.detail ?? message.judging.notShown.failed
   const acknowledged = own.find((event) => event.stage === 'acknowledged')
-  if (acknowledged) return acknowledged.detail ?? 'its effect was not observed'
-  return has('requested') ? 'its calls were never acknowledged' : 'it never started'
+  if (acknowledged) return acknowledged.detail ?? message.judging.notShown.notObserved
+  return has('requested') ? message.judging.notShown.notAcknowledged : message.judging.notShown.notStarted
 }
 
 /**

@@ -3,6 +3,8 @@
  * slow.
  * Each reason is a sentence with the measured value and its limit.
  */
+import { message } from '@shared/languages/message'
+import type { Text, Message } from '@shared/languages/text'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import type { Fidelity, Gate, GateName } from '@shared/run/fidelity'
@@ -28,7 +30,7 @@ export const SUSPENDED_LIMIT_MS = 500
 interface JudgedFidelity {
   figures: Fidelity
   /** empty = valid */
-  invalid: string[]
+  invalid: Text[]
 }
 
 export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
@@ -52,18 +54,16 @@ export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
   const broken = gates.filter(({ passed }) => !passed)
   const reasons = broken.map(({ gate: name, measured, limit }, at) => {
     const { says, remedy } = problems[name]
-    const reason = `${says(measured!, limit)}${name === 'not_sent' ? whenNotSent(run) : ''}`
+    const reason = [says(measured!, limit), ...(name === 'not_sent' ? whenNotSent(run) : [])]
     const hasRemedy = broken.slice(0, at).some((earlier) => problems[earlier.gate].remedy === remedy)
-    return hasRemedy ? reason : `${reason} ${remedy}`
+    return message.grammar.sentences(hasRemedy ? reason : [...reason, remedy])
   })
   const instruments = run.events.filter((event) => event.kind === 'instrument').map((event) => event.what)
   const leaks = hasFaultsOnLinks(plan)
     ? run.events.filter((event) => event.kind === 'leak').map((event) => event.what)
     : []
-  return {
-    figures: { ...figures, gates },
-    invalid: [...new Set([...reasons, ...instruments, ...leaks, ...(run.closing?.invalid ?? [])])],
-  }
+  const all = [...reasons, ...instruments, ...leaks, ...(run.closing?.invalid ?? [])]
+  return { figures: { ...figures, gates }, invalid: [...new Map(all.map((text) => [String(text), text])).values()] }
 }
 
 /** Whether the result depends on links between nodes being slower or cut. */
@@ -84,47 +84,23 @@ function gate(name: GateName, measured: number | null, limit: number): Gate {
   }
 }
 
-const CALM = 'Close other programs or lower the rate, then run the plan again.'
-const stalled =
-  (process: string) =>
-  (ms: number, limit: number): string =>
-    `The ${process} stalled for ${Math.round(ms)} ms, limit ${limit} ms.`
+const say = message.judging.invalid
 
-const problems: Record<GateName, { says(measured: number, limit: number): string; remedy: string }> = {
-  send_lag: {
-    says: (ms, limit) =>
-      `Too many requests were sent late: by ${ms.toFixed(1)} ms or more, limit ${Number(limit.toFixed(1))} ms.`,
-    remedy: CALM,
-  },
-  not_sent: {
-    says: (requests, limit) =>
-      `${requests} ${requests === 1 ? 'request was' : 'requests were'} never sent, limit ${limit}.`,
-    remedy: 'The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
-  },
-  generator_stall: { says: stalled('load generator'), remedy: CALM },
-  engine_stall: { says: stalled('engine'), remedy: CALM },
-  link_stall: {
-    says: (ms, limit) => `Faultline held up connections of the cluster for ${Math.round(ms)} ms, limit ${limit} ms.`,
-    remedy: CALM,
-  },
-  host_suspended: {
-    says: (ms, limit) =>
-      `The computer was suspended, or its clock was set: wall and monotonic clock drifted apart by ${Math.round(ms)} ms, limit ${limit} ms.`,
-    remedy: 'Run the plan again, and keep the computer awake.',
-  },
+const problems: Record<GateName, { says(measured: number, limit: number): Message; remedy: Message }> = {
+  send_lag: { says: say.sentLate, remedy: say.calm },
+  not_sent: { says: say.notSent, remedy: say.lowerRate },
+  generator_stall: { says: say.generatorStalled, remedy: say.calm },
+  engine_stall: { says: say.engineStalled, remedy: say.calm },
+  link_stall: { says: say.linksStalled, remedy: say.calm },
+  host_suspended: { says: say.suspended, remedy: say.keepAwake },
 }
 
-/**
- * Returns a sentence that says when requests were not sent, so that the rest of the run can still be used; empty if not
- * recorded.
- */
-function whenNotSent({ intervals }: TimedRun): string {
+/** Says when requests were not sent, so that the rest of the run can still be used; empty if that was not recorded. */
+function whenNotSent({ intervals }: TimedRun): Message[] {
   const seconds = intervals
     .filter(({ intended, ok, fail, unknown }) => intended > ok + fail + unknown)
     .map(({ second }) => second)
-  return seconds.length === 0
-    ? ''
-    : ` They were due between ${Math.min(...seconds)} s and ${Math.max(...seconds) + 1} s.`
+  return seconds.length === 0 ? [] : [say.notSentBetween(Math.min(...seconds), Math.max(...seconds) + 1)]
 }
 
 /**

@@ -4,6 +4,7 @@
  * A history can only prove a violation as far as it is complete. If the generator or the engine died, the operations in
  * flight were not recorded, and a value that one of them wrote seems to come from nowhere.
  */
+import { message } from '@shared/languages/message'
 import { longestDeadlineMs } from '@shared/plan/loads'
 import type { Plan } from '@shared/plan/plan'
 import { type OperationRecord, type OperationsByKey, READ_BACK } from '@shared/run/operation'
@@ -84,7 +85,7 @@ function asFarAsComplete(
   return {
     ...rest,
     verdict: 'unknown',
-    reason: 'the run ended unexpectedly, and the requests in flight at that moment were not recorded',
+    reason: message.judging.history.cutOff,
   }
 }
 

@@ -4,6 +4,7 @@
  * The judge reads records only, never the live cluster, so a stored run can be judged again at any time. Its only
  * effect is reading the clock that limits the linearizability search.
  */
+import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
 import { verdictOfRun } from '@shared/run/evidence'
 import type { Report, ReportModel } from '@shared/run/report'
@@ -154,7 +155,7 @@ const isoOf = (wallMs: number): string => new Date(wallMs).toISOString()
 function summarise({ violation, ...result }: LinearizabilityResult): Report['linearizable'] {
   if (violation === undefined) return result
   const { operations, until_ns } = violation.prefix
-  const reason = `no order explains the ${operations} operations on ${violation.key} up to ${(until_ns / 1e9).toFixed(3)} s after load start`
+  const reason = message.judging.history.violated(operations, violation.key, until_ns / 1e6)
   return { ...result, reason }
 }
 
@@ -166,6 +167,6 @@ function calibrationOf(events: readonly TimedEvent[]): Pick<Report, 'calibration
 /** Counts each clean-up step once, by the result of its last attempt. */
 function countCleanup(events: readonly TimedEvent[]): Report['cleanup'] {
   const last = new Map<string, boolean>()
-  for (const event of events) if (event.kind === 'cleanup') last.set(event.what, event.ok)
+  for (const event of events) if (event.kind === 'cleanup') last.set(String(event.what), event.ok)
   return { done: [...last.values()].filter(Boolean).length, of: last.size }
 }

@@ -3,6 +3,7 @@
  *
  * Role and term are the node's own reports. Whether it is down or paused comes from the engine's events.
  */
+import { message } from '@shared/languages/message'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
 import { Elections } from '@shared/run/elections'
@@ -90,14 +91,14 @@ export function laneSpans(node: string, spans: readonly NodeSpan[], fromMs: numb
   const lane: Span<NodeState>[] = []
   for (const span of spans) {
     if (span.node !== node || span.toMs <= fromMs) continue
-    const label = span.term === null ? undefined : `term ${span.term}`
+    const label = span.term === null ? undefined : message.judging.term(span.term)
     const newerFromMs = Math.min(
       ...leaders.filter((other) => other.term! > (span.term ?? Infinity)).map((other) => other.fromMs),
     )
     const add = (from: number, to: number, state: NodeState): void => {
       if (to <= Math.max(from, fromMs)) return
       const previous = lane.at(-1)
-      if (previous?.state === state && previous.label === label) previous.toMs = to
+      if (previous?.state === state && String(previous.label) === String(label)) previous.toMs = to
       else lane.push({ fromMs: Math.max(from, fromMs), toMs: to, state, ...(label === undefined ? {} : { label }) })
     }
     if (!claimsLeadership(span))

@@ -4,7 +4,7 @@
  */
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
-import { alertOf } from '@shared/result/alert-text'
+import { alertMessage } from '@shared/result/alert-text'
 import type { AlertResult } from '@shared/run/slo'
 import { type Observed, type Probe, type Request, signals } from '../diagnosis/observed'
 import type { Good } from './requests'
@@ -25,13 +25,15 @@ export function operatorView(run: TimedRun, plan: Plan, good: Good, alerts: read
     endMs: run.horizonMs,
     reports: run.nodeSamples,
     probes: run.probes.map(probeOf).sort((a, b) => a.atMs - b.atMs),
-    lastWords: run.events.filter((event) => event.kind === 'last-words'),
+    lastWords: run.events.flatMap((event) =>
+      event.kind === 'last-words' ? [{ ...event, text: String(event.text) }] : [],
+    ),
     members: run.events.filter((event) => event.kind === 'membership'),
     requests: seenByClients(run, good),
     alerts: alerts
       .map(({ slo, rule, fired_ms }) => ({
         atMs: fired_ms,
-        text: alertOf({ slo, rule, objective: plan.slos.find(({ name }) => name === slo)?.objective }),
+        text: alertMessage({ slo, rule, objective: plan.slos.find(({ name }) => name === slo)?.objective }),
       }))
       .sort((a, b) => a.atMs - b.atMs),
   }

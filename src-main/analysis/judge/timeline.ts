@@ -1,9 +1,8 @@
 /** Builds what the charts draw, on one time axis: phases, faults, nodes, leadership, load and log. */
-import { words } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { sentenceOf } from '@shared/result/events'
-import { duration } from '@shared/result/numbers'
 import type { Phase, RunEventKind } from '@shared/run/event'
 import { ranElsewhere, type LogEntry, type Span, type Timeline } from '@shared/run/report'
 import type { AlertResult } from '@shared/run/slo'
@@ -14,7 +13,7 @@ import { laneSpans, type NodeSpan } from './leadership'
 import type { Good } from './requests'
 import type { TimedEvent, TimedRun } from './timed-run'
 
-const say = words.events
+const say = message.results.events
 
 export interface TimelineSource {
   plan: Plan
@@ -112,7 +111,7 @@ function withEffects(events: readonly TimedEvent[], faults: readonly FaultFindin
             ...event,
             stage: 'acknowledged',
             atMs: result.effective_ms,
-            detail: say.confirmed(duration(Math.round(event.atMs - result.effective_ms)), event.detail),
+            detail: say.confirmed(Math.round(event.atMs - result.effective_ms), event.detail ?? null),
           },
         ]
       : []

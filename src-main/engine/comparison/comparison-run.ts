@@ -7,11 +7,12 @@
  * cut off can continue.
  */
 import { cpus, freemem } from 'node:os'
-import { messageOf } from '@shared/failure'
-import { configurationWords as say } from '@shared/languages'
+import { textOf } from '@shared/failure'
+import { listed } from '@shared/languages/en/grammar'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { PlanComparison } from '@shared/plan/comparison'
 import type { Plan } from '@shared/plan/plan'
-import { listed } from '@shared/result/grammar'
 import type { Comparison, ComparisonProgress } from '@shared/run/comparison'
 import type { RunEnd } from '@shared/run/report'
 import { ascending, quantile } from '@shared/stats/quantiles'
@@ -29,6 +30,8 @@ import { type LocatedSystem, locateSystem } from '../systems'
 import { CALM_MS, CALM_TOGETHER, calmMs, estimatedMs } from './estimate'
 import { FreshCluster, freshLimitMs } from './fresh-cluster'
 import { TrialCluster } from './trial-cluster'
+
+const say = message.configurations
 
 /**
  * Clusters stay suspended between their trials if they fit into half of the free memory. Otherwise, and for described
@@ -58,7 +61,7 @@ export interface ComparisonRequest {
   /** id of a comparison to continue */
   continued?: string
   onProgress?: (progress: ComparisonProgress) => void
-  onNote?: (text: string) => void
+  onNote?: (text: Message) => void
 }
 
 export class ComparisonRun {
@@ -67,9 +70,9 @@ export class ComparisonRun {
   /** by the index of their configuration; the last one is the control */
   private readonly plans: readonly Plan[]
   private readonly clusters = new Map<number, TrialCluster>()
-  private readonly invalid = new Set<string>()
+  private readonly invalid: Text[] = []
   /** why trials that count were disturbed */
-  private readonly disturbed: string[] = []
+  private readonly disturbed: Text[] = []
   private readonly limitMs: number
   private readonly isWarm: boolean
   private readonly before: { startedWallMs: number; seconds: number }
@@ -144,7 +147,7 @@ export class ComparisonRun {
     } catch (error) {
       if (this.stoppedBy === null) {
         end = 'ERRORED'
-        this.invalid.add(messageOf(error))
+        this.invalid.push(textOf(error))
       }
     }
     if (this.stoppedBy !== null) end = 'CANCELED'
@@ -197,7 +200,7 @@ export class ComparisonRun {
       const missing = shuffled([...this.plans.keys()], random).filter((index) => !done.has(index))
       if (missing.length === 0) return void (this.repeating = null)
       const skewMs = this.clock.skewMs()
-      let disturbance: string | null = null
+      let disturbance: Text | null = null
       const cpuMs = { free: 0, all: 0 }
       for (const configuration of missing) {
         const [cluster] = await Promise.all([this.healthyCluster(configuration), this.recovering])
@@ -219,7 +222,7 @@ export class ComparisonRun {
         continue // measures the rest of the block
       }
       this.repeated++
-      this.request.onNote?.(`Block ${block} is repeated: ${disturbance}`)
+      this.request.onNote?.(say.progress.blockRepeated(block, disturbance))
       store.comparisons.markDisturbed(this.id, block, disturbance)
       this.repeating = { block, why: disturbance }
       this.reportTrial()
@@ -227,15 +230,12 @@ export class ComparisonRun {
   }
 
   /** @param cpuMs of the block so far */
-  private disturbance(cluster: TrialCluster, cpuMs: TrialCluster['cpuMs'], skewMs: number): string | null {
+  private disturbance(cluster: TrialCluster, cpuMs: TrialCluster['cpuMs'], skewMs: number): Text | null {
     const [problem] = cluster.takeProblems()
     if (problem !== undefined) return problem
-    if (Math.abs(this.clock.skewMs() - skewMs) > SUSPENDED_LIMIT_MS)
-      return 'the computer was suspended or its clock was changed'
+    if (Math.abs(this.clock.skewMs() - skewMs) > SUSPENDED_LIMIT_MS) return say.progress.suspended
     const freeCores = (cpus().length * cpuMs.free) / cpuMs.all
-    return cpuMs.all >= CPU_MS_MIN && freeCores < FREE_CORES_MIN
-      ? `the computer was busy: only ${freeCores.toFixed(1)} cores were free during elections`
-      : null
+    return cpuMs.all >= CPU_MS_MIN && freeCores < FREE_CORES_MIN ? say.progress.busy(freeCores.toFixed(1)) : null
   }
 
   /** Disturbs healthy clusters, all in the same way, and counts their elections. */
@@ -265,7 +265,7 @@ export class ComparisonRun {
       return cluster
     } catch (error) {
       if (this.stoppedBy !== null) throw error
-      this.request.onNote?.(`A cluster is replaced: ${messageOf(error)}`)
+      this.request.onNote?.(say.progress.clusterReplaced(textOf(error)))
       await this.end(index)
       const other = await this.clusterOf(index)
       await other.resume()
@@ -292,7 +292,7 @@ export class ComparisonRun {
     const cluster = this.clusters.get(index)
     this.clusters.delete(index) // so that the next trial doesn't use it
     const left = (await cluster?.stop()) ?? []
-    for (const what of left) this.request.onNote?.(`The clean-up is incomplete: ${what}`)
+    for (const what of left) this.request.onNote?.(say.progress.notCleanedUp(what))
   }
 
   private async cleanUp(): Promise<void> {

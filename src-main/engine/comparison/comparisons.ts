@@ -2,6 +2,7 @@
 import type { ComparisonForecast, ComparisonSummary } from '@shared/api/contract'
 import { homedir } from 'node:os'
 import { FaultlineError, messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { limitsOf, type PlanComparison } from '@shared/plan/comparison'
 import { parsePlan } from '@shared/plan/parse'
@@ -116,8 +117,8 @@ export class Comparisons {
     if (this.current)
       throw new FaultlineError(
         'busy',
-        'A comparison is already in progress in this window.',
-        'Wait until it ends, or stop it.',
+        message.configurations.errors.inProgress,
+        message.configurations.errors.waitOrStop,
       )
     await run.begin()
     const ended = run
@@ -130,7 +131,7 @@ export class Comparisons {
 
   private load(id: string) {
     const stored = this.store.comparisons.load(id)
-    if (!stored) throw new FaultlineError('not-found', `There is no comparison "${id}".`)
+    if (!stored) throw new FaultlineError('not-found', message.configurations.errors.notFound(id))
     return stored
   }
 }
@@ -146,7 +147,11 @@ type Loaded = NonNullable<ReturnType<Store['comparisons']['load']>>
 /** @throws FaultlineError for a comparison without a result */
 export function outcomeOf({ comparison, result, records }: Loaded): ComparisonOutcome {
   if (result === null)
-    throw new FaultlineError('not-found', `Comparison ${comparison} was cut off.`, 'Continue it to get a result.')
+    throw new FaultlineError(
+      'not-found',
+      message.configurations.errors.cutOff(comparison),
+      message.configurations.errors.continue,
+    )
   return { result, trials: records.trials }
 }
 
@@ -156,9 +161,14 @@ function read(text: string): { plan: Plan; comparison: PlanComparison; warnings:
   if (!plan)
     throw new FaultlineError(
       'usage',
-      `These settings have an error: ${error?.message}.`,
-      error?.suggestion ? `Did you mean ${error.suggestion}?` : null,
+      message.configurations.errors.inSettings(error!.message),
+      error?.suggestion ? message.configurations.errors.didYouMean(error.suggestion) : null,
     )
-  if (!comparison) throw new FaultlineError('usage', 'The plan has nothing to compare.', 'Add a section `compare`.')
-  return { plan, comparison, warnings: problems.map(({ message }) => message) }
+  if (!comparison)
+    throw new FaultlineError(
+      'usage',
+      message.configurations.errors.nothingToCompare,
+      message.configurations.errors.addSection,
+    )
+  return { plan, comparison, warnings: problems.map((problem) => problem.message) }
 }

@@ -4,6 +4,7 @@
  * ends it.
  */
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
 import { parseDuration } from '@shared/plan/units'
 import type { NodeProcess } from '../cluster/node-process'
@@ -47,7 +48,7 @@ export class FreshCluster extends TrialCluster {
   protected override async steadyLeader(random: number): Promise<NodeProcess> {
     await this.holdsWithin(random * Math.min(MOMENTS_MS_MAX, longestMs(this.plan.cluster)), () => false)
     const leader = this.cluster.leader()
-    if (!leader) throw new FaultlineError('instrument', 'the cluster has no leader that could be killed')
+    if (!leader) throw new FaultlineError('instrument', message.configurations.errors.noLeader)
     return leader
   }
 

@@ -6,6 +6,8 @@
 import { cpus } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { baseToxics, longestRoundTripMs } from '@shared/plan/base-network'
 import { addition, peerProxy } from '@shared/plan/faults/proxy-calls'
 import { votersOf } from '@shared/plan/outage'
@@ -53,8 +55,8 @@ export class TrialCluster {
   protected readonly cluster: Cluster
   private readonly steps: Step[]
   protected isAborted = false
-  private failure: string | null = null
-  private problems: string[] = []
+  private failure: Text | null = null
+  private problems: Text[] = []
   private onElected: ((term: number, atNs: number) => void) | null = null
   /** ends the wait for the next leader */
   private stopWaiting: (() => void) | null = null
@@ -141,7 +143,7 @@ export class TrialCluster {
   }
 
   /** Returns what happened since the last call that could distort a trial. */
-  takeProblems(): string[] {
+  takeProblems(): Text[] {
     return this.problems.splice(0)
   }
 
@@ -285,7 +287,7 @@ export class TrialCluster {
       await delay(random * this.cluster.settings.raft.heartbeatMs)
       if (leader && this.cluster.leader() === leader) return leader
       if (this.isAborted || this.failure !== null || performance.now() > deadlineMs)
-        throw new FaultlineError('instrument', this.failure ?? "the cluster can't keep a leader")
+        throw new FaultlineError('instrument', this.failure ?? message.configurations.errors.unsteadyLeader)
       await this.untilHealthy()
     }
   }
@@ -333,7 +335,7 @@ export class TrialCluster {
 
   private async restartAndSettle(): Promise<void> {
     const node = this.cluster.node(this.killed)
-    await this.until(() => node.state === 'down', `${node.id} did not exit after SIGKILL`)
+    await this.until(() => node.state === 'down', message.configurations.errors.survivedKill(node.id))
     this.lab.recordEnded()
     if (this.isAborted) return
     this.cluster.startNode(node.id)
@@ -356,7 +358,7 @@ export class TrialCluster {
       (await this.send(node, 'get', null)).result === value
     await this.until(
       async () => value !== null && (await Promise.all(members.map(isHealthy))).every(Boolean),
-      'the cluster did not become healthy again',
+      message.configurations.errors.notHealthy,
     )
   }
 
@@ -378,7 +380,7 @@ export class TrialCluster {
     }
   }
 
-  private async until(holds: () => boolean | Promise<boolean>, otherwise: string): Promise<void> {
+  private async until(holds: () => boolean | Promise<boolean>, otherwise: Text): Promise<void> {
     if (!(await this.holdsWithin(READY_WITHIN_MS, holds)))
       throw new FaultlineError('instrument', this.failure ?? otherwise)
   }

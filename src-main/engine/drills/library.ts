@@ -6,12 +6,13 @@ import { z } from 'zod'
 import type { UnreadableFile } from '@shared/api/contract'
 import type { DrillBrief, DrillSource } from '@shared/api/drills'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeIncident } from '@shared/plan/drill'
 import { totalRatePerS } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Slo } from '@shared/plan/plan'
-import { count, duration } from '@shared/result/numbers'
 import { jsonOf } from '@shared/text'
 import type { Archive } from '../archive'
 import { fileErrorText, readFolder, readPlanFile, readTextFile, remembered, sha256Of } from '../plans'
@@ -44,8 +45,8 @@ export class DrillLibrary {
     if (!drill)
       throw new FaultlineError(
         'not-found',
-        `There is no drill “${source.drill}”.`,
-        '`faultline drill` lists the drills.',
+        message.debriefs.errors.notFound(source.drill),
+        message.debriefs.errors.list,
       )
     return drill
   }
@@ -84,7 +85,7 @@ export function drillIn(path: string, change: (text: string) => string = (text) 
   try {
     text = readTextFile(path)
   } catch (error) {
-    throw new FaultlineError('usage', `${basename(path)} can't be read: ${fileErrorText(error)}.`)
+    throw new FaultlineError('usage', message.debriefs.errors.unreadable(basename(path), fileErrorText(error)))
   }
   return drillOfText(unsealed(text) ?? change(text))
 }
@@ -114,8 +115,8 @@ function drillOf(text: string, id: string): Drill {
     const problem = parsePlan(text).problems.find(({ severity }) => severity === 'error')
     throw new FaultlineError(
       'usage',
-      `This plan can't be played: line ${problem?.line}: ${problem?.message}`,
-      'Open it in the planner, which shows its errors.',
+      message.debriefs.errors.notPlayable(problem?.line ?? 1, problem?.message ?? ''),
+      message.debriefs.errors.openInPlanner,
     )
   }
   const { plan } = prepared
@@ -137,8 +138,8 @@ function drillOf(text: string, id: string): Drill {
   }
 }
 
-const objectiveText = ({ objective, good }: Slo): string =>
-  `${count(objective * 100)} % of requests succeed${good.withinMs === null ? '' : ` within ${duration(good.withinMs)}`}`
+const objectiveText = ({ objective, good }: Slo): Message =>
+  message.debriefs.objective(Number((objective * 100).toPrecision(8)), good.withinMs)
 
 /**
  * Sealed drill files. The plan is compressed and encrypted, so that nobody reads it by accident, in an editor or a
@@ -173,13 +174,13 @@ export function unsealed(text: string): string | null {
   const file = sealedFile.safeParse(jsonOf(text))
   if (!file.success) return null
   if (file.data.faultlineDrill !== VERSION)
-    throw new FaultlineError('usage', 'This drill was made with a newer version of Faultline.', 'Update Faultline.')
+    throw new FaultlineError('usage', message.debriefs.errors.newerVersion, message.debriefs.errors.update)
   try {
     const decipher = createDecipheriv(CIPHER, key, Buffer.from(file.data.iv, 'base64'))
     decipher.setAuthTag(Buffer.from(file.data.tag, 'base64'))
     const content = Buffer.concat([decipher.update(Buffer.from(file.data.plan, 'base64')), decipher.final()])
     return inflateRawSync(content, { maxOutputLength: PLAN_BYTES_MAX }).toString('utf8')
   } catch {
-    throw new FaultlineError('usage', 'This drill file is damaged.', 'Ask for it again.')
+    throw new FaultlineError('usage', message.debriefs.errors.damaged, message.debriefs.errors.askAgain)
   }
 }

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { drillTitle } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
 import type { Debrief, DrillReference } from '@shared/run/drill'
@@ -103,12 +104,12 @@ export async function measureReference(
     await session.run.begin()
     const { model } = await session.run.execute()
     await archive.delete([session.run.id]).catch(() => undefined) // another run may be measuring; then it stays in the list
-    const failure = model.report.invalid.find((reason) => reason !== CONCURRENT)
+    const failure = model.report.invalid.find((reason) => String(reason) !== String(CONCURRENT))
     if (!model.drill || model.report.end === 'ERRORED' || failure !== undefined)
       throw new FaultlineError(
         'instrument',
-        `The drill could not be measured: ${failure ?? 'the run failed'}`,
-        'Close other programs, then try again.',
+        message.debriefs.errors.notMeasured(failure ?? message.judging.runFailed),
+        message.debriefs.errors.closePrograms,
       )
     return model.drill
   }

@@ -5,6 +5,8 @@
 import type { DrillBrief, LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { ACTION_ID, type DrillAction, drillActions, drillPlan, drillSectionOf, onsetMsOf } from '@shared/plan/drill'
 import { phaseTimes } from '@shared/plan/phases'
 import type { DrillSection, Plan } from '@shared/plan/plan'
@@ -41,10 +43,10 @@ export class DrillSession {
   readonly run: Run
   private readonly plan: Plan
   private readonly section: DrillSection
-  private readonly hintTexts: string[]
+  private readonly hintTexts: Text[]
   private readonly incident: Incident
   private readonly messages: LiveDrill['messages'] = []
-  private readonly hints: string[] = []
+  private readonly hints: Text[] = []
   private readonly actions: ActionRecord[] = []
   /** the faults of each action by its id, which is that of the first one */
   private readonly faults = new Map<string, string[]>()
@@ -59,11 +61,7 @@ export class DrillSession {
   constructor(private readonly request: DrillRequest) {
     const prepared = drillPlan(request.text, request.seed, request.healthyMs ?? testHealthyMs())
     if (!prepared)
-      throw new FaultlineError(
-        'usage',
-        'The plan of this drill has errors.',
-        'Open it in the planner, which shows them.',
-      )
+      throw new FaultlineError('usage', message.debriefs.errors.planErrors, message.debriefs.errors.openInPlanner)
     this.section = drillSectionOf(prepared.plan)
     this.plan =
       request.unplayed === 'by-the-book'
@@ -92,8 +90,8 @@ export class DrillSession {
    * @returns the hint, or what the trainee looks at; null = the move shows nothing
    * @throws FaultlineError when the drill has not begun, or the move is not possible
    */
-  async move(move: DrillMove): Promise<string | null> {
-    if (this.nowMs < 0) throw new FaultlineError('busy', 'The cluster is still starting.')
+  async move(move: DrillMove): Promise<Text | null> {
+    if (this.nowMs < 0) throw new FaultlineError('busy', message.debriefs.errors.starting)
     const { run } = this
     switch (move.kind) {
       case 'declare':
@@ -117,9 +115,9 @@ export class DrillSession {
         return move.node === null ? null : this.look(move.at, move.node)
       case 'hint': {
         if (this.declaredMs === null)
-          throw new FaultlineError('usage', 'Colleagues help only with a declared incident.', 'Declare it first.')
+          throw new FaultlineError('usage', message.debriefs.errors.notDeclared, message.debriefs.errors.declareFirst)
         const text = this.hintTexts[this.hints.length]
-        if (text === undefined) throw new FaultlineError('usage', 'There are no more hints.')
+        if (text === undefined) throw new FaultlineError('usage', message.debriefs.errors.noMoreHints)
         this.hints.push(text)
         run.record({ what: 'hint', number: this.hints.length, text })
         return text
@@ -149,10 +147,7 @@ export class DrillSession {
   private async act(action: DrillAction, node: string): Promise<void> {
     const known = this.plan.cluster.nodes.some(({ id }) => id === node)
     if (drillActions[action].on === 'node' ? !known && !(action === 'transfer' && node === '') : node !== '')
-      throw new FaultlineError(
-        'usage',
-        `“${action}” needs ${drillActions[action].on === 'node' ? 'a node' : 'no node'}.`,
-      )
+      throw new FaultlineError('usage', message.debriefs.errors.wrongTarget(action, drillActions[action].on === 'node'))
     const entry = { action, node, atMs: this.nowMs }
     const faults: string[] = []
     try {
@@ -165,8 +160,8 @@ export class DrillSession {
       if (!(error instanceof FaultlineError)) throw error
       for (const fault of faults) await this.run.endFault(fault)
       const id = `${ACTION_ID}refused-${this.actions.length + 1}`
-      this.actions.push({ ...entry, id, state: 'failed', reason: error.message })
-      this.run.record({ what: 'action', id, action, node, refused: error.message })
+      this.actions.push({ ...entry, id, state: 'failed', reason: error.text })
+      this.run.record({ what: 'action', id, action, node, refused: error.text })
     }
   }
 
@@ -175,7 +170,7 @@ export class DrillSession {
     if (found) Object.assign(found, change)
   }
 
-  private async look(at: Lookout, node: string): Promise<string> {
+  private async look(at: Lookout, node: string): Promise<Text> {
     const { http, logFile } = this.run.nodeAccess(node)
     if (at === 'node-log') return readLog(logFile).toString().slice(-LOG_CHARACTERS)
     const ofSystem = this.run.statusOf(node)
@@ -189,8 +184,8 @@ export class DrillSession {
       return await response.text()
     } catch (error) {
       return error instanceof DOMException
-        ? `${node} did not answer within ${ANSWER_WITHIN_MS / 1000} s.`
-        : `${node} does not answer: ${messageOf(error instanceof Error && error.cause ? error.cause : error)}`
+        ? message.debriefs.errors.noAnswerWithin(node, ANSWER_WITHIN_MS / 1000)
+        : message.debriefs.errors.noAnswer(node, messageOf(error instanceof Error && error.cause ? error.cause : error))
     }
   }
 

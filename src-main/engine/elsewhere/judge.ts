@@ -143,7 +143,7 @@ export async function judgeRecorded(
   store.append(run, 'events', eventsOf(recorded, endedNs))
   store.closeRun(run, {
     end: stoppedBy === null ? 'COMPLETED' : 'ERRORED',
-    stoppedBy: stoppedBy && String(stoppedBy),
+    stoppedBy,
     invalid: [],
     notSent: 0,
     loadStartNs: 0,
@@ -196,7 +196,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
       stage,
       targets,
       ...(roles && { roles }),
-      ...(detail !== undefined && { detail: String(detail) }),
+      ...(detail !== undefined && { detail }),
     })
     const effect = {
       applied: [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed', evidence.text)],

@@ -16,7 +16,7 @@ export async function observedIn(archive: Archive, planText: string): Promise<st
   }
   for (const { run } of same) {
     const { report } = await archive.model(run)
-    if (!ranElsewhere(report)) return report.summary!
+    if (!ranElsewhere(report)) return String(report.summary)
   }
   return null
 }

@@ -1,11 +1,11 @@
 /** The file with the baseline of a gate, and whether it can be compared with runs on this computer. */
 import { z } from 'zod'
 import { FaultlineError } from '@shared/failure'
-import { gateWords as say } from '@shared/languages'
-import { shipped } from '@shared/languages/shipped'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import { planDifferences } from '@shared/plan/difference'
 import type { Plan } from '@shared/plan/plan'
-import { nameOf } from '@shared/result/outcome'
+import { expectationName } from '@shared/result/outcome'
 import type { RepeatModel } from '@shared/result/repeat'
 import { isMost, isProof } from '@shared/run/evidence'
 import type { Baseline } from '@shared/run/gate'
@@ -14,6 +14,8 @@ import type { Host } from '@shared/run/report'
 import { jsonOf } from '@shared/text'
 import { hostWith } from '../run/host'
 import { locateSystem } from '../systems'
+
+const say = message.gates
 
 const VERSION = 1
 
@@ -44,15 +46,11 @@ const format = z.object({
 
 /** @throws FaultlineError unless a gate could rely on these runs */
 export function requireEvidence({ title, repeat, end, usable, planned, problem, expectations }: Repeat): void {
-  const refuse = (code: 'violated' | 'inconclusive', reason: string): never => {
-    throw new FaultlineError(
-      code,
-      say.saving.refused(shipped(title), reason),
-      `\`faultline show ${repeat}\` lists its runs.`,
-    )
+  const refuse = (code: 'violated' | 'inconclusive', reason: Message): never => {
+    throw new FaultlineError(code, say.saving.refused(title, reason), say.errors.showRuns(repeat))
   }
   const violated = expectations.filter((one) => one.missed > 0 && isProof(one))
-  if (violated.length > 0) refuse('violated', say.saving.violated(violated.map(nameOf)))
+  if (violated.length > 0) refuse('violated', say.saving.violated(violated.map(expectationName)))
   if (!isMost(usable, planned)) refuse('inconclusive', say.tooFew(usable, planned, problem))
   if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(problem))
 }
@@ -84,11 +82,7 @@ export const formatBaselines = (plans: readonly Baseline[]): string =>
 export function parseBaselines(text: string, file: string): Baseline[] {
   const read = format.safeParse(jsonOf(text))
   if (read.success) return read.data.plans as Baseline[]
-  throw new FaultlineError(
-    'usage',
-    `${file} is not a baseline, or it is damaged.`,
-    '`faultline baseline save plan.yaml --out baseline.json` writes one.',
-  )
+  throw new FaultlineError('usage', say.errors.notABaseline(file), say.errors.saveOne)
 }
 
 /** Sections that decide what is measured. The cluster's settings may differ: a gate finds out what they change. */
@@ -103,7 +97,7 @@ const MEASURED = /^(load|phases|timeline|monkey|slos|cluster\.system)\b/
 export async function baselineFor(
   { plan, text }: { plan: Plan; text: string },
   baselines: readonly Baseline[],
-  onNote: (text: string) => void,
+  onNote: (text: Message) => void,
 ): Promise<Baseline | null> {
   const found = baselines.findLast(({ title }) => title === plan.title)
   if (!found) {
@@ -111,12 +105,8 @@ export async function baselineFor(
     return null
   }
   const here = hostWith('', (await locateSystem(plan.cluster)).name)
-  const refused = (field: string, then: string, now: string): never => {
-    throw new FaultlineError(
-      'usage',
-      say.differs(plan.title, field, then, now),
-      'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.',
-    )
+  const refused = (field: Text, then: Text, now: Text): never => {
+    throw new FaultlineError('usage', say.differs(plan.title, field, then, now), say.errors.saveAnother)
   }
   const kernel = (os: string): string => os.split(' ')[0]!
   if (kernel(found.host.os) !== kernel(here.os)) refused(say.fields.os, found.host.os, here.os)

@@ -7,7 +7,8 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError } from '@shared/failure'
-import { repeatWords as say } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import { problemsWithSeed } from '@shared/plan/check'
 import { planDifferences } from '@shared/plan/difference'
 import { planDurationMs, runsMs } from '@shared/plan/phases'
@@ -25,6 +26,8 @@ import { locateSystem } from '../systems'
 import { descriptionFor } from '../systems/described/located'
 import { filesOf, hashOf } from './programs'
 
+const say = message.repeats
+
 export interface RepeatRequest extends Omit<RunRequest, 'seed' | 'dir' | 'measuring' | 'isOpenEnded' | 'isDrill'> {
   /** one for each run */
   seeds: number[]
@@ -33,7 +36,7 @@ export interface RepeatRequest extends Omit<RunRequest, 'seed' | 'dir' | 'measur
   /** a repeat that gets more runs: `seeds` begin with its own */
   extended?: string
   /** what a person should know, such as which repeat is continued */
-  onNote?: (text: string) => void
+  onNote?: (text: Message) => void
   /** called when a run begins */
   onRun?: (run: Run) => void
   onResult?: (report: Report) => void
@@ -47,11 +50,7 @@ export function seedsFor(plan: Plan, first: number, count: number): { seeds: num
   const [seeds, leftOut]: [number[], number[]] = [[], []]
   for (let seed = first; seeds.length < count; seed++) {
     if (leftOut.length > count || !Number.isSafeInteger(seed))
-      throw new FaultlineError(
-        'usage',
-        `The plan has errors with most seeds from ${first} on.`,
-        'Choose another seed, or leave more time between its random faults.',
-      )
+      throw new FaultlineError('usage', say.errors.badSeeds(first), say.errors.otherSeed)
     ;(problemsWithSeed(plan, seed).length === 0 ? seeds : leftOut).push(seed)
   }
   return { seeds, leftOut }
@@ -71,7 +70,7 @@ export class RepeatRun {
   private completed = 0
   private progress: (Tally & { endMs: number }) | null = null
   private lastFrame: LiveFrame | null = null
-  private lastNote = ''
+  private lastNote: Text = ''
 
   constructor(private readonly request: RepeatRequest) {}
 
@@ -151,7 +150,7 @@ export class RepeatRun {
     this.current?.stop(by)
   }
 
-  private note(text: string): void {
+  private note(text: Message): void {
     this.lastNote = text
     this.request.onNote?.(text)
   }
@@ -272,8 +271,8 @@ export class RepeatRun {
 export type Conditions = Pick<RepeatRecord, 'planText' | 'seeds' | 'conditions'>
 
 /** Names what differs, for a sentence; empty = nothing. */
-export function differencesOf(stopped: Conditions, wanted: Conditions): string[] {
-  const names: Record<string, string> = say.differences
+export function differencesOf(stopped: Conditions, wanted: Conditions): Text[] {
+  const names: Record<string, Message> = say.differences
   const changed = Object.keys({ ...stopped.conditions, ...wanted.conditions }).filter(
     (name) => stopped.conditions[name] !== wanted.conditions[name],
   )

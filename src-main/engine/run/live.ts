@@ -1,5 +1,6 @@
 /** Builds the live frame, which the window shows five times a second, from the current state of the run. */
 import { LIVE_VERSION, type LiveFrame } from '@shared/api/live'
+import type { Text } from '@shared/languages/text'
 import { baseDelay } from '@shared/plan/base-network'
 import { faultOf } from '@shared/plan/faults'
 import { configuredText, shortText } from '@shared/plan/faults/configured'
@@ -72,7 +73,7 @@ export class LiveView {
   }
 
   /** Adds a line to the log of the next frame. */
-  note(atNs: number, source: string, text: string): void {
+  note(atNs: number, source: Text, text: Text): void {
     this.log.push({ atMs: this.sinceLoadMs(atNs), source, text })
     if (this.log.length > LOG_WAITING) this.log.splice(0, this.log.length - LOG_WAITING)
   }

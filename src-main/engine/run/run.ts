@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
+import type { Text } from '@shared/languages/text'
 import { faultKinds } from '@shared/plan/faults'
 import { longestSettlingMs } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
@@ -412,7 +413,7 @@ export class Run {
 
   private announceEnd(
     { end, stopped_by, verdict, valid }: Pick<Report, 'end' | 'stopped_by' | 'verdict' | 'valid'>,
-    reason: string,
+    reason: Text,
     items: CleanupItem[],
   ): void {
     this.ended = {

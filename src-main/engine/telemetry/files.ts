@@ -106,7 +106,7 @@ function eventLine(event: RunEvent): LogLine | null {
     process,
     atNs: event.atNs,
     level: levelOf(event),
-    text: sentence.text,
+    text: String(sentence.text),
     attributes: { 'event.name': `faultline.${event.kind}` },
     span: null,
   }

@@ -131,7 +131,10 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
             t('compare.left', { time: duration(comparison.progress.leftMs) })
           }}</template>
           <template v-if="comparison.progress.repeated">{{
-            t('compare.repeated', comparison.progress.repeated)
+            t('compare.repeated', {
+              ...comparison.progress.repeated,
+              why: translated(comparison.progress.repeated.why),
+            })
           }}</template>
         </p>
       </PanelBox>
@@ -219,7 +222,9 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
           >
             {{ one.title }}, {{ localTime(one.started) }}
           </button>
-          <span class="soft">{{ one.sentence ?? t('compare.cutOff', { n: one.trials }) }}</span>
+          <span class="soft">{{
+            one.sentence ? translated(one.sentence) : t('compare.cutOff', { n: one.trials })
+          }}</span>
           <button
             v-if="one.end !== 'COMPLETED' && !comparison.isMeasuring"
             type="button"

@@ -1,6 +1,7 @@
 <!-- All drills by level, with one's own attempts. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
+import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import EmptyState from '../../parts/EmptyState.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
@@ -37,7 +38,7 @@ const endedEarly = computed(() =>
     <FailureNotice v-if="drills.failure" :failure="drills.failure" />
     <UnreadableFiles :files="drills.unreadable" :is-loading="drills.isLoading" @reload="drills.load()" />
     <NoticeBar v-if="endedEarly" :title="t('drills.ended')">
-      <p>{{ endedEarly.ended!.reason }}</p>
+      <p>{{ translated(endedEarly.ended!.reason) }}</p>
       <template #actions
         ><button type="button" class="action" @click="result.open(endedEarly.run)">
           {{ t('live.openResult') }}

@@ -3,6 +3,7 @@
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
+import { translated } from '@shared/languages/translated'
 import { count } from '@shared/result/numbers'
 import { type Lookout, lookouts } from '@shared/run/drill'
 import { t } from '../../i18n'
@@ -29,7 +30,7 @@ async function look(): Promise<void> {
   isCopied.value = false
   const shown = await drills.move({ kind: 'look', at, node: isOfNode ? node.value : null })
   if (at !== tab.value) return // another tab was opened meanwhile
-  text.value = shown?.text ?? ''
+  text.value = translated(shown?.text ?? '')
   command.value = shown?.command ?? null
 }
 watch([tab, node], look, { immediate: true })

@@ -36,7 +36,7 @@ const inbox = computed(() => {
   const hints = (drill.value?.hints ?? []).map((text, i) => ({
     key: `hint-${i}`,
     from: t('drills.hintFrom', { n: i + 1 }),
-    text,
+    text: translated(text),
     time: '',
     resolvedMs: null,
     isNew: false,
@@ -158,7 +158,7 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
           v-for="{ id, action, node, state, reason } in performed"
           :key="id"
           class="flexible gap-2"
-          :title="reason"
+          :title="translated(reason)"
           :data-action="action"
           :data-state="state"
         >

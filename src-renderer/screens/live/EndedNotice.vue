@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
+import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import VerdictBadge from '../../parts/VerdictBadge.vue'
 import { live } from '../../stores/live'
@@ -15,7 +16,7 @@ const cleanup = computed(() => live.cleanup ?? props.frame.ended?.cleanup ?? nul
 <template>
   <section v-if="frame.ended" class="ended in-row gap-3 rigid" role="status">
     <VerdictBadge :run="{ ...frame.ended, title: frame.title }" />
-    <span class="cut-off" :title="frame.ended.reason">{{ frame.ended.reason }}</span>
+    <span class="cut-off" :title="translated(frame.ended.reason)">{{ translated(frame.ended.reason) }}</span>
     <strong class="end rigid">{{ t(`live.ends.${frame.ended.end}`) }}</strong>
     <span v-if="cleanup" class="rigid">{{ t('live.cleanup', cleanup) }}</span>
     <button

@@ -86,7 +86,7 @@ function chartsFrom(fromMs: number): Chart[] {
 
 function leadership(): LaneSpan[] {
   return live.history.leadership.map((span, i) => {
-    const [node = '', term = ''] = (span.label ?? '').split(' · ')
+    const [node = '', term = ''] = String(span.label ?? '').split(' · ')
     const label = span.state === 'led' ? t('live.led', { node, term }) : words.timeline.noLeader
     return {
       key: `${i}`,

@@ -1,6 +1,7 @@
 <!-- Which run of a repeat is in progress, how the others ended, and how long the rest takes. -->
 <script setup lang="ts">
 import type { LiveFrame } from '@shared/api/live'
+import { translated } from '@shared/languages/translated'
 import { duration } from '@shared/result/numbers'
 import { t } from '../../i18n'
 
@@ -16,6 +17,6 @@ defineProps<{ repeat: NonNullable<LiveFrame['repeat']> }>()
     <span v-if="!repeat.isOver" class="soft">{{
       t('repeat.left', { time: duration(Math.ceil(repeat.leftMs / 1_000) * 1_000) })
     }}</span>
-    <span class="cut-off soft" :title="repeat.note">{{ repeat.note }}</span>
+    <span class="cut-off soft" :title="translated(repeat.note)">{{ translated(repeat.note) }}</span>
   </p>
 </template>

@@ -26,7 +26,7 @@ export const causeNames: Record<Cause, string> = {
 const linksText = (links: readonly string[]): string =>
   links.length > 2 ? 'these links' : listed(links.map((link) => link.replace('->', '→')))
 
-type Place = Pick<Finding, 'nodes' | 'links' | 'detail' | 'leaders'>
+type Place = Pick<Finding, 'nodes' | 'links' | 'leaders'> & { detail: string | null }
 
 /**
  * Chooses advice by what a majority needs: whether some nodes can lead without anything affected, or none. Without this
@@ -155,4 +155,21 @@ export const remedies: Record<Cause, (place: Place) => string[]> = {
     'Shed load or add capacity. If requests wait for a connection, set the pool size to rate × latency.',
   ],
   metastable: () => ['Shed load far below the normal level, wait until the queues are empty, then raise it slowly.'],
+}
+
+/** These replace the advice about majorities and elections for a described system, whose protocol is not known. */
+export const remediesWithoutRaft: Partial<typeof remedies> = {
+  crash: (place) => remedies.crash(place).slice(0, 1),
+  pause: (place) => remedies.pause(place).slice(0, 1),
+  cpu: ({ nodes }) => [`Find what uses the CPU of ${listed(nodes)}.`],
+  flapping: ({ links }) => [`Find why ${linksText(links)} went down repeatedly.`],
+  partition: ({ detail }) => [`Restore the links${detail === null ? '' : ` (${detail})`}.`],
+  bandwidth: ({ links }) => [`Find what uses the bandwidth of ${linksText(links)}, or increase it.`],
+  jitter: (place) => remedies.jitter(place).slice(0, 1),
+  latency: (place) =>
+    place.links.every((link) => link.startsWith('client->'))
+      ? remedies.latency(place)
+      : [
+          `Find what delays ${linksText(place.links)}. If the delay stays, check that the system’s timeouts allow for it.`,
+        ],
 }

@@ -1,6 +1,7 @@
 /** The texts of comparisons of configurations. */
 import { NOISE } from '../../run/noise'
 import { listed, plural } from './grammar'
+import { duration } from './numbers'
 
 const notRecommended = (names: string[]): string =>
   `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not recommended`
@@ -107,6 +108,8 @@ export const configurations = {
     },
   },
   tooFew: 'There are too few trials to compare.',
+  /** @param ms null = most trials did not recover */
+  median: (ms: number | null, name: string) => `${ms === null ? 'unknown' : duration(ms)} (${name})`,
   /** @param fewest that can prove a difference */
   few: (trials: number, fewest: number, medians: string[]) =>
     `${plural(trials, 'trial')} of each configuration can’t prove a difference: at least ${fewest} are needed. The medians so far are ${listed(medians)}.`,
@@ -135,4 +138,28 @@ export const configurations = {
     'An earlier version of Faultline counted needless elections without stalled processes. Compare again before you use these timeouts.',
   uncounted: (names: string[]) =>
     `This is provisional: needless elections${names.length === 0 ? '' : ` of ${listed(names)}`} have not been counted, and short timeouts may replace healthy leaders.`,
+
+  progress: {
+    blockRepeated: (block: number, reason: string) => `Block ${block} is repeated: ${reason}`,
+    suspended: 'the computer was suspended or its clock was changed',
+    busy: (cores: string) => `the computer was busy: only ${cores} cores were free during elections`,
+    clusterReplaced: (reason: string) => `A cluster is replaced: ${reason}`,
+    notCleanedUp: (what: string) => `The clean-up is incomplete: ${what}`,
+  },
+
+  errors: {
+    inProgress: 'A comparison is already in progress in this window.',
+    waitOrStop: 'Wait until it ends, or stop it.',
+    notFound: (id: string) => `There is no comparison "${id}".`,
+    cutOff: (comparison: string) => `Comparison ${comparison} was cut off.`,
+    continue: 'Continue it to get a result.',
+    inSettings: (problem: string) => `These settings have an error: ${problem}.`,
+    didYouMean: (suggestion: string) => `Did you mean ${suggestion}?`,
+    nothingToCompare: 'The plan has nothing to compare.',
+    addSection: 'Add a `compare` section.',
+    noLeader: 'the cluster has no leader that could be killed',
+    unsteadyLeader: "the cluster can't keep a leader",
+    survivedKill: (node: string) => `${node} did not exit after SIGKILL`,
+    notHealthy: 'the cluster did not become healthy again',
+  },
 }

@@ -2,21 +2,25 @@
 import type { DrillAction } from '../../plan/drill'
 import type { FaultFamily } from '../../plan/faults/fault'
 import type { DrillPart, Lookout, Signal } from '../../run/drill'
+import { duration } from './numbers'
 
 export const debriefs = {
   title: 'Debrief',
   /** title of the run */
   named: (service: string) => `Drill: ${service}`,
+  /** @param percent of the requests */
+  objective: (percent: number, withinMs: number | null) =>
+    `${percent} % of requests succeed${withinMs === null ? '' : ` within ${duration(withinMs)}`}`,
   points: (total: number) => `${total} of 100 points`,
   void: 'VOID',
-  voidSentence: (reason: string) => `The lab failed, not you: ${reason} This drill doesn’t count.`,
+  voidSentence: (reason: string) => `The lab failed, not you. ${reason} This drill doesn’t count.`,
   early: 'You ended the drill before anything could happen, so it doesn’t count.',
   calm: 'No action was needed: users noticed nothing.',
   harmed: 'No action was needed, and what you did affected users.',
   felt: (cause: string, where: string, at: string) => `${cause}${where === '' ? '' : ` on ${where}`} since ${at}.`,
   unknownCause: 'An unusual fault',
   over: {
-    held: 'The service has held.',
+    held: 'The service is stable again.',
     time: 'Time was up.',
     trainee: 'You ended the drill.',
     null: 'The run ended early.',
@@ -71,7 +75,7 @@ export const debriefs = {
       declared: 'What told you that it was real? What would have told you sooner?',
       hypothesis: 'What else did you consider? What spoke against it?',
       action: 'What did you expect to happen?',
-      hint: 'What brought you to ask just then?',
+      hint: 'What made you ask at that point?',
       unseen: (at: string) => `This was visible from ${at}. How would you find it next time?`,
     },
   },
@@ -107,10 +111,32 @@ export const debriefs = {
       operator: 'Compare the membership now with the one at the start.',
     } satisfies Record<FaultFamily, string>,
     /** @param help of the fault, such as "ends the process" */
-    what: (help: string) => `Something ${help}.`,
+    what: (help: string) => `The fault ${help}.`,
     target: (target: string) => `It happens here: ${target === '' ? 'in the whole cluster' : target}.`,
   },
   on: (cause: string, nodes: string) => `${cause} on ${nodes}`,
-  alert: (severity: string, at: string, what: string) => `${severity} of ${at}: ${what}`,
-  resolved: (severity: string, at: string, slo: string) => `${severity} of ${at} resolved: ${slo}`,
+  alert: (severity: string, at: string, what: string) => `${severity} at ${at}: ${what}`,
+  resolved: (severity: string, at: string, slo: string) => `${severity} from ${at} resolved: ${slo}`,
+
+  errors: {
+    closePrograms: 'Close other programs, then try again.',
+    notFound: (drill: string) => `There is no drill “${drill}”.`,
+    list: '`faultline drill` lists the drills.',
+    unreadable: (file: string, reason: string) => `${file} can't be read: ${reason}.`,
+    notPlayable: (line: number, problem: string) => `This plan can't be played: line ${line}: ${problem}`,
+    notMeasured: (reason: string) => `The drill could not be measured: ${reason}`,
+    wrongTarget: (action: string, needsNode: boolean) => `“${action}” ${needsNode ? 'needs a node' : 'takes no node'}.`,
+    openInPlanner: 'Open it in the planner, which shows its errors.',
+    newerVersion: 'This drill was made with a newer version of Faultline.',
+    update: 'Update Faultline.',
+    damaged: 'This drill file is damaged.',
+    askAgain: 'Ask its author for another copy.',
+    planErrors: 'The plan of this drill has errors.',
+    starting: 'The cluster is still starting.',
+    notDeclared: 'Colleagues help only with a declared incident.',
+    declareFirst: 'Declare it first.',
+    noMoreHints: 'There are no more hints.',
+    noAnswerWithin: (node: string, seconds: number) => `${node} did not answer within ${seconds} s.`,
+    noAnswer: (node: string, reason: string) => `${node} does not answer: ${reason}`,
+  },
 }

@@ -9,7 +9,6 @@ interface Members {
 }
 const learnersOf = ({ learners }: Members): string => (learners.length === 0 ? '' : `; learners: ${listed(learners)}`)
 const membersOf = (members: Members): string => `voters: ${listed(members.voters)}${learnersOf(members)}`
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 const on = (targets: readonly string[]): string => (targets.length === 0 ? '' : ` on ${targets.join(', ')}`)
 
 export const events = {
@@ -18,7 +17,7 @@ export const events = {
   phase: (phase: string) => `Phase ${phase} begins.`,
   loadStart: 'Load begins.',
   loadEnd: 'Load ends.',
-  started: (node: string, pid: number) => `${node} is started (pid ${pid}).`,
+  started: (node: string, pid: number) => `${node} was started (pid ${pid}).`,
   ready: (node: string) => `${node} is ready and accepts requests.`,
   killed: (node: string, signal: string, expected: boolean) =>
     `${node} was killed${expected ? '' : ' unexpectedly'} (${signal}).`,
@@ -31,7 +30,9 @@ export const events = {
       ? `${node} is a follower in term ${term} and knows no leader.`
       : `${node} follows ${leader} in term ${term}.`,
   reports: (node: string, role: Role) =>
-    role === 'running' ? `${node} reports no known role.` : `${node} reports that it is a ${role}.`,
+    role === 'running'
+      ? `${node} reports no known role.`
+      : `${node} reports that it is ${role === 'leader' ? 'the' : 'a'} ${role}.`,
   learns: (node: string, term: number) => `${node} is a learner in term ${term}.`,
   campaign: (node: string, term: number, pre: boolean) =>
     pre
@@ -75,22 +76,23 @@ export const events = {
     changes: (node: string, index: number) =>
       `${node} wrote a snapshot up to entry ${index} (changes since the last one).`,
   },
-  /** @param what kind and id of the fault */
+  /** @param name id of the fault, with its kind unless the id names it */
   fault: {
-    planned: (what: string, targets: readonly string[]) => `${capital(what)} is planned${on(targets)}`,
-    requested: (what: string, targets: readonly string[]) => `${capital(what)} is requested${on(targets)}`,
-    acknowledged: (what: string, targets: readonly string[]) => `${capital(what)} is effective${on(targets)}`,
-    observed: (what: string, targets: readonly string[]) => `The effect of ${what} is confirmed${on(targets)}`,
-    'undo-requested': (what: string) => `The end of ${what} is requested`,
-    undone: (what: string) => `${capital(what)} is undone`,
-    'observed-gone': (what: string) => `${capital(what)} has no effect any more`,
-    failed: (what: string, targets: readonly string[]) => `${capital(what)} failed${on(targets)}`,
-  } satisfies Record<Exclude<FaultStage, 'measured'>, (what: string, targets: readonly string[]) => string>,
+    planned: (name: string, targets: readonly string[]) => `${name} is due${on(targets)}`,
+    requested: (name: string, targets: readonly string[]) => `Injecting ${name}${on(targets)}`,
+    acknowledged: (name: string, targets: readonly string[]) => `${name} took effect${on(targets)}`,
+    observed: (name: string, targets: readonly string[]) => `The effect of ${name}${on(targets)} is confirmed`,
+    'undo-requested': (name: string, _targets: readonly string[]) => `Ending ${name}`,
+    undone: (name: string, _targets: readonly string[]) => `${name} has ended`,
+    'observed-gone': (name: string, _targets: readonly string[]) => `The effect of ${name} is gone`,
+    failed: (name: string, targets: readonly string[]) => `${name} failed${on(targets)}`,
+  } satisfies Record<Exclude<FaultStage, 'measured'>, (name: string, targets: readonly string[]) => string>,
   measured: (what: string, size: string) => `Measured effect of ${what}: ${size}`,
   notMeasured: 'not measured',
   size: (what: string, size: string, n: number) => `${what}, ${size} (n = ${n})`,
   /** a sentence, and what the fault or step itself reports about it */
-  withDetail: (sentence: string, detail: string | null) => `${sentence}${detail === null ? '' : ` (${detail})`}.`,
+  withDetail: (sentence: string, detail: string | null) =>
+    `${sentence}${detail === null ? '' : ` (${detail.replace(/\.$/, '')})`}.`,
   guard: (when: string, observed: string) => `Guard "${when}" stops the run (observed ${observed}).`,
   guardByFailures: (when: string, ratio: string) => `Guard "${when}" stops the run: ${ratio} of the requests failed.`,
   cleanup: (what: string, ok: boolean) => `Clean-up: ${what}: ${ok ? 'done' : 'FAILED'}`,
@@ -101,6 +103,6 @@ export const events = {
     timer: (late: string) => `the load generator's timer is ${late} late`,
     measured: (costs: string[]) => `Measurement overhead: ${costs.join(', ')}.`,
     notMeasured: 'The measurement overhead was not measured.',
-    missing: (what: string[]) => ` Not measured: ${what.join('; ')}.`,
+    missing: (what: string[]) => `Not measured: ${what.join('; ')}.`,
   },
 }

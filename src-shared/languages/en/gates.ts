@@ -80,4 +80,11 @@ export const gates = {
     `The baseline of "${title}" can't be used: ${field} was ${then}, and is ${now}.`,
   fields: { os: 'the operating system', cores: 'the number of processor cores', system: 'the system' },
   absent: 'absent',
+
+  errors: {
+    showRuns: (repeat: string) => `\`faultline show ${repeat}\` lists its runs.`,
+    notABaseline: (file: string) => `${file} is not a baseline, or it is damaged.`,
+    saveOne: '`faultline baseline save plan.yaml --out baseline.json` writes one.',
+    saveAnother: 'Save a new one under these conditions: `faultline baseline save plan.yaml --out baseline.json`.',
+  },
 }

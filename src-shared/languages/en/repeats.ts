@@ -3,13 +3,18 @@ import type { Tally } from '../../run/report'
 import { listed, plural } from './grammar'
 import { results } from './results'
 
-const openRuns = (n: number): string => (n === 0 ? '' : ` ${n === 1 ? 'One run has' : `${n} runs have`} no verdict.`)
+const openRuns = (n: number): string => (n === 0 ? '' : `${n === 1 ? 'One run has' : `${n} runs have`} no verdict.`)
+
+function outcome({ held, not_held: notHeld, of }: Tally): string {
+  if (notHeld > 0) return `not held in ${notHeld} of ${plural(of, 'run')}`
+  return held === 0 ? `no verdict after ${plural(of, 'run')}` : `held in ${held} of ${plural(of, 'run')}`
+}
 
 export const repeats = {
   /** in the list of runs */
-  entry: ({ held, of, planned }: Tally) =>
-    `held in ${held} of ${plural(of, 'run')}${of < planned ? ` (${planned} planned)` : ''}; figures are medians`,
-  headline: ({ held, of }: Tally) => `HELD IN ${held} OF ${of}`,
+  entry: (tally: Tally) =>
+    `${outcome(tally)}${tally.of < tally.planned ? ` (${tally.planned} planned)` : ''}; figures are medians`,
+  headline: (tally: Tally) => outcome(tally).toUpperCase(),
   invalidHeadline: 'INVALID',
   /** @param missed the expectations that were not met */
   summary: ({ held, not_held: notHeld, of, planned }: Tally, missed: string[]) =>
@@ -18,8 +23,10 @@ export const repeats = {
         ? `The hypothesis did not hold in ${notHeld} of ${plural(of, 'run')}${missed.length === 0 ? '' : `: ${listed(missed)}`}.`
         : held === of && of > 0
           ? `The hypothesis held in ${['the only run', 'both runs'][of - 1] ?? `all ${of} runs`}.`
-          : `The hypothesis held in ${held} of ${plural(of, 'run')}.`,
-      openRuns(of - held - notHeld).trim(),
+          : held === 0
+            ? 'No run has a verdict.'
+            : `The hypothesis held in ${held} of ${plural(of, 'run')}.`,
+      held + notHeld === 0 ? '' : openRuns(of - held - notHeld),
       of < planned ? `${planned} runs were planned.` : '',
     ]
       .filter(Boolean)
@@ -48,7 +55,7 @@ export const repeats = {
   continued: (repeat: string, done: number, of: number) =>
     `Continuing repeat ${repeat}, which was stopped after ${done} of ${of} runs.`,
   begunAnew: (repeat: string, what: string[]) =>
-    `This is a new repeat. ${repeat}, which was stopped, is another one. It differs in: ${listed(what)}.`,
+    `Starting a new repeat. The stopped repeat ${repeat} can’t be continued, because it differs in: ${listed(what)}.`,
   /** @param paths of the values that differ; none = only the text does */
   planDiffers: (paths: string[]) => (paths.length === 0 ? 'text of the plan' : `plan (${listed(paths)})`),
   /** what else can differ between a repeat and the one that was stopped */
@@ -78,12 +85,16 @@ export const repeats = {
     worst: 'Worst',
   },
   runColumns: { verdict: 'Verdict', run: 'Run', seed: 'Seed', reason: 'Reason' },
-  expected: (condition: string, met: string) => `expected ${condition}, met in ${met} runs`,
+  expected: (condition: string, met: number, missed: number, of: number) =>
+    `expected ${condition}, ${met + missed === 0 ? 'not decided in any run' : `met in ${met} of ${plural(of, 'run')}`}`,
+  /** Runs without a verdict neither met nor missed it. */
+  metIn: (met: number, missed: number, of: number) =>
+    met + missed === 0 ? 'undecided' : `${met} of ${of}${met + missed < of ? `, ${of - met - missed} undecided` : ''}`,
   heldIn: (held: number, of: number) => `${held} of ${of}`,
   notReached: 'not reached',
   from: (low: string) => `${low} or more`,
   replaced: 'Disturbed, so it ran again with the same seed.',
-  stoppedRun: 'Stopped by a person. It does not count.',
+  stoppedRun: 'Stopped by the user. It does not count.',
   method: [
     'One run is one trial: each has its own seed and starts its own cluster. Requests of different runs are never mixed.',
     'A disturbed run is repeated once with the same seed, and both are listed. A run that did not hold is never repeated.',
@@ -109,5 +120,10 @@ export const repeats = {
     time: 'time since load start',
     row: (sign: string, seed: number) => `${sign} seed ${seed}`,
     lowest: (row: string, share: string) => `${row}: ${share}`,
+  },
+
+  errors: {
+    badSeeds: (first: number) => `The plan has errors with most seeds from ${first} on.`,
+    otherSeed: 'Choose another seed, or leave more time between its random faults.',
   },
 }

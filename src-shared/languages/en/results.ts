@@ -4,6 +4,7 @@ import type { FaultStage, Phase } from '../../run/event'
 import type { GateName } from '../../run/fidelity'
 import type { NodeState } from '../../run/report'
 import { listed, plural } from './grammar'
+import { duration, share } from './numbers'
 import { causeNames, remedies } from './causes'
 
 export const results = {
@@ -15,7 +16,7 @@ export const results = {
     records: 'What exactly was recorded?',
   },
 
-  facts: { run: 'run', repeat: 'repeat', seed: 'seed' },
+  facts: { elsewhere: 'a cluster elsewhere', comparison: 'comparison', run: 'run', repeat: 'repeat', seed: 'seed' },
   latencies: { p50: 'p50', p99: 'p99', max: 'max' },
   labelled: (name: string, text: string) => `${name}: ${text}`,
   series: (texts: readonly string[]) => texts.join(', '),
@@ -56,17 +57,19 @@ export const results = {
     missedOne: (name: string, observed: string, expected: string) => `${name} was ${observed}, expected ${expected}`,
     missedByFailures: (name: string, observed: string, expected: string) => `${name} ${expected} was ${observed}`,
     despiteDisturbance: (missed: string[]) => `No disturbance explains this: ${missed.join('; ')}.`,
-    missedObjective: (name: string, achieved: string, target: string, budget: string | null) =>
-      `The objective ${name} was missed: ${achieved} of the requests were good, and ${target} should be${budget === null ? '' : `, which is ${budget} of its error budget`}.`,
+    missedObjective: (name: string, achieved: number, target: number, budgetPercent: number | null) =>
+      `The objective ${name} was missed: ${share(achieved)} of the requests were good, and its target is ${share(target)}.${budgetPercent === null ? '' : ` The run used ${budgetPercent.toLocaleString('en')} % of the error budget.`}`,
+    asSentences: (reasons: readonly string[]) =>
+      reasons.map((reason) => `${reason.charAt(0).toUpperCase()}${reason.slice(1).replace(/\.$/, '')}.`).join(' '),
     noExpectations: 'The plan has no expectations to check.',
     playground: 'Faults were injected by hand, without expectations.',
     noValue: (names: string[]) => `no value for ${names.join(', ')}`,
     endedEarly: 'the run ended early',
     inconclusive: (met: number, all: number, why: string[]) =>
-      `${met === 0 ? 'No expectation could be decided:' : `${met} of ${all} expectations were met, but`} ${why.join('; ')}.`,
+      `${met === 0 ? 'No expectation could be decided:' : `${met} of ${plural(all, 'expectation')} ${met === 1 ? 'was' : 'were'} met, but`} ${why.join('; ')}.`,
     noEffect: (fault: string, why: string) => `${fault} has no confirmed effect (${why})`,
-    badBefore: (fault: string, good: string) =>
-      `the service was bad before the fault ${fault} (${good} of the requests were good)`,
+    badBefore: (fault: string, good: number) =>
+      `the service was bad before the fault ${fault} (${share(good)} of the requests were good)`,
     noEffectEither: (n: number) => (n === 1 ? '1 other fault has none either' : `${n} other faults have none either`),
     notRestored: 'not restored',
     atLeast: (time: string) => `≥ ${time}`,
@@ -206,6 +209,8 @@ export const results = {
   summary: {
     title: 'Verdict',
     run: (end: string, by: string | null) => `run ${end}${by === null ? '' : `: ${by}`}`,
+    byPerson: 'stopped by the user',
+    byGuard: (when: string) => `stopped by the guard “${when}”`,
     invalid: 'The numbers below do not describe the cluster.',
     canceled: 'The run was stopped early. The result covers only the time until then.',
     errored: 'The run was interrupted by an error. The result covers only the time until then.',
@@ -268,6 +273,8 @@ export const results = {
     } satisfies Record<NodeState, string>,
     interval: (from: string, to: string) => `${from} to ${to}`,
     noLeader: 'no leader',
+    faultOn: (name: string, targets: readonly string[]) =>
+      targets.length === 0 ? name : `${name} on ${targets.join(', ')}`,
     noEffect: 'no confirmed effect',
     planned: 'planned',
     effective: 'effective',
@@ -375,11 +382,11 @@ export const results = {
     worstOfTime: (length: string) => `of users’ time, worst ${length}`,
     from: (time: string) => `from ${time}`,
     over: (time: string) => `any ${time}`,
-    requests: (n: string) => `${n} requests`,
+    requests: (n: string) => `${n} ${n === '1' ? 'request' : 'requests'}`,
     onsets: (times: string[], more: number) =>
       times.length === 0
         ? 'Requests never began to fail.'
-        : `Requests began to fail at ${listed(times)}${more > 0 ? ` and ${more} more times` : ''}.`,
+        : `Requests began to fail at ${listed(times)}${more > 0 ? ` and ${plural(more, 'more time')}` : ''}.`,
     gaps: (longest: string, total: string) =>
       `The longest time between two good requests was ${longest}; the total time without good requests was ${total}.`,
     outcomeColumns: { outcome: 'Outcome', requests: 'Requests', ratio: 'Ratio', means: 'Meaning' },
@@ -402,10 +409,12 @@ export const results = {
   },
 
   alerts: {
-    fires: (bad: string, window: string) => `more than ${bad} of the requests in ${window} failed or took too long`,
+    fires: (percent: number, windowMs: number) =>
+      `more than ${percent} % of the requests in ${duration(windowMs)} failed or took too long`,
     firesAtOnce: 'a request failed or took too long',
     /** without a known objective */
-    burns: (factor: number, window: string) => `the error budget was used ${factor} times too fast over ${window}`,
+    burns: (factor: number, windowMs: number) =>
+      `the error budget was used ${factor} times too fast over ${duration(windowMs)}`,
     fired: (severity: string, what: string) => `${severity} for ${what}.`,
     resolved: (severity: string, slo: string, window: string) => `${severity} for ${slo} resolved (over ${window}).`,
   },
@@ -467,7 +476,7 @@ export const results = {
     degraded: (reads: string, ratio: string, median: string, max: string) =>
       `${reads} reads (${ratio} of all requests) were degraded: no leader answered, so a node returned its own data, which was ${median} old in the median and at most ${max}. They count as failed.`,
     pool: (connections: string, cores: number, wait: string, service: string, requests: string, busy: string) =>
-      `Recommended connection pool: ${connections}, from ${cores} cores × (1 + ${wait} wait ÷ ${service} CPU time), measured on ${requests} requests of the baseline. On average, ${busy} connections were busy.`,
+      `Recommended connection pool: ${connections}, from ${plural(cores, 'core')} × (1 + ${wait} wait ÷ ${service} CPU time), measured on ${requests} requests of the baseline. On average, ${busy} connections were busy.`,
   },
 
   cluster: {
@@ -481,7 +490,7 @@ export const results = {
     stale: 'Stale leader beside a newer one',
     splitBrain: 'Two leaders in one term',
     columns: { from: 'From', to: 'To', time: 'Duration', leader: 'Leader' },
-    more: (n: string) => `${n} more changes are not listed.`,
+    more: (n: string) => `${n} more ${n === '1' ? 'change is' : 'changes are'} not listed.`,
     note: 'The cluster has a leader while a quorum acknowledges its heartbeats.',
     noteClaimed: 'The cluster has a leader while a node reports that it leads.',
   },
@@ -498,11 +507,11 @@ export const results = {
     means: {
       ok: 'All answers fit one order in which each operation takes effect between its start and its end.',
       violated: 'No such order exists: a client read or overwrote a value that was not there.',
-      unknown: 'The check found no answer within its time limit.',
+      unknown: 'The check has no verdict.',
     },
     violation: 'Violation',
     caption: (operations: string, key: string, until: string, few: number) =>
-      `No order explains the first ${operations} operations on key ${key}, up to ${until}. These ${few} are enough to show it. The numbers are the longest order that fits; none of the other operations can come next.`,
+      `No order explains the first ${operations === '1' ? 'operation' : `${operations} operations`} on key ${key}, up to ${until}. ${few === 1 ? 'This operation alone shows' : `These ${few} operations alone show`} the violation. The numbers give the longest order that fits; none of the other operations can come next.`,
     columns: { order: 'Order', client: 'Client', operation: 'Operation', from: 'From', to: 'To' },
     noPlace: '✕ no place',
     maybeNever: '? may never have happened',
@@ -632,14 +641,16 @@ export const results = {
     factColumns: { name: 'Name', value: 'Value' },
     bins: (width: string) => `Intervals of ${width}`,
     start: 'Start',
+    pdfFailed: (reason: string) => `The PDF could not be printed: ${reason}`,
+    printInBrowser: 'Save the report as HTML, and print it in a browser.',
   },
 
   events: {
     title: 'Events',
     summary: (n: number) => plural(n, 'event'),
     none: 'No event was recorded.',
-    confirmed: (after: string, how: string | undefined) =>
-      `confirmed after ${after}${how === undefined ? '' : `: ${how}`}`,
+    confirmed: (afterMs: number, how: string | null) =>
+      `confirmed after ${duration(afterMs)}${how === null ? '' : `: ${how}`}`,
     notConfirmed: 'not confirmed',
     columns: { at: 'At', source: 'Source', event: 'Event' },
   },
@@ -670,8 +681,14 @@ export const results = {
         'impact',
         'The first bad request of an outage: at least three in a row, or two consecutive bins with clearly fewer good requests than the baseline.',
       ],
-      ['recovery', 'Time from the effect of a fault until requests succeed again and continue to succeed.'],
-      ['without a leader', 'No leader’s heartbeats were acknowledged by a quorum.'],
+      [
+        'recovery',
+        'Time from the effect of a fault until requests succeed again and continue to succeed, apart from a few stray failures.',
+      ],
+      [
+        'without a leader',
+        'No leader’s heartbeats were acknowledged by a quorum. In a described system: no node reported that it leads.',
+      ],
       ['elections', 'Terms with at least one candidate. A pre-vote is no election, a split vote is one.'],
       ['lost writes', 'Acknowledged writes that later answers prove to be missing.'],
       ['linearizable', 'All answers fit one order in which each operation takes effect between its start and its end.'],

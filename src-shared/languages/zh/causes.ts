@@ -27,7 +27,7 @@ export const causeNames: typeof en.causeNames = {
 const linksText = (links: readonly string[]): string =>
   links.length > 2 ? '这些链路' : listed(links.map((link) => link.replace('->', '→')))
 
-type Place = Pick<Finding, 'nodes' | 'links' | 'detail' | 'leaders'>
+type Place = Pick<Finding, 'nodes' | 'links' | 'leaders'> & { detail: string | null }
 
 /** Chooses advice by what a majority needs. `leaders` could lead without anything affected; absent = not known. */
 function byQuorum(
@@ -142,4 +142,18 @@ export const remedies: typeof en.remedies = {
   ],
   overload: () => ['限流或扩容。如果请求在排队等连接，把连接池设为“请求速率 × 延迟”。'],
   metastable: () => ['把流量压到远低于正常水平，等队列排空，再慢慢放量。'],
+}
+
+export const remediesWithoutRaft: typeof en.remediesWithoutRaft = {
+  crash: (place) => remedies.crash(place).slice(0, 1),
+  pause: (place) => remedies.pause(place).slice(0, 1),
+  cpu: ({ nodes }) => [`查清是什么占用了 ${listed(nodes)} 的 CPU。`],
+  flapping: ({ links }) => [`排查反复中断的链路：${linksText(links)}。`],
+  partition: ({ detail }) => [`恢复这些链路${detail === null ? '' : `（${detail}）`}。`],
+  bandwidth: ({ links }) => [`排查带宽占用或扩容：${linksText(links)}。`],
+  jitter: (place) => remedies.jitter(place).slice(0, 1),
+  latency: (place) =>
+    place.links.every((link) => link.startsWith('client->'))
+      ? remedies.latency(place)
+      : ['排查这些链路的延迟来源。如果延迟无法消除，请确认系统的各项超时留有余量。'],
 }

@@ -1,6 +1,7 @@
 /** The texts of comparisons of configurations. */
 import type * as en from '../en/configurations'
 import { listed } from './grammar'
+import { duration } from './numbers'
 import { NOISE } from '../../run/noise'
 
 const notRecommended = (names: string[]): string => `不建议用 ${listed(names)}`
@@ -87,6 +88,7 @@ export const configurations: typeof en.configurations = {
     grid: { title: '各种组合的中位数', caption: '首次写入提交所需时间的中位数，颜色越深越慢。' },
   },
   tooFew: '试验太少，无法比较。',
+  median: (ms, name) => `${ms === null ? '未知' : duration(ms)}（${name}）`,
   few: (trials, fewest, medians) =>
     `每组只有 ${trials} 次试验，证明不了差异：至少需要 ${fewest} 次。目前的中位数为 ${listed(medians)}。`,
   longStalls: `本次测试中，进程最多挂起 ${NOISE.stallMs} ms。健康的 leader 如果卡顿得比选举超时还久，同样会被换掉。`,
@@ -112,4 +114,28 @@ export const configurations: typeof en.configurations = {
   outdated: '这是旧版本 Faultline 的结果，统计误选举时没有模拟进程卡顿。采用这些超时之前，请重新对比一次。',
   uncounted: (names) =>
     `这只是初步结论：还没有统计${names.length === 0 ? '' : ` ${listed(names)} 的`}误选举，超时太短可能会换掉健康的 leader。`,
+
+  progress: {
+    blockRepeated: (block, reason) => `第 ${block} 轮重做：${reason}`,
+    suspended: '电脑休眠过，或者时钟被改过',
+    busy: (cores) => `电脑繁忙：选举期间只有 ${cores} 个核空闲`,
+    clusterReplaced: (reason) => `更换集群：${reason}`,
+    notCleanedUp: (what) => `清理没有做完：${what}`,
+  },
+
+  errors: {
+    inProgress: '本窗口中已有对比正在进行。',
+    waitOrStop: '等它结束，或者停止它。',
+    notFound: (id) => `没有对比“${id}”。`,
+    cutOff: (comparison) => `对比 ${comparison} 中途被打断。`,
+    continue: '继续做完才有结果。',
+    inSettings: (problem) => `这些设置有错误：${problem}。`,
+    didYouMean: (suggestion) => `是不是 ${suggestion}？`,
+    nothingToCompare: '计划没有可对比的内容。',
+    addSection: '请在计划中添加 `compare` 一节。',
+    noLeader: '集群没有可以杀掉的 leader',
+    unsteadyLeader: '集群保不住 leader',
+    survivedKill: (node) => `${node} 在 SIGKILL 后没有退出`,
+    notHealthy: '集群没有恢复健康',
+  },
 }

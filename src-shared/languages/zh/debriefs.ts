@@ -1,9 +1,11 @@
 /** The texts of a drill's debrief, the trainee's actions, and the hints for drills without hints of their own. */
 import type * as en from '../en/debriefs'
+import { duration } from './numbers'
 
 export const debriefs: typeof en.debriefs = {
   title: '复盘',
   named: (service) => `演练：${service}`,
+  objective: (percent, withinMs) => `${percent}% 的请求${withinMs === null ? '' : `在 ${duration(withinMs)} 内`}成功`,
   points: (total) => `${total} 分（满分 100）`,
   void: '作废',
   voidSentence: (reason) => `实验环境出了问题，与你无关。${reason}本次演练不计分。`,
@@ -13,7 +15,7 @@ export const debriefs: typeof en.debriefs = {
   felt: (cause, where, at) => `${at} 起，${where === '' ? '' : `${where} `}出现${cause}。`,
   unknownCause: '少见的故障',
   over: { held: '服务已稳定。', time: '时间到。', trainee: '你结束了演练。', null: '运行提前结束。' },
-  parts: { declare: '及时宣布故障', diagnosis: '定位准确', damage: '减少损失', process: '先假设后动手' },
+  parts: { declare: '及时通报故障', diagnosis: '定位准确', damage: '减少损失', process: '先假设后动手' },
   of: (of) => `满分 ${of}`,
   notMeasured: '未测量，不计入',
   happened: '发生了什么',
@@ -44,7 +46,7 @@ export const debriefs: typeof en.debriefs = {
     },
     entries: {
       message: (from, text) => `${from}：${text}`,
-      declared: '你宣布了故障',
+      declared: '你通报了故障',
       nothingWrong: '你的判断：一切正常',
       hypothesis: (what, text) => `你的怀疑：${what}${text === '' ? '' : `。“${text}”`}`,
       action: (name, node, refused) =>
@@ -91,4 +93,26 @@ export const debriefs: typeof en.debriefs = {
   on: (cause, nodes) => `${nodes} ${cause}`,
   alert: (severity, at, what) => `${at} 的${severity}：${what}`,
   resolved: (severity, at, slo) => `${at} 的${severity}已恢复：${slo}`,
+
+  errors: {
+    closePrograms: '关掉其他程序后重试。',
+    notFound: (drill) => `没有演练“${drill}”。`,
+    list: '`faultline drill` 列出全部演练。',
+    unreadable: (file, reason) => `无法读取 ${file}：${reason}。`,
+    notPlayable: (line, problem) => `这个计划不能用来演练：第 ${line} 行：${problem}`,
+    notMeasured: (reason) => `无法测量这场演练：${reason}`,
+    wrongTarget: (action, needsNode) => `“${action}”${needsNode ? '需要' : '不需要'}指定节点。`,
+    openInPlanner: '请在计划编辑器中打开，会标出错误。',
+    newerVersion: '这场演练由更新版本的 Faultline 制作。',
+    update: '请升级 Faultline。',
+    damaged: '演练文件已损坏。',
+    askAgain: '请重新索取。',
+    planErrors: '这场演练的计划有错误。',
+    starting: '集群还在启动。',
+    notDeclared: '通报故障后，同事才会来帮忙。',
+    declareFirst: '请先通报故障。',
+    noMoreHints: '没有更多提示了。',
+    noAnswerWithin: (node, seconds) => `${node} 在 ${seconds} s 内没有响应。`,
+    noAnswer: (node, reason) => `${node} 没有响应：${reason}`,
+  },
 }

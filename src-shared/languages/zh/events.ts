@@ -67,7 +67,7 @@ export const events: typeof en.events = {
     changes: (node, index) => `${node} 写入增量快照，截至日志 ${index}。`,
   },
   fault: {
-    planned: (what, targets) => `${what} 已列入计划${on(targets)}`,
+    planned: (what, targets) => `${what} 到达注入时机${on(targets)}`,
     requested: (what, targets) => `${what} 开始注入${on(targets)}`,
     acknowledged: (what, targets) => `${what} 已生效${on(targets)}`,
     observed: (what, targets) => `${what} 的影响已确认${on(targets)}`,
@@ -79,7 +79,7 @@ export const events: typeof en.events = {
   measured: (what, size) => `${what} 实测强度：${size}`,
   notMeasured: '未测量',
   size: (what, size, n) => `${what}，${size}（n = ${n}）`,
-  withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail}）`}。`,
+  withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail.replace(/[.。]$/, '')}）`}。`,
   guard: (when, observed) => `触发熔断条件“${when}”，运行停止（实测 ${observed}）。`,
   guardByFailures: (when, ratio) => `触发熔断条件“${when}”，运行停止（${ratio} 的请求失败）。`,
   cleanup: (what, ok) => `清理：${what}：${ok ? '完成' : '失败'}`,

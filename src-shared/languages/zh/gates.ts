@@ -1,8 +1,10 @@
 /** The texts of gates. */
 import type * as en from '../en/gates'
 import { listed } from './grammar'
+import { shipped } from './shipped'
 
-const named = (titles: readonly string[]): string => listed(titles.map((title) => `“${title}”`))
+const quoted = (title: string): string => `“${Object.hasOwn(shipped, title) ? shipped[title] : title}”`
+const named = (titles: readonly string[]): string => listed(titles.map(quoted))
 
 export const gates: typeof en.gates = {
   headline: { passed: '通过', failed: '未通过', open: '无结论' },
@@ -48,7 +50,7 @@ export const gates: typeof en.gates = {
   },
   saving: {
     used: (title, usable, planned) => `${title}：基线采用了 ${planned} 次运行中 ${usable} 次的值。`,
-    refused: (title, reason) => `无法为“${title}”保存基线。${reason}`,
+    refused: (title, reason) => `无法为${quoted(title)}保存基线。${reason}`,
     violated: (names) => `有运行的 ${listed(names)} 未达标，这个版本的门禁必然不通过。`,
   },
   worse: (name, now, before, range) =>
@@ -58,9 +60,16 @@ export const gates: typeof en.gates = {
   noExpectations: '计划没有写期望，无从判断。',
   stopped: (problem) => `这些运行得不出结论。${problem === null ? '' : problem}`,
   again: (title, runs) => `${title}：尚未通过，再跑 ${runs} 次。`,
-  noBaseline: (title) => `基线里没有计划“${title}”，只按阈值判断。重新保存基线即可加入。`,
+  noBaseline: (title) => `基线里没有计划${quoted(title)}，只按阈值判断。重新保存基线即可加入。`,
   otherProcessor: (then, now) => `基线是在另一种 CPU 上测的（基线 ${then}，本机 ${now}），耗时可能因此不同。`,
-  differs: (title, field, then, now) => `“${title}”的基线不可用：${field}原为 ${then}，现在是 ${now}。`,
+  differs: (title, field, then, now) => `${quoted(title)}的基线不可用：${field}原为 ${then}，现在是 ${now}。`,
   fields: { os: '操作系统', cores: 'CPU 核数', system: '被测系统' },
   absent: '无',
+
+  errors: {
+    showRuns: (repeat) => `用 \`faultline show ${repeat}\` 查看各次运行。`,
+    notABaseline: (file) => `${file} 不是基线文件，或者已损坏。`,
+    saveOne: '用 `faultline baseline save plan.yaml --out baseline.json` 生成。',
+    saveAnother: '请在当前条件下重新保存：`faultline baseline save plan.yaml --out baseline.json`。',
+  },
 }

@@ -1,20 +1,25 @@
 /** All Chinese texts. */
-import { causeNames, remedies } from './causes'
+import { causeNames, remedies, remediesWithoutRaft } from './causes'
 import { commands } from './commands'
 import { configurations } from './configurations'
 import { debriefs } from './debriefs'
 import { events } from './events'
+import { evidence } from './evidence'
 import { exporting } from './exporting'
 import { film } from './film'
 import { gates } from './gates'
 import { grammar } from './grammar'
 import { help } from './help'
+import { histories } from './histories'
 import { input } from './input'
 import { janitor } from './janitor'
 import { journals } from './journals'
+import { judging } from './judging'
 import { messages } from './messages'
 import { numbers } from './numbers'
 import { output } from './output'
+import { pasting } from './pasting'
+import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
 import { shipped } from './shipped'
@@ -23,7 +28,6 @@ import { story } from './story'
 import { usage } from './usage'
 import { window } from './window'
 import type { Translation } from '../typed'
-import { reading } from './reading'
 
 export const texts: Translation = {
   causeNames,
@@ -31,19 +35,24 @@ export const texts: Translation = {
   configurations,
   debriefs,
   events,
+  evidence,
   exporting,
   film,
   gates,
   grammar,
   help,
+  histories,
   input,
   janitor,
   journals,
+  judging,
   messages,
   numbers,
   output,
+  pasting,
   reading,
   remedies,
+  remediesWithoutRaft,
   repeats,
   results,
   shipped,

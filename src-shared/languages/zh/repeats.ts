@@ -1,12 +1,17 @@
 /** The texts of repeats. */
+import type { Tally } from '../../run/report'
 import type * as en from '../en/repeats'
 import { listed } from './grammar'
 import { results } from './results'
 
+function outcome({ held, not_held: notHeld, of }: Tally): string {
+  if (notHeld > 0) return `${of} 次运行中 ${notHeld} 次不成立`
+  return held === 0 ? `${of} 次运行均无结论` : `${of} 次运行中 ${held} 次成立`
+}
+
 export const repeats: typeof en.repeats = {
-  entry: ({ held, of, planned }) =>
-    `${of} 次运行中 ${held} 次成立${of < planned ? `（计划 ${planned} 次）` : ''}；指标取中位数`,
-  headline: ({ held, of }) => `${held}/${of} 次成立`,
+  entry: (tally) => `${outcome(tally)}${tally.of < tally.planned ? `（计划 ${tally.planned} 次）` : ''}；指标取中位数`,
+  headline: outcome,
   invalidHeadline: '结果无效',
   summary: ({ held, not_held: notHeld, of, planned }, missed) =>
     [
@@ -16,8 +21,10 @@ export const repeats: typeof en.repeats = {
           ? of === 1
             ? '唯一一次运行，假设成立。'
             : `${of} 次运行，假设全部成立。`
-          : `${of} 次运行中有 ${held} 次假设成立。`,
-      of - held - notHeld > 0 ? `${of - held - notHeld} 次没有结论。` : '',
+          : held === 0
+            ? '没有一次运行得出结论。'
+            : `${of} 次运行中有 ${held} 次假设成立。`,
+      held + notHeld > 0 && of > held + notHeld ? `${of - held - notHeld} 次没有结论。` : '',
       of < planned ? `原计划运行 ${planned} 次。` : '',
     ].join(''),
   missed: (name, times) => `${name} 有 ${times} 次未达标`,
@@ -55,7 +62,10 @@ export const repeats: typeof en.repeats = {
   questions: { sure: '结论有多可靠？', repeat: '怎样复现？', records: '具体测到了什么？' },
   columns: { expectation: '期望', expected: '阈值', held: '达标', median: '中位数', range: '95% 区间', worst: '最差' },
   runColumns: { verdict: '结论', run: '运行', seed: '种子', reason: '原因' },
-  expected: (condition, met) => `期望 ${condition}，${met} 次达标`,
+  expected: (condition, met, missed, of) =>
+    `期望 ${condition}，${met + missed === 0 ? '没有一次运行能判定' : `${of} 次运行中 ${met} 次达标`}`,
+  metIn: (met, missed, of) =>
+    met + missed === 0 ? '未判定' : `${met}/${of}${met + missed < of ? `，${of - met - missed} 次未判定` : ''}`,
   heldIn: (held, of) => `${held}/${of}`,
   notReached: '未达到',
   from: (low) => `${low} 或更多`,
@@ -85,5 +95,10 @@ export const repeats: typeof en.repeats = {
     time: '负载开始后的时间',
     row: (sign, seed) => `${sign} 种子 ${seed}`,
     lowest: (row, share) => `${row}：${share}`,
+  },
+
+  errors: {
+    badSeeds: (first) => `从 ${first} 起，计划用大多数种子都会出错。`,
+    otherSeed: '换一个种子，或者把随机故障之间的间隔留长一些。',
   },
 }

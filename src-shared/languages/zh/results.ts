@@ -1,6 +1,7 @@
 /** The texts of results, in the order of the sections that use them. */
 import type * as en from '../en/results'
-import { listed } from './grammar'
+import { grammar, listed } from './grammar'
+import { duration, share } from './numbers'
 import { causeNames, remedies } from './causes'
 
 const ends: Record<string, string> = {
@@ -9,7 +10,14 @@ const ends: Record<string, string> = {
   ERRORED: '异常中断',
   RUNNING: '进行中',
 }
-const stoppers: Record<string, string> = { person: '人为停止' }
+const phases = {
+  preflight: '预检',
+  warmup: '预热',
+  baseline: '基线',
+  faults: '故障',
+  recovery: '恢复',
+  cleanup: '清理',
+}
 
 /** "5 s 内", but "2 分钟内" */
 const within = (time: string): string => `${time}${/\p{Script=Han}$/u.test(time) ? '' : ' '}内`
@@ -23,7 +31,7 @@ export const results: typeof en.results = {
     records: '完整记录',
   },
 
-  facts: { run: '运行', repeat: '重复运行', seed: '种子' },
+  facts: { elsewhere: '别处的集群', comparison: '对比', run: '运行', repeat: '重复运行', seed: '种子' },
   latencies: { p50: 'p50', p99: 'p99', max: '最大' },
   labelled: (name, text) => `${name}：${text}`,
   series: (texts) => texts.join('、'),
@@ -41,22 +49,24 @@ export const results: typeof en.results = {
 
   outcome: {
     summary: (headline, reason) => `${headline}：${reason}`,
-    named: (metric, about) => metric + about.join(''),
+    named: (metric, about) => (about.length === 0 ? metric : `${metric}（${about.join('，')}）`),
     about: {
-      fault: (fault) => `（${fault}）`,
-      during: (fault) => `（${fault} 期间）`,
-      phase: (phase) => `（${phase} 阶段）`,
-      op: (op) => `（${op === 'read' ? '读' : op === 'write' ? '写' : op}）`,
-      group: (group) => `（客户端组 ${group}）`,
-      slo: (slo) => `（${slo}）`,
+      fault: (fault) => fault,
+      during: (fault) => `${fault} 期间`,
+      phase: (phase) => `${phases[phase as keyof typeof phases] ?? phase}阶段`,
+      op: (op) => (op === 'read' ? '读请求' : op === 'write' ? '写请求' : op),
+      group: (group) => `客户端组 ${group}`,
+      slo: (slo) => slo,
     },
     allMet: (all) => (all === 1 ? '唯一的期望已达标。' : `${all} 项期望全部达标。`),
     missed: (all, missed) => `${all} 项期望中有 ${missed.length} 项未达标：${missed.join('；')}。`,
     missedOne: (name, observed, expected) => `${name} 实测 ${observed}，期望 ${expected}`,
     missedByFailures: (name, observed, expected) => `${name} ${expected} ${observed}`,
     despiteDisturbance: (missed) => `以下结果与干扰无关：${missed.join('；')}。`,
-    missedObjective: (name, achieved, target, budget) =>
-      `SLO ${name} 未达标：正常请求占 ${achieved}，目标 ${target}${budget === null ? '' : `，已用掉 ${budget} 的错误预算`}。`,
+    missedObjective: (name, achieved, target, budgetPercent) =>
+      `SLO ${name} 未达标：正常请求占 ${share(achieved)}，目标 ${share(target)}${budgetPercent === null ? '' : `，已用掉 ${budgetPercent.toLocaleString('zh')}% 的错误预算`}。`,
+    asSentences: (reasons) =>
+      grammar.sentences(reasons.map((reason) => (/[.。！？]$/.test(reason) ? reason : `${reason}。`))),
     noExpectations: '计划没有写期望，无从判定。',
     playground: '手动注入故障，不设期望。',
     noValue: (names) => `没有测到 ${listed(names)}`,
@@ -64,7 +74,7 @@ export const results: typeof en.results = {
     inconclusive: (met, all, why) =>
       `${met === 0 ? '没有一项期望能判定：' : `${all} 项期望中 ${met} 项达标，但`}${why.join('；')}。`,
     noEffect: (fault, why) => `${fault} 未确认生效（${why}）`,
-    badBefore: (fault, good) => `故障 ${fault} 注入前服务就不正常（正常请求只占 ${good}）`,
+    badBefore: (fault, good) => `故障 ${fault} 注入前服务就不正常（正常请求只占 ${share(good)}）`,
     noEffectEither: (n) => `另有 ${n} 个故障同样未确认生效`,
     notRestored: '未恢复',
     atLeast: (time) => `≥ ${time}`,
@@ -83,7 +93,7 @@ export const results: typeof en.results = {
     fromEffect: (fault) => `${fault}，从故障生效到请求恢复正常`,
     strays: (n) => `此后有 ${n} 个零星失败`,
     continued: '请求一直正常',
-    slow: (longest) => `没有请求失败，但最慢的用了 ${longest}；给 SLO 加上 \`within\`，迟到的响应就会算作失败`,
+    slow: (longest) => `没有请求失败，但最慢的用了 ${longest}；给 SLO 加上 \`within\`，慢请求就会算作失败`,
     badBeforeFault: '故障注入前服务就不正常',
     tooFewAfter: '故障后的请求太少，看不出影响',
     noFaultEffective: '没有故障生效',
@@ -91,8 +101,8 @@ export const results: typeof en.results = {
 
   times: {
     failed: '失败率',
-    late: '迟到',
-    lateOrWrong: '迟到或值错误',
+    late: '慢请求',
+    lateOrWrong: '慢请求或值错误',
     waiting: '等待中',
     outcomes: { all: '全部', ok: '成功', failed: '失败' },
     series: { ok: (percentile) => `成功 ${percentile}`, failed: (percentile) => `失败 ${percentile}` },
@@ -195,7 +205,9 @@ export const results: typeof en.results = {
 
   summary: {
     title: '结论',
-    run: (end, by) => `运行${ends[end] ?? end}${by === null ? '' : `：${stoppers[by] ?? by}`}`,
+    run: (end, by) => `运行${ends[end] ?? end}${by === null ? '' : `：${by}`}`,
+    byPerson: '人为停止',
+    byGuard: (when) => `触发熔断条件“${when}”`,
     invalid: '下面的数字不能反映集群的真实表现。',
     canceled: '运行被提前停止，结果只覆盖停止之前。',
     errored: '运行因出错而中断，结果只覆盖中断之前。',
@@ -236,7 +248,7 @@ export const results: typeof en.results = {
     title: '时间线',
     empty: '没有记录到负载，无法绘图。',
     lanes: { phases: '阶段', faults: '故障', leader: 'Leader' },
-    phases: { preflight: '预检', warmup: '预热', baseline: '基线', faults: '故障', recovery: '恢复', cleanup: '清理' },
+    phases,
     states: {
       leader: 'leader',
       follower: 'follower',
@@ -249,6 +261,7 @@ export const results: typeof en.results = {
     },
     interval: (from, to) => `${from}～${to}`,
     noLeader: '无 leader',
+    faultOn: (name, targets) => (targets.length === 0 ? name : `${name}：${targets.join('、')}`),
     noEffect: '未确认生效',
     planned: '计划时段',
     effective: '实际生效',
@@ -264,7 +277,7 @@ export const results: typeof en.results = {
     slidingWindow: (window) => `近 ${window}`,
     outcomes: { ok: '成功', fail: '失败', unknown: '未知' },
     caption: (bin, window) =>
-      `0 s 为负载开始时刻。请求按计划发出的时间归入 ${bin} 的区间，可用率和响应时间取最近 ${window}。迟到指请求成功，但没有达到第一个 SLO。响应时间是客户端实际等待的时间，成功和失败分开统计。曲线断开表示没有请求或请求太少。故障的虚线框是计划时段，实心条是实测生效的时段。`,
+      `0 s 为负载开始时刻。请求按计划发出的时间归入 ${bin} 的区间，可用率和响应时间取最近 ${window}。慢请求指请求成功，但没有达到第一个 SLO。响应时间是客户端实际等待的时间，成功和失败分开统计。曲线断开表示没有请求或请求太少。故障的虚线框是计划时段，实心条是实测生效的时段。`,
     summary: (faults, from, to) => `${from} 到 ${to} 的 ${faults} 个故障，以及 leader、节点、请求、可用率和响应时间`,
   },
 
@@ -312,9 +325,9 @@ export const results: typeof en.results = {
     compared: (configured, measured) => `配置 ${configured}，实测 ${measured}`,
     effect: '效果',
     confirmed: '已确认',
-    noticed: { client: '客户端察觉', cluster: '集群察觉', alert: '告警察觉' },
+    noticed: { client: '客户端察觉', cluster: '集群察觉', alert: '触发紧急告警' },
     after: (time) => `${time} 后`,
-    notNoticed: '未察觉',
+    notNoticed: '否',
     steps: {
       requested: '开始注入',
       effective: '生效',
@@ -381,9 +394,9 @@ export const results: typeof en.results = {
   },
 
   alerts: {
-    fires: (bad, window) => `${within(window)}超过 ${bad} 的请求失败或超时`,
+    fires: (percent, windowMs) => `${within(duration(windowMs))}超过 ${percent}% 的请求失败或超时`,
     firesAtOnce: '有请求失败或超时',
-    burns: (factor, window) => `${within(window)}错误预算消耗过快，达到 ${factor} 倍`,
+    burns: (factor, windowMs) => `${within(duration(windowMs))}错误预算消耗过快，达到 ${factor} 倍`,
     fired: (severity, what) => `${severity}：${what}。`,
     resolved: (severity, slo, window) => `${severity}已恢复：${slo}（${window} 窗口）。`,
   },
@@ -467,11 +480,11 @@ export const results: typeof en.results = {
     means: {
       ok: '所有响应都能排成一个顺序，使每个操作都在它的开始和结束之间生效。',
       violated: '排不出这样的顺序：有客户端读到或覆盖了当时并不存在的值。',
-      unknown: '检查超时，没有结论。',
+      unknown: '检查没有得出结论。',
     },
     violation: '违反之处',
     caption: (operations, key, until, few) =>
-      `键 ${key} 上的前 ${operations} 个操作（截至 ${until}）排不出任何合法顺序，下面这 ${few} 个就足以说明。数字是能排出的最长顺序，其余操作都无法接在后面。`,
+      `键 ${key} 上的前 ${operations} 个操作（截至 ${until}）排不出任何合法顺序，${few === 1 ? '仅凭下面这一个操作' : `仅凭下面这 ${few} 个操作`}就能看出问题。数字是能排出的最长顺序，其余操作都无法接在后面。`,
     columns: { order: '顺序', client: '客户端', operation: '操作', from: '开始', to: '结束' },
     noPlace: '✕ 排不进去',
     maybeNever: '? 可能从未生效',
@@ -595,13 +608,15 @@ export const results: typeof en.results = {
     factColumns: { name: '名称', value: '值' },
     bins: (width) => `每 ${width} 一个区间`,
     start: '开始',
+    pdfFailed: (reason) => `无法生成 PDF：${reason}`,
+    printInBrowser: '请把报告存为 HTML，再用浏览器打印。',
   },
 
   events: {
     title: '事件',
     summary: (n) => `${n} 条事件`,
     none: '没有记录到事件。',
-    confirmed: (after, how) => `${after} 后确认${how === undefined ? '' : `：${how}`}`,
+    confirmed: (afterMs, how) => `${duration(afterMs)} 后确认${how === null ? '' : `：${how}`}`,
     notConfirmed: '未确认',
     columns: { at: '时刻', source: '来源', event: '事件' },
   },
@@ -617,8 +632,8 @@ export const results: typeof en.results = {
       ['响应时间', '客户端实际等待的时间：从计划发出请求，到请求成功、失败或超时。'],
       ['延迟', '用于判断期望的响应时间。失败的请求按超时计，所以快速失败不算达标。'],
       ['影响', '一次中断中的第一个异常请求：至少连续三个异常，或者连续两个区间的正常请求明显少于基线。'],
-      ['恢复时间', '从故障生效，到请求重新成功并保持住的时间。'],
-      ['无 leader', '没有哪个 leader 的心跳得到多数派确认。'],
+      ['恢复时间', '从故障生效，到请求重新成功并保持住的时间，零星失败不计。'],
+      ['无 leader', '没有哪个 leader 的心跳得到多数派确认。对于用描述文件接入的系统，指没有节点报告自己是 leader。'],
       ['选举次数', '至少有一个 candidate 的任期数。预投票不算选举，选票瓜分也算一次。'],
       ['丢失的写入', '已经确认，但后来的响应证明已不存在的写入。'],
       ['线性一致', '所有响应都能排成一个顺序，使每个操作都在它的开始和结束之间生效。'],

@@ -3,6 +3,7 @@
  * them.
  */
 import { words } from '../../languages'
+import { translated } from '../../languages/translated'
 import type { JudgedAgain, Report, ReportModel } from '../../run/report'
 import { type Cell, columnsOf, paragraph, plain, type Section, section, table, textOf, warning } from '../document'
 import { headlineOf, keyFigures, nameOf, observedText, reasonOf } from '../outcome'
@@ -63,7 +64,7 @@ export function judgedAgain({ report }: ReportModel): Section | null {
   return section('judged-again', say.title, [
     was === now
       ? paragraph(say.figures)
-      : warning(say.verdict(words.headlines[now], words.headlines[was], reasonOf({ ...report, ...again }))),
+      : warning(say.verdict(words.headlines[now], words.headlines[was], translated(reasonOf({ ...report, ...again })))),
     table('judged-again', columnsOf(say.columns, { what: null, reported: null, today: null }), changes(report, again)),
   ])
 }

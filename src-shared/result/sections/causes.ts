@@ -1,5 +1,5 @@
 /** Why it happened: the diagnosis of each incident, and the correctness of the data. */
-import { words } from '../../languages'
+import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Evidence, Finding, Incident, TruthRow } from '../../run/diagnosis'
 import { layOut, type Violation } from '../../run/lanes'
@@ -24,15 +24,13 @@ import {
 } from '../document'
 import { count, duration, moment, PERCENT, seconds } from '../numbers'
 
-/** Advice that is only right for Raft: for Faultline's own nodes and etcd. */
-const ABOUT_RAFT = /\b(lead|leader|leadership|leads|majority|elections?|PreVote|snapshots?|members?)\b/
-
 type Advice = (finding: Finding) => string[]
 
 export function diagnosis({ diagnosis: found, report }: ReportModel): Section | null {
   if (found === undefined) return null
-  const remediesOf: Advice = (finding) =>
-    words.remedies[finding.cause](finding).filter((text) => isRaft(report) || !ABOUT_RAFT.test(text))
+  const remedies = isRaft(report) ? texts.remedies : { ...texts.remedies, ...texts.remediesWithoutRaft }
+  const remediesOf: Advice = ({ detail, ...finding }) =>
+    remedies[finding.cause]({ ...finding, detail: detail && translated(detail) })
   const say = words.diagnosis
   const { incidents, truth } = found
   const causes = new Set(
@@ -141,7 +139,7 @@ export function placeText({ nodes, links, detail }: Pick<Finding, 'nodes' | 'lin
     places.length > PLACES_MAX
       ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1)
       : places.join(', ')
-  return arrows([detail && translated(detail), named].filter(Boolean).join(': '))
+  return arrows(detail && named ? words.labelled(translated(detail), named) : translated(detail ?? named))
 }
 
 function compared(truth: readonly TruthRow[]): Table {
@@ -189,7 +187,12 @@ export function data({ report, violation, timeline }: ReportModel): Section {
         keys !== undefined && [say.keys, count(keys)],
         durationS !== undefined && operations > 0 && [say.time, duration(durationS * 1_000)],
       ]),
-      note(reason ? `${say.means[verdict]} ${translated(reason)}` : say.means[verdict]),
+      note(
+        texts.grammar.sentences([
+          say.means[verdict],
+          ...(reason ? [words.outcome.asSentences([translated(reason)])] : []),
+        ]),
+      ),
       ...(violation === undefined ? [] : violationBlocks(violation, timeline)),
     ],
     { summary: say.summary(say.verdicts[verdict], lost) },

@@ -6,7 +6,7 @@ import type { Debrief } from '../../run/drill'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
 import { entryText } from '../drill-words'
-import { listed } from '../grammar'
+import { listed, together } from '../grammar'
 import { moment } from '../numbers'
 import { scoreTone } from '../runs'
 import { evidenceText } from './causes'
@@ -23,7 +23,7 @@ export function debrief({ drill }: ReportModel): Section | null {
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
         ? say.harmed
         : say.calm
-      : felt.map((fault) => say.felt(causeText(fault.cause), listed(fault.nodes), moment(fault.fromMs))).join(' ')
+      : together(felt.map((fault) => say.felt(causeText(fault.cause), listed(fault.nodes), moment(fault.fromMs))))
   const known = (
     [
       [say.happened, cause],
@@ -44,7 +44,10 @@ export function debrief({ drill }: ReportModel): Section | null {
           headline: say.void,
           tone: 'invalid',
           sign: '!',
-          sentence: drill.void?.kind === 'lab' ? say.voidSentence(translated(drill.void.reason)) : say.early,
+          sentence:
+            drill.void?.kind === 'lab'
+              ? say.voidSentence(words.outcome.asSentences([translated(drill.void.reason)]))
+              : say.early,
           end: '',
         }
       : {
@@ -99,7 +102,7 @@ export function story({ drill }: ReportModel): Section | null {
     })),
     ...drill.signals.map(({ atMs, kind, text, evidence }) => ({
       atMs,
-      what: say.story.signals[kind](evidence ? evidenceText(evidence) : text),
+      what: say.story.signals[kind](evidence ? evidenceText(evidence) : translated(text)),
       question: '',
     })),
     ...drill.entries.flatMap((entry, i) =>

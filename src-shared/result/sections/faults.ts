@@ -176,7 +176,7 @@ function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Detai
   return {
     kind: 'details',
     id: faultDetailsId(fault.id),
-    summary: [strong(fault.id), fault.fault, nodes || fault.target],
+    summary: [strong(fault.id), ...(fault.id.includes(fault.fault) ? [] : [fault.fault]), nodes || fault.target],
     blocks: present([
       facts([
         [say.target, fault.target],

@@ -2,6 +2,7 @@
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { shipped } from '../../languages/shipped'
+import { guardOf } from '../../run/repeat'
 import type { Report, ReportModel } from '../../run/report'
 import {
   type Block,
@@ -31,11 +32,8 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
       headline: words.headlines[headline],
       tone: headlineTones[headline],
       sign: headlineSigns[headline],
-      sentence: reasonOf(report),
-      end: say.run(
-        report.end,
-        report.end === 'ERRORED' && report.stopped_by ? translated(report.stopped_by) : report.stopped_by,
-      ),
+      sentence: translated(reasonOf(report)),
+      end: say.run(report.end, stoppedBy(report)),
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
@@ -44,6 +42,12 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
     { kind: 'figures', figures: keyFigures(report) },
     paragraph([strong(say.next), ` ${nextAction(report)}`]),
   ])
+}
+
+function stoppedBy({ stopped_by: by }: Report): string | null {
+  const guard = guardOf(by)
+  if (guard !== null) return say.byGuard(guard)
+  return by === 'person' ? say.byPerson : by && translated(by)
 }
 
 function expectations(report: Report): Block {

@@ -155,7 +155,7 @@ guards:
     )
     const going = sandbox.start(['run', file, '--json', '--verbose'])
     await until('load starts', () => going.stderr().includes('Load begins'))
-    const n3 = sandbox.byEntry('node.js').find((pid) => going.stderr().includes(`n3 is started (pid ${pid})`))!
+    const n3 = sandbox.byEntry('node.js').find((pid) => going.stderr().includes(`n3 was started (pid ${pid})`))!
     kill(n3, 'SIGKILL')
     const ended = await going.ended
     const { report, events } = recordedRun(sandbox, ended)

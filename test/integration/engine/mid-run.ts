@@ -47,7 +47,7 @@ export interface MidRun {
 }
 
 /** Starts a run and waits for a line of its log; by default for the one that says that the fault acts. */
-export async function midRun(sandbox: Sandbox, plan = PAUSE_PLAN, says = 'fault-1 is effective'): Promise<MidRun> {
+export async function midRun(sandbox: Sandbox, plan = PAUSE_PLAN, says = 'took effect'): Promise<MidRun> {
   return waitForLog(sandbox, sandbox.start(['run', sandbox.file('plan.yaml', plan), '--json', '--verbose']), says)
 }
 

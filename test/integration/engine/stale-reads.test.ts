@@ -62,7 +62,7 @@ it('stale reads are detected, with the operations that prove it', async () => {
   expect(violation.operations.some(({ op, outcome }) => op === 'get' && outcome === 'ok')).toBe(true)
   expect(violation.operations.length).toBeLessThanOrEqual(violation.prefix.operations)
   expect(checked.stderr).toContain(
-    `no order explains the first ${violation.prefix.operations} operations on key "${violation.key}"`,
+    `No order explains the first ${violation.prefix.operations} operations on key "${violation.key}"`,
   )
 })
 

@@ -132,7 +132,7 @@ describe('a run is invalid, and gives the reason', () => {
       'not sent',
       { closing: { notSent: 7 } },
       {},
-      '7 requests were never sent, limit 0. The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
+      '7 requests were never sent, limit 0. The load was too high for this computer. Lower the rate; `faultline doctor` shows the highest one.',
     ],
     [
       'engine stalled',
@@ -182,7 +182,7 @@ describe('a run is invalid, and gives the reason', () => {
         ],
       },
       {},
-      '70 requests were never sent, limit 0. They were due between 11 s and 13 s. The load was more than this computer can take: lower the rate. `faultline doctor` shows the highest one.',
+      '70 requests were never sent, limit 0. They were due between 11 s and 13 s. The load was too high for this computer. Lower the rate; `faultline doctor` shows the highest one.',
     ],
   ])('%s', (_, parts, more, reason) => {
     expect(gate(parts, more)).toMatchObject({ valid: false, invalid: [reason] })

@@ -44,7 +44,7 @@ describe('a failover that clients notice before the next poll', () => {
 
   it('is logged as what each node reported, and nobody is said to follow another node', () => {
     const lines = logLines(failover().timeline.log).filter(({ atMs, source }) => atMs > 0 && /^n\d/.test(source))
-    expect(lines.map(({ text }) => text)).toEqual(['n1 reports no known role.', 'n2 reports that it is a leader.'])
+    expect(lines.map(({ text }) => text)).toEqual(['n1 reports no known role.', 'n2 reports that it is the leader.'])
   })
 })
 

@@ -18,7 +18,7 @@ describe('the state of the cluster in a film', () => {
     expect(stateAt(film, 17_100)).toMatchObject({
       leader: null,
       leaderlessMs: 100,
-      faults: [{ id: 'crash-1', text: 'crash · n2' }],
+      faults: [{ id: 'crash-1', text: 'crash on n2' }],
     })
     expect(stateAt(film, 17_100).nodes.find(({ id }) => id === 'n2')).toMatchObject({
       state: 'down',

@@ -20,19 +20,19 @@ it('a violation is drawn as one lane a client, by what came before what', () => 
     [0, 1, 2],
   )
   expect(violationLines(seen)).toEqual([
-    'no order explains the first 9 operations on key "k", up to 8.000 ms after load start;',
-    'these 4 are enough to see it:',
+    'No order explains the first 9 operations on key "k", up to 8.000 ms after load start.',
+    'These 4 operations alone show the violation:',
     '',
     '  A  |-1-|       |-3-|',
     '  B          |--------2--------->',
     '  C                      |-4-|',
     '',
     '   1  put "a"            0.000 ms to 1.000 ms',
-    '   2  put "b" → unknown  2.000 ms to no end',
+    '   2  put "b" → unknown  from 2.000 ms, unanswered',
     '   3  get → "b"          4.000 ms to 5.000 ms',
     '   4  get → "a"          6.000 ms to 5000.000 ms',
     '',
-    'the longest order that fits: 1, 2, 3; nothing that is left can come next',
+    'The longest order that fits is 1, 2, 3. None of the other operations can come next.',
   ])
 })
 
@@ -63,8 +63,8 @@ it('a bar says what was asked and answered', () => {
     ]),
   )
   expect(lanes.flatMap(({ bars }) => bars.map(({ label }) => label))).toEqual([
-    'put "", before it absent',
-    'cas absent to "b" → left as it was, before it ""',
+    'put "", previously absent',
+    'cas absent to "b" → not swapped, previously ""',
     'cas "b" to "c" → unknown',
     'delete',
     'get → absent',

@@ -74,7 +74,7 @@ describe('an objective that was missed, although the plan holds', () => {
   const broken = records({ operations: load((_, ms) => (ms >= 20_000 && ms < 20_600 ? REFUSED : {})) })
   const judged = judge(broken, plan({ slos: [writes], expect: [expectation('availability', '>= 95%', 0.95)] }))
   const sentence =
-    'The objective writes was missed: 98.66 % of the requests were good, and 99.00 % should be, which is 133 % of its error budget.'
+    'The objective writes was missed: 98.66 % of the requests were good, and its target is 99.00 %. The run used 133 % of the error budget.'
 
   it('stands beside the verdict in every format, and leaves it as it is', () => {
     expect(judged.report).toMatchObject({ verdict: 'HELD', summary: `HELD: The one expectation was met. ${sentence}` })
@@ -226,15 +226,15 @@ describe('an outage without an alert', () => {
     expect(found.alerts).toEqual([])
     expect(found.no_alert).toMatchObject([{ slo: 'writes' }])
     expect(found.no_alert![0]!.reasons.slice(0, 2)).toEqual([
-      '14.4x over 5s can hardly fire in this plan: its short window of 400ms holds about 8 requests, and it needs 20',
-      "6x over 30s can't fire in this plan: its window of 30s is longer than the 25s that the run lasts after the warm-up",
+      'The rule for a burn rate of 14.4 over 5 s can hardly fire in this plan: its short window of 400ms holds about 8 requests, and it needs 20',
+      "The rule for a burn rate of 6 over 30 s can't fire in this plan: its window of 30s is longer than the 25s that the run lasts after the warm-up",
     ])
   })
 
   it('says how long an outage each rule needs, and how fast the budget burned', () => {
     const { no_alert } = silent((_, ms) => (ms >= 17_000 && ms < 17_500 ? REFUSED : {}))
     expect(no_alert![0]!.reasons[0]).toBe(
-      '14.4x over 5s needs a full outage of more than 720ms; its burn rate reached 10x',
+      'The rule for a burn rate of 14.4 over 5 s needs a full outage of more than 720 ms; the burn rate reached 10',
     )
   })
 
@@ -244,7 +244,7 @@ describe('an outage without an alert', () => {
       ms >= 17_000 && ms < 20_900 ? (ms % 100 === 0 ? REFUSED : timedOut(ms)) : ms >= 20_900 ? null : {},
     )
     expect(no_alert![0]!.reasons[0]).toContain(
-      '14.4x over 5s could not be evaluated during the outage: fewer than 20 requests were settled within 400ms',
+      '14.4 over 5 s could not be evaluated during the outage: fewer than 20 requests were settled within 400 ms',
     )
   })
 

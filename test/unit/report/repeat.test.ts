@@ -50,7 +50,7 @@ describe('the result of ten runs, of which one failed', () => {
       ),
     )
     for (const format of ['html', 'pdf', 'md', 'csv', 'junit'])
-      expect(files[format], format).toContain('HELD IN 9 OF 10')
+      expect(files[format], format).toContain('NOT HELD IN 1 OF 10 RUNS')
     expect(JSON.parse(files['json']!)).toEqual(nineOfTen.result)
     expect(schemaProblems(files['junit']!)).toEqual([])
     expect(files['junit']!.match(/<testcase [^>]*name="([^"]*)"/g)).toHaveLength(3)

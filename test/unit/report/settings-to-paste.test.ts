@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { inEnglish } from '@shared/languages/text'
 import { settingsToPaste } from '@shared/result/settings-to-paste'
 import { settingsBlocks } from '@shared/result/configurations'
 import { markdownOf } from '../../../src-main/report/markdown'
@@ -13,7 +14,7 @@ import { linesOf } from '../../../src-main/cli/summary'
 import { compared } from './compared'
 
 const settingsFor = (heartbeatMs: number, shortest: number, longest: number) =>
-  settingsToPaste({ heartbeatMs, electionTimeoutMs: [shortest, longest] })
+  inEnglish(settingsToPaste({ heartbeatMs, electionTimeoutMs: [shortest, longest] }))
 
 /** Reads a text that has to match line by line, and returns the values by name. */
 function read(text: string, lines: Record<string, RegExp>): Record<string, number> {

@@ -1,4 +1,5 @@
 /** Delays on links: latency, jitter, and narrow links that delay whatever carries the log. */
+import { message } from '@shared/languages/message'
 import { isHealthy, linksBetweenHealthy, type Rule, type RuleContext, type Sign } from '../rule'
 import { clientPath, linkName, type LinkSecond, type Second } from '../seconds'
 
@@ -26,13 +27,13 @@ export const jitter: Rule = {
       if ((maxMs - medianMs) / medianMs <= SPREAD) return []
       const evidence = [
         {
-          what: `slowest round trip ${about}`,
+          what: message.evidence.slowestTrip(about),
           value: maxMs,
           usual: baseline.of(`slowest ${about}`),
           unit: 'ms' as const,
         },
         {
-          what: `median round trip ${about}`,
+          what: message.evidence.medianTrip(about),
           value: medianMs,
           usual: baseline.of(`trip ${about}`),
           unit: 'ms' as const,
@@ -71,7 +72,12 @@ function peerLinks(context: RuleContext): Sign[] {
       {
         about,
         evidence: [
-          { what: `round trip ${about}`, value: roundTrip.medianMs, usual: baseline.of(`trip ${about}`), unit: 'ms' },
+          {
+            what: message.evidence.trip(about),
+            value: roundTrip.medianMs,
+            usual: baseline.of(`trip ${about}`),
+            unit: 'ms',
+          },
         ],
       },
     ]
@@ -92,13 +98,13 @@ function clientPaths({ second, baseline, isExplained }: RuleContext): Sign[] {
     if (longerMs < MORE_MS || !isSlow(client.answeredMs, baseline.of(`probe ${about}`))) return []
     const evidence = [
       {
-        what: `response time of ${node} over the clients’ path`,
+        what: message.evidence.overClientPath(node),
         value: client.answeredMs,
         usual: baseline.of(`probe ${about}`),
         unit: 'ms' as const,
       },
       {
-        what: `response time of ${node} over a direct connection`,
+        what: message.evidence.overDirect(node),
         value: direct.answeredMs,
         usual: baseline.of(`probe ${node}`),
         unit: 'ms' as const,
@@ -132,14 +138,14 @@ export const bandwidth: Rule = {
       .map((link): Sign => {
         const about = linkName(link.from, link.to)
         const slowest = {
-          what: `slowest round trip ${about}, which carries the log`,
+          what: message.evidence.slowestLogTrip(about),
           value: slowestMs(link, context),
           usual: context.baseline.of(`slowest ${about}`),
           unit: 'ms' as const,
         }
         const others = othersOf(link, links, context).map(({ roundTrip }) => roundTrip!.maxMs)
         const compared = {
-          what: `slowest round trip of ${followerOf(link, context)} on links without the log`,
+          what: message.evidence.slowestOtherTrip(followerOf(link, context)),
           value: Math.max(...others),
           usual: null,
           unit: 'ms' as const,

@@ -1,4 +1,5 @@
 /** Problems of clients and their load: a missed failover, overload, retry storms, and overload that lasts. */
+import { message } from '@shared/languages/message'
 import type { Rule, RuleContext, Sign } from '../rule'
 import { CLIENTS } from '../seconds'
 
@@ -26,7 +27,7 @@ export const stuckClients: Rule = {
       const own = nodes.get(node)
       const hasLed = before.some((second) => second.nodes.get(node)?.leads)
       if (!(own?.leads ? own.term < leader.term : hasLed && isOnlyAsked && ok === 0)) return []
-      const what = `writes sent to ${node} while ${leader.node} leads`
+      const what = message.evidence.writesToFormerLeader(node, leader.node)
       return [{ about: node, isContinuous: true, evidence: [{ what, value: all, usual: null, unit: '/s' }] }]
     })
   },
@@ -40,7 +41,9 @@ export const retryStorm: Rule = {
     return [
       {
         about: CLIENTS,
-        evidence: [{ what: 'attempts per request', value: clients.attempts, usual: baseline.of('attempts'), unit: '' }],
+        evidence: [
+          { what: message.evidence.attempts, value: clients.attempts, usual: baseline.of('attempts'), unit: '' },
+        ],
       },
     ]
   },
@@ -74,8 +77,8 @@ function isOverloaded({ second: { clients }, before }: RuleContext): boolean {
 
 function evidenceOf({ second: { clients }, baseline }: RuleContext): Sign['evidence'] {
   return [
-    { what: 'requests due', value: clients.due, usual: baseline.of('due'), unit: '/s' },
-    { what: 'good answers', value: clients.good, usual: baseline.of('good'), unit: '/s' },
-    { what: 'requests without an answer yet', value: clients.waiting, usual: baseline.of('waiting'), unit: '' },
+    { what: message.evidence.due, value: clients.due, usual: baseline.of('due'), unit: '/s' },
+    { what: message.evidence.good, value: clients.good, usual: baseline.of('good'), unit: '/s' },
+    { what: message.evidence.waiting, value: clients.waiting, usual: baseline.of('waiting'), unit: '' },
   ]
 }

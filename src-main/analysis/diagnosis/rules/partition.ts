@@ -1,4 +1,6 @@
 /** Links that carry nothing: partitions and flapping links. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { isHealthy, linksBetweenHealthy, type Rule, type RuleContext, type Sign } from '../rule'
 import { clientPath, isClientPath, linkName, type NodeSecond } from '../seconds'
 import { isQueued } from './delay'
@@ -27,7 +29,7 @@ function peerLinks(context: RuleContext): Sign[] {
         about,
         evidence: [
           {
-            what: `${to} has received nothing from ${from} for`,
+            what: message.evidence.silence(to, from),
             value: silentMs,
             usual: context.baseline.of(`silence ${about}`),
             unit: 'ms',
@@ -43,7 +45,7 @@ function clientPaths({ second, isExplained, baseline }: RuleContext): Sign[] {
     const { client, direct } = node
     if (!isHealthy(node) || client === null || client.answeredMs !== null || direct === null || isExplained(node.node))
       return []
-    const what = `${node.node} doesn’t respond over the clients’ path. Response time over a direct connection`
+    const what = message.evidence.onlyDirect(node.node)
     return [
       {
         about: clientPath(node.node),
@@ -71,7 +73,7 @@ export const flapping: Rule = {
           : []
       })
       if (long.length < SILENCES_MIN) return []
-      const what = `interruptions from ${from} to ${to} in the last 30 s`
+      const what = message.evidence.interruptions(from, to)
       return [
         { about: linkName(from, to), isProof: true, evidence: [{ what, value: long.length, usual: 0, unit: '' }] },
       ]
@@ -88,12 +90,12 @@ function isHealthyOrUnknown(node: NodeSecond | undefined): boolean {
  *
  * @param links the cut ones, directed
  */
-function describeCut(links: readonly string[], members: readonly string[]): string | null {
+function describeCut(links: readonly string[], members: readonly string[]): Message | null {
   const cut = new Set(links)
   const paths = links.filter(isClientPath)
-  if (paths.length > 0) return paths.length === links.length ? 'clients can’t connect, other nodes can' : null
+  if (paths.length > 0) return paths.length === links.length ? message.evidence.cut.clients : null
   const oneWayLinks = links.filter((link) => !cut.has(reverse(link)))
-  if (oneWayLinks.length === links.length) return `one-way: ${describeOneWay(links, members)}`
+  if (oneWayLinks.length === links.length) return message.evidence.cut.oneWay(describeOneWay(links, members))
   const reaches = (from: string, to: string): boolean => !cut.has(linkName(from, to)) && !cut.has(linkName(to, from))
   const groups = connectedGroups(members, reaches)
   if (groups.length > 1) return describeGroups(groups)
@@ -101,25 +103,25 @@ function describeCut(links: readonly string[], members: readonly string[]): stri
   const isHub =
     hubs.length === 1 &&
     members.every((a) => hubs.includes(a) || members.every((b) => b === a || hubs.includes(b) || !reaches(a, b)))
-  if (isHub && members.length > 2) return `only ${hubs[0]} reaches all nodes`
-  return 'all nodes are still connected through others'
+  if (isHub && members.length > 2) return message.evidence.cut.hub(hubs[0]!)
+  return message.evidence.cut.indirect
 }
 
 const reverse = (link: string): string => link.split('->').reverse().join('->')
 
-function describeOneWay(links: readonly string[], members: readonly string[]): string {
+function describeOneWay(links: readonly string[], members: readonly string[]): Message {
   const ends = links.map((link) => link.split('->') as [string, string])
   const deaf = members.find((node) => ends.length === members.length - 1 && ends.every(([, to]) => to === node))
   const mute = members.find((node) => ends.length === members.length - 1 && ends.every(([from]) => from === node))
-  if (deaf !== undefined) return `${deaf} can send but not receive`
-  if (mute !== undefined) return `${mute} can receive but not send`
-  return 'the other direction works'
+  if (deaf !== undefined) return message.evidence.cut.deaf(deaf)
+  if (mute !== undefined) return message.evidence.cut.mute(mute)
+  return message.evidence.cut.otherDirection
 }
 
-function describeGroups(groups: readonly string[][]): string {
+function describeGroups(groups: readonly string[][]): Message {
   const [largest, ...others] = groups.toSorted((a, b) => b.length - a.length)
-  if (others.length === 1 && others[0]!.length === 1) return `${others[0]![0]} is isolated`
-  return `${others.map((group) => group.join(', ')).join(' | ')} separated from ${largest!.join(', ')}`
+  if (others.length === 1 && others[0]!.length === 1) return message.evidence.cut.isolated(others[0]![0]!)
+  return message.evidence.cut.separated(others, largest!)
 }
 
 /** Groups the nodes that can reach each other, also through others. */

@@ -1,4 +1,6 @@
 /** Problems of whole processes: crashed, stopped or busy nodes, a slow machine, and members that don't run. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { LOOP_LAG_MS, type Rule, type RuleContext, type Sign } from '../rule'
 import { MACHINE, type NodeSecond } from '../seconds'
 
@@ -34,7 +36,7 @@ function stopped(node: NodeSecond, context: RuleContext): Sign | null {
   if (!isSilent(node, context) || (cores !== null && cores > IDLE_CORES)) return null
   const { baseline } = context
   const answer = {
-    what: `response time of ${about}, which accepts connections`,
+    what: message.evidence.accepting(about),
     value: direct!.answeredMs ?? 1_000,
     usual: baseline.of(`probe ${about}`),
     unit: 'ms' as const,
@@ -43,7 +45,7 @@ function stopped(node: NodeSecond, context: RuleContext): Sign | null {
     about,
     evidence: [
       answer,
-      { what: `CPU use of ${about}`, value: cores, usual: baseline.of(`cores ${about}`), unit: 'cores' },
+      { what: message.evidence.cpu(about), value: cores, usual: baseline.of(`cores ${about}`), unit: 'cores' },
     ],
   }
 }
@@ -59,7 +61,7 @@ function resumed(node: NodeSecond, context: RuleContext): Sign | null {
     isProof: true,
     evidence: [
       {
-        what: `the same process of ${about} resumed, after a gap of`,
+        what: message.evidence.resumed(about),
         value: loopLagMs,
         usual: context.baseline.of(`lag ${about}`),
         unit: 'ms',
@@ -87,9 +89,9 @@ export const cpu: Rule = {
         baselineCores !== null && cores >= Math.max(BUSY_SHARED_CORES, BUSY_TIMES_BASELINE * baselineCores)
       if (cores < BUSY_CORES && !isRaised) return []
       const evidence = [
-        { what: `CPU use of ${node}`, value: cores, usual: baselineCores, unit: 'cores' as const },
+        { what: message.evidence.cpu(node), value: cores, usual: baselineCores, unit: 'cores' as const },
         {
-          what: `event loop delay of ${node}`,
+          what: message.evidence.loopLag(node),
           value: loopLagMs,
           usual: baseline.of(`lag ${node}`),
           unit: 'ms' as const,
@@ -106,14 +108,14 @@ export const crash: Rule = {
   detect({ second, isExplained }) {
     return [...second.nodes.values()].flatMap(({ node, direct, isNewBoot }) => {
       if (isExplained(node) || !second.members.includes(node)) return []
-      if (isNewBoot) return [{ about: node, isProof: true, evidence: [statement(`${node} runs as a new process`)] }]
+      if (isNewBoot) return [{ about: node, isProof: true, evidence: [statement(message.evidence.newProcess(node))] }]
       const isRefused = direct !== null && direct.answeredMs === null && !direct.isSilent
-      return isRefused ? [{ about: node, evidence: [statement(`${node} refuses connections, even direct ones`)] }] : []
+      return isRefused ? [{ about: node, evidence: [statement(message.evidence.refuses(node))] }] : []
     })
   },
 }
 
-const statement = (what: string) => ({ what, value: null, usual: null, unit: '' as const })
+const statement = (what: Message) => ({ what, value: null, usual: null, unit: '' as const })
 
 const MACHINE_TIMES_BASELINE = 3
 const MACHINE_MORE_MS = 5
@@ -140,7 +142,7 @@ export const machine: Rule = {
         loopLagMs >= MACHINE_TIMES_BASELINE * baselineMs &&
         loopLagMs >= baselineMs + MACHINE_MORE_MS
       return isDelayed
-        ? [{ what: `event loop delay of ${node}`, value: loopLagMs, usual: baselineMs, unit: 'ms' as const }]
+        ? [{ what: message.evidence.loopLag(node), value: loopLagMs, usual: baselineMs, unit: 'ms' as const }]
         : []
     })
     return running.length >= NODES_MIN && delayed.length * 2 > running.length
@@ -164,7 +166,7 @@ export const membership: Rule = {
       if (running.length > voters.length / 2) return []
       const needed = Math.floor(voters.length / 2) + 1
       const evidence = {
-        what: `running voters, of which ${needed} of ${voters.length} are needed`,
+        what: message.evidence.voters(needed, voters.length),
         value: running.length,
         usual: null,
         unit: '' as const,

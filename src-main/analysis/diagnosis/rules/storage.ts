@@ -1,4 +1,5 @@
 /** Disk problems: slow fsyncs, a full disk, a disk error. */
+import { message } from '@shared/languages/message'
 import type { Cause } from '@shared/run/diagnosis'
 import { LOOP_LAG_MS, type Rule } from '../rule'
 
@@ -28,9 +29,9 @@ export const slowDisk: Rule = {
           Math.max(fsyncMsMean ?? 0, fsyncPendingMs) >= TIMES_BASELINE_MEAN * baselineMs
         if (!isSlow || reports === 0 || loopLagMs >= LOOP_LAG_MS || isExplained(node)) return []
         const evidence = [
-          { what: `slowest fsync of ${node}`, value: slowestMs, usual: baselineMs, unit: 'ms' as const },
+          { what: message.evidence.slowestFsync(node), value: slowestMs, usual: baselineMs, unit: 'ms' as const },
           {
-            what: `event loop delay of ${node}`,
+            what: message.evidence.loopLag(node),
             value: loopLagMs,
             usual: baseline.of(`lag ${node}`),
             unit: 'ms' as const,
@@ -57,7 +58,7 @@ const stoppedWith = (cause: Cause, pattern: RegExp): Rule => ({
         {
           about: node,
           isProof: true,
-          evidence: [{ what: `the log of ${node} ends with ${found[0]}`, value: null, usual: null, unit: '' }],
+          evidence: [{ what: message.evidence.lastWords(node, found[0]), value: null, usual: null, unit: '' }],
         },
       ]
     })

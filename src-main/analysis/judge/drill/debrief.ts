@@ -2,6 +2,7 @@
  * Makes the debrief of a drill from the records of its run: what really happened, what could be seen when, and what the
  * trainee did.
  */
+import { message } from '@shared/languages/message'
 import { ACTION_ID, drillSectionOf, SHED_FACTOR } from '@shared/plan/drill'
 import { totalRatePerS } from '@shared/plan/loads'
 import type { Plan } from '@shared/plan/plan'
@@ -51,7 +52,7 @@ export function debriefOf(
   const truth = withFelt(hidden, firstBadMs, trainee > totalRatePerS(plan) * FELT_S)
   const { cause, remedy, lesson } = drillSectionOf(plan)
   const isEarly = incident.toMs <= incident.fromMs
-  const failure = end === 'ERRORED' ? 'the run failed' : (invalid[0] ?? null)
+  const failure = end === 'ERRORED' ? message.judging.runFailed : (invalid[0] ?? null)
   const reasonVoid: Debrief['void'] = isEarly
     ? { kind: 'early' }
     : failure === null

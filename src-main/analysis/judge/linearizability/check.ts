@@ -5,8 +5,9 @@
  * are.
  * So each key is checked separately. Most keys need no search, because the order of the log explains them.
  */
-import { plural } from '@shared/result/grammar'
-import { readHistory, sortByStart } from '@shared/run/history'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { type HistoryError, readHistory, sortByStart } from '@shared/run/history'
 import type { Violation } from '@shared/run/lanes'
 import { groupedByKey, type Operation, type OperationsByKey } from '@shared/run/operation'
 import type { LinearizableVerdict } from '@shared/run/report'
@@ -23,7 +24,7 @@ export interface LinearizabilityResult {
   seconds: number
   violation?: Violation
   /** why the verdict is unknown */
-  reason?: string
+  reason?: Text
 }
 
 export interface CheckOptions {
@@ -91,7 +92,7 @@ export class LinearizabilityCheck {
 
     if (!this.isAnswered) {
       return this.result('unknown', {
-        reason: `nothing to check: ${this.keys === 0 ? 'the history is empty' : 'no operation was answered'}`,
+        reason: this.keys === 0 ? message.judging.history.empty : message.judging.history.unanswered,
       })
     }
     for (const key of this.unexplained) {
@@ -119,7 +120,7 @@ export class LinearizabilityCheck {
     }
     if (open.length === 0) return this.result('ok')
     return this.result('unknown', {
-      reason: `no verdict within ${budgetMs / 1e3} s on ${open.length} of ${plural(this.keys, 'key')}, first ${open[0]}`,
+      reason: message.judging.history.outOfTime(budgetMs / 1e3, open.length, this.keys, open[0]!),
     })
   }
 
@@ -160,7 +161,7 @@ function unwrittenViolation(
   }
 }
 
-export type HistoryCheck = LinearizabilityResult | { error: { line: number; message: string } }
+export type HistoryCheck = LinearizabilityResult | { error: HistoryError }
 
 /**
  * Checks the text of a `history.jsonl` file, for `faultline check`.

@@ -1,0 +1,43 @@
+/** The evidence for a diagnosis: the names of measured values, and the shapes of partitions. */
+import type * as en from '../en/evidence'
+
+export const evidence: typeof en.evidence = {
+  badRequests: '异常请求',
+  medianResponse: '响应时间中位数',
+  slowestTrip: (link) => `${link} 最慢往返时间`,
+  medianTrip: (link) => `${link} 往返时间中位数`,
+  trip: (link) => `${link} 往返时间`,
+  overClientPath: (node) => `${node} 经客户端路径的响应时间`,
+  overDirect: (node) => `${node} 直连的响应时间`,
+  slowestLogTrip: (link) => `传输日志的链路 ${link} 的最慢往返时间`,
+  slowestOtherTrip: (node) => `${node} 在不传日志的链路上的最慢往返时间`,
+  writesToFormerLeader: (node, leader) => `${leader} 已是 leader，仍发往 ${node} 的写请求`,
+  attempts: '每次操作的尝试数',
+  due: '应发请求',
+  good: '正常响应',
+  waiting: '尚未响应的请求',
+  silence: (to, from) => `${to} 收不到 ${from} 消息的时长`,
+  onlyDirect: (node) => `${node} 经客户端路径没有响应，直连的响应时间`,
+  interruptions: (from, to) => `最近 30 s 内 ${from} 到 ${to} 的中断次数`,
+  accepting: (node) => `${node} 能建立连接，响应时间`,
+  cpu: (node) => `${node} 的 CPU 占用`,
+  resumed: (node) => `${node} 的同一进程恢复运行前的停顿`,
+  loopLag: (node) => `${node} 的事件循环延迟`,
+  newProcess: (node) => `${node} 已换成新进程`,
+  refuses: (node) => `${node} 拒绝连接，直连也一样`,
+  voters: (needed, all) => `运行中的投票成员（共 ${all} 个，需要 ${needed} 个）`,
+  slowestFsync: (node) => `${node} 最慢的一次 fsync`,
+  lastWords: (node, line) => `${node} 的日志末尾是 ${line}`,
+
+  cut: {
+    clients: '客户端连不上，其他节点连得上',
+    hub: (node) => `只有 ${node} 能连到所有节点`,
+    indirect: '所有节点仍可经其他节点连通',
+    deaf: (node) => `${node} 发得出、收不到`,
+    mute: (node) => `${node} 收得到、发不出`,
+    otherDirection: '反方向正常',
+    oneWay: (shape) => `单向：${shape}`,
+    separated: (groups, rest) => `${groups.map((group) => group.join('、')).join(' | ')} 与 ${rest.join('、')} 断开`,
+    isolated: (node) => `${node} 被隔离`,
+  },
+}
