@@ -77,7 +77,7 @@ export const drills: Readonly<Record<string, string>> = {
   'A follower is down, and clients notice nothing': 'follower 宕机，客户端无感',
   'Electricity meters': '智能电表',
   'Meters report their readings every 15 minutes, and the billing system collects them at night. An incident wakes the whole team, so declare one only if meters or billing are affected.':
-    '电表每 15 分钟上报一次读数，计费系统夜里来取。宣布故障会把整个团队叫醒，所以只有电表或计费受影响时才宣布。',
+    '电表每 15 分钟上报一次读数，计费系统夜里来取。通报故障会把整个团队叫醒，所以只有电表或计费受影响时才通报。',
   'One of your servers has a broken mainboard. A replacement arrives tomorrow morning.':
     '你们有台服务器主板坏了，备件明天上午到。',
   'Compare the errors and response times of the clients with the first minute.':
@@ -185,7 +185,7 @@ export const drills: Readonly<Record<string, string>> = {
   'All links become a little slower': '所有链路都慢了一点',
   'Map tiles': '地图瓦片',
   'The delivery app looks up here which map tiles are current. Drivers notice nothing as long as an answer takes less than half a second. Declare an incident only if they do.':
-    '配送 App 在这里查哪些地图瓦片是最新的。响应在半秒以内，骑手就没有感觉。只有骑手受影响时才宣布故障。',
+    '配送 App 在这里查哪些地图瓦片是最新的。响应在半秒以内，骑手就没有感觉。只有骑手受影响时才通报故障。',
   'P99 has gone through the roof, look at that graph! Shall we fail over before it gets worse?':
     'P99 飙上天了，你看那张图！要不要趁还没恶化先切换？',
   'Check the unit on the axis of that graph, and the objective.': '看清楚那张图纵轴的单位，再看看 SLO。',
