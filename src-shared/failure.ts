@@ -1,6 +1,6 @@
 /** Expected failures. Any other exception is an internal error and is reported with its stack trace. */
 import { message } from './languages/message'
-import type { Message, Text } from './languages/text'
+import { isMessage, type Message, type Text } from './languages/text'
 
 export type FailureCode =
   /** wrong arguments or an error in a file */
@@ -39,7 +39,8 @@ export class FaultlineError extends Error {
 }
 
 /** Returns what an error says, for people. */
-export const textOf = (error: unknown): Text => (error instanceof FaultlineError ? error.text : messageOf(error))
+export const textOf = (error: unknown): Text =>
+  error instanceof Error && 'text' in error && isMessage(error.text) ? error.text : messageOf(error)
 
 /** Returns what an error says in English, for logs and other programs. */
 export function messageOf(error: unknown): string {

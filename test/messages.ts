@@ -2,16 +2,34 @@
 import { chai } from 'vitest'
 import { inEnglish, isMessage } from '@shared/languages/text'
 
+const read = (value) => (value instanceof Error ? Object.assign(value, inEnglish({ ...value })) : inEnglish(value))
+
+const throwingRead = (step) => () => {
+  try {
+    step()
+  } catch (error) {
+    throw read(error)
+  }
+}
+
 const DEEP = ['toEqual', 'toStrictEqual', 'toMatchObject', 'toContain', 'toContainEqual', 'toMatch', 'toHaveProperty']
 
-for (const matcher of [...DEEP, 'toBe']) {
-  const read = (value: unknown): unknown => (DEEP.includes(matcher) || isMessage(value) ? inEnglish(value) : value)
+const readers = {
+  ...Object.fromEntries(DEEP.map((matcher) => [matcher, read])),
+  toBe: (value) => (isMessage(value) ? value.english : value),
+  toThrow: (value, isActual) => (isActual && typeof value === 'function' ? throwingRead(value) : read(value)),
+}
+
+for (const [matcher, reader] of Object.entries(readers)) {
   chai.Assertion.overwriteMethod(
     matcher,
     (original) =>
       function (...expected) {
-        chai.util.flag(this, 'object', read(chai.util.flag(this, 'object')))
-        return original.apply(this, expected.map(read))
+        chai.util.flag(this, 'object', reader(chai.util.flag(this, 'object'), true))
+        return original.apply(
+          this,
+          expected.map((value) => reader(value, false)),
+        )
       },
   )
 }

@@ -2,7 +2,6 @@
 import { extname } from 'node:path'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { texts } from '@shared/languages'
-import { translated } from '@shared/languages/translated'
 import { reportFormats } from '@shared/result/formats'
 import {
   dialog,
@@ -13,17 +12,18 @@ import {
 } from 'electron'
 import type { InProgress } from './exit'
 
+const say = texts.shell.dialogs
+
 const STOP: Record<InProgress, { message: string; detail: string; buttons: string[] }> = {
   run: {
-    message: 'A run is in progress. Stop it and close Faultline?',
-    detail:
-      'The run is canceled, all faults are undone, and all processes are ended. The results so far are kept and can be opened later.',
-    buttons: ['Stop run and close', 'Keep running'],
+    message: say.stopRun,
+    detail: say.stopRunDetail,
+    buttons: [say.stopRunAndClose, say.keepRunning],
   },
   comparison: {
-    message: 'A comparison is in progress. Stop it and close Faultline?',
-    detail: 'All trials so far are kept. “Continue” on the Compare screen measures the others.',
-    buttons: ['Stop comparison and close', 'Keep measuring'],
+    message: say.stopComparison,
+    detail: say.stopComparisonDetail,
+    buttons: [say.stopComparisonAndClose, say.keepMeasuring],
   },
 }
 
@@ -33,9 +33,9 @@ export async function confirmStop(window: BrowserWindow | null, what: InProgress
   const options: MessageBoxOptions = {
     type: 'question',
     title: 'Faultline',
-    message: translated(message),
-    detail: translated(detail),
-    buttons: buttons.map(translated),
+    message,
+    detail,
+    buttons,
     defaultId: 1,
     cancelId: 1,
     noLink: true,
@@ -44,7 +44,7 @@ export async function confirmStop(window: BrowserWindow | null, what: InProgress
   return response === 0
 }
 
-const SEALED = { name: translated('Sealed drills'), extensions: [SEALED_EXTENSION] }
+const SEALED = { name: say.sealedDrills, extensions: [SEALED_EXTENSION] }
 
 /**
  * Asks where to save a report or a sealed drill, and asks again before an existing file is replaced.
@@ -78,11 +78,14 @@ export const choosePath = (window: BrowserWindow | null, kind: 'openDirectory' |
   open(window, { properties: kind === 'openDirectory' ? [kind, 'createDirectory'] : [kind] })
 
 const opened = {
-  plan: { title: translated('Open plan'), filters: [{ name: texts.window.plans.title, extensions: ['yaml', 'yml'] }] },
-  drill: { title: translated('Open sealed drill'), filters: [SEALED] },
+  plan: {
+    title: say.openPlan,
+    filters: [{ name: texts.window.plans.title, extensions: ['yaml', 'yml'] }],
+  },
+  drill: { title: say.openDrill, filters: [SEALED] },
   system: {
-    title: translated('Choose the description of a system'),
-    filters: [{ name: translated('Descriptions'), extensions: ['yaml', 'yml'] }],
+    title: say.chooseDescription,
+    filters: [{ name: say.descriptions, extensions: ['yaml', 'yml'] }],
   },
 } satisfies Record<string, OpenDialogOptions>
 export type OpenedKind = keyof typeof opened

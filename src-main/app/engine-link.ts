@@ -16,7 +16,9 @@ import {
   type ResponseOf,
   type Result,
 } from '@shared/api/contract'
-import { unpacked } from '@shared/languages/text'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { type Text, unpacked } from '@shared/languages/text'
 import { readLog } from '../janitor/log-limit'
 import { exited } from '../engine/processes/processes'
 import { OLDEST_NODE } from '../setup/environment.mjs'
@@ -28,7 +30,7 @@ const TAIL_LINES = 12
 /** longest time for most responses; stopping a run includes its cleanup */
 const ANSWER_MS_MAX = 60_000
 const WAITING_MAX = 256
-const NO_NODE = `The engine needs Node ${OLDEST_NODE} or newer: install it, or set FAULTLINE_NODE_PATH.`
+const NO_NODE = texts.shell.engine.noNode(OLDEST_NODE)
 
 export interface EngineLinkOptions {
   entry: string
@@ -100,7 +102,7 @@ export class EngineLink {
     if (!child?.connected) return Promise.resolve(engineGone())
     if (this.#waiting.size >= WAITING_MAX) {
       return Promise.resolve(
-        failed('overloaded', `${WAITING_MAX} requests are waiting for the engine.`, 'Try again in a moment.'),
+        failed('overloaded', message.shell.engine.overloaded(WAITING_MAX), message.shell.engine.tryAgain),
       )
     }
     const id = this.#nextId++
@@ -110,8 +112,8 @@ export class EngineLink {
         this.#waiting.delete(id)
         resolve(result)
       }
-      const what = `The engine (pid ${child.pid}) did not answer ${channel} within ${withinMs / 1000} s.`
-      const late = failed('timeout', what, `See ${this.#options.logPath}.`)
+      const what = message.shell.engine.late(child.pid!, channel, withinMs / 1000)
+      const late = failed('timeout', what, message.shell.engine.seeLog(this.#options.logPath))
       this.#waiting.set(id, { settle, timer: setTimeout(() => settle(late), withinMs) })
       child.send({ id, channel, request } satisfies ProcessRequest, (error) => {
         if (error) settle(engineGone())
@@ -140,12 +142,8 @@ export class EngineLink {
     if (!result.ok) return result
     const parsed = contract[channel].response.safeParse(result.value)
     if (parsed.success) return { ok: true, value: parsed.data as ResponseOf<C> }
-    const what = `The engine sent an invalid response to ${channel}: ${parsed.error.message}`
-    return failed(
-      'bad-answer',
-      what,
-      'Window and engine may have different versions: close the window and start it again.',
-    )
+    const what = message.shell.engine.badAnswer(channel, parsed.error.message)
+    return failed('bad-answer', what, message.shell.engine.otherVersion)
   }
 
   #ended(child: ChildProcess, code: number | null, signal: string | null, problem: string | null): void {
@@ -163,12 +161,12 @@ export class EngineLink {
   }
 }
 
-function failed(code: string, message: string, remedy: string | null): Result<never> {
-  return { ok: false, error: { code, message, remedy } }
+function failed(code: string, text: Text, remedy: Text | null): Result<never> {
+  return { ok: false, error: { code, message: text, remedy } }
 }
 
 function engineGone(): Result<never> {
-  return failed('engine-gone', 'The engine is not running.', 'Start it again.')
+  return failed('engine-gone', message.shell.engine.gone, message.shell.engine.startAgain)
 }
 
 /** Opens the engine's log for appending. A log over 4 MB is deleted first. */

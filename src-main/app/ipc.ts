@@ -13,6 +13,8 @@ import {
   type RequestOf,
   type Result,
 } from '@shared/api/contract'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import type { Backend } from './backend'
 import { CALL_IPC } from './bridge-channels'
 import { ORIGIN } from './pages'
@@ -27,8 +29,8 @@ export function handle(
   engine: Pick<Backend, 'call'>,
 ): void {
   ipcMain.handle(CALL_IPC, async (event, channel: unknown, request: unknown): Promise<Result<unknown>> => {
-    if (!isOurs(event, ownWindow())) return refused('forbidden', 'This page may not send requests to Faultline.')
-    if (!isChannel(channel)) return refused('unknown-channel', `There is no channel ${JSON.stringify(channel)}.`)
+    if (!isOurs(event, ownWindow())) return refused('forbidden', message.shell.forbidden)
+    if (!isChannel(channel)) return refused('unknown-channel', message.shell.noChannel(JSON.stringify(channel)))
     const parsed = contract[channel].request.safeParse(request)
     if (!parsed.success) return refused('bad-request', `${channel}: ${parsed.error.message}`)
     if (!(channel in handlers)) return engine.call(channel, parsed.data as RequestOf<Channel>)
@@ -60,7 +62,7 @@ function isChannel(channel: unknown): channel is Channel {
   )
 }
 
-const refused = (code: string, message: string): { ok: false; error: Failure } => ({
+const refused = (code: string, text: Text): { ok: false; error: Failure } => ({
   ok: false,
-  error: { code, message, remedy: null },
+  error: { code, message: text, remedy: null },
 })

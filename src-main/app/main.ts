@@ -3,7 +3,7 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { app, type BrowserWindow, dialog, nativeTheme, protocol } from 'electron'
 import type { Settings } from '@shared/api/settings'
-import { translated } from '@shared/languages/translated'
+import { texts } from '@shared/languages'
 import { dataFolder } from '../engine/processes/paths'
 import { replaceFile } from '../output/write'
 import { prepareEnvironment } from '../setup/environment.mjs'
@@ -142,7 +142,7 @@ start().catch((error: unknown) => {
     : error instanceof Error
       ? (error.stack ?? error.message)
       : String(error)
-  process.stderr.write(translated(`faultline: the window could not be opened: ${text}\n`))
-  dialog.showErrorBox('Faultline could not start', text)
+  process.stderr.write(`${texts.shell.log.noWindow(text)}\n`)
+  dialog.showErrorBox(texts.shell.dialogs.cannotStart, text)
   app.exit(1)
 })

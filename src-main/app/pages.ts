@@ -5,8 +5,8 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, resolve, sep } from 'node:path'
+import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
-import { translated } from '@shared/languages/translated'
 
 export const SCHEME = 'app'
 export const ORIGIN = 'app://lab'
@@ -61,7 +61,7 @@ export async function servePage(request: { url: string; method: string }, root: 
       : new Uint8Array(file)
     return new Response(body, { headers: { ...headersWith(nonce), 'Content-Type': found.type } })
   } catch (error) {
-    process.stderr.write(translated(`faultline: ${found.path} could not be read: ${String(error)}\n`))
+    process.stderr.write(`${texts.shell.log.unreadablePage(found.path, String(error))}\n`)
     return refusal(404)
   }
 }

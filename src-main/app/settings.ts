@@ -1,14 +1,14 @@
 /** Reads the settings of the window. A missing or damaged file results in the defaults. */
 import { readFileSync } from 'node:fs'
 import { DEFAULT_SETTINGS, settings, type Settings } from '@shared/api/settings'
-import { translated } from '@shared/languages/translated'
+import { texts } from '@shared/languages'
 
 export function readSettings(path: string): Settings {
   try {
     return settings.parse({ ...DEFAULT_SETTINGS, ...(JSON.parse(readFileSync(path, 'utf8')) as object) })
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT'))
-      process.stderr.write(translated(`faultline: the settings in ${path} are ignored: ${String(error)}\n`))
+      process.stderr.write(`${texts.shell.log.settingsIgnored(path, String(error))}\n`)
     return DEFAULT_SETTINGS
   }
 }

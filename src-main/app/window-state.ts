@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Rectangle } from 'electron'
 import { z } from 'zod'
-import { translated } from '@shared/languages/translated'
+import { texts } from '@shared/languages'
 
 const windowState = z.object({
   x: z.number().int(),
@@ -23,7 +23,7 @@ export function readWindowState(path: string): WindowState | null {
     return windowState.parse(JSON.parse(readFileSync(path, 'utf8')))
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null
-    process.stderr.write(translated(`faultline: the window position in ${path} is ignored: ${String(error)}\n`))
+    process.stderr.write(`${texts.shell.log.positionIgnored(path, String(error))}\n`)
     return null
   }
 }

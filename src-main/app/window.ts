@@ -1,7 +1,7 @@
 /** The app's window and menu, and the restrictions for its pages. */
 import { join } from 'node:path'
 import { app, BrowserWindow, Menu, nativeTheme, screen, session } from 'electron'
-import { translated } from '@shared/languages/translated'
+import { texts } from '@shared/languages'
 import { replaceFile } from '../output/write'
 import { ORIGIN } from './pages'
 import { placeWindow, readWindowState, SIZE_MIN } from './window-state'
@@ -40,7 +40,7 @@ export function openWindow(preload: string, statePath: string): BrowserWindow {
     replaceFile(statePath, JSON.stringify({ ...window.getNormalBounds(), maximized: window.isMaximized() })),
   )
   window.webContents.on('render-process-gone', (_event, details) => {
-    process.stderr.write(translated(`faultline: the page ended (${details.reason}); reloading it\n`))
+    process.stderr.write(`${texts.shell.log.pageEnded(details.reason)}\n`)
     if (details.reason !== 'clean-exit') window.webContents.reload()
   })
   return window

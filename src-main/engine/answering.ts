@@ -5,6 +5,7 @@
 import { failureOf, type Handlers, type ProcessMessage, type ProcessRequest, type Result } from '@shared/api/contract'
 import { FaultlineError } from '@shared/failure'
 import { packed } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import { explainRefusal } from '../setup/say.mjs'
 import { StoreFailure } from '../store/failure'
 
@@ -31,7 +32,7 @@ export function send(message: ProcessMessage): void {
 export function endWith(error: unknown): never {
   const expected = error instanceof FaultlineError || error instanceof StoreFailure ? error : explainRefusal(error)
   const text = expected
-    ? [expected.message, expected.remedy ?? ''].join('\n').trim()
+    ? ['text' in expected ? expected.text : expected.message, expected.remedy ?? ''].map(translated).join('\n').trim()
     : error instanceof Error
       ? error.stack
       : String(error)

@@ -3,7 +3,9 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
-import { repeatWords } from '@shared/languages'
+import { texts, repeatWords } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { translated } from '@shared/languages/translated'
 import { faultKinds } from '@shared/plan/faults/index'
 import { parsePlan } from '@shared/plan/parse'
 import { megabytes } from '@shared/result/numbers'
@@ -128,12 +130,7 @@ export class Archive {
     const { runs, repeats } = this.toDelete(ids, keepResults)
     if (keepResults) for (const run of runs) await this.model(run) // a run that was never judged gets its verdict first
     const measuring = acquireMeasuring()
-    if (!measuring)
-      throw new FaultlineError(
-        'busy',
-        'Runs can’t be deleted while a run is measuring, because this would distort its result.',
-        'Wait until it ends, then try again.',
-      )
+    if (!measuring) throw new FaultlineError('busy', message.archive.runs.busy, message.archive.runs.waitAndRetry)
     try {
       const before = spaceOf(this.data).usedBytes
       for (const run of runs) {
@@ -168,8 +165,8 @@ export class Archive {
       if (keepResults || !owner || whole.includes(owner)) continue
       throw new FaultlineError(
         'usage',
-        `Run ${run} is a part of repeat ${owner.repeat}, whose result would be wrong without it.`,
-        `Delete ${owner.repeat}, or only the records of the run.`,
+        message.archive.runs.partOfRepeat(run, owner.repeat),
+        message.archive.runs.deleteRepeat(owner.repeat),
       )
     }
     return { runs: [...new Set(runs)], repeats: whole.map(({ repeat }) => repeat) }
@@ -193,8 +190,8 @@ export class Archive {
     if (this.store.hasRun(run)) return
     throw new FaultlineError(
       'not-found',
-      `There is no run "${run}" in ${this.data.database}.`,
-      '`faultline runs` lists the recorded runs.',
+      message.archive.runs.unknown(run, this.data.database),
+      message.archive.runs.listRuns,
     )
   }
 
@@ -251,11 +248,7 @@ export class Archive {
       tracks.push(trackOf(model))
     }
     if (reports.length === 0)
-      throw new FaultlineError(
-        'not-found',
-        `The first run of repeat ${id} is still in progress.`,
-        'Wait until it ends.',
-      )
+      throw new FaultlineError('not-found', message.archive.runs.firstInProgress(id), message.archive.runs.wait)
     return { result: repeatOf(record, reports), planText: record.planText, tracks }
   }
 
@@ -277,15 +270,11 @@ export class Archive {
   private async firstResult(run: string, signal?: AbortSignal): Promise<ReportModel> {
     const { header, closing } = this.store.loadHeader(run)
     if (!closing && isLive(header))
-      throw new FaultlineError('not-found', `Run ${run} is still in progress.`, 'Wait until it ends.')
+      throw new FaultlineError('not-found', message.archive.runs.inProgress(run), message.archive.runs.wait)
     const { plan, problems } = parsePlan(header.planText)
     if (!plan) {
-      const what = `Run ${run} can't be opened: this version does not accept its plan (line ${problems[0]?.line}: ${problems[0]?.message}).`
-      throw new FaultlineError(
-        'missing',
-        what,
-        `Open it with Faultline ${header.version}, which recorded it. Its records are kept.`,
-      )
+      const what = message.archive.runs.planRefused(run, problems[0]!.line, problems[0]!.message)
+      throw new FaultlineError('missing', what, message.archive.runs.openWith(header.version))
     }
     const model = await this.judge({ database: this.data.database, run }, plan, { signal })
     delete model.report.linearizable.seconds // depends on this computer, not on the recorded run
@@ -337,19 +326,16 @@ export class Archive {
 }
 
 function announceCopy(bytes: number): void {
-  if (bytes >= ANNOUNCED_BYTES_MIN)
-    process.stderr.write(
-      `Copying the database (${megabytes(bytes)}) before it is updated for this version of Faultline. This happens once.\n`,
-    )
+  if (bytes >= ANNOUNCED_BYTES_MIN) process.stderr.write(`${texts.database.copying(megabytes(bytes))}\n`)
 }
 
 /** Says on stderr, which is the engine's log in the window, where the copy of the database is. */
 function reportUpdate(update: Update): void {
   const copy =
     update.copy === null
-      ? `No copy was made: ${update.why}.`
-      : `A copy from before is in ${update.copy}. It is deleted after ${COPY_DAYS} days of use.`
-  process.stderr.write(`The database was updated for this version of Faultline. ${copy}\n`)
+      ? texts.database.noCopy(translated(update.why))
+      : texts.database.copyKept(update.copy, COPY_DAYS)
+  process.stderr.write(`${texts.database.updated(copy)}\n`)
 }
 
 /** Whether the engine of a run is still running: it holds the lock of its lab folder. */

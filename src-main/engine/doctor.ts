@@ -3,7 +3,8 @@
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
@@ -36,19 +37,22 @@ export interface Check extends Finding {
 }
 
 /** All checks by name, in the order of the output. A check returns null on platforms where it doesn't apply. */
-const checks: Record<string, (data: DataFolder) => Finding | null | Promise<Finding | null>> = {
-  Node: checkNode,
-  Toxiproxy: checkToxiproxy,
+const checks = {
+  node: checkNode,
+  toxiproxy: checkToxiproxy,
   etcd: checkEtcd,
-  Electron: checkElectron,
-  'free ports': checkPorts,
-  'open files': checkOpenFiles,
-  'other runs': checkOtherRuns,
-  'disk space': checkSpace,
-  'fsync p99': checkFsync,
+  electron: checkElectron,
+  ports: checkPorts,
+  openFiles: checkOpenFiles,
+  otherRuns: checkOtherRuns,
+  space: checkSpace,
+  fsync: checkFsync,
   clock: checkClock,
   load: checkCapacity,
-}
+} satisfies Record<string, Checker>
+
+type Checker = (data: DataFolder) => Finding | null | Promise<Finding | null>
+type CheckName = keyof typeof checks
 
 const PORTS_OF_FIVE_NODES = 36
 /** the defaults of a plan */
@@ -63,19 +67,19 @@ const FSYNC_P99_MS = 10
 const TIMER_LAG_P99_MS = 5
 
 /** Checks that measure the speed of this computer, which would disturb a run. */
-export const MEASURED = ['fsync p99', 'clock', 'load']
+export const MEASURED: readonly CheckName[] = ['fsync', 'clock', 'load']
 
 /**
  * Runs the checks one after another, because some of them measure.
  *
  * @param leftOut names of checks
  */
-export async function examine(data: DataFolder, leftOut: readonly string[] = []): Promise<Check[]> {
+export async function examine(data: DataFolder, leftOut: readonly CheckName[] = []): Promise<Check[]> {
   const done: Check[] = []
-  for (const [name, check] of Object.entries(checks)) {
+  for (const name of Object.keys(checks) as CheckName[]) {
     if (leftOut.includes(name)) continue
-    const finding = await findingOf(check, data)
-    if (finding) done.push({ name, ok: finding.remedy === null, ...finding })
+    const finding = await findingOf(checks[name], data)
+    if (finding) done.push({ name: message.doctor.names[name], ok: finding.remedy === null, ...finding })
   }
   return process.platform === 'linux' ? [...done, ...SHIPPED_SYSTEMS.map(checkSystem)] : done
 }
@@ -94,7 +98,7 @@ function checkSystem(name: ShippedSystem): Check {
 }
 
 /** A check fails if the operating system refuses something, such as writing to the data folder. */
-async function findingOf(check: (typeof checks)[string], data: DataFolder): Promise<Finding | null> {
+async function findingOf(check: Checker, data: DataFolder): Promise<Finding | null> {
   try {
     return await check(data)
   } catch (error) {
@@ -105,9 +109,7 @@ async function findingOf(check: (typeof checks)[string], data: DataFolder): Prom
 }
 
 function checkNode(): Finding {
-  const remedy = canRunEngine(process.versions.node)
-    ? null
-    : `Node ${OLDEST_NODE} or newer is required: run \`npm rebuild node\``
+  const remedy = canRunEngine(process.versions.node) ? null : message.doctor.nodeTooOld(OLDEST_NODE)
   return { found: process.versions.node, remedy, needed: true }
 }
 
@@ -123,7 +125,7 @@ async function checkEtcd(): Promise<Finding> {
   if (found.ok) return { found: `${found.version} (${found.path})`, remedy: null, needed: false }
   return {
     found: null,
-    remedy: `only plans with \`system: etcd\` need it: the first of them installs it, or: ${found.remedy}`,
+    remedy: message.doctor.etcdOptional(found.remedy),
     needed: false,
   }
 }
@@ -132,7 +134,7 @@ async function checkElectron(): Promise<Finding> {
   const found = await findElectron({ make: false })
   if (!found.ok) return { found: null, remedy: found.remedy, needed: false }
   return {
-    found: `${found.version}${found.official ? '' : ' (stand-in for development and tests)'}`,
+    found: found.official ? found.version : message.doctor.standIn(found.version),
     remedy: null,
     needed: false,
   }
@@ -141,18 +143,18 @@ async function checkElectron(): Promise<Finding> {
 async function checkPorts(): Promise<Finding> {
   try {
     await freePorts(PORTS_OF_FIVE_NODES)
-    return { found: `${PORTS_OF_FIVE_NODES} on 127.0.0.1 below ${ephemeralStart()}`, remedy: null, needed: true }
+    return { found: message.doctor.ports(PORTS_OF_FIVE_NODES, ephemeralStart()), remedy: null, needed: true }
   } catch (error) {
-    return { found: messageOf(error), remedy: 'end other programs that listen on 127.0.0.1', needed: true }
+    return { found: textOf(error), remedy: message.doctor.freePorts, needed: true }
   }
 }
 
 /** Another run that is measuring blocks the next one, and also explains late timers. */
 function checkOtherRuns(): Finding {
   const pids = otherMeasuringPids()
-  if (pids.length === 0) return { found: 'none', remedy: null, needed: false }
-  const found = `another run is measuring (process ${pids.join(', ')})`
-  return { found, remedy: 'wait until it ends: two runs at once would distort both results', needed: false }
+  if (pids.length === 0) return { found: message.doctor.noOtherRuns, remedy: null, needed: false }
+  const found = message.doctor.otherRun(pids.join(', '))
+  return { found, remedy: message.doctor.waitForOther, needed: false }
 }
 
 /**
@@ -171,9 +173,9 @@ function checkOpenFiles(): Finding | null {
   const written = execFileSync('/bin/sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).trim() // the limit that child processes get
   const limit = written === 'unlimited' ? Infinity : Number(written)
   const needed = openFilesNeeded(SAMPLE.nodes, SAMPLE.ratePerS, SAMPLE.deadlineMs)
-  const remedy = `${SAMPLE.nodes} nodes at ${SAMPLE.ratePerS} requests/s need up to ${needed} open files: raise the hard limit (\`ulimit -Hn ${2 ** Math.ceil(Math.log2(needed))}\` as root, or nofile in /etc/security/limits.conf), or lower the request rate`
+  const remedy = message.doctor.raiseFileLimit(SAMPLE.nodes, SAMPLE.ratePerS, needed, 2 ** Math.ceil(Math.log2(needed)))
   return {
-    found: `${written} per process`,
+    found: message.doctor.openFiles(written),
     remedy: limit >= needed ? null : remedy,
     needed: limit < openFilesNeeded(SAMPLE.nodes, 0, 0),
   }
@@ -183,14 +185,12 @@ function checkOpenFiles(): Finding | null {
 function checkSpace(data: DataFolder): Finding {
   mkdirSync(data.root, { recursive: true })
   const { usedBytes, freeBytes, copies } = spaceOf(data)
-  const copied =
-    copies.length === 0
-      ? ''
-      : `, of which ${megabytes(copies.reduce((sum, { bytes }) => sum + bytes, 0))} for copies from before an update: ${copies.map(({ path }) => path).join(', ')}`
-  const remedy =
-    'delete old runs (`faultline runs --delete --older-than 30d`; --keep-results keeps their verdicts and reports), or set FAULTLINE_DATA to a folder on another disk'
+  const copyBytes = copies.reduce((sum, { bytes }) => sum + bytes, 0)
+  const space = message.doctor.space(megabytes(freeBytes), megabytes(usedBytes), data.root)
+  const paths = copies.map(({ path }) => path)
+  const remedy = message.doctor.deleteOldRuns
   return {
-    found: `${megabytes(freeBytes)} free, ${megabytes(usedBytes)} used by ${data.root}${copied}`,
+    found: copies.length === 0 ? space : message.doctor.withCopies(space, megabytes(copyBytes), paths),
     remedy: freeBytes >= FREE_BYTES_MIN ? null : remedy,
     needed: false,
   }
@@ -200,8 +200,12 @@ function checkSpace(data: DataFolder): Finding {
 async function checkFsync(data: DataFolder): Promise<Finding> {
   mkdirSync(data.root, { recursive: true })
   const p99 = quantile(ascending(await logWritesMs(data.root, FSYNCS_WITHIN_MS)), 0.99)!
-  const remedy = `a slow disk delays every write (recommended: below ${FSYNC_P99_MS} ms); set FAULTLINE_DATA to a folder on a faster disk`
-  return { found: `${p99.toFixed(2)} ms in ${data.root}`, remedy: p99 <= FSYNC_P99_MS ? null : remedy, needed: false }
+  const remedy = message.doctor.slowDisk(FSYNC_P99_MS)
+  return {
+    found: message.doctor.fsync(p99.toFixed(2), data.root),
+    remedy: p99 <= FSYNC_P99_MS ? null : remedy,
+    needed: false,
+  }
 }
 
 /** Measures how late timers fire at the moment. */
@@ -213,12 +217,11 @@ async function checkClock(): Promise<Finding> {
     lagsMs.push(Math.max(0, performance.now() - dueMs))
   }
   const p99 = quantile(Float64Array.from(lagsMs).sort(), 0.99)!
-  const remedy =
-    p99 <= TIMER_LAG_P99_MS ? null : 'the computer is busy: end other programs before you run an experiment'
-  return { found: `timers are up to ${p99.toFixed(2)} ms late (p99)`, remedy, needed: false }
+  const remedy = p99 <= TIMER_LAG_P99_MS ? null : message.doctor.busy
+  return { found: message.doctor.timers(p99.toFixed(2)), remedy, needed: false }
 }
 
 async function checkCapacity(): Promise<Finding> {
-  const found = `about ${await capacityPerS(3)} requests/s with 3 nodes (estimate for the current speed of this computer); above that, results may be invalid`
+  const found = message.doctor.capacity(await capacityPerS(3))
   return { found, remedy: null, needed: false }
 }

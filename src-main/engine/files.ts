@@ -10,6 +10,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
 import { FaultlineError, messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { describeRepeatComparison } from '@shared/result/repeat-comparison'
 import { otherMeasuringPids } from '../janitor/measuring'
 import { prepareEnvironment } from '../setup/environment.mjs'
@@ -52,11 +53,7 @@ function boot(): void {
   /** A forecast takes up to a second of processor time for each configuration, which a run in progress needs. */
   const forecast = <T>(simulate: () => T): T => {
     if (isMeasuring())
-      throw new FaultlineError(
-        'busy',
-        'There is no forecast during a run, which it would disturb.',
-        'Wait until the run ends.',
-      )
+      throw new FaultlineError('busy', message.archive.window.noForecast, message.archive.window.waitForRun)
     return simulate()
   }
 
@@ -108,7 +105,7 @@ function boot(): void {
     'runs:delete': async ({ runs, keepResults }) => ({ freedBytes: await archive.delete(runs, { keepResults }) }),
     'repeat:result': async ({ repeat }) => {
       const model = await archive.repeat(repeat)
-      if (!model) throw new FaultlineError('not-found', `There is no repeat ${repeat}.`)
+      if (!model) throw new FaultlineError('not-found', message.archive.runs.unknownRepeat(repeat))
       return model
     },
     'repeats:compare': async ({ runs }) => {

@@ -7,6 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Call } from '@shared/plan/schedule'
 import { identify } from '../janitor/identity'
 import { type Ledger, type LedgerRecord, openLedger } from '../janitor/ledger'
@@ -47,7 +48,7 @@ export class Lab {
     this.dir = join(data.labs, this.id)
     mkdirSync(join(this.dir, 'logs'), { recursive: true, mode: 0o700 })
     const lock = acquireLock(this.dir)
-    if (!lock) throw new FaultlineError('busy', `The new folder ${this.dir} is locked by another process.`)
+    if (!lock) throw new FaultlineError('busy', message.archive.labLocked(this.dir))
     this.lock = lock
     this.ledger = openLedger(this.dir)
     this.ledger.append({ type: 'lab', token: this.token })

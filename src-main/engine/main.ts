@@ -7,6 +7,7 @@ import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { parsePlan } from '@shared/plan/parse'
 import { playgroundPlan } from '@shared/plan/playground'
 import { prepareEnvironment } from '../setup/environment.mjs'
@@ -51,14 +52,10 @@ async function boot(): Promise<void> {
   /** Called before any file is read, which would disturb the run. */
   const requireIdle = (): void => {
     if (current)
-      throw new FaultlineError(
-        'busy',
-        'A run is already in progress in this window.',
-        'Wait until it ends, or stop it on the Live screen.',
-      )
+      throw new FaultlineError('busy', message.archive.window.runInProgress, message.archive.window.waitOrStop)
   }
   const requireRun = (): CurrentRun => {
-    if (!current) throw new FaultlineError('not-found', 'No run is in progress.')
+    if (!current) throw new FaultlineError('not-found', message.archive.window.noRun)
     return current
   }
   /** Returns what every run of a plan needs. @throws FaultlineError for a plan with errors */
@@ -66,10 +63,7 @@ async function boot(): Promise<void> {
     const planText = portable(written, homedir())
     const { plan, problems } = parsePlan(planText, Infinity, systemsFrom(homedir()))
     if (!plan)
-      throw new FaultlineError(
-        'usage',
-        `The plan has ${problems.length} errors. The first one: ${problems[0]?.message}`,
-      )
+      throw new FaultlineError('usage', message.archive.window.planHasErrors(problems.length, problems[0]!.message))
     return { plan, planText, store: archive.store, data: archive.data, onFrame }
   }
   const start = async (written: string, isOpenEnded = false): Promise<{ run: string }> => {
@@ -91,7 +85,8 @@ async function boot(): Promise<void> {
       onResult: (report) => (cleanup = report.cleanup),
     })
     await repeated.begin()
-    if (!run) throw new FaultlineError('not-found', 'All runs of this repeat have ended.', 'Open it under Runs.')
+    if (!run)
+      throw new FaultlineError('not-found', message.archive.window.repeatOver, message.archive.window.openUnderRuns)
     return keep({ run, stop: (by) => repeated.stop(by), ended: repeated.execute().then(() => cleanup) })
   }
   const follow = (run: Run): { run: string } =>
@@ -127,7 +122,7 @@ async function boot(): Promise<void> {
       const { plan: id } = request
       const text = bundledPlans().found.find((plan) => plan.id === id)?.text ?? scenarioPlanText(id, scenarios().found)
       if (text === null)
-        throw new FaultlineError('not-found', `The plan “${id}” was deleted or can't be read.`, 'Choose another plan.')
+        throw new FaultlineError('not-found', message.archive.window.planGone(id), message.archive.window.chooseAnother)
       return start(text)
     },
     'drill:begin': async ({ source, seed, sealed }) => {
@@ -139,12 +134,12 @@ async function boot(): Promise<void> {
       return follow(session.run)
     },
     'drill:move': async (move) => {
-      if (!drill || drill.hasEnded) throw new FaultlineError('not-found', 'No drill is in progress.')
+      if (!drill || drill.hasEnded) throw new FaultlineError('not-found', message.archive.window.noDrill)
       return { text: await drill.move(move), command: drill.commandFor(move) }
     },
     'run:inject': async (fault) => {
       if (drill && !drill.hasEnded)
-        throw new FaultlineError('busy', 'Faults can’t be injected during a drill.', 'Use the actions of the drill.')
+        throw new FaultlineError('busy', message.archive.window.faultsInDrill, message.archive.window.useActions)
       return { id: await requireRun().run.inject(fault) }
     },
     'run:end-fault': ({ id }) => requireRun().run.endFault(id),

@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, s
 import { basename, dirname, join } from 'node:path'
 import type { OwnPlan, OwnPlanText } from '@shared/api/plans'
 import { FaultlineError, writingTo } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
 import { replaceFile } from '../output/write'
@@ -44,7 +45,11 @@ export class PlanLibrary {
     try {
       return readTextFile(file)
     } catch (error) {
-      throw new FaultlineError('not-found', `The plan can't be read: ${fileErrorText(error)}.`, `The file is ${file}.`)
+      throw new FaultlineError(
+        'not-found',
+        message.archive.plans.unreadable(fileErrorText(error)),
+        message.archive.plans.fileIs(file),
+      )
     }
   }
 
@@ -70,8 +75,8 @@ export class PlanLibrary {
     if (isChanged)
       throw new FaultlineError(
         'busy',
-        `${basename(file)} was changed by another program.`,
-        'Save it under another name, load the file again, or overwrite it.',
+        message.archive.plans.changed(basename(file)),
+        message.archive.plans.saveElsewhere,
       )
     replaceFile(file, text)
     return this.read(id)
@@ -80,11 +85,7 @@ export class PlanLibrary {
   /** Renames a plan in the data folder and returns its new id. */
   rename(id: string, name: string): OwnPlanText {
     if (this.isOpened(id))
-      throw new FaultlineError(
-        'usage',
-        'A file outside the data folder can’t be renamed here.',
-        'Duplicate the plan, or rename the file in its folder.',
-      )
+      throw new FaultlineError('usage', message.archive.plans.outside, message.archive.plans.duplicate)
     const renamed = this.unusedName(name)
     return writingTo(this.folder, () => {
       renameSync(this.pathOf(id), join(this.folder, renamed))
@@ -107,7 +108,7 @@ export class PlanLibrary {
   /** Undoes `remove`, directly after it. */
   restore(id: string): OwnPlanText {
     const deleted = join(this.folder, TRASH, basename(id))
-    if (!existsSync(deleted)) throw new FaultlineError('not-found', `The plan ${id} is not among the deleted ones.`)
+    if (!existsSync(deleted)) throw new FaultlineError('not-found', message.archive.plans.notDeleted(id))
     const name = existsSync(join(this.folder, id)) ? this.unusedName(id) : id
     renameSync(deleted, join(this.folder, name))
     return this.read(name)
@@ -159,7 +160,8 @@ export class PlanLibrary {
   private pathOf(id: string): string {
     const opened = this.opened()[id]
     if (opened !== undefined) return opened
-    if (basename(id) !== id || !/\.ya?ml$/.test(id)) throw new FaultlineError('not-found', `There is no plan "${id}".`)
+    if (basename(id) !== id || !/\.ya?ml$/.test(id))
+      throw new FaultlineError('not-found', message.archive.plans.unknown(id))
     return join(this.folder, id)
   }
 

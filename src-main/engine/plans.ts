@@ -7,7 +7,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { UnreadableFile } from '@shared/api/contract'
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/edit'
 import { nearestWord } from '@shared/plan/nearest'
 import { parsePlan, type PlanVariant } from '@shared/plan/parse'
@@ -104,11 +106,8 @@ export function remembered<T>(read: (file: string, text: string) => T): (file: s
 export const readPlanFile = remembered((file, text): PlanFile => {
   const { plan, variants, problems } = parsePlan(text)
   if (plan) return { file, text, plan, variants }
-  const [first, ...more] = problems.map(({ line, message }) => `line ${line}: ${message}`)
-  throw new FileProblem(
-    file,
-    more.length === 0 ? first! : `${first} (and ${more.length} more; \`faultline plan check FILE\` lists them)`,
-  )
+  const [first, ...more] = problems.map((one) => message.archive.file.atLine(one.line, one.message))
+  throw new FileProblem(file, more.length === 0 ? first! : message.archive.file.andMore(first!, more.length))
 })
 
 /** @throws FileProblem for everything but a text file that can be decoded */
@@ -116,13 +115,10 @@ export function readTextFile(file: string): string {
   const variant = variantTextAt(file)
   if (variant !== null) return variant
   try {
-    if (!statSync(file).isFile()) throw new FileProblem(file, 'it is a folder or a device, not a file')
+    if (!statSync(file).isFile()) throw new FileProblem(file, message.archive.file.notFile)
     const decoded = decodeText(readFileSync(file))
     if ('problem' in decoded)
-      throw new FileProblem(
-        file,
-        `it ${decoded.problem}${decoded.remedy === null ? '' : `. ${decoded.remedy.english.replace(/\.$/, '')}`}`,
-      )
+      throw new FileProblem(file, message.archive.file.undecodable(decoded.problem, decoded.remedy))
     return decoded.text
   } catch (error) {
     throw error instanceof FileProblem ? error : new FileProblem(file, fileErrorText(error))
@@ -143,7 +139,7 @@ export function variantTextAt(path: string): string | null {
 export class FileProblem extends Error {
   constructor(
     readonly file: string,
-    readonly reason: string,
+    readonly reason: Text,
   ) {
     super(`${basename(file)}: ${reason}`)
     this.name = 'FileProblem'
@@ -154,20 +150,20 @@ export class FileProblem extends Error {
 export const sha256Of = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Explains in a few words why a file can't be read. */
-export function fileErrorText(error: unknown): string {
+export function fileErrorText(error: unknown): Text {
   if (error instanceof FileProblem) return error.reason
   switch ((error as NodeJS.ErrnoException).code) {
     case 'ENOENT':
-      return 'it does not exist'
+      return message.archive.file.absent
     case 'EISDIR':
-      return 'it is a folder'
+      return message.archive.file.isFolder
     case 'ENOTDIR':
-      return 'it is not a folder'
+      return message.archive.file.notFolder
     case 'EACCES':
     case 'EPERM':
-      return 'you have no permission to read it'
+      return message.archive.file.forbidden
     default:
-      return messageOf(error)
+      return textOf(error)
   }
 }
 
@@ -222,10 +218,16 @@ export function readSystem(reference: string, folder: string): SystemFile {
   try {
     const text = readTextFile(file)
     const { description, problems } = parseDescription(text)
-    const warnings = problems.map(({ line, message }) => `${reference}, line ${line}: ${message}`)
+    const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
-    const problem = `${reference} has an error in line ${first!.line}, column ${first!.column}: ${first!.message}${more.length === 0 ? '' : ` (and ${more.length} more; \`faultline system try ${reference}\` lists them)`}`
+    const problem = message.archive.file.wrongDescription(
+      reference,
+      first!.line,
+      first!.column,
+      first!.message,
+      more.length,
+    )
     return { file, text: '', found: { problem, suggestion: null } }
   } catch (error) {
     const near = existsSync(dirname(file))
@@ -238,7 +240,7 @@ export function readSystem(reference: string, folder: string): SystemFile {
     return {
       file,
       text: '',
-      found: { problem: `the description ${reference} can't be read: ${fileErrorText(error)}`, suggestion },
+      found: { problem: message.archive.file.unreadableDescription(reference, fileErrorText(error)), suggestion },
     }
   }
 }

@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { nearestWord } from '@shared/plan/nearest'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { resourcePath } from './processes/paths'
@@ -68,11 +69,7 @@ export function fileNamed(text: string): string {
     text,
     shipped().flatMap(({ name }) => [name, name.replace(NUMBER, '')]),
   )
-  throw new FaultlineError(
-    'usage',
-    `There is no file and no plan "${text}".`,
-    `${near ? `Did you mean ${near}? ` : ''}\`faultline plans\` lists the plans that ship.`,
-  )
+  throw new FaultlineError('usage', message.archive.plans.noSuchPlan(text), message.archive.plans.listPlans(near))
 }
 
 /**
@@ -87,7 +84,7 @@ export function systemFileNamed(text: string): { file: string; isShipped: boolea
   const near = nearestWord(text, all)
   throw new FaultlineError(
     'usage',
-    `There is no file and no system "${text}".`,
-    `${near ? `Did you mean ${near}? ` : ''}These ship: ${all.join(', ')}.`,
+    message.archive.plans.noSuchSystem(text),
+    message.archive.plans.systemsThatShip(near, all),
   )
 }

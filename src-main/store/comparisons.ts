@@ -2,11 +2,14 @@
  * Stores comparisons of configurations. Each trial is in the file when `addTrial` returns, so a comparison that was cut
  * off can continue.
  */
-import type { Text } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import type { Calm, Comparison, Trial } from '@shared/run/comparison'
 import type { RunEnd } from '@shared/run/report'
 import type Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
 import { fromJson, toColumn, toJson } from './json'
+
+const { doing } = message.database
 
 export interface ComparisonHeader {
   comparison: string
@@ -36,7 +39,7 @@ const COLUMNS =
   'id, comparison, title, plan_text AS planText, seed, trials, started_wall_ms AS startedWallMs, seconds, end, result'
 
 /** @param attempt explains errors of the database file */
-export function comparisonStore(database: Database.Database, attempt: <T>(doing: string, step: () => T) => T) {
+export function comparisonStore(database: Database.Database, attempt: <T>(activity: Message, step: () => T) => T) {
   const find = database.prepare<[string], Row>(`SELECT ${COLUMNS} FROM comparison WHERE comparison = ?`)
   const all = database.prepare<[], Row>(`SELECT ${COLUMNS} FROM comparison ORDER BY started_wall_ms DESC, id DESC`)
   const insert = database.prepare(
@@ -66,9 +69,9 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
   })
 
   return {
-    create: (header: ComparisonHeader): void => attempt('creating a comparison', () => void insert.run(header)),
+    create: (header: ComparisonHeader): void => attempt(doing.creatingComparison, () => void insert.run(header)),
     addTrial: (comparison: string, trial: Omit<Trial, 'order'>, seconds: number): void =>
-      attempt('storing a trial', () => {
+      attempt(doing.storingTrial, () => {
         const id = idOf(comparison)
         insertTrial.run({ id, ...trial })
         setSeconds.run(seconds, id)
@@ -76,18 +79,18 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
     /** Marks the trials of a block, which then has to be repeated. */
     markDisturbed: (comparison: string, block: number, why: Text): void =>
       attempt(
-        'marking a block',
+        doing.markingBlock,
         () =>
           void database
             .prepare('UPDATE trial SET disturbed = ? WHERE comparison_id = ? AND block = ? AND disturbed IS NULL')
             .run(toColumn(why), idOf(comparison), block),
       ),
     addCalm: (comparison: string, calm: Calm): void =>
-      attempt('storing elections', () => void insertCalm.run({ id: idOf(comparison), ...calm })),
+      attempt(doing.storingElections, () => void insertCalm.run({ id: idOf(comparison), ...calm })),
     /** Opens a comparison again for more trials. */
     reopen: (comparison: string, trials: number): void =>
       attempt(
-        'continuing a comparison',
+        doing.continuingComparison,
         () =>
           void database
             .prepare('UPDATE comparison SET end = NULL, trials = ? WHERE id = ?')
@@ -95,7 +98,7 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
       ),
     close: (comparison: string, end: RunEnd, seconds: number, result: Comparison): void =>
       attempt(
-        'closing a comparison',
+        doing.closingComparison,
         () =>
           void database
             .prepare('UPDATE comparison SET end = ?, seconds = ?, result = ? WHERE id = ?')
@@ -105,7 +108,7 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
     load: (
       comparison: string,
     ): (StoredComparison & { records: { trials: Trial[]; disturbed: number; calm: Calm[] } }) | null =>
-      attempt('reading a comparison', () => {
+      attempt(doing.readingComparison, () => {
         const row = find.get(comparison)
         if (!row) return null
         const found = trialsOf.all(row.id).map((trial, i) => ({ ...trial, order: i + 1 }))
@@ -116,6 +119,6 @@ export function comparisonStore(database: Database.Database, attempt: <T>(doing:
         }
       }),
     /** newest first */
-    list: (): StoredComparison[] => attempt('listing comparisons', () => all.all().map(storedOf)),
+    list: (): StoredComparison[] => attempt(doing.listingComparisons, () => all.all().map(storedOf)),
   }
 }

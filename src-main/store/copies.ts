@@ -16,6 +16,8 @@ import {
 } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
 import Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 
 /** A copy is deleted when Faultline was used on this many days after the update. */
 export const COPY_DAYS = 30
@@ -31,7 +33,7 @@ export interface Copy {
 }
 
 /** `copy`: its path, or null if there is none, and then why. */
-export type Update = { copy: string } | { copy: null; why: string }
+export type Update = { copy: string } | { copy: null; why: Text }
 
 /**
  * Copies the database before its schema changes. The copy appears under its name when it is complete and on disk. Other
@@ -55,7 +57,7 @@ export function copyBeforeUpdate(
     if (!isCloned) {
       const bytes = contentBytes(database)
       const { bavail, bsize } = statfsSync(dirname(path))
-      if (bavail * bsize < bytes + RESERVE_BYTES) return { copy: null, why: 'there is not enough free space' }
+      if (bavail * bsize < bytes + RESERVE_BYTES) return { copy: null, why: message.database.noSpaceForCopy }
       onSlow(bytes)
       rmSync(partial, { force: true })
       const isCopied = whileUnchanged(path, database, () => copyFile(path, partial, 0))

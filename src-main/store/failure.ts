@@ -2,6 +2,8 @@
 import { statfsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 
 export type StoreFailureCode =
   'database-newer' | 'database-corrupt' | 'database-unusable' | 'database-busy' | 'database-full'
@@ -9,10 +11,10 @@ export type StoreFailureCode =
 export class StoreFailure extends Error {
   constructor(
     readonly code: StoreFailureCode,
-    message: string,
-    readonly remedy: string,
+    readonly text: Message,
+    readonly remedy: Message,
   ) {
-    super(message)
+    super(text.english)
     this.name = 'StoreFailure'
   }
 }
@@ -21,7 +23,7 @@ export class StoreFailure extends Error {
  * Runs a step on the database. Turns SQLite's errors about the file into a `StoreFailure`; other errors are bugs and
  * pass through.
  */
-export function explained<T>(path: string, doing: string, step: () => T): T {
+export function explained<T>(path: string, doing: Message, step: () => T): T {
   try {
     return step()
   } catch (error) {
@@ -29,7 +31,7 @@ export function explained<T>(path: string, doing: string, step: () => T): T {
   }
 }
 
-function explain(path: string, doing: string, error: unknown): unknown {
+function explain(path: string, doing: Message, error: unknown): unknown {
   if (!(error instanceof Database.SqliteError)) {
     // better-sqlite3 reports a missing folder itself.
     const isFolderMissing = error instanceof TypeError && error.message.includes('directory does not exist')
@@ -41,8 +43,8 @@ function explain(path: string, doing: string, error: unknown): unknown {
     case 'CORRUPT':
       return new StoreFailure(
         'database-corrupt',
-        `${path}: ${doing}: the file is damaged or not a database (${error.message})`,
-        `Move ${path} and its -wal and -shm files to another folder. Faultline creates a new database at the next start. Saved reports are not affected.`,
+        message.database.damaged(path, doing, error.message),
+        message.database.moveAway(path),
       )
     case 'IOERR':
       return isDiskFull(path) ? full(path, doing) : unusable(path, doing, error.message)
@@ -53,11 +55,7 @@ function explain(path: string, doing: string, error: unknown): unknown {
       return unusable(path, doing, error.message)
     case 'BUSY':
     case 'LOCKED':
-      return new StoreFailure(
-        'database-busy',
-        `${path}: ${doing}: another process kept the database locked for more than 5 s`,
-        'Close other programs that use the file, then try again.',
-      )
+      return new StoreFailure('database-busy', message.database.locked(path, doing), message.database.closeOthers)
     case 'FULL':
       return full(path, doing)
     default:
@@ -74,13 +72,13 @@ function isDiskFull(path: string): boolean {
   }
 }
 
-const full = (path: string, doing: string): StoreFailure =>
-  new StoreFailure('database-full', `${path}: ${doing}: the disk is full`, 'Free some space, then try again.')
+const full = (path: string, doing: Message): StoreFailure =>
+  new StoreFailure('database-full', message.database.full(path, doing), message.database.freeSpace)
 
-function unusable(path: string, doing: string, message: string): StoreFailure {
+function unusable(path: string, doing: Message, reason: string): StoreFailure {
   return new StoreFailure(
     'database-unusable',
-    `${path}: ${doing}: ${message}`,
-    'Check that the folder exists and is writable, or set FAULTLINE_DATA to another folder.',
+    message.database.unusable(path, doing, reason),
+    message.database.checkFolder,
   )
 }

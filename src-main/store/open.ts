@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
 import { copyBeforeUpdate, copyPath, deleteOldCopies, type Update } from './copies'
 import { explained, StoreFailure } from './failure'
 import { migrations } from './migrations'
@@ -23,7 +24,7 @@ export function openDatabase(
   path: string,
   { onSlowCopy, onUpdate, now = new Date() }: OpenOptions = {},
 ): Database.Database {
-  return explained(path, 'opening', () => {
+  return explained(path, message.database.doing.opening, () => {
     makeFolder(path)
     const database = new Database(path, { timeout: BUSY_TIMEOUT_MS })
     try {
@@ -71,8 +72,8 @@ function makeFolder(path: string): void {
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
   } catch (error) {
-    const message = `${path}: creating its folder: ${(error as Error).message}`
-    throw new StoreFailure('database-unusable', message, 'Set FAULTLINE_DATA to a folder that is writable.')
+    const what = message.database.noFolder(path, (error as Error).message)
+    throw new StoreFailure('database-unusable', what, message.database.setFolder)
   }
 }
 
@@ -101,9 +102,7 @@ function refuseNewer(path: string, version: number): void {
   const copy = copyPath(path, migrations.length)
   throw new StoreFailure(
     'database-newer',
-    `${path} was written by a newer version of Faultline (schema ${version}; this version supports up to ${migrations.length})`,
-    existsSync(copy)
-      ? `Use the newer version, or return to the state before the update: quit Faultline, move ${path} and its -wal and -shm files to another folder, and rename ${copy} to ${basename(path)}.`
-      : 'Use the newer version, or set FAULTLINE_DATA to another folder.',
+    message.database.newer(path, version, migrations.length),
+    existsSync(copy) ? message.database.useNewerOrCopy(path, copy, basename(path)) : message.database.useNewer,
   )
 }

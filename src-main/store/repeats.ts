@@ -6,6 +6,10 @@ import { type Checked, hasViolation } from '@shared/run/evidence'
 import type { Attempt, RepeatRecord } from '@shared/run/repeat'
 import type { RunEnd, RunLabels, Verdict } from '@shared/run/report'
 import type Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+
+const { doing } = message.database
 
 export type RepeatHeader = Omit<RepeatRecord, 'started' | 'end' | 'note' | 'tags' | 'attempts'> & {
   startedWallMs: number
@@ -36,15 +40,15 @@ const ATTEMPTS = `SELECT repeat_id AS repeatId, run, seed, end, stopped_by AS st
   FROM repeat_run JOIN run ON run.id = run_id`
 
 /** @param attempt explains errors of the database file */
-export function repeatStore(database: Database.Database, attempt: <T>(doing: string, step: () => T) => T) {
+export function repeatStore(database: Database.Database, attempt: <T>(activity: Message, step: () => T) => T) {
   const find = database.prepare<[string], Row>(`${REPEATS} WHERE repeat = ?`)
   const all = database.prepare<[], Row>(`${REPEATS} ORDER BY started_wall_ms DESC, id DESC`)
   const attemptsOf = database.prepare<[number], AttemptRow>(`${ATTEMPTS} WHERE repeat_id = ? ORDER BY run.id`)
   const allAttempts = database.prepare<[], AttemptRow>(`${ATTEMPTS} ORDER BY run.id`)
   const change =
-    (doing: string, sql: string) =>
+    (activity: Message, sql: string) =>
     (values: Record<string, string | number | null>): void =>
-      attempt(doing, () => void database.prepare(sql).run(values))
+      attempt(activity, () => void database.prepare(sql).run(values))
   const deleteAll = database.transaction((repeat: string) => {
     database
       .prepare(
@@ -57,7 +61,7 @@ export function repeatStore(database: Database.Database, attempt: <T>(doing: str
   return {
     create: ({ conditions, seeds, startedWallMs, ...header }: RepeatHeader): void =>
       change(
-        'creating a repeat',
+        doing.creatingRepeat,
         'INSERT INTO repeat (repeat, title, plan_text, conditions, seeds, started_wall_ms) VALUES (@repeat, @title, @planText, @conditions, @seeds, @startedWallMs)',
       )({
         ...header,
@@ -68,26 +72,26 @@ export function repeatStore(database: Database.Database, attempt: <T>(doing: str
     /** Adds a run that was just created. */
     addRun: (repeat: string, run: string): void =>
       change(
-        'storing a run',
+        doing.storingRun,
         'INSERT INTO repeat_run (repeat_id, run_id) SELECT repeat.id, run.id FROM repeat, run WHERE repeat = @repeat AND run = @run',
       )({ repeat, run }),
     /** @param end null = it continues */
     setEnd: (repeat: string, end: RunEnd | null): void =>
-      change('closing a repeat', 'UPDATE repeat SET end = @end WHERE repeat = @repeat')({ repeat, end }),
+      change(doing.closingRepeat, 'UPDATE repeat SET end = @end WHERE repeat = @repeat')({ repeat, end }),
     /** Plans other runs than when it was created. */
     setSeeds: (repeat: string, seeds: readonly number[]): void =>
       change(
-        'extending a repeat',
+        doing.extendingRepeat,
         'UPDATE repeat SET seeds = @seeds WHERE repeat = @repeat',
       )({ repeat, seeds: JSON.stringify(seeds) }),
     saveLabels: (repeat: string, { note, tags }: RunLabels): void =>
       change(
-        'saving a note',
+        doing.savingNote,
         'UPDATE repeat SET note = @note, tags = @tags WHERE repeat = @repeat',
       )({ repeat, note, tags: JSON.stringify(tags) }),
     /** newest first */
     list: (): RepeatRecord[] =>
-      attempt('listing repeats', () => {
+      attempt(doing.listingRepeats, () => {
         const attempts = allAttempts.all()
         return all.all().map((row) =>
           recordOf(
@@ -98,12 +102,12 @@ export function repeatStore(database: Database.Database, attempt: <T>(doing: str
       }),
     /** Returns null if there is no such repeat. */
     load: (repeat: string): RepeatRecord | null =>
-      attempt('reading a repeat', () => {
+      attempt(doing.readingRepeat, () => {
         const row = find.get(repeat)
         return row ? recordOf(row, attemptsOf.all(row.id)) : null
       }),
     /** Deletes a repeat with its runs. */
-    delete: (repeat: string): void => attempt('deleting a repeat', () => deleteAll.immediate(repeat)),
+    delete: (repeat: string): void => attempt(doing.deletingRepeat, () => deleteAll.immediate(repeat)),
   }
 }
 

@@ -5,6 +5,8 @@
  */
 import type { JudgedAgain, ReportModel, RunLabels, RunSummary } from '@shared/run/report'
 import type Database from 'better-sqlite3'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { comparisonStore } from './comparisons'
 import { explained } from './failure'
 import { writeHistoryFile } from './history'
@@ -33,6 +35,8 @@ import {
 } from './runs'
 import { recordWriter } from './writing'
 
+const { doing } = message.database
+
 export type Store = ReturnType<typeof openStore>
 
 /**
@@ -48,7 +52,7 @@ export function openStore(path: string, options: OpenOptions = {}) {
     ids.set(run, id)
     return id
   }
-  const attempt = <T>(doing: string, step: () => T): T => explained(path, doing, step)
+  const attempt = <T>(activity: Message, step: () => T): T => explained(path, activity, step)
   const write = recordWriter(database)
   const read = recordReader(database)
 
@@ -56,14 +60,14 @@ export function openStore(path: string, options: OpenOptions = {}) {
     comparisons: comparisonStore(database, attempt),
     repeats: repeatStore(database, attempt),
     createRun: (header: RunHeader): void =>
-      attempt('creating a run', () => void database.prepare(INSERT_HEADER).run(headerRowOf(header))),
+      attempt(doing.creatingRun, () => void database.prepare(INSERT_HEADER).run(headerRowOf(header))),
     /** Stores a batch in one transaction. */
     append: <K extends keyof Appended>(run: string, kind: K, records: Readonly<Appended[K]>): void =>
-      attempt('storing records', () => write[kind](idOf(run), records)),
+      attempt(doing.storingRecords, () => write[kind](idOf(run), records)),
     /** Replaces the plan by the one that the run has followed, with faults that were injected by hand. */
     revisePlan: (run: string, text: string, sha256: string): void =>
       attempt(
-        'saving a plan',
+        doing.savingPlan,
         () =>
           void database
             .prepare('UPDATE run SET plan_text = ?, plan_sha256 = ? WHERE id = ?')
@@ -71,55 +75,55 @@ export function openStore(path: string, options: OpenOptions = {}) {
       ),
     closeRun: (run: string, closing: RunClosing): void =>
       attempt(
-        'closing a run',
+        doing.closingRun,
         () => void database.prepare(UPDATE_CLOSING).run({ id: idOf(run), ...closingRowOf(closing) }),
       ),
     /** Saves the judge's result, which is then the reported one. */
     saveModel: (run: string, model: ReportModel): void =>
-      attempt('saving a result', () => intoOneFile(database, () => saveModel(database, idOf(run), model))),
+      attempt(doing.savingResult, () => intoOneFile(database, () => saveModel(database, idOf(run), model))),
     /** Keeps what later rules make of the same records beside the reported result. @param result null = the same */
     saveJudgedAgain: (run: string, rules: string, result: JudgedAgain | null): void =>
       attempt(
-        'saving a result',
+        doing.savingResult,
         () =>
           void database
             .prepare('INSERT OR REPLACE INTO judged_again (run_id, rules, result) VALUES (?, ?, ?)')
             .run(idOf(run), rules, result && toJson(result)),
       ),
-    loadJudgedAgain: (run: string) => attempt('reading a result', () => read.judgedAgain(idOf(run))),
-    hasRun: (run: string): boolean => attempt('finding a run', () => findId(database, run) !== null),
-    loadHeader: (run: string) => attempt('reading a run', () => read.header(idOf(run))),
+    loadJudgedAgain: (run: string) => attempt(doing.readingResult, () => read.judgedAgain(idOf(run))),
+    hasRun: (run: string): boolean => attempt(doing.findingRun, () => findId(database, run) !== null),
+    loadHeader: (run: string) => attempt(doing.readingRun, () => read.header(idOf(run))),
     /** Returns when the records were deleted, in ISO 8601, or null. */
-    recordsDeleted: (run: string) => attempt('reading a run', () => read.recordsDeleted(idOf(run))),
-    hasRecords: (run: string) => attempt('reading a run', () => read.hasRecords(idOf(run))),
-    loadRecords: (run: string) => attempt('reading a run', () => read.records(idOf(run))),
+    recordsDeleted: (run: string) => attempt(doing.readingRun, () => read.recordsDeleted(idOf(run))),
+    hasRecords: (run: string) => attempt(doing.readingRun, () => read.hasRecords(idOf(run))),
+    loadRecords: (run: string) => attempt(doing.readingRun, () => read.records(idOf(run))),
     /**
      * Returns the records of a run that has ended. Its operations stay in the store, which has to stay open while they
      * are read.
      */
-    openRecords: (run: string) => attempt('reading a run', () => read.longRecords(idOf(run))),
-    loadTraces: (run: string) => attempt('reading traces', () => read.traces(idOf(run))),
-    loadModel: (run: string) => attempt('reading a result', () => read.model(idOf(run))),
+    openRecords: (run: string) => attempt(doing.readingRun, () => read.longRecords(idOf(run))),
+    loadTraces: (run: string) => attempt(doing.readingTraces, () => read.traces(idOf(run))),
+    loadModel: (run: string) => attempt(doing.readingResult, () => read.model(idOf(run))),
     /** Returns all runs, newest first. A run that was never closed is RUNNING while its engine runs, else ERRORED. */
-    listRuns: (isLive: IsLive): RunSummary[] => attempt('listing runs', () => listRuns(database, isLive)),
+    listRuns: (isLive: IsLive): RunSummary[] => attempt(doing.listingRuns, () => listRuns(database, isLive)),
     /** Returns the runs that an earlier version judged without storing their key figures, newest first. */
-    runsWithoutFigures: (): string[] => attempt('listing runs', () => runsWithoutFigures(database)),
+    runsWithoutFigures: (): string[] => attempt(doing.listingRuns, () => runsWithoutFigures(database)),
     addFigures: (run: string, model = read.model(idOf(run))): void =>
-      attempt('saving key figures', () => saveFigures(database, idOf(run), model)),
+      attempt(doing.savingFigures, () => saveFigures(database, idOf(run), model)),
     saveLabels: (run: string, labels: RunLabels): void =>
-      attempt('saving a note', () => saveLabels(database, idOf(run), labels)),
+      attempt(doing.savingNote, () => saveLabels(database, idOf(run), labels)),
     /** Deletes the records of a run and keeps its result. */
     deleteRecords: (run: string, nowMs: number): void =>
-      attempt('deleting records', () => deleteRecords(database, idOf(run), nowMs)),
+      attempt(doing.deletingRecords, () => deleteRecords(database, idOf(run), nowMs)),
     /** Deletes a run with all its records. `freeSpace` then makes the file smaller. */
     deleteRun: (run: string): void => {
-      attempt('deleting a run', () => database.prepare('DELETE FROM run WHERE id = ?').run(idOf(run)))
+      attempt(doing.deletingRun, () => database.prepare('DELETE FROM run WHERE id = ?').run(idOf(run)))
       ids.delete(run)
     },
-    freeSpace: (): void => attempt('freeing space', () => freeSpace(database)),
+    freeSpace: (): void => attempt(doing.freeingSpace, () => freeSpace(database)),
     /** Returns the runs that were never closed, oldest first. */
     unclosedRuns: (): RunHeader[] =>
-      attempt('listing runs', () =>
+      attempt(doing.listingRuns, () =>
         database
           .prepare<[], HeaderRow>(`${SELECT_HEADERS} WHERE end IS NULL ORDER BY started_wall_ms, id`)
           .all()
@@ -127,7 +131,7 @@ export function openStore(path: string, options: OpenOptions = {}) {
       ),
     /** Writes `history.jsonl` in order of start_ns, without loading it into memory. */
     writeHistory: (run: string, target: string): void =>
-      attempt('reading a history', () => writeHistoryFile(database, idOf(run), target)),
+      attempt(doing.readingHistory, () => writeHistoryFile(database, idOf(run), target)),
     close: () => database.close(),
   }
 }

@@ -1,5 +1,6 @@
 /** The messages about plans: the user's own ones, and the examples that ship with Faultline. */
 import { z } from 'zod'
+import { textSchema } from '../languages/schema'
 
 /** A plan in the data folder, or a file elsewhere that the user opened. */
 export const ownPlan = z.object({
@@ -14,7 +15,7 @@ export const ownPlan = z.object({
   /** full path of a file outside the data folder; null = inside */
   outside: z.string().nullable(),
   /** why the file can't be read; null = it can */
-  unreadable: z.string().nullable(),
+  unreadable: textSchema.nullable(),
 })
 export type OwnPlan = z.infer<typeof ownPlan>
 

@@ -113,7 +113,7 @@ const msOf = (duration: string): number => parseFloat(duration) * (duration.ends
  */
 export function linksOfCalls({ calls }: Pick<FaultRecord, 'calls'>, nodes: readonly string[]): string[] {
   const named = calls.flatMap((call) => {
-    const [, from, to] = /\/proxies\/(\w+)-(\w+)/.exec(call) ?? []
+    const [, from, to] = /\/proxies\/(\w+)-(\w+)/.exec(String(call)) ?? []
     return from === undefined ? [] : [`${nodes.includes(from) ? from : 'client'}->${to}`]
   })
   return [...new Set(named)].sort()

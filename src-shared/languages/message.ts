@@ -1,6 +1,6 @@
 /** Makes messages. `message` has the shape of the catalogue, so an editor jumps from a use to the English text. */
 import { texts as english } from './en'
-import { inEnglish, Message, type Text } from './text'
+import { inEnglish, isMessage, Message, type Text } from './text'
 
 /** Where a text takes any string, its message takes another message too. JSON has no `undefined`. */
 type Value<T> = T extends string
@@ -19,6 +19,14 @@ type Messages<T> = T extends string
 
 /** `message.files.cannotWrite(path, reason)` is what `texts.files.cannotWrite(path, reason)` says, in no language yet. */
 export const message = messagesOf(english, []) as Messages<typeof english>
+
+type Id<T> = {
+  [K in keyof T & string]: T[K] extends string | ((...values: never) => string) ? K : `${K}.${Id<T[K]>}`
+}[keyof T & string]
+
+/** Whether a text is the message with this id. Code asks this, and never reads the words. */
+export const isAbout = (text: Text, id: Id<Pick<typeof english, 'planSyntax'>>): boolean =>
+  isMessage(text) && text.$message === id
 
 function messagesOf(entry: unknown, path: readonly string[]): unknown {
   if (typeof entry === 'string') return new Message(path.join('.'), [], entry)

@@ -2,6 +2,7 @@
  * Multi-window, multi-burn-rate alerts (SRE workbook ch. 5): the rules for an objective, the shortest outage that each
  * detects, and why a rule can't fire. A burn rate of 1 uses up the error budget in exactly its period.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { totalRatePerS } from './loads'
 import type { AlertRule, Plan, Slo } from './plan'
@@ -57,7 +58,7 @@ export function whyBlind(rule: AlertRule, { objective }: Slo, plan: Pick<Plan, '
   if (!isReachable(rule, objective)) {
     const most = formatFactor(Number((1 / (1 - objective)).toPrecision(3)))
     return {
-      why: `at an objective of ${formatPercentage(objective)} the burn rate can't exceed ${most}, even if every request fails`,
+      why: message.planChecks.alerts.burnUnreachable(formatPercentage(objective), most),
       isCertain: true,
     }
   }
@@ -65,13 +66,17 @@ export function whyBlind(rule: AlertRule, { objective }: Slo, plan: Pick<Plan, '
   const watchedMs = baselineMs + faultsMs + recoveryMs
   if (rule.longMs > watchedMs) {
     return {
-      why: `its window of ${formatDuration(rule.longMs)} is longer than the ${formatDuration(watchedMs)} that the run lasts after the warm-up`,
+      why: message.planChecks.alerts.windowTooLong(formatDuration(rule.longMs), formatDuration(watchedMs)),
       isCertain: true,
     }
   }
   const expected = (totalRatePerS(plan) * rule.shortMs) / 1000
   if (expected >= ALERT_EVENTS_MIN) return null
-  const why = `its short window of ${formatDuration(rule.shortMs)} holds about ${Number(expected.toPrecision(2))} requests, and it needs ${ALERT_EVENTS_MIN}`
+  const why = message.planChecks.alerts.tooFewRequests(
+    formatDuration(rule.shortMs),
+    Number(expected.toPrecision(2)),
+    ALERT_EVENTS_MIN,
+  )
   return { why, isCertain: false }
 }
 

@@ -3,6 +3,7 @@
  * looks for at each path, so there is no second description of the format.
  */
 import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { faultKinds } from './faults'
 import { outlineOf } from './parse'
@@ -76,7 +77,7 @@ function valuesAt(path: string, { document, source, plan }: NonNullable<ReturnTy
   if (field.options) return words(field.options, field.help)
   if (field.kind === 'flag') return words(['true', 'false'], field.help)
   const initial = field.initial === undefined || field.initial === null ? [] : [field.format(field.initial as never)]
-  return words(initial, `${field.help} (default)`)
+  return words(initial, message.planning.isDefault(field.help))
 }
 
 /** Returns the ids of the entries before this one. */
@@ -107,7 +108,7 @@ export function helpAt(text: string, offset: number): Help | null {
   const fault = path.endsWith('.fault')
     ? faultKinds.find(({ kind }) => kind === text.slice(word.from, word.to))
     : undefined
-  const help = fault ? [fault.help, fault.caution].filter(Boolean).join('. ') : helpOf(path, outline.source)
+  const help = fault ? message.planning.withCaution(fault.help, fault.caution) : helpOf(path, outline.source)
   return help === null ? null : { ...word, path, text: help }
 }
 
@@ -119,26 +120,26 @@ function wordAt(text: string, offset: number): { from: number; to: number } {
 
 /** What the sections and other maps of a plan are for. Single values have their help where they are read. */
 const sections: Record<string, Text> = {
-  faultline: 'version of the plan format',
-  cluster: 'nodes, Raft settings and permanent network delays',
-  'cluster.nodes': 'number of nodes, or a list of nodes with id, priority, learner, zone',
-  'cluster.raft': 'heartbeats, election timeouts, reads and snapshots',
-  'cluster.raft.electionTimeout': 'shortest and longest election timeout, e.g. [150ms, 300ms]',
-  'cluster.network': 'permanent latency of all peer links',
-  zones: 'permanent latency between groups of nodes',
-  blastRadius: 'how many nodes may be out at once',
-  load: 'requests of the clients: rate, mix, keys; or a list of client groups',
-  'load.client': 'timeouts, retries, circuit breaker and other client policies',
-  phases: 'length of warm-up, baseline, faults and recovery',
-  timeline: 'faults, each with a time, a target and parameters',
-  monkey: 'random faults, drawn from the seed',
-  slos: 'service level objectives: what counts as good, and how many requests have to be',
-  alerts: 'burn-rate alerts for the objectives',
-  expect: 'conditions that decide the verdict',
-  guards: 'conditions that stop the run early',
-  observe: 'how often nodes report their state',
-  traces: 'which requests to trace through the cluster',
-  variants: 'named sets of plan values, for example a bad and a good configuration',
+  faultline: message.planFields.sections.faultline,
+  cluster: message.planFields.sections.cluster,
+  'cluster.nodes': message.planFields.sections.nodes,
+  'cluster.raft': message.planFields.sections.raft,
+  'cluster.raft.electionTimeout': message.planFields.sections.electionTimeout,
+  'cluster.network': message.planFields.sections.network,
+  zones: message.planFields.sections.zones,
+  blastRadius: message.planFields.sections.blastRadius,
+  load: message.planFields.sections.load,
+  'load.client': message.planFields.sections.client,
+  phases: message.planFields.sections.phases,
+  timeline: message.planFields.sections.timeline,
+  monkey: message.planFields.sections.monkey,
+  slos: message.planFields.sections.slos,
+  alerts: message.planFields.sections.alerts,
+  expect: message.planFields.sections.expect,
+  guards: message.planFields.sections.guards,
+  observe: message.planFields.sections.observe,
+  traces: message.planFields.sections.traces,
+  variants: message.planFields.sections.variants,
 }
 
 function helpOf(path: string, source: Source): Text | null {

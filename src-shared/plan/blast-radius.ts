@@ -2,6 +2,8 @@
  * Computes how many voters a plan can take out at once in the worst case. For faults that overlap, it tries every
  * possible assignment of roles. If there are too many, it adds up what each fault takes out alone, which is never less.
  */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { faultOf } from './faults'
 import { cutLinks, linksBetween } from './faults/shapes'
 import { countedOf, type DrawnFault, largestMinority, membersOf, nodesOut, votersOf } from './outage'
@@ -39,7 +41,7 @@ export function checkBlastRadius(
   if (blastRadius.nodes > largestMinority(voters) && !blastRadius.allowQuorumLoss) {
     source.error(
       'blastRadius.nodes',
-      `with ${blastRadius.nodes} of ${voters} ${kindOf(plan)} out, ${lossOf(plan)}; set allowQuorumLoss: true if you want that`,
+      message.planChecks.blastRadius.losesQuorum(blastRadius.nodes, voters, kindOf(plan), lossOf(plan)),
       String(largestMinority(voters)),
     )
     return
@@ -57,24 +59,25 @@ export function checkBlastRadius(
 const NAMES_MAX = 10
 
 /** Says how many nodes are out at a moment and how many the plan allows. */
-export function excess(worst: WorstMoment, plan: Plan): string {
-  const { length } = worst.ids
-  const names =
-    length > NAMES_MAX
-      ? `${worst.ids.slice(0, NAMES_MAX).join(', ')} and ${length - NAMES_MAX} more`
-      : worst.ids.join(', ')
-  const together = `${names} ${length > 1 ? 'together take' : 'takes'}`
-  const quorum = isQuorumLost(worst, plan) ? `, and ${lossOf(plan)}` : ''
-  return `${together} out up to ${worst.out} of ${countedOf(plan.cluster.nodes).length} ${kindOf(plan)} at once; blastRadius allows ${plan.blastRadius.nodes}${quorum}`
+export function excess(worst: WorstMoment, plan: Plan): Message {
+  return message.planChecks.blastRadius.exceeded({
+    faults: worst.ids.slice(0, NAMES_MAX),
+    more: Math.max(0, worst.ids.length - NAMES_MAX),
+    out: worst.out,
+    all: countedOf(plan.cluster.nodes).length,
+    kind: kindOf(plan),
+    allowed: plan.blastRadius.nodes,
+    loss: isQuorumLost(worst, plan) ? lossOf(plan) : null,
+  })
 }
 
 const isQuorumLost = (worst: WorstMoment, plan: Plan): boolean =>
   worst.out > largestMinority(votersOf(plan.cluster.nodes).length)
-const kindOf = ({ cluster: { system, nodes } }: Plan): string =>
+const kindOf = ({ cluster: { system, nodes } }: Plan): 'nodes' | 'voters' =>
   system === 'described' || votersOf(nodes).length === nodes.length ? 'nodes' : 'voters'
 /** It isn't known whether a described system needs a quorum. */
-const lossOf = ({ cluster: { system } }: Plan): string =>
-  system === 'described' ? 'most nodes are down' : 'no quorum is left'
+const lossOf = ({ cluster: { system } }: Plan): Message =>
+  system === 'described' ? message.planChecks.blastRadius.mostDown : message.planChecks.blastRadius.noQuorum
 
 /**
  * Returns how many voters are out in the worst case, for each moment at which a fault begins that can take nodes out.

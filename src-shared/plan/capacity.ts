@@ -1,4 +1,5 @@
 /** Compares a plan's load with the request rate that this machine sustains. */
+import { message } from '../languages/message'
 import { highestRatePerS, type LoadChange } from '../run/load-change'
 import { inOrder } from './expand'
 import { totalRatePerS } from './loads'
@@ -18,7 +19,7 @@ export function checkCapacity(plan: Plan, entryPaths: EntryPaths, source: Source
     const limit = formatRate(capacityPerS)
     source.warn(
       path,
-      `${formatRate(Math.round(ratePerS))} is more than this machine sustains: above about ${limit} the run will probably be INVALID`,
+      message.planChecks.load.aboveCapacity(formatRate(Math.round(ratePerS)), limit),
       entry === null ? limit : null,
     )
   }

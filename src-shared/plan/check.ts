@@ -2,6 +2,8 @@
  * Checks that the parts of a plan fit together. A rule is skipped if one of the parts it compares already has an error,
  * so that one mistake is reported once.
  */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { descriptionFor, type Systems } from '../system/in-plan'
 import { checkProcesses } from '../system/processes'
 import { ruleName, whyBlind } from './alert-rules'
@@ -67,9 +69,7 @@ function checkSystem({ cluster, loads, timeline, monkey }: Plan, entryPaths: Ent
   if (cluster.system !== 'described' && loads.some(({ client }) => client.followLeader))
     source.error(
       'load.client.followLeader',
-      cluster.system === 'etcd'
-        ? 'every member of etcd serves clients'
-        : "clients of Faultline's own nodes always follow the leader",
+      cluster.system === 'etcd' ? message.planChecks.system.etcdServesAll : message.planChecks.system.ownFollowsLeader,
       null,
     )
   const entries = [
@@ -79,14 +79,8 @@ function checkSystem({ cluster, loads, timeline, monkey }: Plan, entryPaths: Ent
   for (const { fault, path } of entries) {
     const { onlyOn } = faultOf(fault)
     if (onlyOn === null || onlyOn === cluster.system) continue
-    if (onlyOn === 'described')
-      source.error(path, `${fault} is for a system that a file describes, and the cluster runs another one`, 'add-node')
-    else
-      source.error(
-        path,
-        `${fault} is an operation of ${onlyOn}, and the cluster runs another system`,
-        `cluster.system: ${onlyOn}`,
-      )
+    if (onlyOn === 'described') source.error(path, message.planChecks.system.faultOnlyDescribed(fault), 'add-node')
+    else source.error(path, message.planChecks.system.faultOfOtherSystem(fault, onlyOn), `cluster.system: ${onlyOn}`)
   }
 }
 
@@ -99,30 +93,24 @@ function checkTimers(plan: Plan, source: Source): void {
   if (2 * heartbeatMs > shortest) {
     source.error(
       'cluster.raft.heartbeat',
-      `heartbeat ${formatDuration(heartbeatMs)} is more than half the shortest election timeout (${formatDuration(shortest)}): followers would campaign against a healthy leader`,
+      message.planChecks.timers.heartbeatTooLong(formatDuration(heartbeatMs), formatDuration(shortest)),
       formatDuration(Math.max(1, Math.floor(shortest / 3))),
     )
   }
   if (shortest === electionTimeoutMs[1] && votersOf(plan.cluster.nodes).length > 1) {
     source.warn(
       'cluster.raft.electionTimeout',
-      'all nodes have the same election timeout, so votes will split',
+      message.planChecks.timers.sameTimeout,
       `[${formatDuration(shortest)}, ${formatDuration(2 * shortest)}]`,
     )
   }
   const delayMs = longestRoundTripMs(plan, votersOf(plan.cluster.nodes))
   const where = plan.zones.length > 0 ? 'zones' : 'cluster.network.latency'
   if (delayMs >= shortest && !['cluster.network', 'cluster.nodes', 'zones'].some((path) => source.isBroken(path))) {
-    source.warn(
-      where,
-      `a round trip takes up to ${formatDuration(delayMs)}, longer than the shortest election timeout (${formatDuration(shortest)}): expect elections without a fault`,
-    )
+    source.warn(where, message.planChecks.timers.tripTooLong(formatDuration(delayMs), formatDuration(shortest)))
   }
   if (requestTimeoutMs <= longestMs) {
-    source.warn(
-      'cluster.raft.requestTimeout',
-      'requestTimeout is not longer than the longest election timeout, so requests fail during an election',
-    )
+    source.warn('cluster.raft.requestTimeout', message.planChecks.timers.requestTimeoutTooShort)
   }
 }
 
@@ -131,33 +119,29 @@ function checkStrategies(plan: Plan, source: Source): void {
   if (source.isBroken('cluster.raft')) return
   const { heartbeatMs, electionTimeoutMs, timers, reads, checkQuorum, preVote } = plan.cluster.raft
   if (reads === 'lease' && !checkQuorum) {
-    source.error(
-      'cluster.raft.reads',
-      'lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum',
-      'linearizable',
-    )
+    source.error('cluster.raft.reads', message.planChecks.timers.leaseNeedsQuorum, 'linearizable')
   }
   if (timers.kind === 'adaptive' && timers.ceilingMs < 2 * timers.floorMs) {
     const path = 'cluster.raft.timers.adaptive.ceiling'
-    const message = `the ceiling of ${formatDuration(timers.ceilingMs)} has to be at least twice the floor of ${formatDuration(timers.floorMs)}, as the longest election timeout is twice the shortest`
-    source.error(path, message, formatDuration(2 * timers.floorMs))
+    const why = message.planChecks.timers.ceilingBelowFloors(
+      formatDuration(timers.ceilingMs),
+      formatDuration(timers.floorMs),
+    )
+    source.error(path, why, formatDuration(2 * timers.floorMs))
   } else if (timers.kind === 'adaptive' && timers.ceilingMs < 6 * heartbeatMs) {
-    const message = `the ceiling has to be at least six heartbeats of ${formatDuration(heartbeatMs)}: three have to fit into the shortest election timeout, which is half the ceiling`
-    source.error('cluster.raft.timers.adaptive.ceiling', message, formatDuration(6 * heartbeatMs))
+    const why = message.planChecks.timers.ceilingBelowHeartbeats(formatDuration(heartbeatMs))
+    source.error('cluster.raft.timers.adaptive.ceiling', why, formatDuration(6 * heartbeatMs))
   }
   if (timers.kind !== 'backoff') return
   const path = 'cluster.raft.timers.backoff.maxProbe'
   if (timers.maxProbeMs < heartbeatMs) {
     source.error(
       path,
-      `maxProbe ${formatDuration(timers.maxProbeMs)} is shorter than the heartbeat interval, ${formatDuration(heartbeatMs)}`,
+      message.planChecks.timers.probeTooShort(formatDuration(timers.maxProbeMs), formatDuration(heartbeatMs)),
       formatDuration(10 * heartbeatMs),
     )
   } else if (!preVote && timers.maxProbeMs > electionTimeoutMs[0] / 2) {
-    source.warn(
-      path,
-      `without preVote, the interval is limited to half the shortest election timeout (${formatDuration(electionTimeoutMs[0] / 2)}), so this value has no effect`,
-    )
+    source.warn(path, message.planChecks.timers.probeLimited(formatDuration(electionTimeoutMs[0] / 2)))
   }
 }
 
@@ -170,11 +154,7 @@ const REPORT_EVERY_MS_MAX = 1_000
 function checkObserve({ observe, timeline, monkey }: Plan, source: Source): void {
   if (observe.everyMs <= REPORT_EVERY_MS_MAX || (timeline.length === 0 && !monkey)) return
   const most = formatDuration(REPORT_EVERY_MS_MAX)
-  source.error(
-    'observe.every',
-    `reports every ${formatDuration(observe.everyMs)} are too rare to measure the effect of faults: use at most ${most}`,
-    most,
-  )
+  source.error('observe.every', message.planChecks.timers.reportsTooRare(formatDuration(observe.everyMs), most), most)
 }
 
 function checkClient(plan: Plan, source: Source): void {
@@ -185,7 +165,7 @@ function checkClient(plan: Plan, source: Source): void {
   if (readTimeoutMs > requestTimeoutMs) return
   source.warn(
     'load.client.readTimeout',
-    `readTimeout ${formatDuration(readTimeoutMs)} is not longer than requestTimeout ${formatDuration(requestTimeoutMs)}: clients give up before a node can report a timeout`,
+    message.planChecks.timers.readTimeoutTooShort(formatDuration(readTimeoutMs), formatDuration(requestTimeoutMs)),
     formatDuration(requestTimeoutMs + 1000),
   )
 }
@@ -198,7 +178,11 @@ function checkRecoveryPhase(plan: Plan, source: Source): void {
   if (plan.phases.recoveryMs >= neededMs) return
   source.error(
     'phases.recovery',
-    `recovery ${formatDuration(plan.phases.recoveryMs)} is shorter than ${formatDuration(neededMs)}: service has to work for ${formatDuration(holdMs)} to count as recovered, and recovery itself takes time`,
+    message.planChecks.timeline.recoveryTooShort(
+      formatDuration(plan.phases.recoveryMs),
+      formatDuration(neededMs),
+      formatDuration(holdMs),
+    ),
     formatDuration(neededMs),
   )
 }
@@ -213,12 +197,17 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
     const lengthMs = phase.toMs - phase.fromMs
     const { count, everyMs, spreadMs } = entry.repeat ?? { count: 1, everyMs: 0, spreadMs: 0 }
     const lastAtMs = entry.atMs + (count - 1) * everyMs + spreadMs
-    const name = count > 1 ? `the last of ${count} ${entry.id}` : entry.id
-    const begins = spreadMs > 0 ? 'begins as late as' : 'begins at'
+    const name = count > 1 ? message.planChecks.timeline.lastOf(count, entry.id) : entry.id
     if (lastAtMs >= lengthMs) {
       source.error(
         `${path}.${count > 1 ? 'repeat' : 'at'}`,
-        `${name} ${begins} ${formatDuration(lastAtMs)}, and the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`,
+        message.planChecks.timeline.beginsAfterPhase(
+          name,
+          spreadMs > 0,
+          formatDuration(lastAtMs),
+          entry.phase,
+          formatDuration(lengthMs),
+        ),
       )
       continue
     }
@@ -226,7 +215,12 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
     if (entry.forMs !== null && lastAtMs + entry.forMs > lengthMs) {
       source.error(
         `${path}.for`,
-        `${name} ends ${formatDuration(lastAtMs + entry.forMs)} into the phase ${entry.phase}, which lasts ${formatDuration(lengthMs)}`,
+        message.planChecks.timeline.endsAfterPhase(
+          name,
+          formatDuration(lastAtMs + entry.forMs),
+          entry.phase,
+          formatDuration(lengthMs),
+        ),
         formatDuration(Math.max(100, lengthMs - lastAtMs)),
       )
       continue
@@ -234,7 +228,7 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
     if (entry.when?.withinMs != null && entry.when.withinMs > lengthMs) {
       source.error(
         `${path}.within`,
-        `the phase ${entry.phase} lasts ${formatDuration(lengthMs)}`,
+        message.planChecks.timeline.phaseLasts(entry.phase, formatDuration(lengthMs)),
         formatDuration(lengthMs),
       )
       continue
@@ -244,7 +238,11 @@ function checkEntryTimes(plan: Plan, entryPaths: EntryPaths, source: Source): vo
     if (leftMs < holdMs && !source.isBroken('phases.recovery')) {
       source.warn(
         path,
-        `${entry.id} ends ${leftMs === 0 ? 'with the run' : `${formatDuration(leftMs)} before the run`}, but service has to work for ${formatDuration(holdMs)} to count as recovered`,
+        message.planChecks.timeline.endsTooLate(
+          entry.id,
+          leftMs === 0 ? null : formatDuration(leftMs),
+          formatDuration(holdMs),
+        ),
       )
     }
   }
@@ -261,7 +259,7 @@ function checkDurations(plan: Plan, entryPaths: EntryPaths, source: Source): voi
     if (neededMs <= lastsMs) continue
     source.warn(
       `${entryPaths.get(entry.id)!}.for`,
-      `${entry.id} needs ${formatDuration(neededMs)} for its full effect, but lasts only ${formatDuration(lastsMs)}`,
+      message.planChecks.timeline.tooShortForEffect(entry.id, formatDuration(neededMs), formatDuration(lastsMs)),
       formatDuration(2 * neededMs),
     )
   }
@@ -279,10 +277,10 @@ function checkTogether(plan: Plan, entryPaths: EntryPaths, source: Source): void
     !source.isBroken('monkey') &&
     !faults.some(({ entry }) => entry === MONKEY)
   ) {
-    source.error('monkey', `the phase ${plan.monkey.phase} is too short for a gap and a fault`)
+    source.error('monkey', message.planChecks.timeline.noRoomForMonkey(plan.monkey.phase))
   }
   if (faults.length > FAULTS_MAX) {
-    source.error('timeline', `the timeline has ${faults.length} faults, and the maximum is ${FAULTS_MAX}`)
+    source.error('timeline', message.planChecks.timeline.tooMany(faults.length, FAULTS_MAX))
     return
   }
   checkOverlaps(plan, faults, entryPaths, source)
@@ -297,7 +295,7 @@ function checkNames(plan: Plan, entryPaths: EntryPaths, source: Source): void {
   )
   for (const { id } of plan.timeline) {
     if (faults.has(id))
-      source.error(`${entryPaths.get(id)!}.id`, `"${id}" is the name of a toxic of "${faults.get(id)}"`)
+      source.error(`${entryPaths.get(id)!}.id`, message.planChecks.timeline.toxicName(id, faults.get(id)!))
   }
 }
 
@@ -306,7 +304,7 @@ function checkJudging(plan: Plan, source: Source): void {
   // After a wrong entry was left out, the others have other indexes than in the text.
   if (['slos', 'guards', 'expect'].some((path) => source.isBroken(path))) return
   plan.slos.forEach((slo, index) => {
-    if (names.has(slo.name)) source.error(`slos[${index}].name`, `there are two objectives "${slo.name}"`)
+    if (names.has(slo.name)) source.error(`slos[${index}].name`, message.planChecks.expect.objectiveTwice(slo.name))
     names.add(slo.name)
   })
   plan.expect.forEach((expectation, index) => {
@@ -316,22 +314,21 @@ function checkJudging(plan: Plan, source: Source): void {
       !plan.monkey &&
       !['timeline', 'cluster.nodes'].some((path) => source.isBroken(path))
     ) {
-      source.error(`expect[${index}].metric`, 'there is no fault to recover from, because the timeline is empty')
+      source.error(`expect[${index}].metric`, message.planChecks.expect.nothingToRecoverFrom)
     }
     if (expectation.slo !== null && !names.has(expectation.slo)) {
       source.error(
         `expect[${index}].slo`,
-        `there is no objective "${expectation.slo}"`,
+        message.planChecks.expect.unknownObjective(expectation.slo),
         nearestWord(expectation.slo, [...names]),
       )
     }
     if (expectation.phase !== null && !source.isBroken('phases') && plan.phases[`${expectation.phase}Ms`] === 0) {
-      source.error(`expect[${index}].phase`, `the phase ${expectation.phase} has no length`)
+      source.error(`expect[${index}].phase`, message.planChecks.expect.emptyPhase(expectation.phase))
     }
   })
   if (!['phases', 'timeline'].some((path) => source.isBroken(path))) checkScopes(plan, source)
-  if (plan.expect.length === 0 && !source.hasErrors())
-    source.warn('expect', 'the plan has no expectations, so the verdict will be INCONCLUSIVE')
+  if (plan.expect.length === 0 && !source.hasErrors()) source.warn('expect', message.planChecks.expect.none)
 }
 
 /**
@@ -352,7 +349,7 @@ function checkScopes(plan: Plan, source: Source): void {
     if (longestMs === 0) return
     source.warn(
       `expect[${index}].fault`,
-      `${metric} of ${fault} also covers up to ${formatDuration(longestMs)} after the fault, in which good requests hide its effect: use during: fault for the fault alone`,
+      message.planChecks.expect.dilutedByRecovery(metric, fault, formatDuration(longestMs)),
       'during: fault',
     )
   })
@@ -362,7 +359,7 @@ function checkScopes(plan: Plan, source: Source): void {
 export function checkAlerts(plan: Plan, source: Source): void {
   if (['phases', 'load', 'slos', 'alerts'].some((path) => source.isBroken(path))) return
   if (plan.alerts !== null && plan.alerts.length > 0 && plan.slos.length === 0) {
-    source.error('alerts', 'alerts need an objective, and the plan has no slos')
+    source.error('alerts', message.planChecks.alerts.noObjective)
   }
   plan.slos.forEach((slo, index) => checkRules(slo.alerts ?? [], `slos[${index}].alerts`, slo, plan, source))
   for (const slo of plan.slos) if (slo.alerts === null) checkRules(plan.alerts ?? [], 'alerts', slo, plan, source)
@@ -371,12 +368,12 @@ export function checkAlerts(plan: Plan, source: Source): void {
 function checkRules(rules: readonly AlertRule[], path: string, slo: Slo, plan: Plan, source: Source): void {
   rules.forEach((rule, index) => {
     const isTold = rules.slice(0, index).some((other) => ruleName(other) === ruleName(rule))
-    if (isTold) source.error(`${path}[${index}]`, `there are two alerts "${ruleName(rule)}"`)
+    if (isTold) source.error(`${path}[${index}]`, message.planChecks.alerts.twice(ruleName(rule)))
     const blind = whyBlind(rule, slo, plan)
     if (blind === null) return
-    const message = `the alert ${ruleName(rule)} ${blind.isCertain ? 'can never fire' : 'will probably not fire'} for ${slo.name}: ${blind.why}`
-    if (blind.isCertain) source.error(`${path}[${index}]`, message)
-    else source.warn(`${path}[${index}]`, message)
+    const why = message.planChecks.alerts.blind(ruleName(rule), slo.name, blind.isCertain, blind.why)
+    if (blind.isCertain) source.error(`${path}[${index}]`, why)
+    else source.warn(`${path}[${index}]`, why)
   })
 }
 
@@ -385,7 +382,7 @@ function checkRules(rules: readonly AlertRule[], path: string, slo: Slo, plan: P
  *
  * @returns sentences; none = the plan can run with this seed
  */
-export function problemsWithSeed(plan: Plan, seed: number): string[] {
+export function problemsWithSeed(plan: Plan, seed: number): Message[] {
   const faults = unfold(plan, seed)
   const certain = clashes(plan, faults).filter(({ clash }) => clash === 'certain')
   const worst = worstMoments(plan, faults).find((moment) => moment.out > plan.blastRadius.nodes)

@@ -4,6 +4,8 @@
  * or else from the plan's variants.
  */
 import { isScalar, isSeq, type Node, Scalar } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { described, duration, integer, type ValuesOf } from './field'
 import { openAnyMap, openList, type PlanMap } from './map'
 import type { Plan, Problem } from './plan'
@@ -17,8 +19,8 @@ export const CONFIGURATIONS_MAX = 25
 export const TRIALS_MAX = 500
 
 const fields = {
-  trials: { ...integer({ help: 'trials of each configuration', min: 1, max: TRIALS_MAX }), initial: 10 },
-  difference: { ...duration({ help: 'smaller differences do not matter', min: 1, max: 60_000 }), initial: 20 },
+  trials: { ...integer({ help: message.planFields.compare.trials, min: 1, max: TRIALS_MAX }), initial: 10 },
+  difference: { ...duration({ help: message.planFields.compare.difference, min: 1, max: 60_000 }), initial: 20 },
 }
 
 export interface PlanComparison extends ValuesOf<typeof fields> {
@@ -49,7 +51,7 @@ export function readComparison(plan: PlanMap, variants: readonly Variant[]): Com
   if (varied === null && variants.length < 2 && !source.isBroken('compare') && !source.isBroken('variants')) {
     source.error(
       'compare',
-      'there is nothing to compare: list the values of a path under vary, or define two variants',
+      message.planChecks.compare.nothing,
       'vary: { cluster.raft.electionTimeout: [[150ms, 300ms], [500ms, 1s]] }',
       plan.keyNode('compare'),
     )
@@ -57,7 +59,7 @@ export function readComparison(plan: PlanMap, variants: readonly Variant[]): Com
   if (varied !== null && !source.isBroken('compare') && (varied.length < 2 || varied.length > CONFIGURATIONS_MAX)) {
     source.error(
       section.at('vary'),
-      `vary gives ${varied.length === 1 ? 'one configuration' : `${varied.length} configurations`}: use 2 to ${CONFIGURATIONS_MAX}`,
+      message.planChecks.compare.wrongCount(varied.length, CONFIGURATIONS_MAX),
       null,
       section.keyNode('vary'),
     )
@@ -65,11 +67,7 @@ export function readComparison(plan: PlanMap, variants: readonly Variant[]): Com
   const read = { varied, ...section.values(fields) }
   const fewest = fewestTrials((varied ?? variants).length)
   if (read.trials < fewest)
-    source.warn(
-      section.at('trials'),
-      `no difference can be proven with fewer than ${fewest} trials of each configuration`,
-      String(fewest),
-    )
+    source.warn(section.at('trials'), message.planChecks.compare.tooFewTrials(fewest), String(fewest))
   return source.isBroken('compare') ? null : read
 }
 
@@ -103,13 +101,13 @@ export function repeatedConfigurations(
     const same = sameConfiguration(configurations, i, isCompared ? clusterOf : whole)
     const node = written[i]?.settings[0]?.value ?? plan.keyNode(isCompared ? 'compare' : 'variants')
     if (!same || !node) return []
-    const message = `"${name}" has the same ${isCompared ? 'cluster settings' : 'values'} as "${same.name}", so any difference between them is chance`
+    const why = message.planChecks.compare.same(name, same.name, isCompared)
     return [
       {
         severity: 'warning',
         path: isCompared ? 'compare' : 'variants',
         ...plan.source.positionOf(node),
-        message,
+        message: why,
         suggestion: null,
       },
     ]
@@ -121,12 +119,10 @@ export const fewestTrials = (configurations: number): number =>
   fewestValues(Math.max(1, (configurations * (configurations - 1)) / 2))
 
 /** Says what so few trials can't prove; null = there are enough for differences that only most trials show. */
-export function limitsOf(configurations: number, trials: number): string | null {
+export function limitsOf(configurations: number, trials: number): Message | null {
   const fewest = fewestTrials(configurations)
-  if (trials < fewest) return `No difference can be proven with fewer than ${fewest} trials of each configuration.`
-  return trials <= fewest + 1
-    ? `With ${trials} trials of each, only a difference that shows in nearly every trial can be proven.`
-    : null
+  if (trials < fewest) return message.planChecks.compare.cannotProve(fewest)
+  return trials <= fewest + 1 ? message.planChecks.compare.onlyClearDifferences(trials) : null
 }
 
 /**
@@ -151,7 +147,7 @@ function usedSettings(values: PlanMap): Setting[] {
     // at the path that it names, so that the other values are checked too
     values.source.error(
       path,
-      `${path} has no effect here: trials use only the cluster and its zones`,
+      message.planChecks.compare.noEffect(path),
       isPartOfCluster ? `cluster.${path}` : null,
       key,
     )
@@ -166,7 +162,7 @@ function alternatives(setting: Setting, values: PlanMap): Setting[] {
   if (!isSeq(setting.value)) {
     source.error(
       path,
-      `${described(setting.value)} where a list of values was expected`,
+      message.planChecks.compare.notList(described(setting.value)),
       `[${writtenText(setting.value) ?? '…'}]`,
       setting.value,
     )

@@ -2,6 +2,7 @@
  * Conditions on metrics: `>= 95%` in an expectation, `availability < 20% for 20s` in a guard or a fault's `when`.
  * The metric determines how the value is written: as a percentage, a duration, a count or a word.
  */
+import { message } from '../languages/message'
 import type { Reading } from './field'
 import { anyOf, choicesOf, eachChoice, nearestWord } from './nearest'
 import {
@@ -112,7 +113,7 @@ function readCondition(text: string, { name, unit, usual, isSigned, words = [] }
     const value = meant === null ? null : valueOf(rest, unit)
     return {
       ok: false,
-      message: `"${text}" does not begin with one of < <= > >= == !=`,
+      message: message.planValues.condition.noRelation(text),
       suggestion: value?.ok
         ? `"${meant} ${rest}"`
         : meant === null
@@ -126,12 +127,16 @@ function readCondition(text: string, { name, unit, usual, isSigned, words = [] }
   if (unit === 'ratio' && (value.value < 0 || value.value > 1)) {
     return {
       ok: false,
-      message: `"${text}": ${name} lies between 0% and 100%`,
+      message: message.planValues.condition.notShare(text, name),
       suggestion: `"${relation} ${value.value < 0 ? 0 : 100}%"`,
     }
   }
   if (value.value < 0 && !isSigned)
-    return { ok: false, message: `"${text}": ${name} is never negative`, suggestion: `"${relation} ${rest.slice(1)}"` }
+    return {
+      ok: false,
+      message: message.planValues.condition.negative(text, name),
+      suggestion: `"${relation} ${rest.slice(1)}"`,
+    }
   return { ok: true, value: { relation, value: value.value } }
 }
 
@@ -151,7 +156,7 @@ function valueOf(text: string, unit: MetricUnit): Reading<number> {
     const percent = `${Number((Number(text) * 100).toPrecision(12))}%`
     return {
       ok: false,
-      message: `"${text}" has no unit: a ratio is written as a percentage, like ${percent}`,
+      message: message.planValues.condition.noUnit(text, percent),
       suggestion: percent,
     }
   }
@@ -163,7 +168,7 @@ function valueOf(text: string, unit: MetricUnit): Reading<number> {
     .filter((number) => Number.isInteger(number))
   return {
     ok: false,
-    message: `"${text}" is not a count (a whole number without unit)`,
+    message: message.planValues.condition.notCount(text),
     suggestion: anyOf(numbers.map(String)),
   }
 }
@@ -171,12 +176,20 @@ function valueOf(text: string, unit: MetricUnit): Reading<number> {
 function word(relation: Relation, text: string, words: readonly string[]): Reading<Condition> {
   if (relation !== '==' && relation !== '!=') {
     const meant = nearestWord(text, words)
-    return { ok: false, message: `"${relation}" can't compare words: use == or !=`, suggestion: meant && `"${meant}"` }
+    return {
+      ok: false,
+      message: message.planValues.condition.wordsCompared(relation),
+      suggestion: meant && `"${meant}"`,
+    }
   }
   const known = words.find((candidate) => candidate === text)
   if (known !== undefined) return { ok: true, value: { relation, value: known } }
   const nearest = nearestWord(text, words)
-  return { ok: false, message: `"${text}" is not one of ${words.join(', ')}`, suggestion: nearest && `"${nearest}"` }
+  return {
+    ok: false,
+    message: message.planValues.condition.notOneOf(text, words),
+    suggestion: nearest && `"${nearest}"`,
+  }
 }
 
 type StartEvent = keyof typeof startEvents
@@ -214,15 +227,14 @@ const EXAMPLE = '"availability < 20% for 20s"'
 /** Reads `METRIC OP VALUE [for DURATION]`. */
 export function parseLiveCondition(text: string): Reading<LiveCondition> {
   const parts = splitCondition(text)
-  if (!parts)
-    return { ok: false, message: `"${text}" is not of the form METRIC OP VALUE [for DURATION]`, suggestion: EXAMPLE }
+  if (!parts) return { ok: false, message: message.planValues.condition.form(text), suggestion: EXAMPLE }
   const metric = liveMetricNames.find((name) => name === parts.metric)
   if (metric === undefined) {
     const lower = parts.metric.toLowerCase()
     const meant = Object.hasOwn(alsoCalled, lower) ? alsoCalled[lower]! : nearestWord(lower, liveMetricNames)
     return {
       ok: false,
-      message: `there is no metric "${parts.metric}" during a run (metrics are ${liveMetricNames.join(', ')})`,
+      message: message.planValues.condition.unknownMetric(parts.metric, liveMetricNames),
       suggestion: meant,
     }
   }
@@ -255,7 +267,7 @@ export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs
     return isEvent
       ? {
           ok: false,
-          message: `"${text}" is not one of ${Object.keys(startEvents).join(', ')}`,
+          message: message.planValues.condition.notOneOf(text, Object.keys(startEvents)),
           suggestion: '"leader elected"',
         }
       : read
@@ -266,7 +278,7 @@ export function parseStart(text: string): Reading<Omit<StartCondition, 'withinMs
   if (kind === undefined)
     return {
       ok: false,
-      message: `"${words}" is not one of ${kinds.join(', ')}`,
+      message: message.planValues.condition.notOneOf(words, kinds),
       suggestion: `"${nearestWord(words, kinds) ?? kinds[0]!}"`,
     }
   const held = heldFor(match[2] ?? null)
@@ -279,5 +291,5 @@ function heldFor(written: string | null): Reading<number> {
   const read = parseDuration(written, 's')
   return !read.ok || read.value >= 0
     ? read
-    : { ok: false, message: "the duration of a condition can't be negative", suggestion: '0s' }
+    : { ok: false, message: message.planValues.condition.negativeDuration, suggestion: '0s' }
 }

@@ -2,6 +2,7 @@
  * Checks whether a plan can run on a system that a file describes. Without the description, only what is true of all of
  * them is checked.
  */
+import { message } from '../languages/message'
 import { type Description, textFor } from '../system/description'
 import { brokenRules } from '../system/rules'
 import { valuesOf } from '../system/settings'
@@ -38,22 +39,22 @@ export function checkDescribed(
   description: Description | null,
 ): void {
   const { nodes } = plan.cluster
-  if (nodes.some(({ learner }) => learner)) source.error('cluster.nodes', 'a described system has no learners')
+  if (nodes.some(({ learner }) => learner)) source.error('cluster.nodes', message.planChecks.system.noLearners)
   if (plan.loads.some(({ mix }) => mix.delete + mix.cas + mix.append > 0))
-    source.error('load.mix', 'clients of a described system only put and get', '{ put: 50, get: 50 }')
-  if (plan.traces) source.error('traces', "requests can be traced only in Faultline's own nodes")
+    source.error('load.mix', message.planChecks.system.onlyPutAndGet, '{ put: 50, get: 50 }')
+  if (plan.traces) source.error('traces', message.planChecks.system.noTraces)
   plan.expect.forEach(({ metric }, index) => {
     if (unreported.includes(metric))
-      source.error(`expect[${index}].metric`, `${metric} is not reported by this system`, 'unavailability.longest')
+      source.error(`expect[${index}].metric`, message.planChecks.system.noMetric(metric), 'unavailability.longest')
   })
   plan.guards.forEach(({ metric }, index) => {
     if (unreported.includes(metric))
-      source.error(`guards[${index}].when`, `${metric} is not reported by this system`, 'availability')
+      source.error(`guards[${index}].when`, message.planChecks.system.noMetric(metric), 'availability')
   })
   warnOfHiddenLosses(plan, source)
   for (const { id, when } of plan.timeline) {
     if (when !== null && (when.kind !== 'metric' || unreported.includes(when.metric)))
-      source.error(`${entryPaths.get(id)!}.when`, 'this condition is not reported by this system', 'availability < 50%')
+      source.error(`${entryPaths.get(id)!}.when`, message.planChecks.system.noCondition, 'availability < 50%')
   }
   if (description) checkWith(description, plan, entryPaths, source)
   if (source.hasErrors()) return // the timeline can't be expanded reliably
@@ -74,15 +75,10 @@ export function checkDescribed(
     if (![...calls, ...undo].every(isOutside))
       source.error(
         at('fault'),
-        `${spec.fault} needs Faultline's own nodes, and the cluster runs a described system`,
+        message.planChecks.system.needsOwnNodes(spec.fault),
         'crash | pause | partition | latency',
       )
-    else if (refuses && isOneWay)
-      source.error(
-        at('mode'),
-        'connections are used in both directions, so a single direction can be stalled or dropped, but not refused',
-        'drop',
-      )
+    else if (refuses && isOneWay) source.error(at('mode'), message.planChecks.system.oneWayRefusal, 'drop')
     else continue
     reported.add(spec.entry)
   }
@@ -101,11 +97,7 @@ function warnOfHiddenLosses(plan: Plan, source: Source): void {
     const writes = Math.ceil((seconds * ratePerS * put) / (put + get))
     const path = plan.loads.length === 1 ? 'load.keys' : `load[${index}].keys`
     if (writes > 2 * keys)
-      source.warn(
-        path,
-        `about ${writes} writes go to ${keys} keys, and a later write hides that an earlier one was lost: use as many keys as writes`,
-        String(Math.ceil(writes / 1_000) * 1_000),
-      )
+      source.warn(path, message.planChecks.system.tooFewKeys(writes, keys), String(Math.ceil(writes / 1_000) * 1_000))
   })
 }
 
@@ -126,18 +118,9 @@ function checkWith(
     ? String(nodes.length - support.length)
     : null
   if (source.isBroken('cluster.nodes')) return
-  if (idle.length > 0)
-    source.error(
-      'cluster.nodes',
-      `${name} has no command for ${idle.join(', ')}: leave out nodes to use ${nodes.join(', ')}`,
-      remedy,
-    )
+  if (idle.length > 0) source.error('cluster.nodes', message.planChecks.system.noCommand(name, idle, nodes), remedy)
   else if (absent.length > 0)
-    source.error(
-      'cluster.nodes',
-      `${name} needs ${absent.join(', ')}, which this cluster doesn't have: leave out nodes to use ${nodes.join(', ')}`,
-      remedy,
-    )
+    source.error('cluster.nodes', message.planChecks.system.nodesMissing(name, absent, nodes), remedy)
   if (!source.isBroken('cluster')) {
     const count = cluster.nodes.filter((node) => !node.support && !node.spare).length
     for (const { key, message } of brokenRules(
@@ -148,17 +131,17 @@ function checkWith(
       source.error(`cluster.${key}`, message)
   }
   if (client.kind === 'requests' && client.read === null && loads.some(({ mix }) => mix.get > 0))
-    source.error(
-      'load.mix',
-      `clients of ${name} can only write, because its description has no read`,
-      '{ put: 100, get: 0 }',
-    )
+    source.error('load.mix', message.planChecks.system.noRead(name), '{ put: 100, get: 0 }')
   if (status !== null) return
   for (const { id, target } of timeline) {
     if (isByRole(target))
-      source.error(`${entryPaths.get(id)!}.target`, `"${target.text}": no node of ${name} leads`, `any | ${ids[0]}`)
+      source.error(
+        `${entryPaths.get(id)!}.target`,
+        message.planChecks.system.noLeaderTarget(target.text, name),
+        `any | ${ids[0]}`,
+      )
   }
-  const noElections = `no node of ${name} leads, so there are no elections`
+  const noElections = message.planChecks.system.noElections(name)
   expect.forEach(({ metric }, index) => {
     if (metric === 'elections') source.error(`expect[${index}].metric`, noElections, 'unavailability.longest')
   })

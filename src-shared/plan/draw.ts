@@ -3,6 +3,8 @@
  * `follower#2`, `n3`), which are then mapped to the nodes that have these roles. So a dry run equals the run once the
  * recorded roles are filled in.
  */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { drawIndex } from '../stats/random'
 import { faultOf } from './faults'
 import { cutLinks, linksBetween } from './faults/shapes'
@@ -78,7 +80,7 @@ function drawSame(
   const ids = [...members, ...support]
   const hit = earlier?.[entry] ?? []
   const nothing = { nodes: [], links: [], clients: [], groups: [], roles: {} }
-  if (hit.length === 0) return { ...nothing, refusal: `"${text}": ${entry} has hit no node so far` }
+  if (hit.length === 0) return { ...nothing, refusal: message.planValues.target.nothingHitYet(text, entry) }
   const isOpen = isSymbolic(view) && !hit.every((node) => ids.includes(node))
   const names = new Map(hit.map((node, index) => [`same#${index + 1}`, node]))
   const nodes = isOpen ? [...names.keys()] : [...hit]
@@ -219,7 +221,7 @@ interface Cast {
   /** symbolic name → name in the view */
   names: Map<string, string>
   /** why no node matches the target now; null = one does */
-  refusal: string | null
+  refusal: Message | null
 }
 
 /**
@@ -248,7 +250,7 @@ function castOf(
       ? [...view.followers]
       : view.followers.toSorted((a, b) => Number(isDown(a)) - Number(isDown(b)))
   const settled = new Set<number>()
-  let refusal: string | null = null
+  let refusal: Message | null = null
   const settle = (name: string, matches: (id: string) => boolean): void => {
     const at = placeOf(name)
     if (at < 0) return
@@ -256,7 +258,7 @@ function castOf(
       .map((_, step) => (at + step) % players.length)
       .filter((index) => !settled.has(index) && matches(players[index]!))
     const next = free.find((index) => !isDown(players[index]!)) ?? free[0]
-    if (next === undefined) refusal = `"${target.text}": not enough nodes match while ${view.leader} leads`
+    if (next === undefined) refusal = message.planValues.target.tooFewMatch(target.text, view.leader)
     // A skipped node gets the symbolic name of the node that takes its place.
     else [players[at], players[next]] = [players[next]!, players[at]!]
     settled.add(at)
@@ -266,7 +268,7 @@ function castOf(
     for (const [index, { take, leading, others }] of target.parts.entries()) {
       // An expression doesn't include nodes that were added during the run.
       if (leading.length > 0 && view.ids.includes(view.leader) && !leading.includes(view.leader))
-        refusal = `"${target.text}" matches no node while ${view.leader} leads`
+        refusal = message.planValues.target.noneMatches(target.text, view.leader)
       if (take !== null) for (const name of ranks[index]!) settle(name, (id) => others.includes(id))
     }
   }
@@ -275,7 +277,7 @@ function castOf(
     numbered.some((name) => placeOf(name) >= players.length) ||
     ranks.some((names, index) => names.length < (asked[index] ?? 1))
   if (isShort || (ranks.length > 0 && ranks.flat().length === 0))
-    refusal ??= `"${target.text}": the cluster has too few members left`
+    refusal ??= message.planValues.target.tooFewMembers(target.text)
   return {
     names: new Map([
       ['leader', view.leader],

@@ -102,13 +102,12 @@ export function onsetMsOf(plan: Plan): number | null {
 export const hiddenFaults = ({ timeline }: Plan): TimelineEntry[] => timeline.filter(({ phase }) => phase === 'faults')
 
 /** Returns what a trainee is told of a plan that is not written as a drill. */
-export function drillSectionOf({ drill, cluster }: Plan): DrillSection {
+export function drillSectionOf({ drill }: Plan): DrillSection {
   if (drill) return drill
-  const brief = `A key-value store with ${cluster.nodes.length} nodes. Its clients read and write all the time.`
   return {
     service: 'Key-value store',
     level: 1,
-    brief,
+    brief: 'A key-value store whose clients read and write all the time.',
     messages: [],
     hints: [],
     cause: null,

@@ -6,6 +6,8 @@
  * plan: `5s`, `[200ms, 400ms]`, `"n1<->n2"`. Keys with dots are quoted: `variants.bad["cluster.raft.preVote"]`.
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { readYaml } from './yaml'
 
 /** Replaces the characters from `from` to `to` by `insert`. */
@@ -16,7 +18,7 @@ export interface TextEdit {
 }
 
 /** `refused` says why a value can't be changed here, and what to do instead. */
-export type EditResult = { edit: TextEdit } | { refused: string }
+export type EditResult = { edit: TextEdit } | { refused: Message }
 
 export function applyEdit(text: string, { from, to, insert }: TextEdit): string {
   return text.slice(0, from) + insert + text.slice(to)
@@ -67,7 +69,7 @@ export function setValue(text: string, path: string, value: string): EditResult 
   if (parent === null) return { edit: appended(text, `${key}: ${nested}`) }
   if (isMap(parent)) return { edit: pairAdded(text, parent, `${key}: ${nested}`) }
   if (Number(key) === parent.items.length) return addItem(text, path.slice(0, path.lastIndexOf(`[${key}]`)), nested)
-  return { refused: `${path} does not exist` }
+  return { refused: message.planSyntax.edit.absent(path) }
 }
 
 /** As `setValue` for a key of the plan, which gets its place below `above` if it is missing. */
@@ -97,7 +99,7 @@ export function addItem(text: string, path: string, item: string): EditResult {
   if ('refused' in found) return found
   const { node, parent, key } = found
   const isListEmpty = isSeq(node) && node.items.length === 0
-  if (!isSeq(node) && node && !isEmpty(node)) return { refused: `${path} is not a list.` }
+  if (!isSeq(node) && node && !isEmpty(node)) return { refused: message.planSyntax.edit.notList(path) }
   if (!isSeq(node) || isListEmpty) {
     const block = parent === null || (isMap(parent) && !parent.flow)
     const own = isMap(parent) ? parent.items.find((pair) => keyOf(pair) === key) : undefined
@@ -136,20 +138,19 @@ interface Place {
   missing: string[]
 }
 
-function locate(text: string, path: string): Place | { refused: string } {
+function locate(text: string, path: string): Place | { refused: Message } {
   const document = readYaml(text)
-  if (document === null || document.errors.length > 0)
-    return { refused: 'The text is not valid YAML. Correct it first.' }
+  if (document === null || document.errors.length > 0) return { refused: message.planSyntax.edit.invalidYaml }
   const root = document.contents
   const steps = pathSteps(path)
-  if (steps.length === 0) return { refused: `${path} is not a path in a plan.` }
+  if (steps.length === 0) return { refused: message.planSyntax.edit.notPath(path) }
   if (root === null || (isScalar(root) && root.value === null))
     return { parent: null, key: steps[0]!, node: null, missing: steps.slice(1) }
   let parent: unknown = root
   for (const [index, key] of steps.entries()) {
-    if (isAlias(parent))
-      return { refused: `${path} comes from the anchor &${parent.source}. Change it there, in the text.` }
-    if (!isMap(parent) && !isSeq(parent)) return { refused: `${steps.slice(0, index).join('.')} is not a map.` }
+    if (isAlias(parent)) return { refused: message.planSyntax.edit.fromAnchor(path, parent.source) }
+    if (!isMap(parent) && !isSeq(parent))
+      return { refused: message.planSyntax.edit.notMap(steps.slice(0, index).join('.')) }
     const value = isSeq(parent)
       ? parent.items[Number(key)]
       : (parent.items.find((pair) => keyOf(pair) === key)?.value as unknown)
@@ -162,7 +163,7 @@ function locate(text: string, path: string): Place | { refused: string } {
     }
     parent = value
   }
-  return { refused: `${path} is not a path in a plan.` }
+  return { refused: message.planSyntax.edit.notPath(path) }
 }
 
 const keyOf = ({ key }: Pair): string | null => (isScalar(key) ? String(key.value) : null)

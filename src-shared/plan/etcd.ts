@@ -2,6 +2,7 @@
  * Checks whether a plan can run on etcd. Faults inside Faultline's own nodes can't, and the nearest one that can is
  * suggested.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { inOrder } from './expand'
 import type { FaultKind } from './faults'
@@ -11,14 +12,14 @@ import type { EntryPaths, Source } from './source'
 import { MONKEY } from './unfold'
 
 /** The faults that need Faultline's own nodes, with the nearest fault or setting for etcd. null = there is none. */
-const nearest: Partial<Record<FaultKind, string | null>> = {
-  'slow-start': 'restart, with a longer down',
+const nearest: Partial<Record<FaultKind, Text | null>> = {
+  'slow-start': message.planChecks.etcd.insteadOfSlowStart,
   loss: 'flapping',
   duplicate: 'reset',
-  reorder: 'latency, with jitter',
+  reorder: message.planChecks.etcd.insteadOfReorder,
   'fsync-slow': 'pause',
   'disk-hang': 'pause',
-  'disk-full': 'cluster.etcd.flags: ["--quota-backend-bytes=16777216"], which fills the database',
+  'disk-full': message.planChecks.etcd.insteadOfDiskFull,
   'disk-error': 'crash',
   'torn-write': 'crash',
   'bit-flip': 'crash',
@@ -36,15 +37,11 @@ export const runsOnEtcd = (fault: string): boolean => !(fault in nearest)
 export function checkEtcd(plan: Plan, entryPaths: EntryPaths, source: Source): void {
   const { nodes } = plan.cluster
   if (nodes.some(({ learner }) => learner))
-    source.error(
-      'cluster.nodes',
-      'etcd starts without learners',
-      'spare: true, and a fault add-node with learner: true',
-    )
+    source.error('cluster.nodes', message.planChecks.etcd.noLearners, message.planChecks.etcd.addLearner)
   if (nodes.some(({ priority }) => priority !== nodes[0]!.priority))
-    source.error('cluster.nodes', 'members of etcd have no priorities')
-  if (plan.loads.some(({ mix }) => mix.append > 0)) source.error('load.mix', 'etcd has no append', 'cas')
-  if (plan.traces) source.error('traces', "requests can be traced only in Faultline's own nodes")
+    source.error('cluster.nodes', message.planChecks.etcd.noPriorities)
+  if (plan.loads.some(({ mix }) => mix.append > 0)) source.error('load.mix', message.planChecks.etcd.noAppend, 'cas')
+  if (plan.traces) source.error('traces', message.planChecks.system.noTraces)
   if (source.hasErrors()) return // the timeline can't be expanded reliably
   const reported = new Set<string>()
   for (const { spec, drawn, calls, undo } of inOrder(plan, plan.seed)) {
@@ -60,13 +57,13 @@ function problemOf(
   { fault }: FaultSpec,
   { links }: DrawnTarget,
   calls: readonly Call[],
-): { key: string; message: Text; suggestion: string | null } | null {
+): { key: string; message: Text; suggestion: Text | null } | null {
   const isInNode = ({ method, body }: Call): boolean =>
     method === 'NODE' || (method === 'START' && body !== null && 'voters' in (body as object))
   if (calls.some(isInNode)) {
     return {
       key: 'fault',
-      message: `${fault} acts inside Faultline's own nodes, and the cluster runs etcd`,
+      message: message.planChecks.etcd.needsOwnNodes(fault),
       suggestion: nearest[fault as FaultKind] ?? null,
     }
   }
@@ -77,8 +74,7 @@ function problemOf(
   if (!refuses || !isOneWay) return null
   return {
     key: 'mode',
-    message:
-      'etcd uses each connection in both directions, so a single direction can be stalled or dropped, but not refused',
+    message: message.planChecks.etcd.oneWayRefusal,
     suggestion: 'drop',
   }
 }

@@ -1,4 +1,6 @@
 /** Expands a plan and a seed into the calls that a run will make. This is the dry run; it injects nothing. */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import type { Failpoint } from '../run/failpoint'
 import { seededRandom } from '../stats/random'
 import { drawTarget, symbolicView, targetStream } from './draw'
@@ -127,15 +129,15 @@ function targetText(spec: FaultSpec, drawn: DrawnTarget): string {
     : drawn.nodes.join(', ')
 }
 
-function cleanupSteps(plan: Plan): string[] {
+function cleanupSteps(plan: Plan): Message[] {
   const nodes = plan.cluster.nodes.map((node) => node.id)
   const clients = groupNames(plan).flatMap((group) => nodes.map((node) => clientProxy(group, node)))
   const proxies = peerLinks(plan).length + clients.length
   return [
-    'undo every active fault, the last one first',
-    `resume every stopped process (${nodes.join(', ')})`,
-    `remove every toxic and enable every proxy (${proxies}: ${peerLinks(plan).length} peer links, ${clients.length} client paths)`,
-    `end ${nodes.length === 1 ? 'the node' : `all ${nodes.length} nodes`}, the load generator, Toxiproxy and the janitor`,
-    "remove the lab's folder",
+    message.planning.cleanup.undoFaults,
+    message.planning.cleanup.resume(nodes),
+    message.planning.cleanup.resetProxies(proxies, peerLinks(plan).length, clients.length),
+    message.planning.cleanup.endProcesses(nodes.length),
+    message.planning.cleanup.removeFolder,
   ]
 }

@@ -4,6 +4,7 @@
  * The reader of plans, help texts, forms and docs all use the same fields.
  */
 import { isScalar, isSeq, type Node } from 'yaml'
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { anyOf, choicesOf, nearestWord } from './nearest'
 import { writtenText } from './source'
@@ -75,13 +76,13 @@ export function duration(of: Bounds & { fractional?: boolean; usual?: 'ms' | 's'
     (ms) =>
       of.fractional || Number.isInteger(ms)
         ? null
-        : { why: 'only whole milliseconds can be set', nearest: Math.round(ms) },
+        : { why: message.planValues.field.wholeMilliseconds, nearest: Math.round(ms) },
   )
 }
 
 export function size(of: Bounds): Field<number, 'size'> {
   return quantity('size', of, parseSize, formatSize, (bytes) =>
-    Number.isInteger(bytes) ? null : { why: 'only whole bytes can be written', nearest: Math.round(bytes) },
+    Number.isInteger(bytes) ? null : { why: message.planValues.field.wholeBytes, nearest: Math.round(bytes) },
   )
 }
 
@@ -90,7 +91,7 @@ export function throughput(of: Bounds & { whole: number }): Field<number> {
   return quantity('throughput', of, parseThroughput, formatThroughput, (bytesPerS) => {
     if (bytesPerS % of.whole === 0) return null
     return {
-      why: `only multiples of ${formatThroughput(of.whole)} can be set`,
+      why: message.planValues.field.multiplesOf(formatThroughput(of.whole)),
       nearest: Math.round(bytesPerS / of.whole) * of.whole,
     }
   })
@@ -117,7 +118,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       if (numbers.length > 1)
         return {
           ok: false,
-          message: `${described(node)}: the ${amount.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`,
+          message: message.planValues.field.ambiguous(described(node), amount.includes(',')),
           suggestion: anyOf(numbers.map((number) => `${sign}${number}`).filter(isAccepted)),
         }
       if (typeof value === 'number' && Number.isInteger(value)) return bounded(value, of, String)
@@ -125,7 +126,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
       const meant = numbers.map((number) => `${sign}${number * ({ k: 1e3, M: 1e6 }[multiple] ?? 1)}`)
       return {
         ok: false,
-        message: `${described(node)} is not a whole number`,
+        message: message.planValues.field.notInteger(described(node)),
         suggestion: anyOf(meant.filter(isAccepted)),
       }
     },
@@ -152,7 +153,7 @@ export function flag(of: { help: Text; initial?: boolean }): Field<boolean> {
           : null
       return {
         ok: false,
-        message: `${described(node)} is neither true nor false`,
+        message: message.planValues.field.notFlag(described(node)),
         suggestion: meant ?? nearestWord(word, ['true', 'false']),
       }
     },
@@ -173,12 +174,19 @@ export function text(of: {
     format: (value) => value,
     read(node) {
       const value = writtenText(node)
-      if (value === null) return { ok: false, message: `${described(node)} is not a text`, suggestion: null }
-      if (value.trim() === '') return { ok: false, message: 'the text is empty', suggestion: null }
+      if (value === null)
+        return { ok: false, message: message.planValues.field.notText(described(node)), suggestion: null }
+      if (value.trim() === '') return { ok: false, message: message.planValues.field.emptyText, suggestion: null }
       if (value.length > maxLength)
-        return { ok: false, message: `longer than ${maxLength} characters`, suggestion: null }
+        return { ok: false, message: message.planValues.field.tooLong(maxLength), suggestion: null }
       if (pattern && !pattern.test(value))
-        return { ok: false, message: `"${value}" is not ${like ?? `of the form ${pattern.source}`}`, suggestion: null }
+        return {
+          ok: false,
+          message: like
+            ? message.planValues.field.unlike(value, like)
+            : message.planValues.field.wrongForm(value, pattern.source),
+          suggestion: null,
+        }
       return { ok: true, value }
     },
   }
@@ -205,11 +213,12 @@ export function choice<const W extends string>(of: {
       const lower = word?.toLowerCase() ?? ''
       const synonym = of.synonyms && Object.hasOwn(of.synonyms, lower) ? of.synonyms[lower]! : null
       const suggestion = synonym ?? (of.options.length === 1 ? of.options[0]! : nearestWord(lower, of.options))
-      const options =
-        suggestion !== null && of.options.length > OPTIONS_LISTED_MAX
-          ? 'the words that are possible here'
-          : of.options.join(', ')
-      return { ok: false, message: `${described(node)} is not one of ${options}`, suggestion }
+      const isListed = suggestion === null || of.options.length <= OPTIONS_LISTED_MAX
+      return {
+        ok: false,
+        message: message.planValues.field.notOneOf(described(node), isListed ? of.options : null),
+        suggestion,
+      }
     },
   }
 }
@@ -239,14 +248,14 @@ export function optional<T, K extends Kind>(field: Field<T, K>): Field<T | null,
 }
 
 /** Describes a value in an error: its text in quotes, or what kind of value it is. */
-export function described(node: Node | null): string {
+export function described(node: Node | null): Text {
   const word = writtenText(node)
   if (word !== null) return `"${word.length > 60 ? `${word.slice(0, 57)}…` : word}"`
-  if (node === null || isScalar(node)) return 'an empty value'
-  return isSeq(node) ? 'a list' : 'a map'
+  if (node === null || isScalar(node)) return message.planValues.field.emptyValue
+  return isSeq(node) ? message.planValues.field.list : message.planValues.field.map
 }
 
-function quantity<K extends Kind>(
+function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'>>(
   kind: K,
   of: Bounds,
   parse: (text: string) => Quantity,
@@ -263,7 +272,12 @@ function quantity<K extends Kind>(
     format,
     read(node) {
       const written = writtenText(node)
-      if (written === null) return { ok: false, message: `${described(node)} is not a ${kind}`, suggestion: null }
+      if (written === null)
+        return {
+          ok: false,
+          message: message.planValues.field.notA(described(node), message.planValues.units[kind]),
+          suggestion: null,
+        }
       const parsed = parse(written)
       if (parsed.ok) return checked(written, parsed.value)
       // Of several readings, only those that are valid here are suggested.
@@ -279,7 +293,7 @@ function quantity<K extends Kind>(
     return refined
       ? {
           ok: false,
-          message: `"${written}": ${refined.why}`,
+          message: message.grammar.labelled(`"${written}"`, refined.why),
           suggestion: format(Math.min(max, Math.max(min, refined.nearest))),
         }
       : bounded(value, of, format)
@@ -297,8 +311,16 @@ export function bounded(
   format: (value: number) => string,
 ): Reading<number> {
   if (value < min)
-    return { ok: false, message: `${format(value)} is less than ${format(min)}`, suggestion: format(min) }
+    return {
+      ok: false,
+      message: message.planValues.field.tooSmall(format(value), format(min)),
+      suggestion: format(min),
+    }
   if (value > max)
-    return { ok: false, message: `${format(value)} is more than ${format(max)}`, suggestion: format(max) }
+    return {
+      ok: false,
+      message: message.planValues.field.tooLarge(format(value), format(max)),
+      suggestion: format(max),
+    }
   return { ok: true, value }
 }

@@ -1,4 +1,6 @@
 /** Turns the suggestion of a problem into an edit, so that one click corrects it. */
+import { isAbout } from '../languages/message'
+import { isMessage, type Text } from '../languages/text'
 import { setValue, startOf, type TextEdit } from './edit'
 import { choicesOf } from './nearest'
 import type { Problem } from './plan'
@@ -10,8 +12,8 @@ const COMPOSED = /^(variants\.|zones\.links\.|compare$|compare\.vary\.)/
 const CHOICES_MAX = 6
 
 /** Returns an edit for each value that a problem suggests. */
-export function fixesOf(text: string, problem: Problem): { value: string; edit: TextEdit }[] {
-  const choices = choicesOf(problem.suggestion)
+export function fixesOf(text: string, problem: Problem): { value: Text; edit: TextEdit }[] {
+  const choices: Text[] = isMessage(problem.suggestion) ? [problem.suggestion] : choicesOf(problem.suggestion)
   return choices.slice(0, choices.length > CHOICES_MAX ? 0 : undefined).flatMap((value) => {
     const edit = fixOf(text, { ...problem, suggestion: value })
     return edit ? [{ value, edit }] : []
@@ -25,13 +27,8 @@ export function fixOf(
   text: string,
   { line, column, path, message, suggestion, replacement }: Problem,
 ): TextEdit | null {
-  if (
-    suggestion === null ||
-    choicesOf(suggestion).length > 1 ||
-    COMPOSED.test(path) ||
-    String(message).startsWith('variant ')
-  )
-    return null
+  if (suggestion === null || COMPOSED.test(path) || isAbout(message, 'planSyntax.variants.inVariant')) return null
+  if (typeof suggestion === 'string' && choicesOf(suggestion).length > 1) return null
   const from = offsetOf(text, line, column)
   if (replacement)
     return {
@@ -40,8 +37,9 @@ export function fixOf(
         from + (replacement.length === 'line' ? /^.*/.exec(text.slice(from))![0].trimEnd().length : replacement.length),
       insert: replacement.text,
     }
+  if (isMessage(suggestion)) return null
   const key = path.split('.').at(-1)!
-  if (String(message).startsWith('unknown key')) return { from, to: from + key.length, insert: suggestion }
+  if (isAbout(message, 'planSyntax.map.unknownKey')) return { from, to: from + key.length, insert: suggestion }
   const setting = /^([\w.]+): (.+)$/s.exec(suggestion)
   if (setting) {
     const [, name = '', value = ''] = setting

@@ -1,5 +1,6 @@
 /** Opens a file in a format of its own, such as a system description, with the means and the messages of plans. */
 import { type Wanted, wrongKindOf } from '../file-kinds'
+import { isAbout, message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { described } from './field'
 import { openMap, type PlanMap } from './map'
@@ -43,15 +44,15 @@ export function readFormat<T>(
   const atStart = (message: Text): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
   const wrongKind = wrongKindOf(ownText, kind)
   if (wrongKind !== null) return atStart(wrongKind)
-  if (ownText.length > bytesMax) return atStart(`${what} is at most ${bytesMax / 1024} KiB of text`)
+  if (ownText.length > bytesMax) return atStart(message.planSyntax.file.tooLarge(what, bytesMax / 1024))
   const document = readYaml(ownText)
-  if (document === null) return atStart(`this is nested too deeply to be ${what}`)
+  if (document === null) return atStart(message.planSyntax.file.tooDeep(what))
   const lines = linesOf(ownText)
   const syntax = syntaxProblems(document, lines)
   if (syntax.length > 0) return refused(syntax)
   const source = new Source(document, lines)
   if (!areAliasesValid(source)) return refused(source.problems)
-  if (document.contents === null) return atStart(`the file is empty: begin with ${key}: ${version}`)
+  if (document.contents === null) return atStart(message.planSyntax.file.empty(key, version))
   const root = openMap(source, '', document.contents, { known: keys, ignored: /^x-/ })
   if (root === null || isOther(root)) return refused(source.problems)
   const value = read(root)
@@ -63,13 +64,13 @@ export function readFormat<T>(
       if (writtenText(root.node(key)) === String(version)) return false
       source.refuse(
         key,
-        `${described(root.node(key))} is not a known version of ${what}: only ${version} is`,
+        message.planSyntax.file.unknownVersion(described(root.node(key)), what, version),
         String(version),
         root.node(key),
       )
       return true
     }
-    missing(root, key, 'the version of the format', `${key}: ${version}`)
+    missing(root, key, message.planSyntax.file.version, `${key}: ${version}`)
     return false
   }
 }
@@ -78,8 +79,8 @@ export function readFormat<T>(
 export function missing(map: PlanMap, key: string, what: Text, example: string): void {
   if (
     !map.source.problems.some(
-      ({ message, suggestion }) => suggestion === key && String(message).startsWith('unknown key'),
+      ({ message, suggestion }) => suggestion === key && isAbout(message, 'planSyntax.map.unknownKey'),
     )
   )
-    map.source.error(map.at(key), `${key} is missing: ${what}`, example)
+    map.source.error(map.at(key), message.planSyntax.map.missing(key, what), example)
 }

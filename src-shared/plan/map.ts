@@ -1,5 +1,6 @@
 /** Reads maps and lists of a plan's document, and reports unknown and repeated keys for all sections. */
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml'
+import { message } from '../languages/message'
 import { described, type Field, type Fields, UNITS, type ValuesOf } from './field'
 import { nearestWord } from './nearest'
 import { joinPath, writtenText, type Source } from './source'
@@ -62,7 +63,7 @@ export class PlanMap {
     this.source.values.set(this.at(key), field)
     if (!this.has(key)) {
       if (field.initial === undefined)
-        this.source.error(this.at(key), `${key} is missing: ${field.help}`, example(key, field))
+        this.source.error(this.at(key), message.planSyntax.map.missing(key, field.help), example(key, field))
       return field.initial
     }
     const node = this.node(key)
@@ -79,12 +80,9 @@ export class PlanMap {
   #warnOfCutText(key: string, node: Node | null): void {
     if (!isScalar(node) || node.type !== 'PLAIN' || !node.comment || /^[\s#!-]/.test(node.comment)) return
     const whole = JSON.stringify(`${writtenText(node)} #${node.comment.trimEnd()}`)
-    this.source.warn(
-      this.at(key),
-      `the text ends before #${node.comment}, because YAML takes # for the start of a comment`,
-      whole,
-      { replacement: { length: 'line', text: whole } },
-    )
+    this.source.warn(this.at(key), message.planSyntax.map.comment(node.comment), whole, {
+      replacement: { length: 'line', text: whole },
+    })
   }
 
   /** As `read`, but returns the default after reporting a problem. */
@@ -154,7 +152,7 @@ export class PlanMap {
 export function openMap(source: Source, path: string, node: Node | null, keys: Keys): PlanMap | null {
   source.place(path, node)
   if (!isMap(node)) {
-    source.error(path, `${described(node)} where a map was expected${listed(keys.known)}`, null, node)
+    source.error(path, message.planSyntax.map.notMap(described(node), someOf(keys.known)), null, node)
     return null
   }
   const values = new Map<string, Node | null>()
@@ -166,12 +164,12 @@ export function openMap(source: Source, path: string, node: Node | null, keys: K
     const keyNode = source.resolve(pair.key)
     const key = writtenText(keyNode)
     if (key === null) {
-      source.error(path, `${described(keyNode)} is not a valid key`, null, keyNode ?? node)
+      source.error(path, message.planSyntax.map.invalidKey(described(keyNode)), null, keyNode ?? node)
       continue
     }
     const at = joinPath(path, key)
     if (values.has(key)) {
-      if (!merged.includes(pair)) source.error(at, `${key} is given twice`, null, keyNode)
+      if (!merged.includes(pair)) source.error(at, message.planSyntax.map.twice(key), null, keyNode)
     } else if (keys.ignored?.test(key)) {
       continue
     } else if (keys.known.includes(key)) {
@@ -183,7 +181,7 @@ export function openMap(source: Source, path: string, node: Node | null, keys: K
     } else {
       source.error(
         at,
-        `unknown key "${key}"`,
+        message.planSyntax.map.unknownKey(key),
         knownFor(
           key,
           keys.known.filter((known) => !written.has(known)),
@@ -192,7 +190,7 @@ export function openMap(source: Source, path: string, node: Node | null, keys: K
       )
     }
   }
-  if (pairs.length > KEYS_MAX) source.error(path, `more than ${KEYS_MAX} keys in one map`, null, node)
+  if (pairs.length > KEYS_MAX) source.error(path, message.planSyntax.map.tooManyKeys(KEYS_MAX), null, node)
   source.maps.set(path, { known: keys.known, present: [...values.keys()] })
   return new PlanMap(source, path, values, keyNodes)
 }
@@ -203,8 +201,7 @@ export function openAnyMap(source: Source, path: string, node: Node | null): Pla
 }
 
 /** The first keys, in brackets; nothing where the plan chooses them. */
-const listed = (known: readonly string[]): string =>
-  known.length === 0 ? '' : ` (${known.slice(0, 6).join(', ')}${known.length > 6 ? ', …' : ''})`
+const someOf = (keys: readonly string[]): readonly string[] => (keys.length > 6 ? [...keys.slice(0, 6), '…'] : keys)
 
 const isMergeKey = (pair: Pair): boolean => isScalar(pair.key) && pair.key.type === 'PLAIN' && pair.key.value === '<<'
 
@@ -223,7 +220,7 @@ function mergedPairs(source: Source, path: string | null, map: YAMLMap, seen = n
         if (path !== null)
           source.error(
             path,
-            `<< merges the keys of a map, but this is ${described(merged)}`,
+            message.planSyntax.map.mergeNeedsMap(described(merged)),
             '<<: *name',
             merged ?? (value as Node | null),
           )
@@ -305,10 +302,10 @@ function knownFor(key: string, known: readonly string[]): string | null {
 export function openList(source: Source, path: string, node: Node | null): { path: string; node: Node | null }[] {
   source.place(path, node)
   if (!isSeq(node)) {
-    source.error(path, `${described(node)} where a list was expected`, null, node)
+    source.error(path, message.planSyntax.map.notList(described(node)), null, node)
     return []
   }
-  if (node.items.length > ITEMS_MAX) source.error(path, `more than ${ITEMS_MAX} items in one list`, null, node)
+  if (node.items.length > ITEMS_MAX) source.error(path, message.planSyntax.map.tooManyItems(ITEMS_MAX), null, node)
   return node.items.slice(0, ITEMS_MAX).map((item, index) => {
     const value = source.resolve(item)
     const at = `${path}[${index}]`

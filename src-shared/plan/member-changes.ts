@@ -2,6 +2,7 @@
  * Checks faults that change the members of the cluster: a joining node must not be a member yet, and a leaving node
  * must be one.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { inOrder } from './expand'
 import { faultOf } from './faults'
@@ -46,7 +47,7 @@ function misfitOf(
     (id) => isKnown([id], nodes) && !isMember(id),
   )
   if (goes !== undefined)
-    return { key: 'target', message: `${goes} is not a member of the cluster at that time`, suggestion: null }
+    return { key: 'target', message: message.planChecks.members.notMember(goes), suggestion: null }
   if (change.kind === 'forced') return null
   const { joins, withVote, named } = change
   const canLoseVote = !withVote && system === 'faultline' // etcd's interface does not offer it
@@ -55,6 +56,6 @@ function misfitOf(
   )
   if (joined === undefined) return null
   const free = nodes.find(({ id, spare }) => spare && !isMember(id))?.id ?? null
-  const remedy = 'name a spare node ({ id: n6, spare: true }), or one that was removed before'
-  return { key: named, message: `${joined} is already a member of the cluster: ${remedy}`, suggestion: free }
+  const remedy = message.planChecks.members.nameSpare
+  return { key: named, message: message.planChecks.members.alreadyMember(joined, remedy), suggestion: free }
 }

@@ -4,6 +4,7 @@
  * Which nodes match may depend on the leader, but their number must not, because a dry run lists as many nodes as the
  * run.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import type { Reading } from './field'
 import { nearestNode, nearestWord } from './nearest'
@@ -71,10 +72,10 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
   const isVoter = (id: string): boolean => voters.includes(id)
   const byRole = parts.filter((part) => isByRole(part, voters))
   if (parts.some(({ leading, others }) => leading.length + others.length === 0))
-    return { message: `"${text}" matches no node`, suggestion: null }
+    return { message: message.planValues.target.noNode(text), suggestion: null }
   if (byRole.length > 0 && parts.some((part) => !byRole.includes(part) && part.others.some(isVoter))) {
     return {
-      message: `"${text}" combines roles with nodes that may have these roles when the fault begins`,
+      message: message.planValues.target.mixesRoles(text),
       suggestion: null,
     }
   }
@@ -82,7 +83,7 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
     const twice = parts
       .slice(0, index)
       .some((other) => meets(other.leading, part.leading) || meets(other.others, part.others))
-    if (twice) return { message: `"${text}" may name the same node twice`, suggestion: null }
+    if (twice) return { message: message.planValues.target.sameNodeTwice(text), suggestion: null }
   }
   for (const part of byRole) {
     const [followers, learners] = [part.others.filter(isVoter), part.others.filter((id) => !isVoter(id))]
@@ -90,13 +91,13 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
     const isAllFollowers = part.leading.length === 0 && followers.length === voters.length
     if (part.take === null && !isLeaderOnly && !isAllFollowers) {
       return {
-        message: `the number of nodes in "${text}" depends on the leader: write how many you want`,
+        message: message.planValues.target.countDepends(text),
         suggestion: part.leading.length === 0 ? `1 of (${text})` : null,
       }
     }
     if (part.take !== null && part.leading.length > 0)
       return {
-        message: `"${text}" may or may not include the leader: name the leader separately`,
+        message: message.planValues.target.leaderUncertain(text),
         suggestion: `leader or ${part.take} of followers`,
       }
   }
@@ -106,7 +107,7 @@ function wrongWith(text: string, parts: readonly TargetPart[], voters: readonly 
       ? Math.min(followers.length, voters.length - 1) + part.others.length - followers.length
       : part.others.length
     if (part.take !== null && (part.take < 1 || part.take > most))
-      return { message: `"${text}": at most ${most} nodes match`, suggestion: null }
+      return { message: message.planValues.target.atMost(text, most), suggestion: null }
   }
   return null
 }
@@ -148,7 +149,7 @@ class Parser {
 
   whole(): TargetPart[] {
     const terms = this.union()
-    if (this.at < this.tokens.length) this.fails(`"${this.text}": "${this.tokens[this.at]}" is not expected there`)
+    if (this.at < this.tokens.length) this.fails(message.planValues.target.unexpected(this.text, this.tokens[this.at]!))
     return terms
   }
 
@@ -176,20 +177,21 @@ class Parser {
     }
     if (!/^\d+$/.test(next)) return this.primary()
     this.at++
-    if (!this.takes('of')) return this.fails(`"${this.text}": of is missing after ${next}`, `${next} of followers`)
+    if (!this.takes('of'))
+      return this.fails(message.planValues.target.ofMissing(this.text, next), `${next} of followers`)
     return [{ ...this.plain(this.unary()), take: Number(next) }]
   }
 
   private primary(): TargetPart[] {
     if (this.takes('(')) {
       const inner = this.union()
-      return this.takes(')') ? inner : this.fails(`"${this.text}": a parenthesis is not closed`)
+      return this.takes(')') ? inner : this.fails(message.planValues.target.unclosed(this.text))
     }
     const word = this.tokens[this.at++]
     const [voters, learners] = [votersOf(this.nodes), learnersOf(this.nodes)]
     switch (word) {
       case undefined:
-        return this.fails(`"${this.text}" ends too early`)
+        return this.fails(message.planValues.target.incomplete(this.text))
       case 'leader':
         return [this.where((_id, leads) => leads)]
       case 'follower':
@@ -215,14 +217,11 @@ class Parser {
     const zones = [...new Set(this.nodes.flatMap(({ zone }) => zone ?? []))]
     const [open, name = '', close] = this.tokens.slice(this.at, this.at + 3)
     if (open !== '(' || close !== ')')
-      return this.fails(`"${this.text}": a zone is written zone(a)`, zones[0] ? `zone(${zones[0]})` : null)
+      return this.fails(message.planValues.target.zoneForm(this.text), zones[0] ? `zone(${zones[0]})` : null)
     this.at += 3
     if (!zones.includes(name)) {
       const near = nearestWord(name, zones)
-      return this.fails(
-        `there is no zone "${name}" (${zones.length === 0 ? 'no node has a zone' : `zones are ${zones.join(', ')}`})`,
-        near && `zone(${near})`,
-      )
+      return this.fails(message.planValues.target.noZone(name, zones), near && `zone(${near})`)
     }
     return [this.where((id) => this.nodes.some((node) => node.id === id && node.zone === name))]
   }
@@ -230,8 +229,9 @@ class Parser {
   private node(word: string): TargetPart[] {
     const ids = this.nodes.map(({ id }) => id)
     if (ids.includes(word)) return [this.where((id) => id === word)]
-    if (word === 'minority' || word === 'majority') return this.fails(`"${this.text}": ${word} stands alone`, word)
-    return this.fails(`there is no node "${word}" (${ids.join(', ')})`, nearestNode(word, [...ids, ...setWords]))
+    if (word === 'minority' || word === 'majority')
+      return this.fails(message.planValues.target.alone(this.text, word), word)
+    return this.fails(message.planValues.target.unknownNode(word, ids), nearestNode(word, [...ids, ...setWords]))
   }
 
   private where(matches: (id: string, leads: boolean) => boolean): TargetPart {
@@ -240,7 +240,7 @@ class Parser {
 
   /** Operands of `and`, `not` and `of` can't contain an `N of`. */
   private plain(terms: readonly TargetPart[]): TargetPart {
-    if (terms.some(({ take }) => take !== null)) this.fails(`"${this.text}": "N of (…)" can only be combined with "or"`)
+    if (terms.some(({ take }) => take !== null)) this.fails(message.planValues.target.onlyOr(this.text))
     return merged(terms, this.nodes)
   }
 

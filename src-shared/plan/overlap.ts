@@ -2,6 +2,8 @@
  * Finds faults that act on the same node or link at the same time. A process can't be killed twice, and a proxy can't
  * be closed twice.
  */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { faultOf } from './faults'
 import { faultTimes } from './phases'
 import type { FaultSpec, Plan, Target } from './plan'
@@ -27,8 +29,8 @@ export function clashes(
   return [...found.values()]
 }
 
-export const clashMessage = (later: FaultSpec, earlier: FaultSpec): string =>
-  `${later.id} and ${earlier.id} act on the same ${thing(later)} at the same time`
+export const clashMessage = (later: FaultSpec, earlier: FaultSpec): Message =>
+  message.planChecks.timeline.clash(later.id, earlier.id, thing(later))
 
 export function checkOverlaps(plan: Plan, faults: readonly FaultSpec[], entryPaths: EntryPaths, source: Source): void {
   if (source.isBroken('phases')) return
@@ -36,11 +38,7 @@ export function checkOverlaps(plan: Plan, faults: readonly FaultSpec[], entryPat
     const path = `${entryPaths.get(later.entry)!}.target`
     if (source.isBroken(path)) continue
     if (clash === 'certain') source.error(path, clashMessage(later, earlier))
-    else
-      source.warn(
-        path,
-        `${later.id} may select the same ${thing(later)} as ${earlier.id}, and could then not be injected`,
-      )
+    else source.warn(path, message.planChecks.timeline.mayClash(later.id, earlier.id, thing(later)))
   }
 }
 
@@ -94,4 +92,4 @@ function namedProxies(spec: FaultSpec): string[] | null {
 const refuses = (spec: FaultSpec): boolean => spec.values.mode === 'refuse'
 const isProcess = (spec: FaultSpec): boolean => faultOf(spec.fault).takesOut(spec.values) === 'nodes'
 const revives = (spec: FaultSpec): boolean => faultOf(spec.fault).revives
-const thing = (spec: FaultSpec): string => (isProcess(spec) ? 'node' : 'link')
+const thing = (spec: FaultSpec): 'node' | 'link' => (isProcess(spec) ? 'node' : 'link')

@@ -4,6 +4,7 @@
  */
 import { type Document, LineCounter } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
+import { message } from '../languages/message'
 import { descriptionFor, handedIn, type Systems } from '../system/in-plan'
 import { checkPlan } from './check'
 import {
@@ -67,10 +68,10 @@ const keys = {
 }
 
 const fields = {
-  title: text({ help: 'what the plan is about, e.g. title: Leader crash under load', maxLength: 200 }),
-  hypothesis: text({ help: 'what is expected to happen', maxLength: 2000 }),
+  title: text({ help: message.planFields.top.title, maxLength: 200 }),
+  hypothesis: text({ help: message.planFields.top.hypothesis, maxLength: 2000 }),
   seed: {
-    ...integer({ help: 'makes every random choice of the run repeatable', min: 0, max: Number.MAX_SAFE_INTEGER }),
+    ...integer({ help: message.planFields.top.seed, min: 0, max: Number.MAX_SAFE_INTEGER }),
     initial: 42,
   },
 }
@@ -115,8 +116,7 @@ export function parsePlan(text: string, capacityPerS = Infinity, systems: System
   if (tooMuch) return failed([tooMuch])
   const lines = linesOf(planText)
   const document = readYaml(planText)
-  if (document === null)
-    return failed([problemAt(1, 1, `this is nested more than ${DEPTH_MAX} levels deep, so it is not a plan`)])
+  if (document === null) return failed([problemAt(1, 1, message.planSyntax.plan.tooDeep(DEPTH_MAX))])
   const refused = (problems: readonly Problem[]): ParsedPlan => failed(causesOf(planText, problems) ?? problems)
   const syntax = syntaxProblems(document, lines)
   if (syntax.length > 0) return refused(syntax)
@@ -192,14 +192,10 @@ function readConfiguration(
 ): { result: Configuration | null; problems: Problem[] } {
   const { plan, changed } = readWith(variant, written.clone(), source, { capacityPerS: Infinity, systems })
   if (plan && votersOf(plan.cluster.nodes).length < 3)
-    changed.error(
-      'cluster.nodes',
-      'a comparison needs at least 3 voters: otherwise no majority survives the crash of the leader',
-      '3',
-    )
+    changed.error('cluster.nodes', message.planChecks.compare.tooFewVoters, '3')
   const description = plan && descriptionFor(plan, systems)
   if (description?.status === null)
-    changed.error('cluster.system', `a comparison crashes the leader, and no node of ${description.name} leads`)
+    changed.error('cluster.system', message.planChecks.compare.noLeader(description.name))
   const isOwn = ({ path }: Problem): boolean => variant.settings.some((setting) => setting.path === path)
   const found = changed.problems.filter(
     (problem) => (problem.severity === 'error' ? isUsed(problem.path) : isOwn(problem)) && !source.has(problem),
@@ -259,7 +255,7 @@ function readWith(
 function openPlan(source: Source, document: Document): PlanMap | null {
   if (!areAliasesValid(source)) return null
   if (document.contents === null) {
-    source.error('', 'the plan is empty', `faultline: ${VERSION}`)
+    source.error('', message.planSyntax.plan.empty, `faultline: ${VERSION}`)
     return null
   }
   const map = openMap(source, '', document.contents, keys)
@@ -307,14 +303,14 @@ function readPlan(map: PlanMap, given: Given): Plan {
 /** Checks the version of the format. A plan of another version gets no further errors. */
 function readVersion(map: PlanMap): boolean {
   if (!map.has('faultline')) {
-    map.source.error('faultline', 'faultline is missing: the version of the plan format', `faultline: ${VERSION}`)
+    map.source.error('faultline', message.planSyntax.plan.noVersion, `faultline: ${VERSION}`)
     return true
   }
   const node = map.node('faultline')
   if (writtenText(node) === String(VERSION)) return true
   map.source.refuse(
     'faultline',
-    `${described(node)} is not a known version of the plan format: only ${VERSION} is`,
+    message.planSyntax.plan.unknownVersion(described(node), VERSION),
     String(VERSION),
     node,
   )
@@ -333,16 +329,16 @@ export function linesOf(planText: string): LineCounter {
 export function areAliasesValid(source: Source): boolean {
   const { aliases } = source
   if (aliases.length > ALIASES_MAX) {
-    source.error('', `more than ${ALIASES_MAX} aliases`, null, aliases[ALIASES_MAX]!)
+    source.error('', message.planSyntax.plan.tooManyAliases(ALIASES_MAX), null, aliases[ALIASES_MAX]!)
     return false
   }
   const loose = aliases.filter((alias) => source.resolve(alias) === null)
-  for (const alias of loose) source.error('', `there is no anchor &${alias.source} before this alias`, null, alias)
+  for (const alias of loose) source.error('', message.planSyntax.plan.noAnchor(alias.source), null, alias)
   return loose.length === 0
 }
 
 function refusalOfSize(planText: string): Problem | null {
   // Encoding is needed only if the text could be too long in UTF-8 but not in characters.
   const bytes = planText.length > PLAN_BYTES_MAX ? planText.length : new TextEncoder().encode(planText).length
-  return bytes > PLAN_BYTES_MAX ? problemAt(1, 1, 'a plan is at most 1 MiB of text') : null
+  return bytes > PLAN_BYTES_MAX ? problemAt(1, 1, message.planSyntax.plan.tooLarge) : null
 }

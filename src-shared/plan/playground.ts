@@ -2,6 +2,7 @@
  * The playground: a cluster under load without planned faults. A person injects faults by hand, and the plan of the run
  * then contains them, so that it can be repeated.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { addItem, applyEdit, applyEdits, asYaml, setValue } from './edit'
 import { parsePlan } from './parse'
@@ -84,7 +85,7 @@ export function withFault(
   forMs: number | 'end' | null,
 ): { text: string; plan: Plan; entry: TimelineEntry } | { refused: Text } {
   const { plan, problems } = parsePlan(text)
-  if (!plan) return { refused: problems[0]?.message ?? 'The plan is not valid.' }
+  if (!plan) return { refused: problems[0]?.message ?? message.planSyntax.edit.invalidPlan }
   const phase = phaseTimes(plan).findLast(({ fromMs }) => fromMs <= atMs) ?? phaseTimes(plan)[0]!
   const parts = [
     `id: ${id}`,
@@ -105,7 +106,9 @@ export function withFault(
   return parsed.plan && entry
     ? { text: next, plan: parsed.plan, entry }
     : {
-        refused: parsed.problems.find(({ severity }) => severity === 'error')?.message ?? `${fault} can't be injected.`,
+        refused:
+          parsed.problems.find(({ severity }) => severity === 'error')?.message ??
+          message.planSyntax.edit.cannotInject(fault),
       }
 }
 

@@ -4,6 +4,7 @@
  * The judge keeps the times of all requests, and all that was recorded about those of one key at a time. The sizes
  * below are rounded up from runs that `test/bench/judge.mjs` judged within that heap.
  */
+import { message } from '../languages/message'
 import { totalRatePerS } from './loads'
 import { planDurationMs } from './phases'
 import type { Plan } from './plan'
@@ -19,11 +20,8 @@ export function checkRunLength(plan: Plan, source: Source): void {
   const keyGb = (seconds * Math.max(...plan.loads.map(({ keyPrefix }) => bytesPerKeyAndS(plan, keyPrefix)))) / 1e9
   const neededGb = allGb + keyGb
   if (neededGb <= MEMORY_GB) return
-  const requests = `${Number(((totalRatePerS(plan) * seconds) / 1e6).toFixed(1))} million requests`
-  source.warn(
-    'phases',
-    `to judge ${requests} takes about ${neededGb.toFixed(1)} GB of memory, but a computer with 8 GB offers ${MEMORY_GB} GB: the run may end without a verdict. ${keyGb > allGb ? 'Use more keys' : 'Shorten it or lower the rate'}`,
-  )
+  const millions = Number(((totalRatePerS(plan) * seconds) / 1e6).toFixed(1))
+  source.warn('phases', message.planChecks.load.tooLongToJudge(millions, neededGb, MEMORY_GB, keyGb > allGb))
 }
 
 /** Groups with the same prefix share their keys. */

@@ -1,6 +1,7 @@
 /**
  * Targets that name an earlier fault: `same as crash-1` hits the nodes that crash-1 has hit, whatever they are by then.
  */
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import { nearestWord } from './nearest'
 import { faultTimes } from './phases'
@@ -33,20 +34,21 @@ export function sameTarget(
       const near = nearestWord(root, [...named.keys()])
       const why =
         written === undefined
-          ? `the timeline has no fault "${root}"${named.size === 0 ? '' : ` (${[...named.keys()].slice(0, 6).join(', ')})`}`
-          : `"${text}" leads back to itself`
+          ? message.planValues.target.noFault(root, [...named.keys()].slice(0, 6))
+          : message.planValues.target.circular(text)
       return { ok: false, message: why, suggestion: near && near !== root ? `same as ${near}` : null }
     }
-    if (written === null) return { ok: false, message: `"${text}": ${root} acts on no nodes`, suggestion: 'leader' }
+    if (written === null)
+      return { ok: false, message: message.planValues.target.noNodes(text, root), suggestion: 'leader' }
     seen.add(root)
     const next = SAME_AS.exec(written)?.[1]
     if (next === undefined) {
       const of = parse(written)
-      if (!of.ok) return { ok: false, message: `"${text}": the target of ${root} is wrong`, suggestion: null }
+      if (!of.ok) return { ok: false, message: message.planValues.target.wrongTarget(text, root), suggestion: null }
       const nodes = nodesOf(of.value)
       return nodes
         ? { ok: true, value: { text, kind: 'same', entry, root, of: nodes } }
-        : { ok: false, message: `"${text}": ${root} acts on links between several nodes`, suggestion: written }
+        : { ok: false, message: message.planValues.target.severalLinks(text, root), suggestion: written }
     }
     root = next
   }
@@ -91,10 +93,7 @@ export function checkSame(plan: Plan, entryPaths: EntryPaths, source: Source): v
     const named = target.kind === 'same' ? plan.timeline.find(({ id }) => id === target.entry) : undefined
     if (!named || spec.when || named.when) continue
     if (faultTimes(spec, plan).atMs <= faultTimes(named, plan).atMs + (named.repeat?.spreadMs ?? 0)) {
-      source.error(
-        `${entryPaths.get(spec.id)!}.target`,
-        `${spec.id} has to begin after ${named.id}, whose nodes it uses`,
-      )
+      source.error(`${entryPaths.get(spec.id)!}.target`, message.planValues.target.beginsTooEarly(spec.id, named.id))
     }
   }
 }

@@ -1,6 +1,10 @@
 /**
  * The schedule of a plan, as the dry run shows it. A run makes exactly these calls, with real nodes in place of roles.
  */
+import { texts } from '../languages'
+import { message } from '../languages/message'
+import type { Message, Text } from '../languages/text'
+import { translated } from '../languages/translated'
 import type { FaultSpec, PlanPhase } from './plan'
 import { formatDuration } from './units'
 
@@ -71,7 +75,7 @@ export interface Schedule {
   duration_ms: number
   schedule: ScheduledFault[]
   /** steps that end every run, whatever happened, as sentences */
-  cleanup: string[]
+  cleanup: Message[]
 }
 
 /** The roles of the nodes at a moment: ids during a run, `leader` and `follower#k` in a dry run. */
@@ -107,33 +111,33 @@ export interface DrawnTarget {
   /** symbolic name → name in the `RoleView`, for every symbolic name in the target */
   roles: Record<string, string>
   /** why no node matches the target at this moment; absent = one does */
-  refusal?: string
+  refusal?: Message
 }
 
 export type { FaultSpec, PlanPhase }
 
+const { planning } = texts
+
 /** Describes a schedule in lines: each fault with its calls, then the cleanup. */
 export function scheduleLines({ schedule, cleanup }: Pick<Schedule, 'schedule' | 'cleanup'>): string[] {
   const faults = schedule.flatMap((fault) => [
-    `${momentText(fault)}  ${fault.fault} ${fault.id} on ${fault.target}`,
-    ...fault.calls.map((call) => `  apply  ${callText(call)}`),
-    ...fault.undo.map((call) => `  undo   ${callText(call)}`),
+    `${momentText(fault)}  ${planning.fault(fault.fault, fault.id, fault.target)}`,
+    ...fault.calls.map((call) => `  ${planning.apply(translated(callText(call)))}`),
+    ...fault.undo.map((call) => `  ${planning.undo(translated(callText(call)))}`),
     '',
   ])
-  return [...faults, 'Cleanup, however the run ends:', ...cleanup.map((step) => `  ${step}`)]
+  return [...faults, planning.cleanupHeading, ...cleanup.map((step) => `  ${translated(step)}`)]
 }
 
 function momentText({ at_ms, until_ms, when, for_ms }: ScheduledFault): string {
-  if (at_ms === null || until_ms === null) return `when ${when}, for ${(for_ms! / 1000).toFixed(1)} s`
+  if (at_ms === null || until_ms === null) return planning.when(when!, for_ms! / 1000)
   return `${(at_ms / 1000).toFixed(1)}–${(until_ms / 1000).toFixed(1)} s`
 }
 
 /** Formats a call as one line with its waiting times: `at 2s: POST /proxies/n1-n2/toxics {…}`. */
-export function callText({ method, path, body, process, after_ms, gap_ms }: Call): string {
-  const waits = [
-    after_ms === undefined ? '' : `at ${formatDuration(after_ms)}: `,
-    gap_ms === undefined ? '' : `${formatDuration(gap_ms)} later: `,
-  ]
+export function callText({ method, path, body, process, after_ms, gap_ms }: Call): Text {
   const what = body === null || body === undefined ? '' : ` ${JSON.stringify(body)}`
-  return `${waits.join('')}${method} ${path}${process === undefined ? '' : ` (${process})`}${what}`
+  const call = `${method} ${path}${process === undefined ? '' : ` (${process})`}${what}`
+  const afterGap = gap_ms === undefined ? call : message.planning.callLater(formatDuration(gap_ms), call)
+  return after_ms === undefined ? afterGap : message.planning.callAt(formatDuration(after_ms), afterGap)
 }

@@ -4,6 +4,7 @@
  */
 import { parseDocument, Scalar } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
+import { message } from '../languages/message'
 import type { Text } from '../languages/text'
 import type { Systems } from '../system/in-plan'
 import { applyEdit, asYaml, pathSteps, setValue } from './edit'
@@ -30,12 +31,15 @@ export function setValues(text: string, settings: readonly string[]): { text: st
   let now = masked(text)
   for (const setting of settings) {
     const [, path = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
-    if (path === '') return { refused: `--set ${setting} has no path and value`, suggestion: '--set cluster.nodes=3' }
+    if (path === '') return { refused: message.planSyntax.set.incomplete(setting), suggestion: '--set cluster.nodes=3' }
     const changed = withValue(now, path.trim(), asYaml(value.trim()))
     if (typeof changed !== 'string')
-      return { refused: `--set ${setting}: ${changed.refused}`, suggestion: nearestPath(path, now) }
+      return {
+        refused: message.grammar.labelled(`--set ${setting}`, changed.refused),
+        suggestion: nearestPath(path, now),
+      }
     if (isUnknown(path, changed))
-      return { refused: `--set ${setting}: there is no ${path} in a plan`, suggestion: nearestPath(path, now) }
+      return { refused: message.planSyntax.set.unknownPath(setting, path), suggestion: nearestPath(path, now) }
     now = changed
   }
   return { text: unmasked(now) }
@@ -76,8 +80,8 @@ export function parseTemplate(text: string, capacityPerS?: number, systems?: Sys
     return problemAt(
       before.length,
       before.at(-1)!.length + 1,
-      `${placeholder} is a placeholder, and Faultline doesn't fill in variables`,
-      'envsubst < FILE | faultline run -, or --set PATH=VALUE',
+      message.planSyntax.set.placeholder(placeholder),
+      message.planSyntax.set.fillIn,
     )
   })
   const others = parsePlan(masked(text), capacityPerS, systems).problems.filter(({ line, column }) =>

@@ -27,8 +27,8 @@ export interface Problem {
   /** path in the document, e.g. `timeline[0].fault` */
   path: string
   message: Text
-  /** what to write instead, e.g. the nearest right word; several values are separated by ` | ` */
-  suggestion: string | null
+  /** what to write instead, e.g. the nearest right word; several values are separated by ` | `. A message is advice */
+  suggestion: Text | null
   /**
    * the characters at the position that `text` replaces, or all up to the end of the line; absent = the suggestion
    * replaces the key or the value
@@ -86,17 +86,17 @@ export class Source {
    * Adds an error at a node. Without one, e.g. when a value is missing, it is placed at the nearest part of the path
    * that exists.
    */
-  error(path: string, message: Text, suggestion: string | null = null, node: Node | null = null): void {
+  error(path: string, message: Text, suggestion: Text | null = null, node: Node | null = null): void {
     this.#add('error', path, message, suggestion, node)
   }
 
   /** Replaces all problems by this one, which makes them irrelevant. */
-  refuse(path: string, message: Text, suggestion: string | null, node: Node | null): void {
+  refuse(path: string, message: Text, suggestion: Text | null, node: Node | null): void {
     this.problems.length = 0
     this.error(path, message, suggestion, node)
   }
 
-  warn(path: string, message: Text, suggestion: string | null = null, more: Pick<Problem, 'replacement'> = {}): void {
+  warn(path: string, message: Text, suggestion: Text | null = null, more: Pick<Problem, 'replacement'> = {}): void {
     this.#add('warning', path, message, suggestion, null, more)
   }
 
@@ -140,7 +140,7 @@ export class Source {
     severity: Problem['severity'],
     path: string,
     message: Text,
-    suggestion: string | null,
+    suggestion: Text | null,
     node: Node | null,
     more: Pick<Problem, 'replacement'> = {},
   ): void {

@@ -1,6 +1,7 @@
 /** Explains errors that come from how a plan was typed, copied or filled in, rather than from its values. */
 import type { Document, LineCounter } from 'yaml'
-import type { Text } from '../languages/text'
+import { message } from '../languages/message'
+import type { Message, Text } from '../languages/text'
 import type { Problem } from './plan'
 
 const SYNTAX_PROBLEMS_MAX = 20
@@ -39,7 +40,7 @@ export function causesOf(planText: string, problems: readonly Problem[], hasPlac
       .map((find) => find(row))
       .find((one) => one !== null)
     if (!cause) return []
-    const { at, length, message, suggestion, text = suggestion ?? '' } = cause
+    const { at, length, message, suggestion, text = String(suggestion ?? '') } = cause
     return [
       {
         ...problemAt(line, at + 1, message, suggestion),
@@ -55,7 +56,7 @@ interface Cause {
   /** index in the line */
   at: number
   message: Text
-  suggestion: string | null
+  suggestion: Text | null
   /** the characters to replace, and by what if it is not the suggestion itself */
   length: number
   text?: string
@@ -68,7 +69,7 @@ function placeholder(row: string): Cause | null {
       at: match.index,
       length: match[0].length,
       suggestion: null,
-      message: `${match[0]} is a placeholder without a value: fill in the template first, for example with envsubst`,
+      message: message.planSyntax.yaml.placeholder(match[0]),
     }
   )
 }
@@ -84,7 +85,7 @@ function unquotedPlaceholder(row: string): Cause | null {
     at: match[1]!.length,
     length: text.length,
     suggestion: JSON.stringify(text),
-    message: `${text} is not quoted, and YAML would read the braces as syntax`,
+    message: message.planSyntax.yaml.braces(text),
   }
 }
 
@@ -98,7 +99,7 @@ const causes: readonly ((row: string) => Cause | null)[] = [
       at: match[1]!.length - 1,
       length: condition.length,
       suggestion: `"${condition}"`,
-      message: `${condition} is not quoted, and YAML would read > or ! as syntax`,
+      message: message.planSyntax.yaml.unquotedCondition(condition),
     }
   },
 
@@ -110,7 +111,7 @@ const causes: readonly ((row: string) => Cause | null)[] = [
         at: match.index,
         length: match[0].length,
         suggestion: `"${match[1] ?? match[2]}"`,
-        message: `${match[0][0]} is a typographic quotation mark, which YAML reads as a letter`,
+        message: message.planSyntax.yaml.curlyQuote(match[0][0]!),
       }
     )
   },
@@ -123,9 +124,9 @@ const causes: readonly ((row: string) => Cause | null)[] = [
       : {
           at,
           length: 1,
-          suggestion: 'an ordinary space',
+          suggestion: message.planSyntax.yaml.ordinarySpace,
           text: ' ',
-          message: 'this is a special space character, which YAML reads as a letter',
+          message: message.planSyntax.yaml.specialSpace,
         }
   },
 
@@ -137,7 +138,7 @@ const causes: readonly ((row: string) => Cause | null)[] = [
       at: match.index + before.length,
       length: key.length + 1 + value.length,
       suggestion: `${key}: ${value}`,
-      message: `a space is missing after ${key}:`,
+      message: message.planSyntax.yaml.spaceMissing(key),
     }
   },
 
@@ -148,7 +149,7 @@ const causes: readonly ((row: string) => Cause | null)[] = [
         at: match[1]!.length,
         length: match[2]!.length,
         suggestion: JSON.stringify(match[2]),
-        message: 'this text contains ": ", which YAML reads as a key: quote the text',
+        message: message.planSyntax.yaml.colonInText,
       }
     )
   },
@@ -158,9 +159,9 @@ const causes: readonly ((row: string) => Cause | null)[] = [
       ? {
           at: 0,
           length: row.length,
-          suggestion: 'an empty line',
+          suggestion: message.planSyntax.yaml.emptyLine,
           text: '',
-          message: 'this is a mark of Markdown around the plan: remove it',
+          message: message.planSyntax.yaml.markdown,
         }
       : null
   },
@@ -168,20 +169,19 @@ const causes: readonly ((row: string) => Cause | null)[] = [
 
 const withoutComment = (row: string): string => row.replace(/(^|\s)#.*/, '')
 
-function sentence(code: string, message: Text): string {
-  if (code === 'TAB_AS_INDENT') return "YAML can't be indented with tabs: use spaces"
-  if (code === 'BLOCK_AS_IMPLICIT_KEY')
-    return 'this value contains ": " or is indented like a map: quote it, or correct the indentation'
-  if (code === 'MULTIPLE_DOCS') return 'a plan is a single document, but there is a second one after ---'
-  if (code === 'TAG_RESOLVE_FAILED') return 'tags (words that begin with !) are not allowed in a plan'
-  return `this is not valid YAML: ${message}`
+function sentence(code: string, reason: string): Message {
+  if (code === 'TAB_AS_INDENT') return message.planSyntax.yaml.tabs
+  if (code === 'BLOCK_AS_IMPLICIT_KEY') return message.planSyntax.yaml.nestedMap
+  if (code === 'MULTIPLE_DOCS') return message.planSyntax.yaml.secondDocument
+  if (code === 'TAG_RESOLVE_FAILED') return message.planSyntax.yaml.tags
+  return message.planSyntax.yaml.invalid(reason)
 }
 
 /** Sorts problems by their places in the text. */
 export const inOrder = (problems: readonly Problem[]): Problem[] =>
   problems.toSorted((a, b) => a.line - b.line || a.column - b.column)
 
-export const problemAt = (line: number, column: number, message: Text, suggestion: string | null = null): Problem => ({
+export const problemAt = (line: number, column: number, message: Text, suggestion: Text | null = null): Problem => ({
   severity: 'error',
   line: Math.max(1, line),
   column: Math.max(1, column),

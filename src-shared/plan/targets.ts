@@ -1,4 +1,5 @@
 /** Parses the `target` of a fault. `draw.ts` selects the actual nodes when the fault begins. */
+import { message } from '../languages/message'
 import { linksBetween } from './faults/shapes'
 import type { Reading } from './field'
 import { nearestNode } from './nearest'
@@ -42,18 +43,18 @@ export function parseTarget(
   if (ids.includes(text)) return { ok: true, value: { text, kind: 'node', node: text } }
   const numbered = /^nodes?[\s#_-]*(\d+)$/i.exec(text)
   if (numbered && ids.includes(`n${numbered[1]}`))
-    return { ok: false, message: `there is no node "${text}" (${listed(ids)})`, suggestion: `n${numbered[1]}` }
+    return { ok: false, message: message.planValues.target.unknownNode(text, ids), suggestion: `n${numbered[1]}` }
   if (/[<>]|--/.test(text)) {
     return {
       ok: false,
-      message: `"${text}" is not a link: write n1->n2, n1<->n2, leader->*, *->leader or zone(a)->zone(b)`,
+      message: message.planValues.target.notLink(text),
       suggestion: null,
     }
   }
   if (/^[\w-]+$/.test(text) && !setWords.some((word) => word === text)) {
     return {
       ok: false,
-      message: `there is no node "${text}" (${listed(ids)})`,
+      message: message.planValues.target.unknownNode(text, ids),
       suggestion: nearestNode(text, [...ids, ...roleTargets, 'followers', 'voters', 'learners']),
     }
   }
@@ -77,7 +78,7 @@ function parseZoneLinks(
     if (set?.kind === 'set' && (set.isByRole || set.parts.some(({ take }) => take !== null))) {
       return {
         ok: false,
-        message: `"${text}": links of a zone end in zones, nodes or *, because ${end} may be in the zone`,
+        message: message.planValues.target.zoneLinkEnd(text, end),
         suggestion: null,
       }
     }
@@ -87,18 +88,18 @@ function parseZoneLinks(
     (index === 0 ? from : to) === '*' ? end.filter((id) => !all[1 - index]!.includes(id)) : end,
   )
   const links = linksBetween(sources!, sinks!, both)
-  if (links.length === 0) return { ok: false, message: `"${text}": there is no such link`, suggestion: null }
+  if (links.length === 0) return { ok: false, message: message.planValues.target.noSuchLink(text), suggestion: null }
   const apart = new Map(links.map((one) => [`${one.from} ${one.to}`, one]))
   return { ok: true, value: { text, kind: 'links', links: [...apart.values()] } }
 }
 
 function fitting(text: string, kind: RoleTarget, voters: number): Reading<Target> {
   if (kind === 'follower' && voters < 2)
-    return { ok: false, message: 'a cluster of one voter has no follower', suggestion: 'leader' }
+    return { ok: false, message: message.planValues.target.noFollower, suggestion: 'leader' }
   if ((kind === 'minority' || kind === 'majority') && largestMinority(voters) === 0) {
     return {
       ok: false,
-      message: `a cluster of ${voters} has no ${kind}: a minority needs at least 3 voters`,
+      message: message.planValues.target.noMinority(voters, kind),
       suggestion: 'leader',
     }
   }
@@ -112,7 +113,7 @@ function missingFollower(name: string, nodes: readonly PlanNode[]): Extract<Read
     ? null
     : {
         ok: false,
-        message: `there is no "${name}": the cluster has ${followers === 1 ? 'one follower' : `${followers} followers`}`,
+        message: message.planValues.target.noSuchFollower(name, followers),
         suggestion: followers === 0 ? 'leader' : `follower#${followers}`,
       }
 }
@@ -126,7 +127,7 @@ function parseLink(text: string, from: string, to: string, both: boolean, nodes:
       const nearest = nearestNode(end, [...ids, 'leader'])
       return {
         ok: false,
-        message: `there is no node "${end}" (${listed(ids)})`,
+        message: message.planValues.target.unknownNode(end, ids),
         suggestion: nearest && `${from === end ? nearest : from}${both ? '<->' : '->'}${to === end ? nearest : to}`,
       }
     }
@@ -134,7 +135,7 @@ function parseLink(text: string, from: string, to: string, both: boolean, nodes:
   if (from === to)
     return {
       ok: false,
-      message: `"${text}" is a link from ${from === '*' ? 'all nodes to all nodes' : 'a node to itself'}`,
+      message: message.planValues.target.toItself(text, from === '*'),
       suggestion: null,
     }
   // leader->n2 doesn't exist while n2 leads. A fault that may be impossible is an error.
@@ -142,13 +143,10 @@ function parseLink(text: string, from: string, to: string, both: boolean, nodes:
     const role = isRole(from) ? from : to
     return {
       ok: false,
-      message: `"${text}": ${role === 'leader' ? 'the leader' : role} may be that node: use * or another role as the other end`,
+      message: message.planValues.target.mayBeThatNode(text, role),
       suggestion: role === from ? `${role}->*` : `*->${role}`,
     }
   }
-  if (ids.length < 2) return { ok: false, message: 'a cluster of one node has no links', suggestion: null }
+  if (ids.length < 2) return { ok: false, message: message.planValues.target.noLinks, suggestion: null }
   return { ok: true, value: { text, kind: 'link', from, to, both } }
 }
-
-const listed = (ids: readonly string[]): string =>
-  ids.length > 6 ? `nodes are ${ids[0]} to ${ids.at(-1)}` : `nodes are ${ids.join(', ')}`

@@ -23,7 +23,7 @@ export function setTyped(text: string, path: string, typed: string): EditResult 
       (one) => one.severity === 'error' && (one.path === path || one.path.startsWith(`${path}[`)),
     )
     const [fix, ...others] = problem ? fixesOf(next, problem) : []
-    if (!fix || others.length > 0 || !hasSameNumbers(typed, fix.value)) break
+    if (!fix || others.length > 0 || !hasSameNumbers(typed, String(fix.value))) break
     next = applyEdit(next, fix.edit)
   }
   return setValue(text, path, valueAt(next, path)!)

@@ -5,14 +5,15 @@
  * A point before three digits separates decimals in some countries and thousands in others. In durations, percentages
  * and factors it is read as a decimal point. Rates and sizes with one are refused, because both readings are likely.
  */
-import type { Text } from '../languages/text'
+import { message } from '../languages/message'
+import type { Message, Text } from '../languages/text'
 import { anyOf } from './nearest'
 
 export type Quantity = { ok: true; value: number } | { ok: false; message: Text; suggestion: string | null }
 
 /** The units of one kind of quantity. */
 interface Scale {
-  name: string
+  name: Message
   /** canonical unit → [numerator, decimal exponent]: value × numerator × 10^exponent */
   units: Record<string, readonly [number, number]>
   /** other spelling → canonical unit */
@@ -26,7 +27,7 @@ interface Scale {
 }
 
 const durations: Scale = {
-  name: 'a duration',
+  name: message.planValues.units.duration,
   units: { µs: [1, -3], ms: [1, 0], s: [1, 3], m: [60, 3], h: [3600, 3] },
   aliases: {
     us: 'µs',
@@ -55,14 +56,14 @@ const durations: Scale = {
 }
 
 const sizes: Scale = {
-  name: 'a size',
+  name: message.planValues.units.size,
   units: { B: [1, 0], KB: [1, 3], MB: [1, 6], KiB: [1024, 0], MiB: [1024 * 1024, 0] },
   aliases: { b: 'B', byte: 'B', bytes: 'B', kb: 'KB', k: 'KB', mb: 'MB', m: 'MB', kib: 'KiB', mib: 'MiB' },
   usual: 'B',
 }
 
 const rates: Scale = {
-  name: 'a rate',
+  name: message.planValues.units.rate,
   units: { '/s': [1, 0], '/min': [1 / 60, 0] },
   aliases: {
     '/sec': '/s',
@@ -78,14 +79,14 @@ const rates: Scale = {
 }
 
 const throughputs: Scale = {
-  name: 'bytes a second',
+  name: message.planValues.units.throughput,
   units: { 'B/s': [1, 0], 'KB/s': [1, 3], 'MB/s': [1, 6] },
   aliases: { 'b/s': 'B/s', 'kb/s': 'KB/s', kb: 'KB/s', k: 'KB/s', 'mb/s': 'MB/s', mb: 'MB/s', m: 'MB/s' },
   usual: 'KB/s',
 }
 
 const percentages: Scale = {
-  name: 'a percentage',
+  name: message.planValues.units.percentage,
   units: { '%': [1, -2] },
   aliases: { percent: '%', pct: '%' },
   usual: '%',
@@ -93,7 +94,7 @@ const percentages: Scale = {
 }
 
 const factors: Scale = {
-  name: 'a factor',
+  name: message.planValues.units.factor,
   units: { x: [1, 0] },
   aliases: { '×': 'x', times: 'x', fold: 'x' },
   usual: 'x',
@@ -164,7 +165,7 @@ function parse(text: string, scale: Scale): Quantity {
   if (isAmbiguous)
     return {
       ok: false,
-      message: `"${text}": the ${amounts.includes(',') ? 'comma' : 'point'} can separate thousands or decimals`,
+      message: message.planValues.field.ambiguous(`"${text}"`, amounts.includes(',')),
       suggestion: anyOf(readings),
     }
   if (!parts.every(({ isExact }) => isExact)) return refusal(text, scale, readings[0]!)
@@ -241,7 +242,7 @@ function withoutUnit(text: string, sign: string, numbers: readonly string[], sca
   })
   return {
     ok: false,
-    message: `"${text}" has no unit: ${scale.name} is written like ${readings[0]}`,
+    message: message.planValues.units.noUnit(text, scale.name, readings[0]!),
     suggestion: anyOf(readings),
   }
 }
@@ -250,7 +251,7 @@ function refusal(text: string, scale: Scale, suggestion: string | null): Quantit
   const units = Object.keys(scale.units).join(', ')
   return {
     ok: false,
-    message: `"${text}" is not ${scale.name} (a number and one of ${units}, e.g. 5${scale.usual})`,
+    message: message.planValues.units.notQuantity(text, scale.name, units, scale.usual),
     suggestion,
   }
 }

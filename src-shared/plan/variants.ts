@@ -17,6 +17,8 @@ import {
   YAMLMap,
   YAMLSeq,
 } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { type PlanMap, valuesIn } from './map'
 import type { Problem } from './plan'
 import { type Source, writtenText } from './source'
@@ -52,15 +54,10 @@ export function readVariants(plan: PlanMap): Variant[] {
   const { source } = plan
   const all = plan.openMap('variants')
   if (!all) return []
-  if (all.keys.length > VARIANTS_MAX) source.error(all.path, `a plan has at most ${VARIANTS_MAX} variants`)
+  if (all.keys.length > VARIANTS_MAX) source.error(all.path, message.planSyntax.variants.tooMany(VARIANTS_MAX))
   return all.keys.slice(0, VARIANTS_MAX).flatMap((name): Variant[] => {
     if (!NAME.test(name)) {
-      source.error(
-        all.at(name),
-        `"${name}" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores`,
-        null,
-        all.keyNode(name),
-      )
+      source.error(all.at(name), message.planSyntax.variants.invalidName(name), null, all.keyNode(name))
       return []
     }
     const values = all.openMap(name)
@@ -74,8 +71,8 @@ export function readSettings(values: PlanMap): Setting[] {
     const key = values.keyNode(path)!
     const steps = stepsOf(path, key)
     if (steps === null || steps[0]!.part === 'variants') {
-      const message = steps === null ? `"${path}" is not a path in a plan` : "a variant can't change the variants"
-      values.source.error(values.at(path), message, steps === null ? 'cluster.raft.preVote' : null, key)
+      const why = steps === null ? message.planSyntax.variants.notPath(path) : message.planSyntax.variants.nested
+      values.source.error(values.at(path), why, steps === null ? 'cluster.raft.preVote' : null, key)
       return []
     }
     return [{ path, steps, value: values.node(path) ?? emptyValueAt(key), key }]
@@ -93,8 +90,8 @@ export function applySettings(document: Document, settings: readonly Setting[], 
   const copied = source.forCopy(document)
   visit(document, { Scalar: (_, scalar) => keepDigits(scalar) })
   for (const setting of settings) {
-    const message = putValue(document.contents as Node, setting, copied)
-    if (message !== null) source.error(setting.path, message, null, setting.key)
+    const why = putValue(document.contents as Node, setting, copied)
+    if (why !== null) source.error(setting.path, why, null, setting.key)
   }
 }
 
@@ -120,7 +117,7 @@ export function variantTitle(title: string, name: string): string {
  * A suggestion for another part of the plan becomes a value to add to the variant.
  */
 export function problemOfVariant(problem: Problem, { name, settings }: Variant, source: Source): Problem {
-  const message = `variant ${name}: ${problem.message}`
+  const why = message.planSyntax.variants.inVariant(name, problem.message)
   const offset = source.offsetOf(problem)
   const isInside = settings.some(({ key, value }) =>
     [key, value].some(({ range }) => range && offset >= range[0] && offset <= range[1]),
@@ -128,13 +125,13 @@ export function problemOfVariant(problem: Problem, { name, settings }: Variant, 
   const nearest = settings.toSorted(
     (a, b) => sharedLength(b.path, problem.path) - sharedLength(a.path, problem.path),
   )[0]
-  if (isInside || !nearest) return { ...problem, message }
+  if (isInside || !nearest) return { ...problem, message: why }
   const { suggestion, path } = problem
-  const isSetting = suggestion === null || /^[\w.]+: /.test(suggestion)
+  const isSetting = typeof suggestion !== 'string' || /^[\w.]+: /.test(suggestion)
   return {
     ...problem,
     ...source.positionOf(nearest.value),
-    message,
+    message: why,
     suggestion: isSetting ? suggestion : `${path}: ${suggestion}`,
   }
 }
@@ -151,15 +148,14 @@ function stepsOf(path: string, key: Node): Step[] | null {
 }
 
 /** @returns why the path leads nowhere, or null when the value is in place */
-function putValue(root: Node, { path, steps, value }: Setting, source: Source): string | null {
+function putValue(root: Node, { path, steps, value }: Setting, source: Source): Message | null {
   let parent = root
   for (const [index, step] of steps.entries()) {
     const soFar = path.slice(0, step.offset - steps[0]!.offset).replace(/[.[]$/, '')
     if (typeof step.part === 'number') {
-      if (!isSeq(parent)) return `${soFar} is not a list`
-      if (step.part > parent.items.length)
-        return `${soFar} has ${parent.items.length} items: the next one to add is ${soFar}[${parent.items.length}]`
-    } else if (!isMap(parent)) return `${soFar} is not a map: set ${soFar} as a whole`
+      if (!isSeq(parent)) return message.planSyntax.variants.notList(soFar)
+      if (step.part > parent.items.length) return message.planSyntax.variants.itemGap(soFar, parent.items.length)
+    } else if (!isMap(parent)) return message.planSyntax.variants.notMap(soFar)
     const next = steps[index + 1]
     const part: Node = next === undefined ? withoutAnchors(value) : ownPart(parent, step, next, source, value)
     setPart(parent, step, part)

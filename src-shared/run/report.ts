@@ -309,8 +309,8 @@ export interface FaultRecord {
   size: FaultSize | null
   not_shown: Text | null
   /** calls with the actual nodes; empty if the fault was never requested */
-  calls: string[]
-  undo: string[]
+  calls: Text[]
+  undo: Text[]
 }
 
 export interface ReportModel {

@@ -60,7 +60,7 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
   const prepared = prepareFault(active.spec, context.plan, context.seed, view)
   const refusal = prepared.drawn.refusal ?? blastRadiusExceeded({ fault: active.spec, drawn: prepared.drawn }, context)
   if (refusal) {
-    active.refuse(refusal)
+    active.refuse(String(refusal))
     return
   }
   const failure = await active.apply(prepared, context.wallAt(toMs))

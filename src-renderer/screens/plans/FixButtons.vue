@@ -15,7 +15,7 @@ const fixes = computed(() => (planner.text === planner.checkedText ? fixesOf(pla
 <template>
   <button
     v-for="{ value, edit } in fixes"
-    :key="value"
+    :key="String(value)"
     type="button"
     class="link"
     @click="planner.edit(() => ({ edit }))"

@@ -1,11 +1,16 @@
 /** All English texts. A text about a value is a function, and placeholders in the texts of the window have names. */
+import { archive } from './archive'
 import { causeNames, remedies, remediesWithoutRaft } from './causes'
+import { causeNames, remedies } from './causes'
 import { commands } from './commands'
 import { configurations } from './configurations'
+import { database } from './database'
 import { debriefs } from './debriefs'
+import { doctor } from './doctor'
 import { events } from './events'
 import { evidence } from './evidence'
 import { exporting } from './exporting'
+import { faultHelp } from './fault-help'
 import { film } from './film'
 import { gates } from './gates'
 import { grammar } from './grammar'
@@ -15,12 +20,20 @@ import { input } from './input'
 import { janitor } from './janitor'
 import { journals } from './journals'
 import { judging } from './judging'
+import { metricHelp } from './metric-help'
 import { numbers } from './numbers'
 import { output } from './output'
 import { pasting } from './pasting'
+import { planChecks } from './plan-checks'
+import { planFields } from './plan-fields'
+import { planSections } from './plan-sections'
+import { planSyntax } from './plan-syntax'
+import { planValues } from './plan-values'
+import { planning } from './planning'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
+import { shell } from './shell'
 import { simulator } from './simulator'
 import { story } from './story'
 import { usage } from './usage'
@@ -31,13 +44,17 @@ const messages: Readonly<Record<string, string>> = {}
 const shipped = messages
 
 export const texts = {
+  archive,
   causeNames,
   commands,
   configurations,
+  database,
   debriefs,
+  doctor,
   events,
   evidence,
   exporting,
+  faultHelp,
   film,
   gates,
   grammar,
@@ -48,14 +65,22 @@ export const texts = {
   journals,
   judging,
   messages,
+  metricHelp,
   numbers,
   output,
   pasting,
+  planChecks,
+  planFields,
+  planSections,
+  planSyntax,
+  planValues,
+  planning,
   reading,
   remedies,
   remediesWithoutRaft,
   repeats,
   results,
+  shell,
   shipped,
   simulator,
   story,

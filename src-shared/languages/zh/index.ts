@@ -28,15 +28,32 @@ import { story } from './story'
 import { usage } from './usage'
 import { window } from './window'
 import type { Translation } from '../typed'
+import { archive } from './archive'
+import { database } from './database'
+import { doctor } from './doctor'
+import { faultHelp } from './fault-help'
+import { metricHelp } from './metric-help'
+import { planChecks } from './plan-checks'
+import { planFields } from './plan-fields'
+import { planSections } from './plan-sections'
+import { planSyntax } from './plan-syntax'
+import { planValues } from './plan-values'
+import { planning } from './planning'
+import { reading } from './reading'
+import { shell } from './shell'
 
 export const texts: Translation = {
+  archive,
   causeNames,
   commands,
   configurations,
+  database,
   debriefs,
+  doctor,
   events,
   evidence,
   exporting,
+  faultHelp,
   film,
   gates,
   grammar,
@@ -47,14 +64,22 @@ export const texts: Translation = {
   journals,
   judging,
   messages,
+  metricHelp,
   numbers,
   output,
   pasting,
+  planChecks,
+  planFields,
+  planSections,
+  planSyntax,
+  planValues,
+  planning,
   reading,
   remedies,
   remediesWithoutRaft,
   repeats,
   results,
+  shell,
   shipped,
   simulator,
   story,

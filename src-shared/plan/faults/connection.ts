@@ -1,4 +1,5 @@
 /** Faults of single TCP connections: resets, late closes, small segments, and a limited number of bytes. */
+import { message } from '../../languages/message'
 import { duration, size } from '../field'
 import { formatSize } from '../units'
 import { pathAndStream, pathFault, streamConflict, toxics } from './proxy-calls'
@@ -10,14 +11,13 @@ const USEFUL_BYTES_MIN = 1_000
 
 export const connectionFaults = {
   reset: pathFault({
-    help: 'resets every connection on a link once data is sent on it',
-    everyday: ['connections break', 'dropped connections'],
-    caution:
-      'Older connections are closed normally (FIN). With a delay above 2s, Toxiproxy hangs when the fault ends, and the run is INVALID',
+    help: message.faultHelp.reset.help,
+    everyday: message.faultHelp.reset.everyday,
+    caution: message.faultHelp.reset.caution,
     alsoCalled: ['rst', 'reset_peer', 'reset-peer', 'connection-reset', 'abort', 'network-reset'],
     parameters: {
       delay: duration({
-        help: 'time from the first data on a connection to its reset',
+        help: message.faultHelp.reset.delay,
         initial: 0,
         min: 0,
         max: 60_000,
@@ -31,12 +31,12 @@ export const connectionFaults = {
   }),
 
   'slow-close': pathFault({
-    help: 'delays the close of a connection for the other side',
-    everyday: ['hanging connections'],
-    caution: 'Combine it with a crash, or with clients that open a connection per request',
+    help: message.faultHelp.slowClose.help,
+    everyday: message.faultHelp.slowClose.everyday,
+    caution: message.faultHelp.slowClose.caution,
     alsoCalled: ['slow_close', 'slowclose', 'late-close', 'half-open', 'linger'],
     parameters: {
-      delay: duration({ help: 'delay of the close, e.g. 2s', min: 1, max: 60_000 }),
+      delay: duration({ help: message.faultHelp.slowClose.delay, min: 1, max: 60_000 }),
       ...pathAndStream,
     },
     fullAfterMs: ({ delay }) => delay,
@@ -46,25 +46,28 @@ export const connectionFaults = {
   }),
 
   slicing: pathFault({
-    help: 'splits traffic on a link into small slices, with a pause after each',
-    everyday: ['small packets'],
-    caution: 'Slices have 50 to 100 % of averageSize + variation. Without a pause, the kernel can join them',
+    help: message.faultHelp.slicing.help,
+    everyday: message.faultHelp.slicing.everyday,
+    caution: message.faultHelp.slicing.caution,
     alsoCalled: ['slicer', 'slice', 'fragment', 'fragmentation', 'segments'],
     parameters: {
-      averageSize: size({ help: 'average size of a slice, e.g. 100B', min: 1, max: SLICE_BYTES_MAX }),
+      averageSize: size({ help: message.faultHelp.slicing.averageSize, min: 1, max: SLICE_BYTES_MAX }),
       variation: size({
-        help: 'largest deviation from the average size; less than averageSize',
+        help: message.faultHelp.slicing.variation,
         initial: 0,
         min: 0,
         max: SLICE_BYTES_MAX,
       }),
-      delay: duration({ help: 'pause after each slice', initial: 0, min: 0, max: 1_000, fractional: true }),
+      delay: duration({ help: message.faultHelp.slicing.delay, initial: 0, min: 0, max: 1_000, fractional: true }),
       ...pathAndStream,
     },
     conflict(values) {
       if (values.variation < values.averageSize) return streamConflict(values)
-      const message = `variation ${formatSize(values.variation)} is not less than averageSize ${formatSize(values.averageSize)}`
-      return { parameter: 'variation', message, suggestion: formatSize(values.averageSize - 1) }
+      const why = message.faultHelp.slicing.variationTooLarge(
+        formatSize(values.variation),
+        formatSize(values.averageSize),
+      )
+      return { parameter: 'variation', message: why, suggestion: formatSize(values.averageSize - 1) }
     },
     calls(scene) {
       const { averageSize, variation, delay, stream } = scene.values
@@ -78,12 +81,12 @@ export const connectionFaults = {
   }),
 
   limit: pathFault({
-    help: 'closes each connection after a number of bytes',
-    everyday: ['connections end early'],
-    caution: 'Longer messages never arrive, even if repeated',
+    help: message.faultHelp.limit.help,
+    everyday: message.faultHelp.limit.everyday,
+    caution: message.faultHelp.limit.caution,
     alsoCalled: ['limit_data', 'limit-data', 'cut-after', 'truncate'],
     parameters: {
-      bytes: size({ help: 'size of the data before the close, e.g. 20KB', min: 1, max: 1e9 }),
+      bytes: size({ help: message.faultHelp.limit.bytes, min: 1, max: 1e9 }),
       ...pathAndStream,
     },
     takesOut: ({ bytes }) => (bytes < USEFUL_BYTES_MIN ? 'links' : 'nothing'),

@@ -4,6 +4,7 @@
  * TCP prevents all three between the two ends of a connection. So the sending node makes them itself, before a frame
  * reaches its connection. These are the only network faults without a proxy.
  */
+import { message } from '../../languages/message'
 import type { Failpoint } from '../../run/failpoint'
 import { drawIndex, seededRandom } from '../../stats/random'
 import { percentage } from '../field'
@@ -12,20 +13,19 @@ import { faultsWith, type FaultCalls, type Scene } from './fault'
 import { setFailpoint } from './node-calls'
 import { exceptCut } from './proxy-calls'
 
-const SCOPE = 'Simulated in the sending node'
 const [SHARE_MIN, SHARE_MAX] = [0.001, 0.9]
 
 const define = faultsWith({ family: 'network', targets: 'nodes or links', touches: () => 'links' })
 
 export const messageFaults = {
   loss: define({
-    help: 'drops messages between peers at random',
-    everyday: ['lost packets', 'unreliable network'],
-    caution: `${SCOPE}. Only Raft repeats a lost message`,
+    help: message.faultHelp.loss.help,
+    everyday: message.faultHelp.loss.everyday,
+    caution: message.faultHelp.loss.caution,
     alsoCalled: ['lose', 'packet-loss', 'packetloss', 'message-loss', 'lossy', 'network-corruption', 'network-corrupt'],
     parameters: {
       share: exceptCut(
-        percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+        percentage({ help: message.faultHelp.loss.share, min: SHARE_MIN, max: SHARE_MAX }),
         parsePercentage,
         1,
         'drop',
@@ -35,23 +35,23 @@ export const messageFaults = {
   }),
 
   duplicate: define({
-    help: 'sends messages between peers twice at random',
-    everyday: ['messages arrive twice'],
-    caution: SCOPE,
+    help: message.faultHelp.duplicate.help,
+    everyday: message.faultHelp.duplicate.everyday,
+    caution: message.faultHelp.inSender,
     alsoCalled: ['duplication', 'dup', 'duplicates', 'repeat-messages'],
     parameters: {
-      share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+      share: percentage({ help: message.faultHelp.duplicate.share, min: SHARE_MIN, max: SHARE_MAX }),
     },
     calls: (scene) => frameFailpoints(scene, { duplicate: scene.values.share }),
   }),
 
   reorder: define({
-    help: 'lets later messages between peers overtake earlier ones at random',
-    everyday: ['messages in the wrong order'],
-    caution: `${SCOPE}. A message is held back for at most 50 ms; on an idle link, a ping overtakes it`,
+    help: message.faultHelp.reorder.help,
+    everyday: message.faultHelp.reorder.everyday,
+    caution: message.faultHelp.reorder.caution,
     alsoCalled: ['reordering', 'out-of-order', 'disorder', 'shuffle', 'network-reorder'],
     parameters: {
-      share: percentage({ help: 'probability for each message, e.g. 10%', min: SHARE_MIN, max: SHARE_MAX }),
+      share: percentage({ help: message.faultHelp.reorder.share, min: SHARE_MIN, max: SHARE_MAX }),
     },
     calls: (scene) => frameFailpoints(scene, { reorder: scene.values.share }),
   }),

@@ -2,6 +2,7 @@
  * Actions of an operator: leadership transfers, snapshots and changes of the membership. They stay in effect when the
  * fault ends.
  */
+import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import { factor, flag, integer, optional, text } from '../field'
 import { nearestNode } from '../nearest'
@@ -11,15 +12,13 @@ import type { AwaitedState, Call } from '../schedule'
 import { type Conflict, faultsWith, type Scene } from './fault'
 import { restartInTurn, startEmpty, startNode, startWithTimeouts, stopNode } from './node-calls'
 
-const PERMANENT = 'Not undone when the fault ends; its duration is a time limit'
-
 /**
  * Time for each node to restart while election timeouts change. A cluster that needs longer ones may have no leader to
  * catch up with.
  */
 const RESTART_MS = 2_000
 
-const forceParameter = flag({ help: 'proceed even if no majority of the voters responds afterwards', initial: false })
+const forceParameter = flag({ help: message.faultHelp.force, initial: false })
 
 /** A cluster has at most nine nodes. */
 const REPLICAS_MAX = 9
@@ -35,9 +34,9 @@ const define = faultsWith({ family: 'operator', isRemedy: true })
 
 export const operatorFaults = {
   transfer: define({
-    help: 'transfers the leadership; targets other than the leader forward the request',
-    everyday: ['another leader', 'planned failover'],
-    caution: `The cluster can decline, e.g. if the new leader is down or lags for an election timeout. ${PERMANENT}`,
+    help: message.faultHelp.transfer.help,
+    everyday: message.faultHelp.transfer.everyday,
+    caution: message.faultHelp.transfer.caution,
     alsoCalled: [
       'transfer-leadership',
       'move-leader',
@@ -49,11 +48,7 @@ export const operatorFaults = {
       'failover-db-cluster',
     ],
     parameters: {
-      to: optional(
-        nodeOrFollower(
-          'the new leader, as n3 or follower#1; default: the voter with the longest log, then the first by id',
-        ),
-      ),
+      to: optional(nodeOrFollower(message.faultHelp.transfer.to)),
     },
     misfit: ({ to }, nodes) => (to === null || placeOf(to) >= 0 ? null : unknownNode('to', to, nodes)),
     calls: ({ drawn, values: { to } }) => ({
@@ -65,37 +60,37 @@ export const operatorFaults = {
   }),
 
   snapshot: define({
-    help: 'makes the target take a snapshot and truncate its log, unless nothing was applied since the last one',
-    everyday: ['back up', 'shorten the log'],
-    caution: PERMANENT,
+    help: message.faultHelp.snapshot.help,
+    everyday: message.faultHelp.snapshot.everyday,
+    caution: message.faultHelp.permanent,
     alsoCalled: ['compact', 'compaction', 'snapshot-now'],
     calls: ({ drawn }) => ({ calls: drawn.nodes.map((node) => admin(node, { verb: 'snapshot' })), undo: [] }),
   }),
 
   defragment: define({
-    help: 'defragments the database of the target; it answers no client meanwhile',
-    everyday: ['compact the database'],
-    caution: `Only with system: etcd. ${PERMANENT}`,
+    help: message.faultHelp.defragment.help,
+    everyday: message.faultHelp.defragment.everyday,
+    caution: message.faultHelp.defragment.caution,
     onlyOn: 'etcd',
     alsoCalled: ['defrag', 'vacuum'],
     calls: ({ drawn }) => ({ calls: drawn.nodes.map((node) => admin(node, { verb: 'defragment' })), undo: [] }),
   }),
 
   'add-node': define({
-    help: 'starts a spare or removed node and adds it to the cluster; promotes a learner to voter',
-    everyday: ['new node', 'more nodes'],
-    caution: `Membership changes happen one at a time, for up to a minute each. ${PERMANENT}`,
+    help: message.faultHelp.addNode.help,
+    everyday: message.faultHelp.addNode.everyday,
+    caution: message.faultHelp.addNode.caution,
     alsoCalled: ['add', 'join', 'members', 'scale-up', 'add-member', 'add-voter'],
     parameters: {
-      learner: flag({ help: 'add it without a vote; a voter of Faultline loses its vote', initial: false }),
-      force: flag({ help: 'add it as a voter at once, even if it lags or does not respond', initial: false }),
-      start: flag({ help: 'start its process first', initial: true }),
+      learner: flag({ help: message.faultHelp.addNode.learner, initial: false }),
+      force: flag({ help: message.faultHelp.addNode.force, initial: false }),
+      start: flag({ help: message.faultHelp.addNode.start, initial: true }),
     },
     conflict: ({ learner, force }) =>
       learner && force
         ? {
             parameter: 'force',
-            message: 'force adds a voter, and learner: true excludes that',
+            message: message.faultHelp.addNode.forcedLearner,
             suggestion: 'force: false',
           }
         : null,
@@ -116,9 +111,9 @@ export const operatorFaults = {
   }),
 
   'remove-node': define({
-    help: 'removes the target from the cluster, even if it is down, and stops its process',
-    everyday: ['fewer nodes', 'retire a node'],
-    caution: `The last voter can't be removed. ${PERMANENT}`,
+    help: message.faultHelp.removeNode.help,
+    everyday: message.faultHelp.removeNode.everyday,
+    caution: message.faultHelp.removeNode.caution,
     alsoCalled: ['remove', 'leave', 'scale-down', 'remove-member', 'decommission', 'evict', 'drain'],
     parameters: { force: forceParameter },
     membersChange: (_values, nodes) => ({ kind: 'change', joins: [], withVote: true, leaves: nodes, named: 'target' }),
@@ -134,11 +129,11 @@ export const operatorFaults = {
   }),
 
   'replace-node': define({
-    help: 'starts a spare node, adds it as a voter, then removes the target and stops it',
-    everyday: ['exchange a node'],
-    caution: `The new node first receives the log or a snapshot. ${PERMANENT}`,
+    help: message.faultHelp.replaceNode.help,
+    everyday: message.faultHelp.replaceNode.everyday,
+    caution: message.faultHelp.replaceNode.caution,
     alsoCalled: ['replace', 'swap', 'replace-member'],
-    parameters: { with: nodeId('the new node, e.g. with: n6'), force: forceParameter },
+    parameters: { with: nodeId(message.faultHelp.replaceNode.with), force: forceParameter },
     misfit: (values, nodes) => unknownNode('with', values.with, nodes),
     membersChange: (values, nodes) => ({
       kind: 'change',
@@ -164,12 +159,12 @@ export const operatorFaults = {
   }),
 
   timeouts: define({
-    help: 'restarts the target nodes one after another with a longer election timeout',
-    everyday: ['patient elections'],
-    caution: `It does not wait for them to catch up. ${PERMANENT}`,
+    help: message.faultHelp.timeouts.help,
+    everyday: message.faultHelp.timeouts.everyday,
+    caution: message.faultHelp.timeouts.caution,
     alsoCalled: ['timeout', 'longer-timeouts', 'election-timeout', 'raise-timeouts', 'set-timeouts'],
     parameters: {
-      times: factor({ help: 'multiple of the planned election timeout, e.g. 3x; 1x restores it', min: 1, max: 10 }),
+      times: factor({ help: message.faultHelp.timeouts.times, min: 1, max: 10 }),
     },
     takesOut: () => 'nodes',
     outAtOnce: () => 1,
@@ -187,10 +182,9 @@ export const operatorFaults = {
   }),
 
   'force-members': define({
-    help: 'restarts the target nodes as the only voters',
-    everyday: ['disaster recovery', 'lost quorum'],
-    caution:
-      'Unsafe: acknowledged writes that they lack are lost, and counted in the result. Other nodes that return form a second cluster. The new membership stays when the fault ends',
+    help: message.faultHelp.forceMembers.help,
+    everyday: message.faultHelp.forceMembers.everyday,
+    caution: message.faultHelp.forceMembers.caution,
     alsoCalled: ['force-new-cluster', 'recover-cluster', 'unsafe-recovery', 'peers.json', 'force-quorum', 'promote'],
     takesOut: () => 'nodes',
     membersChange: (_values, voters) => ({ kind: 'forced', voters }),
@@ -201,13 +195,13 @@ export const operatorFaults = {
   }),
   /** As an autoscaler does. The replicas have ports and links from the start, so a load balancer can know them. */
   scale: define({
-    help: 'starts more replicas of a described system until the fault ends',
-    everyday: ['autoscaling', 'more servers'],
-    caution: 'A load balancer sends them requests once its health checks succeed',
+    help: message.faultHelp.scale.help,
+    everyday: message.faultHelp.scale.everyday,
+    caution: message.faultHelp.scale.caution,
     onlyOn: 'described',
     alsoCalled: ['scale-out', 'scaling', 'autoscale', 'autoscaling', 'hpa', 'replicas', 'add-replicas'],
     parameters: {
-      to: integer({ help: 'number of replicas, e.g. to: 6', min: 2, max: REPLICAS_MAX }),
+      to: integer({ help: message.faultHelp.scale.to, min: 2, max: REPLICAS_MAX }),
     },
     targets: 'none',
     misfit({ to }, nodes) {
@@ -216,13 +210,13 @@ export const operatorFaults = {
       if (to <= running)
         return {
           parameter: 'to',
-          message: `the cluster starts with ${running} replicas already`,
+          message: message.faultHelp.scale.runAlready(running),
           suggestion: running < REPLICAS_MAX ? String(running + 1) : null,
         }
       return to > replicas.length
         ? {
             parameter: 'to',
-            message: `the cluster has room for ${replicas.length} replicas, because it has at most nine nodes`,
+            message: message.faultHelp.scale.noRoom(replicas.length),
             suggestion: String(replicas.length),
           }
         : null
@@ -290,7 +284,7 @@ const awaitState = (node: string, state: AwaitedState): Call => ({ method: 'AWAI
 
 /** A parameter that names a node by its id, not by a role. */
 function nodeId(help: Text) {
-  return text({ help, maxLength: 100, pattern: /^[A-Za-z][A-Za-z0-9_]{0,15}$/, like: 'the id of a node' })
+  return text({ help, maxLength: 100, pattern: /^[A-Za-z][A-Za-z0-9_]{0,15}$/, like: message.faultHelp.nodeId })
 }
 
 /** As `nodeId`, or `follower#2`. */
@@ -299,7 +293,7 @@ function nodeOrFollower(help: Text) {
     help,
     maxLength: 100,
     pattern: /^([A-Za-z][A-Za-z0-9_]{0,15}|follower#[1-9]\d?)$/,
-    like: 'the id of a node, or follower#1',
+    like: message.faultHelp.nodeOrFollower,
   })
 }
 
@@ -307,5 +301,5 @@ function unknownNode(parameter: string, id: string, nodes: readonly PlanNode[]):
   const ids = nodes.map((node) => node.id)
   return ids.includes(id)
     ? null
-    : { parameter, message: `there is no node "${id}" (${ids.join(', ')})`, suggestion: nearestNode(id, ids) }
+    : { parameter, message: message.planValues.target.unknownNode(id, ids), suggestion: nearestNode(id, ids) }
 }

@@ -1,4 +1,5 @@
 /** Faults that cut links, for their whole duration or periodically. */
+import { message } from '../../languages/message'
 import { choice, duration, percentage } from '../field'
 import type { Call } from '../schedule'
 import { cut, type CutMode, pathFault, pathParameter, PERIODS_MAX, periodsOf } from './proxy-calls'
@@ -13,8 +14,8 @@ export const MEASURED_CUT_MS_MIN = 50
 export const partitionFaults = {
   partition: pathFault({
     cause: 'partition',
-    help: 'cuts links until the fault ends',
-    everyday: ['network outage', 'no connection', 'offline', 'cut off'],
+    help: message.faultHelp.partition.help,
+    everyday: message.faultHelp.partition.everyday,
     alsoCalled: [
       'cut',
       'isolate',
@@ -43,7 +44,7 @@ export const partitionFaults = {
     ],
     parameters: {
       mode: choice<CutMode>({
-        help: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)',
+        help: message.faultHelp.partition.mode,
         options: ['stall', 'drop', 'refuse'],
         synonyms: {
           blackhole: 'drop',
@@ -58,7 +59,7 @@ export const partitionFaults = {
         },
       }),
       shape: choice<Shape>({
-        help: 'which links between the target and the other nodes are cut',
+        help: message.faultHelp.partition.shape,
         initial: 'around',
         options: Object.keys(shapes) as Shape[],
         synonyms: { isolate: 'around', star: 'hub', half: 'halves', inbound: 'in', outbound: 'out', line: 'chain' },
@@ -71,7 +72,7 @@ export const partitionFaults = {
         ? null
         : {
             parameter: 'shape',
-            message: 'shape applies to peer links only, not to path: client',
+            message: message.faultHelp.partition.shapeOnClientPath,
             suggestion: 'around',
           },
     takesOut: () => 'links',
@@ -80,15 +81,15 @@ export const partitionFaults = {
 
   flapping: pathFault({
     cause: 'flapping',
-    help: 'cuts links for the first part of each period',
-    everyday: ['network comes and goes', 'unstable connection'],
-    caution: `Links are cut a few milliseconds apart, for at most ${PERIODS_MAX} periods. Cuts under ${MEASURED_CUT_MS_MIN} ms are not measured`,
+    help: message.faultHelp.flapping.help,
+    everyday: message.faultHelp.flapping.everyday,
+    caution: message.faultHelp.flapping.caution(PERIODS_MAX, MEASURED_CUT_MS_MIN),
     alsoCalled: ['flap', 'flapping-link', 'intermittent', 'flaky', 'unstable', 'strobe'],
     parameters: {
-      period: duration({ help: 'time from one cut to the next', min: 200, max: 600_000 }),
-      duty: percentage({ help: 'share of the period that is cut', initial: 0.5, min: 0.05, max: 0.95 }),
+      period: duration({ help: message.faultHelp.flapping.period, min: 200, max: 600_000 }),
+      duty: percentage({ help: message.faultHelp.flapping.duty, initial: 0.5, min: 0.05, max: 0.95 }),
       mode: choice<CutMode>({
-        help: 'traffic waits (stall), is lost (drop), or connections are refused (refuse)',
+        help: message.faultHelp.partition.mode,
         initial: 'drop',
         options: ['stall', 'drop', 'refuse'],
       }),

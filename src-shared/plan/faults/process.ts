@@ -1,4 +1,5 @@
 /** Faults that kill, stop, restart or suspend node processes. */
+import { message } from '../../languages/message'
 import { choice, duration, optional, text } from '../field'
 import type { PlanNode, PlanSystem } from '../plan'
 import type { Call } from '../schedule'
@@ -8,7 +9,7 @@ import { onProcess, restartInTurn, setFailpoint, signalNode, startNode, stopNode
 import { replaceInTurn } from './operator'
 
 const disk = choice<'kept' | 'empty'>({
-  help: 'data on return: kept, or empty (a new node replaces it)',
+  help: message.faultHelp.crash.disk,
   initial: 'kept',
   options: ['kept', 'empty'],
   synonyms: {
@@ -24,7 +25,7 @@ const disk = choice<'kept' | 'empty'>({
 
 const process = optional(
   text({
-    help: 'the only process to act on, by its name in the description of the system; default: all',
+    help: message.faultHelp.process,
     maxLength: 100,
   }),
 )
@@ -43,7 +44,7 @@ function needsOthers(
     return null
   return {
     parameter: 'disk',
-    message: 'a node with an empty disk has to be replaced, which needs a majority without it: use at least 3 voters',
+    message: message.faultHelp.crash.tooFewForEmptyDisk,
     suggestion: 'kept',
   }
 }
@@ -52,8 +53,8 @@ const define = faultsWith({ family: 'process', cause: 'crash' })
 
 export const processFaults = {
   crash: define({
-    help: 'kills the node process with SIGKILL and restarts it when the fault ends, or earlier',
-    everyday: ['dead node', 'server dies', 'node goes down'],
+    help: message.faultHelp.crash.help,
+    everyday: message.faultHelp.crash.everyday,
     alsoCalled: [
       'kill',
       'sigkill',
@@ -81,7 +82,7 @@ export const processFaults = {
     parameters: {
       restart: optional(
         duration({
-          help: 'time from the kill to the restart; default: the whole fault, or half of it with an empty disk',
+          help: message.faultHelp.crash.restart,
           min: 100,
           max: 3_600_000,
           usual: 's',
@@ -120,11 +121,11 @@ export const processFaults = {
 
   restart: define({
     isRemedy: true,
-    help: 'restarts the node process gracefully; kills it if it is suspended or does not end, and starts it if it is down',
-    everyday: ['turn off and on'],
+    help: message.faultHelp.restart.help,
+    everyday: message.faultHelp.restart.everyday,
     alsoCalled: ['reboot', 'graceful-restart', 'bounce', 'sigterm', 'reboot-instances', 'redeploy'],
     parameters: {
-      down: duration({ help: 'time from exit to start', initial: 1000, min: 0, max: 3_600_000, usual: 's' }),
+      down: duration({ help: message.faultHelp.restart.down, initial: 1000, min: 0, max: 3_600_000, usual: 's' }),
       disk,
       process,
     },
@@ -146,14 +147,14 @@ export const processFaults = {
   }),
 
   'crash-loop': define({
-    help: 'kills and restarts the node process once per period',
-    everyday: ['keeps crashing'],
-    caution: 'If up is shorter than a start (tenths of a second, or more with a long log), the node never recovers',
+    help: message.faultHelp.crashLoop.help,
+    everyday: message.faultHelp.crashLoop.everyday,
+    caution: message.faultHelp.crashLoop.caution,
     alsoCalled: ['crashloop', 'crash-loop-backoff', 'restart-loop'],
     parameters: {
-      period: duration({ help: 'time from one kill to the next', min: 500, max: 600_000, usual: 's' }),
+      period: duration({ help: message.faultHelp.crashLoop.period, min: 500, max: 600_000, usual: 's' }),
       up: duration({
-        help: 'time from each start to the next kill; less than period',
+        help: message.faultHelp.crashLoop.up,
         min: 100,
         max: 600_000,
         usual: 's',
@@ -165,7 +166,7 @@ export const processFaults = {
       if (up < period) return null
       return {
         parameter: 'up',
-        message: `up ${formatDuration(up)} is not less than period ${formatDuration(period)}`,
+        message: message.faultHelp.crashLoop.upTooLong(formatDuration(up), formatDuration(period)),
         suggestion: formatDuration(period / 2),
       }
     },
@@ -185,15 +186,15 @@ export const processFaults = {
 
   'rolling-restart': define({
     isRemedy: true,
-    help: 'restarts the target nodes one after another, until the last has started',
-    everyday: ['deployment', 'new version'],
-    caution: 'With wait: none, all nodes can be down at once',
+    help: message.faultHelp.rollingRestart.help,
+    everyday: message.faultHelp.rollingRestart.everyday,
+    caution: message.faultHelp.rollingRestart.caution,
     alsoCalled: ['rolling', 'rollout', 'rolling-update', 'upgrade', 'deploy'],
     parameters: {
-      down: duration({ help: 'time from exit to start', initial: 500, min: 0, max: 600_000, usual: 's' }),
-      pause: duration({ help: 'time between one node and the next', initial: 0, min: 0, max: 600_000, usual: 's' }),
+      down: duration({ help: message.faultHelp.restart.down, initial: 500, min: 0, max: 600_000, usual: 's' }),
+      pause: duration({ help: message.faultHelp.rollingRestart.pause, initial: 0, min: 0, max: 600_000, usual: 's' }),
       wait: choice<'caught-up' | 'ready' | 'none'>({
-        help: 'condition for the next restart: the node has reached the commit index of its return (caught-up), it serves (ready), or none',
+        help: message.faultHelp.rollingRestart.wait,
         initial: 'caught-up',
         options: ['caught-up', 'ready', 'none'],
         synonyms: { healthy: 'ready', serving: 'ready', no: 'none', nothing: 'none', synced: 'caught-up' },
@@ -209,12 +210,12 @@ export const processFaults = {
   }),
 
   'slow-start': define({
-    help: 'restarts the node process and delays every start during the fault',
-    everyday: ['takes long to start'],
-    caution: 'The process waits before it replays its log',
+    help: message.faultHelp.slowStart.help,
+    everyday: message.faultHelp.slowStart.everyday,
+    caution: message.faultHelp.slowStart.caution,
     alsoCalled: ['slowstart', 'cold-start', 'slow-boot'],
     parameters: {
-      delay: duration({ help: 'additional time for each start, e.g. 2s', min: 100, max: 600_000, usual: 's' }),
+      delay: duration({ help: message.faultHelp.slowStart.delay, min: 100, max: 600_000, usual: 's' }),
     },
     takesOut: () => 'nodes',
     fullAfterMs: ({ delay }) => delay,
@@ -232,8 +233,8 @@ export const processFaults = {
 
   pause: define({
     cause: 'pause',
-    help: 'suspends the node process with SIGSTOP and resumes it with SIGCONT when the fault ends',
-    everyday: ['frozen node', 'not responding', 'stuck'],
+    help: message.faultHelp.pause.help,
+    everyday: message.faultHelp.pause.everyday,
     alsoCalled: ['stop', 'sigstop', 'freeze', 'suspend', 'hang', 'hammer-time', 'pause-process'],
     parameters: { process },
     takesOut: () => 'nodes',

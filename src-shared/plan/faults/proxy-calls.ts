@@ -4,6 +4,7 @@
  * A peer link has one proxy per direction, so every toxic on it is `upstream`: Toxiproxy's default stream,
  * `downstream`, carries nothing there. A client path carries both directions, so it gets two toxics.
  */
+import { message } from '../../languages/message'
 import { choice, type Field } from '../field'
 import type { Call } from '../schedule'
 import { writtenText } from '../source'
@@ -13,7 +14,7 @@ import { type Conflict, type FaultCalls, faultsWith, type Scene } from './fault'
 export type Path = 'peer' | 'client'
 
 export const pathParameter = choice<Path>({
-  help: 'links to other nodes (peer), or the one that clients use (client)',
+  help: message.faultHelp.path,
   initial: 'peer',
   options: ['peer', 'client'],
   synonyms: { peers: 'peer', clients: 'client', server: 'peer', node: 'peer' },
@@ -22,7 +23,7 @@ export const pathParameter = choice<Path>({
 export type Stream = 'both' | 'up' | 'down'
 
 export const streamParameter = choice<Stream>({
-  help: 'direction on a client path: requests (up), responses (down), or both',
+  help: message.faultHelp.stream,
   initial: 'both',
   options: ['both', 'up', 'down'],
   synonyms: {
@@ -40,7 +41,7 @@ export function streamConflict({ path, stream }: { path: Path; stream: Stream })
   if (path === 'client' || stream === 'both') return null
   return {
     parameter: 'stream',
-    message: 'a peer link carries one direction only: stream needs path: client',
+    message: message.faultHelp.streamOnPeerLink,
     suggestion: 'both',
   }
 }
@@ -157,7 +158,7 @@ export function exceptCut(
       if (!written.ok || written.value !== cutsAt) return field.read(node)
       return {
         ok: false,
-        message: 'with this value nothing gets through: that is a partition',
+        message: message.faultHelp.isPartition,
         suggestion: `fault: partition, mode: ${mode}`,
       }
     },

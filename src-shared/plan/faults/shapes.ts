@@ -1,4 +1,6 @@
 /** The shapes of partitions: which links are cut, and so which nodes can still reach each other. */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
 import { shuffled } from '../../stats/random'
 
 export interface Link {
@@ -21,14 +23,14 @@ export interface ShapeParts {
 
 /** Which connections each shape leaves. */
 export const shapes = {
-  around: 'the target and the other nodes do not reach each other',
-  in: 'the target receives nothing; the others receive what it sends',
-  out: 'the others receive nothing from the target; it receives everything',
-  halves: 'two groups do not reach each other; the target is in the smaller one',
-  bridge: 'two groups do not reach each other; the target reaches both',
-  hub: 'every node reaches only the target',
-  chain: 'the nodes form a row that begins with the target, and each reaches only its neighbours',
-  ring: 'the nodes form a ring, and each reaches a different majority',
+  around: message.faultHelp.shapes.around,
+  in: message.faultHelp.shapes.in,
+  out: message.faultHelp.shapes.out,
+  halves: message.faultHelp.shapes.halves,
+  bridge: message.faultHelp.shapes.bridge,
+  hub: message.faultHelp.shapes.hub,
+  chain: message.faultHelp.shapes.chain,
+  ring: message.faultHelp.shapes.ring,
 } as const
 export type Shape = keyof typeof shapes
 
@@ -36,13 +38,12 @@ export type Shape = keyof typeof shapes
 const NODES_MIN: Record<Shape, number> = { around: 2, in: 2, out: 2, halves: 2, bridge: 3, hub: 3, chain: 3, ring: 4 }
 
 /** Returns the reason why a shape is not possible with these numbers of nodes, or null. */
-export function shapeConflict(shape: Shape, targetNodes: number, nodes: number): string | null {
+export function shapeConflict(shape: Shape, targetNodes: number, nodes: number): Message | null {
   const isAround = shape === 'around' || shape === 'in' || shape === 'out'
-  if (nodes < NODES_MIN[shape]) return `shape ${shape} needs at least ${NODES_MIN[shape]} nodes, and there are ${nodes}`
-  if (shape === 'halves' && targetNodes > nodes / 2)
-    return `the target has ${targetNodes} of ${nodes} nodes, which is more than the smaller half`
+  if (nodes < NODES_MIN[shape]) return message.faultHelp.shapes.tooFewNodes(shape, NODES_MIN[shape], nodes)
+  if (shape === 'halves' && targetNodes > nodes / 2) return message.faultHelp.shapes.targetTooLarge(targetNodes, nodes)
   if (!isAround && shape !== 'halves' && targetNodes !== 1)
-    return `shape ${shape} needs a target of one node, and this one has ${targetNodes}`
+    return message.faultHelp.shapes.needsOneNode(shape, targetNodes)
   return null
 }
 

@@ -1,4 +1,5 @@
 /** Faults that slow a link down: a constant delay, periodic spikes, or limited throughput. */
+import { message } from '../../languages/message'
 import { duration, throughput } from '../field'
 import type { Call } from '../schedule'
 import { formatDuration, parseThroughput } from '../units'
@@ -13,8 +14,8 @@ const BYTES_PER_KB = 1_000
 export const slowLinkFaults = {
   latency: pathFault({
     cause: 'latency',
-    help: 'delays traffic on a link in one direction, in whole milliseconds',
-    everyday: ['slow network', 'high ping', 'far away'],
+    help: message.faultHelp.latency.help,
+    everyday: message.faultHelp.latency.everyday,
     alsoCalled: [
       'delay',
       'slow',
@@ -28,8 +29,8 @@ export const slowLinkFaults = {
       'response-delay',
     ],
     parameters: {
-      latency: duration({ help: 'one-way delay, e.g. 100ms', min: 1, max: LATENCY_MS_MAX }),
-      jitter: duration({ help: 'largest random deviation; at most latency', initial: 0, min: 0, max: LATENCY_MS_MAX }),
+      latency: duration({ help: message.faultHelp.latency.latency, min: 1, max: LATENCY_MS_MAX }),
+      jitter: duration({ help: message.faultHelp.latency.jitter, initial: 0, min: 0, max: LATENCY_MS_MAX }),
       ...pathAndStream,
     },
     delayMs: ({ latency }) => latency,
@@ -46,15 +47,15 @@ export const slowLinkFaults = {
   // The times of the spikes are fixed, so that a repeated run has the same ones.
   'jitter-spike': pathFault({
     cause: 'jitter',
-    help: 'delays traffic on a link in one direction, with a spike at the start of each period',
-    everyday: ['network lags now and then'],
-    caution: `Waiting traffic arrives when a spike ends. After ${PERIODS_MAX} periods the delay stays at base`,
+    help: message.faultHelp.jitterSpike.help,
+    everyday: message.faultHelp.jitterSpike.everyday,
+    caution: message.faultHelp.jitterSpike.caution(PERIODS_MAX),
     alsoCalled: ['spikes', 'latency-spike', 'jitter_spike', 'hiccup'],
     parameters: {
-      base: duration({ help: 'one-way delay between the spikes', initial: 0, min: 0, max: LATENCY_MS_MAX }),
-      spike: duration({ help: 'one-way delay during a spike, e.g. 100ms', min: 1, max: LATENCY_MS_MAX }),
-      period: duration({ help: 'time from one spike to the next', min: 200, max: 600_000 }),
-      width: duration({ help: 'length of a spike', min: 50, max: 600_000 }),
+      base: duration({ help: message.faultHelp.jitterSpike.base, initial: 0, min: 0, max: LATENCY_MS_MAX }),
+      spike: duration({ help: message.faultHelp.jitterSpike.spike, min: 1, max: LATENCY_MS_MAX }),
+      period: duration({ help: message.faultHelp.jitterSpike.period, min: 200, max: 600_000 }),
+      width: duration({ help: message.faultHelp.jitterSpike.width, min: 50, max: 600_000 }),
       ...pathAndStream,
     },
     delayMs: ({ spike }) => spike,
@@ -75,8 +76,8 @@ export const slowLinkFaults = {
 
   bandwidth: pathFault({
     cause: 'bandwidth',
-    help: 'limits the throughput of each connection on a link; excess traffic waits',
-    everyday: ['narrow connection', 'slow transfer'],
+    help: message.faultHelp.bandwidth.help,
+    everyday: message.faultHelp.bandwidth.everyday,
     alsoCalled: [
       'throttle',
       'throughput',
@@ -92,7 +93,7 @@ export const slowLinkFaults = {
     parameters: {
       rate: exceptCut(
         throughput({
-          help: 'bytes per second in each direction, e.g. 100KB/s',
+          help: message.faultHelp.bandwidth.rate,
           min: BYTES_PER_KB,
           max: 1e9,
           whole: BYTES_PER_KB,
@@ -114,7 +115,7 @@ export function jitterConflict(latencyMs: number, jitterMs: number): Conflict | 
   if (jitterMs <= latencyMs) return null
   return {
     parameter: 'jitter',
-    message: `jitter ${formatDuration(jitterMs)} is more than latency ${formatDuration(latencyMs)}`,
+    message: message.faultHelp.latency.jitterTooLarge(formatDuration(jitterMs), formatDuration(latencyMs)),
     suggestion: formatDuration(latencyMs),
   }
 }
@@ -142,10 +143,10 @@ function spikeConflict({
   width: number
 }): Conflict | null {
   if (spike <= base) {
-    const message = `spike ${formatDuration(spike)} is not more than base ${formatDuration(base)}`
-    return { parameter: 'spike', message, suggestion: formatDuration(Math.min(LATENCY_MS_MAX, 10 * base)) }
+    const why = message.faultHelp.jitterSpike.spikeTooSmall(formatDuration(spike), formatDuration(base))
+    return { parameter: 'spike', message: why, suggestion: formatDuration(Math.min(LATENCY_MS_MAX, 10 * base)) }
   }
   if (width < period) return null
-  const message = `width ${formatDuration(width)} is not less than period ${formatDuration(period)}: there would be no time between the spikes`
-  return { parameter: 'width', message, suggestion: formatDuration(Math.max(50, Math.floor(period / 4))) }
+  const why = message.faultHelp.jitterSpike.widthTooLong(formatDuration(width), formatDuration(period))
+  return { parameter: 'width', message: why, suggestion: formatDuration(Math.max(50, Math.floor(period / 4))) }
 }

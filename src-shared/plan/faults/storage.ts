@@ -1,18 +1,17 @@
 /** Faults of a node's disk: slow, full, failing, hanging, or with damaged data. */
+import { message } from '../../languages/message'
 import { duration } from '../field'
 import { faultsWith } from './fault'
 import { signalNode, startNode, stopNode, withFailpoint, withFatalFailpoint } from './node-calls'
-
-const SCOPE = "Simulated below the node's log; snapshots are not affected"
 
 const define = faultsWith({ family: 'storage' })
 
 export const storageFaults = {
   'fsync-slow': define({
     cause: 'slow-disk',
-    help: "delays each fsync of the node's log",
-    everyday: ['slow disk', 'slow storage'],
-    caution: SCOPE,
+    help: message.faultHelp.fsyncSlow.help,
+    everyday: message.faultHelp.fsyncSlow.everyday,
+    caution: message.faultHelp.belowLog,
     alsoCalled: [
       'disk',
       'storage',
@@ -31,8 +30,8 @@ export const storageFaults = {
       'disk-burn',
     ],
     parameters: {
-      delay: duration({ help: 'additional time for each fsync, e.g. 100ms', min: 1, max: 60_000 }),
-      grow: duration({ help: 'increase of the delay per second', initial: 0, min: 0, max: 10_000 }),
+      delay: duration({ help: message.faultHelp.fsyncSlow.delay, min: 1, max: 60_000 }),
+      grow: duration({ help: message.faultHelp.fsyncSlow.grow, initial: 0, min: 0, max: 10_000 }),
     },
     fullAfterMs: ({ delay }) => delay,
     calls: (scene) =>
@@ -41,9 +40,9 @@ export const storageFaults = {
 
   'disk-full': define({
     cause: 'disk-full',
-    help: "fails the node's next log write with ENOSPC, which stops the node until the fault ends",
-    everyday: ['no disk space'],
-    caution: SCOPE,
+    help: message.faultHelp.diskFull.help,
+    everyday: message.faultHelp.diskFull.everyday,
+    caution: message.faultHelp.belowLog,
     alsoCalled: ['enospc', 'no-space', 'fill-disk', 'disk-fill', 'fill'],
     takesOut: () => 'nodes',
     calls: (scene) => withFatalFailpoint(scene, { kind: 'disk-full' }),
@@ -51,9 +50,9 @@ export const storageFaults = {
 
   'disk-error': define({
     cause: 'disk-error',
-    help: "fails the node's next log write or fsync with EIO, which stops the node until the fault ends",
-    everyday: ['broken disk'],
-    caution: SCOPE,
+    help: message.faultHelp.diskError.help,
+    everyday: message.faultHelp.diskError.everyday,
+    caution: message.faultHelp.belowLog,
     alsoCalled: ['eio', 'io-error', 'disk-failure', 'bad-disk', 'io-fault', 'disk-loss'],
     takesOut: () => 'nodes',
     calls: (scene) => withFatalFailpoint(scene, { kind: 'disk-error' }),
@@ -61,9 +60,9 @@ export const storageFaults = {
 
   'disk-hang': define({
     cause: 'slow-disk',
-    help: "blocks writes and fsyncs of the node's log until the fault ends",
-    everyday: ['disk does not respond'],
-    caution: `${SCOPE}. No effect on a node without writes`,
+    help: message.faultHelp.diskHang.help,
+    everyday: message.faultHelp.diskHang.everyday,
+    caution: message.faultHelp.diskHang.caution,
     alsoCalled: ['io-hang', 'disk-stall', 'stuck-disk', 'pause-volume-io'],
     takesOut: () => 'nodes',
     calls: (scene) => withFailpoint(scene, { kind: 'disk-hang' }),
@@ -71,9 +70,9 @@ export const storageFaults = {
 
   'torn-write': define({
     cause: 'crash',
-    help: 'kills the node process during its next write, which leaves an incomplete record in its log',
-    everyday: ['power cut'],
-    caution: 'The write was not acknowledged',
+    help: message.faultHelp.tornWrite.help,
+    everyday: message.faultHelp.tornWrite.everyday,
+    caution: message.faultHelp.tornWrite.caution,
     alsoCalled: ['torn', 'partial-write', 'power-loss', 'power-failure'],
     takesOut: () => 'nodes',
     calls: (scene) => withFatalFailpoint(scene, { kind: 'torn-write' }),
@@ -81,9 +80,9 @@ export const storageFaults = {
 
   'bit-flip': define({
     cause: 'crash',
-    help: 'kills the node process and flips one bit of its log: the node refuses to start until the fault ends',
-    everyday: ['corrupt data', 'damaged file'],
-    caution: 'The bit is never in the last batch, which the node would truncate like a torn write',
+    help: message.faultHelp.bitFlip.help,
+    everyday: message.faultHelp.bitFlip.everyday,
+    caution: message.faultHelp.bitFlip.caution,
     alsoCalled: ['corrupt', 'corruption', 'bitrot', 'bit-rot', 'data-corruption', 'io-mistake', 'bitflip'],
     takesOut: () => 'nodes',
     calls(scene) {

@@ -2,6 +2,7 @@
  * Reads `cluster` (system, nodes, Raft settings, permanent network delays) and `blastRadius` (how many nodes faults may
  * take out).
  */
+import { message } from '../../languages/message'
 import { type RaftSettings, SNAPSHOT_DEFAULTS } from '../../raft'
 import { descriptionFor, isFileReference, readSettings, type Systems } from '../../system/in-plan'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '../../system/shipped'
@@ -18,29 +19,29 @@ import { readRaft } from './raft'
 const fields = {
   system: {
     ...choice<SystemName | ShippedSystem>({
-      help: "what the nodes run: Faultline's own Raft nodes, real etcd, or a system that a file describes, e.g. ./ours.yaml",
+      help: message.planFields.cluster.system,
       options: [...SYSTEMS, ...SHIPPED_SYSTEMS],
       synonyms: { raft: 'faultline', own: 'faultline', builtin: 'faultline', kubernetes: 'etcd', etcd3: 'etcd' },
     }),
     initial: 'faultline' as const,
   },
   flag: text({
-    help: 'a flag of etcd',
+    help: message.planFields.cluster.etcdFlag,
     maxLength: 500,
     pattern: /^--[a-z][a-z0-9-]*(=.*)?$/,
-    like: 'a flag with its value, such as --quota-backend-bytes=16777216',
+    like: message.planFields.cluster.etcdFlagLike,
   }),
-  allowQuorumLoss: { ...flag({ help: 'whether faults may take out a majority of the voters' }), initial: false },
+  allowQuorumLoss: { ...flag({ help: message.planFields.cluster.allowQuorumLoss }), initial: false },
 }
 
 const networkFields = {
   latency: {
-    ...duration({ help: 'permanent latency of all peer links, one way', min: 0, max: LATENCY_MS_MAX }),
+    ...duration({ help: message.planFields.cluster.latency, min: 0, max: LATENCY_MS_MAX }),
     initial: 0,
   },
   jitter: {
     ...duration({
-      help: 'maximum deviation from the latency, at most the latency itself',
+      help: message.planFields.cluster.jitter,
       min: 0,
       max: LATENCY_MS_MAX,
     }),
@@ -74,7 +75,7 @@ export function readBlastRadius(plan: PlanMap, voters: number): Plan['blastRadiu
   const allowQuorumLoss = radius.readOr('allowQuorumLoss', fields.allowQuorumLoss)
   const initial = allowQuorumLoss ? voters : largestMinority(voters)
   const max = plan.source.isBroken('cluster.nodes') ? Infinity : voters
-  const field = { ...integer({ help: 'maximum number of voters that are out at once', min: 0, max }), initial }
+  const field = { ...integer({ help: message.planFields.cluster.blastRadius, min: 0, max }), initial }
   return { nodes: radius.readOr('nodes', field), allowQuorumLoss }
 }
 
@@ -88,19 +89,24 @@ function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], '
   const system = SYSTEMS.find((name) => name === named) ?? 'described'
   const settings = system === 'described' ? readSettings(cluster, systems(named)) : {}
   if (cluster.has('settings') && system !== 'described')
-    cluster.source.error(cluster.at('settings'), 'these are settings of a system that a file describes', 'raft')
+    cluster.source.error(cluster.at('settings'), message.planSections.cluster.onlyDescribed, 'raft')
   if (cluster.has('raft') && system === 'described')
-    cluster.source.error(cluster.at('raft'), "these settings are for Faultline's own nodes and etcd", 'settings')
+    cluster.source.error(cluster.at('raft'), message.planSections.cluster.onlyBuiltIn, 'settings')
   const etcd = cluster.map('etcd', { known: ['flags'] })
   const flags = etcd.items('flags').flatMap(({ path, node }) => {
     const reading = fields.flag.read(node)
     if (!reading.ok) cluster.source.error(path, reading.message, reading.suggestion, node)
     else if (RESERVED.test(reading.value))
-      cluster.source.error(path, `Faultline sets ${reading.value.split('=')[0]} itself`, insteadOf(reading.value), node)
+      cluster.source.error(
+        path,
+        message.planSections.cluster.ownFlag(reading.value.split('=')[0]!),
+        insteadOf(reading.value),
+        node,
+      )
     return reading.ok ? [reading.value] : []
   })
   if (cluster.has('etcd') && system !== 'etcd')
-    cluster.source.error(etcd.path, 'these settings are for etcd, and the cluster runs another system', 'system: etcd')
+    cluster.source.error(etcd.path, message.planSections.cluster.onlyEtcd, 'system: etcd')
   return { system, described: system === 'described' ? { reference: named, settings } : null, etcd: { flags } }
 }
 
@@ -128,31 +134,27 @@ function etcdRaft(raft: RaftSettings, cluster: PlanMap): RaftSettings {
   if (heartbeatMs < raft.heartbeatMs && own.has('heartbeat')) {
     source.warn(
       own.at('heartbeat'),
-      `etcd needs ${HEARTBEATS_MIN} heartbeats in the shortest election timeout, so the interval will be ${formatDuration(heartbeatMs)}`,
+      message.planSections.etcd.heartbeats(HEARTBEATS_MIN, formatDuration(heartbeatMs)),
       formatDuration(heartbeatMs),
     )
   }
   const ticksMs = Math.floor(shortestMs / heartbeatMs) * heartbeatMs
   if (own.has('electionTimeout') && (raft.electionTimeoutMs[1] !== 2 * shortestMs || ticksMs !== shortestMs)) {
     const range = `[${formatDuration(ticksMs)}, ${formatDuration(2 * ticksMs)}]`
-    source.warn(
-      own.at('electionTimeout'),
-      `etcd draws the timeout from whole heartbeats between the shortest and twice that, so it will be ${range}`,
-      range,
-    )
+    source.warn(own.at('electionTimeout'), message.planSections.etcd.timeoutRange(range), range)
   }
   const requestTimeoutMs = REQUEST_MS + 2 * ticksMs
   if (own.has('requestTimeout'))
     source.warn(
       own.at('requestTimeout'),
-      `etcd always works on a request for up to ${formatDuration(requestTimeoutMs)}`,
-      'load.client.readTimeout, for the clients',
+      message.planSections.etcd.requestTimeout(formatDuration(requestTimeoutMs)),
+      message.planSections.etcd.useReadTimeout,
     )
-  if (!raft.checkQuorum) source.error(own.at('checkQuorum'), 'a leader of etcd always checks its quorum', 'true')
-  if (raft.reads === 'lease') source.error(own.at('reads'), 'etcd has no lease reads', 'linearizable')
-  if (raft.timers.kind !== 'fixed') source.error(own.at('timers'), "etcd's timers are fixed", 'fixed')
+  if (!raft.checkQuorum) source.error(own.at('checkQuorum'), message.planSections.etcd.checkQuorum, 'true')
+  if (raft.reads === 'lease') source.error(own.at('reads'), message.planSections.etcd.noLease, 'linearizable')
+  if (raft.timers.kind !== 'fixed') source.error(own.at('timers'), message.planSections.etcd.fixedTimers, 'fixed')
   if (raft.snapshot.ageMs !== SNAPSHOT_DEFAULTS.ageMs)
-    source.error(own.at('snapshot'), 'etcd takes snapshots after a number of entries, not after a time', 'entries')
+    source.error(own.at('snapshot'), message.planSections.etcd.noSnapshotAge, 'entries')
   return { ...raft, heartbeatMs, electionTimeoutMs: [ticksMs, 2 * ticksMs], requestTimeoutMs }
 }
 

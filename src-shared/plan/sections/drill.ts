@@ -1,4 +1,5 @@
 /** Reads `drill`: what a trainee is told before, during and after the plan is played as a drill. */
+import { message } from '../../languages/message'
 import type { PlanMap } from '../map'
 import type { DrillSection, TimelineEntry } from '../plan'
 import { namedTargets, type Parts } from './entry'
@@ -24,7 +25,7 @@ export function readDrill(plan: PlanMap, parts: Parts): DrillSection | null {
     if (!reading.ok) plan.source.error(path, reading.message, reading.suggestion, node)
     return reading.ok ? [reading.value] : []
   })
-  if (hints.length > HINTS_MAX) plan.source.error(map.at('hints'), `more than ${HINTS_MAX} hints`)
+  if (hints.length > HINTS_MAX) plan.source.error(map.at('hints'), message.planSections.drill.tooManyHints(HINTS_MAX))
   const messages = map
     .maps('messages', Object.keys(messageFields))
     .flatMap((message) => message.values(messageFields) ?? [])

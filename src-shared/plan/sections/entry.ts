@@ -1,5 +1,6 @@
 /** Reads a fault with its parameters and target, for entries of the timeline and of the monkey. */
 import { isScalar, isSeq, Scalar } from 'yaml'
+import { message } from '../../languages/message'
 import { described, text } from '../field'
 import { type Fault, faultCalled, faultKinds, faultMeantBy } from '../faults'
 import { shapeConflict } from '../faults/shapes'
@@ -22,7 +23,7 @@ export interface Parts {
   named?: NamedTargets
 }
 
-const targetText = text({ help: 'what the fault acts on, e.g. target: leader', maxLength: 100 })
+const targetText = text({ help: message.planFields.entry.target, maxLength: 100 })
 /** A list `[n1, n2]` means the same as `n1 or n2`. */
 export const entryTarget: typeof targetText = {
   ...targetText,
@@ -58,7 +59,11 @@ export function openEntry(
   const parameters = fault ? Object.keys(fault.parameters) : faultKinds.flatMap((kind) => Object.keys(kind.parameters))
   const map = openMap(plan.source, item.path, item.node, { known: [...own, 'fault', 'target', ...parameters] })
   if (map && !map.has('fault'))
-    plan.source.error(map.at('fault'), 'fault is missing', `fault: ${faultKinds.map((kind) => kind.kind).join(' | ')}`)
+    plan.source.error(
+      map.at('fault'),
+      message.planSections.entry.noFault,
+      `fault: ${faultKinds.map((kind) => kind.kind).join(' | ')}`,
+    )
   return map && { map, fault }
 }
 
@@ -89,8 +94,9 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
   if (fault) return fault
   const path = `${item.path}.fault`
   const called = word && faultCalled(word)
-  const message = called ? `is called ${called} in a plan` : 'is not a fault: `faultline faults` lists them'
-  plan.source.error(path, `${described(node)} ${message}`, called || (word && faultMeantBy(word)), node)
+  const { otherName, unknownFault } = message.planSections.entry
+  const why = called ? otherName(described(node), called) : unknownFault(described(node))
+  plan.source.error(path, why, called || (word && faultMeantBy(word)), node)
   return null
 }
 
@@ -100,7 +106,7 @@ function readTarget(map: PlanMap, fault: Fault | null, { nodes, groups, named }:
   const written = map.read('target', entryTarget)
   if (written === undefined) return null
   if (fault?.targets === 'none') {
-    map.source.error(map.at('target'), `${fault.kind} has no target, because it acts on the whole cluster`)
+    map.source.error(map.at('target'), message.planSections.entry.noTarget(fault.kind))
     return null
   }
   if (fault?.targets === 'groups') {
@@ -108,7 +114,7 @@ function readTarget(map: PlanMap, fault: Fault | null, { nodes, groups, named }:
     if (target.groups.length === 0)
       map.source.error(
         map.at('target'),
-        `there is no client group "${written}" (groups are ${groups.join(', ')})`,
+        message.planSections.entry.unknownGroup(written, groups),
         nearestWord(written, [...groups, 'all']),
       )
     return target
@@ -135,25 +141,16 @@ function checkTarget(
   if (target.kind === 'link' || target.kind === 'links') {
     const node = target.kind === 'link' ? ([target.from, target.to].find((side) => side !== '*') ?? null) : null
     if (fault.targets === 'nodes')
-      map.source.error(where, `${fault.kind} acts on nodes, but "${target.text}" is a link`, node)
-    else if (touched === 'clients')
-      map.source.error(
-        map.at('path'),
-        'a client path belongs to a node, so the target has to be a node or a role',
-        null,
-      )
+      map.source.error(where, message.planSections.entry.linkForNodes(fault.kind, target.text), node)
+    else if (touched === 'clients') map.source.error(map.at('path'), message.planSections.entry.linkForClientPath, null)
     else if (shape !== 'around')
-      map.source.error(
-        map.at('shape'),
-        `"${target.text}" is a link, but a shape needs a node or a role as its target`,
-        'leader',
-      )
+      map.source.error(map.at('shape'), message.planSections.entry.linkForShape(target.text), 'leader')
     return
   }
   if (touched !== 'links') return
   const [members, size] = [nodes.filter(({ spare }) => !spare).length, sizeOf(target, nodes)]
   if (size >= members) {
-    map.source.error(where, `"${target.text}" has no links to nodes outside it`, members > 1 ? 'leader' : null)
+    map.source.error(where, message.planSections.entry.noLinks(target.text), members > 1 ? 'leader' : null)
     return
   }
   const why = shapeConflict(shape, size, members)

@@ -3,6 +3,7 @@
  * alert.
  */
 import { isScalar, type Node } from 'yaml'
+import { message } from '../../languages/message'
 import { defaultRules } from '../alert-rules'
 import { measuredOf, parseCondition, parseLiveCondition } from '../condition'
 import { metricNames, metrics } from '../metrics'
@@ -17,11 +18,11 @@ import { metricMeantBy, translated } from './metric-names'
 
 const fields = {
   metric: metricField(),
-  slo: text({ help: 'name of the objective, e.g. slo: availability', maxLength: 100 }),
+  slo: text({ help: message.planFields.expect.slo, maxLength: 100 }),
   is: quotedText(),
-  when: text({ help: 'the condition, e.g. "availability < 20% for 20s"', maxLength: 200 }),
+  when: text({ help: message.planFields.guard.when, maxLength: 200 }),
   then: choice({
-    help: 'action of the guard',
+    help: message.planFields.guard.then,
     options: ['stop'],
     synonyms: { abort: 'stop', cancel: 'stop', end: 'stop', halt: 'stop' },
   }),
@@ -53,7 +54,7 @@ export function readExpectations(
         )
         plan.source.error(
           map.path,
-          `there is no metric "${name}", but ${meant.metric} ${meant.is} has the same meaning`,
+          message.planSections.expect.sameMeaning(name!, meant.metric, meant.is),
           `{ ${correct.join(', ')} }`,
         )
         return []
@@ -64,34 +65,34 @@ export function readExpectations(
       if (narrowing.fault !== null && !faultIds.includes(narrowing.fault)) {
         plan.source.error(
           map.at('fault'),
-          `the timeline has no "${narrowing.fault}"`,
+          message.planSections.expect.unknownFault(narrowing.fault),
           nearestWord(narrowing.fault, faultIds) ?? onlyOne(faultIds),
         )
       }
       if (narrowing.group !== null && !groups.includes(narrowing.group)) {
         plan.source.error(
           map.at('group'),
-          `the load has no client group "${narrowing.group}"`,
+          message.planSections.expect.unknownGroup(narrowing.group),
           nearestWord(narrowing.group, groups) ?? onlyOne(groups),
         )
       }
       if (metric === undefined) return []
       const slo = metric === 'slo' ? (map.read('slo', fields.slo) ?? null) : null
       if (metric !== 'slo' && map.has('slo'))
-        plan.source.error(map.at('slo'), `slo is only valid with metric: slo, but the metric is ${metric}`)
+        plan.source.error(map.at('slo'), message.planSections.expect.sloOnly(metric))
       for (const key of ['fault', 'phase', 'op', 'group'] as const) {
         if (narrowing[key] !== null && !metrics[metric].narrowedBy.includes(key)) {
-          plan.source.error(map.at(key), `${metric} is measured for the whole run, so it can't be limited by ${key}`)
+          plan.source.error(map.at(key), message.planSections.expect.wholeRun(metric, key))
         }
       }
       if (narrowing.during !== null && !metrics[metric].narrowedBy.includes('phase')) {
-        plan.source.error(map.at('during'), `${metric} has its own time, so it can't be limited by during`)
+        plan.source.error(map.at('during'), message.planSections.expect.ownTime(metric))
       } else if (narrowing.during !== null && narrowing.fault === null) {
         const only = onlyOne(faultIds)
-        plan.source.error(map.at('during'), 'during needs the fault that it is about', only && `fault: ${only}`)
+        plan.source.error(map.at('during'), message.planSections.expect.duringNeedsFault, only && `fault: ${only}`)
       }
       if (narrowing.fault !== null && narrowing.phase !== null && metrics[metric].narrowedBy.includes('phase')) {
-        plan.source.error(map.at('phase'), 'fault and phase both select a time: use one of them')
+        plan.source.error(map.at('phase'), message.planSections.expect.faultAndPhase)
       }
       const condition = is === undefined ? undefined : parseCondition(is, measuredOf(metric))
       if (condition && !condition.ok) plan.source.error(map.at('is'), condition.message, condition.suggestion)
@@ -116,25 +117,23 @@ function asWritten(node: Node | null): string {
 }
 
 function metricField(): Field<Metric> {
-  const names = choice<Metric>({ help: 'metric to compare, e.g. metric: availability', options: metricNames })
+  const names = choice<Metric>({ help: message.planFields.expect.metric, options: metricNames })
   return {
     ...names,
     read(node) {
       const reading = names.read(node)
       const name = writtenText(node)
-      const meant = reading.ok || name === null ? null : metricMeantBy(name)
-      if (reading.ok || meant === null) return reading
+      if (reading.ok || name === null) return reading
+      const meant = metricMeantBy(name)
+      if (meant === null) return reading
       if (meant.kind === 'same')
         return {
           ok: false,
-          message: `there is no metric "${name}": it is called ${meant.metric}`,
+          message: message.planSections.expect.otherName(name, meant.metric),
           suggestion: meant.metric,
         }
-      const hint =
-        meant.kind === 'near'
-          ? meant.hint
-          : 'the nearest is availability, the ratio of good requests, which are ok, in time and correct'
-      return { ok: false, message: `there is no metric "${name}": ${hint}`, suggestion: null }
+      const hint = meant.kind === 'near' ? meant.hint : message.planSections.nearest.goodRequests
+      return { ok: false, message: message.planSections.expect.unknownMetric(name, hint), suggestion: null }
     },
   }
 }
@@ -143,7 +142,7 @@ function metricField(): Field<Metric> {
 function quotedText(): Field<string> {
   return {
     kind: 'text',
-    help: 'the condition that has to hold, in quotes, e.g. is: ">= 95%"',
+    help: message.planFields.expect.is,
     format: (value) => JSON.stringify(value),
     read(node: Node | null) {
       if (
@@ -156,7 +155,10 @@ function quotedText(): Field<string> {
       const plain = isScalar(node) && node.value !== null ? (node.source ?? String(node.value)).trim() : null
       return {
         ok: false,
-        message: plain === null ? `${described(node)} is not a condition` : `${plain} is not quoted`,
+        message:
+          plain === null
+            ? message.planSections.expect.notCondition(described(node))
+            : message.planSections.expect.notQuoted(plain),
         suggestion: plain === null ? '">= 95%"' : JSON.stringify(plain),
       }
     },
@@ -183,7 +185,7 @@ export function readAlerts(map: PlanMap): AlertRule[] | null {
       if (whole !== ms)
         rule.source.error(
           rule.at(key),
-          `windows are multiples of ${formatDuration(ALERT_STEP_MS)}`,
+          message.planSections.alerts.windowStep(formatDuration(ALERT_STEP_MS)),
           formatDuration(whole),
         )
     }
@@ -192,7 +194,7 @@ export function readAlerts(map: PlanMap): AlertRule[] | null {
       const shorter = Math.max(ALERT_STEP_MS, Math.floor(longMs / share / ALERT_STEP_MS) * ALERT_STEP_MS)
       rule.source.error(
         rule.at('short'),
-        `the short window is not shorter than the long one (${formatDuration(longMs)})`,
+        message.planSections.alerts.shortTooLong(formatDuration(longMs)),
         formatDuration(shorter),
       )
     }

@@ -1,5 +1,6 @@
 /** Reads `load`: the client groups, their requests and their client settings. */
 import { isSeq } from 'yaml'
+import { message } from '../../languages/message'
 import type { ClientPolicies, ClientSettings } from '../client'
 import type { Fields } from '../field'
 import { type Keys, openMap, PlanMap } from '../map'
@@ -18,7 +19,7 @@ export function readLoads(plan: PlanMap, nodeIds: readonly string[]): LoadSettin
   const names = new Set<string>()
   return openLoads(plan).map((load) => {
     const settings = readLoad(load, nodeIds)
-    if (names.has(settings.name)) plan.source.error(load.at('name'), `there are two client groups "${settings.name}"`)
+    if (names.has(settings.name)) plan.source.error(load.at('name'), message.planSections.load.twice(settings.name))
     names.add(settings.name)
     return settings
   })
@@ -28,21 +29,16 @@ function readLoad(load: PlanMap, nodeIds: readonly string[]): LoadSettings {
   const { source } = load
   const values = load.values(loadFields)
   const { name } = values
-  if (reservedNames.includes(name))
-    source.error(load.at('name'), `"${name}" has a meaning in targets and can't be the name of a group`)
-  else if (nodeIds.includes(name))
-    source.error(
-      load.at('name'),
-      `"${name}" is the name of a node, so the group's proxies would have the same names as its links`,
-    )
+  if (reservedNames.includes(name)) source.error(load.at('name'), message.planSections.load.reserved(name))
+  else if (nodeIds.includes(name)) source.error(load.at('name'), message.planSections.load.namedAsNode(name))
   return { ...values, mix: readMix(load), client: readClient(load) }
 }
 
 function openLoads(plan: PlanMap): PlanMap[] {
   if (!isSeq(plan.node('load'))) return [plan.map('load', keys)]
   const items = plan.items('load')
-  if (items.length === 0) plan.source.error('load', 'the load needs at least one client group')
-  if (items.length > GROUPS_MAX) plan.source.error('load', `more than ${GROUPS_MAX} client groups`)
+  if (items.length === 0) plan.source.error('load', message.planSections.load.noGroup)
+  if (items.length > GROUPS_MAX) plan.source.error('load', message.planSections.load.tooManyGroups(GROUPS_MAX))
   const groups = items.flatMap((item) => openNamed(plan, item, items.length > 1) ?? [])
   return groups.length > 0 ? groups : [new PlanMap(plan.source, 'load', new Map())]
 }
@@ -55,7 +51,7 @@ function openNamed(
 ): PlanMap | null {
   const opened = openMap(plan.source, path, node, keys)
   if (opened && isOneOfSeveral && !opened.has('name'))
-    plan.source.error(opened.at('name'), 'name is missing: with several client groups, each needs one')
+    plan.source.error(opened.at('name'), message.planSections.load.unnamed)
   return opened
 }
 
@@ -66,7 +62,7 @@ function readMix(load: PlanMap): LoadSettings['mix'] {
   if (!load.has('mix')) return { put: 50, get: 50, delete: 0, cas: 0, append: 0 }
   const mix = load.group('mix', mixFields)
   if (Object.values(mix).every((share) => share === 0) && !load.source.isBroken(load.at('mix'))) {
-    load.source.error(load.at('mix'), 'all weights are 0, so there would be no requests', '{ put: 50, get: 50 }')
+    load.source.error(load.at('mix'), message.planSections.load.noWeight, '{ put: 50, get: 50 }')
   }
   return mix
 }
@@ -107,14 +103,11 @@ function checkPolicies({ source, path }: PlanMap, { retry, hedge }: ClientPolici
   if (retry && retry.waitMs > retry.maxWaitMs) {
     source.error(
       `${path}.retry.wait`,
-      `${formatDuration(retry.waitMs)} is more than maxWait, ${formatDuration(retry.maxWaitMs)}`,
+      message.planSections.load.waitTooLong(formatDuration(retry.waitMs), formatDuration(retry.maxWaitMs)),
       formatDuration(retry.maxWaitMs),
     )
   }
   if (hedge && hedge.afterMs >= readTimeoutMs) {
-    source.warn(
-      `${path}.hedge.after`,
-      `this has no effect, because every read ends within ${formatDuration(readTimeoutMs)} (readTimeout)`,
-    )
+    source.warn(`${path}.hedge.after`, message.planSections.load.hedgeTooLate(formatDuration(readTimeoutMs)))
   }
 }

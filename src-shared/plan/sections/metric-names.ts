@@ -2,6 +2,8 @@
  * Understands metrics as people know them from other tools. A name with the same meaning is corrected. For others, the
  * message names the nearest metric, and a person decides.
  */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
 import { metrics } from '../metrics'
 import type { Relation, Metric } from '../plan'
 import { formatPercentage, parsePercentage } from '../units'
@@ -34,18 +36,17 @@ const PERCENTILES: Record<string, Metric> = {
   999: 'latency.p999',
 }
 
-const SUCCESS = 'the nearest is availability, the ratio of good requests'
-const GOODPUT = 'the nearest is goodput, the good requests per second'
-const MEDIAN = 'the nearest is latency.p50, the median, because a mean hides slow requests'
-const PERCENTILE = 'name a percentile, such as latency.p99'
-const GAP = 'the nearest is unavailability.longest, the longest time without a good request'
-const FAILOVER =
-  'the nearest are recovery, until requests succeed again, and leaderless.longest, the time without a leader'
-const ELECTIONS = 'the nearest is elections, which also counts those that nobody won'
-const CAUGHT_UP = 'the nearest is caught_up, the time until a node that was away has caught up'
+const SUCCESS = message.planSections.nearest.availability
+const GOODPUT = message.planSections.nearest.goodput
+const MEDIAN = message.planSections.nearest.median
+const PERCENTILE = message.planSections.nearest.percentile
+const GAP = message.planSections.nearest.unavailability
+const FAILOVER = message.planSections.nearest.failover
+const ELECTIONS = message.planSections.nearest.elections
+const CAUGHT_UP = message.planSections.nearest.caughtUp
 
 /** Names without an equal metric → what to say about the nearest one. */
-const NEAR: Record<string, string> = {
+const NEAR: Record<string, Message> = {
   ...{ avg: MEDIAN, mean: MEDIAN, average: MEDIAN },
   ...{ latency: PERCENTILE, response_time: PERCENTILE, duration: PERCENTILE, http_req_duration: PERCENTILE },
   ...{
@@ -69,7 +70,7 @@ const NEAR: Record<string, string> = {
   ...{ leader_changes: ELECTIONS, leader_elections: ELECTIONS, leadership_changes: ELECTIONS },
   ...{ commit_lag: CAUGHT_UP, lag: CAUGHT_UP, replication_lag: CAUGHT_UP, catch_up: CAUGHT_UP },
   ...{ success_rate: SUCCESS, success: SUCCESS, checks: SUCCESS },
-  rpo: 'the nearest is lost_writes, the number of acknowledged writes that were lost',
+  rpo: message.planSections.nearest.lostWrites,
 }
 
 const ERRORS = new Set([
@@ -86,7 +87,7 @@ const ERRORS = new Set([
 /** Prefixes that say no more than the metric: `latency.avg`, `http_req_duration.p95`. */
 const PREFIX = /^(latency|response_time|http_req_duration|duration)_(?=.)/
 
-export type MeantMetric = { kind: 'same'; metric: Metric } | { kind: 'near'; hint: string } | { kind: 'errors' }
+export type MeantMetric = { kind: 'same'; metric: Metric } | { kind: 'near'; hint: Message } | { kind: 'errors' }
 
 /** Returns what a name that is not a metric means, or null if it is not known. */
 export function metricMeantBy(name: string): MeantMetric | null {
@@ -99,7 +100,7 @@ export function metricMeantBy(name: string): MeantMetric | null {
   if (percentile !== undefined) {
     return Object.hasOwn(PERCENTILES, percentile)
       ? { kind: 'same', metric: PERCENTILES[percentile]! }
-      : { kind: 'near', hint: 'the percentiles are latency.p50, p90, p95, p99 and p999' }
+      : { kind: 'near', hint: message.planSections.nearest.percentiles }
   }
   if (ERRORS.has(plain)) return { kind: 'errors' }
   if (Object.hasOwn(SAME, plain)) return { kind: 'same', metric: SAME[plain]! }

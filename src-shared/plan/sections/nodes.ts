@@ -1,5 +1,6 @@
 /** Reads `cluster.nodes`, a number or a list of nodes, and `zones`, the delays between groups of them. */
 import { isScalar, isSeq } from 'yaml'
+import { message } from '../../languages/message'
 import type { Description } from '../../system/description'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
 import { described, duration, integer } from '../field'
@@ -14,7 +15,10 @@ import { nodeFields } from './fields'
 /** Each directed link has a proxy, so nine nodes need 72, plus 9 for clients. */
 const NODES_MAX = 9
 
-const nodesField = { ...integer({ help: 'number of nodes', initial: 5, min: 1, max: NODES_MAX }), initial: 5 }
+const nodesField = {
+  ...integer({ help: message.planFields.cluster.nodes, initial: 5, min: 1, max: NODES_MAX }),
+  initial: 5,
+}
 
 /** Returns the nodes n1, n2, … with default settings. */
 export function numberedNodes(count: number): PlanNode[] {
@@ -45,7 +49,7 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
     if (isScalar(item.node)) {
       source.error(
         item.path,
-        `${described(item.node)} where a map was expected`,
+        message.planSyntax.map.notMap(described(item.node), []),
         `{ id: ${String(item.node.value)} }`,
         item.node,
       )
@@ -55,11 +59,9 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
     const read = map?.values(nodeFields)
     if (!map || !read) continue
     const { id, learner } = read
-    if (learner && map.has('priority'))
-      source.error(map.at('priority'), 'a learner never leads, so its priority has no effect')
-    if (reservedNames.includes(id))
-      source.error(map.at('id'), `"${id}" has a meaning in targets and can't be the id of a node`)
-    else if (nodes.has(id)) source.error(map.at('id'), `there are two nodes "${id}"`)
+    if (learner && map.has('priority')) source.error(map.at('priority'), message.planSections.nodes.learnerPriority)
+    if (reservedNames.includes(id)) source.error(map.at('id'), message.planSections.nodes.reserved(id))
+    else if (nodes.has(id)) source.error(map.at('id'), message.planSections.nodes.twice(id))
     nodes.set(id, read)
   }
   if (!source.isBroken('cluster.nodes')) checkAll([...nodes.values()], cluster)
@@ -88,18 +90,17 @@ export function withReplicas(nodes: readonly PlanNode[], plan: PlanMap): PlanNod
 }
 
 function checkAll(nodes: readonly PlanNode[], { source }: PlanMap): void {
-  if (nodes.length === 0) source.error('cluster.nodes', 'a cluster needs at least one node')
-  else if (votersOf(nodes).length === 0)
-    source.error('cluster.nodes', 'a cluster needs at least one voter, but every node is a learner or a spare')
+  if (nodes.length === 0) source.error('cluster.nodes', message.planSections.nodes.none)
+  else if (votersOf(nodes).length === 0) source.error('cluster.nodes', message.planSections.nodes.noVoter)
   if (nodes.length > NODES_MAX)
-    source.error('cluster.nodes', `the cluster has ${nodes.length} nodes, and the maximum is ${NODES_MAX}`)
+    source.error('cluster.nodes', message.planSections.nodes.tooMany(nodes.length, NODES_MAX))
 }
 
 const zoneFields = {
-  latency: duration({ help: 'permanent latency, one way, e.g. latency: 30ms', min: 0, max: LATENCY_MS_MAX }),
+  latency: duration({ help: message.planFields.cluster.zoneLatency, min: 0, max: LATENCY_MS_MAX }),
   jitter: {
     ...duration({
-      help: 'maximum deviation from the latency, at most the latency itself',
+      help: message.planFields.cluster.jitter,
       min: 0,
       max: LATENCY_MS_MAX,
     }),
@@ -120,14 +121,14 @@ export function readZones(plan: PlanMap, nodes: readonly PlanNode[]): ZoneLink[]
   for (const pair of map.keys) {
     const match = PAIR.exec(pair)
     if (!match) {
-      source.error(map.at(pair), `"${pair}" is not a pair of zones: write a->b, or a<->b for both directions`, null)
+      source.error(map.at(pair), message.planSections.zones.notPair(pair), null)
       continue
     }
     const [, from = '', arrow, to = ''] = match
     const unknown = [from, to].find((name) => !names.includes(name))
     if (unknown !== undefined) {
-      const known = names.length > 0 ? names.join(', ') : 'no node has a zone'
-      source.error(map.at(pair), `no node is in zone "${unknown}" (${known})`, nearestWord(unknown, names))
+      const known = names.length > 0 ? names.join(', ') : message.planSections.zones.none
+      source.error(map.at(pair), message.planSections.zones.unknown(unknown, known), nearestWord(unknown, names))
       continue
     }
     const delay = openMap(source, map.at(pair), map.node(pair), { known: Object.keys(zoneFields) })?.values(zoneFields)
@@ -136,7 +137,7 @@ export function readZones(plan: PlanMap, nodes: readonly PlanNode[]): ZoneLink[]
     if (conflict) source.error(joinPath(map.at(pair), 'jitter'), conflict.message, conflict.suggestion)
     for (const link of [{ from, to }, ...(arrow === '<->' && from !== to ? [{ from: to, to: from }] : [])]) {
       const name = `${link.from}->${link.to}`
-      if (links.has(name)) source.error(map.at(pair), `the delay ${name} is given twice`)
+      if (links.has(name)) source.error(map.at(pair), message.planSections.zones.twice(name))
       links.set(name, { ...link, ...delay })
     }
   }

@@ -1,16 +1,17 @@
 /** Reads `traces` (which requests to trace through the cluster) and `observe` (how often nodes report). */
+import { message } from '../../languages/message'
 import { duration, percentage } from '../field'
 import type { PlanMap } from '../map'
 import type { Plan } from '../plan'
 
 const fields = {
   sample: {
-    ...percentage({ help: 'ratio of requests to trace, drawn from the seed, e.g. sample: 1%', min: 0, max: 1 }),
+    ...percentage({ help: message.planFields.traces.sample, min: 0, max: 1 }),
     initial: 0.01,
   },
   slow: {
     ...duration({
-      help: 'requests that take longer are always traced, as are failed ones',
+      help: message.planFields.traces.slow,
       min: 0.001,
       max: 600_000,
       fractional: true,
@@ -25,7 +26,7 @@ export const REPORT_EVERY_MS = 200
 
 const observeFields = {
   every: {
-    ...duration({ help: 'interval at which each node reports its state, links and disk', min: 100, max: 5_000 }),
+    ...duration({ help: message.planFields.cluster.observeEvery, min: 100, max: 5_000 }),
     initial: REPORT_EVERY_MS,
   },
 }

@@ -1,5 +1,6 @@
 /** Reads `cluster.raft`: the settings for elections, reads, timers and snapshots. */
 import { isMap, isSeq } from 'yaml'
+import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import { CHAIN_MAX_MOST, type RaftSettings, SNAPSHOT_DEFAULTS, type TimerSettings } from '../../raft'
 import { choice, described, duration, flag, integer, orNever } from '../field'
@@ -8,39 +9,42 @@ import { nearestWord } from '../nearest'
 import { type ValueHelp, writtenText } from '../source'
 import { formatDuration } from '../units'
 
-const timeout = duration({ help: 'election timeout', min: 10, max: 600_000 })
+const timeout = duration({ help: message.planFields.raft.electionTimeout, min: 10, max: 600_000 })
 
 const fields = {
-  heartbeat: { ...duration({ help: 'interval between heartbeats', min: 1, max: 60_000 }), initial: 50 },
-  preVote: { ...flag({ help: 'nodes ask for pre-votes before they campaign' }), initial: true },
-  checkQuorum: { ...flag({ help: 'a leader without a quorum steps down' }), initial: true },
+  heartbeat: { ...duration({ help: message.planFields.raft.heartbeat, min: 1, max: 60_000 }), initial: 50 },
+  preVote: { ...flag({ help: message.planFields.raft.preVote }), initial: true },
+  checkQuorum: { ...flag({ help: message.planFields.raft.checkQuorum }), initial: true },
   reads: {
     ...choice({
-      help: 'default consistency of reads',
+      help: message.planFields.raft.reads,
       options: ['linearizable', 'lease', 'local'],
       synonyms: { strong: 'linearizable', stale: 'local', leader: 'lease' },
     }),
     initial: 'linearizable' as const,
   },
-  requestTimeout: { ...duration({ help: 'how long a node works on a request', min: 10, max: 600_000 }), initial: 2000 },
+  requestTimeout: {
+    ...duration({ help: message.planFields.raft.requestTimeout, min: 10, max: 600_000 }),
+    initial: 2000,
+  },
 }
 
 const snapshotFields = {
   entries: orNever(
     integer({
-      help: 'log entries between snapshots, or never',
+      help: message.planFields.snapshots.entries,
       initial: SNAPSHOT_DEFAULTS.entries!,
       min: 1,
       max: 100_000_000,
     }),
   ),
-  age: orNever(duration({ help: 'longest time between snapshots, or never', min: 100, max: 86_400_000, usual: 's' })),
+  age: orNever(duration({ help: message.planFields.snapshots.age, min: 100, max: 86_400_000, usual: 's' })),
   keep: {
-    ...integer({ help: 'entries before the snapshot that stay in the log', min: 0, max: 100_000_000 }),
+    ...integer({ help: message.planFields.snapshots.keep, min: 0, max: 100_000_000 }),
     initial: SNAPSHOT_DEFAULTS.keptEntries,
   },
   chainMax: {
-    ...integer({ help: 'maximum parts of a snapshot chain, including the full one', min: 1, max: CHAIN_MAX_MOST }),
+    ...integer({ help: message.planFields.snapshots.chainMax, min: 1, max: CHAIN_MAX_MOST }),
     initial: SNAPSHOT_DEFAULTS.chainMax,
   },
 }
@@ -49,7 +53,7 @@ const ELECTION_TIMEOUT_MS: [number, number] = [150, 300]
 
 const rangeHelp: ValueHelp = {
   kind: 'range',
-  help: 'each node waits this long for a leader, drawn anew each time, e.g. electionTimeout: [150ms, 300ms]',
+  help: message.planFields.raft.electionRange,
   initial: ELECTION_TIMEOUT_MS,
   format: (range: [number, number]) => `[${range.map((ms) => formatDuration(ms)).join(', ')}]`,
 }
@@ -78,12 +82,12 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
     const suggestion = single.ok
       ? `[${formatDuration(single.value)}, ${formatDuration(2 * single.value)}]`
       : '[150ms, 300ms]'
-    source.error(path, `${described(node)} where a range [shortest, longest] was expected`, suggestion, node)
+    source.error(path, message.planSections.raft.notRange(described(node)), suggestion, node)
     return ELECTION_TIMEOUT_MS
   }
   const items = raft.items('electionTimeout')
   if (items.length !== 2) {
-    source.error(path, `a range has two ends, [shortest, longest], not ${items.length}`, '[150ms, 300ms]', node)
+    source.error(path, message.planSections.raft.rangeEnds(items.length), '[150ms, 300ms]', node)
     return ELECTION_TIMEOUT_MS
   }
   const [least, most] = items.map((item) => {
@@ -96,7 +100,7 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
   if (least > most) {
     source.error(
       path,
-      `the shortest (${formatDuration(least)}) is more than the longest (${formatDuration(most)})`,
+      message.planSections.raft.reversed(formatDuration(least), formatDuration(most)),
       `[${formatDuration(most)}, ${formatDuration(least)}]`,
       node,
     )
@@ -108,10 +112,10 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
 
 const bound = (help: Text, initial: number) => ({ ...duration({ help, min: 10, max: 600_000 }), initial })
 
-const backoffFields = { maxProbe: bound('longest interval between heartbeats to a peer that does not respond', 1000) }
+const backoffFields = { maxProbe: bound(message.planFields.raft.maxProbe, 1000) }
 const adaptiveFields = {
-  floor: bound('minimum of the shortest election timeout', 100),
-  ceiling: bound('maximum of the longest election timeout', 1000),
+  floor: bound(message.planFields.raft.floor, 100),
+  ceiling: bound(message.planFields.raft.ceiling, 1000),
 }
 
 /** Examples for error messages, with the default limits. */
@@ -130,16 +134,16 @@ export function readTimers(raft: PlanMap): TimerSettings {
     const kinds = Object.keys(written) as (keyof typeof written)[]
     const word = writtenText(node)?.toLowerCase() ?? ''
     const kind = kinds.find((known) => known === word || known === nearestWord(word, kinds))
-    const message = `${described(node)} where fixed, ${written.backoff} or ${written.adaptive} was expected`
-    raft.source.error(raft.at('timers'), message, kind === undefined ? null : written[kind], node)
+    const why = message.planSections.raft.notStrategy(described(node), written.backoff, written.adaptive)
+    raft.source.error(raft.at('timers'), why, kind === undefined ? null : written[kind], node)
     return fixed
   }
   const timers = raft.map('timers', { known: strategies })
   const [kind, ...others] = strategies.filter((strategy) => timers.has(strategy))
   if (kind === undefined || others.length > 0) {
-    const message = kind === undefined ? 'no strategy is given' : 'only one strategy is possible'
-    if (!raft.source.isBroken(timers.path))
-      raft.source.error(timers.path, `${message}: ${strategies.join(' or ')}`, written[kind ?? 'backoff'], node)
+    const { noStrategy, oneStrategy } = message.planSections.raft
+    const why = message.grammar.labelled(kind === undefined ? noStrategy : oneStrategy, message.grammar.or(strategies))
+    if (!raft.source.isBroken(timers.path)) raft.source.error(timers.path, why, written[kind ?? 'backoff'], node)
     return fixed
   }
   return kind === 'backoff'

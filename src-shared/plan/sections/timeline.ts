@@ -1,5 +1,6 @@
 /** Reads `phases`, `timeline` and `monkey`: how long each phase lasts, and which faults begin when. */
 import { isSeq, type Node } from 'yaml'
+import { message } from '../../languages/message'
 import type { Text } from '../../languages/text'
 import { parseStart } from '../condition'
 import type { Fault } from '../faults'
@@ -19,16 +20,19 @@ const REPEAT_MAX = 100
 
 const fields = {
   warmup: {
-    ...duration({ help: 'load runs, but nothing counts yet', min: 0, max: PHASE_MAX_MS, usual: 's' }),
+    ...duration({ help: message.planFields.phases.warmup, min: 0, max: PHASE_MAX_MS, usual: 's' }),
     initial: 5000,
   },
   baseline: {
-    ...duration({ help: 'steady state for comparison', min: 1000, max: PHASE_MAX_MS, usual: 's' }),
+    ...duration({ help: message.planFields.phases.baseline, min: 1000, max: PHASE_MAX_MS, usual: 's' }),
     initial: 10_000,
   },
-  faults: { ...duration({ help: 'faults are injected', min: 1000, max: PHASE_MAX_MS, usual: 's' }), initial: 30_000 },
+  faults: {
+    ...duration({ help: message.planFields.phases.faults, min: 1000, max: PHASE_MAX_MS, usual: 's' }),
+    initial: 30_000,
+  },
   recovery: {
-    ...duration({ help: 'time after the faults in which the cluster recovers', min: 0, max: PHASE_MAX_MS, usual: 's' }),
+    ...duration({ help: message.planFields.phases.recovery, min: 0, max: PHASE_MAX_MS, usual: 's' }),
     initial: 15_000,
   },
 }
@@ -36,30 +40,30 @@ const fields = {
 /** The keys that all entries have, apart from `fault`, `target` and the parameters of the fault. */
 export const entryFields = {
   id: text({
-    help: 'name of this entry',
+    help: message.planFields.entry.id,
     maxLength: 100,
     pattern: /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/,
-    like: 'a name of letters, digits, - and _ (at most 40)',
+    like: message.planFields.entry.idRule,
   }),
   phase: {
-    ...choice({ help: 'phase of the fault; `at` counts from its start', options: planPhases }),
+    ...choice({ help: message.planFields.entry.phase, options: planPhases }),
     initial: 'faults' as const,
   },
-  at: duration({ help: 'when the fault begins, e.g. at: 2s', min: 0, max: HOUR_MS, usual: 's' }),
+  at: duration({ help: message.planFields.entry.at, min: 0, max: HOUR_MS, usual: 's' }),
   for: duration({
-    help: 'how long the fault lasts; the default is until the phase ends',
+    help: message.planFields.entry.for,
     min: 100,
     max: HOUR_MS,
     usual: 's',
   }),
-  until: choice({ help: 'instead of `for`: the fault lasts until the run ends', options: ['end'] }),
-  when: text({ help: 'condition to wait for, instead of `at`, e.g. when: leader elected', maxLength: 200 }),
-  within: duration({ help: 'with `when`: how long to wait for the condition', min: 100, max: HOUR_MS, usual: 's' }),
-  repeat: integer({ help: 'number of repetitions', min: 1, max: REPEAT_MAX }),
-  every: duration({ help: 'with `repeat`: interval from start to start', min: 100, max: HOUR_MS, usual: 's' }),
+  until: choice({ help: message.planFields.entry.until, options: ['end'] }),
+  when: text({ help: message.planFields.entry.when, maxLength: 200 }),
+  within: duration({ help: message.planFields.entry.within, min: 100, max: HOUR_MS, usual: 's' }),
+  repeat: integer({ help: message.planFields.entry.repeat, min: 1, max: REPEAT_MAX }),
+  every: duration({ help: message.planFields.entry.every, min: 100, max: HOUR_MS, usual: 's' }),
   spread: {
     ...duration({
-      help: 'random delay of each start, up to this, drawn from the seed',
+      help: message.planFields.entry.spread,
       min: 0,
       max: HOUR_MS,
       usual: 's',
@@ -91,10 +95,9 @@ export function readTimeline(
     const id = map.read('id', entryFields.id)
     if (id !== undefined) {
       const earlier = ids.get(id)
-      if (earlier !== undefined) plan.source.error(map.at('id'), `"${id}" is used twice (also ${earlier})`)
-      else if (id === BASE_TOXIC)
-        plan.source.error(map.at('id'), `"${id}" is the name of the toxics for permanent delays`)
-      else if (isMonkeys(id)) plan.source.error(map.at('id'), `"${id}" is reserved for faults of the monkey`)
+      if (earlier !== undefined) plan.source.error(map.at('id'), message.planSections.timeline.twice(id, earlier))
+      else if (id === BASE_TOXIC) plan.source.error(map.at('id'), message.planSections.timeline.reservedToxic(id))
+      else if (isMonkeys(id)) plan.source.error(map.at('id'), message.planSections.timeline.reservedMonkey(id))
       ids.set(id, item.path)
     }
     const spec = readEntry(map, id, fault, { ...parts, named })
@@ -110,11 +113,11 @@ function readEntry(map: PlanMap, id: string | undefined, fault: Fault | null, pa
   const openEnd = openEndOf(map)
   const forMs = openEnd === null ? map.readOptional('for', entryFields.for) : 'end'
   if (map.has('when') && !map.has('for') && openEnd === null)
-    map.source.error(map.at('for'), 'for is missing: a fault with `when` needs a duration', 'for: 5s')
+    map.source.error(map.at('for'), message.planSections.timeline.whenNeedsFor, 'for: 5s')
   if (openEnd !== null && (map.has('when') || map.has('repeat')))
     map.source.error(
       map.at(openEnd === 'until: end' ? 'until' : 'for'),
-      `${openEnd} can't be combined with when or repeat`,
+      message.planSections.timeline.openEnd(openEnd),
       openEnd === 'until: end' ? 'for: 5s' : '5s',
     )
   const repeat = readRepeat(map, forMs === 'end' ? null : forMs)
@@ -129,8 +132,7 @@ function readEntry(map: PlanMap, id: string | undefined, fault: Fault | null, pa
  */
 function openEndOf(map: PlanMap): 'until: end' | 'for: good' | null {
   const until = map.readOptional('until', entryFields.until)
-  if (until !== null && map.has('for'))
-    map.source.error(map.at('until'), 'for and until both define the end: use one of them')
+  if (until !== null && map.has('for')) map.source.error(map.at('until'), message.planSections.timeline.twoEnds)
   return until !== null ? 'until: end' : writtenText(map.node('for')) === 'good' ? 'for: good' : null
 }
 
@@ -138,10 +140,10 @@ function readWhen(map: PlanMap): StartCondition | null {
   const { source } = map
   const withinMs = map.readOptional('within', entryFields.within)
   if (!map.has('when')) {
-    if (map.has('within')) source.error(map.at('within'), 'within limits the wait for `when`, but there is no `when`')
+    if (map.has('within')) source.error(map.at('within'), message.planSections.timeline.withinNeedsWhen)
     return null
   }
-  if (map.has('at')) source.error(map.at('at'), 'at and when both define the start: use one of them')
+  if (map.has('at')) source.error(map.at('at'), message.planSections.timeline.twoStarts)
   const written = map.read('when', entryFields.when)
   const start = written === undefined ? undefined : parseStart(written)
   if (start && !start.ok) source.error(map.at('when'), start.message, start.suggestion)
@@ -153,23 +155,21 @@ function readRepeat(map: PlanMap, forMs: number | null): Repeat | null {
   const { source } = map
   const spreadMs = map.readOr('spread', entryFields.spread)
   if (!map.has('repeat')) {
-    if (map.has('every'))
-      source.error(map.at('every'), 'every is the interval of repetitions, but there is no `repeat`', 'repeat: 3')
-    if (map.has('when') && map.has('spread')) source.error(map.at('spread'), "spread can't be combined with when")
+    if (map.has('every')) source.error(map.at('every'), message.planSections.timeline.everyNeedsRepeat, 'repeat: 3')
+    if (map.has('when') && map.has('spread'))
+      source.error(map.at('spread'), message.planSections.timeline.spreadWithWhen)
     return spreadMs === 0 ? null : { count: 1, everyMs: 0, spreadMs }
   }
   const count = map.read('repeat', entryFields.repeat)
   const everyMs = map.read('every', entryFields.every)
-  if (map.has('when'))
-    source.error(map.at('repeat'), "repeat can't be combined with when, because such a fault begins only once")
-  else if (!map.has('for'))
-    source.error(map.at('for'), 'for is missing: a fault that repeats needs a duration', 'for: 2s')
+  if (map.has('when')) source.error(map.at('repeat'), message.planSections.timeline.repeatWithWhen)
+  else if (!map.has('for')) source.error(map.at('for'), message.planSections.timeline.repeatNeedsFor, 'for: 2s')
   if (count === undefined || everyMs === undefined) return null
   const lastsMs = (forMs ?? 0) + spreadMs
   if (count > 1 && everyMs < lastsMs) {
     source.error(
       map.at('every'),
-      `the interval of ${formatDuration(everyMs)} is too short: each fault may take up to ${formatDuration(lastsMs)} (for + spread)`,
+      message.planSections.timeline.intervalTooShort(formatDuration(everyMs), formatDuration(lastsMs)),
       formatDuration(lastsMs + 1000),
     )
   }
@@ -182,9 +182,9 @@ const isMonkeys = (id: string): boolean => id === MONKEY || new RegExp(`^${MONKE
 // `monkey` draws random faults from a list with weights.
 
 const monkeyFields = {
-  phase: { ...choice({ help: 'phase in which it injects faults', options: planPhases }), initial: 'faults' as const },
-  gap: span({ help: 'time between two faults, e.g. gap: [5s, 15s]', min: 100, initial: [5000, 15_000] }),
-  weight: { ...integer({ help: 'probability, relative to the other weights', min: 1, max: 1000 }), initial: 1 },
+  phase: { ...choice({ help: message.planFields.monkey.phase, options: planPhases }), initial: 'faults' as const },
+  gap: span({ help: message.planFields.monkey.gap, min: 100, initial: [5000, 15_000] }),
+  weight: { ...integer({ help: message.planFields.monkey.weight, min: 1, max: 1000 }), initial: 1 },
   for: span({ help: 'duration, e.g. for: [1s, 3s]', min: 100, initial: [1000, 5000] }),
 }
 
@@ -203,7 +203,7 @@ export function readMonkey(plan: PlanMap, parts: Parts): Monkey | null {
   if (faults.length === 0 && !plan.source.isBroken('monkey'))
     plan.source.error(
       map.at('faults'),
-      'faults is missing: the list that the monkey draws from',
+      message.planSections.timeline.noMonkeyFaults,
       'faults: [{ fault: crash, target: any }]',
     )
   return { phase: map.readOr('phase', monkeyFields.phase), gapMs: map.readOr('gap', monkeyFields.gap), faults }
@@ -229,7 +229,7 @@ function span(of: {
       if (!least || !most || more)
         return {
           ok: false,
-          message: 'a shortest and a longest duration were expected',
+          message: message.planSections.timeline.notGap,
           suggestion: this.format(of.initial),
         }
       if (!least.ok) return least
@@ -237,7 +237,7 @@ function span(of: {
       if (least.value > most.value)
         return {
           ok: false,
-          message: `the shortest (${one.format(least.value)}) is more than the longest (${one.format(most.value)})`,
+          message: message.planSections.raft.reversed(one.format(least.value), one.format(most.value)),
           suggestion: this.format([most.value, least.value]),
         }
       return { ok: true, value: [least.value, most.value] }

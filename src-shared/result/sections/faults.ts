@@ -189,8 +189,8 @@ function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Detai
       fault.caution !== null && note(translated(fault.caution)),
       ...(result && result.effective_ms !== null ? anatomy(result, report) : []),
       fault.moments.length > 0 && stages(fault),
-      ...calls(say.calls, fault.calls),
-      ...calls(say.undo, fault.undo),
+      ...calls(say.calls, fault.calls.map(translated)),
+      ...calls(say.undo, fault.undo.map(translated)),
       events.length > 0 && code(events.map(({ atMs, text }) => `${moment(atMs)}  ${text}`).join('\n')),
     ]),
   }

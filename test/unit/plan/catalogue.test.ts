@@ -111,7 +111,7 @@ it('every parameter of every fault has a text', () => {
     )
     for (const { value, help } of configuredParameters(kind, values))
       expect(
-        [value, help].every((text) => text.length > 0 && !/undefined|NaN|object/.test(text)),
+        [value, String(help)].every((text) => text.length > 0 && !/undefined|NaN|object/.test(text)),
         kind,
       ).toBe(true)
   }
@@ -169,7 +169,7 @@ function section(fault: CatalogueFault, shared: Shared): string {
 }
 
 const textOf = (parameter: CatalogueParameter): string => parameterList([parameter])
-const notesOf = ({ caution }: CatalogueFault): string[] => caution?.split(/\. (?=[A-Z])/) ?? []
+const notesOf = ({ caution }: CatalogueFault): string[] => caution?.english.split(/\. (?=[A-Z])/) ?? []
 const repeated = (texts: readonly string[]): string[] => [
   ...new Set(texts.filter((text, at) => texts.indexOf(text) !== at)),
 ]

@@ -112,6 +112,8 @@ it('is valid in the comparisons that ship, without expectations', () => {
   expect([wide, narrow].map(({ comparison }) => comparison!.configurations.length)).toEqual([7, 3])
   // Two of the paper's settings are unsuitable on purpose.
   expect(
-    [...wide.problems, ...narrow.problems].map(({ severity, message }) => `${severity}: ${message.split(':')[0]}`),
+    [...wide.problems, ...narrow.problems].map(
+      ({ severity, message }) => `${severity}: ${message.english.split(':')[0]}`,
+    ),
   ).toEqual(['warning: variant 12-24', 'warning: variant 150-150'])
 })

@@ -63,7 +63,7 @@ cluster: { system: etcd, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4 },
 timeline: [${example}]
 `
       const refusals = parsePlan(text).problems.filter(({ message }) =>
-        message.includes("acts inside Faultline's own nodes"),
+        String(message).includes("acts inside Faultline's own nodes"),
       )
       expect(refusals).toHaveLength(runsOnEtcd(fault) ? 0 : 1)
     },

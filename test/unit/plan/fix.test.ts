@@ -22,7 +22,7 @@ it('each fix removes its problem', () => {
       fixes++
       const left = parsePlan(applyEdit(plan, fix)).problems
       const isLeft = left.some(({ path, message }) => path === problem.path && message === problem.message)
-      if (isLeft || left.some(({ message }) => message.startsWith('this is not valid YAML')))
+      if (isLeft || left.some(({ message }) => message.english.startsWith('this is not valid YAML')))
         failed.push(`${name}: ${problem.path}: ${problem.message} → ${problem.suggestion}`)
     }
   }

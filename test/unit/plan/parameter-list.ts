@@ -11,7 +11,7 @@ export const parameterList = (parameters: readonly CatalogueParameter[]): string
             ? ''
             : `; ${initial}`
           : ` (${initial === null ? values : `${values}, ${initial}`})`
-      return `- \`${parameter.name}\`: ${parameter.help.replace(EXAMPLE, '')}${details}\n`
+      return `- \`${parameter.name}\`: ${parameter.help.english.replace(EXAMPLE, '')}${details}\n`
     })
     .join('')
 
@@ -28,4 +28,4 @@ function valuesOf({ help, least, most, options }: CatalogueParameter): string | 
 
 /** null = required, or the description names the default */
 const defaultOf = ({ help, initial }: CatalogueParameter): string | null =>
-  initial === null || help.includes('default:') ? null : initial === '' ? 'optional' : `default ${initial}`
+  initial === null || help.english.includes('default:') ? null : initial === '' ? 'optional' : `default ${initial}`

@@ -29,7 +29,7 @@ it.each([
 it('every fault is the first one found by each of its everyday words', () => {
   for (const { fault, everyday } of catalogue()) {
     expect(everyday.length, fault).toBeGreaterThan(0)
-    for (const words of everyday) expect(searchFaults(words).faults[0]?.fault, words).toBe(fault)
+    for (const words of everyday.map(String)) expect(searchFaults(words).faults[0]?.fault, words).toBe(fault)
   }
 })
 

@@ -42,7 +42,7 @@ describe('zones', () => {
   it('have a warning if the delay between voters exceeds an election timeout, but not for a learner', () => {
     const warned = (pair: string): boolean =>
       parse(`zones: { links: { "${pair}": { latency: 100ms } } }\n`).problems.some(({ message }) =>
-        message.includes('elections without a fault'),
+        message.english.includes('elections without a fault'),
       )
     expect(warned('paris<->rome')).toBe(true)
     expect(warned('paris<->oslo')).toBe(false)

@@ -20,7 +20,7 @@ load:
 #             ^ error: "stale" is not one of local → local
 ---
 load: { client: { retry: 3 } }
-#                        ^ error: "3" where a map was expected (times, backoff, wait, maxWait, jitter, budget)
+#                        ^ error: expected a map (times, backoff, wait, maxWait, jitter, budget), but found "3"
 ---
 load: { client: { retry: { wait: 6s } } }
 #                                ^ error: 6s is more than maxWait, 5s → 5s

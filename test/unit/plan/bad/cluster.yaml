@@ -3,7 +3,7 @@ cluster: { raft: { electionTimeout: [300ms, 150ms] } }
 #                                   ^ error: the shortest (300ms) is more than the longest (150ms) → [150ms, 300ms]
 ---
 cluster: { raft: { electionTimeout: 200ms } }
-#                                   ^ error: "200ms" where a range [shortest, longest] was expected → [200ms, 400ms]
+#                                   ^ error: expected a range [shortest, longest], but found "200ms" → [200ms, 400ms]
 ---
 cluster: { raft: { heartbeat: 100ms } }
 #                             ^ error: heartbeat 100ms is more than half the shortest election timeout (150ms): followers would campaign against a healthy leader → 50ms
@@ -48,10 +48,10 @@ cluster: { raft: { checkQuorum: false, reads: lease } }
 #                                             ^ error: lease reads need checkQuorum: true, because a lease ends when the leader loses its quorum → linearizable
 ---
 cluster: { raft: { timers: adaptve } }
-#                          ^ error: "adaptve" where fixed, { backoff: { maxProbe: 1s } } or { adaptive: { floor: 100ms, ceiling: 1s } } was expected → { adaptive: { floor: 100ms, ceiling: 1s } }
+#                          ^ error: expected fixed, { backoff: { maxProbe: 1s } } or { adaptive: { floor: 100ms, ceiling: 1s } }, but found "adaptve" → { adaptive: { floor: 100ms, ceiling: 1s } }
 ---
 cluster: { raft: { timers: 5 } }
-#                          ^ error: "5" where fixed, { backoff: { maxProbe: 1s } } or { adaptive: { floor: 100ms, ceiling: 1s } } was expected
+#                          ^ error: expected fixed, { backoff: { maxProbe: 1s } } or { adaptive: { floor: 100ms, ceiling: 1s } }, but found "5"
 ---
 cluster: { raft: { timers: {} } }
 #                          ^ error: no strategy is given: backoff or adaptive → { backoff: { maxProbe: 1s } }
@@ -93,7 +93,7 @@ cluster: { raft: { snapshot: { kep: 5 } } }
 #                              ^ error: unknown key "kep" → keep
 ---
 cluster: { nodes: [b] }
-#                  ^ error: "b" where a map was expected → { id: b }
+#                  ^ error: expected a map, but found "b" → { id: b }
 ---
 load: { name: n1 }
 #             ^ error: "n1" is the name of a node, so the group's proxies would have the same names as its links

@@ -8,7 +8,7 @@ compare:
 ---
 compare:
   vary: { cluster.raft.preVote: true, load.rate: [5/s, 10/s] }
-#                               ^ error: "true" where a list of values was expected → [true]
+#                               ^ error: expected a list of values, but found "true" → [true]
 #                                     ^ error: load.rate has no effect here: trials use only the cluster and its zones
   trials: 0
 #         ^ error: 0 is less than 1 → 1
@@ -20,7 +20,7 @@ compare:
 compare:
   vary:
     cluster.raft.electionTimeout: [150ms, [300ms, 200ms], [500ms, 1s]]
-#                                  ^ error: "150ms" where a range [shortest, longest] was expected → [150ms, 300ms]
+#                                  ^ error: expected a range [shortest, longest], but found "150ms" → [150ms, 300ms]
 #                                         ^ error: the shortest (300ms) is more than the longest (200ms) → [200ms, 300ms]
     cluster.raft.heartbeet: [5ms, 10ms]
 #                ^ error: unknown key "heartbeet" → heartbeat
@@ -45,7 +45,7 @@ compare:
 ---
 compare:
   vary: [{ cluster.nodes: 3 }, 5]
-#                              ^ error: "5" where a map was expected
+#                              ^ error: expected a map, but found "5"
 ---
 compare:
   vary: { raft.electionTimeout: [[100ms, 200ms], [300ms, 600ms]] }

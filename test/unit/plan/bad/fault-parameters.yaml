@@ -4,7 +4,7 @@ timeline:
   - { id: a, at: 1s, for: 1s, fault: bandwidth, rate: 1500B/s, target: n1 }
 #                                                     ^ error: "1500B/s": only multiples of 1KB/s can be set → 2KB/s
   - { id: b, at: 3s, for: 1s, fault: bandwidth, rate: 100KB, target: n1 }
-#                                                     ^ error: "100KB" is not bytes a second (a number and one of B/s, KB/s, MB/s, e.g. 5KB/s) → 100KB/s
+#                                                     ^ error: "100KB" is not a throughput (a number and one of B/s, KB/s, MB/s, e.g. 5KB/s) → 100KB/s
   - { id: c, at: 5s, for: 1s, fault: bandwidth, rate: 0KB/s, target: n1 }
 #                                                     ^ error: with this value nothing gets through: that is a partition → fault: partition, mode: stall
   - { id: d, at: 7s, for: 1s, fault: latency, latency: 5ms, stream: up, target: n1 }

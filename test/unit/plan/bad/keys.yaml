@@ -29,10 +29,10 @@ seed: 5
 #    ^ error: this is a special space character, which YAML reads as a letter → an ordinary space
 ---
 cluster: 5
-#        ^ error: "5" where a map was expected (nodes, raft, network, system, settings, etcd)
+#        ^ error: expected a map (nodes, raft, network, system, settings, etcd), but found "5"
 ---
 timeline: { id: a }
-#         ^ error: a map where a list was expected
+#         ^ error: expected a list, but found a map
 ---
 cluster: { nodes: "5" }
 ---
@@ -46,4 +46,4 @@ seed: 9007199254740992
 #     ^ error: 9007199254740992 is more than 9007199254740991 → 9007199254740991
 ---
 hypothesis: []
-#           ^ error: a list is not a text
+#           ^ error: a list is not text

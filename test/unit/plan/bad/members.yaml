@@ -2,9 +2,9 @@
 cluster: { nodes: [{ id: oslo }, { id: bonn }, { id: rome }, { id: lima, spare: true }, { id: oran, spare: true }] }
 timeline:
   - { id: a, at: 1s, for: 1s, fault: transfer, target: leader, to: oslp }
-#                                                                  ^ error: there is no node "oslp" (oslo, bonn, rome, lima, oran) → oslo
+#                                                                  ^ error: there is no node "oslp" (nodes are oslo, bonn, rome, lima, oran) → oslo
   - { id: b, at: 3s, for: 1s, fault: replace-node, target: oslo, with: lma }
-#                                                                      ^ error: there is no node "lma" (oslo, bonn, rome, lima, oran) → lima
+#                                                                      ^ error: there is no node "lma" (nodes are oslo, bonn, rome, lima, oran) → lima
   - { id: c, at: 5s, for: 1s, fault: add-node, target: limo }
 #                                                      ^ error: there is no node "limo" (nodes are oslo, bonn, rome, lima, oran) → lima
 ---

@@ -2,7 +2,7 @@
 cluster: { nodes: [{ id: a1, zone: a }, { id: a2, zone: a }, { id: b1, zone: b }, { id: b2, zone: b }, { id: c1, zone: c }] }
 timeline:
   - { id: a, at: 1s, for: 1s, fault: crash, target: zone(d) }
-#                                                   ^ error: there is no zone "d" (zones are a, b, c)
+#                                                   ^ error: there is no zone "d" (the zones are a, b, c)
   - { id: b, at: 3s, for: 1s, fault: crash, target: followers and zone(a) }
 #                                                   ^ error: the number of nodes in "followers and zone(a)" depends on the leader: write how many you want → 1 of (followers and zone(a))
   - { id: c, at: 5s, for: 1s, fault: partition, mode: drop, target: leader->zone(a) }
@@ -32,7 +32,7 @@ timeline:
   - { id: k, at: 21s, for: 1s, fault: crash, target: n1 n2 }
 #                                                    ^ error: "n1 n2": "n2" is not expected there
   - { id: l, at: 23s, for: 1s, fault: crash, target: 2 of folowers }
-#                                                    ^ error: there is no node "folowers" (n1, n2, n3, n4, n5) → followers
+#                                                    ^ error: there is no node "folowers" (nodes are n1, n2, n3, n4, n5) → followers
 ---
 timeline:
   - { id: a, at: 1s, for: 1s, fault: crash, target: learners }

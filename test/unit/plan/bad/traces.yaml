@@ -8,4 +8,4 @@ traces: { sample: 101% }
 #                 ^ error: 101% is more than 100% → 100%
 ---
 traces: 1%
-#       ^ error: "1%" where a map was expected (sample, slow)
+#       ^ error: expected a map (sample, slow), but found "1%"

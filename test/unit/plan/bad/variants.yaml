@@ -15,7 +15,7 @@ variants:
 #      ^ error: "cluster..raft" is not a path in a plan → cluster.raft.preVote
 #                           ^ error: a variant can't change the variants
   g: 5
-#    ^ error: "5" where a map was expected
+#    ^ error: expected a map, but found "5"
   not valid: {}
 # ^ error: "not valid" is not a valid name of a variant: use up to 40 letters, digits, dots, dashes and underscores
 cluster: { nodes: 5 }

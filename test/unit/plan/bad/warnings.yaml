@@ -47,11 +47,11 @@ expect:
 ---
 load: { rate: 1000/s }
 phases: { faults: 1h, recovery: 1h }
-#       ^ warning: to judge 7.2 million requests takes about 2.2 GB of memory, but a computer with 8 GB offers 1.6 GB: the run may end without a verdict. Shorten it or lower the rate
+#       ^ warning: judging 7.2 million requests takes about 2.2 GB of memory, but a computer with 8 GB offers 1.6 GB: the run may end without a verdict. Shorten it or lower the rate
 ---
 load: { rate: 500/s, keys: 100 }
 phases: { faults: 1h }
 ---
 load: { rate: 500/s, keys: 1, valueSize: 1KiB }
 phases: { faults: 1h }
-#       ^ warning: to judge 1.8 million requests takes about 2.9 GB of memory, but a computer with 8 GB offers 1.6 GB: the run may end without a verdict. Use more keys
+#       ^ warning: judging 1.8 million requests takes about 2.9 GB of memory, but a computer with 8 GB offers 1.6 GB: the run may end without a verdict. Use more keys

@@ -1,0 +1,58 @@
+/** What each metric and each event in a condition means. */
+import type * as en from '../en/metric-help'
+
+export const metricHelp: typeof en.metricHelp = {
+  judged: {
+    availability: '正常请求占全部请求的比例',
+    slices: '达到 SLO 的秒数占比',
+    userTime: '用户最近一次请求正常的时间占比',
+    latencyMax: '最长响应时间，失败的请求按超时计',
+    responseMax: '客户端实际等待的最长时间，不论成败',
+    recovery: '从故障生效到请求稳定恢复的时间',
+    recoveryAfterEnd: '从故障结束到请求稳定恢复的时间',
+    caughtUp: '从节点回来，到追平当时已提交日志的时间',
+    unavailability: '最长没有正常请求的时间',
+    leaderlessLongest: '最长没有 leader 得到多数派确认的时间',
+    leaderlessTotal: '没有 leader 得到多数派确认的总时间',
+    elections: '有节点发起选举的任期数，选票瓜分也计入',
+    goodput: '每秒正常请求数',
+    amplification: '每次操作发给节点的请求数，含重试',
+    lostWrites: '已确认却丢失的写入',
+    linearizable: '操作历史是否线性一致：ok、violated 或 unknown',
+    slo: 'SLO 是否达标：met 或 missed',
+    latencyP50: 'P50 响应时间，失败的请求按超时计',
+    latencyP90: 'P90 响应时间，失败的请求按超时计',
+    latencyP95: 'P95 响应时间，失败的请求按超时计',
+    latencyP99: 'P99 响应时间，失败的请求按超时计',
+    latencyP999: 'P99.9 响应时间，失败的请求按超时计，至少要 1,000 个请求',
+    responseP50: '客户端实际等待时间的 P50，不论成败',
+    responseP90: '客户端实际等待时间的 P90，不论成败',
+    responseP95: '客户端实际等待时间的 P95，不论成败',
+    responseP99: '客户端实际等待时间的 P99，不论成败',
+    responseP999: '客户端实际等待时间的 P99.9，至少要 1,000 个请求',
+  },
+
+  live: {
+    availability: '最近一秒的正常请求占比，按第一个 SLO 判断',
+    latencyP50: '最近一秒或 100 个请求的 P50 响应时间',
+    latencyP99: '最近一秒或 100 个请求的 P99 响应时间',
+    responseP50: '同 latency.p50，但失败的请求按实际耗时计',
+    responseP99: '同 latency.p99，但失败的请求按实际耗时计',
+    throughput: '最近一秒得到响应的请求数',
+    inFlight: '尚未响应的请求',
+    overdue: '超过一秒没有响应的请求数',
+    queue: '队列最长的节点上等待的请求数',
+    poolQueue: '等待客户端连接池的请求数',
+    lag: '最慢的节点落后提交位置的日志条数',
+    fsync: '各节点中最长的 fsync',
+    loopLag: '各节点中最长的事件循环延迟',
+    leaderless: '距多数派上次确认 leader 的时间',
+    elections: '负载开始后选出的 leader 次数',
+    nodesDown: '进程未运行的节点数',
+  },
+
+  events: {
+    leaderElected: '该阶段开始后，有节点成为 leader',
+    leaderLost: '该阶段内集群曾有 leader，之后没有节点自认为是 leader',
+  },
+}
