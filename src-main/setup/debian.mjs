@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { recentFailure, rememberFailure } from './download.mjs'
+import { message } from './message.mjs'
 import { cacheFolder } from './places.mjs'
 import { findOnPath, reasonOf, run } from './run.mjs'
 import { lasted } from './say.mjs'
@@ -14,12 +15,12 @@ const rememberMs = 10 * 60_000
  * its own, because those of the system may be missing, and only root can update them.
  * @param {{ name: string, size: string, to: string, log: (line: string) => void }} options `to`: folder for the files
  *   of the package
- * @returns {Promise<{ what: string, problem: string | null }>}
+ * @returns {Promise<{ what: string, problem: import('./message.mjs').Text | null }>}
  */
 export async function unpackDebianPackage({ name, size, to, log }) {
   const what = `apt-get download ${name}`
   const [aptGet, unpack] = [findOnPath('apt-get'), findOnPath('dpkg-deb')]
-  if (aptGet === null || unpack === null) return { what, problem: 'this is not a Debian system' }
+  if (aptGet === null || unpack === null) return { what, problem: message.notDebian }
   const failed = recentFailure(name, rememberMs)
   if (failed !== null) return { what, problem: failed }
   const sinceMs = Date.now()

@@ -9,14 +9,16 @@ import { forgetFailure, recentFailure, rememberFailure } from './download.mjs'
 import { standInElectron } from './electron-stand-in.mjs'
 import { electronVersion, executableIn } from './electron-version.mjs'
 import { exclusively } from './exclusive.mjs'
+import { message } from './message.mjs'
 import { npmPackage } from './npm-package.mjs'
 import { appFolder, cacheFolder, isCheckout, root } from './places.mjs'
 import { reasonOf, run } from './run.mjs'
 import { lasted, refusalText } from './say.mjs'
 
 /**
+ * @typedef {import('./message.mjs').Message} Message
  * @typedef {{ ok: true, distPath: string, executable: string, version: string, official: boolean, tried: string[] }} ElectronFound
- * @typedef {{ ok: false, tried: string[], message: string, remedy: string }} ElectronMissing
+ * @typedef {{ ok: false, tried: string[], message: Message, remedy: Message }} ElectronMissing
  * @typedef {{ distPath: string } | { problem: string }} Candidate
  */
 
@@ -52,10 +54,8 @@ export async function findElectron({ make = true, log = () => {} } = {}) {
   return {
     ok: false,
     tried,
-    message: `Electron was not found. Tried:\n${tried.map((line) => `  ${line}`).join('\n')}`,
-    remedy:
-      `${isCheckout ? 'Run `npx install-electron`' : 'Start this command again'} with access to github.com (or set ELECTRON_MIRROR), or set ELECTRON_OVERRIDE_DIST_PATH to ` +
-      'the folder of an unpacked Electron. Everything but the window and PDF reports works without Electron.',
+    message: message.notFound('Electron', tried),
+    remedy: message.installElectron(isCheckout),
   }
 }
 
@@ -73,8 +73,8 @@ async function ownElectron(folder) {
   return {
     ok: false,
     tried: [line],
-    message: `The window can't be started: ${line}`,
-    remedy: 'Install Faultline again.',
+    message: message.windowBroken(line),
+    remedy: message.reinstall,
   }
 }
 

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { unpackDebianPackage } from './debian.mjs'
 import { isAtLeast } from './environment.mjs'
 import { buildWithGo } from './go-build.mjs'
+import { message } from './message.mjs'
 import { cacheFolder, platformName } from './places.mjs'
 import { findProgram } from './program.mjs'
 import { readSidecars } from './sidecars.mjs'
@@ -47,14 +48,13 @@ export const findEtcd = (options = {}) =>
   findProgram(
     {
       name: 'etcd',
-      kind: 'an etcd server',
       command: 'etcd',
       variable: 'FAULTLINE_ETCD',
       versionOption: '--version',
       versionIn: (output) => /^etcd Version: (\d+\.\d+\.\d+\S*)/m.exec(output)?.[1] ?? null,
       isAccepted: (version) => isAtLeast(version, oldest),
-      required: `${oldest} or newer`,
-      remedy: `Install etcd ${oldest} or newer on the PATH (on Debian and Ubuntu: \`apt-get install etcd-server\`), or set FAULTLINE_ETCD to its server, or install Go and start again.`,
+      required: message.orNewer(oldest),
+      remedy: message.installEtcd(oldest),
       ways: ways(),
     },
     options,

@@ -2,6 +2,7 @@
 // all dependencies.
 import fs from 'node:fs'
 import path from 'node:path'
+import { message } from './message.mjs'
 import { inRoot } from './places.mjs'
 import { findOnPath, reasonOf, run } from './run.mjs'
 import { lasted } from './say.mjs'
@@ -16,11 +17,11 @@ import { lasted } from './say.mjs'
  * @param {number} program.timeoutMs
  * @param {string} to path of the new file
  * @param {(line: string) => void} log
- * @returns {Promise<{ what: string, problem: string | null }>}
+ * @returns {Promise<{ what: string, problem: import('./message.mjs').Text | null }>}
  */
 export async function buildWithGo({ name, module, goPackage, linkerFlags, takes, timeoutMs }, to, log) {
   const what = `go build ${goPackage}`
-  if (findOnPath('go') === null) return { what, problem: 'Go is not installed' }
+  if (findOnPath('go') === null) return { what, problem: message.noGo }
   const sinceMs = Date.now()
   log(`building ${name} with Go (only once; takes about ${takes})`)
   fs.mkdirSync(path.dirname(to), { recursive: true })

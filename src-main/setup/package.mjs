@@ -111,10 +111,11 @@ async function makeApp(formats) {
         'resources/**',
         '!resources/screenshots/**',
         'src-main/setup/*.mjs',
+        'src-shared/languages/en/setup.mjs',
         ...unusedParts,
       ],
       asar: true,
-      asarUnpack: ['package.json', 'out/main/**', 'resources/**', 'src-main/**', 'node_modules/**'], // what another process runs or reads
+      asarUnpack: ['package.json', 'out/main/**', 'resources/**', 'src-main/**', 'src-shared/**', 'node_modules/**'], // what another process runs or reads
       extraResources: [
         { from: toxiproxy.path, to: `bin/toxiproxy-server${process.platform === 'win32' ? '.exe' : ''}` },
         { from: inRoot('resources', 'packaging'), to: 'packaging' },

@@ -6,6 +6,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { exclusively } from './exclusive.mjs'
+import { message } from './message.mjs'
 import { broughtAlong, cacheFolder } from './places.mjs'
 import { findOnPath, reasonOf, run } from './run.mjs'
 import { explainRefusal } from './say.mjs'
@@ -14,27 +15,28 @@ import { explainRefusal } from './say.mjs'
 const installMs = 800_000
 
 /**
+ * @typedef {import('./message.mjs').Message} Message
+ * @typedef {import('./message.mjs').Text} Text
  * @typedef {'explicit' | 'app' | 'path' | 'cache' | 'release' | 'package' | 'build'} Source
- * @typedef {{ from: Source, what: string, result: string }} Tried an attempt: `what` is a path, an address or a command, and `result` a version or an error
+ * @typedef {{ from: Source, what: string, result: Text }} Tried an attempt: `what` is a path, an address or a command, and `result` a version or an error
  * @typedef {{ ok: true, path: string, version: string, from: Source, tried: Tried[] }} Found
- * @typedef {{ ok: false, tried: Tried[], message: string, remedy: string }} Missing
+ * @typedef {{ ok: false, tried: Tried[], message: Message, remedy: Message }} Missing
  * @typedef {(line: string) => void} Log called before each step that takes long
  *
  * @typedef {object} Way to install the program
  * @property {Source} from
  * @property {string} to path of the program
- * @property {(log: Log) => Promise<{ what: string, problem: string | null }>} install
+ * @property {(log: Log) => Promise<{ what: string, problem: Text | null }>} install
  *
  * @typedef {object} Program
  * @property {string} name
- * @property {string} kind what it is, such as "an etcd server"
  * @property {string} command its name on the PATH
  * @property {string} variable the environment variable with the path that the user has set
  * @property {string} versionOption makes it print its version
  * @property {(output: string) => string | null} versionIn returns null for the output of another program
  * @property {(version: string, from: Source) => boolean} isAccepted
- * @property {string} required the accepted versions, for messages
- * @property {string} remedy what the user can do if no way works
+ * @property {Message} required the accepted versions, for messages
+ * @property {Message} remedy what the user can do if no way works
  * @property {Way[]} ways the preferred one first
  */
 
@@ -47,32 +49,32 @@ export async function findProgram(program, { make = true, log = () => {} }) {
   const { name, command, variable, ways, remedy } = program
   /** @type {Tried[]} */
   const tried = []
-  /** @param {string} remedy @returns {Missing} */
+  /** @param {Message} remedy @returns {Missing} */
   const missing = (remedy) => ({
     ok: false,
     tried,
-    message: `${name} was not found. Tried:\n${tried.map(({ what, result }) => `  ${what}: ${result}`).join('\n')}`,
+    message: message.notFound(
+      name,
+      tried.map(({ what, result }) => message.attempt(what, result)),
+    ),
     remedy,
   })
 
   const named = process.env[variable]
   if (named)
-    return (
-      (await accept(program, named, 'explicit', tried)) ??
-      missing(`Correct ${variable}, or unset it to let Faultline find or install ${name}.`)
-    )
+    return (await accept(program, named, 'explicit', tried)) ?? missing(message.correctVariable(variable, name))
 
   const places = [...new Set(ways.map(({ to }) => to))]
   /** @type {{ from: Source, file: string | null, absence?: Omit<Tried, 'from'> }[]} */
   const candidates = [
     { from: 'app', file: broughtAlong(command) },
-    { from: 'path', file: findOnPath(command), absence: { what: command, result: 'not on the PATH' } },
+    { from: 'path', file: findOnPath(command), absence: { what: command, result: message.notOnPath } },
     ...places.map(
       (to) =>
         /** @type {const} */ ({
           from: 'cache',
           file: fs.existsSync(to) ? to : null,
-          absence: { what: to, result: 'does not exist' },
+          absence: { what: to, result: message.absent },
         }),
     ),
   ]
@@ -96,7 +98,7 @@ export async function findProgram(program, { make = true, log = () => {} }) {
     const refusal = explainRefusal(error)
     if (refusal === null) throw error
     tried.push({ from: 'cache', what: cacheFolder(), result: refusal.message })
-    return missing(`Set XDG_CACHE_HOME to a folder that you may write to. Or: ${remedy}`)
+    return missing(message.setCache(remedy))
   }
 }
 
@@ -134,16 +136,16 @@ async function install(program, places, tried, log) {
  * @param {Tried[]} tried gets the result
  * @returns {Promise<Found | null>}
  */
-async function accept({ kind, versionOption, versionIn, isAccepted, required }, file, from, tried) {
+async function accept({ name, versionOption, versionIn, isAccepted, required }, file, from, tried) {
   const ended = await run(file, [versionOption], { timeoutMs: 10_000 })
   const version = ended.code === 0 ? versionIn(ended.stdout) : null
   const isRight = version !== null && isAccepted(version, from)
   const problem =
     ended.code !== 0
-      ? `does not run: ${reasonOf(ended)}`
+      ? message.doesNotRun(reasonOf(ended))
       : version === null
-        ? `is not ${kind}: its version is "${ended.stdout.trim().slice(0, 80)}"`
-        : `is ${version}; ${required} is required`
+        ? message.otherProgram(name, ended.stdout.trim().slice(0, 80))
+        : message.wrongVersion(version, required)
   tried.push({ from, what: file, result: isRight ? version : problem })
   return isRight ? { ok: true, path: file, version, from, tried } : null
 }

@@ -1,4 +1,5 @@
 // Prints the messages of the set-up scripts to stderr. Stdout is for the output of the user's command.
+import { message } from './message.mjs'
 
 // The reader may have gone (`| head`, or a `tee` that Ctrl-C ended). The set-up then continues without messages.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {})
@@ -6,26 +7,25 @@ for (const stream of [process.stdout, process.stderr]) stream.on('error', () => 
 /** @param {string} line */
 export const say = (line) => void process.stderr.write(`faultline: ${line}\n`)
 
-const otherFolders = 'use other folders: set FAULTLINE_DATA for the data and XDG_CACHE_HOME for downloads'
 const remedies = new Map([
-  ['EACCES', `use an account that has access, or ${otherFolders}`],
-  ['EPERM', `use an account that has access, or ${otherFolders}`],
-  ['EROFS', otherFolders],
-  ['ENOTDIR', otherFolders],
-  ['EEXIST', otherFolders],
-  ['EISDIR', otherFolders],
-  ['ENOSPC', `free some space, or ${otherFolders}`],
-  ['EDQUOT', `free some space, or ${otherFolders}`],
-  ['EMFILE', 'raise the limit on open files (`ulimit -n`)'],
-  ['ENFILE', 'end programs that hold many files open'],
-  ['EAGAIN', 'end other processes, or raise their limit (`ulimit -u`)'],
-  ['ENOMEM', 'end other programs to free memory'],
+  ['EACCES', message.getAccess],
+  ['EPERM', message.getAccess],
+  ['EROFS', message.otherFolders],
+  ['ENOTDIR', message.otherFolders],
+  ['EEXIST', message.otherFolders],
+  ['EISDIR', message.otherFolders],
+  ['ENOSPC', message.freeSpace],
+  ['EDQUOT', message.freeSpace],
+  ['EMFILE', message.raiseFileLimit],
+  ['ENFILE', message.closeFiles],
+  ['EAGAIN', message.endProcesses],
+  ['ENOMEM', message.freeMemory],
 ])
 
 /**
  * Explains an error of the operating system, such as a missing permission or a full disk. It needs no stack trace.
  * @param {unknown} error
- * @returns {{ message: string, remedy: string } | null} null for every other error
+ * @returns {{ message: string, remedy: import('./message.mjs').Message } | null} null for every other error
  */
 export function explainRefusal(error) {
   if (!(error instanceof Error) || !('syscall' in error) || !('code' in error)) return null

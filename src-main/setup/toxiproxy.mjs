@@ -4,6 +4,7 @@ import path from 'node:path'
 import { download, forgetFailure, recentFailure, rememberFailure } from './download.mjs'
 import { isAtLeast } from './environment.mjs'
 import { buildWithGo } from './go-build.mjs'
+import { message } from './message.mjs'
 import { cacheFolder, platformName } from './places.mjs'
 import { findProgram } from './program.mjs'
 import { readSidecars } from './sidecars.mjs'
@@ -24,16 +25,13 @@ export function findToxiproxy(options = {}) {
   return findProgram(
     {
       name: 'Toxiproxy',
-      kind: 'a Toxiproxy server',
       command: 'toxiproxy-server',
       variable: 'FAULTLINE_TOXIPROXY',
       versionOption: '-version',
       versionIn,
       isAccepted: (found, from) => from === 'explicit' || isNewEnough(found, version),
-      required: `${version} or a later ${version.split('.')[0]}.x`,
-      remedy:
-        `Install Toxiproxy ${version} (https://github.com/Shopify/toxiproxy/releases) on the PATH, ` +
-        'or set FAULTLINE_TOXIPROXY to its server, or install Go 1.23 or newer (https://go.dev/dl) and start again.',
+      required: message.orSameMajor(version),
+      remedy: message.installToxiproxy(version),
       ways: [
         { from: 'release', to, install: (log) => downloadToxiproxy(sidecar, to, log) },
         { from: 'build', to, install: (log) => buildWithGo(build, to, log) },

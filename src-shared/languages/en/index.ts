@@ -34,6 +34,7 @@ import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
 import { shell } from './shell'
+import { setup } from './setup.mjs'
 import { simulator } from './simulator'
 import { story } from './story'
 import { usage } from './usage'
@@ -81,6 +82,7 @@ export const texts = {
   repeats,
   results,
   shell,
+  setup,
   shipped,
   simulator,
   story,

@@ -22,6 +22,7 @@ import { pasting } from './pasting'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
+import { setup } from './setup'
 import { shipped } from './shipped'
 import { simulator } from './simulator'
 import { story } from './story'
@@ -80,6 +81,7 @@ export const texts: Translation = {
   repeats,
   results,
   shell,
+  setup,
   shipped,
   simulator,
   story,

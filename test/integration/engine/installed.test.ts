@@ -3,7 +3,7 @@
  * the desktop app.
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -38,7 +38,9 @@ describe('the npm package', () => {
     expect(
       [...folders].filter(
         (folder) =>
-          !/^(out\/(main|preload|renderer)|resources\/.*|src-main\/setup|package.json|README.md|LICENSE)$/.test(folder),
+          !/^(out\/(main|preload|renderer)|resources\/.*|src-main\/setup|src-shared\/languages|package.json|README.md|LICENSE)$/.test(
+            folder,
+          ),
       ),
     ).toEqual([])
   })
@@ -62,7 +64,8 @@ describe('an installed command', () => {
     await expect.poll(up.stdout).toContain('"toxiproxy"')
     up.child.kill('SIGINT')
     expect(await up.ended).toMatchObject({ code: 0 })
-    expect(existsSync(join(home, 'node_modules/faultline/src-shared'))).toBe(false)
+    const shared = readdirSync(join(home, 'node_modules/faultline/src-shared'), { recursive: true })
+    expect(shared.toSorted()).toEqual(['languages', 'languages/en', 'languages/en/setup.mjs'])
   })
 })
 

@@ -1,4 +1,5 @@
 /** What users type before and as the verb. Names are the same in every language, even if they are also words of it. */
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { emptySandbox } from './command-line'
 
@@ -33,4 +34,12 @@ it('an error is Chinese for the reader, and English in JSON', async () => {
       remedy: 'Did you mean "a4"? Valid values: a4, letter.',
     },
   })
+})
+
+it('a missing program is explained in Chinese, although the set-up scripts make that message', async () => {
+  const env = { FAULTLINE_TOXIPROXY: join(sandbox.dir, 'nothing') }
+  const { code, stdout, stderr } = await sandbox.start(['run', 'quick', '--lang', 'zh', '--json'], env).ended
+  expect(code).toBe(3)
+  expect(stderr).toContain('找不到 Toxiproxy')
+  expect(JSON.parse(stdout).error.message).toMatch(/^Toxiproxy was not found/)
 })

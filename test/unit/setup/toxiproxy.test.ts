@@ -55,7 +55,7 @@ describe('the search for Toxiproxy', () => {
   it.each([
     ['is too old', 'echo toxiproxy-server version 2.5.0', 'is 2.5.0; 2.12.0 or a later 2.x is required'],
     ['does not run', 'echo broken library >&2; exit 127', 'does not run: exit code 127 (broken library)'],
-    ['is something else', 'echo hello', 'is not a Toxiproxy server: its version is "hello"'],
+    ['is something else', 'echo hello', 'is not Toxiproxy: its version is "hello"'],
   ])('skips one on the PATH that %s, and reports it', async (_what, says, result) => {
     onPath(says)
     const path = inCache('echo toxiproxy-server version 2.12.0')
