@@ -33,8 +33,8 @@ import { planning } from './planning'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
-import { shell } from './shell'
 import { setup } from './setup.mjs'
+import { shell } from './shell'
 import { simulator } from './simulator'
 import { story } from './story'
 import { usage } from './usage'
@@ -81,8 +81,8 @@ export const texts = {
   remediesWithoutRaft,
   repeats,
   results,
-  shell,
   setup,
+  shell,
   shipped,
   simulator,
   story,
