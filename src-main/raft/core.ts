@@ -6,7 +6,7 @@ import type { Persistence } from './persistence'
 import { timeoutFactor } from './priority'
 import type { Progress } from './progress'
 import type { Reads, Rounds } from './reads'
-import type { LogIndex, NodeId, RaftConfig, Ready, Role, Term } from './types'
+import type { LogIndex, NodeId, RaftConfig, Ready, Role, Term, TimeoutReason } from './types'
 
 interface Follower {
   role: 'follower'
@@ -112,7 +112,7 @@ export interface Core {
    * Adaptive timers: a shorter range that has not taken effect yet. It is the longest of those measured since
    * `sinceMs`.
    */
-  shrinking: { sinceMs: number; range: readonly [number, number]; reason: string } | null
+  shrinking: { sinceMs: number; range: readonly [number, number]; reason: TimeoutReason } | null
   /** Latest round-trip time of each link, for adaptive timers only. */
   readonly roundTrips: Map<NodeId, { smoothedMs: number; varianceMs: number }>
   electionTimeoutMs: number

@@ -16,7 +16,7 @@ import type { Core, Leader } from './core'
 import { allVoters } from './membership/membership'
 import type { Progress } from './progress'
 import { isActive } from './transfer'
-import type { NodeId, RaftConfig } from './types'
+import type { NodeId, RaftConfig, TimeoutReason } from './types'
 
 const SCALE = 10
 const DEVIATIONS = 4
@@ -72,7 +72,7 @@ export function forgetLeaderLink(core: Core, leader: NodeId): void {
 
 interface Timeouts {
   range: readonly [number, number]
-  reason: string
+  reason: TimeoutReason
 }
 
 type Adaptive = Extract<NonNullable<RaftConfig['timers']>, { kind: 'adaptive' }>
@@ -87,7 +87,7 @@ function wantedTimeouts(core: Core, timers: Adaptive, heartbeatMs: number): Time
 
 /** A node without a leader waits for as long as votes take, and at least for the configured time. */
 function candidateTimeouts(slowest: Timeouts | null, configured: readonly [number, number]): Timeouts {
-  return slowest && slowest.range[0] > configured[0] ? slowest : { range: configured, reason: 'the leader is silent' }
+  return slowest && slowest.range[0] > configured[0] ? slowest : { range: configured, reason: null }
 }
 
 function slowestLink(
@@ -103,7 +103,7 @@ function slowestLink(
     const { smoothedMs, varianceMs } = link
     const range = adaptiveRange(timers, heartbeatMs, smoothedMs, varianceMs)
     if (slowest !== null && range[0] <= slowest.range[0]) continue
-    slowest = { range, reason: `link to ${peer}: ${smoothedMs.toFixed(1)} ± ${varianceMs.toFixed(1)} ms` }
+    slowest = { range, reason: { peer, smoothedMs, varianceMs } }
   }
   return slowest
 }

@@ -124,7 +124,7 @@ export type CoreEvent =
   /** A PreVote round has ended. `isGone`: a majority does not hear the leader either. */
   | { kind: 'checked'; term: Term; leader: NodeId; isGone: boolean; silentMs: number }
   /** The shortest election timeout of this node has changed. */
-  | { kind: 'timeoutChanged'; fromMs: number; toMs: number; reason: string }
+  | { kind: 'timeoutChanged'; fromMs: number; toMs: number; reason: TimeoutReason }
   /**
    * How a leadership transfer goes.
    * - `given-up`: the target did not take over, and will not.
@@ -295,6 +295,9 @@ interface NotLeader {
 export type ReadResult = { ok: true } | NotLeader
 
 /** `no-lease`: leadership is not certain enough at this moment. `readIndex` may still serve the read. */
+/** Why adaptive timeouts have their value: the round trips of a link, or no link because the leader is silent. */
+export type TimeoutReason = { peer: NodeId; smoothedMs: number; varianceMs: number } | null
+
 export type LeaseResult = { ok: true } | NotLeader | { ok: false; reason: 'no-lease' }
 
 /**

@@ -84,7 +84,13 @@ const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => Message | nul
   suspected: ({ node, leader, silentMs }) => say.suspected(node, leader, ms(silentMs)),
   checked: ({ node, leader, isGone }) => say.checked(node, leader, isGone),
   'timeout-changed': ({ node, fromMs, toMs, reason }) =>
-    say.timeoutChanged(node, ms(fromMs), ms(toMs), toMs > fromMs, reason),
+    say.timeoutChanged(
+      node,
+      ms(fromMs),
+      ms(toMs),
+      toMs > fromMs,
+      typeof reason === 'string' ? reason : say.timeoutReason(reason),
+    ),
   transfer: ({ node, to, term, stage }) => say.transfer[stage](node, to, term),
   membership: (event) => say.membership[event.stage](event.node, event.index, event, event.outgoing),
   'disk-stalled': ({ node, wasLeader, silentMs }) => say.diskStalled(node, wasLeader, ms(silentMs)),

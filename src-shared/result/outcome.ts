@@ -217,7 +217,7 @@ export function recoveryOf(
 /** Formats the time of a recovery that was not confirmed. */
 export const atLeastText = (recovery: { atLeastMs: number | null }): string => translated(lowerBound(recovery))
 
-const lowerBound = ({ atLeastMs }: { atLeastMs: number | null }): Message =>
+export const lowerBound = ({ atLeastMs }: { atLeastMs: number | null }): Message =>
   atLeastMs === null ? tell.notRestored : tell.atLeast(message.numbers.duration(atLeastMs))
 
 /** Formats a recovery time; 0 = requests never failed. */

@@ -3,6 +3,10 @@
  * a repeat of one.
  */
 import { configurationWords, repeatWords, words } from '../languages'
+import { message } from '../languages/message'
+import { shipped } from '../languages/shipped'
+import type { Message } from '../languages/text'
+import { translated } from '../languages/translated'
 import { planDifferences, type PlanDifference } from '../plan/difference'
 import { isDisturbed } from '../run/evidence'
 import type { Repeat } from '../run/repeat'
@@ -13,12 +17,13 @@ import { differenceOf, fewestValues, holm } from '../stats/ranks'
 import { comparedFact, differencesTable, whatDiffers } from './side-by-side'
 import { pText } from './configurations'
 import { type Cell, type Document, note, section, table, warning } from './document'
-import { duration, share } from './numbers'
 import { type RepeatModel, trackOf } from './repeat'
 import { repeatOf } from './repeat-summary'
 import { failuresText } from './times'
 
 const say = repeatWords.comparison
+const { grammar, repeats, results } = message
+const { duration, share } = message.numbers
 const ALPHA = 0.05
 
 /**
@@ -27,7 +32,7 @@ const ALPHA = 0.05
  */
 export interface RepeatComparison {
   repeats: [string, string]
-  summary: string
+  summary: Message
   differences: PlanDifference[]
   held: [number, number]
   of: [number, number]
@@ -50,18 +55,18 @@ interface FigureComparison {
 /** `value`: Infinity = not reached; null = not measured */
 const figures = {
   availability: {
-    name: words.outcome.availability,
+    name: results.outcome.availability,
     text: share,
     value: ({ availability }: RunFigures) => availability,
   },
   latency_p99_ms: { name: 'latency.p99', text: duration, value: ({ p99_ms }: RunFigures) => p99_ms },
   response_p99_ms: {
-    name: words.outcome.p99,
+    name: results.outcome.p99,
     text: duration,
     value: ({ response }: RunFigures) => response?.p99_ms ?? null,
   },
   recovery_ms: {
-    name: words.runs.recovery,
+    name: results.runs.recovery,
     text: duration,
     value: ({ recovery, recovery_ms: ms }: RunFigures) =>
       recovery === 'restored' ? ms : recovery === 'no impact' ? 0 : recovery === 'not restored' ? Infinity : null,
@@ -110,13 +115,13 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
     .filter(isShown)
     .filter(({ p_adjusted: p }) => p < ALPHA)
     .map(({ metric, a: first, b: second }) =>
-      say.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)),
+      repeats.comparison.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)),
     )
   return {
     repeats: [a.result.repeat, b.result.repeat],
-    summary: words.labelled(
+    summary: grammar.labelled(
       whatDiffers(differences, a.result.plan.seed !== b.result.plan.seed),
-      changed.length === 0 ? say.unchanged : words.clauses(changed),
+      changed.length === 0 ? repeats.comparison.unchanged : grammar.clauses(changed),
     ),
     differences,
     held: [a.result.held, b.result.held],
@@ -131,8 +136,8 @@ const countedFigures = ({ runs }: Repeat): RunFigures[] =>
 const valuesOf = (result: Repeat, metric: keyof typeof figures): number[] =>
   countedFigures(result).flatMap((one) => figures[metric].value(one) ?? [])
 
-const textOf = (metric: keyof typeof figures, value: number | null): string =>
-  value === null ? repeatWords.notReached : figures[metric].text(value)
+const textOf = (metric: keyof typeof figures, value: number | null): Message =>
+  value === null ? repeats.notReached : figures[metric].text(value)
 
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
   const { summary, differences, metrics: all, held, of } = compareRepeats(a, b)
@@ -140,16 +145,17 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
   const failures = [a, b].map(({ result }) => failuresText(typicalResponse(countedFigures(result))))
   const letters = ['A', 'B'] as const
   const { metric: name, difference, range, p } = say.columns
-  const rows = metrics.map(({ metric, a: from, b: to, difference: by, low, high, p_adjusted }): Cell[] => [
-    figures[metric].name,
-    textOf(metric, from),
-    textOf(metric, to),
-    by === null ? null : figures[metric].text(by),
-    low === null || high === null
-      ? null
-      : configurationWords.between(figures[metric].text(low), figures[metric].text(high)),
-    pText(p_adjusted),
-  ])
+  const rows = metrics.map(({ metric, a: from, b: to, difference: by, low, high, p_adjusted }): Cell[] => {
+    const shown = (value: number | null): string => translated(textOf(metric, value))
+    return [
+      translated(figures[metric].name),
+      shown(from),
+      shown(to),
+      by === null ? null : shown(by),
+      low === null || high === null ? null : configurationWords.between(shown(low), shown(high)),
+      pText(p_adjusted),
+    ]
+  })
   const fewest = fewestValues(metrics.length)
   const comparison = section('comparison', words.comparison.title, [
     table(
@@ -165,6 +171,8 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
     note(say.method),
     Math.min(...of) < fewest && warning(say.tooFew(fewest)),
   ])
-  const facts = [a, b].map(({ result }, i) => comparedFact(letters[i]!, result.title, result.started, result.repeat))
-  return { title: summary, facts, parts: [{ id: 'summary', question: null, sections: [comparison] }] }
+  const facts = [a, b].map(({ result }, i) =>
+    comparedFact(letters[i]!, shipped(result.title), result.started, result.repeat),
+  )
+  return { title: translated(summary), facts, parts: [{ id: 'summary', question: null, sections: [comparison] }] }
 }

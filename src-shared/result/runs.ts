@@ -2,13 +2,15 @@
  * The list of runs: its columns, and how it is searched, filtered and sorted. Window and terminal use the same ones.
  */
 import { words } from '../languages'
+import { message } from '../languages/message'
 import { inBoth, shipped } from '../languages/shipped'
+import type { Message } from '../languages/text'
+import { translated } from '../languages/translated'
 import { type Debrief, isVisibleToUsers } from '../run/drill'
 import type { ReportModel, RunFigures, RunSummary, Verdict } from '../run/report'
 import { type Cell, plain, textOf, type Tone } from './document'
 import { localTime, type Quantity } from './numbers'
 import {
-  atLeastText,
   type Headline,
   headlineOf,
   headlineRecovery,
@@ -16,6 +18,7 @@ import {
   headlineTones,
   isPlayground,
   type Judged,
+  lowerBound,
 } from './outcome'
 import { failuresText, responseFiguresOf } from './times'
 
@@ -142,13 +145,19 @@ export function runText(id: RunColumnId, run: RunSummary): string {
 }
 
 export function recoveryCell(figures: RunFigures | null): Cell {
+  const value = recoveryValue(figures)
+  return value === null || typeof value === 'number' ? value : translated(value)
+}
+
+/** Returns the longest recovery in ms, or what stands in its place. */
+export function recoveryValue(figures: RunFigures | null): number | Message | null {
   switch (figures?.recovery) {
     case 'restored':
       return figures.recovery_ms
     case 'not restored':
-      return atLeastText({ atLeastMs: figures.recovery_ms })
+      return lowerBound({ atLeastMs: figures.recovery_ms })
     case 'no impact':
-      return words.outcome.noImpact
+      return message.results.outcome.noImpact
     default:
       return null
   }

@@ -4,7 +4,10 @@
  * One run of each is no statistical proof, and the document says so.
  */
 import { words } from '../languages'
+import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
+import type { Message, Text as Phrase } from '../languages/text'
+import { translated } from '../languages/translated'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
 import { leaderlessOf, type Report, type ReportModel } from '../run/report'
 import { failedShareOf, type Percentile, type ResponseMs } from '../run/response'
@@ -20,25 +23,27 @@ import {
   type Text,
   warning,
 } from './document'
-import { listed } from './grammar'
-import { count, duration, roughShare, share } from './numbers'
+import { count, NONE } from './numbers'
 import { headlineOf } from './outcome'
-import { figuresOf, recoveryCell } from './runs'
+import { figuresOf, recoveryValue } from './runs'
 import { timelineSection } from './sections/summary'
 import { letterOf, sharedTimeline } from './shared-timeline'
 
 const say = words.comparison
+/** Summary and warnings are also written as JSON, so they are messages. */
+const tell = message.results.comparison
+const { grammar, numbers: formats } = message
 
 /** What `compare RUN RUN… --json` prints. `values` has one for each run; `a` and `b` are the first two. */
 export interface RunComparison {
   /** run ids */
   runs: string[]
   /** what differs, and what changed with it */
-  summary: string
+  summary: Message
   /** null = the plan doesn't have the value; `default` applies then */
   differences: { path: string; a: string | null; b: string | null; values: (string | null)[]; default: string | null }[]
   /** other reasons for different results */
-  warnings: string[]
+  warnings: Message[]
   /** ratios are 0…1, times in ms; null = there is no value */
   metrics: Compared<MetricName | keyof typeof LATENCIES>[]
 }
@@ -50,14 +55,14 @@ interface Compared<Name> {
   values: Value[]
 }
 
-type Value = number | string | null
+type Value = number | Phrase | null
 /** Only scripts get these: a failed request counts at its time limit there, which is no measured time. */
 const LATENCIES = { latency_p50_ms: 'p50', latency_p99_ms: 'p99' } as const
 type MetricName = keyof typeof say.metrics
 
 interface Metric {
   value(report: Report): Value
-  text(value: number | null): string
+  text(value: number): Phrase
   /** whether the change is large enough for the summary; words that differ always are */
   isNotable(a: number, b: number): boolean
 }
@@ -68,7 +73,7 @@ const isNotableTime = (a: number, b: number): boolean => factor(a, b) >= 1.5 && 
 
 const responseTime = (of: keyof ResponseMs, percentile: Percentile): Metric => ({
   value: ({ response_ms }) => response_ms?.[of][percentile] ?? null,
-  text: duration,
+  text: formats.duration,
   isNotable: isNotableTime,
 })
 
@@ -76,7 +81,7 @@ const responseTime = (of: keyof ResponseMs, percentile: Percentile): Metric => (
 const metrics: Record<MetricName, Metric> = {
   verdict: { value: headlineOf, text: String, isNotable: () => true },
   linearizable: {
-    value: ({ linearizable }) => words.data.verdicts[linearizable.verdict],
+    value: ({ linearizable }) => message.results.data.verdicts[linearizable.verdict],
     text: String,
     isNotable: () => true,
   },
@@ -84,24 +89,24 @@ const metrics: Record<MetricName, Metric> = {
   elections: { value: ({ elections }) => elections ?? null, text: count, isNotable: (a, b) => Math.abs(a - b) >= 2 },
   availability: {
     value: ({ availability }) => availability.requests,
-    text: share,
+    text: formats.share,
     isNotable: (a, b) => Math.abs(a - b) >= 0.001 && factor(1 - a, 1 - b) >= 1.5,
   },
   recovery_ms: {
-    value: (report) => recoveryCell(figuresOf({ report })) as Value,
-    text: duration,
+    value: (report) => recoveryValue(figuresOf({ report })),
+    text: formats.duration,
     isNotable: isNotableTime,
   },
   leaderless_longest_ms: {
     value: (report) => leaderlessOf(report)?.longest ?? null,
-    text: duration,
+    text: formats.duration,
     isNotable: isNotableTime,
   },
   response_p99_ms: responseTime('all', 'p99'),
   ok_p50_ms: responseTime('ok', 'p50'),
   ok_p99_ms: responseTime('ok', 'p99'),
   // The summary names the availability instead.
-  failed_share: { value: ({ requests }) => failedShareOf(requests), text: roughShare, isNotable: () => false },
+  failed_share: { value: ({ requests }) => failedShareOf(requests), text: formats.roughShare, isNotable: () => false },
   failed_p50_ms: responseTime('failed', 'p50'),
   failed_max_ms: { ...responseTime('failed', 'max'), isNotable: () => false },
   requests: { value: ({ requests }) => requests.total, text: count, isNotable: () => false },
@@ -109,9 +114,9 @@ const metrics: Record<MetricName, Metric> = {
 
 const metricNames = Object.keys(metrics) as MetricName[]
 
-function textOfValue(name: MetricName, value: Value): string {
-  if (name === 'verdict') return words.headlines[value as keyof typeof words.headlines]
-  return typeof value === 'string' ? value : metrics[name].text(value)
+function textOfValue(name: MetricName, value: Value): Phrase {
+  if (name === 'verdict') return message.results.headlines[value as keyof typeof words.headlines]
+  return typeof value === 'number' ? metrics[name].text(value) : (value ?? NONE)
 }
 
 /** @param runs 2 to COMPARED_MAX */
@@ -125,9 +130,9 @@ export function compareRuns(runs: readonly ReportModel[]): RunComparison {
   }))
   return {
     runs: reports.map(({ run }) => run),
-    summary: words.labelled(
+    summary: grammar.labelled(
       whatDiffers(differences, new Set(reports.map(({ plan }) => plan.seed)).size > 1),
-      reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : say.notComparable,
+      reports.every(({ valid }) => valid) ? whatChanged(metricsOfAll) : tell.notComparable,
     ),
     differences: differences.map(({ path, values, initial }) => ({ path, ...named(values), default: initial })),
     warnings: warningsOf(runs, differences),
@@ -140,55 +145,62 @@ const shownMetrics = (reports: readonly Report[]): Compared<MetricName>[] =>
 
 const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!, b: values[1]!, values })
 
+const areEqual = (values: readonly Value[]): boolean => new Set(values.map(String)).size === 1
+
 const NAMED_MAX = 3
 
-export function whatDiffers(differences: readonly PlanDifference[], isSeedDifferent: boolean): string {
-  if (differences.length === 0) return isSeedDifferent ? say.onlySeed : say.samePlan
-  if (differences.length > NAMED_MAX) return say.manyDiffer(differences.length)
-  return say.differ(listed(shortNames(differences.map(({ path }) => path))), differences.length)
+export function whatDiffers(differences: readonly PlanDifference[], isSeedDifferent: boolean): Message {
+  if (differences.length === 0) return isSeedDifferent ? tell.onlySeed : tell.samePlan
+  if (differences.length > NAMED_MAX) return tell.manyDiffer(differences.length)
+  return tell.differ(grammar.and(shortNames(differences.map(({ path }) => path))), differences.length)
 }
 
-function whatChanged(compared: readonly Compared<MetricName>[]): string {
+function whatChanged(compared: readonly Compared<MetricName>[]): Message {
   const changes = compared.flatMap(({ metric, values }) => {
-    if (metric === 'verdict' || values.includes(null) || new Set(values).size === 1) return [] // the table begins with the verdict
+    if (metric === 'verdict' || values.includes(null) || areEqual(values)) return [] // the table begins with the verdict
     const [least, most] = [Math.min(...values.map(Number)), Math.max(...values.map(Number))]
     if (values.every((value) => typeof value === 'number') && !metrics[metric].isNotable(least, most)) return []
-    return [say.changes[metric](rangeText(metric, values))]
+    return [tell.changes[metric](rangeText(metric, values))]
   })
-  return changes.length === 0 ? say.noChange : words.clauses(changes.slice(0, NAMED_MAX))
+  return changes.length === 0 ? tell.noChange : grammar.clauses(changes.slice(0, NAMED_MAX))
 }
 
 /** "352 ms → 690 ms" for two runs, "352 ms to 1.2 s" for more, or their words. */
-function rangeText(metric: MetricName, values: readonly Value[]): string {
-  const texts = [...new Set(values)].map((value) => textOfValue(metric, value))
-  if (values.length === 2) return texts.join(' → ')
+function rangeText(metric: MetricName, values: readonly Value[]): Message {
+  const texts = [...new Map(values.map((value) => [String(value), textOfValue(metric, value)])).values()]
+  if (values.length === 2) return tell.fromTo(texts[0]!, texts[1]!)
   const numbers = values.filter((value) => typeof value === 'number')
-  if (numbers.length < values.length) return texts.join(' / ')
-  return words.timeline.interval(textOfValue(metric, Math.min(...numbers)), textOfValue(metric, Math.max(...numbers)))
+  if (numbers.length < values.length) return tell.several(texts)
+  return message.results.timeline.interval(
+    textOfValue(metric, Math.min(...numbers)),
+    textOfValue(metric, Math.max(...numbers)),
+  )
 }
 
-function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDifference[]): string[] {
-  const conditions: [string, (report: Report) => unknown][] = [
-    [say.hostParts.os, ({ host }) => host.os],
-    [say.hostParts.cpu, ({ host }) => words.reproduce.cores(host.cpu, host.cores)],
-    [say.hostParts.raft, ({ host }) => host.raft],
-    [say.hostParts.toxiproxy, ({ host }) => host.toxiproxy],
-    [say.hostParts.node, ({ host }) => host.node],
-    [say.hostParts.seed, ({ plan }) => plan.seed],
+function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDifference[]): Message[] {
+  const conditions: [Message, (report: Report) => Phrase][] = [
+    [tell.hostParts.os, ({ host }) => host.os],
+    [tell.hostParts.cpu, ({ host }) => message.results.reproduce.cores(host.cpu, host.cores)],
+    [tell.hostParts.raft, ({ host }) => host.raft],
+    [tell.hostParts.toxiproxy, ({ host }) => host.toxiproxy],
+    [tell.hostParts.node, ({ host }) => host.node],
+    [tell.hostParts.seed, ({ plan }) => String(plan.seed)],
   ]
   const load = differences.filter(({ path }) => /^load\b/.test(path))
   const others = conditions.map(([name, of]) => ({
     name,
-    values: [...new Set(runs.map(({ report }) => String(of(report))))],
+    values: [...new Map(runs.map(({ report }) => [String(of(report)), of(report)])).values()],
   }))
   return [
     ...runs.flatMap(({ report }, i) => [
-      ...(report.valid ? [] : [say.invalid(letterOf(i))]),
-      ...(report.end === 'COMPLETED' ? [] : [say.endedEarly(letterOf(i))]),
-      ...(report.judged_again === undefined ? [] : [say.earlierRules(letterOf(i))]),
+      ...(report.valid ? [] : [tell.invalid(letterOf(i))]),
+      ...(report.end === 'COMPLETED' ? [] : [tell.endedEarly(letterOf(i))]),
+      ...(report.judged_again === undefined ? [] : [tell.earlierRules(letterOf(i))]),
     ]),
-    ...(load.length > 0 ? [say.otherLoad(load.map(({ path }) => path))] : []),
-    ...others.filter(({ values }) => values.length > 1).map(({ name, values }) => say.other(name, listed(values))),
+    ...(load.length > 0 ? [tell.otherLoad(load.map(({ path }) => path))] : []),
+    ...others
+      .filter(({ values }) => values.length > 1)
+      .map(({ name, values }) => tell.other(name, grammar.and(values))),
   ]
 }
 
@@ -198,11 +210,11 @@ export function describeSideBySide(runs: readonly ReportModel[]): Document {
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [
     say.metrics[metric],
-    ...values.map((value) => textOfValue(metric, value)),
+    ...values.map((value) => translated(textOfValue(metric, value))),
     differenceText(metric, values),
   ])
   const comparison = section('comparison', say.title, [
-    ...warnings.map(warning),
+    ...warnings.map((text) => warning(translated(text))),
     table(
       'metrics',
       [say.metric, ...letters, runs.length === 2 ? say.difference : say.largestDifference],
@@ -216,7 +228,7 @@ export function describeSideBySide(runs: readonly ReportModel[]): Document {
     comparedFact(letterOf(i), shipped(report.plan.title), startedAt, report.run),
   )
   return {
-    title: summary,
+    title: translated(summary),
     facts,
     parts: [
       {
@@ -233,14 +245,14 @@ export function describeSideBySide(runs: readonly ReportModel[]): Document {
  * have no common unit.
  */
 function differenceText(metric: MetricName, values: readonly Value[]): string | null {
-  if (new Set(values).size === 1) return values[0] === null ? null : say.none
+  if (areEqual(values)) return values[0] === null ? null : say.none
   const numbers = values.filter((value) => typeof value === 'number')
   if (numbers.length < values.length) return null
   const by = numbers.length === 2 ? numbers[1]! - numbers[0]! : Math.max(...numbers) - Math.min(...numbers)
   const size =
     metric === 'availability' || metric === 'failed_share'
       ? say.points((Math.abs(by) * 100).toFixed(2))
-      : textOfValue(metric, Math.abs(by))
+      : translated(textOfValue(metric, Math.abs(by)))
   return `${numbers.length > 2 ? '' : by > 0 ? '+' : '−'}${size}`
 }
 

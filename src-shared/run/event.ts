@@ -48,6 +48,9 @@ export const faultSize = z.object({
 })
 export type FaultSize = z.infer<typeof faultSize>
 
+/** The round trips of the link that the timeout follows; null = the leader is silent. Earlier versions stored a text. */
+export type TimeoutReason = { peer: string; smoothedMs: number; varianceMs: number } | null | string
+
 /**
  * Marks a role that the engine polled from a described system. Such a node reports only its own role: the event's
  * `leader` is the node that claims to lead, whether this one follows it or not.
@@ -83,7 +86,7 @@ export type RunEvent = { atNs: number } & (
   /** the node checked its suspicion with pre-votes; `isGone`: a majority does not hear the leader either */
   | { kind: 'checked'; node: string; term: number; leader: string; isGone: boolean; silentMs: number }
   /** the shortest election timeout of this node changed */
-  | { kind: 'timeout-changed'; node: string; fromMs: number; toMs: number; reason: string }
+  | { kind: 'timeout-changed'; node: string; fromMs: number; toMs: number; reason: TimeoutReason }
   /** this leader transfers leadership */
   | { kind: 'transfer'; node: string; term: number; to: string; stage: 'begun' | 'done' | 'given-up' | 'unknown' }
   /**

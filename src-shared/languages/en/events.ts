@@ -48,6 +48,10 @@ export const events = {
     `${node} asked the other nodes about leader ${leader}: ${isGone ? 'a majority has lost contact too' : 'others are still in contact, or have a newer log'}.`,
   timeoutChanged: (node: string, from: string, to: string, isRaised: boolean, reason: string) =>
     `${node} ${isRaised ? 'raises' : 'lowers'} its minimum election timeout from ${from} to ${to} (${reason}).`,
+  timeoutReason: (link: { peer: string; smoothedMs: number; varianceMs: number } | null) =>
+    link === null
+      ? 'the leader is silent'
+      : `link to ${link.peer}: ${link.smoothedMs.toFixed(1)} ± ${link.varianceMs.toFixed(1)} ms`,
   diskStalled: (node: string, wasLeader: boolean, silent: string) =>
     `${node} ${wasLeader ? 'steps down' : 'does not campaign'} until its disk responds: a write has taken ${silent} so far.`,
   transfer: {

@@ -179,6 +179,8 @@ export const results = {
       failed_max_ms: (values: string) => `slowest failure ${values}`,
       requests: (values: string) => `${values} requests`,
     },
+    fromTo: (a: string, b: string) => `${a} → ${b}`,
+    several: (values: readonly string[]) => values.join(' / '),
     difference: 'Difference',
     largestDifference: 'Largest difference',
     none: 'none',

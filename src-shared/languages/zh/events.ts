@@ -46,6 +46,10 @@ export const events: typeof en.events = {
     `${node} 向其他节点求证 leader ${leader} 的状态：${isGone ? '多数派也联系不上它' : '仍有节点联系得上它，或者日志更新'}。`,
   timeoutChanged: (node, from, to, isRaised, reason) =>
     `${node} 把最短选举超时从 ${from} ${isRaised ? '调大' : '调小'}到 ${to}（${reason}）。`,
+  timeoutReason: (link) =>
+    link === null
+      ? 'leader 失联'
+      : `到 ${link.peer} 的往返时间 ${link.smoothedMs.toFixed(1)} ± ${link.varianceMs.toFixed(1)} ms`,
   diskStalled: (node, wasLeader, silent) => `${node} 写盘已卡住 ${silent}，恢复之前${wasLeader ? '退位' : '不参选'}。`,
   transfer: {
     begun: (node, to, term) => `${node} 开始把 leader 切给 ${to}，任期 ${term}。`,

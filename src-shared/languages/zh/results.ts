@@ -178,6 +178,8 @@ export const results: typeof en.results = {
       failed_max_ms: (values) => `最慢的失败请求 ${values}`,
       requests: (values) => `请求数 ${values}`,
     },
+    fromTo: (a, b) => `${a} → ${b}`,
+    several: (values) => values.join(' / '),
     difference: '差值',
     largestDifference: '最大差值',
     none: '无',

@@ -1,4 +1,5 @@
 /** Prints messages and events in one line each, with entries as `index/term`. */
+import { events } from '@shared/languages/en/events'
 import type { CoreEvent, Entry, Membership, Message } from '../../../src-main/raft/types'
 import type { Parcel } from '../world/network'
 
@@ -67,7 +68,7 @@ export function printEvent(event: CoreEvent, isAboutTimers: boolean): string | n
     case 'checked':
       return `checked ${event.leader}: ${event.isGone ? 'gone' : 'not gone'}`
     case 'timeoutChanged':
-      return `shortest election timeout ${Math.round(event.fromMs)} -> ${Math.round(event.toMs)} ms, ${event.reason}`
+      return `shortest election timeout ${Math.round(event.fromMs)} -> ${Math.round(event.toMs)} ms, ${events.timeoutReason(event.reason)}`
     case 'transfer':
       return `transfer to ${event.to} ${event.stage}`
     case 'membership':

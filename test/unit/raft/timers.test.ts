@@ -1,6 +1,7 @@
 /** Adaptive timers, and what a node reports about a silent leader. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { events } from '@shared/languages/en/events'
 import { adaptiveRange } from '../../../src-main/raft/timers'
 import { ofType, Solo } from './solo'
 
@@ -48,7 +49,7 @@ describe('adaptive timeouts', () => {
     n1.raft.observeRtt('n3', 80, 10, n1.nowMs)
     expect(n1.settle().events).toEqual([])
     n1.raft.observeRtt('n2', 80, 10, n1.nowMs)
-    const reason = 'link to n2: 80.0 ± 10.0 ms'
+    const reason = { peer: 'n2', smoothedMs: 80, varianceMs: 10 }
     expect(n1.settle().events).toEqual([{ kind: 'timeoutChanged', fromMs: 150, toMs: 1000, reason }])
     n1.raft.observeRtt('n2', 80, 9.9, n1.nowMs)
     expect(n1.settle().events).toEqual([])
@@ -67,7 +68,7 @@ describe('adaptive timeouts', () => {
       kind: 'timeoutChanged',
       fromMs: 1000,
       toMs: 150,
-      reason: 'the leader is silent',
+      reason: null,
     })
     expect(n1.raft.nextTickMs()).toBe(n1.nowMs + 150)
   })
@@ -80,7 +81,9 @@ describe('adaptive timeouts', () => {
       return n1
         .settle()
         .events.flatMap((event) =>
-          event.kind === 'timeoutChanged' ? [`${event.fromMs} ${event.toMs} ${event.reason}`] : [],
+          event.kind === 'timeoutChanged'
+            ? [`${event.fromMs} ${event.toMs} ${events.timeoutReason(event.reason)}`]
+            : [],
         )
     }
     expect(reported(40)).toEqual(['150 400 link to n2: 40.0 ± 0.0 ms'])
@@ -114,7 +117,7 @@ describe('adaptive timeouts', () => {
       kind: 'timeoutChanged',
       fromMs: 1000,
       toMs: 400,
-      reason: 'link to n3: 40.0 ± 0.0 ms',
+      reason: { peer: 'n3', smoothedMs: 40, varianceMs: 0 },
     })
     n1.raft.observeRtt('n3', 80, 0, n1.nowMs)
     expect(n1.settle().events).toMatchObject([{ kind: 'timeoutChanged', fromMs: 400, toMs: 800 }])
