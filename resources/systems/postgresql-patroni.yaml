@@ -17,10 +17,10 @@ values:
   members: { all: "${id}=http://${etcdPeer.public}" }
   stores: { all: "${etcd.public}" }
 run:
-  # Patroni 3.0.2, as in Debian 12, has a bug with version 3 of etcd's API: after a partition, the old primary may take the lock from the new
-  # one (patroni/patroni#2689). etcd 3.6 has no version 2: with it, use a newer Patroni, leave out, and write etcd3 below.
+  # Patroni uses version 3 of etcd's API (etcd3 below), the only one in etcd 3.6. With it, Patroni 3.0.2, as in Debian 12, has a bug: after a
+  # partition, the old primary may take the lock from the new one (patroni/patroni#2689).
   etcd: >-
-    etcd --name ${id} --data-dir ${dir}/etcd --logger zap --log-level error --enable-v2 --pre-vote
+    etcd --name ${id} --data-dir ${dir}/etcd --logger zap --log-level error --pre-vote
     --listen-peer-urls http://${etcdPeer} --initial-advertise-peer-urls http://${etcdPeer.public} --initial-cluster ${members}
     --listen-client-urls http://${etcd} --advertise-client-urls http://${etcd.public}
   patroni: sh start.sh

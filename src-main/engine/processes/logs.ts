@@ -7,6 +7,9 @@ const LINE_CHARS_MAX = 300
 /** An error that is further from the end is unlikely to be the cause. */
 const SEARCHED_LINES = 40
 const ERROR = /error|exception|fatal|panic|alert|denied|cannot|can't|failed/i
+/** A program that rejects an argument prints its whole usage afterwards. */
+const WRONG_ARGUMENT =
+  /flag provided but not defined|\b(?:unknown|unrecognized|invalid|illegal|bad) (?:option|flag|argument)/i
 /** empty lines, brackets, stack frames, and the version that Node prints after an uncaught error */
 const NOISE = /^(?:[\s{}[\]^~,]*|\s+at .*|Node\.js v[\d.]+)$/
 
@@ -21,9 +24,11 @@ export function logTail(logFile: string, count = 3): string {
   const lines = text
     .split(/\r?\n/)
     .filter((line) => !NOISE.test(line))
-    .slice(-SEARCHED_LINES)
     .map((line) => (line.length > LINE_CHARS_MAX ? `…${line.slice(-LINE_CHARS_MAX)}` : line.trim()))
-  const errorAt = lines.findLastIndex((line) => ERROR.test(line))
+  const isCause = (line: string, index: number): boolean => index >= lines.length - SEARCHED_LINES && ERROR.test(line)
+  const isUsage = lines.some((line) => /^usage\b/i.test(line))
+  const argumentAt = isUsage ? lines.findLastIndex((line) => WRONG_ARGUMENT.test(line)) : -1
+  const errorAt = argumentAt >= 0 ? argumentAt : lines.findLastIndex(isCause)
   const isAbove = errorAt >= 0 && errorAt < lines.length - count
   return [...(isAbove ? [lines[errorAt], '…'] : []), ...lines.slice(-count)].join(' | ')
 }

@@ -20,6 +20,11 @@ it('quotes the error that ended a Node program, not its stack and version', () =
   expect(tail).not.toMatch(/Node\.js|\bat /)
 })
 
+it('quotes the argument that a program has rejected, not the end of its usage', () => {
+  const usage = `Usage:\n${'  --level  one of info, error, fatal\n'.repeat(100)}`
+  expect(logTail(logWith(`flag provided but not defined: -fast\n${usage}`))).toMatch(/^flag .* -fast \| … \| /)
+})
+
 it('quotes the last lines of a log without an error', () => {
   expect(logTail(logWith('one\r\ntwo\r\n\r\nthree\r\nfour\r\n'))).toBe('two | three | four')
 })

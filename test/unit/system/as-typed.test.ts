@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { setValues } from '@shared/plan/set'
 import { requestsOf } from '@shared/system/client'
 import { commandOf } from '@shared/system/command'
 import type { ClientRequests } from '@shared/system/description'
@@ -35,12 +36,12 @@ const scene: Scene = {
 }
 const wordsOf = (command: string): string[] => commandOf(command, scene, 'n1')
 
-function planWith(description: string, settings = '') {
+function planWith(description: string, settings = '', more = '', sets: string[] = []) {
   const folder = newFolder()
   writeFileSync(join(folder, 'echo.yaml'), description)
   const cluster = `cluster: { system: ${join(folder, 'echo.yaml')}, settings: { ${settings} } }`
   const text = `faultline: 1\ntitle: t\n${cluster}\nload: { mix: { put: 1 } }\nexpect: [{ metric: availability, is: ">= 5%" }]`
-  return parsePlan(text, Infinity, systemsFrom(folder))
+  return parsePlan((setValues(`${text}\n${more}`, sets) as { text: string }).text, Infinity, systemsFrom(folder))
 }
 
 describe('a setting', () => {
@@ -56,6 +57,20 @@ describe('a setting', () => {
         .slice(1)
         .join('|'),
     ).toBe(args)
+  })
+
+  it('stays as typed in a variant, in a comparison and with --set', () => {
+    const more = `variants: { a: { cluster.settings.mask: 0007 } }
+compare: { vary: { cluster.settings.lease: [60s, 1.5s] } }`
+    const led = `${descriptionWith(SETTINGS)}status: { http: GET /, leader: a, follower: b }`
+    const { variants, comparison, problems } = planWith(led, '', more, [
+      'cluster.nodes=3',
+      'cluster.settings.heap=01000KB',
+    ])
+    expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
+    expect(
+      [...variants, ...comparison!.configurations].map(({ plan }) => plan.cluster.described!.settings),
+    ).toMatchObject([{ mask: '0007', heap: '01000KB' }, { lease: '60s' }, { lease: '1.5s' }])
   })
 
   it('is proposed in the unit of its default', () => {
