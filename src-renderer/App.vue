@@ -86,7 +86,7 @@ watch(
       <div class="notices in-column gap-3 rigid">
         <EngineNotice />
         <FailureNotice v-if="notice.failure && !engine.isGone" :failure="notice.failure">
-          <button type="button" class="action" @click="notice.failure = null">{{ t('app.failure.dismiss') }}</button>
+          <button type="button" class="action" @click="notice.failure = null">{{ t.app.failure.dismiss }}</button>
         </FailureNotice>
         <p v-if="notice.saved" class="soft small selectable" role="status">{{ notice.saved }}</p>
       </div>

@@ -75,7 +75,7 @@ async function askForTrust(disclosure: Disclosure, file: string): Promise<void> 
 function questionOf(disclosure: Disclosure, file: string): string {
   const say = texts.window.systems.trust
   return [
-    say.text.replace('{file}', () => file),
+    say.text(file),
     ...disclosure.flatMap(({ section, items }) => [
       '',
       `${say.sections[section]} (${items.length})`,

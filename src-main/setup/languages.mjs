@@ -22,7 +22,7 @@ export function listLanguages() {
   )
   write(
     'all.ts',
-    `${about('The texts of each language.')}${imports('texts', '')}import type { names } from './names'\nimport type { Translation } from './typed'\n\nexport const all: Record<keyof typeof names, Translation> = { ${codes.join(', ')} }\n`,
+    `${about('The texts of each language.')}${imports('texts', '')}import type { names } from './names'\n\nexport const all: Record<keyof typeof names, typeof en> = { ${codes.join(', ')} }\n`,
   )
 
   /** @param {string} name @param {string} text */

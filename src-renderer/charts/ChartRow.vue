@@ -122,12 +122,12 @@ watch(() => [props.chart, timeAxis.fromMs, timeAxis.toMs, timeAxis.plotPx, palet
 
 const summary = (): string => {
   const { title, series } = props.chart
-  return t('result.chartSummary', {
+  return t.result.chartSummary(
     title,
-    points: series.at(-1)!.points.length,
-    from: timeLabel(timeAxis.fromMs),
-    to: timeLabel(timeAxis.toMs),
-  })
+    series.at(-1)!.points.length,
+    timeLabel(timeAxis.fromMs),
+    timeLabel(timeAxis.toMs),
+  )
 }
 </script>
 

@@ -30,7 +30,7 @@ function close(event?: Event): void {
         <header class="in-row gap-3">
           <DialogTitle as="h1">{{ plain(details.summary[0] ?? '') }}</DialogTitle>
           <DialogDescription class="soft">{{ details.summary.slice(1).map(plain).join(' · ') }}</DialogDescription>
-          <DialogClose class="action to-end">{{ t('app.help.close') }}</DialogClose>
+          <DialogClose class="action to-end">{{ t.app.help.close }}</DialogClose>
         </header>
         <div class="body in-column gap-4" tabindex="0">
           <BlockView v-for="(block, i) in details.blocks" :key="i" :block="block" />

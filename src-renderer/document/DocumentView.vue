@@ -77,7 +77,7 @@ provide(LINKS, {
       <header class="in-line gap-3 rigid">
         <h2>{{ part.question }}</h2>
         <button v-if="i === 0" type="button" class="action quiet to-end" @click="expanded.set(sectionIds, !areAllOpen)">
-          {{ t(areAllOpen ? 'result.collapseAll' : 'result.expandAll') }}
+          {{ areAllOpen ? t.result.collapseAll : t.result.expandAll }}
         </button>
       </header>
       <DisclosureBox v-for="section in part.sections" :id="section.id" :key="section.id" class="section">

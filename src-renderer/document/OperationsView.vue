@@ -87,7 +87,7 @@ const moment = (ns: number): string => seconds(ns / 1e6, 4)
       :width="size.width"
       :height="heightPx + 18"
       role="img"
-      :aria-label="t('result.operations', { key: violation.key })"
+      :aria-label="t.result.operations(violation.key)"
     >
       <g v-for="fault in activeFaults" :key="fault.id" :class="['band', `family-${fault.family}`]">
         <rect :x="fault.left" y="0" :width="fault.width" :height="heightPx" />

@@ -41,8 +41,8 @@ function drawMore(event: Event): void {
     <div v-if="table.title || isLong" class="head in-row gap-3">
       <h4 v-if="table.title">{{ table.title }}</h4>
       <template v-if="isLong">
-        <input v-model="filter" type="search" :placeholder="t('result.filter')" :aria-label="t('result.filter')" />
-        <span class="soft small" role="status">{{ t('result.rows', { found: found.length, all: rows.length }) }}</span>
+        <input v-model="filter" type="search" :placeholder="t.result.filter" :aria-label="t.result.filter" />
+        <span class="soft small" role="status">{{ t.result.rows(found.length, rows.length) }}</span>
       </template>
     </div>
     <div

@@ -21,7 +21,7 @@ const parts = computed<readonly Inline[]>(() =>
       v-else-if="part.kind === 'fault' && links.fault"
       type="button"
       class="link one-line"
-      :aria-label="t('result.openFault', { id: part.id })"
+      :aria-label="t.result.openFault(part.id)"
       @click="links.fault(part.id)"
     >
       {{ part.id }}
@@ -38,7 +38,7 @@ const parts = computed<readonly Inline[]>(() =>
       v-else-if="part.kind === 'moment' && links.moment"
       type="button"
       class="link one-line"
-      :aria-label="t('result.showMoment', { time: plain(part) })"
+      :aria-label="t.result.showMoment(plain(part))"
       @click="links.moment(part.atMs)"
     >
       {{ plain(part) }}

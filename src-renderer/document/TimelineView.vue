@@ -59,7 +59,7 @@ watch(
       <div v-if="lines.length > 0" class="grow">
         <dl v-for="(values, i) in lines" :key="i" class="readout flexible gap-4 grow small">
           <div v-if="chart.others" class="flexible gap-1">
-            <dt class="visually-hidden soft">{{ t('runs.run') }}</dt>
+            <dt class="visually-hidden soft">{{ t.runs.run }}</dt>
             <dd>{{ letterOf(i) }}</dd>
           </div>
           <div v-for="{ name, value } in values" :key="name" class="flexible gap-1">
@@ -68,14 +68,14 @@ watch(
           </div>
         </dl>
       </div>
-      <p v-else class="readout soft flexible gap-4 grow small">{{ t('result.cursorHint') }}</p>
+      <p v-else class="readout soft flexible gap-4 grow small">{{ t.result.cursorHint }}</p>
       <button
         v-if="timeView.isZoomed || timeView.pinnedMs !== null"
         type="button"
         class="action quiet inline"
         @click="timeView.reset()"
       >
-        {{ t('result.wholeRun') }}
+        {{ t.result.wholeRun }}
       </button>
       <button
         type="button"
@@ -83,7 +83,7 @@ watch(
         :aria-expanded="isExplained"
         @click="isExplained = !isExplained"
       >
-        {{ t('result.explain') }}
+        {{ t.result.explain }}
       </button>
     </div>
     <p v-if="isExplained" class="soft small">{{ chart.caption }}</p>
@@ -92,7 +92,7 @@ watch(
       :from-ms="timeView.t0"
       :to-ms="timeView.t1"
       :cursor-ms="timeView.cursorMs"
-      :interactive="t('result.cursor')"
+      :interactive="t.result.cursor"
       @hover="timeView.hoverMs = $event"
       @pin="timeView.pin(timeView.pinnedMs === null ? $event : null)"
       @move="timeView.pin"

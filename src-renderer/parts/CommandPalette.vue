@@ -32,30 +32,30 @@ const SHOWN_MAX = 12
 const FAULTS_MAX = 4
 
 const commands = computed((): Command[] => [
-  ...(live.isRunning ? [{ name: t('live.stop'), kind: t('app.palette.action'), run: () => void live.stop() }] : []),
+  ...(live.isRunning ? [{ name: t.live.stop, kind: t.app.palette.action, run: () => void live.stop() }] : []),
   ...navigationItems.map(({ screen }) => ({
-    name: t(`app.nav.${screen}`),
+    name: t.app.nav[screen],
     also: screen,
-    kind: t('app.palette.screen'),
+    kind: t.app.palette.screen,
     run: () => navigation.go(screen),
   })),
   ...(live.canStart
-    ? [{ name: t('live.playground'), kind: t('app.palette.action'), run: () => void startPlayground() }]
+    ? [{ name: t.live.playground, kind: t.app.palette.action, run: () => void startPlayground() }]
     : []),
-  { name: t('plans.create'), kind: t('app.palette.action'), run: () => (planner.openNew(), navigation.go('plans')) },
+  { name: t.plans.create, kind: t.app.palette.action, run: () => (planner.openNew(), navigation.go('plans')) },
   ...library.plans.map(({ id, name, title }) => ({
     name: title ?? name,
-    kind: t('app.palette.own'),
+    kind: t.app.palette.own,
     run: () => void planner.open(id).then((isOpen) => isOpen && navigation.go('plans')),
   })),
   ...examples.plans.map(({ title, text }) => ({
     name: title,
-    kind: t('app.palette.plan'),
+    kind: t.app.palette.plan,
     run: () => edit(title, text),
   })),
   ...scenarios.scenarios.map(({ id, title }) => ({
     name: title,
-    kind: t('app.palette.scenario'),
+    kind: t.app.palette.scenario,
     run: () => {
       scenarios.openId = id
       navigation.go('scenarios')
@@ -63,7 +63,7 @@ const commands = computed((): Command[] => [
   })),
   ...runs.runs.slice(0, RUNS_MAX).map(({ run, title, started }) => ({
     name: `${title}, ${localTime(started)}`,
-    kind: t('app.palette.run'),
+    kind: t.app.palette.run,
     run: () => void result.open(run),
   })),
 ])
@@ -73,7 +73,7 @@ function faultCommands(text: string): Command[] {
   const { faults, target } = searchFaults(text)
   return faults.slice(0, FAULTS_MAX).map((fault) => ({
     name: `${fault.fault}: ${translated(fault.help)}`,
-    kind: t('app.palette.fault'),
+    kind: t.app.palette.fault,
     run() {
       if (!planner.isOpen) planner.openNew()
       navigation.go('plans')
@@ -129,8 +129,8 @@ function pressKey(event: KeyboardEvent): void {
     <DialogPortal>
       <DialogOverlay class="overlay" />
       <DialogContent class="dialog palette">
-        <DialogTitle class="visually-hidden">{{ t('app.palette.title') }}</DialogTitle>
-        <DialogDescription class="visually-hidden">{{ t('app.palette.search') }}</DialogDescription>
+        <DialogTitle class="visually-hidden">{{ t.app.palette.title }}</DialogTitle>
+        <DialogDescription class="visually-hidden">{{ t.app.palette.search }}</DialogDescription>
         <input
           v-model="search"
           type="search"
@@ -138,11 +138,11 @@ function pressKey(event: KeyboardEvent): void {
           aria-expanded="true"
           aria-controls="commands"
           :aria-activedescendant="found.length > 0 ? `command-${chosen}` : undefined"
-          :placeholder="t('app.palette.search')"
-          :aria-label="t('app.palette.search')"
+          :placeholder="t.app.palette.search"
+          :aria-label="t.app.palette.search"
           @keydown="pressKey"
         />
-        <ul id="commands" role="listbox" :aria-label="t('app.palette.title')">
+        <ul id="commands" role="listbox" :aria-label="t.app.palette.title">
           <li
             v-for="(command, i) in found"
             :id="`command-${i}`"
@@ -156,7 +156,7 @@ function pressKey(event: KeyboardEvent): void {
             <span>{{ command.name }}</span><span class="one-line soft small">{{ command.kind }}</span>
           </li>
         </ul>
-        <p v-if="found.length === 0" class="soft">{{ t('app.palette.nothing') }}</p>
+        <p v-if="found.length === 0" class="soft">{{ t.app.palette.nothing }}</p>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

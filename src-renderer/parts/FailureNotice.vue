@@ -9,7 +9,7 @@ defineProps<{ failure: Failure; title?: string }>()
 </script>
 
 <template>
-  <NoticeBar :title="title ?? t(failure.code === 'busy' ? 'app.failure.busy' : 'app.failure.title')">
+  <NoticeBar :title="title ?? (failure.code === 'busy' ? t.app.failure.busy : t.app.failure.title)">
     <p>{{ translated(failure.message) }}</p>
     <p v-if="failure.remedy" class="soft">{{ translated(failure.remedy) }}</p>
     <template #actions><slot /></template>

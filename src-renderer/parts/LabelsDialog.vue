@@ -51,18 +51,18 @@ const close = (): void => void (runs.edited = null)
   <DialogBox
     v-if="runs.edited"
     :open="true"
-    :title="t('runs.labels')"
+    :title="t.runs.labels"
     :text="`${runs.edited.title}, ${localTime(runs.edited.started)}`"
     @update:open="close()"
   >
     <FailureNotice v-if="failure" :failure="failure" />
     <form id="labels" class="in-column gap-3" @submit.prevent="save()">
       <label class="in-column gap-1 soft"
-        >{{ t('runs.note')
+        >{{ t.runs.note
         }}<textarea v-model="note" class="field" rows="4" maxlength="2000" @keydown.ctrl.enter="save()" />
       </label>
       <label class="in-column gap-1 soft"
-        >{{ t('runs.tags') }}<input v-model="tagText" class="field" type="text" :placeholder="t('runs.tagsHint')"
+        >{{ t.runs.tags }}<input v-model="tagText" class="field" type="text" :placeholder="t.runs.tagsHint"
       /></label>
       <p v-if="otherTags.length > 0" class="flexible wrap gap-1">
         <button
@@ -70,7 +70,7 @@ const close = (): void => void (runs.edited = null)
           :key="tag"
           type="button"
           class="choice soft"
-          :aria-label="t('runs.addTag', { tag })"
+          :aria-label="t.runs.addTag(tag)"
           @click="add(tag)"
         >
           + {{ tag }}
@@ -78,8 +78,8 @@ const close = (): void => void (runs.edited = null)
       </p>
     </form>
     <template #buttons>
-      <button type="button" class="action" @click="close()">{{ t('runs.cancel') }}</button>
-      <button type="submit" class="action primary" form="labels">{{ t('runs.save') }}</button>
+      <button type="button" class="action" @click="close()">{{ t.runs.cancel }}</button>
+      <button type="submit" class="action primary" form="labels">{{ t.runs.save }}</button>
     </template>
   </DialogBox>
 </template>

@@ -22,9 +22,9 @@ async function start(): Promise<void> {
 
 <template>
   <span class="flexible gap-1">
-    <button type="button" class="action" :disabled="!live.canStart" @click="start">{{ t('live.playground') }}</button>
-    <select v-if="SYSTEMS.some((name) => name === system)" v-model="nodes" :aria-label="t('live.playgroundNodes')">
-      <option v-for="n in [1, 3, 5, 7]" :key="n" :value="n">{{ t('live.nodes', { n }) }}</option>
+    <button type="button" class="action" :disabled="!live.canStart" @click="start">{{ t.live.playground }}</button>
+    <select v-if="SYSTEMS.some((name) => name === system)" v-model="nodes" :aria-label="t.live.playgroundNodes">
+      <option v-for="n in [1, 3, 5, 7]" :key="n" :value="n">{{ t.live.nodes(n) }}</option>
     </select>
     <SystemSelect :system="system" @choose="system = $event" />
   </span>

@@ -27,20 +27,20 @@ async function start(): Promise<void> {
 </script>
 
 <template>
-  <span class="repeat" :title="t('repeat.hint')">
+  <span class="repeat" :title="t.repeat.hint">
     <span class="soft small">{{
-      runs === null ? `2–${REPEATS_MAX}` : t('repeat.estimate', { time: duration(runsMs(durationMs, runs)) })
+      runs === null ? `2–${REPEATS_MAX}` : t.repeat.estimate(duration(runsMs(durationMs, runs)))
     }}</span>
     <input
       v-model.number="count"
       type="number"
       min="2"
       :max="REPEATS_MAX"
-      :aria-label="t('repeat.count')"
+      :aria-label="t.repeat.count"
       :aria-invalid="runs === null"
     />
     <button type="button" class="action" :disabled="disabled || runs === null" @click="start">
-      {{ t('repeat.run', { n: runs ?? '…' }) }}
+      {{ t.repeat.run(runs) }}
     </button>
   </span>
 </template>

@@ -6,7 +6,7 @@ import { t } from '../i18n'
 import { runs } from '../stores/runs'
 
 const props = defineProps<{ run: RunSummary }>()
-const label = computed(() => t(props.run.note || props.run.tags.length > 0 ? 'runs.change' : 'runs.add'))
+const label = computed(() => (props.run.note || props.run.tags.length > 0 ? t.runs.change : t.runs.add))
 </script>
 
 <template>

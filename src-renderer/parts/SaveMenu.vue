@@ -15,7 +15,7 @@ const nameOf = (format: F): string => (format === 'film' ? filmWords.film : repo
 <template>
   <MenuBox align="end" :items="formats.map((format) => ({ text: nameOf(format), run: () => emit('save', format) }))">
     <button type="button" class="action" :disabled="notice.isSaving || engine.isGone">
-      {{ t(notice.isSaving ? 'result.saving' : 'result.save') }}
+      {{ notice.isSaving ? t.result.saving : t.result.save }}
     </button>
   </MenuBox>
 </template>

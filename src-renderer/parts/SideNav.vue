@@ -14,13 +14,13 @@ const current = computed(() => highlightedScreen(navigation.screen))
 </script>
 
 <template>
-  <nav class="in-column" :aria-label="t('app.nav.label')">
+  <nav class="in-column" :aria-label="t.app.nav.label">
     <p class="brand in-row gap-2">
       <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
         <path d="M2 13h5l2-8 2.5 4.5" />
         <path d="M12 12.5 13 15l1.5-5H18" />
       </svg>
-      {{ t('app.name') }}
+      {{ t.app.name }}
     </p>
     <button
       v-for="item in navigationItems"
@@ -32,14 +32,14 @@ const current = computed(() => highlightedScreen(navigation.screen))
       @click="navigation.go(item.screen)"
     >
       <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true"><path :d="item.icon" /></svg>
-      {{ t(`app.nav.${item.screen}`) }}
-      <span v-if="isActive(item.screen)" class="dot to-end" role="img" :aria-label="t('app.nav.running')" />
+      {{ t.app.nav[item.screen] }}
+      <span v-if="isActive(item.screen)" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
     </button>
     <div class="foot">
       <button type="button" class="item in-row soft" aria-keyshortcuts="?" @click="navigation.isHelpOpen = true">
-        <span class="question" aria-hidden="true">?</span>{{ t('app.nav.help') }}
+        <span class="question" aria-hidden="true">?</span>{{ t.app.nav.help }}
       </button>
-      <p v-if="engine.status" class="engine soft">{{ t(`app.engine.${engine.status.state}`) }}</p>
+      <p v-if="engine.status" class="engine soft">{{ t.app.engine[engine.status.state] }}</p>
     </div>
   </nav>
 </template>

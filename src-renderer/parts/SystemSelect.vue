@@ -24,10 +24,10 @@ async function change(event: Event): Promise<void> {
 </script>
 
 <template>
-  <select :value="system" :aria-label="t('plans.fields.cluster_system')" @change="change">
-    <option v-for="name in SYSTEMS" :key="name" :value="name">{{ t(`app.systems.${name}`) }}</option>
+  <select :value="system" :aria-label="t.plans.fields.cluster_system" @change="change">
+    <option v-for="name in SYSTEMS" :key="name" :value="name">{{ t.app.systems[name] }}</option>
     <option v-for="one in systems.shipped" :key="one.reference" :value="one.reference">{{ one.name }}</option>
     <option v-if="file !== null" :value="system">{{ file }}</option>
-    <option :value="FILE">{{ t('systems.file') }}</option>
+    <option :value="FILE">{{ t.systems.file }}</option>
   </select>
 </template>

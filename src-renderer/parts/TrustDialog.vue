@@ -9,19 +9,14 @@ import DialogBox from './DialogBox.vue'
 
 const isOpen = computed({ get: () => systems.asked !== null, set: (open) => open || systems.asked?.answer(false) })
 const entry = computed(() => systems.asked?.entry)
-const title = computed(() => t('systems.trust.title', { name: visible(entry.value?.name ?? '') }))
+const title = computed(() => t.systems.trust.title(visible(entry.value?.name ?? '')))
 const sections = computed(() =>
-  (entry.value?.runs ?? []).map(({ section, items }) => ({ name: t(`systems.trust.sections.${section}`), items })),
+  (entry.value?.runs ?? []).map(({ section, items }) => ({ name: t.systems.trust.sections[section], items })),
 )
 </script>
 
 <template>
-  <DialogBox
-    v-model:open="isOpen"
-    is-wide
-    :title="title"
-    :text="t('systems.trust.text', { file: visible(entry?.file ?? '') })"
-  >
+  <DialogBox v-model:open="isOpen" is-wide :title="title" :text="t.systems.trust.text(visible(entry?.file ?? ''))">
     <!-- The counts show that there is more below, if the list has to be scrolled. -->
     <p>{{ sections.map(({ name, items }) => `${name} (${items.length})`).join(' · ') }}</p>
     <div class="runs in-column gap-3" role="group" tabindex="0" :aria-label="title">
@@ -36,13 +31,13 @@ const sections = computed(() =>
         </div>
       </section>
     </div>
-    <p class="soft">{{ t('systems.trust.scope') }}</p>
+    <p class="soft">{{ t.systems.trust.scope }}</p>
     <template #buttons>
       <button type="button" class="action" @click="systems.asked?.answer(false)">
-        {{ t('systems.trust.cancel') }}
+        {{ t.systems.trust.cancel }}
       </button>
       <button type="button" class="action primary" @click="systems.asked?.answer(true)">
-        {{ t('systems.trust.run') }}
+        {{ t.systems.trust.run }}
       </button>
     </template>
   </DialogBox>

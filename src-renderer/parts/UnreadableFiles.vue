@@ -10,17 +10,17 @@ defineEmits<{ reload: [] }>()
 </script>
 
 <template>
-  <NoticeBar v-if="files.length > 0" :title="t('app.unreadable.title', { n: files.length })">
+  <NoticeBar v-if="files.length > 0" :title="t.app.unreadable.title(files.length)">
     <dl>
       <template v-for="{ file, reason } in files" :key="file">
         <dt class="mono">{{ file }}</dt>
         <dd>{{ translated(reason) }}</dd>
       </template>
     </dl>
-    <p class="soft">{{ t('app.unreadable.remedy', { n: files.length }) }}</p>
+    <p class="soft">{{ t.app.unreadable.remedy(files.length) }}</p>
     <template #actions>
       <button type="button" class="action" :disabled="isLoading" @click="$emit('reload')">
-        {{ t('app.unreadable.reload') }}
+        {{ t.app.unreadable.reload }}
       </button>
     </template>
   </NoticeBar>

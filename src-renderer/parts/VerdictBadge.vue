@@ -12,7 +12,7 @@ const outcome = computed(() => outcomeOf(props.run))
   <span v-if="outcome" class="badge" :class="`tone-${outcome.tone}`">
     <span v-if="outcome.sign" aria-hidden="true">{{ outcome.sign }}</span>{{ outcome.text }}
   </span>
-  <span v-else class="soft">{{ t('runs.notJudged') }}</span>
+  <span v-else class="soft">{{ t.runs.notJudged }}</span>
 </template>
 
 <style scoped>

@@ -12,7 +12,7 @@ export function drillItems(source: () => Promise<DrillSource | null>): MenuItem[
     if (found) await action(found)
   }
   return [
-    { text: t('drills.playThis'), isApart: true, isDisabled: !live.canStart, run: () => void use(drills.start) },
-    { text: t('drills.sealThis'), run: () => void use(drills.seal) },
+    { text: t.drills.playThis, isApart: true, isDisabled: !live.canStart, run: () => void use(drills.start) },
+    { text: t.drills.sealThis, run: () => void use(drills.seal) },
   ]
 }

@@ -103,7 +103,7 @@ export const drills = createStore('drills', () => {
     isFinishing.value = (await move({ kind: 'finish' })) !== null
   }
 
-  const seal = (source: DrillSource): Promise<void> => saveFile(() => call('drill:seal', { source }), 'drills.sealed')
+  const seal = (source: DrillSource): Promise<void> => saveFile(() => call('drill:seal', { source }))
 
   /** Opens a sealed file that the user chooses, and shows its brief. */
   async function open(): Promise<void> {

@@ -1,6 +1,7 @@
 /** The user's own plans: files in the data folder or elsewhere, and drafts that were never saved. */
 import { computed, ref, shallowRef } from 'vue'
 import type { OwnPlan } from '@shared/api/plans'
+import { message } from '@shared/languages/message'
 import { decodeText } from '@shared/text'
 import { allDrafts, type Draft, moveDraft, storeDraft, takeDraft } from './drafts'
 import { call, loadable } from './engine'
@@ -87,7 +88,12 @@ export const library = createStore('library', () => {
     for (const file of dropped) {
       const decoded = decodeText(new Uint8Array(await file.arrayBuffer()))
       if ('text' in decoded) planner.openCopy(file.name.replace(/\.ya?ml$/, ''), decoded.text)
-      else notice.failure = { code: 'usage', message: `${file.name} ${decoded.problem}.`, remedy: decoded.remedy }
+      else
+        notice.failure = {
+          code: 'usage',
+          message: message.reading.undecodable(file.name, decoded.problem),
+          remedy: decoded.remedy,
+        }
     }
   }
 

@@ -21,13 +21,10 @@ export function valueOf<T>(result: Result<T>): T | null {
 }
 
 /** Saves a report or a drill in a file that the user chooses. @param send asks the shell to save it */
-export async function saveFile(
-  send: () => Promise<Result<{ path: string | null }>>,
-  text: 'result.saved' | 'drills.sealed' = 'result.saved',
-): Promise<void> {
+export async function saveFile(send: () => Promise<Result<{ path: string | null }>>): Promise<void> {
   if (notice.isSaving) return
   notice.isSaving = true
   const path = valueOf(await send())?.path
   notice.isSaving = false
-  if (path) notice.saved = t(text, { path })
+  if (path) notice.saved = t.result.saved(path)
 }

@@ -42,7 +42,7 @@ export function planEditor(): Extension {
     syntaxHighlighting(colours),
     theme,
     EditorView.lineWrapping,
-    EditorView.contentAttributes.of({ 'aria-label': 'Plan as YAML', tabindex: '0' }),
+    EditorView.contentAttributes.of({ 'aria-label': t.plans.editor, tabindex: '0' }),
     EditorView.cspNonce.of(document.querySelector<HTMLMetaElement>('meta[name="style-nonce"]')?.content ?? ''),
   ]
 }
@@ -66,7 +66,7 @@ function diagnosticsOf(text: string): Diagnostic[] {
       severity: problem.severity,
       message: translated(problem.message),
       actions: fixesOf(text, problem).map(({ value, edit }) => ({
-        name: t('plans.use', { value: translated(value) }),
+        name: t.plans.use(translated(value)),
         apply: (view) => view.dispatch({ changes: edit, userEvent: 'input.fix' }),
       })),
     }

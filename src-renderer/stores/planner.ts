@@ -15,6 +15,7 @@ import { outlineOf } from '@shared/plan/parse'
 import type { Plan, Problem } from '@shared/plan/plan'
 import { type PlanPreview, previewOf } from '@shared/plan/preview'
 import { type NewFault, newFault } from '@shared/plan/timeline-edit'
+import { t } from '../i18n'
 import { allDrafts, type Draft, forgetDraft, storeDraft } from './drafts'
 import { call } from './engine'
 import { valueOf } from './notice'
@@ -339,8 +340,8 @@ export const planner = createStore('planner', () => {
     } catch {
       failure.value = {
         code: 'storage',
-        message: 'There is no space left for unsaved plans.',
-        remedy: 'Save this plan, or discard unsaved plans in the list.',
+        message: t.plans.noSpace,
+        remedy: t.plans.noSpaceRemedy,
       }
     }
   }

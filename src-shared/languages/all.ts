@@ -2,6 +2,5 @@
 import { texts as en } from './en'
 import { texts as zh } from './zh'
 import type { names } from './names'
-import type { Translation } from './typed'
 
-export const all: Record<keyof typeof names, Translation> = { en, zh }
+export const all: Record<keyof typeof names, typeof en> = { en, zh }

@@ -12,6 +12,8 @@ interface MetricMeaning {
   help: Text
   /** keys of an expectation that select a part of the run or load */
   narrowedBy: readonly ('fault' | 'phase' | 'op' | 'group')[]
+  /** It counts good requests, which the first objective defines. */
+  isAboutGood?: true
   /** A longer time with good requests improves it, even if the fault's effect is the same. */
   isDiluted?: true
   /** One run that misses it proves a fault: chance can't cause it. */
@@ -31,6 +33,7 @@ const all = {
   availability: {
     unit: 'ratio',
     help: message.metricHelp.judged.availability,
+    isAboutGood: true,
     narrowedBy: ['fault', 'phase', 'op', 'group'],
     isDiluted: true,
   },
@@ -84,6 +87,7 @@ const all = {
   'unavailability.longest': {
     unit: 'duration',
     help: message.metricHelp.judged.unavailability,
+    isAboutGood: true,
     narrowedBy: ['fault', 'phase', 'op', 'group'],
   },
   'leaderless.longest': {
@@ -104,6 +108,7 @@ const all = {
   goodput: {
     unit: 'rate',
     help: message.metricHelp.judged.goodput,
+    isAboutGood: true,
     narrowedBy: ['fault', 'phase', 'op', 'group'],
     isDiluted: true,
   },

@@ -82,8 +82,8 @@ const plots = computed(() => {
       }))
   const grid = heatmapPlot(cells)
   return [
-    ...(grid ? [{ ...grid, caption: t(measured ? 'compare.gridMeasured' : 'compare.gridCaption') }] : []),
-    ...(curves.length > 0 ? [{ ...recoveredPlot(curves), caption: t('compare.pictureCaption') }] : []),
+    ...(grid ? [{ ...grid, caption: measured ? t.compare.gridMeasured : t.compare.gridCaption }] : []),
+    ...(curves.length > 0 ? [{ ...recoveredPlot(curves), caption: t.compare.pictureCaption }] : []),
   ]
 })
 /** without the comparison in progress */
@@ -111,50 +111,47 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t('compare.title') }}</h1>
-      <p class="soft">{{ t('compare.intro') }}</p>
+      <h1>{{ t.compare.title }}</h1>
+      <p class="soft">{{ t.compare.intro }}</p>
     </header>
     <div class="halves">
       <PanelBox
         v-if="comparison.isMeasuring && comparison.progress"
-        :title="t(`compare.steps.${comparison.isStopping ? 'stopping' : comparison.progress.step}`)"
+        :title="t.compare.steps[comparison.isStopping ? 'stopping' : comparison.progress.step]"
       >
         <template #aside
           ><button type="button" class="action" :disabled="comparison.isStopping" @click="comparison.stop()">
-            {{ t('live.stop') }}
+            {{ t.live.stop }}
           </button></template
         >
-        <progress :value="comparison.progress.done" :max="comparison.progress.of" :aria-label="t('compare.progress')" />
+        <progress :value="comparison.progress.done" :max="comparison.progress.of" :aria-label="t.compare.progress" />
         <p class="soft" role="status">
-          {{ t('compare.done', { done: comparison.progress.done, of: comparison.progress.of }) }}
+          {{ t.compare.done(comparison.progress.done, comparison.progress.of) }}
           <template v-if="comparison.progress.leftMs !== null">{{
-            t('compare.left', { time: duration(comparison.progress.leftMs) })
+            t.compare.left(duration(comparison.progress.leftMs))
           }}</template>
           <template v-if="comparison.progress.repeated">{{
-            t('compare.repeated', {
-              ...comparison.progress.repeated,
-              why: translated(comparison.progress.repeated.why),
-            })
+            t.compare.repeated(comparison.progress.repeated.block, translated(comparison.progress.repeated.why))
           }}</template>
         </p>
       </PanelBox>
-      <PanelBox v-else :title="t('compare.configurations')">
+      <PanelBox v-else :title="t.compare.configurations">
         <ConfigurationTable v-model="setup" :label-of="labelOf" :settings="settings" />
         <MissingProgram :system="setup.system" />
         <div class="common halves">
-          <label>{{ t('plans.fields.cluster_system') }} <SystemSelect :system="setup.system" @choose="choose" /></label>
+          <label>{{ t.plans.fields.cluster_system }} <SystemSelect :system="setup.system" @choose="choose" /></label>
           <label v-if="setup.nodes > 0 && !setup.paths.includes('cluster.nodes')"
-            >{{ t('compare.nodes') }}
+            >{{ t.compare.nodes }}
             <select v-model.number="setup.nodes">
               <option v-for="n in [3, 5, 7]" :key="n" :value="n">{{ n }}</option>
             </select></label
           >
           <label v-if="!setup.paths.includes('cluster.network.latency')"
-            >{{ t('compare.latency') }}
+            >{{ t.compare.latency }}
             <input :value.attr="setup.latencyMs" type="number" min="0" max="500" @change="store($event, 'latencyMs')"
           /></label>
           <label
-            >{{ t('compare.trials') }}
+            >{{ t.compare.trials }}
             <input
               :value.attr="setup.trials"
               type="number"
@@ -163,7 +160,7 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
               @change="store($event, 'trials')"
           /></label>
           <label
-            >{{ t('compare.difference') }}
+            >{{ t.compare.difference }}
             <input
               :value.attr="setup.differenceMs"
               type="number"
@@ -179,12 +176,12 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
             :disabled="comparison.forecast === null || !live.canStart"
             @click="comparison.start(text, setup.trials)"
           >
-            {{ t('compare.measure') }}
+            {{ t.compare.measure }}
           </button>
           <span v-if="comparison.forecast" class="soft">{{
             comparison.forecast.durationMs === null
-              ? t('compare.costUnknown')
-              : t('compare.cost', { time: duration(comparison.forecast.durationMs) })
+              ? t.compare.costUnknown
+              : t.compare.cost(duration(comparison.forecast.durationMs))
           }}</span>
         </p>
         <p v-for="warning in comparison.forecast?.warnings" :key="String(warning)" class="soft small">
@@ -192,14 +189,14 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
         </p>
       </PanelBox>
       <PanelBox
-        :title="t(comparison.isMeasuring ? 'compare.measured' : 'compare.forecast')"
+        :title="comparison.isMeasuring ? t.compare.measured : t.compare.forecast"
         :aria-busy="comparison.isForecasting"
       >
         <template v-if="comparison.forecastFailure && !comparison.isMeasuring">
-          <p>{{ comparison.forecastFailure.message }}</p>
-          <p class="soft">{{ comparison.forecastFailure.remedy }}</p>
+          <p>{{ translated(comparison.forecastFailure.message) }}</p>
+          <p class="soft">{{ translated(comparison.forecastFailure.remedy ?? '') }}</p>
         </template>
-        <p v-else-if="plots.length === 0 && description" class="soft">{{ t('compare.noForecast') }}</p>
+        <p v-else-if="plots.length === 0 && description" class="soft">{{ t.compare.noForecast }}</p>
         <BlockView v-for="plot in plots" :key="plot.id" :block="{ kind: 'plot', plot }" />
       </PanelBox>
     </div>
@@ -211,7 +208,7 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
         /></template>
       </DocumentView>
     </div>
-    <PanelBox v-if="comparison.stored.length > 0" :title="t('compare.stored')">
+    <PanelBox v-if="comparison.stored.length > 0" :title="t.compare.stored">
       <ul>
         <li v-for="one in earlier" :key="one.comparison">
           <button
@@ -222,16 +219,14 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs'): voi
           >
             {{ one.title }}, {{ localTime(one.started) }}
           </button>
-          <span class="soft">{{
-            one.sentence ? translated(one.sentence) : t('compare.cutOff', { n: one.trials })
-          }}</span>
+          <span class="soft">{{ one.sentence ? translated(one.sentence) : t.compare.cutOff(one.trials) }}</span>
           <button
             v-if="one.end !== 'COMPLETED' && !comparison.isMeasuring"
             type="button"
             class="action"
             @click="comparison.resume(one.comparison)"
           >
-            {{ t('compare.continue') }}
+            {{ t.compare.continue }}
           </button>
         </li>
       </ul>

@@ -42,14 +42,14 @@ function choose(event: Event): void {
             v-model.lazy.trim="setup.paths[column]"
             type="text"
             spellcheck="false"
-            :placeholder="t('compare.path')"
-            :aria-label="t('compare.path')"
+            :placeholder="t.compare.path"
+            :aria-label="t.compare.path"
           />
           <button
             v-if="setup.paths.length > 1"
             type="button"
             class="action quiet"
-            :aria-label="t('compare.removeValue', { value: labelOf(path) })"
+            :aria-label="t.compare.removeValue(labelOf(path))"
             @click="removeColumn(setup, column)"
           >
             ✕
@@ -74,7 +74,7 @@ function choose(event: Event): void {
             type="button"
             class="action quiet"
             :disabled="setup.rows.length < 3"
-            :aria-label="t('compare.remove', { n: row + 1 })"
+            :aria-label="t.compare.remove(row + 1)"
             @click="setup.rows.splice(row, 1)"
           >
             ✕
@@ -85,12 +85,12 @@ function choose(event: Event): void {
   </table>
   <p class="more flexible wrap gap-2">
     <button type="button" class="action" :disabled="setup.rows.length >= ROWS_MAX" @click="addRow(setup)">
-      {{ t('compare.add') }}
+      {{ t.compare.add }}
     </button>
-    <select :aria-label="t('compare.vary')" @change="choose">
-      <option value="">{{ t('compare.vary') }}</option>
+    <select :aria-label="t.compare.vary" @change="choose">
+      <option value="">{{ t.compare.vary }}</option>
       <option v-for="path in offered" :key="path" :value="path">{{ labelOf(path) }}</option>
-      <option value="other">{{ t('compare.other') }}</option>
+      <option value="other">{{ t.compare.other }}</option>
     </select>
     <button
       v-if="all.length > setup.rows.length && all.length <= CONFIGURATIONS_MAX"
@@ -98,7 +98,7 @@ function choose(event: Event): void {
       class="action"
       @click="setup.rows = all"
     >
-      {{ t('compare.combine', { n: all.length }) }}
+      {{ t.compare.combine(all.length) }}
     </button>
   </p>
 </template>

@@ -9,7 +9,7 @@ const emit = defineEmits<{ change: [value: string] }>()
 
 const control = computed(() => controlOf(props.path))
 const times = computed(() => timesIn(props.value))
-const name = computed(() => t('compare.valueOf', { value: props.label, n: props.configuration }))
+const name = computed(() => t.compare.valueOf(props.label, props.configuration))
 
 const text = computed({ get: () => props.value, set: (value) => emit('change', value) })
 const typed = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value
@@ -32,7 +32,7 @@ function moveEnd(end: 0 | 1, ms: number): void {
       :max="(1 + end) * SHORTEST_MS_MAX"
       step="10"
       :value="times[end]"
-      :aria-label="t(end === 0 ? 'compare.shortest' : 'compare.longest', { n: configuration })"
+      :aria-label="end === 0 ? t.compare.shortest(configuration) : t.compare.longest(configuration)"
       @input="moveEnd(end, Number(typed($event)))"
     />
     <output class="one-line">{{ times.join('–') }} ms</output>
@@ -56,7 +56,7 @@ function moveEnd(end: 0 | 1, ms: number): void {
     @change="emit('change', typed($event))"
   >
     <option v-for="option in control.options" :key="option" :value="option">
-      {{ option === 'true' ? t('compare.on') : option === 'false' ? t('compare.off') : option }}
+      {{ option === 'true' ? t.compare.on : option === 'false' ? t.compare.off : option }}
     </option>
   </select>
   <input v-else v-model.lazy.trim="text" type="text" spellcheck="false" :aria-label="name" />

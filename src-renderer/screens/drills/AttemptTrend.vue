@@ -27,17 +27,17 @@ const dots = computed(() =>
   })),
 )
 const summary = computed(() =>
-  t('drills.trendSummary', {
-    last: duration(declared.value.at(-1)?.declaredMs),
-    best: duration(Math.min(...declared.value.map(({ declaredMs }) => declaredMs))),
-  }),
+  t.drills.trendSummary(
+    duration(declared.value.at(-1)?.declaredMs),
+    duration(Math.min(...declared.value.map(({ declaredMs }) => declaredMs))),
+  ),
 )
 </script>
 
 <template>
   <figure v-if="declared.length > 1" class="rigid">
     <figcaption>
-      <strong>{{ t('drills.trend') }}</strong> <span class="soft small">{{ t('drills.trendCaption') }}</span>
+      <strong>{{ t.drills.trend }}</strong> <span class="soft small">{{ t.drills.trendCaption }}</span>
     </figcaption>
     <div class="flexible gap-2">
       <p class="scale in-column soft small">

@@ -17,15 +17,15 @@ onMounted(() => root.value?.querySelector<HTMLElement>('[data-start]')?.focus())
 
 const facts = computed(() => [
   {
-    name: t('drills.brief.objective'),
-    value: props.drill.objective === null ? t('drills.brief.success') : translated(props.drill.objective),
+    name: t.drills.brief.objective,
+    value: props.drill.objective === null ? t.drills.brief.success : translated(props.drill.objective),
   },
-  { name: t('drills.brief.load'), value: t('drills.brief.loadText', { rate: count(props.drill.requestsPerS) }) },
+  { name: t.drills.brief.load, value: t.drills.brief.loadText(count(props.drill.requestsPerS)) },
   {
-    name: t('drills.brief.system'),
-    value: words.series([t(`app.systems.${props.drill.system as 'etcd'}`), t('live.nodes', { n: props.drill.nodes })]),
+    name: t.drills.brief.system,
+    value: words.series([t.app.systems[props.drill.system as 'etcd'], t.live.nodes(props.drill.nodes)]),
   },
-  { name: t('drills.brief.duration'), value: t('drills.brief.durationText', { time: clock(props.drill.durationMs) }) },
+  { name: t.drills.brief.duration, value: t.drills.brief.durationText(clock(props.drill.durationMs)) },
 ])
 const actions = Object.keys(drillActions) as DrillAction[]
 </script>
@@ -33,7 +33,7 @@ const actions = Object.keys(drillActions) as DrillAction[]
 <template>
   <div ref="root" class="listing">
     <header>
-      <button type="button" class="action quiet" @click="drills.show(null)">‹ {{ t('drills.back') }}</button>
+      <button type="button" class="action quiet" @click="drills.show(null)">‹ {{ t.drills.back }}</button>
     </header>
     <section class="hero panel">
       <div>
@@ -53,26 +53,26 @@ const actions = Object.keys(drillActions) as DrillAction[]
         :disabled="!live.canStart"
         @click="drills.start({ drill: drill.id })"
       >
-        {{ t('drills.start') }}
+        {{ t.drills.start }}
       </button>
     </section>
     <div class="columns">
-      <PanelBox :title="t('drills.brief.course')">
+      <PanelBox :title="t.drills.brief.course">
         <ol>
-          <li v-for="step in texts.window.drills.brief.steps" :key="step">{{ step }}</li>
+          <li v-for="step in t.drills.brief.steps" :key="step">{{ step }}</li>
         </ol>
       </PanelBox>
-      <PanelBox :title="t('drills.brief.actions')">
+      <PanelBox :title="t.drills.brief.actions">
         <ul class="bullets">
           <li v-for="action in actions" :key="action">
             <strong>{{ drillWords.actions[action] }}</strong>
-            <span class="soft">{{ t(`drills.actionHelp.${action}`) }}</span>
+            <span class="soft">{{ t.drills.actionHelp[action] }}</span>
           </li>
         </ul>
       </PanelBox>
-      <PanelBox :title="t('drills.brief.tools')">
+      <PanelBox :title="t.drills.brief.tools">
         <ul class="bullets">
-          <li v-for="tool in texts.window.drills.brief.toolTexts" :key="tool">{{ tool }}</li>
+          <li v-for="tool in t.drills.brief.toolTexts" :key="tool">{{ tool }}</li>
         </ul>
       </PanelBox>
     </div>

@@ -14,17 +14,17 @@ const props = defineProps<{ drill: DrillBrief }>()
 const attempts = computed(() => drills.attemptsAt(props.drill.id))
 const more = computed(() => Math.max(0, attempts.value.length - SHOWN))
 const facts = computed(() =>
-  t('drills.facts', {
-    system: t(`app.systems.${props.drill.system as 'etcd'}`),
-    nodes: props.drill.nodes,
-    minutes: Math.round(props.drill.durationMs / 60_000),
-  }),
+  t.drills.facts(
+    t.app.systems[props.drill.system as 'etcd'],
+    props.drill.nodes,
+    Math.round(props.drill.durationMs / 60_000),
+  ),
 )
 
 const points = (attempt: Attempt): string =>
-  attempt.points === null ? t('drills.void') : t('drills.attempt', { points: Math.round(attempt.points) })
+  attempt.points === null ? t.drills.void : t.drills.attempt(Math.round(attempt.points))
 const declared = ({ declaredMs }: Attempt): string =>
-  declaredMs === null ? t('drills.notDeclared') : t('drills.declaredAfter', { time: duration(declaredMs) })
+  declaredMs === null ? t.drills.notDeclared : t.drills.declaredAfter(duration(declaredMs))
 </script>
 
 <template>
@@ -36,33 +36,33 @@ const declared = ({ declaredMs }: Attempt): string =>
         <button
           type="button"
           class="flexible gap-2"
-          :aria-label="t('drills.openAttempt', { when: localTime(attempt.started) })"
+          :aria-label="t.drills.openAttempt(localTime(attempt.started))"
           @click="result.open(attempt.run)"
         >
           <strong>{{ points(attempt) }}</strong> <span>{{ declared(attempt) }}</span>
           <span class="to-end soft">{{ localDay(attempt.started) }}</span>
         </button>
       </li>
-      <li v-if="more > 0" class="soft">{{ t('drills.more', { n: more }) }}</li>
+      <li v-if="more > 0" class="soft">{{ t.drills.more(more) }}</li>
     </ul>
-    <p v-else class="soft small">{{ t('drills.never') }}</p>
+    <p v-else class="soft small">{{ t.drills.never }}</p>
     <footer class="flexible wrap gap-2">
       <button
         type="button"
         class="action"
         :disabled="!live.canStart"
-        :aria-label="t('drills.playNamed', { service: drill.service })"
+        :aria-label="t.drills.playNamed(drill.service)"
         @click="drills.show(drill)"
       >
-        {{ t('drills.play') }}
+        {{ t.drills.play }}
       </button>
       <button
         type="button"
         class="action quiet seal"
-        :aria-label="t('drills.sealNamed', { service: drill.service })"
+        :aria-label="t.drills.sealNamed(drill.service)"
         @click="drills.seal({ drill: drill.id })"
       >
-        {{ t('drills.seal') }}
+        {{ t.drills.seal }}
       </button>
     </footer>
   </article>

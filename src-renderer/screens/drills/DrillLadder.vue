@@ -32,21 +32,21 @@ const endedEarly = computed(() =>
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t('drills.title') }}</h1>
-      <button type="button" class="action to-end" @click="drills.open()">{{ t('drills.open') }}</button>
+      <h1>{{ t.drills.title }}</h1>
+      <button type="button" class="action to-end" @click="drills.open()">{{ t.drills.open }}</button>
     </header>
     <FailureNotice v-if="drills.failure" :failure="drills.failure" />
     <UnreadableFiles :files="drills.unreadable" :is-loading="drills.isLoading" @reload="drills.load()" />
-    <NoticeBar v-if="endedEarly" :title="t('drills.ended')">
+    <NoticeBar v-if="endedEarly" :title="t.drills.ended">
       <p>{{ translated(endedEarly.ended!.reason) }}</p>
       <template #actions
         ><button type="button" class="action" @click="result.open(endedEarly.run)">
-          {{ t('live.openResult') }}
+          {{ t.live.openResult }}
         </button></template
       >
     </NoticeBar>
     <section class="intro hero panel">
-      <p>{{ t('drills.intro') }}</p>
+      <p>{{ t.drills.intro }}</p>
       <AttemptTrend v-if="drills.attempts.length > 0" :attempts="drills.attempts" />
       <button
         v-else-if="drills.drills[0]"
@@ -55,23 +55,23 @@ const endedEarly = computed(() =>
         :disabled="!live.canStart"
         @click="drills.show(drills.drills[0])"
       >
-        {{ t('drills.playFirst') }}
+        {{ t.drills.playFirst }}
       </button>
     </section>
     <EmptyState
       v-if="drills.isKnown && drills.drills.length === 0"
-      :title="t('drills.empty')"
-      :text="t('drills.emptyText')"
+      :title="t.drills.empty"
+      :text="t.drills.emptyText"
     />
     <div v-else class="ladder">
       <PanelBox
         v-for="{ level, drills: own } in levels"
         :key="level"
-        :title="t(`drills.levels.${level}`)"
+        :title="t.drills.levels[level]"
         :data-level="level"
       >
         <template #aside
-          ><span class="soft small">{{ t('drills.level', { n: level }) }}</span></template
+          ><span class="soft small">{{ t.drills.level(level) }}</span></template
         >
         <DrillCard v-for="drill in own" :key="drill.id" :drill="drill" />
       </PanelBox>

@@ -49,19 +49,19 @@ function menuOf(at: Place): MenuItem[] {
           :disabled="drills.isFinishing"
           @click="isAsked = true"
         >
-          {{ t('drills.endDrill') }}
+          {{ t.drills.endDrill }}
         </button></template
       >
     </LiveStrip>
     <div class="middle grow">
-      <PanelBox :title="t('live.map')" fill class="map" :class="{ drawn: hasMap }">
+      <PanelBox :title="t.live.map" fill class="map" :class="{ drawn: hasMap }">
         <template v-if="live.frame">
           <ClusterMap v-if="hasMap" :frame="live.frame" :menu-of="menuOf" />
           <NodeTable :frame="live.frame" :has-links="false" />
         </template>
       </PanelBox>
       <div class="centre in-column gap-3 grow">
-        <PanelBox v-if="isPreparing" :title="t('live.preflight')" fill><PreflightSteps /></PanelBox>
+        <PanelBox v-if="isPreparing" :title="t.live.preflight" fill><PreflightSteps /></PanelBox>
         <LookPanel v-else-if="live.frame" :frame="live.frame" />
         <LiveLog />
       </div>

@@ -11,11 +11,11 @@ const isOpen = defineModel<boolean>('open', { required: true })
 </script>
 
 <template>
-  <DialogBox v-model:open="isOpen" :title="t(`drills.final.title.${over ?? 'trainee'}`)" :text="t('drills.final.text')">
+  <DialogBox v-model:open="isOpen" :title="t.drills.final.title[over ?? 'trainee']" :text="t.drills.final.text">
     <HypothesisForm :nodes="nodes" />
     <template #buttons>
       <button type="button" class="action" :disabled="drills.isFinishing" @click="isOpen = false">
-        {{ t(over ? 'drills.final.lookAgain' : 'drills.final.goOn') }}
+        {{ over ? t.drills.final.lookAgain : t.drills.final.goOn }}
       </button>
       <button
         type="button"
@@ -23,7 +23,7 @@ const isOpen = defineModel<boolean>('open', { required: true })
         :disabled="drills.isFinishing || drills.hypothesis === null"
         @click="drills.finish()"
       >
-        {{ t(drills.isFinishing ? 'drills.final.judging' : 'drills.final.finish') }}
+        {{ drills.isFinishing ? t.drills.final.judging : t.drills.final.finish }}
       </button>
     </template>
   </DialogBox>

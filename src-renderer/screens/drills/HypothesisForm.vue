@@ -24,14 +24,14 @@ function choose(index: number): void {
     <template v-for="(one, i) in drills.answer.causes" :key="i">
       <select
         v-model="one.cause"
-        :aria-label="t(i === 0 ? 'drills.hypothesis.what' : 'drills.hypothesis.second')"
+        :aria-label="i === 0 ? t.drills.hypothesis.what : t.drills.hypothesis.second"
         @change="choose(i)"
       >
-        <option value="">{{ t(i === 0 ? 'drills.hypothesis.choose' : 'drills.hypothesis.nothingElse') }}</option>
-        <option v-if="i === 0" value="nothing">{{ t('drills.hypothesis.nothing') }}</option>
+        <option value="">{{ i === 0 ? t.drills.hypothesis.choose : t.drills.hypothesis.nothingElse }}</option>
+        <option v-if="i === 0" value="nothing">{{ t.drills.hypothesis.nothing }}</option>
         <option v-for="cause in causes" :key="cause" :value="cause">{{ words.diagnosis.causes[cause] }}</option>
       </select>
-      <div class="flexible gap-1" role="group" :aria-label="t('drills.hypothesis.where')">
+      <div class="flexible gap-1" role="group" :aria-label="t.drills.hypothesis.where">
         <button
           v-for="node in nodes"
           :key="node"
@@ -49,7 +49,7 @@ function choose(index: number): void {
           class="link to-end"
           @click="drills.answer.causes.push({ cause: '', nodes: [] })"
         >
-          {{ t('drills.hypothesis.add') }}
+          {{ t.drills.hypothesis.add }}
         </button>
       </div>
     </template>
@@ -59,8 +59,8 @@ function choose(index: number): void {
         class="grow"
         type="text"
         maxlength="500"
-        :placeholder="t('drills.hypothesis.why')"
-        :aria-label="t('drills.hypothesis.why')"
+        :placeholder="t.drills.hypothesis.why"
+        :aria-label="t.drills.hypothesis.why"
         @keydown.enter="drills.record()"
       />
       <slot />

@@ -45,38 +45,38 @@ function copy(): void {
 </script>
 
 <template>
-  <TabsRoot v-model="tab" class="look panel in-column" :aria-label="t('drills.look')">
-    <TabsList class="tab-list" :aria-label="t('drills.look')">
+  <TabsRoot v-model="tab" class="look panel in-column" :aria-label="t.drills.look">
+    <TabsList class="tab-list" :aria-label="t.drills.look">
       <TabsTrigger v-for="name in lookouts" :key="name" :value="name" class="tab">{{
-        t(`drills.looks.${name}`)
+        t.drills.looks[name]
       }}</TabsTrigger>
     </TabsList>
     <TabsContent value="graphs" class="content in-column gap-2 grow"><LiveCharts :frame="frame" /></TabsContent>
     <TabsContent v-for="name in ofNodes" :key="name" :value="name" class="content in-column gap-2 grow">
       <div class="in-row gap-1 rigid">
-        <select v-model="node" :aria-label="t('live.node')">
+        <select v-model="node" :aria-label="t.live.node">
           <option v-for="{ id } in frame.nodes" :key="id">{{ id }}</option>
         </select>
         <input
           v-model="search"
           class="grow"
           type="search"
-          :placeholder="t('drills.search')"
-          :aria-label="t('drills.search')"
+          :placeholder="t.drills.search"
+          :aria-label="t.drills.search"
         />
-        <button type="button" class="action" @click="look">{{ t('drills.reload') }}</button>
+        <button type="button" class="action" @click="look">{{ t.drills.reload }}</button>
       </div>
-      <pre class="grow selectable" tabindex="0" :aria-label="t(`drills.looks.${name}`)">{{
-        lines.length === 0 ? t('drills.nothing') : lines.join('\n')
+      <pre class="grow selectable" tabindex="0" :aria-label="t.drills.looks[name]">{{
+        lines.length === 0 ? t.drills.nothing : lines.join('\n')
       }}</pre>
       <div class="in-row gap-1 rigid">
         <template v-if="command">
-          <input ref="shownCommand" class="mono grow" readonly :value="command" :aria-label="t('drills.copy')" />
+          <input ref="shownCommand" class="mono grow" readonly :value="command" :aria-label="t.drills.copy" />
           <button type="button" class="action" @click="copy">
-            {{ t(isCopied ? 'drills.copied' : 'drills.copy') }}
+            {{ isCopied ? t.drills.copied : t.drills.copy }}
           </button>
         </template>
-        <span class="soft small">{{ t('drills.lines', { n: count(lines.length) }) }}</span>
+        <span class="soft small">{{ t.drills.lines(lines.length) }}</span>
       </div>
     </TabsContent>
     <TabsContent value="handbook" class="content in-column gap-2 grow"><OperatorHandbook /></TabsContent>

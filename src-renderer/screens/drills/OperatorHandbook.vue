@@ -5,20 +5,20 @@ import { together } from '@shared/result/grammar'
 import { type Cause, causes } from '@shared/run/diagnosis'
 import { t } from '../../i18n'
 
-const anywhere = { nodes: [t('drills.handbook.node')], links: [t('drills.handbook.link')], detail: null }
+const anywhere = { nodes: [t.drills.handbook.node], links: [t.drills.handbook.link], detail: null }
 /** The texts have spaces around names such as n2. Chinese words need none. */
 const remedyOf = (cause: Cause): string =>
   together(words.remedies[cause](anywhere)).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
 const entries = causes.map((cause) => ({
   cause,
   name: words.diagnosis.causes[cause],
-  signs: t(`drills.handbook.signs.${cause}`),
+  signs: t.drills.handbook.signs[cause],
   remedy: remedyOf(cause),
 }))
 </script>
 
 <template>
-  <dl class="facts grow small" tabindex="0" :aria-label="t('drills.looks.handbook')">
+  <dl class="facts grow small" tabindex="0" :aria-label="t.drills.looks.handbook">
     <template v-for="{ cause, name, signs, remedy } in entries" :key="cause">
       <dt>{{ name }}</dt>
       <dd>

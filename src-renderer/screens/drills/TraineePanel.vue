@@ -22,10 +22,10 @@ defineEmits<{ finish: [] }>()
 const drill = computed(() => props.frame?.drill ?? null)
 const nodes = computed(() => props.frame?.nodes.map(({ id }) => id) ?? [])
 const guide = computed(() => {
-  if (drill.value?.over) return t(`drills.guide.over.${drill.value.over}`)
-  if (props.isPreparing) return t('drills.guide.starting')
-  if (drill.value?.declaredMs === null) return t(inbox.value.length === 0 ? 'drills.guide.watch' : 'drills.guide.judge')
-  return t(drills.isRecorded ? 'drills.guide.act' : 'drills.guide.explain')
+  if (drill.value?.over) return t.drills.guide.over[drill.value.over]
+  if (props.isPreparing) return t.drills.guide.starting
+  if (drill.value?.declaredMs === null) return inbox.value.length === 0 ? t.drills.guide.watch : t.drills.guide.judge
+  return drills.isRecorded ? t.drills.guide.act : t.drills.guide.explain
 })
 
 /**
@@ -35,7 +35,7 @@ const inbox = computed(() => {
   const { nowMs = 0, alerts = [] } = props.frame ?? {}
   const hints = (drill.value?.hints ?? []).map((text, i) => ({
     key: `hint-${i}`,
-    from: t('drills.hintFrom', { n: i + 1 }),
+    from: t.drills.hintFrom(i + 1),
     text: translated(text),
     time: '',
     resolvedMs: null,
@@ -43,7 +43,7 @@ const inbox = computed(() => {
   }))
   const pages = alerts
     .filter(({ severity }) => severity === 'page')
-    .map((page) => ({ atMs: page.firedMs, from: t('drills.page'), text: alertOf(page), resolvedMs: page.resolvedMs }))
+    .map((page) => ({ atMs: page.firedMs, from: t.drills.page, text: alertOf(page), resolvedMs: page.resolvedMs }))
   const messages = [
     ...(drill.value?.messages ?? []).map((message) => ({ ...message, resolvedMs: null })),
     ...pages,
@@ -73,7 +73,7 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
 </script>
 
 <template>
-  <section class="trainee panel in-column gap-2" :aria-label="t('drills.drill')">
+  <section class="trainee panel in-column gap-2" :aria-label="t.drills.drill">
     <p class="guide in-row gap-2" role="status">
       <span class="grow">{{ guide }}</span>
       <button
@@ -83,12 +83,12 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
         :disabled="drills.isFinishing"
         @click="$emit('finish')"
       >
-        {{ t('drills.final.finish') }}
+        {{ t.drills.final.finish }}
       </button>
     </p>
-    <ol class="inbox selectable" tabindex="0" :aria-label="t('drills.inbox')" aria-live="polite">
+    <ol class="inbox selectable" tabindex="0" :aria-label="t.drills.inbox" aria-live="polite">
       <li v-if="inbox.length === 0" class="soft">
-        {{ isPreparing && drill ? drill.brief.brief : t('drills.inboxEmpty') }}
+        {{ isPreparing && drill ? drill.brief.brief : t.drills.inboxEmpty }}
       </li>
       <li
         v-for="message in inbox"
@@ -97,13 +97,11 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
       >
         <strong>{{ message.from }}</strong> <span class="soft">{{ message.time }}</span> {{ message.text }}
         <span v-if="message.resolvedMs !== null" class="resolved one-line"
-          >✓ {{ t('drills.resolved', { time: clock(message.resolvedMs) }) }}</span
+          >✓ {{ t.drills.resolved(clock(message.resolvedMs)) }}</span
         >
       </li>
     </ol>
-    <p v-if="drill && drill.declaredMs !== null" class="declared">
-      ✓ {{ t('drills.declared', { time: clock(drill.declaredMs) }) }}
-    </p>
+    <p v-if="drill && drill.declaredMs !== null" class="declared">✓ {{ t.drills.declared(clock(drill.declaredMs)) }}</p>
     <button
       v-else
       type="button"
@@ -111,11 +109,11 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
       :disabled="isOff"
       @click="drills.move({ kind: 'declare' })"
     >
-      {{ t('drills.declare') }}
+      {{ t.drills.declare }}
     </button>
 
     <div>
-      <h2>{{ t('drills.hypothesis.title') }}</h2>
+      <h2>{{ t.drills.hypothesis.title }}</h2>
       <HypothesisForm :nodes="nodes">
         <button
           type="button"
@@ -123,13 +121,13 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
           :disabled="isOff || drills.hypothesis === null || drills.isRecorded"
           @click="drills.record()"
         >
-          {{ t(drills.isRecorded ? 'drills.hypothesis.saved' : 'drills.hypothesis.save') }}
+          {{ drills.isRecorded ? t.drills.hypothesis.saved : t.drills.hypothesis.save }}
         </button>
       </HypothesisForm>
     </div>
 
     <div>
-      <h2>{{ t('drills.act') }}</h2>
+      <h2>{{ t.drills.act }}</h2>
       <div class="actions flexible wrap gap-1">
         <MenuBox
           v-for="action in actionsOn('node')"
@@ -137,7 +135,7 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
           align="start"
           :items="nodes.map((node) => ({ text: node, run: () => act(action, node) }))"
         >
-          <button type="button" class="action" :disabled="isOff" :title="t(`drills.actionHelp.${action}`)">
+          <button type="button" class="action" :disabled="isOff" :title="t.drills.actionHelp[action]">
             {{ drillWords.actions[action] }}
           </button>
         </MenuBox>
@@ -147,13 +145,13 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
           type="button"
           class="action"
           :disabled="isOff"
-          :title="t(`drills.actionHelp.${action}`)"
+          :title="t.drills.actionHelp[action]"
           @click="act(action, '')"
         >
           {{ drillWords.actions[action] }}
         </button>
       </div>
-      <ul v-if="performed.length > 0" class="performed small" tabindex="0" :aria-label="t('drills.performed')">
+      <ul v-if="performed.length > 0" class="performed small" tabindex="0" :aria-label="t.drills.performed">
         <li
           v-for="{ id, action, node, state, reason } in performed"
           :key="id"
@@ -168,12 +166,12 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
             type="button"
             class="action inline"
             :disabled="isOff"
-            :aria-label="t('drills.endAction', { action: nameOf(action, node) })"
+            :aria-label="t.drills.endAction(nameOf(action, node))"
             @click="drills.move({ kind: 'end-action', id })"
           >
-            {{ t('drills.end') }}
+            {{ t.drills.end }}
           </button>
-          <span class="cut-off soft">{{ translated(reason) || t(`drills.actionStates.${state}`) }}</span>
+          <span class="cut-off soft">{{ translated(reason) || t.drills.actionStates[state] }}</span>
         </li>
       </ul>
     </div>
@@ -185,9 +183,9 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
         :disabled="isOff || drill?.hintsLeft === 0 || drill?.declaredMs == null"
         @click="drills.move({ kind: 'hint' })"
       >
-        {{ t('drills.hint', { n: HINT_POINTS }) }}
+        {{ t.drills.hint(HINT_POINTS) }}
       </button>
-      <span class="soft small">{{ t('drills.hintsLeft', { n: drill?.hintsLeft ?? 3 }) }}</span>
+      <span class="soft small">{{ t.drills.hintsLeft(drill?.hintsLeft ?? 3) }}</span>
     </footer>
   </section>
 </template>

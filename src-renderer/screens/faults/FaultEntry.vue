@@ -10,12 +10,12 @@ type Parameter = CatalogueFault['parameters'][number]
 
 function valuesOf({ kind, options, least, most }: Parameter): string {
   if (options.length > 0) return options.join(', ')
-  return least === null || most === null ? kind : t('faults.range', { least, most })
+  return least === null || most === null ? kind : t.faults.range(least, most)
 }
 
 function defaultOf({ initial }: Parameter): string {
-  if (initial === null) return t('faults.required')
-  return initial === '' ? t('faults.optional') : initial
+  if (initial === null) return t.faults.required
+  return initial === '' ? t.faults.optional : initial
 }
 </script>
 
@@ -27,19 +27,19 @@ function defaultOf({ initial }: Parameter): string {
     </summary>
     <div class="more in-column gap-2">
       <p class="soft">
-        {{ t(`faults.targets.${fault.targets}`) }}
-        {{ t('faults.everyday', { words: words.series(fault.everyday.map(translated)) }) }}
+        {{ t.faults.targets[fault.targets] }}
+        {{ t.faults.everyday(words.series(fault.everyday.map(translated))) }}
       </p>
       <p v-if="fault.caution" class="caution">
-        <strong>{{ t('app.label', { name: t('faults.caution') }) }}</strong> {{ translated(fault.caution) }}
+        <strong>{{ t.app.label(t.faults.caution) }}</strong> {{ translated(fault.caution) }}
       </p>
       <table v-if="fault.parameters.length > 0" class="table">
         <thead>
           <tr>
-            <th>{{ t('faults.parameter') }}</th>
-            <th>{{ t('faults.values') }}</th>
-            <th>{{ t('faults.initial') }}</th>
-            <th>{{ t('faults.meaning') }}</th>
+            <th>{{ t.faults.parameter }}</th>
+            <th>{{ t.faults.values }}</th>
+            <th>{{ t.faults.initial }}</th>
+            <th>{{ t.faults.meaning }}</th>
           </tr>
         </thead>
         <tbody>
@@ -51,8 +51,8 @@ function defaultOf({ initial }: Parameter): string {
           </tr>
         </tbody>
       </table>
-      <p v-else class="soft">{{ t('faults.noParameters') }}</p>
-      <p class="soft small">{{ t('faults.example') }}</p>
+      <p v-else class="soft">{{ t.faults.noParameters }}</p>
+      <p class="soft small">{{ t.faults.example }}</p>
       <pre>- {{ fault.example }}</pre>
     </div>
   </details>

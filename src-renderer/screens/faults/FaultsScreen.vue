@@ -22,22 +22,22 @@ const families = computed(() =>
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t('faults.title') }}</h1>
-      <p class="soft">{{ t('faults.count', { n: found.length }) }}</p>
+      <h1>{{ t.faults.title }}</h1>
+      <p class="soft">{{ t.faults.count(found.length) }}</p>
       <input
         v-model="search"
         class="field to-end"
         type="search"
-        :placeholder="t('faults.search')"
-        :aria-label="t('faults.search')"
+        :placeholder="t.faults.search"
+        :aria-label="t.faults.search"
       />
     </header>
-    <EmptyState v-if="found.length === 0" :title="t('faults.nothing')" :text="t('faults.nothingText')" />
+    <EmptyState v-if="found.length === 0" :title="t.faults.nothing" :text="t.faults.nothingText" />
     <PanelBox
       v-for="{ family, faults } in families"
       :key="family"
       :data-family="family"
-      :title="t(`faults.families.${family}`)"
+      :title="t.faults.families[family]"
     >
       <template #aside><FamilyGlyph :family="family" :size="16" /></template>
       <div class="divided"><FaultEntry v-for="fault in faults" :key="fault.fault" :fault="fault" /></div>

@@ -7,13 +7,13 @@ import { doctor } from '../../stores/lists'
 </script>
 
 <template>
-  <NoticeBar :title="t(doctor.isMissingSomething ? 'home.doctorTitle.missing' : 'home.doctorTitle.busy')">
+  <NoticeBar :title="doctor.isMissingSomething ? t.home.doctorTitle.missing : t.home.doctorTitle.busy">
     <dl class="facts">
       <template v-for="check in doctor.problems" :key="String(check.name)">
         <dt>{{ translated(check.name) }}</dt>
         <dd>
           <span class="soft">{{
-            check.found === null ? t('home.doctorMissing') : t('home.doctorFound', { found: translated(check.found) })
+            check.found === null ? t.home.doctorMissing : t.home.doctorFound(translated(check.found))
           }}</span>
           <span v-if="check.remedy" class="remedy">{{ translated(check.remedy) }}</span>
         </dd>
@@ -21,7 +21,7 @@ import { doctor } from '../../stores/lists'
     </dl>
     <template #actions>
       <button type="button" class="action" :disabled="doctor.isLoading" @click="doctor.load()">
-        {{ t('home.checkAgain') }}
+        {{ t.home.checkAgain }}
       </button>
     </template>
   </NoticeBar>

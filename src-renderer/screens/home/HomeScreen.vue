@@ -43,67 +43,63 @@ async function start(plan: string): Promise<void> {
     <DoctorNotice v-if="doctor.problems.length > 0" />
     <FailureNotice v-if="failure && !engine.isGone" :failure="failure" />
     <UnreadableFiles :files="examples.unreadable" :is-loading="examples.isLoading" @reload="examples.load()" />
-    <NoticeBar v-if="live.isRunning" :title="t('home.running')" tone="plain">
+    <NoticeBar v-if="live.isRunning" :title="t.home.running" tone="plain">
       <p v-if="live.frame">{{ live.frame.title }}</p>
       <template #actions>
-        <button type="button" class="action primary" @click="navigation.go('live')">{{ t('home.openLive') }}</button>
+        <button type="button" class="action primary" @click="navigation.go('live')">{{ t.home.openLive }}</button>
       </template>
     </NoticeBar>
 
     <section v-if="examples.sample" class="hero panel">
       <div>
-        <h1>{{ t('home.welcome') }}</h1>
-        <p class="soft intro">{{ t('home.welcomeText') }}</p>
+        <h1>{{ t.home.welcome }}</h1>
+        <p class="soft intro">{{ t.home.welcomeText }}</p>
         <p v-if="examples.sample.hypothesis" class="hypothesis">
-          <span class="soft">{{ t('home.hypothesis') }}</span> {{ examples.sample.hypothesis }}
+          <span class="soft">{{ t.home.hypothesis }}</span> {{ examples.sample.hypothesis }}
         </p>
       </div>
       <button type="button" class="action primary large" :disabled="!live.canStart" @click="start(examples.sample.id)">
-        {{
-          live.isStarting
-            ? t('home.starting')
-            : t('home.runSample', { seconds: Math.round(examples.sample.durationMs / 1000) })
-        }}
+        {{ live.isStarting ? t.home.starting : t.home.runSample(Math.round(examples.sample.durationMs / 1000)) }}
       </button>
     </section>
 
     <div class="columns halves gap-4">
-      <PanelBox :title="t('home.plans')">
+      <PanelBox :title="t.home.plans">
         <ul v-if="examples.plans.length > 0" class="divided">
           <li v-for="plan in library.recent" :key="`own-${plan.id}`" class="in-row gap-3">
             <div class="grow">
               <p class="title">{{ plan.title ?? plan.name }}</p>
               <p class="soft small">
-                {{ t('home.ownPlan', { time: localTime(new Date(plan.changedMs).toISOString()) }) }}
+                {{ t.home.ownPlan(localTime(new Date(plan.changedMs).toISOString())) }}
               </p>
             </div>
             <button
               type="button"
               class="action"
-              :aria-label="t('home.editPlan', { title: plan.title ?? plan.name })"
+              :aria-label="t.home.editPlan(plan.title ?? plan.name)"
               @click="edit(plan.id)"
             >
-              {{ t('home.edit') }}
+              {{ t.home.edit }}
             </button>
           </li>
           <li v-for="plan in examples.plans" :key="plan.id" class="in-row gap-3">
             <div class="grow">
               <p class="title">{{ plan.title }}</p>
-              <p class="soft small">{{ plan.hypothesis ?? t('home.noHypothesis') }}</p>
+              <p class="soft small">{{ plan.hypothesis ?? t.home.noHypothesis }}</p>
             </div>
             <span class="soft small">{{ clock(plan.durationMs) }}</span>
             <button
               type="button"
               class="action"
               :disabled="!live.canStart"
-              :aria-label="t('home.runPlan', { title: plan.title })"
+              :aria-label="t.home.runPlan(plan.title)"
               @click="start(plan.id)"
             >
-              {{ t('home.run') }}
+              {{ t.home.run }}
             </button>
           </li>
         </ul>
-        <p v-else-if="!examples.isLoading" class="soft">{{ t('home.plansEmpty') }}</p>
+        <p v-else-if="!examples.isLoading" class="soft">{{ t.home.plansEmpty }}</p>
       </PanelBox>
       <RecentRuns />
     </div>

@@ -16,16 +16,16 @@ const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').s
 </script>
 
 <template>
-  <PanelBox :title="t('home.recent')">
+  <PanelBox :title="t.home.recent">
     <template v-if="recent.length > 0" #aside>
-      <button type="button" class="action quiet inline" @click="navigation.go('runs')">{{ t('home.allRuns') }}</button>
+      <button type="button" class="action quiet inline" @click="navigation.go('runs')">{{ t.home.allRuns }}</button>
     </template>
     <ul v-if="recent.length > 0" class="divided">
       <li v-for="run in recent" :key="run.run">
         <button
           type="button"
           class="in-row gap-3"
-          :aria-label="t('runs.open', { title: run.title, when: localTime(run.started) })"
+          :aria-label="t.runs.open(run.title, localTime(run.started))"
           @click="result.open(run.run)"
         >
           <span class="verdict rigid">
@@ -40,7 +40,7 @@ const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').s
         </button>
       </li>
     </ul>
-    <p v-else class="soft">{{ t('home.recentEmpty') }}</p>
+    <p v-else class="soft">{{ t.home.recentEmpty }}</p>
   </PanelBox>
 </template>
 

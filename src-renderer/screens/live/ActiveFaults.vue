@@ -13,13 +13,13 @@ const active = computed(() => activeFaults(props.faults))
 </script>
 
 <template>
-  <section class="faults rigid small" tabindex="0" :aria-label="t('live.activeFaults')">
+  <section class="faults rigid small" tabindex="0" :aria-label="t.live.activeFaults">
     <table class="compact">
       <thead>
         <tr>
-          <th scope="col">{{ t('live.activeFaults') }}</th>
-          <th class="configured" scope="col">{{ t('live.configured') }}</th>
-          <th class="measured" scope="col">{{ t('live.measured') }}</th>
+          <th scope="col">{{ t.live.activeFaults }}</th>
+          <th class="configured" scope="col">{{ t.live.configured }}</th>
+          <th class="measured" scope="col">{{ t.live.measured }}</th>
         </tr>
       </thead>
       <tbody>
@@ -36,22 +36,22 @@ const active = computed(() => activeFaults(props.faults))
           <td>{{ faultText(fault) }}</td>
           <td>
             <div class="flexible gap-1">
-              <span class="cut-off">{{ measuredText(fault) || t(`live.faultState.${fault.state}`) }}</span>
+              <span class="cut-off">{{ measuredText(fault) || t.live.faultState[fault.state] }}</span>
               <button
                 v-if="live.manual.includes(fault.id) && fault.state === 'active'"
                 type="button"
                 class="action inline"
-                :aria-label="t('live.actions.end', { id: fault.id })"
+                :aria-label="t.live.actions.end(fault.id)"
                 @click="live.endFault(fault.id)"
               >
-                {{ t('live.end') }}
+                {{ t.live.end }}
               </button>
             </div>
           </td>
         </tr>
       </tbody>
     </table>
-    <p v-if="active.length === 0" class="soft">{{ t('live.noActiveFault') }}</p>
+    <p v-if="active.length === 0" class="soft">{{ t.live.noActiveFault }}</p>
   </section>
 </template>
 

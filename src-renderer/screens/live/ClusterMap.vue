@@ -46,7 +46,7 @@ const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
 
 <template>
   <div ref="root" class="map grow">
-    <svg v-if="size.width > 0" :width="size.width" :height="size.height" role="group" :aria-label="t('live.map')">
+    <svg v-if="size.width > 0" :width="size.width" :height="size.height" role="group" :aria-label="t.live.map">
       <g v-for="zone in zones" :key="zone.name" class="zone" role="img" :aria-label="zone.title" :data-zone="zone.name">
         <title>{{ zone.title }}</title>
         <path class="edge" :d="zone.path" :style="{ strokeWidth: `${zonePx}px` }" />

@@ -17,14 +17,14 @@ const cleanup = computed(() => live.cleanup ?? props.frame.ended?.cleanup ?? nul
   <section v-if="frame.ended" class="ended in-row gap-3 rigid" role="status">
     <VerdictBadge :run="{ ...frame.ended, title: frame.title }" />
     <span class="cut-off" :title="translated(frame.ended.reason)">{{ translated(frame.ended.reason) }}</span>
-    <strong class="end rigid">{{ t(`live.ends.${frame.ended.end}`) }}</strong>
-    <span v-if="cleanup" class="rigid">{{ t('live.cleanup', cleanup) }}</span>
+    <strong class="end rigid">{{ t.live.ends[frame.ended.end] }}</strong>
+    <span v-if="cleanup" class="rigid">{{ t.live.cleanup(cleanup.done, cleanup.of) }}</span>
     <button
       type="button"
       class="action primary rigid to-end"
       @click="frame.repeat ? repeat.open(frame.repeat.repeat) : result.open(frame.run)"
     >
-      {{ t('live.openResult') }}
+      {{ t.live.openResult }}
     </button>
   </section>
 </template>

@@ -62,13 +62,13 @@ function chartsFrom(fromMs: number): Chart[] {
     {
       ...{
         id: 'in-flight',
-        title: t('live.chart.inFlight'),
-        caption: t('live.chart.inFlightCaption'),
+        title: t.live.chart.inFlight,
+        caption: t.live.chart.inFlightCaption,
         axis: rateAxis(inFlight),
       },
       series: [
-        { look: 'recent', name: t('live.chart.recent'), kind: 'area', points: inFlight },
-        { look: 'overdue', name: t('live.chart.overdue'), kind: 'area', points: points('overdue') },
+        { look: 'recent', name: t.live.chart.recent, kind: 'area', points: inFlight },
+        { look: 'overdue', name: t.live.chart.overdue, kind: 'area', points: points('overdue') },
       ],
     },
     responseChart(
@@ -79,7 +79,7 @@ function chartsFrom(fromMs: number): Chart[] {
         failed: { p50: points('failedP50'), max: points('failedMax') },
         waiting: points('waitingMs'),
       },
-      t('live.chart.latencyCaption'),
+      t.live.chart.latencyCaption,
     ),
   ]
 }
@@ -87,7 +87,7 @@ function chartsFrom(fromMs: number): Chart[] {
 function leadership(): LaneSpan[] {
   return live.history.leadership.map((span, i) => {
     const [node = '', term = ''] = String(span.label ?? '').split(' · ')
-    const label = span.state === 'led' ? t('live.led', { node, term }) : words.timeline.noLeader
+    const label = span.state === 'led' ? t.live.led(node, term) : words.timeline.noLeader
     return {
       key: `${i}`,
       fromMs: span.fromMs,
@@ -120,10 +120,10 @@ function lanesOf(frame: LiveFrame): Omit<FaultLane, 'freeFromMs'>[] {
     <LaneRow
       v-for="(lane, i) in drawn.frame.drill ? [] : drawn.lanes"
       :key="i"
-      :lane="{ title: i === 0 ? t('live.chart.faults') : '', ...lane }"
+      :lane="{ title: i === 0 ? t.live.chart.faults : '', ...lane }"
       :height-px="drawn.lanePx"
     />
-    <LaneRow v-if="drawn.frame.isLed" :lane="{ title: t('live.chart.leadership'), spans: drawn.leadership }" />
+    <LaneRow v-if="drawn.frame.isLed" :lane="{ title: t.live.chart.leadership, spans: drawn.leadership }" />
     <ChartRow v-for="chart in drawn.charts" :key="chart.id" :chart="chart" />
   </TimeStack>
 </template>

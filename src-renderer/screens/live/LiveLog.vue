@@ -11,15 +11,15 @@ const lines = computed(() => live.history.log.slice(-SHOWN_MAX).reverse())
 </script>
 
 <template>
-  <PanelBox :title="t('live.log')" fill class="log rigid">
-    <ol v-if="lines.length > 0" class="grow selectable" tabindex="0" :aria-label="t('live.log')">
+  <PanelBox :title="t.live.log" fill class="log rigid">
+    <ol v-if="lines.length > 0" class="grow selectable" tabindex="0" :aria-label="t.live.log">
       <li v-for="line in lines" :key="line.key" class="flexible gap-3">
         <span class="time rigid soft">{{ line.atMs < 0 ? '' : seconds(line.atMs, 2) }}</span>
         <span class="source mono rigid cut-off soft">{{ line.source }}</span>
         <span class="grow">{{ line.text }}</span>
       </li>
     </ol>
-    <p v-else class="soft">{{ t('live.logEmpty') }}</p>
+    <p v-else class="soft">{{ t.live.logEmpty }}</p>
   </PanelBox>
 </template>
 

@@ -27,26 +27,26 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
 
 <template>
   <div class="in-column gap-3">
-    <NoticeBar v-if="live.hasUnreadableFrame" :title="t('live.unreadable')">
-      <p>{{ t('live.unreadableText') }}</p>
+    <NoticeBar v-if="live.hasUnreadableFrame" :title="t.live.unreadable">
+      <p>{{ t.live.unreadableText }}</p>
     </NoticeBar>
-    <NoticeBar v-if="live.isLost" :title="t('live.lost')">
-      <p>{{ t('live.lostText') }}</p>
-      <p v-if="engine.status" class="soft small">{{ t('app.engine.log', { path: engine.status.logPath }) }}</p>
+    <NoticeBar v-if="live.isLost" :title="t.live.lost">
+      <p>{{ t.live.lostText }}</p>
+      <p v-if="engine.status" class="soft small">{{ t.app.engine.log(engine.status.logPath) }}</p>
     </NoticeBar>
     <EmptyState
       v-if="!live.frame && !live.isRunning && !live.isStarting"
-      :title="t('live.empty')"
-      :text="t('live.emptyText')"
+      :title="t.live.empty"
+      :text="t.live.emptyText"
     >
-      <button type="button" class="action primary" @click="navigation.go('home')">{{ t('app.choosePlan') }}</button>
+      <button type="button" class="action primary" @click="navigation.go('home')">{{ t.app.choosePlan }}</button>
       <PlaygroundStart />
     </EmptyState>
     <template v-else>
       <RepeatProgress v-if="live.frame?.repeat" :repeat="live.frame.repeat" />
       <LiveStrip v-if="live.frame" :frame="live.frame" />
       <div class="middle" :class="{ wide: !hasMap }">
-        <PanelBox :title="t('live.map')" :caption="live.canInject ? t('live.mapHint') : ''" fill>
+        <PanelBox :title="t.live.map" :caption="live.canInject ? t.live.mapHint : ''" fill>
           <template #aside
             ><span class="soft">{{ live.frame?.system }}</span></template
           >
@@ -58,13 +58,13 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
         </PanelBox>
         <div class="right in-column gap-3 grow">
           <PanelBox
-            :title="isPreparing ? t('live.preflight') : t('live.lastMinute')"
-            :caption="isPreparing ? undefined : t('live.bins')"
+            :title="isPreparing ? t.live.preflight : t.live.lastMinute"
+            :caption="isPreparing ? undefined : t.live.bins"
             fill
           >
             <template #aside>
               <span v-if="live.staleForMs !== null && !engine.isGone" class="stale">
-                {{ t('live.stale', { time: seconds(live.staleForMs) }) }}
+                {{ t.live.stale(seconds(live.staleForMs)) }}
               </span>
             </template>
             <PreflightSteps v-if="isPreparing" />

@@ -19,21 +19,18 @@ const elapsedMs = computed(() => Math.min(Math.max(0, props.frame.nowMs), props.
 /** Returns why the cluster isn't serving; otherwise the current step, or how long the state has lasted. */
 const explanation = computed(() => {
   const { reason, step, phase, stateForMs } = props.frame
-  return (
-    translated(reason) ||
-    (['', phase].includes(step) ? t('live.stateFor', { time: seconds(stateForMs, 0) }) : translated(step))
-  )
+  return translated(reason) || (['', phase].includes(step) ? t.live.stateFor(seconds(stateForMs, 0)) : translated(step))
 })
 const progress = computed(() => (props.frame.totalMs > 0 ? elapsedMs.value / props.frame.totalMs : 0))
-const phase = computed(() => (props.frame.drill ? t('drills.drill') : words.timeline.phases[props.frame.phase]))
+const phase = computed(() => (props.frame.drill ? t.drills.drill : words.timeline.phases[props.frame.phase]))
 const title = computed(() => props.frame.drill?.brief.service ?? props.frame.title)
 const fault = computed(() => currentOrNextFault(props.frame))
 const faultName = computed(() =>
-  fault.value?.isActive ? t('live.activeFaultCount', { n: fault.value.activeCount }) : t('live.nextFault'),
+  fault.value?.isActive ? t.live.activeFaultCount(fault.value.activeCount) : t.live.nextFault,
 )
 const latencyNote = computed(() => {
   const { p99, max, latencyOverMs } = props.frame.load
-  return p99 === null && max !== null ? t('live.tooFew') : t('live.lastSeconds', { time: seconds(latencyOverMs) })
+  return p99 === null && max !== null ? t.live.tooFew : t.live.lastSeconds(seconds(latencyOverMs))
 })
 const firing = computed(() => props.frame.alerts.filter(({ resolvedMs }) => resolvedMs === null))
 /** A page comes before a ticket, then the oldest alert. */
@@ -42,8 +39,8 @@ const alertsTitle = computed(() =>
   words.separate(firing.value.map((alert) => words.labelled(words.timeline.severity[alert.severity], alertOf(alert)))),
 )
 const stopText = computed(() => {
-  if (live.stopRequestedAtMs === null || !live.isRunning) return t('live.stop')
-  return t('live.stopping', { time: seconds(live.nowMs - live.stopRequestedAtMs, 0) })
+  if (live.stopRequestedAtMs === null || !live.isRunning) return t.live.stop
+  return t.live.stopping(seconds(live.nowMs - live.stopRequestedAtMs, 0))
 })
 </script>
 
@@ -52,7 +49,7 @@ const stopText = computed(() => {
     <EndedNotice v-if="frame.ended" :frame="frame" />
     <div v-else class="top">
       <p class="state" :class="frame.state.toLowerCase().replace(' ', '-')" role="status">
-        <strong>{{ t(`live.state.${frame.state}`) }}</strong>
+        <strong>{{ t.live.state[frame.state] }}</strong>
         <span class="reason">{{ explanation }}</span>
       </p>
       <slot name="end">
@@ -60,7 +57,7 @@ const stopText = computed(() => {
           type="button"
           class="action"
           :disabled="!live.isRunning || live.isStopping"
-          :title="t('live.stopHint')"
+          :title="t.live.stopHint"
           aria-keyshortcuts="Control+Shift+."
           @click="live.stop()"
         >
@@ -84,26 +81,25 @@ const stopText = computed(() => {
         </ProgressRoot>
         <p class="note">
           {{
-            t(frame.drill ? 'drills.elapsed' : 'live.elapsed', {
-              elapsed: clock(elapsedMs),
-              total: clock(frame.totalMs),
-            })
+            frame.drill
+              ? t.drills.elapsed(clock(elapsedMs), clock(frame.totalMs))
+              : t.live.elapsed(clock(elapsedMs), clock(frame.totalMs))
           }}
         </p>
       </div>
       <dl>
         <div v-if="frame.isLed" class="leader">
-          <dt>{{ t('live.leader') }}</dt>
-          <dd>{{ frame.leader?.node ?? t('live.noLeader') }}</dd>
-          <dd class="note">{{ frame.leader ? t('live.term', { term: frame.leader.term }) : ' ' }}</dd>
+          <dt>{{ t.live.leader }}</dt>
+          <dd>{{ frame.leader?.node ?? t.live.noLeader }}</dd>
+          <dd class="note">{{ frame.leader ? t.live.term(frame.leader.term) : ' ' }}</dd>
         </div>
         <div class="availability">
-          <dt>{{ t('live.availability') }}</dt>
+          <dt>{{ t.live.availability }}</dt>
           <dd>{{ share(frame.load.availability) }}</dd>
-          <dd class="note">{{ t('live.lastSecond') }}</dd>
+          <dd class="note">{{ t.live.lastSecond }}</dd>
         </div>
         <div class="p99">
-          <dt>{{ t('live.p99') }}</dt>
+          <dt>{{ t.live.p99 }}</dt>
           <dd>{{ liveP99Text(frame.load) }}</dd>
           <dd class="note">{{ latencyNote }}</dd>
         </div>
@@ -111,18 +107,14 @@ const stopText = computed(() => {
           <dt>{{ words.times.failed }}</dt>
           <dd>{{ roughShare(liveFailedShare(frame.load)) }}</dd>
           <dd class="note">
-            {{
-              frame.load.failedP50 === null
-                ? t('live.lastSecond')
-                : t('live.failedAfter', { time: duration(frame.load.failedP50) })
-            }}
+            {{ frame.load.failedP50 === null ? t.live.lastSecond : t.live.failedAfter(duration(frame.load.failedP50)) }}
           </dd>
         </div>
         <div class="in-flight">
-          <dt>{{ t('live.inFlight') }}</dt>
+          <dt>{{ t.live.inFlight }}</dt>
           <dd>{{ count(frame.load.inFlight) }}</dd>
           <dd class="note">
-            {{ frame.load.oldestMs === null ? ' ' : t('live.oldest', { time: seconds(frame.load.oldestMs) }) }}
+            {{ frame.load.oldestMs === null ? ' ' : t.live.oldest(seconds(frame.load.oldestMs)) }}
           </dd>
         </div>
         <div
@@ -132,27 +124,19 @@ const stopText = computed(() => {
           :data-alerts="firing.length"
           aria-live="polite"
         >
-          <dt>{{ t('live.alerts') }}</dt>
-          <dd>{{ worstAlert ? words.timeline.severity[worstAlert.severity] : t('live.none') }}</dd>
+          <dt>{{ t.live.alerts }}</dt>
+          <dd>{{ worstAlert ? words.timeline.severity[worstAlert.severity] : t.live.none }}</dd>
           <dd class="note">
             {{
-              worstAlert
-                ? t('live.stateFor', { time: seconds(Math.max(0, frame.nowMs - worstAlert.firedMs), 0) })
-                : t('live.noAlert')
+              worstAlert ? t.live.stateFor(seconds(Math.max(0, frame.nowMs - worstAlert.firedMs), 0)) : t.live.noAlert
             }}
           </dd>
         </div>
         <div v-if="!frame.drill" class="fault">
           <dt>{{ faultName }}</dt>
-          <dd :title="fault?.id">{{ fault?.id ?? t('live.none') }}</dd>
+          <dd :title="fault?.id">{{ fault?.id ?? t.live.none }}</dd>
           <dd class="note" :title="fault?.targets">
-            {{
-              !fault
-                ? t('live.noFault')
-                : fault.isActive
-                  ? fault.targets
-                  : t('live.inTime', { time: seconds(fault.inMs, 0) })
-            }}
+            {{ !fault ? t.live.noFault : fault.isActive ? fault.targets : t.live.inTime(seconds(fault.inMs, 0)) }}
           </dd>
         </div>
       </dl>

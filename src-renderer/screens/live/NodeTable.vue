@@ -48,9 +48,9 @@ const rows = computed(() =>
     const isUp = !['down', 'starting'].includes(node.state)
     const role =
       node.state === 'starting'
-        ? t('live.startingNode')
+        ? t.live.startingNode
         : props.frame.ended && node.state === 'down'
-          ? t('live.stoppedNode')
+          ? t.live.stoppedNode
           : words.timeline.states[node.state]
     return {
       node,
@@ -69,19 +69,13 @@ const rows = computed(() =>
   <table class="compact rigid" :class="{ matrix: hasLinks }">
     <thead>
       <tr>
-        <th class="node" scope="col">{{ t('live.node') }}</th>
-        <th v-if="!hasLinks" scope="col">{{ t('live.roleHead') }}</th>
-        <th v-if="has.term" class="figure" scope="col">{{ t('live.termHead') }}</th>
-        <th v-if="has.lag" class="figure" scope="col" :title="t('live.lagHint')">{{ t('live.lagHead') }}</th>
-        <th v-if="!frame.drill" class="faults" scope="col">{{ hasLinks ? '' : t('live.faultsHead') }}</th>
+        <th class="node" scope="col">{{ t.live.node }}</th>
+        <th v-if="!hasLinks" scope="col">{{ t.live.roleHead }}</th>
+        <th v-if="has.term" class="figure" scope="col">{{ t.live.termHead }}</th>
+        <th v-if="has.lag" class="figure" scope="col" :title="t.live.lagHint">{{ t.live.lagHead }}</th>
+        <th v-if="!frame.drill" class="faults" scope="col">{{ hasLinks ? '' : t.live.faultsHead }}</th>
         <template v-if="hasLinks"
-          ><th
-            v-for="{ node } in rows"
-            :key="node.id"
-            class="link"
-            scope="col"
-            :title="t('live.linkTo', { node: node.id })"
-          >
+          ><th v-for="{ node } in rows" :key="node.id" class="link" scope="col" :title="t.live.linkTo(node.id)">
             {{ node.id }}
           </th></template
         >

@@ -26,9 +26,9 @@ export function faultMenu(at: Place): MenuItem[] {
     (fault) => fault.state === 'active' && live.manual.includes(fault.id) && actsAt(fault, at),
   )
   return [
-    ...actions.map(({ label, ...fault }) => ({ text: t(`live.actions.${label}`), run: () => void live.inject(fault) })),
+    ...actions.map(({ label, ...fault }) => ({ text: t.live.actions[label], run: () => void live.inject(fault) })),
     ...active.map(({ id }, i) => ({
-      text: t('live.actions.end', { id }),
+      text: t.live.actions.end(id),
       isApart: i === 0,
       run: () => void live.endFault(id),
     })),

@@ -81,6 +81,5 @@ export function measuredText({ size, measured }: Fault): string {
 /** Returns the full description for tooltips and screen readers. */
 export function faultTitle(fault: Fault): string {
   const measured = measuredText(fault)
-  const values = { id: fault.id, fault: faultText(fault), targets: targetText(fault) }
-  return measured === '' ? t('live.faultTitle', values) : t('live.faultTitleMeasured', { ...values, measured })
+  return t.live.faultTitle(fault.id, faultText(fault), targetText(fault), measured === '' ? null : measured)
 }

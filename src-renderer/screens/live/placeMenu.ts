@@ -37,7 +37,7 @@ export function usePlaceMenu(menuOf: (at: Place) => readonly MenuItem[]) {
       role: 'button',
       tabindex: 0,
       'aria-haspopup': 'menu',
-      'aria-label': t('live.actions.of', { name }),
+      'aria-label': t.live.actions.of(name),
       onClick: (event: Event) => open(event, at),
       onKeydown,
     }

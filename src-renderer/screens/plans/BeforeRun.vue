@@ -20,27 +20,24 @@ const emit = defineEmits<{ problem: [problem: Problem] }>()
 const preview = computed(() => planner.valid?.preview ?? null)
 const outage = computed(() => {
   const found = preview.value
-  if (!found?.worst) return t('plans.preview.noOutage')
+  if (!found?.worst) return t.plans.preview.noOutage
   const { out, atMs, ids, isQuorumLost } = found.worst
-  return t(isQuorumLost ? 'plans.preview.quorumLost' : 'plans.preview.outage', {
-    out,
-    of: found.voters,
-    from: moment(atMs),
-    ids: ids.join(', '),
-  })
+  return isQuorumLost
+    ? t.plans.preview.quorumLost(out, found.voters, moment(atMs), ids.join(', '))
+    : t.plans.preview.outage(out, found.voters, moment(atMs), ids.join(', '))
 })
 /** The alert that fires first, as the shortest outage that it detects. */
 const alerts = computed(() => {
   const known = (preview.value?.alerts ?? []).filter(({ sees_outage_ms }) => sees_outage_ms !== null)
   const first = known.toSorted((a, b) => a.sees_outage_ms! - b.sees_outage_ms!)[0]
   return first
-    ? t('plans.preview.alert', { rule: first.rule, severity: first.severity, time: duration(first.sees_outage_ms) })
-    : t('plans.preview.noAlert')
+    ? t.plans.preview.alert(first.severity, first.rule, duration(first.sees_outage_ms))
+    : t.plans.preview.noAlert
 })
 const calls = computed(() => {
   const { schedule, cleanup } = preview.value!.schedule
   const total = (kind: 'calls' | 'undo'): number => schedule.reduce((sum, fault) => sum + fault[kind].length, 0)
-  return t('plans.preview.callsText', { calls: total('calls'), undo: total('undo'), cleanup: cleanup.length })
+  return t.plans.preview.callsText(total('calls'), total('undo'), cleanup.length)
 })
 
 /** All alerts and all calls; null = not shown. */
@@ -48,20 +45,20 @@ const details = shallowRef<Details | null>(null)
 function showDetails(): void {
   const { alerts, schedule } = preview.value!
   const columns = (['rule', 'slo', 'severity', 'detects'] as const).map((name) => ({
-    name: t(`plans.preview.columns.${name}`),
+    name: t.plans.preview.columns[name],
   }))
   const rows = alerts.map(({ rule, slo, severity, sees_outage_ms, blind }) => [
     rule,
     slo,
     severity,
     sees_outage_ms === null
-      ? t('plans.preview.blind', { why: translated(blind ?? '') })
-      : t('plans.preview.detects', { time: duration(sees_outage_ms) }),
+      ? t.plans.preview.blind(translated(blind ?? ''))
+      : t.plans.preview.detects(duration(sees_outage_ms)),
   ])
   details.value = {
     kind: 'details',
     id: 'schedule',
-    summary: [t('plans.preview.details')],
+    summary: [t.plans.preview.details],
     blocks: [
       ...(rows.length === 0 ? [] : [{ kind: 'table', id: 'alerts', columns, rows } as const]),
       { kind: 'code', text: scheduleLines(schedule).join('\n') },
@@ -83,54 +80,49 @@ watch(
     if (cluster !== simulated.value) return
     election.value =
       result && result.ok && result.value
-        ? t('plans.preview.electionText', {
-            median: duration(result.value.medianMs),
-            p95: duration(result.value.p95Ms),
-          })
+        ? t.plans.preview.electionText(duration(result.value.medianMs), duration(result.value.p95Ms))
         : NONE
   },
   { immediate: true },
 )
-const blocked = computed(() =>
-  planner.isValid ? reason.value : t('plans.preview.errors', { n: planner.errors.length }),
-)
+const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview.errors(planner.errors.length)))
 </script>
 
 <template>
-  <section class="before panel rigid" :aria-label="t('plans.preview.title')">
+  <section class="before panel rigid" :aria-label="t.plans.preview.title">
     <dl v-if="preview" class="flexible wrap">
       <div class="flexible gap-2">
-        <dt class="soft">{{ t('plans.preview.duration') }}</dt>
+        <dt class="soft">{{ t.plans.preview.duration }}</dt>
         <dd>{{ clock(preview.durationMs) }}</dd>
       </div>
       <div class="flexible gap-2">
-        <dt class="soft">{{ t('plans.preview.worst') }}</dt>
+        <dt class="soft">{{ t.plans.preview.worst }}</dt>
         <dd :class="{ lost: preview.worst?.isQuorumLost }">{{ outage }}</dd>
       </div>
-      <div v-if="simulated" class="flexible gap-2" :title="t('plans.preview.electionHelp')">
-        <dt class="soft">{{ t('plans.preview.election') }}</dt>
+      <div v-if="simulated" class="flexible gap-2" :title="t.plans.preview.electionHelp">
+        <dt class="soft">{{ t.plans.preview.election }}</dt>
         <dd>{{ election }}</dd>
       </div>
       <div class="flexible gap-2">
-        <dt class="soft">{{ t('plans.preview.alerts') }}</dt>
+        <dt class="soft">{{ t.plans.preview.alerts }}</dt>
         <dd>{{ alerts }}</dd>
       </div>
       <div class="flexible gap-2">
-        <dt class="soft">{{ t('plans.preview.calls') }}</dt>
+        <dt class="soft">{{ t.plans.preview.calls }}</dt>
         <dd>
-          {{ calls }} <button type="button" class="link" @click="showDetails">{{ t('plans.preview.show') }}</button>
+          {{ calls }} <button type="button" class="link" @click="showDetails">{{ t.plans.preview.show }}</button>
         </dd>
       </div>
     </dl>
     <ul v-if="planner.problems.length > 0" class="problems">
       <li v-for="(problem, i) in planner.problems.slice(0, 3)" :key="i">
         <button type="button" :class="problem.severity" @click="emit('problem', problem)">
-          {{ t('plans.preview.line', { line: problem.line }) }} {{ translated(problem.message) }}
+          {{ t.plans.preview.line(problem.line) }} {{ translated(problem.message) }}
         </button>
         <FixButtons :problem="problem" />
       </li>
       <li v-if="planner.problems.length > 3" class="soft">
-        {{ t('plans.preview.more', { n: planner.problems.length - 3 }) }}
+        {{ t.plans.preview.more(planner.problems.length - 3) }}
       </li>
     </ul>
     <div class="run">
@@ -147,7 +139,7 @@ const blocked = computed(() =>
         aria-keyshortcuts="Control+Enter"
         @click="start(planner.text)"
       >
-        {{ live.isStarting ? t('home.starting') : t('home.run') }}
+        {{ live.isStarting ? t.home.starting : t.home.run }}
       </button>
       <p v-if="blocked" class="soft small">{{ blocked }}</p>
     </div>

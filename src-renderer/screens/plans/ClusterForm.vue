@@ -55,12 +55,12 @@ const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kin
     <ProblemText v-if="problem" class="wide" :problem="problem" />
   </div>
   <MissingProgram :system="system" />
-  <p v-if="isNodeList" class="soft">{{ t('plans.isList') }}</p>
+  <p v-if="isNodeList" class="soft">{{ t.plans.isList }}</p>
   <PlanField v-else path="cluster.nodes" :label="fieldName('cluster.nodes')" :field="fields?.get('cluster.nodes')" />
   <template v-if="isDescribed">
     <div v-for="name in settings" :key="name" class="setting">
       <PlanField :path="SETTINGS + name" :label="name" :field="fields?.get(SETTINGS + name)" />
-      <span class="soft small">{{ t(`systems.kinds.${(kindOf(name) || 'text') as 'text'}`) }}</span>
+      <span class="soft small">{{ t.systems.kinds[(kindOf(name) || 'text') as 'text'] }}</span>
     </div>
   </template>
   <template v-else>

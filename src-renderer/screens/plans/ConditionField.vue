@@ -63,17 +63,17 @@ function store(...first: ((text: string) => EditResult)[]): void {
 
 <template>
   <div class="condition in-row wrap grow">
-    <select v-model="parts.metric" :aria-label="t('plans.metric')" @change="choose">
+    <select v-model="parts.metric" :aria-label="t.plans.metric" @change="choose">
       <option v-for="one in subjects[subject]" :key="one">{{ one }}</option>
     </select>
     <template v-if="!isEvent(parts.metric)">
-      <select v-model="parts.relation" :aria-label="t('plans.comparison')" class="relation" @change="store()">
+      <select v-model="parts.relation" :aria-label="t.plans.comparison" class="relation" @change="store()">
         <option v-for="one in relationsOf(parts.metric)" :key="one" :value="one">{{ SIGNS[one] }}</option>
       </select>
       <select
         v-if="wordsOf(parts.metric).length > 0"
         v-model="parts.value"
-        :aria-label="t('plans.value')"
+        :aria-label="t.plans.value"
         @change="store()"
       >
         <option v-for="one in wordsOf(parts.metric)" :key="one">{{ one }}</option>
@@ -83,7 +83,7 @@ function store(...first: ((text: string) => EditResult)[]): void {
         v-model.trim="parts.value"
         type="text"
         spellcheck="false"
-        :aria-label="t('plans.value')"
+        :aria-label="t.plans.value"
         :aria-invalid="problem?.severity === 'error'"
         @change="store()"
       />
@@ -91,7 +91,7 @@ function store(...first: ((text: string) => EditResult)[]): void {
     </template>
     <ExpectationScope v-if="expectation" :path="expectation" :metric="parts.metric" />
     <label v-if="subject !== 'expect'" class="soft"
-      >{{ t('plans.heldFor') }}
+      >{{ t.plans.heldFor }}
       <input v-model.trim="parts.duration" type="text" spellcheck="false" placeholder="0s" @change="store()"
     /></label>
     <ProblemText v-if="problem" class="problem" :problem="problem" />

@@ -51,7 +51,7 @@ const leftPx = computed(() => (dropMs.value === null ? 0 : axis.x(dropMs.value) 
         :style="{ left: `${leftPx}px` }"
         >{{ dragged?.fault.fault }} {{ moment(dropMs) }}</span
       >
-      <span v-else-if="!frozen" class="hint soft small">{{ t(isEmpty ? 'plans.noFaults' : 'plans.dropFault') }}</span>
+      <span v-else-if="!frozen" class="hint soft small">{{ isEmpty ? t.plans.noFaults : t.plans.dropFault }}</span>
     </div>
   </div>
 </template>

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { words } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { metrics } from '@shared/plan/metrics'
 import { removeValue, setValue, valueAt } from '@shared/plan/edit'
 import type { Metric } from '@shared/plan/plan'
@@ -28,33 +29,29 @@ const op = computed({
 
 function nameOf(one: Scope): string {
   if (one.kind === 'run')
-    return t(meaning.value?.narrowedBy.includes('phase') ? 'plans.scope.run' : 'plans.scope.allFaults')
-  if (one.kind === 'phase') return t('plans.scope.phase', { phase: words.timeline.phases[one.phase] })
-  return t(meaning.value?.narrowedBy.includes('phase') ? `plans.scope.${one.kind}` : 'plans.scope.of', {
-    fault: one.fault,
-  })
+    return meaning.value?.narrowedBy.includes('phase') ? t.plans.scope.run : t.plans.scope.allFaults
+  if (one.kind === 'phase') return t.plans.scope.phase(words.timeline.phases[one.phase])
+  return meaning.value?.narrowedBy.includes('phase') ? t.plans.scope[one.kind](one.fault) : t.plans.scope.of(one.fault)
 }
 
 /** The first objective decides which requests are good. */
 const good = computed(() => {
   const withinMs = planner.valid?.plan.slos[0]?.good.withinMs ?? null
-  return String(meaning.value?.help).includes('good request') && withinMs !== null
-    ? t('plans.good', { time: duration(withinMs) })
-    : ''
+  return meaning.value?.isAboutGood && withinMs !== null ? t.plans.good(duration(withinMs)) : ''
 })
 </script>
 
 <template>
   <div v-if="scopes.length > 1" class="scopes flexible gap-2">
-    <select v-if="meaning?.narrowedBy.includes('op')" v-model="op" :aria-label="t('plans.requests')">
-      <option value="">{{ t('plans.ops.all') }}</option>
-      <option v-for="one in ['read', 'write']" :key="one" :value="one">{{ t(`plans.ops.${one}`) }}</option>
+    <select v-if="meaning?.narrowedBy.includes('op')" v-model="op" :aria-label="t.plans.requests">
+      <option value="">{{ t.plans.ops.all }}</option>
+      <option v-for="one in ['read', 'write']" :key="one" :value="one">{{ t.plans.ops[one] }}</option>
     </select>
-    <select v-model="scope" :aria-label="t('plans.time')">
+    <select v-model="scope" :aria-label="t.plans.time">
       <option v-for="one in scopes" :key="JSON.stringify(one)" :value="JSON.stringify(one)">{{ nameOf(one) }}</option>
     </select>
   </div>
-  <p class="soft small">{{ meaning?.help }}{{ good }}</p>
+  <p class="soft small">{{ translated(meaning?.help ?? '') }}{{ good }}</p>
 </template>
 
 <style scoped>

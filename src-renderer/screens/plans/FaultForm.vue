@@ -1,6 +1,7 @@
 <!-- The selected fault: its target on a map of the cluster, its time, its parameters, and what it does to round trips. Without one, the list of all faults. -->
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
+import { translated } from '@shared/languages/translated'
 import { setValue, valueAt } from '@shared/plan/edit'
 import { faultKinds } from '@shared/plan/faults'
 import { roundTripIn } from '@shared/plan/preview'
@@ -38,7 +39,7 @@ watch(
 )
 const effect = computed(() => {
   const added = entry.value && roundTripIn(typing.value ?? planner.checkedText, entry.value.id)
-  return added && t(`plans.roundTrip.${added.between}`, { time: duration(added.addedMs) })
+  return added && t.plans.roundTrip[added.between](duration(added.addedMs))
 })
 
 /** A later end can need a longer phase. */
@@ -56,26 +57,26 @@ function remove(): void {
   <form v-if="entry && fault" class="fault" @submit.prevent>
     <header class="in-line gap-3">
       <h2>{{ entry.id }}</h2>
-      <p class="grow soft">{{ fault.help }}</p>
-      <button type="button" class="action" @click="remove">{{ t('plans.remove') }}</button>
+      <p class="grow soft">{{ translated(fault.help) }}</p>
+      <button type="button" class="action" @click="remove">{{ t.plans.remove }}</button>
     </header>
     <p v-if="fault.caution" class="soft small">{{ fault.caution }}.</p>
     <div class="columns flexible wrap gap-4">
       <div class="fields in-column gap-2">
         <PlanField
           :path="`${path}.id`"
-          :label="t('plans.name')"
+          :label="t.plans.name"
           :field="entryFields.id"
           :also="(id) => planner.expectationsAbout(entry!.id).map((at) => (text) => setValue(text, `${at}.fault`, id))"
         />
-        <PlanField v-if="isTimed" :path="`${path}.at`" :label="t('plans.at')" :field="entryFields.at" :also="room" />
+        <PlanField v-if="isTimed" :path="`${path}.at`" :label="t.plans.at" :field="entryFields.at" :also="room" />
         <ConditionField v-else subject="when" :path="`${path}.when`" />
-        <PlanField :path="`${path}.for`" :label="t('plans.for')" :field="entryFields.for" :also="room" />
-        <PlanField :path="`${path}.repeat`" :label="t('plans.repeat')" :field="entryFields.repeat" :also="room" />
+        <PlanField :path="`${path}.for`" :label="t.plans.for" :field="entryFields.for" :also="room" />
+        <PlanField :path="`${path}.repeat`" :label="t.plans.repeat" :field="entryFields.repeat" :also="room" />
         <PlanField
           v-if="valueAt(planner.checkedText, `${path}.repeat`) !== null"
           :path="`${path}.every`"
-          :label="t('plans.every')"
+          :label="t.plans.every"
           :field="entryFields.every"
           :also="room"
         />
@@ -98,7 +99,7 @@ function remove(): void {
     </div>
   </form>
   <FaultList v-else-if="planner.isValid" ref="list" />
-  <p v-else class="soft">{{ t('plans.correctFirst') }}</p>
+  <p v-else class="soft">{{ t.plans.correctFirst }}</p>
 </template>
 
 <style scoped>

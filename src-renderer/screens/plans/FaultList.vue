@@ -78,11 +78,11 @@ defineExpose({ focus: () => field.value?.focus() })
       ref="field"
       v-model="search"
       type="search"
-      :placeholder="t('plans.searchFaults')"
-      :aria-label="t('plans.searchFaults')"
+      :placeholder="t.plans.searchFaults"
+      :aria-label="t.plans.searchFaults"
       @keydown.enter.prevent="add(found.faults[0])"
     />
-    <ul :aria-label="t('plans.allFaults')">
+    <ul :aria-label="t.plans.allFaults">
       <li v-for="fault in found.faults" :key="fault.fault">
         <button
           type="button"
@@ -97,7 +97,7 @@ defineExpose({ focus: () => field.value?.focus() })
           <span class="soft">{{ translated(fault.help) }}</span>
         </button>
       </li>
-      <li v-if="found.faults.length === 0" class="soft">{{ t('plans.noFaultFound', { search }) }}</li>
+      <li v-if="found.faults.length === 0" class="soft">{{ t.plans.noFaultFound(search) }}</li>
     </ul>
     <p
       v-if="dragged && dropMs === null"

@@ -20,7 +20,7 @@ const fixes = computed(() => (planner.text === planner.checkedText ? fixesOf(pla
     class="link"
     @click="planner.edit(() => ({ edit }))"
   >
-    {{ t('plans.use', { value: translated(value) }) }}
+    {{ t.plans.use(translated(value)) }}
   </button>
 </template>
 

@@ -56,7 +56,7 @@ function store(): void {
   <div class="plan-field">
     <label class="cut-off soft" :for="id" :title="translated(field?.help ?? '')">{{ label }}</label>
     <select v-if="options" :id="id" v-model="typed" :aria-describedby="problem && `${id}-problem`" @change="store">
-      <option value="">{{ initial === '' ? '' : t('plans.default', { value: initial }) }}</option>
+      <option value="">{{ initial === '' ? '' : t.plans.default(initial) }}</option>
       <option v-for="option in options" :key="option" :value="option">{{ option }}</option>
     </select>
     <span v-else class="typed">

@@ -40,10 +40,8 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
 
 <template>
   <TabsRoot v-model="tab" class="tabs in-column">
-    <TabsList class="tab-list" :aria-label="t('plans.settings')">
-      <TabsTrigger v-for="name in TABS" :key="name" :value="name" class="tab">{{
-        t(`plans.tabs.${name}`)
-      }}</TabsTrigger>
+    <TabsList class="tab-list" :aria-label="t.plans.settings">
+      <TabsTrigger v-for="name in TABS" :key="name" :value="name" class="tab">{{ t.plans.tabs[name] }}</TabsTrigger>
     </TabsList>
     <TabsContent value="fault" class="content"><FaultForm ref="faults" /></TabsContent>
     <TabsContent value="cluster" class="content fields in-column gap-2"><ClusterForm :fields="fields" /></TabsContent>
@@ -60,17 +58,17 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
         :label="fieldName(path)"
         :field="fields?.get(path)"
       />
-      <p v-if="shownIn(group).length < GROUPS[group].length" class="soft">{{ t('plans.isList') }}</p>
+      <p v-if="shownIn(group).length < GROUPS[group].length" class="soft">{{ t.plans.isList }}</p>
     </TabsContent>
     <TabsContent value="verdict" class="content">
-      <h2>{{ t('plans.expect') }}</h2>
+      <h2>{{ t.plans.expect }}</h2>
       <ul>
         <li v-for="path in expectations" :key="path" class="flexible gap-2">
           <ConditionField subject="expect" :path="`${path}.is`" :expectation="path" />
           <button
             type="button"
             class="action"
-            :aria-label="t('plans.removeExpectation')"
+            :aria-label="t.plans.removeExpectation"
             @click="planner.edit((text) => removeValue(text, path))"
           >
             ✕
@@ -82,16 +80,16 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
         class="action"
         @click="planner.edit((text) => addItem(text, 'expect', '{ metric: availability, is: &quot;>= 99%&quot; }'))"
       >
-        {{ t('plans.addExpectation') }}
+        {{ t.plans.addExpectation }}
       </button>
-      <h2>{{ t('plans.guards') }}</h2>
+      <h2>{{ t.plans.guards }}</h2>
       <ul>
         <li v-for="path in guards" :key="path" class="flexible gap-2">
           <ConditionField subject="guard" :path="`${path}.when`" />
           <button
             type="button"
             class="action"
-            :aria-label="t('plans.removeGuard')"
+            :aria-label="t.plans.removeGuard"
             @click="planner.edit((text) => removeValue(text, path))"
           >
             ✕
@@ -105,20 +103,16 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
           planner.edit((text) => addItem(text, 'guards', '{ when: &quot;availability < 20% for 5s&quot;, then: stop }'))
         "
       >
-        {{ t('plans.addGuard') }}
+        {{ t.plans.addGuard }}
       </button>
-      <h2>{{ t('plans.slos') }}</h2>
+      <h2>{{ t.plans.slos }}</h2>
       <ul>
         <li v-for="path in slos" :key="path" class="flexible gap-2">
-          <PlanField :path="`${path}.name`" :label="t('plans.name')" :field="fields?.get(`${path}.name`)" />
-          <PlanField
-            :path="`${path}.objective`"
-            :label="t('plans.objective')"
-            :field="fields?.get(`${path}.objective`)"
-          />
+          <PlanField :path="`${path}.name`" :label="t.plans.name" :field="fields?.get(`${path}.name`)" />
+          <PlanField :path="`${path}.objective`" :label="t.plans.objective" :field="fields?.get(`${path}.objective`)" />
           <PlanField
             :path="`${path}.good.within`"
-            :label="t('plans.within')"
+            :label="t.plans.within"
             :field="fields?.get(`${path}.good.within`)"
           />
         </li>
@@ -136,7 +130,7 @@ defineExpose({ focusSearch: () => faults.value?.focusSearch() })
           )
         "
       >
-        {{ t('plans.addSlo') }}
+        {{ t.plans.addSlo }}
       </button>
     </TabsContent>
   </TabsRoot>

@@ -49,8 +49,8 @@ const shown = computed(() =>
 )
 
 function nameOf(bar: FaultBar, fromMs: number, toMs: number): string {
-  if (bar.when !== null) return t('plans.barWhen', { fault: bar.fault, target: bar.target, when: bar.when })
-  return t('plans.bar', { fault: bar.fault, target: bar.target, from: moment(fromMs), length: duration(toMs - fromMs) })
+  if (bar.when !== null) return t.plans.barWhen(bar.fault, bar.target, bar.when)
+  return t.plans.bar(bar.fault, bar.target, moment(fromMs), duration(toMs - fromMs))
 }
 
 function press(event: PointerEvent, bar: FaultBar, grip: Grip): void {
@@ -153,7 +153,7 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
           :class="['grip', grip]"
           role="slider"
           tabindex="0"
-          :aria-label="t(`plans.${grip}`, { id: bar.id })"
+          :aria-label="t.plans[grip](bar.id)"
           :aria-valuenow="grip === 'start' ? fromMs : toMs"
           :aria-valuemin="grip === 'start' ? 0 : fromMs"
           :aria-valuemax="axis.toMs"

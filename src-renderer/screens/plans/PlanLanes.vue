@@ -37,7 +37,7 @@ function place(bar: FaultBar, fromMs: number, toMs: number): void {
   const phase = preview.value?.phases.find((one) => one.phase === bar.phase)
   if (!phase || bar.path === null) return
   if (planner.edit(...movedFault(bar, fromMs, toMs, phase)))
-    announced.value = t('plans.moved', { id: bar.id, from: moment(fromMs), to: moment(toMs) })
+    announced.value = t.plans.moved(bar.id, moment(fromMs), moment(toMs))
 }
 
 const list = useTemplateRef('list')
@@ -48,7 +48,7 @@ const faultsFromMs = computed(() => preview.value?.phases.find(({ phase }) => ph
 async function remove(bar: FaultBar): Promise<void> {
   const index = lanes.value.findIndex(({ entry }) => entry === bar.entry)
   if (bar.path === null || !planner.removeFault(bar.path, bar.entry)) return
-  announced.value = t('plans.removed', { id: bar.id })
+  announced.value = t.plans.removed(bar.id)
   await nextTick()
   const next = lanes.value[Math.min(index, lanes.value.length - 1)]
   const focused = next
@@ -62,9 +62,9 @@ async function remove(bar: FaultBar): Promise<void> {
   <div v-if="preview" ref="area" class="lanes" :class="{ stale: !planner.isValid }">
     <TimeStack :from-ms="0" :to-ms="preview.durationMs">
       <div class="phases" aria-hidden="true">
-        <PlanLane :title="t('plans.phases')" :phases="preview.phases" />
+        <PlanLane :title="t.plans.phases" :phases="preview.phases" />
       </div>
-      <div ref="list" class="faults" role="list" tabindex="-1" :aria-label="t('plans.faults')">
+      <div ref="list" class="faults" role="list" tabindex="-1" :aria-label="t.plans.faults">
         <PlanLane
           v-for="{ entry, bars, content } in lanes"
           :key="entry"
@@ -91,9 +91,9 @@ async function remove(bar: FaultBar): Promise<void> {
       />
     </TimeStack>
     <p class="visually-hidden" role="status">{{ announced }}</p>
-    <p v-if="!planner.isValid" class="ahead">{{ t('plans.ahead') }}</p>
+    <p v-if="!planner.isValid" class="ahead">{{ t.plans.ahead }}</p>
   </div>
-  <p v-else class="soft empty">{{ t('plans.neverValid') }}</p>
+  <p v-else class="soft empty">{{ t.plans.neverValid }}</p>
 </template>
 
 <style scoped>

@@ -41,7 +41,7 @@ defineExpose({ focus: () => field.value?.select() })
       class="title"
       type="text"
       maxlength="200"
-      :aria-label="t('plans.planTitle')"
+      :aria-label="t.plans.planTitle"
       @change="storeTitle"
     />
     <input
@@ -49,8 +49,8 @@ defineExpose({ focus: () => field.value?.select() })
       class="hypothesis"
       type="text"
       maxlength="1000"
-      :aria-label="t('plans.hypothesis')"
-      :placeholder="t('plans.hypothesisHint')"
+      :aria-label="t.plans.hypothesis"
+      :placeholder="t.plans.hypothesisHint"
       :title="hypothesis"
       @change="storeHypothesis"
     />

@@ -62,11 +62,11 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
 <template>
   <div class="in-column gap-3">
     <header class="in-row gap-3 rigid one-line">
-      <button type="button" class="action quiet" @click="emit('close')">← {{ t('plans.title') }}</button>
+      <button type="button" class="action quiet" @click="emit('close')">← {{ t.plans.title }}</button>
       <h1 class="visually-hidden">{{ planner.valid?.plan.title || planner.name }}</h1>
       <PlanTitle ref="names" />
       <span v-if="!planner.isExample" class="soft small">{{
-        planner.isChanged ? t('plans.unsaved') : t('plans.saved')
+        planner.isChanged ? t.plans.unsaved : t.plans.saved
       }}</span>
       <div class="flexible gap-2">
         <button
@@ -76,7 +76,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
           aria-keyshortcuts="Control+Z"
           @click="planner.undo()"
         >
-          {{ t('plans.undo') }}
+          {{ t.plans.undo }}
         </button>
         <button
           type="button"
@@ -85,7 +85,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
           aria-keyshortcuts="Control+Shift+Z"
           @click="planner.redo()"
         >
-          {{ t('plans.redo') }}
+          {{ t.plans.redo }}
         </button>
         <button
           type="button"
@@ -94,28 +94,28 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
           aria-keyshortcuts="Control+S"
           @click="planner.save()"
         >
-          {{ t('plans.save') }}
+          {{ t.plans.save }}
         </button>
       </div>
     </header>
     <FailureNotice
       v-if="planner.failure"
       :failure="planner.failure"
-      :title="planner.failure.code === 'busy' && planner.file ? t('plans.conflict') : undefined"
+      :title="planner.failure.code === 'busy' && planner.file ? t.plans.conflict : undefined"
     >
       <template v-if="planner.failure.code === 'busy' && planner.file">
-        <button type="button" class="action" @click="planner.save(true)">{{ t('plans.overwrite') }}</button>
-        <button type="button" class="action" @click="planner.detach()">{{ t('plans.asCopy') }}</button>
-        <button type="button" class="action" @click="planner.reload()">{{ t('plans.reload') }}</button>
+        <button type="button" class="action" @click="planner.save(true)">{{ t.plans.overwrite }}</button>
+        <button type="button" class="action" @click="planner.detach()">{{ t.plans.asCopy }}</button>
+        <button type="button" class="action" @click="planner.reload()">{{ t.plans.reload }}</button>
       </template>
       <button v-else type="button" class="action" @click="planner.failure = null">
-        {{ t('app.failure.dismiss') }}
+        {{ t.app.failure.dismiss }}
       </button>
     </FailureNotice>
     <BeforeRun @problem="goTo" />
-    <PanelBox :title="t('plans.timeline')" :caption="t('plans.timelineCaption')">
+    <PanelBox :title="t.plans.timeline" :caption="t.plans.timelineCaption">
       <template #aside
-        ><button type="button" class="action" @click="pick">{{ t('plans.addFault') }}</button></template
+        ><button type="button" class="action" @click="pick">{{ t.plans.addFault }}</button></template
       >
       <PlanLanes />
     </PanelBox>

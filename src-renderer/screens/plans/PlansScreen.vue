@@ -61,11 +61,11 @@ async function drillOf(plan: OwnPlan): Promise<{ text: string } | null> {
 }
 
 const itemsOf = (plan: OwnPlan): MenuItem[] => [
-  { text: t('plans.duplicate'), run: () => void library.duplicate(plan) },
+  { text: t.plans.duplicate, run: () => void library.duplicate(plan) },
   ...(plan.outside === null
-    ? [{ text: t('plans.rename'), run: () => ([newName.value, renaming.value] = [plan.name, plan.id]) }]
+    ? [{ text: t.plans.rename, run: () => ([newName.value, renaming.value] = [plan.name, plan.id]) }]
     : []),
-  { text: t(plan.outside === null ? 'plans.delete' : 'plans.forget'), run: () => void library.remove(plan) },
+  { text: plan.outside === null ? t.plans.delete : t.plans.forget, run: () => void library.remove(plan) },
   ...(plan.title === null ? [] : drillItems(() => drillOf(plan))),
 ]
 
@@ -100,34 +100,28 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
     @drop.prevent="drop"
   >
     <header>
-      <h1>{{ t('plans.title') }}</h1>
-      <input
-        v-model="search"
-        type="search"
-        class="field"
-        :placeholder="t('plans.filter')"
-        :aria-label="t('plans.filter')"
-      />
+      <h1>{{ t.plans.title }}</h1>
+      <input v-model="search" type="search" class="field" :placeholder="t.plans.filter" :aria-label="t.plans.filter" />
       <div class="flexible gap-2 to-end">
         <PlaygroundStart />
-        <button type="button" class="action" @click="library.openFile">{{ t('plans.openFile') }}</button>
-        <button type="button" class="action primary" @click="planner.openNew()">{{ t('plans.create') }}</button>
+        <button type="button" class="action" @click="library.openFile">{{ t.plans.openFile }}</button>
+        <button type="button" class="action primary" @click="planner.openNew()">{{ t.plans.create }}</button>
       </div>
     </header>
     <FailureNotice v-if="library.failure" :failure="library.failure" />
     <p v-if="library.deleted" role="status">
-      {{ t('plans.deleted', { name: library.deleted.name }) }}
-      <button type="button" class="action quiet" @click="library.restore">{{ t('plans.undo') }}</button>
+      {{ t.plans.deleted(library.deleted.name) }}
+      <button type="button" class="action quiet" @click="library.restore">{{ t.plans.undo }}</button>
     </p>
-    <PanelBox :title="t('plans.own')" :caption="t('plans.ownCaption')">
-      <EmptyState v-if="library.isEmpty" :title="t('plans.ownEmpty')" :text="t('plans.ownEmptyText')" />
-      <p v-else-if="!hasOwn && search !== ''" class="soft">{{ t('plans.noMatch') }}</p>
+    <PanelBox :title="t.plans.own" :caption="t.plans.ownCaption">
+      <EmptyState v-if="library.isEmpty" :title="t.plans.ownEmpty" :text="t.plans.ownEmptyText" />
+      <p v-else-if="!hasOwn && search !== ''" class="soft">{{ t.plans.noMatch }}</p>
       <table v-else class="table">
         <thead>
           <tr>
-            <th>{{ t('plans.planTitle') }}</th>
-            <th class="length">{{ t('plans.preview.duration') }}</th>
-            <th class="changed">{{ t('plans.changed') }}</th>
+            <th>{{ t.plans.planTitle }}</th>
+            <th class="length">{{ t.plans.preview.duration }}</th>
+            <th class="changed">{{ t.plans.changed }}</th>
             <th class="buttons" />
           </tr>
         </thead>
@@ -136,10 +130,10 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
             <td>
               <button type="button" class="open">{{ draft.name }}</button>
             </td>
-            <td colspan="2" class="soft">{{ t('plans.neverSaved') }}</td>
+            <td colspan="2" class="soft">{{ t.plans.neverSaved }}</td>
             <td class="number" @click.stop>
               <button type="button" class="action quiet" @click="library.discard(draft)">
-                {{ t('plans.discard') }}
+                {{ t.plans.discard }}
               </button>
             </td>
           </tr>
@@ -156,7 +150,7 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
                 v-focus
                 type="text"
                 maxlength="200"
-                :aria-label="t('plans.name')"
+                :aria-label="t.plans.name"
                 @click.stop
                 @keydown.enter="rename(plan)"
                 @keydown.esc="renaming = null"
@@ -170,10 +164,10 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
                 <template v-if="plan.title === null">
                   ·
                   {{
-                    plan.unreadable === null ? t('plans.hasErrors', { n: plan.errors }) : translated(plan.unreadable)
+                    plan.unreadable === null ? t.plans.hasErrors(plan.errors) : translated(plan.unreadable)
                   }}</template
                 >
-                <template v-if="library.hasDraft(plan.id)"> · {{ t('plans.unsaved') }}</template>
+                <template v-if="library.hasDraft(plan.id)"> · {{ t.plans.unsaved }}</template>
               </p>
             </td>
             <td>{{ plan.durationMs === null ? '' : clock(plan.durationMs) }}</td>
@@ -184,14 +178,14 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
                 class="action"
                 :disabled="plan.title === null || reason !== null"
                 :title="reason ?? undefined"
-                :aria-label="t('home.runPlan', { title: plan.title ?? plan.name })"
+                :aria-label="t.home.runPlan(plan.title ?? plan.name)"
                 @click="run(plan)"
               >
-                {{ t('home.run') }}
+                {{ t.home.run }}
               </button>
               <MenuBox align="end" :items="itemsOf(plan)" @close-auto-focus="renaming && $event.preventDefault()">
-                <button type="button" class="action quiet" :aria-label="t('plans.moreOf', { name: plan.name })">
-                  {{ t('plans.more') }}
+                <button type="button" class="action quiet" :aria-label="t.plans.moreOf(plan.name)">
+                  {{ t.plans.more }}
                 </button>
               </MenuBox>
             </td>
@@ -199,8 +193,8 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
         </tbody>
       </table>
     </PanelBox>
-    <PanelBox :title="t('plans.examples')" :caption="t('plans.examplesCaption')">
-      <p v-if="shown.examples.length === 0 && search !== ''" class="soft">{{ t('plans.noMatch') }}</p>
+    <PanelBox :title="t.plans.examples" :caption="t.plans.examplesCaption">
+      <p v-if="shown.examples.length === 0 && search !== ''" class="soft">{{ t.plans.noMatch }}</p>
       <table class="table">
         <tbody>
           <tr
@@ -220,10 +214,10 @@ const vFocus = { mounted: (input: HTMLInputElement) => input.select() }
                 class="action"
                 :disabled="reason !== null"
                 :title="reason ?? undefined"
-                :aria-label="t('home.runPlan', { title: plan.title })"
+                :aria-label="t.home.runPlan(plan.title)"
                 @click="start(plan.text)"
               >
-                {{ t('home.run') }}
+                {{ t.home.run }}
               </button>
             </td>
           </tr>

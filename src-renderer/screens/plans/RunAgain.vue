@@ -44,14 +44,14 @@ function close(): void {
 </script>
 
 <template>
-  <DialogBox :open="true" :title="t('plans.runAgain')" :text="title" @update:open="close">
+  <DialogBox :open="true" :title="t.plans.runAgain" :text="title" @update:open="close">
     <div class="in-column gap-2">
       <PlanField v-for="path in PATHS" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
     </div>
     <FailureNotice v-if="notice.failure" :failure="notice.failure" />
     <p v-if="blocked" class="soft small">{{ blocked }}</p>
     <template #buttons>
-      <button type="button" class="action" @click="close">{{ t('plans.cancel') }}</button>
+      <button type="button" class="action" @click="close">{{ t.plans.cancel }}</button>
       <RepeatButton
         v-if="planner.valid"
         :text="planner.text"
@@ -60,7 +60,7 @@ function close(): void {
         @started="close"
       />
       <button type="button" class="action primary" :disabled="blocked !== null || live.isStarting" @click="run">
-        {{ t('home.run') }}
+        {{ t.home.run }}
       </button>
     </template>
   </DialogBox>

@@ -49,11 +49,11 @@ const isChosen = (id: string): boolean => target.value.split(/<->|->|,/).include
   <div class="target in-column gap-2">
     <PlanField
       :path="path"
-      :label="t('plans.target')"
+      :label="t.plans.target"
       :field="entryTarget"
       :suggestions="[...ROLES, ...ids, ...earlier]"
     />
-    <svg :width="SIZE.width" :height="SIZE.height" role="group" :aria-label="t('plans.targetMap')">
+    <svg :width="SIZE.width" :height="SIZE.height" role="group" :aria-label="t.plans.targetMap">
       <template v-for="(one, i) in nodes" :key="one.id">
         <line
           v-for="other in nodes.slice(i + 1)"
@@ -103,10 +103,10 @@ const isChosen = (id: string): boolean => target.value.split(/<->|->|,/).include
         {{ same }}
       </button>
       <button v-if="hasLinks" type="button" class="choice" :aria-pressed="isLinking" @click="startLink(!isLinking)">
-        {{ t('plans.link') }}
+        {{ t.plans.link }}
       </button>
     </div>
-    <p v-if="isLinking" class="soft small">{{ from === null ? t('plans.linkFrom') : t('plans.linkTo', { from }) }}</p>
+    <p v-if="isLinking" class="soft small">{{ from === null ? t.plans.linkFrom : t.plans.linkTo(from) }}</p>
   </div>
 </template>
 

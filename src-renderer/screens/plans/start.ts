@@ -8,9 +8,9 @@ import { navigation } from '../../stores/navigation'
 
 /** null = a run can start */
 export const reason = computed(() => {
-  if (engine.isGone) return t('plans.preview.engineGone')
-  if (live.isRunning) return t('plans.preview.busy')
-  return doctor.isReady === false ? t('plans.preview.notReady') : null
+  if (engine.isGone) return t.plans.preview.engineGone
+  if (live.isRunning) return t.plans.preview.busy
+  return doctor.isReady === false ? t.plans.preview.notReady : null
 })
 
 /** Shows the run if it starts. Otherwise the notice says why it doesn't. */

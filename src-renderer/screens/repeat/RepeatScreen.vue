@@ -25,11 +25,11 @@ const entry = computed(() => runs.runs.find(({ run }) => run === repeat.model?.r
     </DocumentView>
     <FailureNotice v-else-if="repeat.failure" :failure="repeat.failure"
       ><button type="button" class="action" @click="navigation.go('runs')">
-        {{ t('result.back') }}
+        {{ t.result.back }}
       </button></FailureNotice
     >
-    <EmptyState v-else-if="!repeat.isLoading" :title="t('repeat.empty')"
-      ><button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button></EmptyState
+    <EmptyState v-else-if="!repeat.isLoading" :title="t.repeat.empty"
+      ><button type="button" class="action" @click="navigation.go('runs')">{{ t.result.back }}</button></EmptyState
     >
   </div>
 </template>

@@ -20,12 +20,12 @@ function openPlan(text: string): void {
 }
 
 const items = computed(() => [
-  { text: t('result.runAgain'), run: () => (isRepeating.value = true) },
-  { text: t('result.saveAsPlan'), run: () => openPlan(props.model.planText) },
+  { text: t.result.runAgain, run: () => (isRepeating.value = true) },
+  { text: t.result.saveAsPlan, run: () => openPlan(props.model.planText) },
   ...(timeView.isZoomed
     ? [
         {
-          text: t('result.planOfInterval'),
+          text: t.result.planOfInterval,
           run: () => openPlan(planOfInterval(props.model.planText, timeView.t0, timeView.t1)),
         },
       ]
@@ -36,7 +36,7 @@ const items = computed(() => [
 
 <template>
   <MenuBox align="end" :items="items"
-    ><button type="button" class="action">{{ t('result.plan') }}</button></MenuBox
+    ><button type="button" class="action">{{ t.result.plan }}</button></MenuBox
   >
   <RunAgain v-if="isRepeating" :title="model.report.plan.title" :text="model.planText" @close="isRepeating = false" />
 </template>

@@ -39,16 +39,16 @@ const document = computed(() => (result.model === null ? null : describeRun(resu
 <template>
   <div :class="{ divided: hasFilm }">
     <FailureNotice v-if="result.failure && !document" :failure="result.failure">
-      <button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button>
+      <button type="button" class="action" @click="navigation.go('runs')">{{ t.result.back }}</button>
     </FailureNotice>
-    <EmptyState v-else-if="!document && !result.isLoading" :title="t('result.empty')">
-      <button type="button" class="action" @click="navigation.go('runs')">{{ t('result.back') }}</button>
+    <EmptyState v-else-if="!document && !result.isLoading" :title="t.result.empty">
+      <button type="button" class="action" @click="navigation.go('runs')">{{ t.result.back }}</button>
     </EmptyState>
     <DocumentView v-if="document" class="result" :document="document">
       <template #labels><RunLabels v-if="run" :run="run" /></template>
       <template #actions>
         <button v-if="whole" type="button" class="action" @click="result.open(whole.run)">
-          {{ t('repeat.all', { n: whole.repeat!.runs.length }) }}
+          {{ t.repeat.all(whole.repeat!.runs.length) }}
         </button>
         <button type="button" class="action" :aria-pressed="hasFilm" @click="hasFilm = !hasFilm">
           {{ filmWords.name }}
@@ -58,7 +58,7 @@ const document = computed(() => (result.model === null ? null : describeRun(resu
       </template>
       <div v-if="result.model?.drill" class="drill flexible gap-2">
         <button v-if="next" type="button" class="action primary" @click="drills.show(next)">
-          {{ t('drills.next') }}
+          {{ t.drills.next }}
         </button>
         <button
           type="button"
@@ -66,7 +66,7 @@ const document = computed(() => (result.model === null ? null : describeRun(resu
           :disabled="!live.canStart"
           @click="drills.again(result.model.drill.drill, result.model.report.run)"
         >
-          {{ t('drills.again') }}
+          {{ t.drills.again }}
         </button>
       </div>
     </DocumentView>

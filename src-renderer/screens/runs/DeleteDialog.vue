@@ -23,10 +23,9 @@ async function confirm(): Promise<void> {
   if (!('freedBytes' in result)) return
   emit(
     'deleted',
-    t(keepResults.value ? 'runs.recordsDeleted' : 'runs.deleted', {
-      n: ids.length,
-      size: megabytes(result.freedBytes),
-    }),
+    keepResults.value
+      ? t.runs.recordsDeleted(megabytes(result.freedBytes), ids.length)
+      : t.runs.deleted(megabytes(result.freedBytes), ids.length),
   )
   close()
 }
@@ -43,20 +42,20 @@ function close(): void {
   <DialogBox
     is-question
     :open="isOpen"
-    :title="t('runs.deleteTitle', { n: runs.selected.length })"
-    :text="t(keepResults ? 'runs.deleteRecordsText' : 'runs.deleteText')"
+    :title="t.runs.deleteTitle(runs.selected.length)"
+    :text="keepResults ? t.runs.deleteRecordsText : t.runs.deleteText"
     @update:open="close()"
   >
     <ul class="soft small">
       <li v-for="run in runs.selected.slice(0, 5)" :key="run.run">{{ run.title }}, {{ run.run }}</li>
-      <li v-if="runs.selected.length > 5">{{ t('runs.deleteMore', { n: runs.selected.length - 5 }) }}</li>
+      <li v-if="runs.selected.length > 5">{{ t.runs.deleteMore(runs.selected.length - 5) }}</li>
     </ul>
-    <label><input v-model="keepResults" type="checkbox" :disabled="isDeleting" /> {{ t('runs.keepResults') }}</label>
+    <label><input v-model="keepResults" type="checkbox" :disabled="isDeleting" /> {{ t.runs.keepResults }}</label>
     <FailureNotice v-if="failure" :failure="failure" />
     <template #buttons>
-      <button type="button" class="action" :disabled="isDeleting" @click="close()">{{ t('runs.cancel') }}</button>
+      <button type="button" class="action" :disabled="isDeleting" @click="close()">{{ t.runs.cancel }}</button>
       <button type="button" class="action primary" :disabled="isDeleting" @click="confirm()">
-        {{ t(isDeleting ? 'runs.deleting' : 'runs.delete') }}
+        {{ isDeleting ? t.runs.deleting : t.runs.delete }}
       </button>
     </template>
   </DialogBox>

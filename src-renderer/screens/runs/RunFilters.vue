@@ -11,19 +11,19 @@ import { runs } from '../../stores/runs'
       v-model="runs.filter.search"
       class="field"
       type="search"
-      :placeholder="t('runs.search')"
-      :aria-label="t('runs.search')"
+      :placeholder="t.runs.search"
+      :aria-label="t.runs.search"
     />
-    <select v-model="runs.filter.verdict" class="field" :aria-label="t('runs.verdict')">
-      <option :value="null">{{ t('runs.anyVerdict') }}</option>
+    <select v-model="runs.filter.verdict" class="field" :aria-label="t.runs.verdict">
+      <option :value="null">{{ t.runs.anyVerdict }}</option>
       <option v-for="kind in outcomeKinds" :key="kind" :value="kind">{{ kindText(kind) }}</option>
     </select>
-    <select v-if="runs.tags.length > 0" v-model="runs.filter.tag" class="field" :aria-label="t('runs.tag')">
-      <option :value="null">{{ t('runs.anyTag') }}</option>
+    <select v-if="runs.tags.length > 0" v-model="runs.filter.tag" class="field" :aria-label="t.runs.tag">
+      <option :value="null">{{ t.runs.anyTag }}</option>
       <option v-for="tag in runs.tags" :key="tag" :value="tag">{{ tag }}</option>
     </select>
-    <select v-model="runs.filter.plan" class="field" :aria-label="t('runs.plan')">
-      <option :value="null">{{ t('runs.anyPlan') }}</option>
+    <select v-model="runs.filter.plan" class="field" :aria-label="t.runs.plan">
+      <option :value="null">{{ t.runs.anyPlan }}</option>
       <option v-for="plan in runs.plans" :key="plan" :value="plan">{{ plan }}</option>
     </select>
   </div>

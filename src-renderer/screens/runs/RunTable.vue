@@ -59,7 +59,7 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
           <th class="check">
             <input
               type="checkbox"
-              :aria-label="t('runs.selectAll')"
+              :aria-label="t.runs.selectAll"
               :checked="areAllSelected"
               @change="runs.toggleAll()"
             />
@@ -92,7 +92,7 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
           <td class="check" @click.stop>
             <input
               type="checkbox"
-              :aria-label="t('runs.select', { title: run.title, run: run.run })"
+              :aria-label="t.runs.select(run.title, run.run)"
               :checked="runs.selectedIds.has(run.run)"
               @change="runs.toggle(run.run)"
             />
@@ -104,13 +104,13 @@ function sorted(column: RunColumnId): 'ascending' | 'descending' | undefined {
                 type="button"
                 class="open cut-off"
                 :title="run.run"
-                :aria-label="t('runs.open', { title: run.title, when: runText('started', run) })"
+                :aria-label="t.runs.open(run.title, runText('started', run))"
               >
                 {{ run.title }}
               </button>
               <span class="id mono soft cut-off">{{ run.run }}</span>
               <span v-if="run.end !== 'COMPLETED' && run.stopped_by !== 'person'" class="end soft rigid">{{
-                t(`live.ends.${run.end}`)
+                t.live.ends[run.end]
               }}</span>
             </div>
             <div class="line in-row gap-2">

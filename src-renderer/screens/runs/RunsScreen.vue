@@ -47,11 +47,11 @@ const canCompare = computed(
 )
 const selection = computed(() => {
   const [all, shown] = [runs.allSelected.length, runs.selected.length]
-  if (all === 0) return deleted.value ?? t('runs.selectHint', { n: COMPARED_MAX })
+  if (all === 0) return deleted.value ?? t.runs.selectHint(COMPARED_MAX)
   return [
-    t('runs.selected', { n: count(all) }),
-    ...(shown < all ? [t('runs.hidden', { n: count(all - shown) })] : []),
-    ...(canCompare.value ? [] : [t('runs.selectHint', { n: COMPARED_MAX })]),
+    t.runs.selected(count(all)),
+    ...(shown < all ? [t.runs.hidden(count(all - shown))] : []),
+    ...(canCompare.value ? [] : [t.runs.selectHint(COMPARED_MAX)]),
   ].join(' · ')
 })
 </script>
@@ -59,24 +59,24 @@ const selection = computed(() => {
 <template>
   <div class="listing runs">
     <header>
-      <h1>{{ t('runs.title') }}</h1>
+      <h1>{{ t.runs.title }}</h1>
       <p class="soft one-line" role="status">
         {{
           runs.shown.length === runs.runs.length
-            ? t('runs.count', { n: count(runs.runs.length) })
-            : t('runs.found', { n: count(runs.shown.length), all: count(runs.runs.length) })
+            ? t.runs.count(count(runs.runs.length))
+            : t.runs.found(count(runs.shown.length), count(runs.runs.length))
         }}
       </p>
       <RunFilters v-if="runs.runs.length > 0" />
     </header>
     <FailureNotice v-if="runs.failure && !engine.isGone" :failure="runs.failure">
-      <button type="button" class="action" @click="runs.load()">{{ t('app.retry') }}</button>
+      <button type="button" class="action" @click="runs.load()">{{ t.app.retry }}</button>
     </FailureNotice>
-    <EmptyState v-if="runs.isKnown && runs.runs.length === 0" :title="t('runs.empty')" :text="t('runs.emptyText')">
-      <button type="button" class="action primary" @click="navigation.go('home')">{{ t('app.choosePlan') }}</button>
+    <EmptyState v-if="runs.isKnown && runs.runs.length === 0" :title="t.runs.empty" :text="t.runs.emptyText">
+      <button type="button" class="action primary" @click="navigation.go('home')">{{ t.app.choosePlan }}</button>
     </EmptyState>
-    <EmptyState v-else-if="runs.isKnown && runs.shown.length === 0" :title="t('runs.nothing')">
-      <button type="button" class="action" @click="runs.filter = { ...everyRun }">{{ t('runs.showAll') }}</button>
+    <EmptyState v-else-if="runs.isKnown && runs.shown.length === 0" :title="t.runs.nothing">
+      <button type="button" class="action" @click="runs.filter = { ...everyRun }">{{ t.runs.showAll }}</button>
     </EmptyState>
     <RunTable v-else-if="runs.runs.length > 0" @open="open" />
     <footer v-if="runs.runs.length > 0" class="in-row gap-2 rigid">
@@ -87,7 +87,7 @@ const selection = computed(() => {
         :disabled="!canCompare"
         @click="sideBySide.open(runs.allSelected.map(({ run }) => run))"
       >
-        {{ t('runs.compare') }}
+        {{ t.runs.compare }}
       </button>
       <button
         type="button"
@@ -95,7 +95,7 @@ const selection = computed(() => {
         :disabled="runs.selected.length === 0 || engine.isGone"
         @click="isDeleting = true"
       >
-        {{ t('runs.delete') }}…
+        {{ t.runs.delete }}…
       </button>
     </footer>
     <DeleteDialog v-model:open="isDeleting" @deleted="deleted = $event" />

@@ -28,12 +28,12 @@ const places = computed(() => ({
 <template>
   <article class="comparison in-column gap-3">
     <header class="flexible gap-4">
-      <h1 class="grow selectable">{{ sideBySide.document?.title ?? t('runs.comparison') }}</h1>
+      <h1 class="grow selectable">{{ sideBySide.document?.title ?? t.runs.comparison }}</h1>
       <SaveMenu v-if="sideBySide.document" :formats="documentFormatNames" @save="sideBySide.save" />
-      <button type="button" class="action" @click="navigation.go(sideBySide.origin)">{{ t('runs.back') }}</button>
+      <button type="button" class="action" @click="navigation.go(sideBySide.origin)">{{ t.runs.back }}</button>
     </header>
     <FailureNotice v-if="sideBySide.failure" :failure="sideBySide.failure" />
-    <EmptyState v-else-if="!sideBySide.document" :title="t('runs.comparing')" />
+    <EmptyState v-else-if="!sideBySide.document" :title="t.runs.comparing" />
     <template v-else>
       <p v-for="(fact, i) in sideBySide.document.facts" :key="i" class="soft fact"><TextView :text="fact" /></p>
       <BlockView v-for="(block, i) in places.texts" :key="i" :block="block" />

@@ -16,8 +16,8 @@ const pair = computed(() => {
   return bad && good ? ([bad, good] as const) : null
 })
 const lists = computed(() => [
-  { title: t('scenarios.watch'), items: props.scenario.watch },
-  { title: t('scenarios.operator'), items: props.scenario.operator },
+  { title: t.scenarios.watch, items: props.scenario.watch },
+  { title: t.scenarios.operator, items: props.scenario.operator },
 ])
 </script>
 
@@ -29,16 +29,16 @@ const lists = computed(() => [
       <p class="what">{{ scenario.incident.what }}</p>
       <p v-for="source in scenario.incident.source" :key="source" class="mono soft selectable">{{ source }}</p>
       <p v-if="scenario.unlike" class="what">
-        <strong>{{ t('app.label', { name: t('scenarios.unlike') }) }}</strong> {{ scenario.unlike }}
+        <strong>{{ t.app.label(t.scenarios.unlike) }}</strong> {{ scenario.unlike }}
       </p>
     </PanelBox>
     <PanelBox
-      :title="t('scenarios.configurations')"
-      :caption="`${t('app.label', { name: t('scenarios.differs') })} ${scenario.differs.join(', ')}`"
+      :title="t.scenarios.configurations"
+      :caption="`${t.app.label(t.scenarios.differs)} ${scenario.differs.join(', ')}`"
     >
       <template #aside>
         <button v-if="pair" type="button" class="action quiet inline" @click="sideBySide.open(pair)">
-          {{ t('runs.compare') }}
+          {{ t.runs.compare }}
         </button>
       </template>
       <div class="divided">
@@ -58,8 +58,8 @@ const lists = computed(() => [
       </PanelBox>
     </div>
     <p class="soft small">
-      {{ t('app.label', { name: t('scenarios.faults') }) }} {{ scenario.faults.join(', ') }} ·
-      {{ t('app.label', { name: t('scenarios.metrics') }) }} {{ scenario.metrics.join(', ') }}
+      {{ t.app.label(t.scenarios.faults) }} {{ scenario.faults.join(', ') }} · {{ t.app.label(t.scenarios.metrics) }}
+      {{ scenario.metrics.join(', ') }}
     </p>
   </article>
 </template>

@@ -17,15 +17,15 @@ const props = defineProps<{ configuration: ScenarioEntry['configurations'][numbe
 
 const outcome = computed(() => {
   const { last } = props.configuration
-  if (!last) return t('scenarios.never')
-  const when = t('scenarios.last', { when: localTime(last.started) })
+  if (!last) return t.scenarios.never
+  const when = t.scenarios.last(localTime(last.started))
   const isExpected = isAsExpected(props.configuration)
   if (last.invalid.length > 0) return `${invalidText(last)} ${when}`
   return isExpected === null
     ? when
-    : words.clauses([when, t(isExpected ? 'scenarios.asExpected' : 'scenarios.notAsExpected')])
+    : words.clauses([when, isExpected ? t.scenarios.asExpected : t.scenarios.notAsExpected])
 })
-const which = computed(() => t(`scenarios.which.${props.configuration.which}`))
+const which = computed(() => t.scenarios.which[props.configuration.which])
 
 async function run(): Promise<void> {
   if (await live.start(props.configuration.plan)) navigation.go('live')
@@ -54,25 +54,23 @@ function open(): void {
         type="button"
         class="action"
         :disabled="!live.canStart"
-        :aria-label="t('scenarios.runNamed', { which: which.toLowerCase(), title })"
+        :aria-label="t.scenarios.runNamed(which.toLowerCase(), title)"
         @click="run()"
       >
-        {{ t('scenarios.run') }}
+        {{ t.scenarios.run }}
       </button>
     </div>
     <p class="soft small last in-row gap-2">
       <VerdictBadge v-if="configuration.last?.verdict" :run="configuration.last" />
       {{ outcome }} ·
-      {{
-        t('scenarios.wanted', { verdict: words.headlines[headlineOf({ verdict: configuration.wanted, valid: true })] })
-      }}
+      {{ t.scenarios.wanted(words.headlines[headlineOf({ verdict: configuration.wanted, valid: true })]) }}
       <button v-if="configuration.last" type="button" class="action quiet inline" @click="open()">
-        {{ t('scenarios.open') }}
+        {{ t.scenarios.open }}
       </button>
     </p>
     <details>
-      <summary class="small">{{ t('scenarios.plan') }}</summary>
-      <button type="button" class="action" @click="edit()">{{ t('scenarios.edit') }}</button>
+      <summary class="small">{{ t.scenarios.plan }}</summary>
+      <button type="button" class="action" @click="edit()">{{ t.scenarios.edit }}</button>
       <pre tabindex="0">{{ configuration.text }}</pre>
     </details>
   </section>

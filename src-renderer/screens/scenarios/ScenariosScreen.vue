@@ -15,8 +15,8 @@ import ScenarioPage from './ScenarioPage.vue'
 function outcomeOf(configuration: ScenarioEntry['configurations'][number]): { sign: string; title: string } {
   const isExpected = isAsExpected(configuration)
   if (isExpected === null) return { sign: '', title: '' }
-  const outcome = t(isExpected ? 'scenarios.asExpected' : 'scenarios.notAsExpected')
-  return { sign: isExpected ? '✓' : '✕', title: `${t(`scenarios.which.${configuration.which}`)}: ${outcome}` }
+  const outcome = isExpected ? t.scenarios.asExpected : t.scenarios.notAsExpected
+  return { sign: isExpected ? '✓' : '✕', title: `${t.scenarios.which[configuration.which]}: ${outcome}` }
 }
 
 function load(): void {
@@ -29,20 +29,20 @@ watch(() => runs.runs, load)
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t('scenarios.title') }}</h1>
-      <p class="soft">{{ t('scenarios.count', { n: scenarios.scenarios.length }) }}</p>
+      <h1>{{ t.scenarios.title }}</h1>
+      <p class="soft">{{ t.scenarios.count(scenarios.scenarios.length) }}</p>
     </header>
     <FailureNotice v-if="scenarios.failure && !engine.isGone" :failure="scenarios.failure">
-      <button type="button" class="action" @click="load()">{{ t('app.retry') }}</button>
+      <button type="button" class="action" @click="load()">{{ t.app.retry }}</button>
     </FailureNotice>
     <UnreadableFiles :files="scenarios.unreadable" :is-loading="scenarios.isLoading" @reload="load()" />
     <EmptyState
       v-if="scenarios.isKnown && scenarios.scenarios.length === 0"
-      :title="t('scenarios.empty')"
-      :text="t('scenarios.emptyText')"
+      :title="t.scenarios.empty"
+      :text="t.scenarios.emptyText"
     />
     <div v-else-if="scenarios.open" class="pair prose grow">
-      <ul class="panel" :aria-label="t('scenarios.list')">
+      <ul class="panel" :aria-label="t.scenarios.list">
         <li v-for="scenario in scenarios.scenarios" :key="scenario.id">
           <button
             class="in-line gap-2"

@@ -37,12 +37,12 @@ const needsRestart = computed(() =>
 <template>
   <div class="listing">
     <header>
-      <h1>{{ t('settings.title') }}</h1>
+      <h1>{{ t.settings.title }}</h1>
     </header>
     <template v-if="shown">
-      <PanelBox :title="t('settings.appearance')">
+      <PanelBox :title="t.settings.appearance">
         <fieldset class="flexible gap-4">
-          <legend>{{ t('settings.theme') }}</legend>
+          <legend>{{ t.settings.theme }}</legend>
           <label v-for="theme in THEMES" :key="theme">
             <input
               type="radio"
@@ -51,36 +51,36 @@ const needsRestart = computed(() =>
               :checked="shown.settings.theme === theme"
               @change="call('settings:change', { theme }).then(show)"
             />
-            {{ t(`settings.themes.${theme}`) }}
+            {{ t.settings.themes[theme] }}
           </label>
         </fieldset>
         <label class="default in-row gap-2">
-          <span class="soft">{{ t('settings.language') }}</span>
+          <span class="soft">{{ t.settings.language }}</span>
           <select
             :value="shown.settings.language ?? ''"
             @change="
               call('settings:change', { language: ($event.target as HTMLSelectElement).value || null }).then(show)
             "
           >
-            <option value="">{{ t('settings.systemLanguage') }}</option>
+            <option value="">{{ t.settings.systemLanguage }}</option>
             <option v-for="(name, language) in languageNames" :key="language" :value="language" :lang="language">
               {{ name }}
             </option>
           </select>
           <template v-if="shown.settings.language !== shown.active.language">
-            <span role="status">{{ t('settings.restart') }}</span>
+            <span role="status">{{ t.settings.restart }}</span>
             <button type="button" class="action" @click="call('settings:restart', {})">
-              {{ t('settings.restartNow') }}
+              {{ t.settings.restartNow }}
             </button>
           </template>
         </label>
       </PanelBox>
-      <PanelBox :title="t('settings.files')" :caption="needsRestart ? t('settings.restart') : ''">
+      <PanelBox :title="t.settings.files" :caption="needsRestart ? t.settings.restart : ''">
         <div v-for="path in PATHS" :key="path" class="path">
-          <h3 class="soft">{{ t(`settings.${path}`) }}</h3>
-          <p class="mono selectable">{{ shown.settings[path] ?? shown.active[path] ?? t('settings.automatic') }}</p>
+          <h3 class="soft">{{ t.settings[path] }}</h3>
+          <p class="mono selectable">{{ shown.settings[path] ?? shown.active[path] ?? t.settings.automatic }}</p>
           <button type="button" class="action" @click="call('settings:choose', { path, reset: false }).then(show)">
-            {{ t('settings.choose') }}
+            {{ t.settings.choose }}
           </button>
           <button
             v-if="shown.settings[path] !== null"
@@ -88,23 +88,23 @@ const needsRestart = computed(() =>
             class="action quiet"
             @click="call('settings:choose', { path, reset: true }).then(show)"
           >
-            {{ t('settings.reset') }}
+            {{ t.settings.reset }}
           </button>
         </div>
       </PanelBox>
-      <PanelBox v-if="space" :title="t('settings.space')">
+      <PanelBox v-if="space" :title="t.settings.space">
         <div class="path">
-          <h3 class="soft">{{ t('settings.dataFolder') }}</h3>
-          <p>{{ t('settings.spaceUsed', { used: megabytes(space.usedBytes), free: megabytes(space.freeBytes) }) }}</p>
-          <button type="button" class="action" @click="navigation.go('runs')">{{ t('settings.deleteRuns') }}</button>
+          <h3 class="soft">{{ t.settings.dataFolder }}</h3>
+          <p>{{ t.settings.spaceUsed(megabytes(space.usedBytes), megabytes(space.freeBytes)) }}</p>
+          <button type="button" class="action" @click="navigation.go('runs')">{{ t.settings.deleteRuns }}</button>
         </div>
         <p v-for="copy in space.copies" :key="copy.path" class="soft">
-          {{ t('settings.copy', { path: copy.path, size: megabytes(copy.bytes) }) }}
+          {{ t.settings.copy(copy.path, megabytes(copy.bytes)) }}
         </p>
       </PanelBox>
-      <PanelBox :title="t('settings.defaults')">
+      <PanelBox :title="t.settings.defaults">
         <label class="default in-row gap-2">
-          <span class="soft">{{ t('live.playgroundNodes') }}</span>
+          <span class="soft">{{ t.live.playgroundNodes }}</span>
           <select
             :value="shown.settings.playgroundNodes"
             @change="
@@ -113,7 +113,7 @@ const needsRestart = computed(() =>
               )
             "
           >
-            <option v-for="n in [1, 3, 5, 7]" :key="n" :value="n">{{ t('live.nodes', { n }) }}</option>
+            <option v-for="n in [1, 3, 5, 7]" :key="n" :value="n">{{ t.live.nodes(n) }}</option>
           </select>
         </label>
       </PanelBox>

@@ -1,4 +1,4 @@
-/** All English texts. A text about a value is a function, and placeholders in the texts of the window have names. */
+/** All English texts. A text with values is a function of them. */
 import { archive } from './archive'
 import { causeNames, remedies, remediesWithoutRaft } from './causes'
 import { commands } from './commands'

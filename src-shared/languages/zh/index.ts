@@ -1,4 +1,5 @@
 /** All Chinese texts. */
+import type * as en from '../en'
 import { archive } from './archive'
 import { causeNames, remedies, remediesWithoutRaft } from './causes'
 import { commands } from './commands'
@@ -42,7 +43,7 @@ import { usage } from './usage'
 import { window } from './window'
 import type { Translation } from '../typed'
 
-export const texts: Translation = {
+export const texts: typeof en.texts = {
   archive,
   causeNames,
   commands,

@@ -20,27 +20,30 @@ export const app = {
     stopping: 'Engine stopping',
     gone: 'Engine stopped',
     goneTitle: 'The engine has stopped',
-    goneSignal: 'The engine process {pid} was killed unexpectedly ({signal}).',
-    goneCode: 'The engine process {pid} exited unexpectedly with code {code}.',
+    goneSignal: (pid: number, signal: string) => `The engine process ${pid} was killed unexpectedly (${signal}).`,
+    goneCode: (pid: number, code: number | null) =>
+      `The engine process ${pid} exited unexpectedly with code ${code ?? '–'}.`,
     goneStart: 'The engine could not be started.',
     goneWhat:
       'If a run was in progress, its faults are undone and its processes are ended. Everything recorded so far is kept.',
     restart: 'Restart the engine',
     restarting: 'Starting…',
-    log: 'Log: {path}',
+    log: (path: string) => `Log: ${path}`,
     closing: 'Stopping the run',
     closingWhat: 'The window closes when all faults are undone and all processes have ended. This takes at most 10 s.',
   },
   failure: { title: 'The request failed', busy: 'Another run is in progress', dismiss: 'Dismiss' },
   unreadable: {
-    title: '1 file could not be read | {n} files could not be read',
-    remedy:
-      'The list below is incomplete. Correct the file, then reload the list. | The list below is incomplete. Correct the files, then reload the list.',
+    title: (n: number) => (n === 1 ? '1 file could not be read' : `${n} files could not be read`),
+    remedy: (n: number): string =>
+      n === 1
+        ? 'The list below is incomplete. Correct the file, then reload the list.'
+        : 'The list below is incomplete. Correct the files, then reload the list.',
     reload: 'Reload',
   },
   retry: 'Try again',
   /** before a text that it names */
-  label: '{name}:',
+  label: (name: string) => `${name}:`,
   choosePlan: 'Choose a plan',
   palette: {
     title: 'Commands',
@@ -63,4 +66,4 @@ export const app = {
     help: 'Show this list',
     zoom: 'On a result: show the whole run and unpin the cursor',
   },
-} as const
+}

@@ -1,13 +1,13 @@
 /** Texts around repeats. Those of the result are in `../repeats.ts`. */
 export const repeat = {
-  run: 'Run {n} time | Run {n} times',
+  run: (n: number | null) => (n === 1 ? 'Run once' : `Run ${n ?? '…'} times`),
   count: 'Number of runs',
-  estimate: 'about {time}',
+  estimate: (time: string) => `about ${time}`,
   hint: 'Each run has its own seed and starts its own cluster.',
-  progress: 'Run {number} of {planned}',
-  held: 'held in {held} of {of}',
-  left: 'about {time} left',
-  stopHint: 'Stop ends the repeat. To continue it later, start the same plan as often again.',
+  progress: (number: number, planned: number) => `Run ${number} of ${planned}`,
+  held: (held: number, of: number) => `held in ${held} of ${of}`,
+  left: (time: string) => `about ${time} left`,
+  stopHint: 'Stop ends the repeat. To continue it later, start the same plan with the same number of runs.',
   empty: 'No repeat is open',
-  all: 'All {n} runs',
-} as const
+  all: (n: number) => `All ${n} runs`,
+}

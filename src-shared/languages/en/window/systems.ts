@@ -2,8 +2,8 @@
 export const systems = {
   file: 'A description…',
   trust: {
-    title: 'Run the commands of {name}?',
-    text: '{file} is new here, or has changed. It runs all of this on your computer:',
+    title: (name: string) => `Run the commands of ${name}?`,
+    text: (file: string) => `${file} is new here, or has changed. It runs all of this on your computer:`,
     sections: {
       commands: 'Commands',
       programs: 'Programs',
@@ -27,4 +27,4 @@ export const systems = {
     choice: 'choice',
     text: '',
   },
-} as const
+}

@@ -42,7 +42,7 @@ export const plans: Readonly<Record<string, string>> = {
     '没有故障时，SLO 达标，不换 leader，也不丢写入。',
   'A tour of the faults': '故障巡礼',
   'A cluster in two zones keeps serving while single nodes and links have faults.':
-    '跨两个分区的集群，在单个节点或链路出故障时仍能提供服务。',
+    '跨两个可用区的集群，在单个节点或链路出故障时仍能提供服务。',
   'API behind HAProxy': 'HAProxy 之后的 API',
   'Example HTTP service': '示例 HTTP 服务',
   'PostgreSQL with Patroni': 'PostgreSQL + Patroni',

@@ -187,28 +187,28 @@ export const scenarios: Readonly<Record<string, string>> = {
   'Find out what the sites share before it fails.': '出事之前，就要查清各机房共用了什么。',
   'an election timeout of 150 to 180 ms': '选举超时 150～180 ms',
   'an election timeout of 2.2 to 4.4 s': '选举超时 2.2～4.4 s',
-  'Replicas in a far zone': '远端分区的副本',
+  'Replicas in a far zone': '远端可用区的副本',
   'Delays on the way to the far zone do not slow down clients in the near zone.':
-    '通往远端分区的延迟，不会拖慢近端分区的客户端。',
+    '通往远端可用区的延迟，不会拖慢近端可用区的客户端。',
   'Kafka across data centres: when latency between two centres varies, the remote replicas fall behind. Acknowledged writes wait for them, so producers see growing queues and the latency of the slow link.':
     '跨机房 Kafka：两个机房之间延迟波动时，远端副本会落后。需要确认的写入都得等它们，生产者的队列越积越长，延迟等于那条慢链路。',
   'Raft has no in-sync replicas. Four voters, of which three must agree, have the same effect here.':
     'Raft 没有 ISR。这里用四个投票成员、需要三个同意，效果相同。',
   'Commit latency equals the round trip to the far zone, and requests in flight accumulate.':
-    '提交延迟等于到远端分区的往返时间，处理中的请求不断堆积。',
-  'Links inside the near zone are as fast as before.': '近端分区内部的链路和之前一样快。',
+    '提交延迟等于到远端可用区的往返时间，处理中的请求不断堆积。',
+  'Links inside the near zone are as fast as before.': '近端可用区内部的链路和之前一样快。',
   'Replicate asynchronously to the far zone: learners receive the log, and no write waits for them.':
-    '异步复制到远端分区：learner 只接收日志，写入不用等它们。',
+    '异步复制到远端可用区：learner 只接收日志，写入不用等它们。',
   'Serve reads from the far replicas where stale values are acceptable.': '能接受旧数据的读，可以放到远端副本。',
   'the far replicas vote': '远端副本参与投票',
   'the far replicas are learners': '远端副本是 learner',
   'All voters are lost at once': '同时失去所有投票成员',
   'Losing the zone with all voters costs at most half a second of acknowledged writes, and an operator can restore service.':
-    '失去所有投票成员所在的分区，最多丢掉半秒已确认的写入，运维人员也能恢复服务。',
+    '失去所有投票成员所在的可用区，最多丢掉半秒已确认的写入，运维人员也能恢复服务。',
   'A fire destroyed one OVHcloud data centre in Strasbourg and part of another. Data with all its replicas there was lost. Where an asynchronous copy existed elsewhere, only the most recent writes were lost.':
     '大火烧毁了 OVHcloud 在斯特拉斯堡的一座数据中心和另一座的一部分。副本全在那里的数据都丢了；别处有异步副本的，只丢了最近的写入。',
   'The zone is three processes that are killed and never restarted. The copy is three learners 20 ms away. A partition of a few seconds stands for a copy that fell behind unnoticed.':
-    '这里的“分区”是三个被杀掉且不再重启的进程，副本是 20 ms 之外的三个 learner。几秒钟的网络分区，代表副本在没人注意时已经落后。',
+    '这里的“可用区”是三个被杀掉且不再重启的进程，副本是 20 ms 之外的三个 learner。几秒钟的网络分区，代表副本在没人注意时已经落后。',
   'No voter is left. Requests get no answer until the operator intervenes.':
     '一个投票成员都没剩下。运维人员介入之前，请求得不到响应。',
   'The cluster continues from the last entry that the survivors have. Writes acknowledged after it are counted as lost.':
@@ -216,11 +216,11 @@ export const scenarios: Readonly<Record<string, string>> = {
   'The history is no longer linearizable, because values that clients had read are gone.':
     '操作历史不再线性一致，因为客户端读到过的值不见了。',
   'Alert on the lag of learners as you would on a failed node. It is the amount of data that a lost zone costs.':
-    'learner 落后要和节点宕机一样告警：落后多少，失去一个分区时就丢多少数据。',
+    'learner 落后要和节点宕机一样告警：落后多少，失去一个可用区时就丢多少数据。',
   'Force a new membership only when the voters are lost for good. Use the same list on all survivors, and make sure the old voters never return.':
     '只有投票成员确实回不来了，才强制设定新成员。所有幸存者用同一份名单，并确保旧的投票成员永远不再上线。',
   'Place a voter in a third zone. Then losing one zone costs no data and needs no operator.':
-    '在第三个分区放一个投票成员。这样失去一个分区不丢数据，也不用人工介入。',
+    '在第三个可用区放一个投票成员。这样失去一个可用区不丢数据，也不用人工介入。',
   'the learners were still cut off when the voters were lost': '失去投票成员时，learner 仍处于断开状态',
   'the learners had caught up': 'learner 已追上日志',
   'A member returns and takes the leader down': '成员回归，leader 被顶下来',

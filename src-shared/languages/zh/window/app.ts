@@ -1,8 +1,7 @@
 /** Texts of the window around the screens. */
 import type * as en from '../../en/window/app'
-import { translationOf } from '../../typed'
 
-export const app = translationOf<typeof en.app>()({
+export const app: typeof en.app = {
   name: 'Faultline',
   nav: {
     label: '页面',
@@ -23,24 +22,24 @@ export const app = translationOf<typeof en.app>()({
     stopping: '引擎正在停止',
     gone: '引擎已停止',
     goneTitle: '引擎已停止',
-    goneSignal: '引擎进程 {pid} 意外被杀（{signal}）。',
-    goneCode: '引擎进程 {pid} 意外退出，退出码 {code}。',
+    goneSignal: (pid, signal) => `引擎进程 ${pid} 意外被杀（${signal}）。`,
+    goneCode: (pid, code) => `引擎进程 ${pid} 意外退出，退出码 ${code ?? '–'}。`,
     goneStart: '引擎启动失败。',
     goneWhat: '如果当时有运行正在进行，注入的故障会被撤销，进程会被结束，已有的记录全部保留。',
     restart: '重启引擎',
     restarting: '正在启动…',
-    log: '日志：{path}',
+    log: (path) => `日志：${path}`,
     closing: '正在停止运行',
     closingWhat: '撤销所有故障、结束所有进程后，窗口会自动关闭，最多 10 秒。',
   },
   failure: { title: '请求失败', busy: '已有运行正在进行', dismiss: '关闭' },
   unreadable: {
-    title: '{n} 个文件无法读取',
-    remedy: '下面的列表不完整。请修正文件后重新加载。',
+    title: (n) => `${n} 个文件无法读取`,
+    remedy: (_n) => '下面的列表不完整。请修正文件后重新加载。',
     reload: '重新加载',
   },
   retry: '重试',
-  label: '{name}：',
+  label: (name) => `${name}：`,
   choosePlan: '选择计划',
   palette: {
     title: '命令',
@@ -63,4 +62,4 @@ export const app = translationOf<typeof en.app>()({
     help: '显示本列表',
     zoom: '在结果页：显示整次运行，取消固定光标',
   },
-})
+}

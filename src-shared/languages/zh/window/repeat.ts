@@ -1,16 +1,15 @@
 /** Texts around repeats. Those of the result are in `../repeats.ts`. */
 import type * as en from '../../en/window/repeat'
-import { translationOf } from '../../typed'
 
-export const repeat = translationOf<typeof en.repeat>()({
-  run: '运行 {n} 次',
+export const repeat: typeof en.repeat = {
+  run: (n) => `运行 ${n ?? '…'} 次`,
   count: '运行次数',
-  estimate: '约 {time}',
+  estimate: (time) => `约 ${time}`,
   hint: '每次运行用不同的种子，各自启动新集群。',
-  progress: '第 {number}/{planned} 次',
-  held: '{of} 次中 {held} 次成立',
-  left: '还需约 {time}',
+  progress: (number, planned) => `第 ${number}/${planned} 次`,
+  held: (held, of) => `${of} 次中 ${held} 次成立`,
+  left: (time) => `还需约 ${time}`,
   stopHint: '“停止”会结束整组重复运行。之后用同一个计划、同样的次数再次启动，即可接着跑。',
   empty: '没有打开重复运行',
-  all: '全部 {n} 次运行',
-})
+  all: (n) => `全部 ${n} 次运行`,
+}

@@ -1,8 +1,7 @@
 /** Texts around a result. The texts of the result itself are in `../results.ts`. */
 import type * as en from '../../en/window/result'
-import { translationOf } from '../../typed'
 
-export const result = translationOf<typeof en.result>()({
+export const result: typeof en.result = {
   plan: '计划',
   runAgain: '调整后重跑…',
   saveAsPlan: '存为计划',
@@ -11,17 +10,17 @@ export const result = translationOf<typeof en.result>()({
   back: '运行记录',
   save: '保存报告',
   saving: '正在保存…',
-  saved: '已保存：{path}',
+  saved: (path) => `已保存：${path}`,
   expandAll: '全部展开',
   collapseAll: '全部收起',
-  openFault: '{id} 的详情',
-  showMoment: '在时间线上查看 {time}',
+  openFault: (id) => `${id} 的详情`,
+  showMoment: (time) => `在时间线上查看 ${time}`,
   filter: '筛选',
-  rows: '{found} / {all} 行',
+  rows: (found, all) => `${found} / ${all} 行`,
   cursor: '时刻',
   cursorHint: '悬停看数值，点击固定，拖动放大。',
   wholeRun: '整次运行',
   explain: '说明',
-  chartSummary: '{title}：{from} 到 {to}，共 {points} 个数据点',
-  operations: '键 {key} 上的操作，每个客户端一行',
-})
+  chartSummary: (title, points, from, to) => `${title}：${from} 到 ${to}，共 ${points} 个数据点`,
+  operations: (key) => `键 ${key} 上的操作，每个客户端一行`,
+}

@@ -1,36 +1,35 @@
 /** Texts of the screens Home, Scenarios, Faults, Settings and Compare. */
 import type * as en from '../../en/window/screens'
-import { translationOf } from '../../typed'
 
-export const home = translationOf<typeof en.home>()({
+export const home: typeof en.home = {
   welcome: '看看你的集群扛不扛得住故障',
   welcomeText:
     'Faultline 在本机启动一个真实的 Raft 集群，持续发送请求，注入崩溃、断网等故障，然后检验你的假设是否成立。',
   hypothesis: '假设',
-  runSample: '运行示例（{seconds} 秒）',
+  runSample: (seconds) => `运行示例（${seconds} 秒）`,
   starting: '正在启动…',
   running: '有运行正在进行',
   openLive: '查看实时',
   plans: '计划',
   plansEmpty: '没有可读取的示例。',
-  ownPlan: '我的计划，{time} 修改',
+  ownPlan: (time) => `我的计划，${time} 修改`,
   edit: '打开',
-  editPlan: '打开“{title}”',
+  editPlan: (title) => `打开“${title}”`,
   noHypothesis: '未写假设',
   run: '运行',
-  runPlan: '运行“{title}”',
+  runPlan: (title) => `运行“${title}”`,
   recent: '最近运行',
   recentEmpty: '还没有运行。',
   allRuns: '全部运行',
   doctorTitle: { missing: '本机缺少必要组件', busy: '本机负载较高，结果可能不准' },
-  doctorFound: '实际：{found}',
+  doctorFound: (found) => `实际：${found}`,
   doctorMissing: '未找到',
   checkAgain: '重新检查',
-})
+}
 
-export const scenarios = translationOf<typeof en.scenarios>()({
+export const scenarios: typeof en.scenarios = {
   title: '事故案例',
-  count: '{n} 起真实事故，每起都有一组会出事的配置和一组扛得住的配置',
+  count: (n) => `${n} 起真实事故，每起都有一组会出事的配置和一组扛得住的配置`,
   empty: '没有找到案例',
   emptyText: '没有可读取的案例。',
   list: '事故',
@@ -42,25 +41,25 @@ export const scenarios = translationOf<typeof en.scenarios>()({
   configurations: '配置',
   differs: '差别',
   which: { bad: '会出事', good: '扛得住' },
-  wanted: '预期结论：{verdict}',
+  wanted: (verdict) => `预期结论：${verdict}`,
   never: '还没跑过',
-  last: '上次运行 {when}',
+  last: (when) => `上次运行 ${when}`,
   asExpected: '符合预期',
   notAsExpected: '不符合预期',
   run: '运行',
-  runNamed: '运行“{title}”（{which}）',
+  runNamed: (which, title) => `运行“${title}”（${which}）`,
   open: '上次结果',
   plan: '计划',
   edit: '打开副本',
-})
+}
 
-export const faults = translationOf<typeof en.faults>()({
+export const faults: typeof en.faults = {
   title: '故障库',
-  count: '{n} 种故障',
+  count: (n) => `${n} 种故障`,
   search: '搜索故障',
   nothing: '没有匹配的故障',
   nothingText: '试试描述现象，例如“网络慢”或“节点挂了”。',
-  everyday: '也叫：{words}。',
+  everyday: (words) => `也叫：${words}。`,
   families: {
     process: '进程',
     network: '网络',
@@ -83,12 +82,12 @@ export const faults = translationOf<typeof en.faults>()({
   required: '必填',
   optional: '可选',
   noParameters: '没有参数',
-  range: '{least}～{most}',
+  range: (least, most) => `${least}～${most}`,
   caution: '注意',
   example: '示例',
-})
+}
 
-export const settings = translationOf<typeof en.settings>()({
+export const settings: typeof en.settings = {
   title: '设置',
   appearance: '外观',
   theme: '主题',
@@ -102,36 +101,36 @@ export const settings = translationOf<typeof en.settings>()({
   toxiproxy: 'Toxiproxy',
   automatic: '自动查找',
   space: '磁盘空间',
-  spaceUsed: '已用 {used}，剩余 {free}',
-  copy: '升级前的数据库备份，使用 30 天后删除：{path}（{size}）',
+  spaceUsed: (used, free) => `已用 ${used}，剩余 ${free}`,
+  copy: (path, size) => `升级前的数据库备份，使用 30 天后删除：${path}（${size}）`,
   deleteRuns: '删除运行记录…',
   choose: '选择…',
   reset: '恢复默认',
   defaults: '默认值',
-})
+}
 
-export const compare = translationOf<typeof en.compare>()({
+export const compare: typeof en.compare = {
   title: '参数对比',
   intro: 'leader 崩溃后，哪组配置恢复最快？',
   configurations: '配置',
   vary: '再对比一个参数…',
   other: '计划中的其他参数…',
   path: '路径，例如 cluster.network.jitter',
-  valueOf: '配置 {n} 的{value}',
+  valueOf: (value, n) => `配置 ${n} 的${value}`,
   on: '开',
   off: '关',
-  shortest: '配置 {n} 的最短超时',
-  longest: '配置 {n} 的最长超时',
-  removeValue: '各组使用相同的{value}',
-  remove: '删除配置 {n}',
+  shortest: (n) => `配置 ${n} 的最短超时`,
+  longest: (n) => `配置 ${n} 的最长超时`,
+  removeValue: (value) => `各组使用相同的${value}`,
+  remove: (n) => `删除配置 ${n}`,
   add: '添加配置',
-  combine: '对比全部 {n} 种组合',
+  combine: (n) => `对比全部 ${n} 种组合`,
   nodes: '节点数',
   latency: '延迟（ms）',
   trials: '每组试验次数',
   difference: '有意义的差值（ms）',
   measure: '开始实测',
-  cost: '在真实集群上约需 {time}',
+  cost: (time) => `在真实集群上约需 ${time}`,
   costUnknown: '完成第一次试验后才能估算时间',
   forecast: '预测',
   noForecast: '这个系统无法仿真，请直接实测恢复时间。',
@@ -148,10 +147,10 @@ export const compare = translationOf<typeof en.compare>()({
     cleanup: '正在清理',
     ended: '完成',
   },
-  done: '已完成 {done}/{of} 次试验。',
-  left: '还需约 {time}。',
-  repeated: '第 {block} 轮重做：{why}。',
+  done: (done, of) => `已完成 ${done}/${of} 次试验。`,
+  left: (time) => `还需约 ${time}。`,
+  repeated: (block, why) => `第 ${block} 轮重做：${why}。`,
   stored: '历史对比',
-  cutOff: '已中断；计划每组 {n} 次试验',
+  cutOff: (n) => `已中断；计划每组 ${n} 次试验`,
   continue: '继续',
-})
+}
