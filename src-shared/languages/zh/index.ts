@@ -41,7 +41,6 @@ import { simulator } from './simulator'
 import { story } from './story'
 import { usage } from './usage'
 import { window } from './window'
-import type { Translation } from '../typed'
 
 export const texts: typeof en.texts = {
   archive,
