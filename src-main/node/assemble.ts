@@ -2,6 +2,7 @@
  * Creates the parts of a node and connects them: core, driver, peer links, snapshots and sampler. It knows neither HTTP
  * nor the process.
  */
+import type { Message } from '@shared/languages/text'
 import { SNAPSHOT_DEFAULTS } from '@shared/raft'
 import type { NodeSample } from '@shared/run/event'
 import { createRaft } from '../raft/raft'
@@ -9,6 +10,7 @@ import type { CoreEvent, Raft } from '../raft/types'
 import type { NodeConfig } from './protocol'
 import type { Clocks } from './clocks'
 import { Driver } from './driver'
+import { say } from './say'
 import { keptEntriesOf, type StartState } from './start-state'
 import type { Failpoints } from './failpoints'
 import { type Host, realHost } from './host'
@@ -49,7 +51,7 @@ export interface NodeListeners {
   onSync: (durationMs: number) => void
   /** a snapshot is durable: made here, or installed from the leader */
   onSnapshot: (index: number, what: 'full' | 'changes' | 'installed') => void
-  onNote: (level: 'info' | 'warning', text: string) => void
+  onNote: (level: 'info' | 'warning', text: Message) => void
   onDiskFailure: (error: Error) => void
   onBug: (error: unknown) => void
 }
@@ -80,7 +82,7 @@ export function assemble(
     onMessage: (message, transitMs) => driver.receive(message, transitMs),
     onSnapshot: (from, bytes, start) => streams.handleFrame(from, bytes, start),
     onBad: (from, reason) => {
-      listeners.onNote('warning', `a connection from ${from ?? 'an unknown sender'} was closed: ${reason}`)
+      listeners.onNote('warning', say.connectionClosed(from, reason))
     },
   })
   const driver: Driver = new Driver({
@@ -105,7 +107,7 @@ export function assemble(
     onDiskFailure: listeners.onDiskFailure,
     onBug: listeners.onBug,
   })
-  const onNote = (text: string): void => listeners.onNote('info', text)
+  const onNote = (text: Message): void => listeners.onNote('info', text)
   const onFailure = (error: Error): void => listeners.onDiskFailure(new Error(`snapshot: ${error.message}`))
   const streams: SnapshotStreams = new SnapshotStreams({
     store,

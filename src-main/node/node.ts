@@ -3,6 +3,7 @@
  * depend on each other. The HTTP routes use it as a `NodeApi`.
  */
 import { randomBytes } from 'node:crypto'
+import type { Message } from '@shared/languages/text'
 import { LostLog } from '../raft/invariant'
 import type { CoreEvent, NodeId } from '../raft/types'
 import type { TransferAnswer } from './answers'
@@ -16,6 +17,7 @@ import type { NodeLog } from './log'
 import { type Gauges, Metrics } from './metrics'
 import { NODE_EXIT, type NodeConfig } from './protocol'
 import { describe, type Reports } from './reports'
+import { say } from './say'
 import { CorruptSnapshot } from './snapshots/part-files'
 import { readStartState, type StartState } from './start-state'
 import { CorruptLog } from './storage/recovery'
@@ -71,11 +73,7 @@ export class Node implements NodeApi {
     this.phase = 'serving'
     parts.driver.start()
     parts.sampler.start()
-    if (startState.tornBytes > 0)
-      this.note(
-        'warning',
-        `the log ended in ${startState.tornBytes} bytes that were never synced; the node removed them`,
-      )
+    if (startState.tornBytes > 0) this.note('warning', say.tornTail(startState.tornBytes))
     if (startState.bitFlipNote !== null) this.note('info', startState.bitFlipNote)
     this.log.line('info', 'ready', { boot: this.boot, pid: process.pid, http: config.httpPort, peer: config.peerPort })
     this.reports.send({
@@ -208,10 +206,10 @@ export class Node implements NodeApi {
     this.reports.core(event, this.config.id, this.clocks)
   }
 
-  private note(level: 'info' | 'warning', text: string): void {
+  private note(level: 'info' | 'warning', text: Message): void {
     this.log.line(level, 'note', { text })
     const atNs = this.clocks.truth.nowNs()
-    this.reports.send({ type: 'event', event: { atNs, kind: 'note', level, text: `${this.config.id}: ${text}` } })
+    this.reports.send({ type: 'event', event: { atNs, kind: 'note', level, text: say.from(this.config.id, text) } })
   }
 
   private gauges(): Gauges {

@@ -2,6 +2,7 @@
  * Sends the node's reports to the engine over the IPC channel, which may close at any moment. Events are always sent.
  * Samples, quorum acknowledgements and traces are left out while the engine reads too slowly.
  */
+import { packed } from '@shared/languages/text'
 import type { QuorumAck, RunEvent } from '@shared/run/event'
 import type { CoreEvent } from '../raft/types'
 import type { Clocks } from './clocks'
@@ -23,7 +24,7 @@ export class Reports {
     const isEssential = report.type !== 'sample' && report.type !== 'ack' && report.type !== 'traces'
     if (!isEssential && this.undelivered >= UNDELIVERED_MAX) return
     this.undelivered++
-    process.send(report, undefined, undefined, () => {
+    process.send(report.type === 'event' ? packed(report) : report, undefined, undefined, () => {
       // an error means that the channel is closed; 'disconnect' follows and ends the process
       this.undelivered--
       onSent?.()

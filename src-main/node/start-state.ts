@@ -1,5 +1,6 @@
 /** Reads what a node finds on its disk at start: the newest snapshot, the log after it, and forced membership. */
 import { join } from 'node:path'
+import type { Message } from '@shared/languages/text'
 import { z } from 'zod'
 import { SNAPSHOT_DEFAULTS } from '@shared/raft'
 import { drawIndex, seededRandom } from '@shared/stats/random'
@@ -7,6 +8,7 @@ import type { Durable, ForcedMembership, KeptEntries, Term } from '../raft/types
 import type { Failpoints } from './failpoints'
 import { type Host, realHost } from './host'
 import type { ForcedMembers, NodeConfig } from './protocol'
+import { say } from './say'
 import { LOG_BYTES } from './snapshots/snapshotter'
 import { SnapshotStore } from './snapshots/store'
 import { StateMachine } from './state/machine'
@@ -23,7 +25,7 @@ export interface StartState {
   /** bytes of an incomplete last write that were cut from the log */
   tornBytes: number
   /** what the `bit-flip` failpoint did, for the run's log; null if nothing */
-  bitFlipNote: string | null
+  bitFlipNote: Message | null
 }
 
 /** @throws CorruptLog or CorruptSnapshot if the data can't be trusted; system errors if it can't be read */
@@ -81,15 +83,15 @@ interface FlippedBit {
  * @param seed selects the bit; null restores a bit that an earlier start flipped
  * @returns what was done, in words; null if nothing was done, or if an earlier start had chosen the bit
  */
-export async function flipBit(dir: string, seed: number | null, host: Host = realHost()): Promise<string | null> {
+export async function flipBit(dir: string, seed: number | null, host: Host = realHost()): Promise<Message | null> {
   const saved = await readFlippedBit(host, dir)
   if (seed === null) return saved && (await restoreBit(host, dir, saved))
   const chosen = saved ?? (await drawBit(host, dir, seed)) // an earlier start may have ended before one of the next steps
-  if (chosen === null) return 'no bit of the log was flipped: the log must hold at least two batches'
+  if (chosen === null) return say.bitFlip.tooShort
   const { file, offset, was, is } = chosen
   await replaceFile(host, join(dir, FLIPPED_BIT_FILE), JSON.stringify(chosen))
   await replaceByte(host, join(dir, file), offset, is)
-  return saved ? null : `bit ${Math.log2(was ^ is)} of the byte at ${offset} of ${file} was flipped`
+  return saved ? null : say.bitFlip.flipped(Math.log2(was ^ is), offset, file)
 }
 
 async function drawBit(host: Host, dir: string, seed: number): Promise<FlippedBit | null> {
@@ -103,11 +105,11 @@ async function drawBit(host: Host, dir: string, seed: number): Promise<FlippedBi
   return { file, offset, was, is: was ^ mask }
 }
 
-async function restoreBit(host: Host, dir: string, { file, offset, was }: FlippedBit): Promise<string> {
+async function restoreBit(host: Host, dir: string, { file, offset, was }: FlippedBit): Promise<Message> {
   await replaceByte(host, join(dir, file), offset, was)
   await host.files.rm(join(dir, FLIPPED_BIT_FILE))
   await syncFolder(host, dir)
-  return `the flipped bit in the byte at ${offset} of ${file} was restored`
+  return say.bitFlip.restored(offset, file)
 }
 
 async function readFlippedBit({ files }: Host, dir: string): Promise<FlippedBit | null> {

@@ -98,7 +98,8 @@ export class FaultInjector {
 
   onStarted({ id, number }: Member, { bitFlipNote }: StartState): void {
     if (this.#flips.get(number)?.isOver === true) this.#flips.delete(number)
-    if (bitFlipNote?.endsWith('was flipped')) violated('damage is detected', `${id} starts although ${bitFlipNote}`)
+    if (bitFlipNote?.$message === 'node.bitFlip.flipped')
+      violated('damage is detected', `${id} starts although ${bitFlipNote}`)
   }
 
   /** `member` has a new durable snapshot, and its log still holds the entries that the snapshot covers. */

@@ -11,6 +11,7 @@
  *
  * Equal seeds give equal histories. Time passes only inside `until`, `run`, and what uses them.
  */
+import type { Message } from '@shared/languages/text'
 import { seededRandom } from '@shared/stats/random'
 import type { ReadAnswer, WriteAnswer } from '../node/answers'
 import { assemble, type NodeParts } from '../node/assemble'
@@ -328,7 +329,7 @@ export class SimulatedNodes {
           this.snapshots.push({ node: id, index, what })
           observer.onSnapshot?.(id, index, what)
         },
-        onNote: (_level: string, text: string) => void this.notes.push(`${id}: ${text}`),
+        onNote: (_level: string, text: Message) => void this.notes.push(`${id}: ${text}`),
         onDiskFailure: fail,
         onBug: fail,
       }

@@ -1,5 +1,6 @@
 /** The recent past of a live run: request bins, leadership, preflight steps and events. */
 import type { LiveFrame } from '@shared/api/live'
+import type { Text } from '@shared/languages/text'
 import { shownLine } from '@shared/result/events'
 import type { Span } from '@shared/run/report'
 
@@ -16,7 +17,7 @@ const LOG_MAX = 500
 const REPEAT_AFTER_LINES = 30
 
 export interface Step {
-  text: string
+  text: Text
   startedAtMs: number
   /** null = still in progress */
   tookMs: number | null
@@ -72,8 +73,8 @@ export class LiveHistory {
     if (log.length > this.log.length) this.log = log.slice(-LOG_MAX)
   }
 
-  #addStep(text: string, atMs: number): void {
-    if (this.steps.at(-1)?.text === text || this.steps.length >= STEPS_MAX) return
+  #addStep(text: Text, atMs: number): void {
+    if (String(this.steps.at(-1)?.text) === String(text) || this.steps.length >= STEPS_MAX) return
     this.#endStep(atMs)
     this.steps = [...this.steps, { text, startedAtMs: atMs, tookMs: null }]
   }

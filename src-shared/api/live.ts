@@ -33,14 +33,14 @@ export const liveFrame = z.object({
   seq: z.number().int(),
   phase,
   /** the current step, e.g. "starting 5 nodes"; empty if the phase is enough */
-  step: z.string(),
+  step: textSchema,
   /** current time and end of the plan, in ms since load start; negative before it */
   nowMs: z.number(),
   totalMs: z.number(),
   phases: z.array(z.object({ phase, fromMs: z.number(), toMs: z.number() })),
   state: z.enum(['STARTING', 'SERVING', 'DEGRADED', 'NOT SERVING', 'STOPPING', 'ENDED']),
   /** one line on why the cluster is degraded or not serving; otherwise empty */
-  reason: z.string(),
+  reason: textSchema,
   /** how long `state` has lasted */
   stateForMs: z.number(),
   /** false: no node of the system ever leads */
@@ -138,8 +138,8 @@ export const liveFrame = z.object({
       /** its parameters as in the plan, and the most important one; empty if there are none */
       configured: z.string(),
       label: z.string(),
-      /** last measured effect as text; null = none yet */
-      measured: z.string().nullable(),
+      /** last observed effect; null = none yet */
+      measured: textSchema.nullable(),
       /** configured and measured size so far; null = not measured yet */
       size: faultSize.nullable(),
       state: z.enum(['planned', 'applying', 'active', 'undoing', 'gone', 'failed']),

@@ -2,6 +2,7 @@
  * Where `mode: drop` makes new connections hang. That takes an address that only one link uses. Each client path has
  * one, and so has each link between Faultline's own nodes. Members of other systems all reach a peer at the same one.
  */
+import { message } from '../languages/message'
 import type { FaultValues, Plan } from './plan'
 import type { Path } from './faults/proxy-calls'
 import type { EntryPaths, Source } from './source'
@@ -25,8 +26,5 @@ export function checkDrops(plan: Plan, entryPaths: EntryPaths, source: Source): 
   if (pathsWithOwnAddresses(plan).includes('peer')) return
   const entry = plan.timeline.find((fault) => dropsOn('peer', fault))
   if (!entry && !plan.monkey?.faults.some((fault) => dropsOn('peer', fault))) return
-  source.warn(
-    entry ? `${entryPaths.get(entry.id)!}.mode` : MONKEY,
-    'new connections between these nodes still open under mode: drop, and only their data is lost, so no connect timeout is tested',
-  )
+  source.warn(entry ? `${entryPaths.get(entry.id)!}.mode` : MONKEY, message.lab.fault.stillOpens)
 }

@@ -1,7 +1,7 @@
 /** Describes each event of a run in one sentence, for the live log, the terminal and the report's log. */
 import { message } from '../languages/message'
 import { shipped } from '../languages/shipped'
-import type { Message, Text } from '../languages/text'
+import { isText, type Message, type Text } from '../languages/text'
 import type { DrillEntry } from '../run/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../run/event'
 import type { Timeline } from '../run/report'
@@ -84,13 +84,7 @@ const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => Message | nul
   suspected: ({ node, leader, silentMs }) => say.suspected(node, leader, ms(silentMs)),
   checked: ({ node, leader, isGone }) => say.checked(node, leader, isGone),
   'timeout-changed': ({ node, fromMs, toMs, reason }) =>
-    say.timeoutChanged(
-      node,
-      ms(fromMs),
-      ms(toMs),
-      toMs > fromMs,
-      typeof reason === 'string' ? reason : say.timeoutReason(reason),
-    ),
+    say.timeoutChanged(node, ms(fromMs), ms(toMs), toMs > fromMs, isText(reason) ? reason : say.timeoutReason(reason)),
   transfer: ({ node, to, term, stage }) => say.transfer[stage](node, to, term),
   membership: (event) => say.membership[event.stage](event.node, event.index, event, event.outgoing),
   'disk-stalled': ({ node, wasLeader, silentMs }) => say.diskStalled(node, wasLeader, ms(silentMs)),

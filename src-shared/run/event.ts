@@ -48,8 +48,8 @@ export const faultSize = z.object({
 })
 export type FaultSize = z.infer<typeof faultSize>
 
-/** The round trips of the link that the timeout follows; null = the leader is silent. Earlier versions stored a text. */
-export type TimeoutReason = { peer: string; smoothedMs: number; varianceMs: number } | null | string
+/** The round trips of the link that the timeout follows; null = the leader is silent. A text is any other reason. */
+export type TimeoutReason = { peer: string; smoothedMs: number; varianceMs: number } | null | Text
 
 /**
  * Marks a role that the engine polled from a described system. Such a node reports only its own role: the event's

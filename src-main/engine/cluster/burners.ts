@@ -1,9 +1,13 @@
 /** Processes that use processor time for `cpu` faults: one per fault and node. */
 import type { ChildProcess } from 'node:child_process'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { BURNER_CONFIG_ENV, type BurnerConfig, type BurnerReport } from '../../burner/protocol'
 import { FaultlineError } from '@shared/failure'
 import { exited, firstMessage } from '../processes/processes'
 import type { Lab } from '../lab'
+
+const say = message.lab.process
 
 const READY_WITHIN_MS = 5_000
 const GONE_WITHIN_MS = 2_000
@@ -21,7 +25,7 @@ export class Burners {
   constructor(
     private readonly lab: Lab,
     /** called when a burner exits unexpectedly */
-    private readonly onLost: (what: string) => void,
+    private readonly onLost: (what: Message) => void,
   ) {}
 
   /**
@@ -41,18 +45,16 @@ export class Burners {
     })
     child.on('exit', (code, signal) => {
       this.running.delete(key)
-      if (!burner.ending) this.onLost(`${name} exited unexpectedly (code ${code}, signal ${signal})`)
+      if (!burner.ending) this.onLost(say.exited(name, code, signal))
     })
     const first = await firstMessage(child, () => true, READY_WITHIN_MS)
-    if (first === null)
-      throw new FaultlineError('instrument', `${name} did not start within ${READY_WITHIN_MS / 1000} s`)
+    if (first === null) throw new FaultlineError('instrument', say.notStartedWithin(name, READY_WITHIN_MS))
   }
 
   /** Ends a burner, if there is one. @throws FaultlineError `instrument` if it doesn't exit */
   async end(fault: string, node: string): Promise<void> {
     const key = keyOf(fault, node)
-    if (!(await this.endOne(key)))
-      throw new FaultlineError('instrument', `burner-${fault}-${node} is still running after SIGKILL`)
+    if (!(await this.endOne(key))) throw new FaultlineError('instrument', say.survived(`burner-${fault}-${node}`))
   }
 
   /** Returns the names of the burners that are still running. */

@@ -3,7 +3,8 @@
  * would accept them and then close them, so a client could not know that its write had no effect.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
+import type { Text } from '@shared/languages/text'
 import { untilAccepting } from '../processes/ports'
 import { linkName, type NodePorts } from './mesh'
 import type { Proxies } from './proxies'
@@ -19,7 +20,7 @@ export class ClientPaths {
   constructor(
     private readonly proxies: Proxies,
     private readonly groups: readonly string[],
-    private readonly onFailure: (what: string) => void,
+    private readonly onFailure: (what: Text) => void,
   ) {}
 
   /** Closes the paths. That cuts their connections, so it waits for the answers that a delay still holds back. */
@@ -50,7 +51,7 @@ export class ClientPaths {
     for (const proxy of this.groups.map((group) => linkName(group, id))) {
       until(proxy, change.signal)
         .then(() => (change.signal.aborted ? undefined : this.proxies.follow(proxy, isOpen)))
-        .catch((error: unknown) => change.signal.aborted || this.onFailure(messageOf(error)))
+        .catch((error: unknown) => change.signal.aborted || this.onFailure(textOf(error)))
     }
   }
 }

@@ -6,6 +6,8 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
 import type { NodeReport } from '../../node/protocol'
@@ -38,6 +40,9 @@ import {
 } from './node-process'
 import { Proxies } from './proxies'
 import type { ClusterContext, ClusterSettings, System } from './system'
+
+const { cluster: say, states } = message.lab
+const { labelled, series } = message.grammar
 
 const READY_WITHIN_MS = 30_000
 const CHECK_EVERY_MS = 20
@@ -138,7 +143,7 @@ export class Cluster implements ClusterContext {
 
   /** Performs all calls that change Toxiproxy. @throws FaultlineError `usage` in a cluster without proxies */
   get links(): Proxies {
-    if (!this.proxies) throw new FaultlineError('usage', 'this cluster has no Toxiproxy')
+    if (!this.proxies) throw new FaultlineError('usage', say.noToxiproxy)
     return this.proxies
   }
 
@@ -187,7 +192,7 @@ export class Cluster implements ClusterContext {
   /** Starts a node that is down. It keeps its id, ports and data. */
   startNode(id: string): void {
     const node = this.node(id)
-    if (node.state !== 'down') throw new FaultlineError('usage', `${id} is ${node.state}, not down`)
+    if (node.state !== 'down') throw new FaultlineError('usage', say.notDown(id, states[node.state]))
     const logFile = this.lab.logFile(id)
     const child = this.system.launch(node, (report) => this.report(node, report))
     const pid = child.pid!
@@ -212,8 +217,7 @@ export class Cluster implements ClusterContext {
       this.clientPaths?.nodeExited(node)
       node.lives.update({ exitedNs: this.clock.nowNs() })
       this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-exited', node: id, pid, code, signal, expected })
-      if (!expected)
-        this.note('error', `${id} exited unexpectedly (code ${code}, signal ${signal}): ${logTail(logFile)}`)
+      if (!expected) this.note('error', labelled(message.lab.process.exited(id, code, signal), logTail(logFile)))
     })
   }
 
@@ -238,7 +242,7 @@ export class Cluster implements ClusterContext {
       node: node.id,
       fromMs: raft.electionTimeoutMs[0],
       toMs: node.timeoutMs,
-      reason: 'set by an operator',
+      reason: say.byOperator,
     })
   }
 
@@ -274,7 +278,7 @@ export class Cluster implements ClusterContext {
     if (!isPaused) this.system.shutDown(child)
     if (await ended(child, isPaused ? 0 : STOPPED_WITHIN_MS)) return
     this.expectedExits.delete(id)
-    throw new FaultlineError('instrument', `${id} (${node.state}) did not stop within ${STOPPED_WITHIN_MS / 1000} s`)
+    throw new FaultlineError('instrument', say.notStopped(id, STOPPED_WITHIN_MS))
   }
 
   /** Returns all ports that this cluster can listen on. */
@@ -302,15 +306,11 @@ export class Cluster implements ClusterContext {
     const deadlineMs = Date.now() + (this.system.readyWithinMs ?? READY_WITHIN_MS)
     while (!aborted()) {
       const missing = await missingCondition(nodes, this.system)
-      if (missing === '') return
+      if (missing === null) return
       const down = nodes.find((node) => node.state === 'down')
       if (down || Date.now() > deadlineMs) {
-        throw new FaultlineError(
-          'missing',
-          down
-            ? `${down.id} exited while the cluster was starting; its log ends: ${logTail(this.lab.logFile(down.id))}`
-            : `the cluster is not ready: ${missing}`,
-        )
+        const why = down ? say.exitedAtStart(down.id, logTail(this.lab.logFile(down.id))) : say.notReady(missing)
+        throw new FaultlineError('missing', why)
       }
       await delay(CHECK_EVERY_MS)
     }
@@ -340,23 +340,23 @@ export class Cluster implements ClusterContext {
     return this.proxies?.stop() ?? Promise.resolve(true)
   }
 
-  broken(what: string): void {
+  broken(what: Text): void {
     this.listener.broken(what)
   }
 
   /** Records that the lab itself has disturbed the measurement. */
-  private readonly disturbed = (what: string): void =>
+  private readonly disturbed = (what: Text): void =>
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'instrument', what })
 
   stalled(process: string, ms: number): void {
     this.listener.stall?.(process, ms)
   }
 
-  leaked(what: string): void {
+  leaked(what: Text): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'leak', what })
   }
 
-  note(level: 'info' | 'error', text: string): void {
+  note(level: 'info' | 'error', text: Text): void {
     this.listener.event({ atNs: this.clock.nowNs(), kind: 'note', level, text })
   }
 
@@ -410,35 +410,35 @@ export interface ClusterListener {
   /** traces of single requests, if the settings enable them */
   traces?: (node: string, report: TraceReport) => void
   /** the cluster can't continue, e.g. because Toxiproxy can't be restarted */
-  broken(what: string): void
+  broken(what: Text): void
 }
 
 /**
- * Returns the first condition that is not met, as text. Empty if every node is healthy, all know the leader (if the
+ * Returns the first condition that is not met. Null if every node is healthy, all know the leader (if the
  * system has one), and each client path responds.
  */
-async function missingCondition(nodes: readonly NodeProcess[], system: System): Promise<string> {
+async function missingCondition(nodes: readonly NodeProcess[], system: System): Promise<Message | null> {
   const starting = nodes.filter((node) => node.state !== 'running')
   if (starting.length > 0)
-    return starting
-      .map(({ id, state }) => `${id}: ${(state === 'starting' && system.waitsFor?.(id)) || state}`)
-      .join(', ')
-  const problem = system.isLeaderless ? '' : problemOfLeader(nodes)
-  if (problem !== '') return problem
+    return series(
+      starting.map(({ id, state }) => labelled(id, (state === 'starting' && system.waitsFor?.(id)) || states[state])),
+    )
+  const problem = system.isLeaderless ? null : problemOfLeader(nodes)
+  if (problem !== null) return problem
   const silent = await Promise.all(
     nodes.map(async (node) => ((await (system.isServing?.(node) ?? answers(node, system))) ? null : node.id)),
   )
   const missing = silent.filter((id) => id !== null)
-  return missing.length === 0 ? '' : `no response on the client path to ${missing.join(', ')}`
+  return missing.length === 0 ? null : say.noResponse(missing)
 }
 
 /** Whether a node answers over its client path, as it does to a client. */
 const answers = async ({ client }: NodeProcess, { healthPath }: System): Promise<boolean> =>
   (await ask(client, healthPath, 1_000)).status === 200
 
-function problemOfLeader(nodes: readonly NodeProcess[]): string {
+function problemOfLeader(nodes: readonly NodeProcess[]): Message | null {
   const leader = currentLeader(nodes)
-  if (!leader) return 'no leader'
+  if (!leader) return say.noLeader
   const unsure = nodes.filter((node) => node.leader !== leader.id)
-  return unsure.length === 0 ? '' : `${unsure.map((node) => node.id).join(', ')} don't know the leader`
+  return unsure.length === 0 ? null : say.leaderUnknown(unsure.map(({ id }) => id))
 }

@@ -8,8 +8,10 @@
  * measurements.
  */
 import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { Call } from '@shared/plan/schedule'
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
 import { ended, exited } from '../processes/processes'
 import { type RunningToxiproxy, startToxiproxy } from '../processes/toxiproxy'
 import { ToxiproxySilent } from '../processes/toxiproxy-api'
@@ -18,6 +20,8 @@ import { LINK_STATES, type LinkState } from '../relay/protocol'
 import { ActiveToxics, placeOf } from './active-toxics'
 import type { Proxy } from './mesh'
 import { isRelease } from './stalls'
+
+const say = message.lab.toxiproxy
 
 /** A hang delays the calls of the plan. It is detected within this interval plus the deadline of a call. */
 const CHECK_EVERY_MS = 1_000
@@ -32,9 +36,9 @@ const TIDY_AFTER_MS = 1_000
 
 export interface ProxiesListener {
   /** Toxiproxy was replaced: measurements of that time don't show the cluster's own behavior */
-  replaced(what: string): void
+  replaced(what: Message): void
   /** Toxiproxy can't be replaced: links and client paths are unreliable from now on */
-  broken(what: string): void
+  broken(what: Message): void
   /** Is told each new state of a proxy: a stricter one before Toxiproxy gets it, a milder one afterwards. */
   setLink?(proxy: string, state: LinkState): Promise<void>
   /** whether the node behind a proxy is suspended, so that it reads nothing */
@@ -144,7 +148,7 @@ export class Proxies {
         if (isRelease(one)) this.tidyLater(proxy)
       } catch (error) {
         if (error instanceof ToxiproxySilent && !this.stopping) {
-          await this.replace(toxiproxy, `Toxiproxy hung (${error.message})`)
+          await this.replace(toxiproxy, say.hung(error.text))
           await this.running!.api.version() // its start has set and read back all toxics, unless it failed
           return
         }
@@ -174,7 +178,7 @@ export class Proxies {
     this.lab.processStarted('toxiproxy', pid)
     toxiproxy.child.once('exit', (code, signal) => {
       this.lab.processEnded(pid)
-      void this.replace(toxiproxy, `Toxiproxy exited unexpectedly (code ${code}, signal ${signal})`)
+      void this.replace(toxiproxy, message.lab.process.exited('Toxiproxy', code, signal))
     })
     await toxiproxy.api.populate(this.proxies)
     for (const call of this.toxics.calls()) await toxiproxy.api.perform(call)
@@ -185,28 +189,25 @@ export class Proxies {
    * Replaces a Toxiproxy process once, even if several callers detect the problem. Resolves when the new one serves or
    * the attempt has failed.
    */
-  private replace(old: RunningToxiproxy, why: string): Promise<void> {
+  private replace(old: RunningToxiproxy, why: Message): Promise<void> {
     if (this.stopping || this.running !== old || this.replaced === old) return this.healing
     this.replaced = old
     this.healing = this.startAnother(old, why)
     return this.healing
   }
 
-  private async startAnother(old: RunningToxiproxy, why: string): Promise<void> {
+  private async startAnother(old: RunningToxiproxy, why: Message): Promise<void> {
     if (this.watch) clearTimeout(this.watch)
-    if (++this.restarts > RESTARTS_MAX)
-      return this.listener.broken(`${why}, and was restarted ${RESTARTS_MAX} times already`)
+    if (++this.restarts > RESTARTS_MAX) return this.listener.broken(say.tooOften(why, RESTARTS_MAX))
     const sinceMs = performance.now()
     old.child.kill('SIGKILL')
-    if (!(await exited(old.child, STOP_GRACE_MS))) return this.listener.broken(`${why}, and did not exit after SIGKILL`)
+    if (!(await exited(old.child, STOP_GRACE_MS))) return this.listener.broken(say.survived(why))
     try {
       await this.startOne()
     } catch (error) {
-      return this.listener.broken(`${why}, and could not be restarted: ${messageOf(error)}`)
+      return this.listener.broken(say.notRestarted(why, textOf(error)))
     }
-    this.listener.replaced(
-      `${why}: restarted within ${Math.ceil(performance.now() - sinceMs)} ms; every link was cut in the meantime`,
-    )
+    this.listener.replaced(say.restarted(why, Math.ceil(performance.now() - sinceMs)))
   }
 
   /**
@@ -219,13 +220,13 @@ export class Proxies {
       const hung = await failureOf(toxiproxy.api.proxies())
       if (this.stopping || this.running !== toxiproxy) return
       const isHung = hung !== null && (misses + 1 >= MISSES_MAX || (await failureOf(toxiproxy.api.version())) !== null)
-      if (isHung) await this.replace(toxiproxy, `Toxiproxy hung (${hung})`)
+      if (isHung) await this.replace(toxiproxy, say.hung(hung))
       else this.monitor(toxiproxy, hung === null ? 0 : misses + 1)
     }, CHECK_EVERY_MS)
   }
 }
 
 /** Resolves with the error message, or null if there was an answer. */
-function failureOf(answer: Promise<unknown>): Promise<string | null> {
-  return answer.then(() => null, messageOf)
+function failureOf(answer: Promise<unknown>): Promise<Text | null> {
+  return answer.then(() => null, textOf)
 }

@@ -3,6 +3,7 @@
  * same for all systems; a system starts the nodes' processes and speaks their language. `../systems` has the
  * implementations.
  */
+import type { Text } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import type { Path } from '@shared/plan/faults/proxy-calls'
 import type { Plan, PlanNode } from '@shared/plan/plan'
@@ -40,7 +41,7 @@ export interface System {
   /** Whether a client can use the node; absent = it answers a GET request for `healthPath` on its client path. */
   isServing?(node: NodeProcess): Promise<boolean>
   /** Returns what a starting node has not done yet, for people. */
-  waitsFor?(node: string): string | undefined
+  waitsFor?(node: string): Text | undefined
   /** Asks a node for its status, for people; absent = it answers HTTP requests for `/status` and `/metrics`. */
   status?(node: string): { command: string; answer: Promise<string> }
   /** Sends a signal to all processes of a node; absent = there is one. */
@@ -98,9 +99,7 @@ export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
  * - `declined`: the cluster understood the request and does not carry it out.
  */
 export type OperatorAnswer =
-  | { kind: 'done' }
-  | { kind: 'busy' | 'declined'; why: string }
-  | { kind: 'not-leader'; why: string; leader: string | null }
+  { kind: 'done' } | { kind: 'busy' | 'declined'; why: Text } | { kind: 'not-leader'; why: Text; leader: string | null }
 
 /** Creates the system for a cluster. The context is complete when `open` is called. */
 export type SystemFactory = (cluster: ClusterContext) => System
@@ -113,15 +112,15 @@ export interface ClusterContext {
   readonly nodes: readonly NodeProcess[]
   readonly mesh: Mesh
   /** adds a line to the log of the run */
-  note(level: 'info' | 'error', text: string): void
+  note(level: 'info' | 'error', text: Text): void
   /** reports that the process behind a node's client port has exited or started, while the node keeps running */
   clientPortChanged(node: NodeProcess, isStarted: boolean): void
   /** reports traffic between nodes that passes no proxy */
-  leaked(what: string): void
+  leaked(what: Text): void
   /** reports that a process of the lab has held up connections of the cluster for this time */
   stalled(process: string, ms: number): void
   /** reports that the cluster can't continue */
-  broken(what: string): void
+  broken(what: Text): void
 }
 
 export interface ClusterSettings extends Monitoring {

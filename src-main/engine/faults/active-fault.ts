@@ -5,7 +5,9 @@
  * recorded as an event, because a requested fault is not yet an effective one.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { Prepared } from '@shared/plan/expand'
 import { faultOf } from '@shared/plan/faults'
 import type { FaultSpec } from '@shared/plan/plan'
@@ -37,15 +39,15 @@ export class ActiveFault {
   drawn: DrawnTarget | null = null
   effectiveNs: number | null = null
   goneNs: number | null = null
-  /** the newest evidence of its effect or its end, as text */
-  measured: string | null = null
+  /** the newest evidence of its effect or its end */
+  measured: Message | null = null
   /** why it could not be applied or undone; null = no failure */
-  failure: string | null = null
+  failure: Text | null = null
   isUndone = false
   private size: FaultSize | null = null
   private sizedNs = -Infinity
   private undo: Call[] = []
-  private applying: Promise<string | null> = Promise.resolve(null)
+  private applying: Promise<Text | null> = Promise.resolve(null)
   private undoing: Promise<boolean> | null = null
   private ending: Promise<boolean> | null = null
   private requestedNs = 0
@@ -64,7 +66,7 @@ export class ActiveFault {
     /** the event is durable when this returns */
     private readonly record: (event: RunEvent) => void,
     /** called when a later call or a record fails, after `apply` has resolved */
-    private readonly onFailure: (why: string) => void,
+    private readonly onFailure: (why: Text) => void,
   ) {
     this.observer = observerOf(faultOf(spec.fault).kind)
   }
@@ -81,7 +83,7 @@ export class ActiveFault {
    * Applies the fault and starts to observe it. Resolves with null when the calls were acknowledged, else with the
    * reason.
    */
-  async apply({ drawn, calls, undo }: Prepared, untilWallMs: number): Promise<string | null> {
+  async apply({ drawn, calls, undo }: Prepared, untilWallMs: number): Promise<Text | null> {
     this.drawn = drawn
     this.undo = undo
     this.untilNs = (untilWallMs - this.cluster.clock.startedWallMs) * 1e6
@@ -121,13 +123,13 @@ export class ActiveFault {
   }
 
   /** Performs the first calls until the undo begins. Resolves with the error of the first one that fails, or null. */
-  private async performAtOnce(calls: readonly Call[]): Promise<string | null> {
+  private async performAtOnce(calls: readonly Call[]): Promise<Text | null> {
     try {
       for (const call of calls) if (!this.undoing) await this.calls.perform(call, () => this.undoing !== null)
       return null
     } catch (error) {
       this.isDeclined = error instanceof Declined
-      return messageOf(error)
+      return textOf(error)
     }
   }
 
@@ -143,20 +145,20 @@ export class ActiveFault {
         await this.calls.perform(call, () => this.undoing !== null)
         doneNs = this.cluster.clock.nowNs()
       } catch (error) {
-        if (error instanceof Declined) this.emit('failed', { detail: messageOf(error) })
-        else if (!this.undoing) this.onFailure(messageOf(error))
+        if (error instanceof Declined) this.emit('failed', { detail: textOf(error) })
+        else if (!this.undoing) this.onFailure(textOf(error))
         return
       }
     }
   }
 
   /** Records that the time of the fault has come. */
-  plan(why: string): void {
+  plan(why: Text): void {
     this.emit('planned', { detail: why })
   }
 
   /** Records that the fault can't be applied. Nothing was done. */
-  refuse(why: string): void {
+  refuse(why: Text): void {
     this.state = 'failed'
     this.emit('failed', { detail: why })
   }
@@ -199,23 +201,20 @@ export class ActiveFault {
     if (this.undo.length > 0) this.emit('undo-requested')
     await this.applying
     await this.script
-    const failures: string[] = []
+    const failures: Text[] = []
     for (const call of this.undo) {
       try {
         await this.calls.undo(call)
       } catch (error) {
-        failures.push(messageOf(error))
+        failures.push(textOf(error))
       }
     }
     if (failures.length > 0) {
       this.state = 'failed'
-      this.emit('failed', { detail: `undo: ${failures.join('; ')}` })
+      this.emit('failed', { detail: message.lab.fault.undoFailed(message.grammar.separate(failures)) })
       return false
     }
-    const undoneNs = this.emit(
-      'undone',
-      this.undo.length === 0 ? { detail: 'nothing to undo: the change is permanent' } : {},
-    )
+    const undoneNs = this.emit('undone', this.undo.length === 0 ? { detail: message.lab.fault.permanent } : {})
     this.cluster.lab.faultUndone(this.spec.id)
     this.isUndone = true
     this.goneNs = undoneNs
@@ -304,7 +303,7 @@ export class ActiveFault {
     } catch (error) {
       // Nothing is applied without a record, but everything is undone even if that can't be recorded.
       if (stage === 'requested') throw error
-      this.onFailure(`${stage} could not be recorded: ${messageOf(error)}`)
+      this.onFailure(message.lab.fault.notRecorded(stage, textOf(error)))
     }
     return atNs
   }

@@ -1,5 +1,8 @@
 /** Performs the calls of a schedule: on Toxiproxy, node processes, burners and the load generator. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { type AwaitedState, type Call, isOnProxy } from '@shared/plan/schedule'
 import type { Failpoint } from '@shared/run/failpoint'
@@ -73,7 +76,7 @@ export class CallPerformer {
     const deadlineNs = this.cluster.clock.nowNs() + EXIT_WITHIN_MS * 1e6
     while (this.cluster.isEnding(id)) {
       if (this.cluster.clock.nowNs() > deadlineNs)
-        throw new Error(`can't start ${id}: it was killed, but its process is still ${this.cluster.node(id).state}`)
+        throw new FaultlineError('instrument', message.lab.cluster.notExited(id))
       await delay(CHECK_EVERY_MS)
     }
     const isDown = this.cluster.node(id).state === 'down'
@@ -87,7 +90,7 @@ async function actOnPart(part: NodePart | undefined, { method, path, body, proce
   if (method === 'START') return part?.start()
   if (method === 'STOP') return part?.stop()
   const isSent = await part?.signal(body as 'SIGKILL' | 'SIGSTOP' | 'SIGCONT')
-  if (!isSent && body !== 'SIGCONT') throw new Declined(`${process} is not running on ${path}`)
+  if (!isSent && body !== 'SIGCONT') throw new Declined(message.lab.fault.noProcess(process!, path))
 }
 
 const AWAIT_CHECK_EVERY_MS = 10
@@ -136,7 +139,11 @@ const RETRY_FOR_MS = 10_000
 const RETRY_AFTER_MS = 50
 
 /** The cluster understood the request and declined it. */
-export class Declined extends Error {}
+export class Declined extends FaultlineError {
+  constructor(why: Text) {
+    super('busy', message.grammar.verbatim(why))
+  }
+}
 
 /**
  * @param path a node's id, or `leader`
@@ -153,7 +160,7 @@ async function sendAdminRequest(
   const toLeader = verb === 'transfer' || verb === 'members'
   const deadlineNs = cluster.clock.nowNs() + RETRY_FOR_MS * 1e6
   let ask = path === 'leader' ? null : path
-  for (let last = 'no node leads'; ; await delay(RETRY_AFTER_MS)) {
+  for (let last: Text = message.lab.cluster.noLeader; ; await delay(RETRY_AFTER_MS)) {
     if (isCanceled()) return
     const node = ask === null ? cluster.leader() : cluster.node(ask)
     ask = null
@@ -163,6 +170,7 @@ async function sendAdminRequest(
     if (answer?.kind === 'declined') throw new Declined(last)
     if (answer?.kind === 'not-leader') ask = answer.leader
     if (!toLeader) ask = path
-    if (cluster.clock.nowNs() > deadlineNs) throw new Declined(`${verb}: ${last}, for ${RETRY_FOR_MS / 1000} s`)
+    if (cluster.clock.nowNs() > deadlineNs)
+      throw new Declined(message.lab.fault.keptDeclining(verb, last, RETRY_FOR_MS))
   }
 }

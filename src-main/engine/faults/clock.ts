@@ -1,4 +1,6 @@
 /** Observers of clock faults. Nodes report the times of their own clocks, and the run's clock dates these reports. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { clockFaults } from '@shared/plan/faults/clock'
 import type { NodeSample } from '@shared/run/event'
 import {
@@ -10,6 +12,8 @@ import {
   samplesOf,
   sizeOf,
 } from './fault'
+
+const { clock: say, quantities } = message.effects
 
 /** A clock shows the fault when it has moved by this share of the configured size. */
 const VISIBLE_SHARE = 0.9
@@ -25,7 +29,7 @@ export const clockObservers: ObserversOf<typeof clockFaults> = {
       allOffsets(observation, (offsetMs) => Math.abs(offsetMs / observation.values.step) <= 1 - VISIBLE_SHARE),
     size: (observation) =>
       sizeOf(
-        'offset of the wall clock',
+        quantities.clockOffset,
         observation.values.step,
         observation.drawn.nodes.flatMap((id) => offsetsMs(observation, id)),
         'ms',
@@ -36,12 +40,12 @@ export const clockObservers: ObserversOf<typeof clockFaults> = {
   'clock-drift': {
     withinMs: () => 2_000,
     isThere: (observation) =>
-      allRates(observation, driftPpm, (ppm) => ppm / observation.values.ppm >= VISIBLE_SHARE, 'ppm'),
+      allRates(observation, driftPpm, (ppm) => ppm / observation.values.ppm >= VISIBLE_SHARE, say.drift),
     isGone: (observation) =>
-      allRates(observation, driftPpm, (ppm) => Math.abs(ppm / observation.values.ppm) <= 1 - VISIBLE_SHARE, 'ppm'),
+      allRates(observation, driftPpm, (ppm) => Math.abs(ppm / observation.values.ppm) <= 1 - VISIBLE_SHARE, say.drift),
     size: (observation) =>
       sizeOf(
-        'drift',
+        quantities.drift,
         observation.values.ppm,
         observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, driftPpm)),
         'ppm',
@@ -56,21 +60,21 @@ export const clockObservers: ObserversOf<typeof clockFaults> = {
         observation,
         timerRate,
         (rate) => (rate - 1) / (observation.values.rate - 1) >= VISIBLE_SHARE,
-        'times the normal rate',
+        say.timers,
       ),
     isGone: (observation) =>
       allRates(
         observation,
         timerRate,
         (rate) => Math.abs((rate - 1) / (observation.values.rate - 1)) <= 1 - VISIBLE_SHARE,
-        'times the normal rate',
+        say.timers,
       ),
     size: (observation) =>
       sizeOf(
-        'rate of the timers',
+        quantities.timerRate,
         observation.values.rate,
         observation.drawn.nodes.flatMap((id) => ratesOf(observation, id, timerRate)),
-        'times the normal rate',
+        'x',
         1,
       ),
   },
@@ -88,12 +92,7 @@ function offsetsMs(observation: Observation<unknown>, id: string): number[] {
 }
 
 const allOffsets = (observation: Observation<unknown>, holds: (offsetMs: number) => boolean): Evidence =>
-  newestOfAll(
-    observation,
-    (id) => offsetsMs(observation, id),
-    holds,
-    (id, ms) => `${id}'s wall clock is off by ${ms.toFixed(1)} ms`,
-  )
+  newestOfAll(observation, (id) => offsetsMs(observation, id), holds, say.offset)
 
 /** Reads the rate of a node's clock from two reports. Null if another fault changed it in between. */
 type Rate = (observation: Observation<unknown>, from: NodeSample, to: NodeSample) => number | null
@@ -131,11 +130,5 @@ const allRates = (
   observation: Observation<unknown>,
   rate: Rate,
   holds: (rate: number) => boolean,
-  unit: string,
-): Evidence =>
-  newestOfAll(
-    observation,
-    (id) => ratesOf(observation, id, rate),
-    holds,
-    (id, read) => `${id}: ${Number(read.toPrecision(6))} ${unit}`,
-  )
+  says: (node: string, rate: number) => Message,
+): Evidence => newestOfAll(observation, (id) => ratesOf(observation, id, rate), holds, says)

@@ -1,4 +1,5 @@
 /** Observers of connection faults. Probes open connections through the same proxies and record what happens to them. */
+import { message } from '@shared/languages/message'
 import type { connectionFaults } from '@shared/plan/faults/connection'
 import { crossingsOf } from '@shared/plan/faults/round-trip'
 import { answerSlicesProbe, answersRateProbe, carriedOnPathProbe, closeOnPathProbe } from '../probes/client-path'
@@ -6,6 +7,8 @@ import { healthProbe } from '../probes/health'
 import { carriedProbe, closeProbe, reachProbe, sliceProbe } from '../probes/link'
 import { medianSizeOf, type ObserversOf, sizeOf, type ValuesOf } from './fault'
 import { probed, valuesOf } from './probed'
+
+const { network: say, quantities, failures, figure } = message.effects
 
 const MARGIN_MS = 1_000
 
@@ -29,11 +32,11 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     onLink: (link, { delay }) => reachProbe(link, RESET_EVERY_MS, delay + MARGIN_MS),
     onClientPath: (target, port, { delay }) => healthProbe(target, port, RESET_EVERY_MS, 2 * delay + MARGIN_MS),
     shows: ({ failure }) => (failure === 'timeout' ? null : failure === 'reset'),
-    says: ({ failure }) => (failure === null ? 'a connection works again' : `a connection ended: ${failure}`),
+    says: ({ failure }) => (failure === null ? say.connects : failures[failure]),
     size(readings) {
       const ended = readings.filter(({ failure }) => failure !== 'timeout')
       return sizeOf(
-        'new connections reset',
+        quantities.resets,
         100,
         ended.map(({ failure }) => (failure === 'reset' ? 100 : 0)),
         '%',
@@ -49,10 +52,10 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
     onClientPath: (target, port, { delay }) =>
       closeOnPathProbe(target, port, SLOW_CLOSE_EVERY_MS, 2 * delay + MARGIN_MS),
     shows: ({ value }, { delay }) => (value === null ? null : value >= LATE_SHARE * delay),
-    says: ({ value }) => `closed after ${value?.toFixed(1)} ms`,
+    says: ({ value }) => say.closedAfter(value!),
     size: (readings, { values }) =>
       medianSizeOf(
-        'delay of the close',
+        quantities.closeDelay,
         values.delay,
         valuesOf(readings).map((value) => value / crossingsOf(values)),
         'ms',
@@ -87,9 +90,9 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
         ? value <= 1.5 * (values.averageSize + values.variation)
         : value <= 3 * throughputLeft(values)
     },
-    says: ({ value }) => `${value?.toFixed(0)} B`,
+    says: ({ value }) => figure(value!.toFixed(0), 'B'),
     size: (readings, { values }) =>
-      readsSlices(values) ? medianSizeOf('bytes of a read', values.averageSize, valuesOf(readings), 'B') : null,
+      readsSlices(values) ? medianSizeOf(quantities.readSize, values.averageSize, valuesOf(readings), 'B') : null,
   }),
 
   limit: probed({
@@ -112,9 +115,9 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
         UNLIMITED * bytes,
       ),
     shows: ({ value }, { bytes }) => (value === null ? null : value < UNLIMITED * bytes),
-    says: ({ value }) => `${value?.toFixed(0)} B on a connection`,
+    says: ({ value }) => say.carried(value!),
     size: (readings, { values: { bytes } }) =>
-      sizeOf('bytes of a connection', bytes, valuesOf(readings), 'B', Infinity),
+      sizeOf(quantities.connectionBytes, bytes, valuesOf(readings), 'B', Infinity),
   }),
 }
 

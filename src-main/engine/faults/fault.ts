@@ -2,6 +2,8 @@
  * The engine's half of a fault: how its effect is observed, how it is measured, and when it is gone. The other half,
  * its definition in `src-shared/plan/faults`, says what it does; the dry run and the run share it.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { FaultDefinition } from '@shared/plan/faults/fault'
 import type { FaultValues } from '@shared/plan/plan'
 import type { DrawnTarget } from '@shared/plan/schedule'
@@ -41,8 +43,8 @@ export interface FaultObserver<V = FaultValues> {
   size?(observation: Observation<V>): FaultSize | null
 }
 
-/** What was observed, as text for the log; null = nothing yet. */
-export type Evidence = string | null
+/** What was observed, for the log; null = nothing yet. */
+export type Evidence = Message | null
 
 /** Everything that an observer can base its answer on. All moments are in ns since the run's origin. */
 export interface Observation<V = FaultValues> {
@@ -91,9 +93,9 @@ export function samplesOf(cluster: Cluster, node: string, fromNs: number, toNs =
 export function allNodes(
   { cluster, drawn: { nodes } }: Pick<Observation, 'cluster' | 'drawn'>,
   holds: (node: NodeProcess) => boolean,
-  says: (nodes: string) => string,
+  says: (nodes: Message) => Message,
 ): Evidence {
-  return nodes.every((id) => holds(cluster.node(id))) ? says(nodes.join(', ')) : null
+  return nodes.every((id) => holds(cluster.node(id))) ? says(message.grammar.series(nodes)) : null
 }
 
 /** Checks the newest reading of every target. Null while one of them has none, or doesn't meet the condition. */
@@ -101,7 +103,7 @@ export function newestOfAll<T>(
   { drawn: { nodes } }: Pick<Observation, 'drawn'>,
   readingsOf: (node: string) => readonly T[],
   holds: (reading: T) => boolean,
-  says: (node: string, reading: T) => string,
+  says: (node: string, reading: T) => Message,
 ): Evidence {
   const newest = nodes.flatMap((node) =>
     readingsOf(node)
@@ -109,7 +111,7 @@ export function newestOfAll<T>(
       .filter(holds)
       .map((reading) => says(node, reading)),
   )
-  return newest.length === nodes.length ? newest.join(', ') : null
+  return newest.length === nodes.length ? message.grammar.series(newest) : null
 }
 
 /** A node follows an order to set or end a failpoint within this time. */
@@ -151,7 +153,7 @@ const ERROR_SHARE_OF_FEW = 0.25
  *   configured if its size is nearer to this. Omitted where the size can't tell.
  */
 export function sizeOf(
-  what: string,
+  what: Message,
   configured: number,
   readings: readonly number[],
   unit: string,
@@ -168,7 +170,7 @@ export function sizeOf(
  * shorter.
  */
 export function medianSizeOf(
-  what: string,
+  what: Message,
   configured: number,
   readings: readonly number[],
   unit: string,
@@ -178,7 +180,14 @@ export function medianSizeOf(
   return (
     median &&
     compared(
-      { what: `${what}, median`, asked: configured, seen: median.median, spread: median.halfWidth, n: median.n, unit },
+      {
+        what: message.effects.quantities.median(what),
+        asked: configured,
+        seen: median.median,
+        spread: median.halfWidth,
+        n: median.n,
+        unit,
+      },
       without,
     )
   )

@@ -2,22 +2,26 @@
  * Observers of message faults. Frames are numbered, so the receiving node counts those that are missing, repeated or
  * late.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { messageFaults } from '@shared/plan/faults/message'
 import type { LinkSample } from '@shared/run/event'
 import { compared, type FaultObserver, observableLinks, type Observation, type ObserversOf, samplesOf } from './fault'
+
+const { network: say, quantities } = message.effects
 
 /** Distinct frames that were sent, as far as the receiver can tell. */
 const known = ({ received, duplicates, gaps }: LinkSample): number => received - duplicates + gaps
 
 export const messageObservers: ObserversOf<typeof messageFaults> = {
-  loss: frameObserver('frames lost', (link) => ({ affected: link.gaps, total: known(link) }), 0),
+  loss: frameObserver(quantities.framesLost, (link) => ({ affected: link.gaps, total: known(link) }), 0),
   duplicate: frameObserver(
-    'frames that came twice',
+    quantities.framesDuplicated,
     (link) => ({ affected: link.duplicates, total: link.received - link.duplicates }),
     0,
   ),
   // On an idle link, additional pings overtake the messages. They lower the share, and the fault is not weaker.
-  reorder: frameObserver('frames overtaken', (link) => ({
+  reorder: frameObserver(quantities.framesReordered, (link) => ({
     affected: link.overtaken,
     total: link.received - link.duplicates,
   })),
@@ -34,7 +38,7 @@ const LATE_NS = 100e6
 const Z95 = 1.96
 
 function frameObserver(
-  what: string,
+  what: Message,
   count: (link: LinkSample) => FrameCount,
   without?: number,
 ): FaultObserver<{ share: number }> {
@@ -42,11 +46,11 @@ function frameObserver(
     withinMs: ({ share }) => 5_000 + 1_000 / share, // a rare event takes time to happen
     isThere(observation) {
       const { affected, total } = countSince(observation, observation.acknowledgedNs, count)
-      return affected > 0 ? `${what}: ${affected} of ${total}, counted by the receivers` : null
+      return affected > 0 ? say.framesAffected(what, affected, total) : null
     },
     isGone(observation) {
       const { affected, total } = countSince(observation, observation.acknowledgedNs + LATE_NS, count)
-      return total > 0 && affected === 0 ? `${what}: none of ${total}` : null
+      return total > 0 && affected === 0 ? say.framesUnaffected(what, total) : null
     },
     size(observation) {
       const { affected, total } = countSince(observation, observation.acknowledgedNs, count)

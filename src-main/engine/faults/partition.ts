@@ -2,6 +2,7 @@
  * Observers of cut links. On a peer link the receiving node reports that nothing arrives any more. On a client path the
  * probes fail, while the control probes, which go around the proxy, still succeed.
  */
+import { message } from '@shared/languages/message'
 import { MEASURED_CUT_MS_MIN, type partitionFaults } from '@shared/plan/faults/partition'
 import type { FaultSize } from '@shared/run/event'
 import { beatOnPathProbe } from '../probes/client-path'
@@ -19,6 +20,8 @@ import {
   type ValuesOf,
 } from './fault'
 import { joined, probesOf, targetsOf } from './probed'
+
+const { network: say, quantities, failures } = message.effects
 
 type Partition = Observation<ValuesOf<typeof partitionFaults.partition>>
 type Flapping = Observation<ValuesOf<typeof partitionFaults.flapping>>
@@ -62,7 +65,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
         const link = sample.links.find(({ peer }) => peer === from)
         return (link?.readNs ?? sample.atNs) - Math.max(acknowledgedNs, link?.lastReceivedNs ?? 0) >= SILENT_NS
       })
-      return areSilent ? `${links.length} links silent (${values.mode})` : null
+      return areSilent ? say.linksSilent(links.length, values.mode) : null
     },
     isGone(observation) {
       const { cluster, values, drawn, acknowledgedNs } = observation
@@ -71,7 +74,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
         const last = cluster.node(to).sample?.links.find((link) => link.peer === from)?.lastReceivedNs
         return last != null && last > acknowledgedNs
       })
-      return haveReceived ? `${drawn.links.length} links carry frames again` : null
+      return haveReceived ? say.linksBack(drawn.links.length) : null
     },
     size: (observation) =>
       observation.values.path === 'client' ? probesThrough(observation) : framesThrough(observation),
@@ -96,11 +99,9 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
         const silentMs = silentForMs(observation, target)
         const isCutNow = silentMs >= longEnoughMs
         const silencesMs = isCutNow ? [...cutsMs, silentMs] : cutsMs
-        return silencesMs.length >= CUTS_MIN || isCutNow
-          ? `${target}: silent for ${silencesMs.map((ms) => `${ms.toFixed(0)} ms`).join(', ')}`
-          : null
+        return silencesMs.length >= CUTS_MIN || isCutNow ? say.silences(target, silencesMs) : null
       })
-      return joined(evidence, '; ')
+      return joined(evidence, message.grammar.separate)
     },
     /** Every target has worked for a whole period, or for long enough if the period is long. */
     isGone(observation) {
@@ -117,7 +118,7 @@ export const partitionObservers: ObserversOf<typeof partitionFaults> = {
         )
       }
       const targets = targetsOf(observation)
-      return targets.length > 0 && targets.every(isHealed) ? `${targets.join(', ')}: works again` : null
+      return targets.length > 0 && targets.every(isHealed) ? say.workAgain(targets) : null
     },
     size: cutShare,
   },
@@ -134,10 +135,12 @@ function onClientPaths(
       .slice(-2)
     if (last.length < 2 || !last.every(holds)) return null
     const control = cluster.prober.readings(CONTROL).findLast(({ target }) => target === node)
-    return `${clientTarget(node)}: ${last[1]!.failure ?? 'answers'} (${values.mode}; ${node} itself: ${control?.failure ?? 'answers'})`
+    return say.clientPath(clientTarget(node), resultOf(last[1]), values.mode, node, resultOf(control))
   })
   return joined(evidence)
 }
+
+const resultOf = (reading?: Reading) => (reading?.failure ? failures[reading.failure] : say.responds)
 
 /** Counts the frames that arrived although the link was cut. */
 function framesThrough(observation: Partition): FaultSize | null {
@@ -149,7 +152,7 @@ function framesThrough(observation: Partition): FaultSize | null {
     through += Math.max(0, received.at(-1)! - received[0]!)
     n += received.length
   }
-  return n === 0 ? null : { what: 'frames that came through', asked: 0, seen: through, spread: null, n, unit: '' }
+  return n === 0 ? null : { what: quantities.framesThrough, asked: 0, seen: through, spread: null, n, unit: '' }
 }
 
 function probesThrough({ acknowledgedNs, readings }: Partition): FaultSize | null {
@@ -157,7 +160,7 @@ function probesThrough({ acknowledgedNs, readings }: Partition): FaultSize | nul
   const through = all.filter(({ value }) => value !== null).length
   return all.length === 0
     ? null
-    : { what: 'probes that came through', asked: 0, seen: through, spread: null, n: all.length, unit: '' }
+    : { what: quantities.probesThrough, asked: 0, seen: through, spread: null, n: all.length, unit: '' }
 }
 
 // Flapping: the probes send beats all the time and record how long none arrives.
@@ -191,5 +194,5 @@ function cutShare(observation: Flapping): FaultSize | null {
     const cuts = cutsOf(observation, target)
     return cuts.slice(1).map((next, at) => (cuts[at]!.value! * 1e6 * 100) / (next.atNs - cuts[at]!.atNs))
   })
-  return medianSizeOf('share of a period that is cut', values.duty * 100, shares, '%', 0)
+  return medianSizeOf(quantities.cutShare, values.duty * 100, shares, '%', 0)
 }

@@ -2,6 +2,8 @@
  * Observation of network faults with probes: the engine's own connections through the same proxies. A fault is there
  * when the probes of every target show it, and gone when none does.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { Path, Stream } from '@shared/plan/faults/proxy-calls'
 import type { FaultSize } from '@shared/run/event'
 import { clientTarget } from '../probes/health'
@@ -37,7 +39,7 @@ interface ProbedFault<V> {
   /** whether the reading shows the effect; null = it says nothing about it */
   shows(reading: Reading, values: V): boolean | null
   /** the reading as text */
-  says(reading: Reading): string
+  says(reading: Reading): Message
   /** an additional condition for the end: a periodic fault is not over in the pause between two periods */
   isOver?(observation: Observation<V>): boolean
   size?(readings: Reading[], observation: Observation<V>): FaultSize | null
@@ -55,7 +57,7 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
       const last = readings.filter((reading) => reading.target === target).slice(-READINGS_IN_A_ROW)
       const holds =
         last.length === READINGS_IN_A_ROW && last.every((reading) => fault.shows(reading, values) === isExpected)
-      if (holds) return `${target}: ${fault.says(last.at(-1)!)}`
+      if (holds) return message.grammar.labelled(target, fault.says(last.at(-1)!))
       return isExpected && fault.takesMs ? waitsOn(target, fault.takesMs(values), observation) : null
     })
     return joined(evidence)
@@ -70,8 +72,8 @@ export function probed<V extends OnPath>(fault: ProbedFault<V>): FaultObserver<V
 }
 
 /** Joins the evidence of all targets; null if there is none for one of them. */
-export const joined = (evidence: readonly Evidence[], by = ', '): Evidence =>
-  evidence.length > 0 && evidence.every((text) => text !== null) ? evidence.join(by) : null
+export const joined = (evidence: readonly Evidence[], join = message.grammar.series): Evidence =>
+  evidence.length > 0 && evidence.every((text) => text !== null) ? join(evidence) : null
 
 /**
  * Returns a probe for each target. Probes overlap if they take longer than their interval: one at a time, long ones
@@ -104,7 +106,7 @@ export function waitsOn(target: string, takesMs: number, observation: Observatio
   if (isDown) return null // probes of a stopped node wait too
   const enoughMs = Math.max(WAITED_MS_MIN, VISIBLE_SHARE * Math.min(takesMs, (untilNs - acknowledgedNs) / 1e6))
   const long = observation.waitingMs(target).filter((ms) => ms >= enoughMs)
-  return long.length >= READINGS_IN_A_ROW ? `${target}: no answer for ${Math.max(...long).toFixed(0)} ms` : null
+  return long.length >= READINGS_IN_A_ROW ? message.effects.network.noResponse(target, Math.max(...long)) : null
 }
 
 /** Subtracts the delays of the standing network and of other faults. Leaves out readings during which these changed. */

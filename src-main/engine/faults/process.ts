@@ -1,10 +1,14 @@
 /** Observers of process faults. They see when processes exit, start and serve again. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { processFaults } from '@shared/plan/faults/process'
 import type { FaultSize } from '@shared/run/event'
 import { isStopped } from '../../janitor/identity'
 import type { NodeProcess } from '../cluster/node-process'
 import type { NodePart } from '../cluster/system'
 import { allNodes, type Evidence, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
+
+const { process: say, quantities } = message.effects
 
 type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
 
@@ -14,7 +18,7 @@ const RETURN_MS_MAX = 5_000
 export const processObservers: ObserversOf<typeof processFaults> = {
   crash: {
     withinMs: () => RETURN_MS_MAX,
-    isThere: (observation) => allExited(observation, 'exited by SIGKILL'),
+    isThere: (observation) => allExited(observation, say.killed),
     isGone: allServe,
     size: (observation) =>
       observation.values.restart === null ? null : downTime(observation, observation.values.restart),
@@ -22,20 +26,20 @@ export const processObservers: ObserversOf<typeof processFaults> = {
 
   restart: {
     withinMs: () => RETURN_MS_MAX,
-    isThere: (observation) => allExited(observation, 'stopped') ?? allStarted(observation),
+    isThere: (observation) => allExited(observation, say.stopped) ?? allStarted(observation),
     isGone: allServe,
     size: (observation) => downTime(observation, observation.values.down),
   },
 
   'crash-loop': {
     withinMs: () => RETURN_MS_MAX,
-    isThere: (observation) => allExited(observation, 'exited by SIGKILL for the first time'),
+    isThere: (observation) => allExited(observation, say.killedFirst),
     isGone: allServe,
     size(observation) {
       const upMs = exitsOf(observation).flatMap(({ next }) =>
         next?.exitedNs == null ? [] : [(next.exitedNs - next.startedNs) / 1e6],
       )
-      return sizeOf('time from a start to the next kill', observation.values.up, upMs, 'ms')
+      return sizeOf(quantities.uptime, observation.values.up, upMs, 'ms')
     },
   },
 
@@ -43,9 +47,7 @@ export const processObservers: ObserversOf<typeof processFaults> = {
     withinMs: () => RETURN_MS_MAX,
     isThere(observation) {
       const { nodes } = observation.drawn
-      return exitsOf(observation).length > 0
-        ? `${nodes[0]} stopped gracefully, ${nodes.length - 1} more to follow`
-        : null
+      return exitsOf(observation).length > 0 ? say.firstStopped(nodes[0]!, nodes.length - 1) : null
     },
     isGone: allServe,
     size: (observation) => downTime(observation, observation.values.down),
@@ -57,16 +59,14 @@ export const processObservers: ObserversOf<typeof processFaults> = {
       const { drawn, values } = observation
       const startMs = startTimesMs(observation, 'since the request')
       if (startMs.length < drawn.nodes.length) return stillStarting(observation)
-      return startMs.every((ms) => ms >= values.delay)
-        ? `${drawn.nodes.join(', ')} served ${Math.max(...startMs).toFixed(0)} ms after the start`
-        : null
+      return startMs.every((ms) => ms >= values.delay) ? say.servedAfter(drawn.nodes, Math.max(...startMs)) : null
     },
     isGone: allServe,
     size(observation) {
       const beforeMs = startTimesMs(observation, 'before')
       const baselineMs = beforeMs.reduce((sum, ms) => sum + ms, 0) / Math.max(1, beforeMs.length)
       return sizeOf(
-        'start longer than before',
+        quantities.startDelay,
         observation.values.delay,
         startTimesMs(observation, 'since the request').map((ms) => ms - baselineMs),
         'ms',
@@ -81,18 +81,18 @@ export const processObservers: ObserversOf<typeof processFaults> = {
         const pids = 'pids' in target ? target.pids() : target.pid === null ? [] : [target.pid]
         return pids.length > 0 && pids.every(isStopped)
       }
-      return allTargets(observation, isSuspended, (targets) => `${targets} stopped (process state T)`)
+      return allTargets(observation, isSuspended, say.suspended)
     },
     isGone(observation) {
       if (partNamed(observation) !== null)
         return allTargets(
           observation,
           (part) => part.state === 'running' && 'pids' in part && !part.pids().some(isStopped),
-          (targets) => `${targets} running`,
+          say.running,
         )
       const isReporting = ({ pid, sample }: NodeProcess): boolean =>
         pid !== null && !isStopped(pid) && (sample?.atNs ?? 0) > observation.acknowledgedNs
-      return allNodes(observation, isReporting, (nodes) => `${nodes} running and reporting`)
+      return allNodes(observation, isReporting, say.reporting)
     },
   },
 }
@@ -117,35 +117,27 @@ function targetsOf(observation: Where): (NodeProcess | NodePart | undefined)[] {
 function allTargets(
   observation: Where,
   holds: (target: NodeProcess | NodePart) => boolean,
-  says: (targets: string) => string,
+  says: (targets: Message) => Message,
 ): Evidence {
-  const [name, nodes] = [partNamed(observation), observation.drawn.nodes.join(', ')]
+  const [name, nodes] = [partNamed(observation), message.grammar.series(observation.drawn.nodes)]
   const isTrue = targetsOf(observation).every((target) => target !== undefined && holds(target))
-  return isTrue ? says(name === null ? nodes : `${name} on ${nodes}`) : null
+  return isTrue ? says(name === null ? nodes : say.part(name, nodes)) : null
 }
 
 /** Every target's process has exited since the fault was requested. It may be running again. */
-export const allExited = (observation: Where, how: string): Evidence =>
-  allTargets(
-    observation,
-    ({ lives }) => lives.endsSince(observation.requestedNs).length > 0,
-    (nodes) => `${nodes} ${how}`,
-  )
+export const allExited = (observation: Where, says: (targets: Message) => Message): Evidence =>
+  allTargets(observation, ({ lives }) => lives.endsSince(observation.requestedNs).length > 0, says)
 
 /** Covers nodes that were down when their restart was requested. */
 const allStarted = (observation: Where): Evidence =>
   allTargets(
     observation,
     ({ lives }) => (lives.list.at(-1)?.startedNs ?? -Infinity) >= observation.requestedNs,
-    (nodes) => `${nodes} started`,
+    say.started,
   )
 
 export function allServe(observation: Where): Evidence {
-  return allTargets(
-    observation,
-    ({ state }) => state === 'running',
-    (nodes) => `${nodes} serving`,
-  )
+  return allTargets(observation, ({ state }) => state === 'running', say.serving)
 }
 
 /** Measures the time from each exit to the next start. */
@@ -153,7 +145,7 @@ function downTime(observation: Where, configuredMs: number): FaultSize | null {
   const readings = exitsOf(observation).flatMap(({ exitedNs, next }) =>
     next ? [(next.startedNs - exitedNs) / 1e6] : [],
   )
-  return sizeOf('time without a process', configuredMs, readings, 'ms')
+  return sizeOf(quantities.downtime, configuredMs, readings, 'ms')
 }
 
 type SlowStart = Observation<ValuesOf<(typeof processFaults)['slow-start']>>
@@ -170,9 +162,7 @@ function stillStarting({ cluster, drawn, values, requestedNs, acknowledgedNs, un
     .map((id) => cluster.node(id).lives.list.at(-1))
     .map((life) => (life?.readyNs === null && life.exitedNs === null ? life.startedNs : Infinity))
   const isLong = startedNs.every((atNs) => atNs >= requestedNs && cluster.clock.nowNs() - atNs >= enoughNs)
-  return isLong
-    ? `${drawn.nodes.join(', ')} not serving ${((cluster.clock.nowNs() - Math.max(...startedNs)) / 1e6).toFixed(0)} ms after the start`
-    : null
+  return isLong ? say.stillStarting(drawn.nodes, (cluster.clock.nowNs() - Math.max(...startedNs)) / 1e6) : null
 }
 
 /**

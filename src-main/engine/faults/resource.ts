@@ -3,6 +3,7 @@
  * memory of their processes.
  */
 import { availableParallelism } from 'node:os'
+import { message } from '@shared/languages/message'
 import type { resourceFaults } from '@shared/plan/faults/resource'
 import type { NodeSample } from '@shared/run/event'
 import {
@@ -15,6 +16,8 @@ import {
   sizeOf,
   type ValuesOf,
 } from './fault'
+
+const { resource: say, quantities } = message.effects
 
 /** An effect counts when it reaches this share of its configured size. */
 const VISIBLE_SHARE = 0.5
@@ -33,13 +36,10 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
       const lagMs = drawn.nodes.flatMap((id) =>
         samplesOf(cluster, id, acknowledgedNs).map(({ loopLagMsMax }) => loopLagMsMax),
       )
-      const loops = lagMs.length > 0 ? `; event loops up to ${Math.max(...lagMs).toFixed(0)} ms late` : ''
-      return `burners used ${usedCores.map((cores) => `${(cores * 100).toFixed(0)} %`).join(', ')} of a core${loops}`
+      return say.burning(usedCores, lagMs.length > 0 ? Math.max(...lagMs) : null)
     },
     isGone({ id, cluster, drawn }) {
-      return cluster.burners.readings(id, drawn.nodes).length === 0
-        ? `no burner next to ${drawn.nodes.join(', ')}`
-        : null
+      return cluster.burners.readings(id, drawn.nodes).length === 0 ? say.noBurner(drawn.nodes) : null
     },
     size({ id, cluster, drawn, values: { share, cores } }) {
       const readings = cluster.burners.readings(id, drawn.nodes).flat()
@@ -47,7 +47,7 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
       // fault weaker.
       const without = cores > availableParallelism() ? 0 : undefined
       return sizeOf(
-        'processor time of the burner, of a core',
+        quantities.burnerCpu,
         share * cores * 100,
         readings.map((used) => used * 100),
         '%',
@@ -63,7 +63,7 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
         observation,
         (id) => stallsMs(observation, id).toSorted((a, b) => a - b),
         () => true,
-        lateTimer,
+        say.lateTimer,
       ), // the longest one
     isGone(observation) {
       // The first report can still include a stall from before the end.
@@ -71,11 +71,11 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
         samplesOf(observation.cluster, id, observation.acknowledgedNs)
           .slice(1)
           .map(({ loopLagMsMax }) => loopLagMsMax)
-      return newestOfAll(observation, lagsMs, (ms) => ms < VISIBLE_SHARE * observation.values.stall, lateTimer)
+      return newestOfAll(observation, lagsMs, (ms) => ms < VISIBLE_SHARE * observation.values.stall, say.lateTimer)
     },
     size(observation) {
       const readings = observation.drawn.nodes.flatMap((id) => stallsMs(observation, id))
-      return sizeOf('lateness of a timer', observation.values.stall, readings, 'ms')
+      return sizeOf(quantities.timerDelay, observation.values.stall, readings, 'ms')
     },
   },
 
@@ -96,7 +96,7 @@ export const resourceObservers: ObserversOf<typeof resourceFaults> = {
         )
       })
       return sizeOf(
-        'resident memory more than before',
+        quantities.memory,
         values.size / MIB,
         readings.map((bytes) => bytes / MIB),
         'MiB',
@@ -114,8 +114,6 @@ function stallsMs(
     loopLagMsMax >= VISIBLE_SHARE * values.stall ? [loopLagMsMax] : [],
   )
 }
-
-const lateTimer = (id: string, ms: number): string => `a timer of ${id} was up to ${ms.toFixed(0)} ms late`
 
 /**
  * Returns how much more memory a node held in each report since the acknowledgement than before the fault, without that
@@ -139,5 +137,5 @@ const allHold = (observation: Observation<unknown>, holds: (addedBytes: number) 
     observation,
     (id) => bytesAdded(observation, id),
     holds,
-    (id, bytes) => `${id} holds ${(bytes / MIB).toFixed(0)} MiB more than before`,
+    (id, bytes) => say.memory(id, bytes / MIB),
   )

@@ -2,6 +2,7 @@
  * Observers of slow links. The nodes measure round trips on their own links, which shows a short delay; a long one is
  * measured by one-way probes, because a round trip can take longer than the fault. Client paths are always probed.
  */
+import { message } from '@shared/languages/message'
 import { crossingsOf, crossingsOfLink } from '@shared/plan/faults/round-trip'
 import type { slowLinkFaults } from '@shared/plan/faults/slow-link'
 import type { FaultSize } from '@shared/run/event'
@@ -20,6 +21,8 @@ import {
   type ValuesOf,
 } from './fault'
 import { joined, ownDelays, probed, probesOf, targetsOf, valuesOf, waitsOn } from './probed'
+
+const { network: say, quantities, figure, change } = message.effects
 
 type Latency = ValuesOf<typeof slowLinkFaults.latency>
 type JitterSpike = ValuesOf<(typeof slowLinkFaults)['jitter-spike']>
@@ -68,7 +71,7 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
     onLink: (link, { spike }) => reachProbe(link, SPIKE_EVERY_MS, spike + BESIDE_MS_MAX),
     onClientPath: (target, port, { spike }) => healthProbe(target, port, SPIKE_EVERY_MS, 2 * spike + BESIDE_MS_MAX),
     shows: ({ value }, values) => (value === null ? null : value >= middleMs(values)),
-    says: ({ value }) => `${value?.toFixed(1)} ms`,
+    says: ({ value }) => figure(value!.toFixed(1), 'ms'),
     /** No spike for a whole period, or for long enough if the period is long. */
     isOver({ cluster, values, acknowledgedNs, readings, besideMs }) {
       const fromNs = cluster.clock.nowNs() - Math.min(values.period, CALM_MS_MAX) * 1e6
@@ -89,7 +92,7 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       const aboveMs = valuesOf(spike > width ? delayed : full).map(
         (value) => (value - calm.median) / crossingsOf(values),
       )
-      return medianSizeOf('delay of a spike above base', spike - values.base, aboveMs, 'ms', 0)
+      return medianSizeOf(quantities.spike, spike - values.base, aboveMs, 'ms', 0)
     },
   }),
 
@@ -106,10 +109,10 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
         bulkBytes(values),
       ),
     shows: ({ value }, { rate }) => (value === null ? null : value < 1.5 * rate),
-    says: ({ value }) => `${((value ?? 0) / 1_000).toFixed(1)} KB/s`,
+    says: ({ value }) => figure((value! / 1_000).toFixed(1), 'KB/s'),
     size: (readings, { values: { rate } }) =>
       sizeOf(
-        'throughput',
+        quantities.throughput,
         rate / 1_000,
         valuesOf(readings).map((value) => value / 1_000),
         'KB/s',
@@ -175,9 +178,7 @@ function inRoundTrips(observation: Observation<Latency>, holds: Condition): Evid
     beforeMs += (before?.medianMs ?? 0) / links.length
     nowMs += now.medianMs / links.length
   }
-  return links.length === 0
-    ? null
-    : `mean round trip on ${links.length} links ${beforeMs.toFixed(1)} → ${nowMs.toFixed(1)} ms`
+  return links.length === 0 ? null : say.roundTrip(links.length, beforeMs, nowMs)
 }
 
 /** Counts the median of each report once, because consecutive round trips are not independent. */
@@ -219,7 +220,7 @@ function inProbes(observation: Observation<Latency>, holds: Condition): Evidence
     const baselineMs = baselineMsOf(observation, target)
     const last = valuesOf(own.filter((reading) => reading.target === target)).slice(-2)
     if (last.length === 2 && last.every((value) => holds(value - baselineMs, configuredMs)))
-      return `${target} ${baselineMs.toFixed(1)} → ${last[1]!.toFixed(1)} ms`
+      return change(target, baselineMs.toFixed(1), last[1]!.toFixed(1), 'ms')
     return holds === isDelayed ? waitsOn(target, configuredMs, observation) : null
   })
   return joined(evidence)
@@ -239,7 +240,7 @@ function sizeInProbes(observation: Observation<Latency>): FaultSize | null {
  * precision.
  */
 function sizeOfDelay({ latency, jitter }: Latency, addedMs: readonly number[]): FaultSize | null {
-  return (jitter > 0 ? sizeOf : medianSizeOf)('delay one way', latency, addedMs, 'ms', 0)
+  return (jitter > 0 ? sizeOf : medianSizeOf)(quantities.delay, latency, addedMs, 'ms', 0)
 }
 
 /** The end of a spike releases all waiting traffic, so nothing is delayed for longer than a spike lasts. */

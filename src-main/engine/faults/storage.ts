@@ -2,6 +2,7 @@
  * Observers of storage faults. They read the nodes' fsync times, their last messages before an exit, and what a start
  * found in the log.
  */
+import { message } from '@shared/languages/message'
 import type { storageFaults } from '@shared/plan/faults/storage'
 import { medianOf } from '@shared/stats/quantiles'
 import type { NodeProcess } from '../cluster/node-process'
@@ -18,6 +19,8 @@ import {
   type ValuesOf,
 } from './fault'
 import { allExited, allServe, exitsOf } from './process'
+
+const { storage: say, quantities } = message.effects
 
 /** A change of the mean fsync time counts when it reaches this share of the configured delay. */
 const VISIBLE_SHARE = 0.6
@@ -40,7 +43,7 @@ export const storageObservers: ObserversOf<typeof storageFaults> = {
       const delays = observation.drawn.nodes.flatMap((node) => fsyncDelays(node, observation))
       const configuredMs = delays.reduce((sum, delay) => sum + delay.configuredMs, 0) / Math.max(1, delays.length)
       return sizeOf(
-        'fsync longer than before',
+        quantities.fsyncDelay,
         configuredMs,
         delays.map(({ addedMs }) => addedMs),
         'ms',
@@ -58,17 +61,17 @@ export const storageObservers: ObserversOf<typeof storageFaults> = {
     isGone(observation) {
       const isBack = ({ sample }: NodeProcess): boolean =>
         sample !== null && sample.atNs > observation.acknowledgedNs && sample.fsyncPendingMs < HANG_MS
-      return allNodes(observation, isBack, (nodes) => `${nodes}: no blocked write`)
+      return allNodes(observation, isBack, say.unblocked)
     },
   },
 
   'torn-write': {
     withinMs: () => 5_000,
-    isThere: (observation) => allExited(observation, 'killed in the middle of a write'),
+    isThere: (observation) => allExited(observation, message.effects.process.killedWriting),
     isGone(observation) {
       const serving = allServe(observation)
       const tornBytes = exitsOf(observation).map(({ next }) => next?.tornBytes ?? 0)
-      return serving && `${serving}; torn bytes cut from the logs: ${tornBytes.join(', ')}`
+      return serving && say.torn(serving, tornBytes)
     },
   },
 
@@ -87,7 +90,9 @@ function stopsWith(pattern: RegExp): FaultObserver<unknown> {
             .lives.endsSince(requestedNs)
             .findLast(({ fatalError }) => fatalError !== null)?.fatalError ?? null,
       )
-      return reasons.every((reason) => reason !== null && pattern.test(reason)) ? reasons.join('; ') : null
+      return reasons.every((reason): reason is string => reason !== null && pattern.test(reason))
+        ? message.grammar.separate(reasons)
+        : null
     },
     isGone: allServe,
   }
@@ -101,7 +106,7 @@ const newestFsyncs = (observation: SlowFsync, holds: (addedMs: number, configure
     observation,
     (node) => fsyncDelays(node, observation),
     ({ addedMs, configuredMs }) => holds(addedMs, configuredMs),
-    (node, { addedMs }) => `${node}'s fsyncs take ${addedMs.toFixed(1)} ms more than before`,
+    (node, { addedMs }) => say.slowFsync(node, addedMs),
   )
 
 /** Covers a delay that is nearly as long as the fault, or longer: it shows while the fsync is still running. */
@@ -121,9 +126,7 @@ function allHang(
   const pendingMs = drawn.nodes
     .map((id) => cluster.node(id).sample)
     .map((sample) => (sample && sample.atNs > requestedNs ? sample.fsyncPendingMs : 0))
-  return pendingMs.every((ms) => ms >= enoughMs)
-    ? `${drawn.nodes.join(', ')}: a write has been blocked for ${Math.min(...pendingMs).toFixed(0)} ms`
-    : null
+  return pendingMs.every((ms) => ms >= enoughMs) ? say.blocked(drawn.nodes, Math.min(...pendingMs)) : null
 }
 
 /** Returns one delay for each report since the acknowledgement in which an fsync finished. */

@@ -2,20 +2,24 @@
  * Observers of traffic faults. They read the load generator's own counts of requests, keys, value sizes and
  * connections.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { trafficFaults } from '@shared/plan/faults/traffic'
 import { type ClientLoad, secondsOf, type Span, sumOf } from './client-load'
 import { type Evidence, type FaultObserver, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
+
+const { traffic: say, quantities, change } = message.effects
 
 type Where = Pick<Observation, 'drawn' | 'load' | 'acknowledgedNs' | 'untilNs'>
 type Values<Kind extends keyof typeof trafficFaults> = ValuesOf<(typeof trafficFaults)[Kind]>
 
 const WITHIN_MS = 15_000
-const LOAD_OVER = 'the load has ended'
+const LOAD_OVER = say.loadOver
 /** Arrivals and keys are random: a difference counts from this many standard deviations on. */
 const DEVIATIONS = 4
 
 const rateObserver = figureObserver<Values<'spike'>>({
-  what: 'requests per second',
+  what: quantities.rate,
   unit: '/s',
   configured: ({ rate }, baseline) => (typeof rate === 'number' ? rate : rate.times * baseline),
   baseline: (group, { load }) => load.configured(group).ratePerS,
@@ -24,7 +28,7 @@ const rateObserver = figureObserver<Values<'spike'>>({
 })
 
 const rampObserver = figureObserver<Values<'ramp'>>({
-  what: 'requests per second at the end',
+  what: quantities.finalRate,
   unit: '/s',
   configured: ({ to }) => to,
   baseline: (group, { load }) => load.configured(group).ratePerS,
@@ -47,7 +51,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       // Groups with different configured rates have only the factor in common.
       const factorsOf = (group: string): number[] =>
         load.spans(group, acknowledgedNs).map((span) => ratePerS([span]) / load.configured(group).ratePerS)
-      return sizeOf('requests, times those planned', values.rate.times, drawn.groups.flatMap(factorsOf), 'x', 1)
+      return sizeOf(quantities.rateFactor, values.rate.times, drawn.groups.flatMap(factorsOf), 'x', 1)
     },
   },
 
@@ -58,7 +62,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
   },
 
   'hot-key': figureObserver({
-    what: 'requests to the hot key',
+    what: quantities.hotKey,
     unit: '%',
     configured: ({ share }) => 100 * share,
     baseline: (group, { load }) => 100 / load.configured(group).keys,
@@ -73,7 +77,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
   }),
 
   'large-values': figureObserver({
-    what: 'size of the values written',
+    what: quantities.valueSize,
     unit: 'KB',
     configured: ({ size }) => size / 1_000,
     baseline: (group, { load }) => load.configured(group).valueSizeBytes / 1_000,
@@ -88,7 +92,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       const { values } = observation
       return eachGroup(observation, (spans, group) => {
         const limited = spans.findLast(({ waited, inUseMax }) => waited > 0 && inUseMax <= values.size)
-        return limited ? `${group}: ${limited.waited} requests waited for one of ${limited.inUseMax} connections` : null
+        return limited ? say.waited(group, limited.waited, limited.inUseMax) : null
       })
     },
     isGone(observation) {
@@ -97,7 +101,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
         const configured = observation.load.configured(group).client.pool
         const last = spans.at(-1)
         const isBack = last !== undefined && last.pool === configured && (configured !== null || last.waited === 0)
-        return isBack ? `${group}: up to ${last.inUseMax} connections to a node` : null
+        return isBack ? say.connections(group, last.inUseMax) : null
       })
     },
     /** Counts only spans in which requests waited: there the limit was in effect. */
@@ -105,7 +109,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       const readings = drawn.groups.flatMap((group) =>
         load.spans(group, acknowledgedNs).flatMap(({ waited, inUseMax }) => (waited > 0 ? [inUseMax] : [])),
       )
-      return sizeOf('connections to a node while requests waited', values.size, readings, '', Infinity)
+      return sizeOf(quantities.poolSize, values.size, readings, '', Infinity)
     },
   },
 
@@ -113,13 +117,13 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
     withinMs: () => WITHIN_MS,
     isThere: (observation) =>
       eachGroup(observation, (spans, group) =>
-        sumOf(spans, 'pacedMs') > 0 ? `${group}: ${bytesPerS(spans).toPrecision(3)} B/s` : null,
+        sumOf(spans, 'pacedMs') > 0 ? readingOf(group, bytesPerS(spans), 'B/s') : null,
       ),
     isGone(observation) {
       if (observation.load.isOver) return LOAD_OVER
       return eachGroup(observation, (spans, group) => {
         const last = spans.findLast(({ intended }) => intended > 0)
-        return last?.pacedMs === 0 ? `${group}: at full speed` : null
+        return last?.pacedMs === 0 ? say.fullSpeed(group) : null
       })
     },
     size({ drawn, load, values, acknowledgedNs }) {
@@ -127,7 +131,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
         load.spans(group, acknowledgedNs).filter(({ pacedMs }) => pacedMs > 0),
       )
       return sizeOf(
-        'bytes a second of a client',
+        quantities.clientRate,
         values.rate,
         paced.map((span) => bytesPerS([span])),
         'B/s',
@@ -143,7 +147,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
       observation.load.isOver ? LOAD_OVER : retriesAre(observation, (group) => retriesOf(observation.load, group)),
     size: ({ drawn, load, values, acknowledgedNs }) =>
       sizeOf(
-        'most retries of a request',
+        quantities.retries,
         values.times,
         drawn.groups.flatMap((group) => load.spans(group, acknowledgedNs).map(({ retries }) => retries)),
         '',
@@ -156,7 +160,7 @@ export const trafficObservers: ObserversOf<typeof trafficFaults> = {
  * A figure of a client group's load that a fault changes from its baseline to a configured value. All in the same unit.
  */
 interface Figure<V> {
-  what: string
+  what: Message
   unit: string
   configured(values: V, baseline: number): number
   /** the group's figure without the fault */
@@ -177,9 +181,7 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
       const configured = figure.configured(observation.values, baseline)
       const measured = figure.measured(spans, configured, baseline)
       const isConfigured = measured !== null && Math.abs(measured - configured) < Math.abs(measured - baseline)
-      return measured !== null && isConfigured === isExpected
-        ? `${group}: ${measured.toPrecision(3)} ${figure.unit}`
-        : null
+      return measured !== null && isConfigured === isExpected ? readingOf(group, measured, figure.unit) : null
     })
   return {
     withinMs: () => WITHIN_MS,
@@ -197,9 +199,12 @@ function figureObserver<V>(figure: Figure<V>): FaultObserver<V> {
 }
 
 /** The load generator applies the expected number of retries to every group. */
+const readingOf = (group: string, value: number, unit: string): Message =>
+  message.grammar.labelled(group, message.effects.figure(value.toPrecision(3), unit))
+
 const retriesAre = (observation: Where, expected: (group: string) => number): Evidence =>
   eachGroup(observation, (spans, group) =>
-    spans.at(-1)?.retries === expected(group) ? `${group}: at most ${expected(group)} retries` : null,
+    spans.at(-1)?.retries === expected(group) ? say.retries(group, expected(group)) : null,
   )
 
 /** Returns how often a group retries a request without the fault. */
@@ -229,7 +234,7 @@ function isRamping(observation: Observation<Values<'ramp'>>): Evidence {
     const expected = baseline + (observation.values.to - baseline) * rampProgress(observation, middleNs)
     const measured = distinctRate(spans, expected, baseline)
     return measured !== null && Math.abs(measured - expected) < Math.abs(measured - baseline)
-      ? `${group}: ${baseline} → ${measured.toPrecision(3)} /s`
+      ? change(group, String(baseline), measured.toPrecision(3), '/s')
       : null
   })
 }
@@ -240,5 +245,5 @@ function eachGroup(
   evidenceOf: (spans: Span[], group: string) => Evidence,
 ): Evidence {
   const evidence = drawn.groups.map((group) => evidenceOf(load.spans(group, acknowledgedNs), group))
-  return evidence.every((text) => text !== null) ? evidence.join(', ') : null
+  return evidence.every((text) => text !== null) ? message.grammar.series(evidence) : null
 }

@@ -8,6 +8,7 @@ import { ChildProcess, spawn } from 'node:child_process'
 import { type EventEmitter, once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
+import type { Text } from '@shared/languages/text'
 import { TOKEN_ENV } from '../../janitor/identity'
 import { procFile, statOf } from '../../janitor/state'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -127,7 +128,7 @@ let orders = 0
  * @param what names the order in error messages
  * @throws FaultlineError `instrument` if the order is refused or not answered in time, or the process exits
  */
-export async function order(child: Running, message: object, what: string): Promise<void> {
+export async function order(child: Running, message: object, what: Text): Promise<void> {
   const number = ++orders
   const answered = firstMessage<{ order?: number; failure: string | null }>(
     child,

@@ -2,26 +2,30 @@
  * Toxiproxy's HTTP API. It uses toxiproxy-node-client and adds what that client lacks: a deadline for every call,
  * errors with method, path, status and body, PATCH, and the toxics of a proxy.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { Toxiproxy } from 'toxiproxy-node-client'
 import type { Call } from '@shared/plan/schedule'
 import { FaultlineError, messageOf } from '@shared/failure'
+
+const say = message.lab.toxiproxy
 
 const DEADLINE_MS = 2_000
 
 /** Toxiproxy did not answer: it has exited, is suspended, or waits forever for one of its own locks. */
 export class ToxiproxySilent extends FaultlineError {
-  constructor(message: string) {
-    super('instrument', message)
+  constructor(text: Message) {
+    super('instrument', text)
   }
 }
 
 /** Toxiproxy answered with an error status. */
 class ToxiproxyRefusal extends FaultlineError {
   constructor(
-    message: string,
+    text: Message,
     readonly status: number,
   ) {
-    super('instrument', message)
+    super('instrument', text)
   }
 }
 
@@ -89,7 +93,7 @@ export class ToxiproxyApi {
     }
     const found = proxy.toxics.find((toxic) => toxic.name === (toxicName ?? wanted.name))
     if (call.method === 'DELETE') {
-      if (found) throw readBack(call, 'a toxic that still exists')
+      if (found) throw readBack(call, JSON.stringify(found))
       return
     }
     const holds =
@@ -103,7 +107,7 @@ export class ToxiproxyApi {
 
   /** Resolves with the answer, if it has a body. */
   private async send<T>(method: string, path: string, body?: unknown): Promise<T> {
-    const what = `toxiproxy: ${method} ${path}`
+    const what = `${method} ${path}`
     const headers = { 'content-type': 'application/json', 'user-agent': 'faultline' }
     let response: Response
     let text: string
@@ -116,18 +120,14 @@ export class ToxiproxyApi {
       })
       text = await response.text()
     } catch (error) {
-      if ((error as Error).name === 'TimeoutError')
-        throw new ToxiproxySilent(`${what} took longer than ${DEADLINE_MS / 1000} s`)
-      throw new ToxiproxySilent(`${what} failed: ${messageOf((error as Error).cause ?? error)}`)
+      if ((error as Error).name === 'TimeoutError') throw new ToxiproxySilent(say.slowCall(what, DEADLINE_MS))
+      throw new ToxiproxySilent(say.failedCall(what, messageOf((error as Error).cause ?? error)))
     }
-    if (!response.ok) throw new ToxiproxyRefusal(`${what} answered ${response.status}: ${text.trim()}`, response.status)
+    if (!response.ok) throw new ToxiproxyRefusal(say.refusedCall(what, response.status, text.trim()), response.status)
     return (text === '' ? undefined : JSON.parse(text)) as T
   }
 }
 
 function readBack(call: Call, actual: string): FaultlineError {
-  return new FaultlineError(
-    'instrument',
-    `toxiproxy: ${call.method} ${call.path} was accepted, but the proxy reads back ${actual}`,
-  )
+  return new FaultlineError('instrument', say.readsBack(`${call.method} ${call.path}`, actual))
 }

@@ -1,7 +1,9 @@
 /** Starts the engine's own Toxiproxy, and checks that this process, and no other program, answers on its port. */
 import type { ChildProcess } from 'node:child_process'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { findToxiproxy } from '../../setup/toxiproxy.mjs'
 import { ownsListener } from './listeners'
 import { logTail } from './logs'
@@ -28,23 +30,23 @@ export async function startToxiproxy(
   })
   const api = new ToxiproxyApi(`http://127.0.0.1:${port}`)
   const deadline = Date.now() + READY_WITHIN_MS
-  let last = ''
+  let last: Text = ''
   while (Date.now() < deadline) {
     if (hasExited(child)) break
     try {
       await api.version()
       if (ownsListener(child.pid!, port) !== false) return { child, api, port }
-      last = `another program uses port ${port}`
+      last = message.lab.toxiproxy.portInUse(port)
       break // if its port is in use, Toxiproxy only logs that and keeps running
     } catch (error) {
-      last = messageOf(error)
+      last = textOf(error)
       await delay(20)
     }
   }
   child.kill('SIGKILL')
   throw new FaultlineError(
     'missing',
-    `Toxiproxy (${binary.path}) does not serve on 127.0.0.1:${port}: ${last}; its log ends: ${logTail(options.logFile)}`,
+    message.lab.toxiproxy.notServing(binary.path, port, last, logTail(options.logFile)),
   )
 }
 

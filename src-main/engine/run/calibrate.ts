@@ -5,7 +5,9 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { messageOf } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { baseDelay } from '@shared/plan/base-network'
 import type { Plan } from '@shared/plan/plan'
 import type { Calibration, Hop } from '@shared/run/event'
@@ -13,6 +15,8 @@ import { decilesOf, medianOf, toThousandth } from '@shared/stats/quantiles'
 import { openLogFile } from '../../node/storage/disk'
 import type { Cluster } from '../cluster/cluster'
 import { healthPing, pairedRoundTrips, peerPing, type PingProtocol, type Way } from '../probes/round-trips'
+
+const say = message.lab.calibration
 
 /** for each of the three measurements made here; the load generator has measured its timer while it started */
 const WITHIN_MS = 200
@@ -23,18 +27,18 @@ export async function calibrate(
   logsDir: string,
   timerLagsMs: readonly number[],
 ): Promise<Calibration> {
-  const missing: string[] = []
-  const attempt = async <T>(what: string, measure: () => Promise<T>): Promise<T | null> => {
+  const missing: Message[] = []
+  const attempt = async <T>(what: Message, measure: () => Promise<T>): Promise<T | null> => {
     try {
       return await measure()
     } catch (error) {
-      missing.push(`${what}: ${messageOf(error)}`)
+      missing.push(message.grammar.labelled(what, textOf(error)))
       return null
     }
   }
-  const client = await attempt('delay added by Toxiproxy on a client path', () => clientHop(cluster))
-  const peer = await attempt('delay added by Toxiproxy on a peer link', () => peerHop(cluster, plan))
-  const fsyncsMs = await attempt('fsync time', () => logWritesMs(logsDir, WITHIN_MS))
+  const client = await attempt(say.clientHop, () => clientHop(cluster))
+  const peer = await attempt(say.peerHop, () => peerHop(cluster, plan))
+  const fsyncsMs = await attempt(say.fsync, () => logWritesMs(logsDir, WITHIN_MS))
   return {
     hops: [client, peer].filter((hop) => hop !== null),
     fsync_ms: decilesOf(fsyncsMs ?? []),
@@ -52,7 +56,7 @@ async function peerHop(cluster: Cluster, plan: Plan): Promise<Hop> {
   const running = cluster.nodes.filter(({ state }) => state === 'running')
   const links = running.flatMap((from) => running.filter((to) => to !== from).map((to) => ({ from, to })))
   const undelayed = links.find(({ from, to }) => baseDelay(plan, from.id, to.id).latencyMs === 0)
-  if (!undelayed) throw new Error('the plan delays all links permanently')
+  if (!undelayed) throw new FaultlineError('not-found', say.allDelayed)
   const { from, to } = undelayed
   const { port } = cluster.linkEnd(from.id, to.id)
   const { protocol, ...ways } = cluster.system.peerPing?.(from, to) ?? {
@@ -66,7 +70,7 @@ async function peerHop(cluster: Cluster, plan: Plan): Promise<Hop> {
 async function hop(path: Hop['path'], protocol: PingProtocol, ways: { direct: Way; proxied: Way }): Promise<Hop> {
   const pairs = await pairedRoundTrips(protocol, ways, WITHIN_MS)
   const added = medianOf(pairs.map(([direct, proxied]) => proxied - direct))
-  if (added === null) throw new Error(`no round trip within ${WITHIN_MS} ms`)
+  if (added === null) throw new FaultlineError('instrument', say.noRoundTrip(WITHIN_MS))
   return {
     path,
     direct_ms: decilesOf(pairs.map(([direct]) => direct))!,

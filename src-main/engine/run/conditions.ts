@@ -1,4 +1,6 @@
 /** Evaluates conditions on a run in progress: of guards, and of faults that start with `when`. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { isMet } from '@shared/plan/condition'
 import type { Guard, LiveMetric, StartCondition } from '@shared/plan/plan'
 import type { NodeSample, QuorumAck, RunEvent } from '@shared/run/event'
@@ -9,6 +11,8 @@ import type { RunClock } from '../processes/clock'
 import type { Halt } from './halt'
 import type { LiveSource } from './live'
 import { BIN_MS, type LoadNow } from './live-load'
+
+const say = message.lab.fault
 
 /** The state of a run, as far as conditions need it. Times are in ms since load start. */
 export interface RunConditions {
@@ -70,7 +74,7 @@ export async function untilMet(
   fromMs: number,
   toMs: number,
   run: RunConditions,
-): Promise<{ atMs: number; observed: string } | null> {
+): Promise<{ atMs: number; observed: Message } | null> {
   const held = new HeldCondition(condition.forMs)
   const check = checkOf(condition, fromMs, run)
   while (!run.isHalted()) {
@@ -83,18 +87,18 @@ export async function untilMet(
   return null
 }
 
-type Check = () => { isTrue: boolean | null; observed: string }
+type Check = () => { isTrue: boolean | null; observed: Message }
 
 function checkOf(condition: StartCondition, fromMs: number, run: RunConditions): Check {
   switch (condition.kind) {
     case 'leader elected':
-      return () => ({ isTrue: run.hasLeader() && run.electedSince(fromMs), observed: 'a new leader was elected' })
+      return () => ({ isTrue: run.hasLeader() && run.electedSince(fromMs), observed: say.leaderElected })
     case 'leader lost': {
       let hadLeader = false
       return () => {
         const hasLeader = run.hasLeader()
         hadLeader ||= hasLeader
-        return { isTrue: hadLeader && !hasLeader, observed: 'there is no leader any more' }
+        return { isTrue: hadLeader && !hasLeader, observed: say.leaderLost }
       }
     }
     case 'metric':
@@ -105,8 +109,8 @@ function checkOf(condition: StartCondition, fromMs: number, run: RunConditions):
           isTrue: value === null ? null : isMet(condition, value),
           observed:
             failed === null
-              ? `${condition.metric} = ${value === null ? 'unknown' : Number(value.toPrecision(4))}`
-              : `${Number((100 * failed).toPrecision(2))} % of the requests failed`,
+              ? say.metric(condition.metric, value === null ? null : Number(value.toPrecision(4)))
+              : say.requestsFailed(Number((100 * failed).toPrecision(2))),
         }
       }
   }

@@ -1,5 +1,7 @@
 /** The parts of a run that its steps start and end: the cluster, the load, and the phases with their faults. */
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { baseToxics } from '@shared/plan/base-network'
 import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/drops'
 import { liveMetrics } from '@shared/plan/metrics'
@@ -30,6 +32,8 @@ import type { Recorder } from './recorder'
 import type { Undo } from './steps'
 import { performFault, type PlannedFault, type TimelineContext } from './timeline'
 
+const say = message.lab
+
 /** limits the size of the database; a trace takes about 5 KB */
 const TRACES_MAX = 10_000
 /** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
@@ -46,7 +50,7 @@ export interface ExperimentContext {
   /** state of the experiment, updated as it proceeds; the live view reads it */
   source: LiveSource
   /** ends the run as ERRORED, because the engine can't continue */
-  fail: (what: string) => void
+  fail: (what: Text) => void
   system: SystemFactory
   /** a person chooses the faults while it runs */
   isPlayground: boolean
@@ -86,7 +90,7 @@ export class Experiment {
     const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
     const relayed = context.isPlayground ? pathsWithOwnAddresses(plan) : pathsThatHang(plan)
     const direct = process.env[DIRECT_ENV] === '1'
-    if (direct) journal.note('warning', `${DIRECT_ENV} is set: nodes and clients connect directly, without proxies.`)
+    if (direct) journal.note('warning', say.cluster.direct(DIRECT_ENV))
     this.cluster = new Cluster(
       lab,
       clock,
@@ -163,8 +167,8 @@ export class Experiment {
     return generator
       ? [
           {
-            what: 'load generator ended',
-            act: async () => ((await generator.end()) ? null : `process ${generator.pid} is still running`),
+            what: say.cleanup.generator,
+            act: async () => ((await generator.end()) ? null : say.cleanup.running([`pid ${generator.pid}`])),
           },
         ]
       : []
@@ -181,11 +185,7 @@ export class Experiment {
     const { clock, halt, journal, lab, recorder, source } = this.context
     this.monitor = new ProcessMonitor(clock, () => ({ ...cluster.forwarders(), janitor: lab.janitorPid }), {
       sample: (sample) => recorder.add('labSamples', [sample]),
-      suspended: (skewMs) =>
-        journal.note(
-          'error',
-          `The computer was suspended or its clock was changed: wall clock and monotonic clock differ by ${Math.round(skewMs)} ms.`,
-        ),
+      suspended: (skewMs) => journal.note('error', say.run.suspended(skewMs)),
     })
     const loadStartNs = this.generator!.start(clock)
     source.loadStartNs = loadStartNs
@@ -263,7 +263,7 @@ export class Experiment {
       calls,
       this.clientLoad,
       (event) => journal.eventNow(event),
-      (why) => fail(`${spec.fault} ${spec.id}: ${why}`),
+      (why) => fail(message.grammar.labelled(`${spec.fault} ${spec.id}`, why)),
     )
     const planned = { active, fromMs: atMs, toMs: untilMs }
     source.faults.push(planned)
@@ -274,7 +274,7 @@ export class Experiment {
   inject(spec: FaultSpec): PlannedFault | null {
     if (!this.timeline) return null
     const planned = this.add(spec)
-    performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(messageOf(error)))
+    performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(textOf(error)))
     return planned
   }
 
@@ -316,13 +316,9 @@ export class Experiment {
     this.clientLoad.isOver = true
     const notSent = await this.generator!.finish(plan)
     journal.event({ atNs: clock.nowNs(), kind: 'load-end' })
-    if (this.heldBack > 0)
-      journal.note(
-        'warning',
-        `${this.heldBack} requests failed because no copy of the client program was free: raise \`copies\` or \`atOnce\` in the description.`,
-      )
+    if (this.heldBack > 0) journal.note('warning', say.generator.noClientFree(this.heldBack))
     if (notSent !== null) this.notSent = notSent
-    else if (!halt.reason) fail('the load generator did not report its last results')
+    else if (!halt.reason) fail(say.generator.noResults)
   }
 
   private sinceLoadMs(): number {

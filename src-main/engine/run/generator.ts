@@ -1,6 +1,8 @@
 /** Starts and controls the process of the load generator. */
 import type { ChildProcess } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { clientPrefix, longestSettlingMs } from '@shared/plan/loads'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
@@ -10,6 +12,8 @@ import type { Lab } from '../lab'
 import type { RunClock } from '../processes/clock'
 import { logTail } from '../processes/logs'
 import { exited, firstMessage, hasExited, order, tell } from '../processes/processes'
+
+const say = message.lab.generator
 
 const NAME = 'generator'
 const READY_WITHIN_MS = 30_000
@@ -25,7 +29,7 @@ export interface GeneratorListener {
   batch(batch: Batch): void
   interval(interval: Interval): void
   /** the generator ended unexpectedly or reported that it can't continue */
-  broken(what: string): void
+  broken(what: Message): void
 }
 
 /** Returns the configuration for the load of a plan. @param nodesOf returns where a client group reaches each node */
@@ -51,15 +55,15 @@ export class Generator {
   private readonly child: ChildProcess
   private readonly ready: Promise<ReadyReport | null>
   /** why it can't become ready any more */
-  private exit: string | null = null
+  private exit: Message | null = null
   /** requests that could not be sent in time; null = the load is not over */
   private notSent: number | null = null
   private stopping = false
 
   constructor(lab: Lab, config: WorkloadConfig, listener: GeneratorListener) {
     this.child = lab.launch('workload', NAME, { [WORKLOAD_CONFIG_ENV]: config })
-    this.child.on('message', (message) => {
-      const report = message as WorkloadReport
+    this.child.on('message', (received) => {
+      const report = received as WorkloadReport
       switch (report.type) {
         case 'ready':
         case 'changed':
@@ -72,11 +76,14 @@ export class Generator {
           this.notSent = report.notSent
           return
         case 'fatal':
-          return listener.broken(`the load generator failed: ${report.message}`)
+          return listener.broken(say.failed(report.message))
       }
     })
     this.child.on('exit', (code, signal) => {
-      this.exit = `the load generator ended unexpectedly (code ${code}, signal ${signal}): ${logTail(lab.logFile(NAME))}`
+      this.exit = message.grammar.labelled(
+        message.lab.process.exited(message.lab.names.generator, code, signal),
+        logTail(lab.logFile(NAME)),
+      )
       if (!this.stopping) listener.broken(this.exit)
     })
     this.ready = firstMessage<ReadyReport>(this.child, ({ type }) => type === 'ready', READY_WITHIN_MS)
@@ -96,11 +103,7 @@ export class Generator {
     const report = await this.ready
     if (report) return report
     if (this.exit !== null) throw new FaultlineError('missing', this.exit)
-    throw new FaultlineError(
-      'missing',
-      `the load generator was not ready within ${READY_WITHIN_MS / 1000} s: this computer is too busy`,
-      'Close other programs, then try again.',
-    )
+    throw new FaultlineError('missing', say.tooBusy(READY_WITHIN_MS), say.closePrograms)
   }
 
   /** Starts the load in a moment, so that the generator can prepare. @returns when that is, in ns since the origin */
@@ -123,11 +126,7 @@ export class Generator {
    */
   change(group: string, id: string, change: LoadChange | null): Promise<void> {
     if (change === null && this.isOver) return Promise.resolve()
-    return order(
-      this.child,
-      { type: 'change', group, id, change },
-      `load of ${group}: ${change?.kind ?? 'end of a change'}`,
-    )
+    return order(this.child, { type: 'change', group, id, change }, say.change(group))
   }
 
   /**

@@ -1,5 +1,6 @@
 /** Ends a run early. Everything that waits during a run waits through `orAfter`, which a halt ends at once. */
 import { setTimeout as delay } from 'node:timers/promises'
+import type { Text } from '@shared/languages/text'
 
 export type HaltReason =
   /** stopped by a person or by a guard of the plan */
@@ -7,7 +8,7 @@ export type HaltReason =
   /** a person ended a run that has no planned end */
   | { end: 'COMPLETED'; by: null }
   /** the engine could not continue */
-  | { end: 'ERRORED'; by: string }
+  | { end: 'ERRORED'; by: Text }
 
 export class Halt {
   reason: HaltReason | null = null

@@ -1,4 +1,5 @@
 /** Distributes the events of a run: to the database, to the live view, and to the listener. */
+import type { Text } from '@shared/languages/text'
 import { sentenceOf } from '@shared/result/events'
 import type { LiveFrame } from '@shared/api/live'
 import type { Phase, RunEvent } from '@shared/run/event'
@@ -11,7 +12,7 @@ export interface JournalListener {
   /** an event of the log; `atMs` counts from load start and is null before it */
   onEvent?: (atMs: number | null, event: RunEvent) => void
   /** what the engine is doing now, e.g. "starting 5 nodes" */
-  onStep?: (step: string) => void
+  onStep?: (step: Text) => void
 }
 
 /** Whether an operator could read of the event, in a node's log or from the monitoring. */
@@ -65,7 +66,7 @@ export class Journal {
     this.tell(event)
   }
 
-  note(level: 'info' | 'warning' | 'error', text: string): void {
+  note(level: 'info' | 'warning' | 'error', text: Text): void {
     this.event({ atNs: this.clock.nowNs(), kind: 'note', level, text })
   }
 
@@ -74,7 +75,7 @@ export class Journal {
     this.event({ atNs: this.clock.nowNs(), kind: 'phase', phase })
   }
 
-  step(step: string): void {
+  step(step: Text): void {
     this.source.step = step
     this.listener.onStep?.(step)
   }

@@ -35,7 +35,7 @@ export interface LiveSource {
   isLed: boolean
   phases: PhaseTimes[]
   phase: Phase
-  step: string
+  step: Text
   nodes: readonly NodeProcess[]
   faults: { active: ActiveFault; fromMs: number; toMs: number }[]
   load: LoadWindow
@@ -48,7 +48,7 @@ export interface LiveSource {
 }
 
 type State = LiveFrame['state']
-type Condition = { state: State; reason: string; sinceMs: number }
+type Condition = { state: State; reason: Text; sinceMs: number }
 
 export class LiveView {
   private seq = 0

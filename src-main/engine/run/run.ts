@@ -5,7 +5,8 @@
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { LiveFrame } from '@shared/api/live'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { faultKinds } from '@shared/plan/faults'
 import { longestSettlingMs } from '@shared/plan/loads'
@@ -48,8 +49,10 @@ import {
 } from './steps'
 import type { PlannedFault } from './timeline'
 
+const say = message.lab
+
 /** why runs are invalid that measured side by side */
-export const CONCURRENT = 'Another run was measuring on this machine at the same time.'
+export const CONCURRENT = say.run.concurrent
 
 export interface RunRequest extends JournalListener {
   plan: Plan
@@ -97,7 +100,7 @@ export class Run {
       isLed: true,
       phases: phaseTimes(request.plan),
       phase: 'preflight',
-      step: 'preflight',
+      step: say.steps.preflight,
       nodes: [],
       faults: [],
       load: new LoadWindow(request.plan),
@@ -123,8 +126,7 @@ export class Run {
       this.request.measuring ??
       reserveMeasuring({
         allowConcurrent: this.request.allowConcurrent ?? false,
-        alternative:
-          'In a terminal, `faultline run PLAN --allow-concurrent` starts anyway and marks both runs invalid.',
+        alternative: say.run.allowConcurrent,
       })
     try {
       this.begun = { measuring, lab: await this.createLab(toxiproxy.version, system.name), system }
@@ -145,14 +147,12 @@ export class Run {
     const { measuring, lab, system } = this.begun
     const { clock, dir, halt, journal, source } = this
     const { plan, seed, store } = this.request
-    const fail = (what: string): void => this.fail(what)
+    const fail = (what: Text): void => this.fail(what)
     const isHalted = (): boolean => halt.reason !== null
     const frames = setInterval(() => journal.frame(this.ended), BIN_MS)
     let model: ReportModel
     try {
-      const recorder = new Recorder(store, this.id, (error) =>
-        fail(`the records could not be written: ${messageOf(error)}`),
-      )
+      const recorder = new Recorder(store, this.id, (error) => fail(say.run.notWritten(textOf(error))))
       journal.recordTo(recorder)
       const experiment = new Experiment({
         plan,
@@ -171,32 +171,30 @@ export class Run {
       const { cluster } = experiment
       const steps: Step[] = [
         labStep(lab, source.faults),
-        { shows: `starting ${plan.cluster.nodes.length} nodes and their proxies`, ...clusterStep(cluster) },
+        { shows: say.steps.startNodes(plan.cluster.nodes.length), ...clusterStep(cluster) },
         { do: () => writePrometheus(dir, plan, cluster) },
         {
-          shows: cluster.system.isLeaderless ? 'waiting until all nodes are ready' : 'waiting for a leader',
+          shows: cluster.system.isLeaderless ? say.steps.awaitNodes : say.steps.awaitLeader,
           do: () => cluster.ready(isHalted),
         },
         {
-          shows: 'starting the load generator',
+          shows: say.steps.startGenerator,
           do: () => experiment.startGenerator(),
           undo: () => experiment.endGenerator(),
         },
-        { shows: 'measuring the monitoring overhead', do: () => experiment.calibrate() },
+        { shows: say.steps.calibrate, do: () => experiment.calibrate() },
         {
           do: () => experiment.startLoad(),
           undo: () => [{ act: () => experiment.breakOff() }, ...faultChecks(cluster)],
         },
         { do: () => experiment.performPhases() },
-        { shows: 'waiting for the last responses', do: () => experiment.finishLoad() },
-        ...(plan.cluster.described ? [{ shows: 'reading every key back', do: () => experiment.readBack() }] : []),
+        { shows: say.steps.awaitResponses, do: () => experiment.finishLoad() },
+        ...(plan.cluster.described ? [{ shows: say.steps.readBack, do: () => experiment.readBack() }] : []),
       ]
       journal.phase('preflight')
-      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) =>
-        fail(messageOf(error)),
-      )
+      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) => fail(textOf(error)))
       journal.phase('cleanup')
-      journal.step('cleaning up')
+      journal.step(say.steps.cleanUp)
       const items = await undoSteps(
         steps,
         (item) => journal.event({ atNs: clock.nowNs(), kind: 'cleanup', ...item }),
@@ -235,14 +233,14 @@ export class Run {
     const earliestMs = isOpenEnded && !isDrill ? phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs : 0
     if (this.experiment && this.experiment.nowMs >= 0) await delay(Math.max(0, earliestMs - this.experiment.nowMs))
     const nowMs = this.experiment?.nowMs ?? -1
-    if (nowMs < 0 || this.halt.reason)
-      throw new FaultlineError('busy', 'Faults can be injected only while the load runs.')
+    if (nowMs < 0 || this.halt.reason) throw new FaultlineError('busy', say.fault.needsLoad)
     let number = 1
     while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++
     const id = `${prefix}${fault.fault}-${number}`
     this.expectRunning(fault)
     const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd) // a timer can end a moment early
-    if ('refused' in added) throw new FaultlineError('usage', `${fault.fault} ${fault.target}: ${added.refused}`)
+    if ('refused' in added)
+      throw new FaultlineError('usage', message.grammar.labelled(`${fault.fault} ${fault.target}`, added.refused))
     this.manual.set(id, { fault, planned: this.experiment!.inject(added.entry)! })
     return id
   }
@@ -265,12 +263,7 @@ export class Run {
     const stopped = this.source.nodes.find(
       ({ id, state }) => state === 'down' && (id === target || id === values['to']),
     )
-    if (stopped)
-      throw new FaultlineError(
-        'usage',
-        `${stopped.id} is not running.`,
-        'End the fault that stopped it, then try again.',
-      )
+    if (stopped) throw new FaultlineError('usage', say.fault.nodeDown(stopped.id), say.fault.endItsFault)
   }
 
   /** Adds an entry to the record of a drill. */
@@ -284,7 +277,7 @@ export class Run {
    */
   nodeAccess(id: string): { http: number; logFile: string } {
     const node = this.source.nodes.find((one) => one.id === id)
-    if (!node) throw new FaultlineError('not-found', `There is no node ${id}.`)
+    if (!node) throw new FaultlineError('not-found', say.run.noNode(id))
     return { http: node.http, logFile: this.begun!.lab.logFile(id) }
   }
 
@@ -296,7 +289,7 @@ export class Run {
   /** Ends an injected fault before its phase ends. */
   async endFault(id: string): Promise<void> {
     const found = this.manual.get(id)
-    if (!found) throw new FaultlineError('not-found', `${id} was not injected by hand, so it ends as planned.`)
+    if (!found) throw new FaultlineError('not-found', say.fault.notManual(id))
     found.planned.toMs = Math.min(found.planned.toMs, this.experiment!.nowMs)
     await found.planned.active.end()
   }
@@ -304,7 +297,7 @@ export class Run {
   /**
    * Returns why a fault that was injected by hand could not be applied; null = it could, or it has not been tried yet.
    */
-  refusalOf(id: string): string | null {
+  refusalOf(id: string): Text | null {
     return this.manual.get(id)?.planned.active.failure ?? null
   }
 
@@ -353,7 +346,7 @@ export class Run {
     const { plan, planText, seed, store, data } = this.request
     const lab = new Lab(data, {
       logsDir: join(data.runs, this.id, 'logs'),
-      onJanitorRestart: () => this.journal.note('warning', 'the janitor ended unexpectedly and was restarted'),
+      onJanitorRestart: () => this.journal.note('warning', say.run.janitorRestarted),
     })
     try {
       store.createRun({
@@ -383,7 +376,7 @@ export class Run {
   ): Promise<ReportModel> {
     const { store, data } = this.request
     const leftOut = tracing?.finish() ?? 0
-    if (leftOut > 0) this.journal.note('warning', `${leftOut} traces were not kept: the limit was reached`)
+    if (leftOut > 0) this.journal.note('warning', say.run.tracesLeftOut(leftOut))
     try {
       recorder.close()
       const plan = this.followedPlan()
@@ -395,7 +388,7 @@ export class Run {
         loadStartNs: this.source.loadStartNs,
         endedNs: this.clock.nowNs(),
       })
-      this.journal.step('judging the result')
+      this.journal.step(say.steps.judge)
       const model = await judgeInWorker({ database: data.database, run: this.id }, plan)
       store.saveModel(this.id, model)
       this.announceEnd(model.report, reasonOf(model.report), items)
@@ -404,7 +397,7 @@ export class Run {
       // The run has ended, even though it could not be recorded.
       this.announceEnd(
         { end: 'ERRORED', stopped_by: null, verdict: 'INCONCLUSIVE', valid: false },
-        `The run could not be recorded: ${messageOf(error)}`,
+        say.run.notRecorded(textOf(error)),
         items,
       )
       throw error
@@ -428,7 +421,7 @@ export class Run {
   }
 
   /** Ends the run as ERRORED: the engine can't continue. The recorded part is kept. */
-  private fail(what: string): void {
+  private fail(what: Text): void {
     if (!this.halt.reason) this.journal.note('error', what)
     this.halt.now({ end: 'ERRORED', by: what })
   }

@@ -2,13 +2,17 @@
  * Decides whether the cluster serves its clients, and names the cause if it does not. The functions are pure; times are
  * in ms.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+
+const say = message.lab.service
 
 export type ServiceLevel = 'SERVING' | 'DEGRADED' | 'NOT SERVING'
 
 export interface ServiceState {
   state: ServiceLevel
   /** one line; empty while the cluster serves */
-  reason: string
+  reason: Message | ''
 }
 
 /** The measurements at one moment. */
@@ -62,24 +66,22 @@ export function stateWithoutLeader(
   if (!isOut && (availability === null || availability >= objective)) return { state: 'SERVING', reason: '' }
   return {
     state: isOut ? 'NOT SERVING' : 'DEGRADED',
-    reason: running < voters ? `${running} of ${voters} nodes are running` : badShare(availability),
+    reason: running < voters ? say.nodesRunning(running, voters) : badShare(availability),
   }
 }
 
-const badShare = (availability: number | null): string =>
-  `${Math.ceil((1 - (availability ?? 1)) * 100)} % of requests failed or are late`
+const badShare = (availability: number | null): Message => say.badRequests(Math.ceil((1 - (availability ?? 1)) * 100))
 
 /** Returns the first cause that applies. Each cause explains those after it. */
-function reasonOf(now: ServiceReadings, hasQuorum: boolean): string {
+function reasonOf(now: ServiceReadings, hasQuorum: boolean): Message {
   const { voters, running, leader, elections, availability } = now
-  if (!hasQuorum && running <= voters / 2) return `no quorum: ${running} of ${voters} voters are running`
-  if (!hasQuorum) return `no quorum: no node reaches more than ${now.reachable - 1} of the ${voters - 1} others`
+  if (!hasQuorum && running <= voters / 2) return say.tooFewVoters(running, voters)
+  if (!hasQuorum) return say.unreachable(now.reachable - 1, voters - 1)
   if (elections.count >= UNSTABLE_ELECTIONS)
-    return `unstable: ${elections.count} elections in ${Math.max(1, Math.round(elections.forMs / 1000))} s`
-  if (!leader) return `no leader for ${seconds(now.leaderlessMs)}`
-  if (leader.isCutFromClients) return `clients can’t reach the leader, ${leader.node}`
-  if (availability === 0)
-    return `${leader.node} leads, but all requests failed or are late${now.unservedMs === null ? '' : `, for ${seconds(now.unservedMs)}`}`
+    return say.unstable(elections.count, Math.max(1, Math.round(elections.forMs / 1000)))
+  if (!leader) return say.noLeader(now.leaderlessMs)
+  if (leader.isCutFromClients) return say.leaderCutOff(leader.node)
+  if (availability === 0) return say.allBad(leader.node, now.unservedMs)
   return badShare(availability)
 }
 
@@ -101,7 +103,7 @@ export class HeldServiceState {
     const worst = SEVERITY.findLast((level) => nowMs - (this.lastMs.get(level) ?? -Infinity) < HOLD_MS) ?? now.state
     if (worst !== this.shown || this.sinceMs === null) [this.shown, this.sinceMs] = [worst, nowMs]
     this.betterSinceMs = now.state === worst ? null : (this.betterSinceMs ?? nowMs)
-    const reason = this.betterSinceMs === null ? now.reason : `recovering for ${seconds(nowMs - this.betterSinceMs)}`
+    const reason = this.betterSinceMs === null ? now.reason : say.recovering(nowMs - this.betterSinceMs)
     return { state: worst, reason, sinceMs: this.sinceMs }
   }
 }
@@ -128,5 +130,3 @@ export class ElectionSeries {
     return { count: this.count, forMs: nowMs - this.firstMs }
   }
 }
-
-const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`

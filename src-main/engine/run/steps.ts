@@ -7,7 +7,9 @@
  */
 import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
-import { messageOf } from '@shared/failure'
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import { isStopped } from '../../janitor/identity'
 import type { Cluster } from '../cluster/cluster'
 import type { ActiveFault } from '../faults/active-fault'
@@ -15,9 +17,11 @@ import type { Lab } from '../lab'
 import { isAccepting } from '../processes/ports'
 import { hasExited } from '../processes/processes'
 
+const say = message.lab.cleanup
+
 export interface Step {
   /** what the engine is doing now, e.g. "starting 5 nodes"; absent = it takes no time */
-  shows?: string
+  shows?: Message
   do?: () => unknown
   /**
    * Returns how to undo the step if it was done, was done in part or was never begun. `before` has the items so far.
@@ -27,15 +31,15 @@ export interface Step {
 
 export interface Undo {
   /** names the item; absent = later items check the outcome */
-  what?: string
+  what?: Message
   /** resolves with what is wrong, if anything */
-  act: () => Promise<string | null | void>
+  act: () => Promise<Text | null | void>
 }
 
 export interface CleanupItem {
-  what: string
+  what: Message
   ok: boolean
-  detail?: string
+  detail?: Text
 }
 
 /** The longest undo restarts nodes and waits until they serve. */
@@ -45,7 +49,7 @@ export const UNDO_WITHIN_MS = 60_000
 export async function performSteps(
   steps: readonly Step[],
   isHalted: () => boolean,
-  show?: (step: string) => void,
+  show?: (step: Message) => void,
 ): Promise<void> {
   for (const step of steps) {
     if (isHalted()) return
@@ -64,8 +68,8 @@ export async function undoSteps(
   for (const step of steps.toReversed()) {
     for (const { what, act } of step.undo?.(items) ?? []) {
       const timeout = new AbortController()
-      const late = delay(withinMs, `not done after ${withinMs / 1000} s`, { signal: timeout.signal })
-      const detail = await Promise.race([act(), late]).catch(messageOf)
+      const late = delay(withinMs, say.late(withinMs), { signal: timeout.signal })
+      const detail = await Promise.race([act(), late]).catch(textOf)
       timeout.abort() // a timer left running would keep the process alive
       if (what === undefined) continue
       const item = detail ? { what, ok: false, detail } : { what, ok: true }
@@ -84,14 +88,14 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
     return [
       // A fault whose undo failed is gone as well once its processes have ended.
       ...applied.map(({ spec, isUndone }) => ({
-        what: `${spec.fault} ${spec.id} undone`,
-        act: async () => (isUndone || areProcessesGone ? null : 'undoing it failed'),
+        what: say.fault(spec.fault, spec.id),
+        act: async () => (isUndone || areProcessesGone ? null : say.undoFailed),
       })),
       {
-        what: 'lab folder and janitor removed',
+        what: say.lab,
         act: async () => {
-          if (!(await lab.close(areProcessesGone))) return 'the janitor is still running'
-          return existsSync(lab.dir) ? `${lab.dir} still exists` : null
+          if (!(await lab.close(areProcessesGone))) return say.janitorRuns
+          return existsSync(lab.dir) ? say.folderExists(lab.dir) : null
         },
       },
     ]
@@ -102,33 +106,33 @@ export const labStep = (lab: Lab, faults: readonly { active: ActiveFault }[] = [
 export const clusterStep = (cluster: Cluster): Step => ({
   do: () => cluster.start(),
   undo: () => [
-    { what: `${cluster.nodes.length} nodes ended`, act: async () => listed('still running', await cluster.stop()) },
-    { what: 'Toxiproxy ended', act: async () => ((await cluster.stopProxies()) ? null : 'it is still running') },
-    { what: 'ports closed', act: async () => listed('still listening', await openPorts(cluster)) },
+    { what: say.nodes(cluster.nodes.length), act: async () => listed(say.running, await cluster.stop()) },
+    { what: say.toxiproxy, act: async () => ((await cluster.stopProxies()) ? null : say.running(['Toxiproxy'])) },
+    { what: say.ports, act: async () => listed(say.listening, await openPorts(cluster)) },
   ],
 })
 
 /** Checks that no fault is left in a cluster that still runs. */
 export const faultChecks = (cluster: Cluster): Undo[] => [
-  { what: 'no toxics left', act: () => toxicsLeft(cluster) },
+  { what: say.toxics, act: () => toxicsLeft(cluster) },
   {
-    what: 'no paused processes left',
+    what: say.paused,
     act: async () =>
       listed(
-        'still paused',
+        say.stillPaused,
         cluster.nodes.filter(({ pid }) => pid !== null && isStopped(pid)).map(({ id }) => id),
       ),
   },
 ]
 
-const listed = (problem: string, found: readonly unknown[]): string | null =>
-  found.length === 0 ? null : `${problem}: ${found.join(', ')}`
+const listed = <T>(problem: (found: readonly T[]) => Message, found: readonly T[]): Message | null =>
+  found.length === 0 ? null : problem(found)
 
 /**
  * Looks for toxics and disabled proxies that the plan's base network does not include. A Toxiproxy that hangs is ended,
  * and its toxics with it.
  */
-async function toxicsLeft(cluster: Cluster): Promise<string | null> {
+async function toxicsLeft(cluster: Cluster): Promise<Text | null> {
   const { toxiproxy } = cluster
   if (!toxiproxy || hasExited(toxiproxy.child)) return null
   const permanent = new Set(
@@ -140,11 +144,11 @@ async function toxicsLeft(cluster: Cluster): Promise<string | null> {
         .filter(({ toxicity }) => toxicity > 0) // a stall that has just ended
         .filter((toxic) => !permanent.has(`/proxies/${proxy.name}/toxics/${toxic.name}`))
         .map((toxic) => `${proxy.name}: ${toxic.name}`),
-      ...(proxy.enabled || cluster.links.toxics.followsNode(proxy.name) ? [] : [`${proxy.name}: disabled`]),
+      ...(proxy.enabled || cluster.links.toxics.followsNode(proxy.name) ? [] : [say.disabled(proxy.name)]),
     ])
-    return left.length === 0 ? null : left.join(', ')
+    return listed(message.grammar.series, left)
   } catch (error) {
-    return (await cluster.stopProxies()) ? null : messageOf(error)
+    return (await cluster.stopProxies()) ? null : textOf(error)
   }
 }
 

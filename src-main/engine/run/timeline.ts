@@ -2,6 +2,8 @@
  * Performs a fault of the timeline. When it is due, its target is drawn and checked against the blast radius. Then it
  * is applied, and undone at its end.
  */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { prepareFault } from '@shared/plan/expand'
 import { type DrawnFault, nodesOut, supportOf } from '@shared/plan/outage'
 import { faultDurationMs } from '@shared/plan/phases'
@@ -12,6 +14,8 @@ import type { Cluster } from '../cluster/cluster'
 import { type ActiveFault, endAfter } from '../faults/active-fault'
 import { type RunConditions, untilMet } from './conditions'
 import type { Halt } from './halt'
+
+const say = message.lab.fault
 
 /** how long a fault on the leader waits while there is none */
 const LEADER_WITHIN_MS = 2_000
@@ -37,7 +41,7 @@ export interface TimelineContext {
   /** resolves at this time (ms since load start), or earlier when the run is halted */
   until(ms: number): Promise<void>
   /** ends the run as ERRORED, because a fault could not be applied or undone */
-  fail(what: string): void
+  fail(what: Text): void
   /** converts ms since load start to wall-clock time, for the ledger */
   wallAt(ms: number): number
 }
@@ -53,7 +57,7 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
   const view = await roleView(active.spec, context)
   if (halt.reason) return
   if (!view) {
-    active.refuse(`there was no leader, so the target "${active.spec.target.text}" could not be chosen`)
+    active.refuse(say.noLeader(active.spec.target.text))
     return
   }
   if (context.cluster.leader()) planned.roles = view
@@ -64,11 +68,10 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
     return
   }
   const failure = await active.apply(prepared, context.wallAt(toMs))
-  if (failure !== null) return context.fail(`${active.spec.fault} ${active.spec.id}: ${failure}`)
+  if (failure !== null) return context.fail(message.grammar.labelled(`${active.spec.fault} ${active.spec.id}`, failure))
   await until(toMs)
   const due = context.faults.filter((other) => other.toMs <= toMs).map((other) => other.active)
-  if (!halt.reason && !(await endAfter(active, due)))
-    context.fail(`${active.spec.fault} ${active.spec.id} could not be undone`)
+  if (!halt.reason && !(await endAfter(active, due))) context.fail(say.notUndone(active.spec.id))
 }
 
 /**
@@ -98,12 +101,12 @@ async function hasBegun(planned: PlannedFault, { conditions, halt, plan }: Timel
   const met = await untilMet(when, fromMs, tooLateMs, conditions)
   if (halt.reason) return false
   if (!met) {
-    active.refuse(`not started: "${when.text}" was not met before ${(tooLateMs / 1000).toFixed(1)} s`)
+    active.refuse(say.notMet(when.text, tooLateMs))
     return false
   }
   planned.fromMs = met.atMs
   planned.toMs = Math.min(toMs, met.atMs + faultDurationMs(active.spec, plan))
-  active.plan(`"${when.text}" was met: ${met.observed}`)
+  active.plan(say.met(when.text, met.observed))
   return true
 }
 
@@ -171,7 +174,7 @@ function needsLeader({ target }: FaultSpec): boolean {
 }
 
 /** @returns why the fault would exceed the blast radius, or null */
-function blastRadiusExceeded(next: DrawnFault, { cluster, plan, faults }: TimelineContext): string | null {
+function blastRadiusExceeded(next: DrawnFault, { cluster, plan, faults }: TimelineContext): Text | null {
   const active = faults.flatMap(({ active }) =>
     active.drawn && (active.state === 'applying' || active.state === 'active' || active.state === 'undoing')
       ? [{ fault: active.spec, drawn: active.drawn }]
@@ -182,5 +185,5 @@ function blastRadiusExceeded(next: DrawnFault, { cluster, plan, faults }: Timeli
   const ended = counted.filter((id) => cluster.node(id).state === 'down')
   const out = counted.filter((id) => ended.includes(id) || nodesOut([...active, next], counted).includes(id))
   if (out.length <= plan.blastRadius.nodes) return null
-  return `blast radius: ${out.join(', ')} would be out at the same time; the plan allows ${plan.blastRadius.nodes}`
+  return say.blastRadius(out, plan.blastRadius.nodes)
 }

@@ -5,7 +5,10 @@
 import { timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, messageOf } from '@shared/failure'
+import { FaultlineError, messageOf, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { VERSION } from '@shared/version'
 import { claimNodeFolders } from '../../output/write'
@@ -39,7 +42,7 @@ export class UpSession {
   private onBroken: () => void = () => undefined
   /** resolves when the cluster has failed; `failure` then says why */
   readonly broken: Promise<void> = new Promise((resolve) => (this.onBroken = resolve))
-  failure: string | null = null
+  failure: Text | null = null
 
   constructor(data: DataFolder, plan: Plan, settings: ClusterSettings, keepDir: string | null) {
     if (keepDir) {
@@ -50,8 +53,7 @@ export class UpSession {
     const clock = new RunClock()
     const { traces } = plan
     const origin = { name: this.lab.id, version: VERSION, startedWallMs: clock.startedWallMs }
-    const onFailure = (error: unknown): void =>
-      void process.stderr.write(`faultline: traces and logs are no longer written: ${messageOf(error)}\n`)
+    const onFailure = (error: unknown): void => warn(message.lab.run.tracesStopped(textOf(error)))
     const files = traces && new TelemetryFiles(this.lab.nodesDir, origin, onFailure)
     const tracing =
       traces &&
@@ -68,12 +70,10 @@ export class UpSession {
       {
         event: (event) => {
           files?.event(event)
-          if (event.kind === 'note') process.stderr.write(`faultline: ${event.text}\n`)
-          if (event.kind === 'last-words')
-            process.stderr.write(`faultline: ${event.node} stopped itself: ${event.text}\n`)
-          if (event.kind === 'leak') process.stderr.write(`faultline: ${event.what}\n`)
-          if (event.kind === 'instrument')
-            process.stderr.write(`faultline: ${event.what}. Toxics that were added from outside are lost.\n`)
+          if (event.kind === 'note') warn(event.text)
+          if (event.kind === 'last-words') warn(message.events.lastWords(event.node, event.text))
+          if (event.kind === 'leak') warn(event.what)
+          if (event.kind === 'instrument') warn(message.lab.run.toxicsLost(event.what))
         },
         traces: (node, report) => tracing?.addReport(node, report),
         broken: (what) => {
@@ -191,3 +191,5 @@ function send(response: ServerResponse, status: number, body: unknown): void {
   response.writeHead(status, { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) })
   response.end(text)
 }
+
+const warn = (text: Text): void => void process.stderr.write(`faultline: ${translated(text)}\n`)

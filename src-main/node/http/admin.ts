@@ -1,10 +1,14 @@
 /** /admin/…: transfers leadership, makes snapshots, adds and removes members. Requires the run's token. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { ServerResponse } from 'node:http'
+import { type Message, packed } from '@shared/languages/text'
 import type { ChangeInProgress } from '../../raft/types'
 import type { NodeParts } from '../assemble'
+import { say } from '../say'
 import { readBody } from './body'
 import { type NodeApi, type Route, sendError, sendJson, sendMethodNotAllowed } from './route'
+
+const { declined } = say
 
 const BODY_BYTES_MAX = 4_096
 
@@ -36,7 +40,8 @@ export const admin: Route = {
       const fields = parse(body.bytes)
       if (fields === null) return sendError(response, 400, 'the body is not a JSON object')
       const { parts, phase } = node
-      if (parts === null || phase !== 'serving') return sendError(response, 503, `the node is ${phase}`)
+      if (parts === null || phase !== 'serving')
+        return decline(response, 503, phase === 'stopping' ? declined.stopping : declined.starting)
       Promise.resolve(action({ node, parts, response }, fields)).catch((error: unknown) =>
         sendError(response, 500, String(error)),
       )
@@ -50,20 +55,15 @@ async function transfer({ node, response }: Context, { to, ...others }: Record<s
   const answer = await node.transfer(to)
   if (answer.ok) return sendJson(response, 200, { leader: to, ms: Number(answer.durationMs.toFixed(3)) })
   if (answer.reason === 'not-leader') return sendNotLeader(response, answer)
-  if (answer.reason === 'unknown')
-    return sendError(
-      response,
-      504,
-      `it is unknown whether ${to} takes over: it was told to, and has not done so in time`,
-    )
+  if (answer.reason === 'unknown') return decline(response, 504, declined.transferUnknown(to))
   const refusals = {
-    'given-up': `${to} did not take over within an election timeout`,
-    self: `${to} is already the leader`,
-    'not-a-voter': `${to} is not a voter`,
-    busy: 'another transfer or a membership change is in progress',
-    silent: `${to} has not answered for an election timeout`,
+    'given-up': declined.transferGivenUp(to),
+    self: declined.alreadyLeader(to),
+    'not-a-voter': declined.notVoter(to),
+    busy: declined.busy,
+    silent: declined.silent(to),
   }
-  sendError(response, 409, refusals[answer.reason])
+  decline(response, 409, refusals[answer.reason])
 }
 
 async function snapshot({ parts, response }: Context, fields: Record<string, unknown>): Promise<void> {
@@ -89,12 +89,7 @@ function members({ node, parts: { driver }, response }: Context, fields: Record<
     )
   }
   const isKnown = id === node.config.id || node.config.peers.some((peer) => peer.id === id)
-  if (add !== undefined && !isKnown)
-    return sendError(
-      response,
-      409,
-      `${id} has no known address; a node knows only the peers of its start configuration`,
-    )
+  if (add !== undefined && !isKnown) return decline(response, 409, declined.noAddress(id))
   const answer = driver.changeMembership(
     add === undefined ? { remove: id } : { add: id, asLearner: learner, atOnce },
     force,
@@ -106,39 +101,37 @@ function members({ node, parts: { driver }, response }: Context, fields: Record<
   switch (answer.reason) {
     case 'not-leader':
       return sendNotLeader(response, answer)
-    case 'would-lose-quorum': {
-      const answering = answer.answering.join(', ') || 'none'
-      return sendError(
-        response,
-        409,
-        `only these voters answer: ${answering}; the change needs ${answer.needed}. Send "force": true to make it anyway`,
-      )
-    }
+    case 'would-lose-quorum':
+      return decline(response, 409, declined.wouldLoseQuorum(answer.answering, answer.needed))
     case 'busy':
-      return sendError(response, 409, busyText(answer.inProgress))
+      return decline(response, 409, busyText(answer.inProgress))
     case 'not-ready':
-      return sendError(response, 503, 'this leader has not committed an entry in its term yet; try again')
+      return decline(response, 503, declined.notReady)
     case 'already-member':
-      return sendError(response, 409, `${id} is already a member`)
+      return decline(response, 409, declined.alreadyMember(id))
     case 'not-a-member':
-      return sendError(response, 409, `${id} is not a member`)
+      return decline(response, 409, declined.notMember(id))
     case 'last-voter':
-      return sendError(response, 409, `${id} is the last voter`)
+      return decline(response, 409, declined.lastVoter(id))
   }
 }
 
-/** Each text contains "in progress": the engine repeats a request that is refused with it. */
-function busyText(inProgress: ChangeInProgress): string {
+function busyText(inProgress: ChangeInProgress): Message {
   switch (inProgress.kind) {
     case 'add':
-      return `the addition of ${inProgress.node} is in progress: wait until it has caught up, or cancel the addition with {"remove": "${inProgress.node}"}`
+      return declined.adding(inProgress.node)
     case 'remove':
-      return `the removal of ${inProgress.node} is in progress: try again when it has finished`
+      return declined.removing(inProgress.node)
     case 'transfer':
-      return `a transfer of leadership to ${inProgress.node} is in progress: try again when it has finished`
+      return declined.transferring(inProgress.node)
     case 'commit':
-      return 'the previous change of members is still in progress: try again when a majority of the voters has stored it'
+      return declined.committing
   }
+}
+
+/** `error` is the English text. The engine shows `text`, which is the same as a message. */
+function decline(response: ServerResponse, status: number, why: Message): void {
+  sendJson(response, status, { error: why, text: packed(why) })
 }
 
 function sendNotLeader(response: ServerResponse, { leader, term }: { leader: string | null; term: number }): void {

@@ -2,7 +2,9 @@
  * Receives a snapshot from the leader in chunks. The received data survives a lost connection and a restart: the next
  * offer of the same snapshot continues there. An offer of another snapshot starts over.
  */
+import type { Message } from '@shared/languages/text'
 import type { NodeId } from '../../raft/types'
+import { say } from '../say'
 import type { StateMachine } from '../state/machine'
 import { totalBytes, type Manifest } from './manifest'
 import { CorruptSnapshot } from './part-files'
@@ -18,7 +20,7 @@ export interface ReceiverOptions {
   send: (to: NodeId, frame: SnapshotFrame) => void
   /** the received snapshot is durable, and `machine` holds its state */
   onInstalled: (manifest: Manifest, machine: StateMachine) => void
-  onNote: (text: string) => void
+  onNote: (text: Message) => void
   onFailure: (error: Error) => void
 }
 
@@ -82,7 +84,7 @@ export class SnapshotReceiver {
     if (!isDamaged) onInstalled(incoming.manifest, machine)
     await incoming.remove()
     this.incoming = null
-    if (isDamaged) return onNote(`a received snapshot was damaged and will be requested again: ${machine.fault}`)
+    if (isDamaged) return onNote(say.snapshot.receivedDamaged(machine.fault))
     this.done = incoming.id
     this.ack(from, incoming.id, incoming.total, true)
   }

@@ -2,8 +2,10 @@
  * Decides when this node makes a snapshot and whether it is a full one, and shortens the log afterwards. The state is
  * captured in constant time between two turns; it is written to disk while the node continues to work.
  */
+import type { Message } from '@shared/languages/text'
 import type { SnapshotSettings } from '@shared/raft'
 import type { SnapshotMeta } from '../../raft/types'
+import { say } from '../say'
 import type { StateMachine } from '../state/machine'
 import { type Manifest, totalBytes } from './manifest'
 import type { SnapshotStore } from './store'
@@ -33,7 +35,7 @@ export interface SnapshotterOptions {
   /** a new snapshot is durable */
   onMade: (index: number, kind: 'full' | 'changes') => void
   /** a broken chain, or anything else a person should know */
-  onNote: (text: string) => void
+  onNote: (text: Message) => void
   onFailure: (error: Error) => void
 }
 
@@ -136,7 +138,7 @@ export class Snapshotter {
   /** Reads the whole chain, so it is called only before changes are added to it, and if nothing else is to be done. */
   private async isChainWhole(): Promise<boolean> {
     const fault = await this.options.store.chainFault()
-    if (fault !== null) this.options.onNote(`the snapshot chain is damaged (${fault}); the next snapshot is a full one`)
+    if (fault !== null) this.options.onNote(say.snapshot.chainDamaged(fault))
     return fault === null
   }
 }

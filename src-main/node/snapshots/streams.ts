@@ -1,5 +1,6 @@
 /** All snapshot transfers of this node: one sender per follower, each at its own pace, and one receiver. */
 import type { LogIndex, NodeId, Term } from '../../raft/types'
+import { say } from '../say'
 import type { Manifest } from './manifest'
 import { type ReceiverOptions, SnapshotReceiver } from './receiver'
 import { GIVE_UP_MS, SnapshotSender } from './sender'
@@ -51,24 +52,20 @@ export class SnapshotStreams {
         const wantedNow = this.senders.get(to)?.wantedIndex ?? 0
         this.forget(to)
         if (end === 'done') {
-          onNote(`${to} has received the snapshot up to entry ${manifest.index}`)
+          onNote(say.snapshot.received(to, manifest.index))
           return wantedNow > manifest.index ? this.start(to, wantedNow) : onDone(to)
         }
         if (end === 'silent') {
-          onNote(`the snapshot transfer to ${to} was stopped: no answer within ${GIVE_UP_MS} ms`)
+          onNote(say.snapshot.unanswered(to, GIVE_UP_MS))
           return onGivenUp(to)
         }
-        const reason = end === 'refused' ? 'the data arrived damaged' : end.message
-        onNote(
-          `the snapshot transfer to ${to} was stopped: ${reason}; this node checks its snapshot, then ${to} gets it again`,
-        )
+        const reason = end === 'refused' ? say.snapshot.arrivedDamaged : end.message
+        onNote(say.snapshot.stopped(to, reason))
         repair().then(() => onGivenUp(to), onFailure)
       },
     })
     this.senders.set(to, { sender, manifest, wantedIndex })
-    onNote(
-      `sending the snapshot up to entry ${manifest.index} to ${to}, which needs entries that are no longer in the log`,
-    )
+    onNote(say.snapshot.sending(manifest.index, to))
     sender.offer()
   }
 

@@ -18,8 +18,8 @@ const props = defineProps<{ frame: LiveFrame }>()
 const elapsedMs = computed(() => Math.min(Math.max(0, props.frame.nowMs), props.frame.totalMs))
 /** Returns why the cluster isn't serving; otherwise the current step, or how long the state has lasted. */
 const explanation = computed(() => {
-  const { reason, step, phase, stateForMs } = props.frame
-  return translated(reason) || (['', phase].includes(step) ? t.live.stateFor(seconds(stateForMs, 0)) : translated(step))
+  const { reason, step, stateForMs } = props.frame
+  return translated(reason) || (step === '' ? t.live.stateFor(seconds(stateForMs, 0)) : translated(step))
 })
 const progress = computed(() => (props.frame.totalMs > 0 ? elapsedMs.value / props.frame.totalMs : 0))
 const phase = computed(() => (props.frame.drill ? t.drills.drill : words.timeline.phases[props.frame.phase]))

@@ -6,6 +6,7 @@ import { configurations } from './configurations'
 import { database } from './database'
 import { debriefs } from './debriefs'
 import { doctor } from './doctor'
+import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
 import { exporting } from './exporting'
@@ -19,7 +20,9 @@ import { input } from './input'
 import { janitor } from './janitor'
 import { journals } from './journals'
 import { judging } from './judging'
+import { lab } from './lab'
 import { metricHelp } from './metric-help'
+import { node } from './node'
 import { numbers } from './numbers'
 import { output } from './output'
 import { pasting } from './pasting'
@@ -51,6 +54,7 @@ export const texts = {
   database,
   debriefs,
   doctor,
+  effects,
   events,
   evidence,
   exporting,
@@ -64,8 +68,10 @@ export const texts = {
   janitor,
   journals,
   judging,
+  lab,
   messages,
   metricHelp,
+  node,
   numbers,
   output,
   pasting,

@@ -7,6 +7,7 @@ import { configurations } from './configurations'
 import { database } from './database'
 import { debriefs } from './debriefs'
 import { doctor } from './doctor'
+import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
 import { exporting } from './exporting'
@@ -20,8 +21,10 @@ import { input } from './input'
 import { janitor } from './janitor'
 import { journals } from './journals'
 import { judging } from './judging'
+import { lab } from './lab'
 import { messages } from './messages'
 import { metricHelp } from './metric-help'
+import { node } from './node'
 import { numbers } from './numbers'
 import { output } from './output'
 import { pasting } from './pasting'
@@ -50,6 +53,7 @@ export const texts: typeof en.texts = {
   database,
   debriefs,
   doctor,
+  effects,
   events,
   evidence,
   exporting,
@@ -63,8 +67,10 @@ export const texts: typeof en.texts = {
   janitor,
   journals,
   judging,
+  lab,
   messages,
   metricHelp,
+  node,
   numbers,
   output,
   pasting,

@@ -41,9 +41,7 @@ describe('in the middle of a run', () => {
     const { going, ports } = await midRun(sandbox, slowPlan(7, '0s', '6s'))
     const [killed] = sandbox.byEntry('toxiproxy-server')
     kill(killed!, 'SIGKILL')
-    await until('it is replaced', () =>
-      going.stderr().includes('exited unexpectedly (code null, signal SIGKILL): restarted'),
-    )
+    await until('it is replaced', () => going.stderr().includes('exited unexpectedly (SIGKILL): restarted'))
     const [stopped] = sandbox.byEntry('toxiproxy-server')
     expect(stopped).not.toBe(killed)
     kill(stopped!, 'SIGSTOP')

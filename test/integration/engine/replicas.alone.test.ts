@@ -22,13 +22,13 @@ expect:
 it.skipIf(!isInstalled('haproxy'))(
   'replicas behind HAProxy have no leader, are added and die, and leave nothing behind (needs haproxy)',
   async () => {
-    const { stdout, stderr } = await sandbox.run('run', sandbox.file('replicas.yaml', REPLICAS), '--json')
+    const { stdout, stderr } = await sandbox.run('run', sandbox.file('replicas.yaml', REPLICAS), '--json', '--verbose')
     const report = JSON.parse(stdout) as Report
     expect(report, stderr).toMatchObject({ end: 'COMPLETED', verdict: 'HELD' })
     expect(report).not.toHaveProperty('elections')
     expect(report.cleanup.done).toBe(report.cleanup.of)
     expect(report.faults.find(({ id }) => id === 'crash-1')!.targets[0]).toMatch(/^n[12]$/)
-    expect(stderr).toMatch(/n3 ready, the last one \d+ ms after its start/)
+    expect(stderr).toMatch(/n3 became ready within \d+ ms/)
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
   },
 )

@@ -202,7 +202,7 @@ describe('Toxiproxy', () => {
     const port = proxies.running!.port
     kill(proxies.running!.child.pid!, 'SIGKILL')
     await until('it is replaced', () => replaced.length > 0)
-    expect(replaced[0]).toContain('Toxiproxy exited unexpectedly (code null, signal SIGKILL)')
+    expect(replaced[0]).toContain('Toxiproxy exited unexpectedly (SIGKILL)')
     expect(proxies.running!.port).toBe(port)
     expect(await toxicsOf('n1-n2')).toEqual(['base', 'a'])
     await proxies.undo(remove('a'))

@@ -80,7 +80,7 @@ describe('measured from the exit of a process to its next start:', () => {
 
   it('a slow start delays service by the configured time, and the next start is as fast as before', () => {
     const size = run.size('slow')
-    expect(size).toMatchObject({ what: 'start longer than before', asked: 1200, n: 1, unit: 'ms' })
+    expect(size).toMatchObject({ what: 'added start-up time', asked: 1200, n: 1, unit: 'ms' })
     expect(size.seen).toEqual(expect.any(Number)) // the duration of a start varies by more than that on a busy computer
     expect(startMs('slow', 'n1')).toBeGreaterThanOrEqual(1200)
     // the next restart, after the fault

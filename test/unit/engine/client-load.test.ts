@@ -143,7 +143,7 @@ it('a small connection pool is observed only when requests wait for a connection
   expect(idle.observe('pool', { size: 2 })).toMatchObject({ there: null, gone: null, size: null })
   const pinned = new Load().add(5, { pool: 2, inUseMax: 2, waited: 3 })
   expect(pinned.observe('pool', { size: 2 })).toMatchObject({
-    there: 'web: 3 requests waited for one of 2 connections',
+    there: 'web: 3 requests waited for a pool of 2 connections',
     gone: null,
     size: { asked: 2, seen: 2 },
   })

@@ -83,7 +83,7 @@ describe('a live frame', () => {
     node('n2').state = 'down'
     expect(view.frame(0).state).toBe('SERVING')
     node('n3').state = 'paused'
-    expect(view.frame(200 * MS)).toMatchObject({ state: 'NOT SERVING', reason: 'no quorum: 1 of 3 voters are running' })
+    expect(view.frame(200 * MS)).toMatchObject({ state: 'NOT SERVING', reason: 'no quorum: 1 of 3 voters is running' })
     expect([stateOf('n2', 0), stateOf('n3', 0)]).toEqual(['down', 'paused'])
   })
 
@@ -131,7 +131,7 @@ describe('a live frame', () => {
     }
     expect(view.frame(1_000 * MS)).toMatchObject({
       state: 'NOT SERVING',
-      reason: 'n1 leads, but all requests failed or are late, for 1.0 s',
+      reason: 'n1 is the leader, but all requests have failed or been slow for 1.0 s',
       load: { ok: 4, availability: 0 },
     })
   })

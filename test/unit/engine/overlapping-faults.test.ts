@@ -92,7 +92,7 @@ it('memory that is allocated while other memory is released has its own size', (
   const { there, size } = observe('memory', { size: 100 * MIB }, own, other, (atS) => ({
     rssBytes: (80 + (isDuring(own, atS) ? 100 : 0) + (isDuring(other, atS) ? 300 : 0)) * MIB,
   }))
-  expect(there).toBe('n1 holds 100 MiB more than before')
+  expect(there).toBe('n1 uses 100 MiB more than before')
   expect(size).toMatchObject({ asked: 100, seen: 100 })
 })
 

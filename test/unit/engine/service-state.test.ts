@@ -32,7 +32,7 @@ describe('the service state', () => {
 
   it('is NOT SERVING at an availability of 0 %, whatever the cause', () => {
     const out = { availability: 0, unservedMs: 1_400 }
-    expect(stateOf(out)).toBe('NOT SERVING: n1 leads, but all requests failed or are late, for 1.4 s')
+    expect(stateOf(out)).toBe('NOT SERVING: n1 is the leader, but all requests have failed or been slow for 1.4 s')
     expect(stateOf({ ...out, leader: { node: 'n1', isCutFromClients: true } })).toBe(
       'NOT SERVING: clients can’t reach the leader, n1',
     )
@@ -59,7 +59,7 @@ describe('the service state', () => {
   })
 
   it('is DEGRADED while some requests succeed, and during a short election', () => {
-    expect(stateOf({ availability: 0.584 })).toBe('DEGRADED: 42 % of requests failed or are late')
+    expect(stateOf({ availability: 0.584 })).toBe('DEGRADED: 42 % of requests failed or are slow')
     expect(stateOf({ unservedMs: 200, leader: null, leaderlessMs: 400 })).toBe('DEGRADED: no leader for 0.4 s')
     expect(stateOf({ unservedMs: 0, leader: null, leaderlessMs: 900, reachable: 1 })).toMatch(/^DEGRADED: no quorum/) // local reads still succeed
   })
@@ -107,7 +107,7 @@ it('without a leader, the state follows the requests, and the reason names nodes
     Object.values(stateWithoutLeader({ ...well, voters: 3, running: 3, ...change })).join(': ')
   expect(stateOf({ running: 2 })).toBe('SERVING: ')
   expect(stateOf({ running: 2, availability: 0.7 })).toBe('DEGRADED: 2 of 3 nodes are running')
-  expect(stateOf({ availability: 0.75 })).toBe('DEGRADED: 25 % of requests failed or are late')
+  expect(stateOf({ availability: 0.75 })).toBe('DEGRADED: 25 % of requests failed or are slow')
   expect(stateOf({ running: 0, availability: null, unservedMs: null })).toBe('NOT SERVING: 0 of 3 nodes are running')
 })
 

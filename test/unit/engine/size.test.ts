@@ -16,7 +16,7 @@ it.each([
   ['a link that lets through less', sizeOf('throughput', 100, many(50), 'KB/s', Infinity), false],
   ['a clock that is set back by half as much', sizeOf('offset', -5_000, many(-2_500), 'ms', 0), true],
   ['timers that are slowed less', sizeOf('rate', 0.5, many(0.8), 'x', 1), true],
-  ['a size that can’t tell', sizeOf('bytes of a read', 64, many(20), 'B'), false],
+  ['a size that can’t tell', sizeOf('bytes per read', 64, many(20), 'B'), false],
 ])('%s', (_, size, isWeaker) => {
   expect(size!.isWeaker === true).toBe(isWeaker)
 })

@@ -47,7 +47,7 @@ describe('steps', () => {
 
   it.each([
     { name: 'fails', act: () => Promise.reject(new Error('it is still running')), detail: 'it is still running' },
-    { name: 'hangs', act: () => new Promise<null>(() => undefined), detail: 'not done after 0.02 s' },
+    { name: 'hangs', act: () => new Promise<null>(() => undefined), detail: 'not done after 20 ms' },
   ])('are undone although the undo of one $name, which is reported', async ({ act, detail }) => {
     const { log, list } = steps({ undo: () => [{ what: 'load ended', act }] })
     expect(await undoSteps(list, undefined, 20)).toEqual([

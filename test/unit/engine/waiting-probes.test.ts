@@ -50,7 +50,7 @@ describe('unfinished probes', () => {
     ['a delay of 5 s in a fault of 9 s', 5_000, [3_100, 3_050]],
     ['a delay that is longer than the fault', 60_000, [5_600, 5_500]],
   ])('show %s', (_, takesMs, waitingMs) => {
-    expect(seen(takesMs, waitingMs)).toMatch(/^client-n1: no answer for \d+ ms$/)
+    expect(seen(takesMs, waitingMs)).toMatch(/^client-n1: no response for \d+ ms$/)
   })
 
   it.each([

@@ -57,7 +57,7 @@ async function cluster(followers: string[], pass: Pass = () => true, keys = 100)
         givenUp.push(to)
         streams.start(to, 1) // like the core, with its next heartbeat
       },
-      onNote: (text) => notes.push(text),
+      onNote: (text) => notes.push(String(text)),
       onFailure: (error) => notes.push(`failed: ${error.message}`),
     })
     nodes.set(id, streams)

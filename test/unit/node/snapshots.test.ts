@@ -39,7 +39,7 @@ async function world(changed: Partial<SnapshotSettings> = {}) {
     nowMs: () => clock.nowMs,
     onMade: () => undefined,
     cut: async (index) => void cuts.push(index),
-    onNote: (text) => notes.push(text),
+    onNote: (text) => notes.push(String(text)),
     onFailure: (error) => failures.push(error),
   })
   const put = (key: string, value = 'value'): void => {

@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@shared/failure'
+import { unpacked } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode } from '@shared/plan/plan'
@@ -27,7 +28,7 @@ export const faultlineSystem: SystemFactory = (cluster) => {
       const config = nodeConfig(node, cluster)
       mkdirSync(config.dir, { recursive: true })
       const child = cluster.lab.launch('node', node.id, { [NODE_CONFIG_ENV]: config }, NODE_V8_FLAGS)
-      child.on('message', (message) => report(message as NodeReport))
+      child.on('message', (received) => report(unpacked(received as NodeReport)))
       return child
     },
     shutDown: (child) => tell(child, { type: 'stop' }),
