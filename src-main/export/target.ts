@@ -35,7 +35,7 @@ export const LEADER_LABEL = { key: 'faultline-role', value: 'leader' }
 export const targetFormat = (...keys: string[]): Format => ({
   key: 'target',
   version: 1,
-  what: String(say.what),
+  what: say.what,
   kind: 'target',
   keys: ['target', ...keys],
   bytesMax: 64 * 1024,

@@ -16,7 +16,7 @@ export interface Format {
   /** the version that this code reads */
   version: number
   /** what the file is, with its article: `a system description` */
-  what: string
+  what: Text
   /** tells it from files of other kinds */
   kind: Wanted
   keys: readonly string[]

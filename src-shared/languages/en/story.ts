@@ -24,7 +24,7 @@ export const story = {
   end: 'The load ends.',
   recovery: {
     restored: (id: string, time: string) => `The service recovered ${time} after ${id} began.`,
-    noOutage: (id: string) => `${id} caused no outage.`,
+    noOutage: (id: string) => `No outage was measured for ${id}.`,
     notRestored: (id: string) => `The service was not seen to recover from ${id}.`,
     notMeasured: (id: string) => `The recovery from ${id} could not be measured.`,
     notConfirmed: (id: string) => `The effect of ${id} was not confirmed.`,

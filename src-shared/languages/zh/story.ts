@@ -21,7 +21,7 @@ export const story: typeof en.story = {
   end: '负载结束。',
   recovery: {
     restored: (id, time) => `${id} 开始后 ${time}，服务恢复。`,
-    noOutage: (id) => `${id} 没有造成服务中断。`,
+    noOutage: (id) => `${id} 期间没有测到服务中断。`,
     notRestored: (id) => `${id} 之后，没有观察到服务恢复。`,
     notMeasured: (id) => `无法测出 ${id} 之后的恢复时间。`,
     notConfirmed: (id) => `未能确认 ${id} 已生效。`,

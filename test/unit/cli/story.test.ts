@@ -121,7 +121,7 @@ describe('the recovery is that of the result', () => {
 
   it.each<[Partial<FaultResult>, string[]]>([
     [{}, ['The service recovered 260 ms after crash-1 began.']],
-    [{ onset_ms: null, restored_ms: null }, ['crash-1 caused no outage.']],
+    [{ onset_ms: null, restored_ms: null }, ['No outage was measured for crash-1.']],
     [{ restored_ms: null, censored_at_ms: 9_000 }, ['The service was not seen to recover from crash-1.']],
     [
       { onset_ms: null, restored_ms: null, censored_at_ms: 6_100 },
