@@ -285,7 +285,7 @@ export class ActiveFault {
     facts: Pick<RunEvent & { kind: 'fault' }, 'calls' | 'undo' | 'detail' | 'size' | 'connectionsOpen'> = {},
   ): number {
     const atNs = this.cluster.clock.nowNs()
-    if (stage === 'failed') this.failure ??= String(facts.detail ?? '')
+    if (stage === 'failed') this.failure ??= facts.detail ?? ''
     const process = this.spec.values['process']
     const event: RunEvent = {
       atNs,

@@ -64,7 +64,7 @@ export async function performFault(planned: PlannedFault, context: TimelineConte
   const prepared = prepareFault(active.spec, context.plan, context.seed, view)
   const refusal = prepared.drawn.refusal ?? blastRadiusExceeded({ fault: active.spec, drawn: prepared.drawn }, context)
   if (refusal) {
-    active.refuse(String(refusal))
+    active.refuse(refusal)
     return
   }
   const failure = await active.apply(prepared, context.wallAt(toMs))

@@ -99,14 +99,14 @@ export const events = {
     `${sentence}${detail === null ? '' : ` (${detail.replace(/\.$/, '')})`}.`,
   guard: (when: string, observed: string) => `Guard "${when}" stops the run (observed ${observed}).`,
   guardByFailures: (when: string, ratio: string) => `Guard "${when}" stops the run: ${ratio} of the requests failed.`,
-  cleanup: (what: string, ok: boolean) => `Clean-up: ${what}: ${ok ? 'done' : 'FAILED'}`,
+  cleanup: (what: string, ok: boolean) => (ok ? `Clean-up: ${what}` : `Clean-up FAILED, expected "${what}"`),
   calibration: {
     hop: (added: string, path: 'client' | 'peer') =>
       `Toxiproxy adds ${added} to a round trip on ${path === 'client' ? 'a client path' : 'a peer link'}`,
     fsync: (time: string) => `an fsync takes ${time}`,
     timer: (late: string) => `the load generator's timer is ${late} late`,
-    measured: (costs: string[]) => `Measurement overhead: ${costs.join(', ')}.`,
-    notMeasured: 'The measurement overhead was not measured.',
+    measured: (costs: string[]) => `Monitoring overhead: ${costs.join(', ')}.`,
+    notMeasured: 'The monitoring overhead was not measured.',
     missing: (what: string[]) => `Not measured: ${what.join('; ')}.`,
   },
 }

@@ -86,9 +86,9 @@ export const events: typeof en.events = {
   withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail.replace(/[.。]$/, '')}）`}。`,
   guard: (when, observed) => `触发熔断条件“${when}”，运行停止（实测 ${observed}）。`,
   guardByFailures: (when, ratio) => `触发熔断条件“${when}”，运行停止（${ratio} 的请求失败）。`,
-  cleanup: (what, ok) => `清理：${what}：${ok ? '完成' : '失败'}`,
+  cleanup: (what, ok) => (ok ? `清理：${what}` : `清理失败，未能确认“${what}”`),
   calibration: {
-    hop: (added, path) => `Toxiproxy 让${path === 'client' ? '客户端链路' : '节点间链路'}的往返时间增加 ${added}`,
+    hop: (added, path) => `Toxiproxy 让${path === 'client' ? '客户端路径' : '节点间链路'}的往返时间增加 ${added}`,
     fsync: (time) => `一次 fsync 耗时 ${time}`,
     timer: (late) => `压测端定时器晚 ${late}`,
     measured: (costs) => `监测开销：${costs.join('，')}。`,

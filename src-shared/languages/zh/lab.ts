@@ -6,6 +6,9 @@ import { duration } from './numbers'
 /** The width stays the same while a time counts up. */
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
+/** A Latin name is followed by a space, a Chinese one is not. */
+const spaced = (name: string): string => (/\w$/.test(name) ? `${name} ` : name)
+
 export const lab: typeof en.lab = {
   names: {
     links: '链路进程',
@@ -20,10 +23,10 @@ export const lab: typeof en.lab = {
     down: '已停止',
   },
   process: {
-    exited: (name, code, signal) => `${name} 意外退出（${signal ?? `退出码 ${code}`}）`,
-    notStarted: (name) => `${name} 未能启动`,
-    notStartedWithin: (name, ms) => `${name} 在 ${duration(ms)} 内未能启动`,
-    survived: (name) => `${name} 收到 SIGKILL 后仍在运行`,
+    exited: (name, code, signal) => `${spaced(name)}意外退出（${signal ?? `退出码 ${code}`}）`,
+    notStarted: (name) => `${spaced(name)}未能启动`,
+    notStartedWithin: (name, ms) => `${spaced(name)}在 ${duration(ms)} 内未能启动`,
+    survived: (name) => `${spaced(name)}收到 SIGKILL 后仍在运行`,
   },
   cluster: {
     noToxiproxy: '该集群没有代理，无法在链路上注入故障',
@@ -32,7 +35,7 @@ export const lab: typeof en.lab = {
     notExited: (node) => `无法重启 ${node}：已发送 SIGKILL，但进程尚未退出`,
     notReady: (why) => `集群未就绪：${why}`,
     exitedAtStart: (node, lines) => `${node} 在集群启动期间退出；日志末尾：${lines}`,
-    noResponse: (nodes) => `经客户端链路访问 ${listed(nodes)} 没有响应`,
+    noResponse: (nodes) => `经客户端路径访问 ${listed(nodes)} 没有响应`,
     noLeader: '没有 leader',
     leaderUnknown: (nodes) => `${listed(nodes)} 不知道 leader 是谁`,
     byOperator: '由运维人员设置',
@@ -87,7 +90,7 @@ export const lab: typeof en.lab = {
     allowConcurrent: '在终端中，`faultline run PLAN --allow-concurrent` 可以强行启动，但两次运行都会标为无效。',
     noNode: (node) => `没有节点 ${node}。`,
     suspended: (ms) => `本机休眠过或时钟被修改：系统时钟与单调时钟相差 ${Math.round(ms)} ms。`,
-    janitorRestarted: '清理进程意外结束，已重启。',
+    janitorRestarted: '守护进程意外结束，已重启。',
     tracesLeftOut: (traces) => `链路追踪已达上限，有 ${traces} 条未保留。`,
     notWritten: (why) => `无法写入记录：${why}`,
     notRecorded: (why) => `无法记录本次运行：${why}`,
@@ -107,7 +110,7 @@ export const lab: typeof en.lab = {
     judge: '分析结果',
   },
   calibration: {
-    clientHop: 'Toxiproxy 在客户端链路上增加的延迟',
+    clientHop: 'Toxiproxy 在客户端路径上增加的延迟',
     peerHop: 'Toxiproxy 在节点间链路上增加的延迟',
     fsync: 'fsync 耗时',
     allDelayed: '计划中没有不带固定延迟的链路',
@@ -116,7 +119,7 @@ export const lab: typeof en.lab = {
   cleanup: {
     generator: '压测端已结束',
     fault: (kind, id) => `${kind} ${id} 已撤销`,
-    lab: '临时目录和清理进程已移除',
+    lab: '临时目录和守护进程已移除',
     nodes: (nodes) => `${nodes} 个节点已结束`,
     toxiproxy: 'Toxiproxy 已结束',
     ports: '端口已关闭',
@@ -124,7 +127,7 @@ export const lab: typeof en.lab = {
     paused: '没有残留的挂起进程',
     late: (ms) => `${duration(ms)} 后仍未完成`,
     undoFailed: '撤销失败',
-    janitorRuns: '清理进程仍在运行',
+    janitorRuns: '守护进程仍在运行',
     folderExists: (folder) => `${folder} 仍然存在`,
     running: (names) => `仍在运行：${names.join('、')}`,
     listening: (ports) => `仍在监听：${ports.join('、')}`,

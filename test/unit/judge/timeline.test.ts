@@ -116,7 +116,7 @@ describe('the log', () => {
       'n3 follows n2 in term 2.',
       'n1 replaces its uncommitted entries 7 to 9 with the log of term 2.',
       'Guard "availability < 20% for 20s" stops the run (observed 12.50 %).',
-      'Clean-up: toxics removed: FAILED (Toxiproxy hangs).',
+      'Clean-up FAILED, expected "toxics removed" (Toxiproxy hangs).',
     ])
   })
 
