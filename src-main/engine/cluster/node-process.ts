@@ -116,7 +116,7 @@ export function roleOf(reported: Role, hasVote: boolean): Role {
 export function currentLeader(nodes: readonly NodeProcess[]): NodeProcess | null {
   let best: NodeProcess | null = null
   for (const node of nodes) {
-    if (node.state !== 'running' || node.role !== 'leader') continue
+    if (node.state === 'down' || node.state === 'paused' || node.role !== 'leader') continue
     if (!best || node.term > best.term) best = node
   }
   return best

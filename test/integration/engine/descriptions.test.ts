@@ -131,3 +131,15 @@ it('asks `ready` only at the start, so a partition takes effect although the hea
   expect(faults).toMatchObject([{ effective_ms: expect.any(Number), undone_ms: expect.any(Number) }])
   expect(faults[0]).not.toHaveProperty('not_shown')
 })
+
+it('shows a restarted leader as the leader, although it does not pass `ready` again', async () => {
+  const file = describe(SHARED, '"sh -c \'test -f started && rm ${home}/mark; exec node ${home}/server.mjs\'"')
+  const status = 'status: { http: "GET /role-${id}", leader: "^200", follower: "^404" }\n'
+  sandbox.file('ours.yaml', readFileSync(file, 'utf8').replace('GET /health', 'GET /mark') + status)
+  for (const name of ['mark', 'role-n1']) sandbox.file(name, '')
+  const plan = planWith('{ id: crash, at: 0s, for: 1s, fault: crash, target: leader }')
+  const { stderr } = await sandbox.run('run', plan, '--trust', '--json', '--verbose')
+  const afterKill = stderr.slice(stderr.indexOf('SIGKILL'))
+  expect(afterKill).toMatch(/n1 .*leader\./)
+  expect(afterKill).not.toMatch(/n1 is ready/)
+})

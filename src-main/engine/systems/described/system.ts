@@ -172,7 +172,10 @@ class Described implements System {
     )
     this.running.set(node.id, running)
     this.tellRouter({ type: 'started', node: node.id, pids: running.children.map(({ pid }) => pid!) })
-    running.once('exit', () => this.tellRouter({ type: 'exited', node: node.id }))
+    running.once('exit', () => {
+      this.statuses.delete(node.id)
+      this.tellRouter({ type: 'exited', node: node.id })
+    })
     void this.follow(node, running, report)
     return running
   }
@@ -274,11 +277,10 @@ class Described implements System {
     const pid = child.pid!
     const boot = `${node.id}-${pid}`
     const isOver = (): boolean => child.isEnding
-    for (let unmet; !isOver() && (unmet = await unmetCheck(this.scene, node.id)) !== null;) {
-      this.unmet.set(node.id, unmet)
-      await delay(STATUS_EVERY_MS)
-    }
-    this.unmet.delete(node.id)
+    let state = 'starting' as 'starting' | 'checked' | 'ready'
+    const checked = this.untilChecked(node.id, isOver).then(() => (state = 'checked'))
+    // A restarted node can lead long before it passes `ready`: Valkey does, while its Sentinel looks for the replicas.
+    if (node.lives.list.length === 0 || this.isLeaderless) await checked
     let last: (Status & { leader: string | null }) | null = null
     let sampledNs = -Infinity
     let polledNs = clock.nowNs()
@@ -287,7 +289,10 @@ class Described implements System {
       if (!status || isStarting || isOver()) return
       const atNs = clock.nowNs()
       this.statuses.set(node.id, status)
-      if (last === null) report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
+      if (state === 'checked' && (status.role !== 'running' || this.isLeaderless)) {
+        state = 'ready'
+        report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
+      }
       const now = { ...status, leader: this.leader() }
       const isChange = last?.role !== now.role || (now.role === 'leader' && last.term !== now.term)
       const polled = !this.isLeaderless && { poll: { sinceMs: (atNs - polledNs) / 1e6, isChange } }
@@ -307,7 +312,15 @@ class Described implements System {
       publish(this.statusUnderFault(node.id) ?? status, askedNs)
       await delay(this.isLeaderless ? settings.reportEveryMs : STATUS_EVERY_MS)
     }
-    if (this.running.get(node.id) === child) this.statuses.delete(node.id)
+  }
+
+  /** Resolves when a node passes all checks of `ready`, or has ended. */
+  private async untilChecked(id: string, isOver: () => boolean): Promise<void> {
+    for (let unmet; !isOver() && (unmet = await unmetCheck(this.scene, id)) !== null;) {
+      this.unmet.set(id, unmet)
+      await delay(STATUS_EVERY_MS)
+    }
+    this.unmet.delete(id)
   }
 
   /**
