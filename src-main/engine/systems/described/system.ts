@@ -325,17 +325,19 @@ class Described implements System {
 
   /**
    * A node can't report its role while a fault holds the process that answers `status`. A leader keeps the role as long
-   * as its clients' process runs and no other node leads: Valkey goes on without its Sentinel.
+   * as its clients' process runs and no other node leads: Valkey goes on without its Sentinel. Without that
+   * process it has no role, whatever the others report: Patroni needs seconds to notice that PostgreSQL is dead.
    *
    * @returns null unless the node has lost its role in this way
    */
   private statusUnderFault(id: string): Status | null {
     const { status, client } = this.options.description
     const known = this.statuses.get(id)
-    const held = [...this.running.get(id)!.parts.values()].flatMap(({ state, ports }) =>
-      state === 'running' ? [] : ports,
-    )
-    if (!status || !known || !held.includes(status.ask.port)) return null
+    const parts = [...this.running.get(id)!.parts.values()]
+    const held = parts.flatMap(({ state, ports }) => (state === 'running' ? [] : ports))
+    if (!status || !known) return null
+    const isDead = parts.some(({ state, ports }) => state === 'down' && ports.includes(client.port))
+    if (!isDead && !held.includes(status.ask.port)) return null
     const isReplaced =
       known.role === 'leader' &&
       [...this.statuses].some(([other, { role, term }]) => other !== id && role === 'leader' && term >= known.term)
