@@ -6,6 +6,8 @@
  * replaced.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { StartableProgram } from '@shared/system/client'
 import { type ProgramAnswer, type ProgramRequest, readAnswer } from '@shared/system/program'
 import { HELD_BACK } from './api'
@@ -30,10 +32,10 @@ export class ClientPrograms {
   private readonly places: ConnectionPool
 
   /** @param onBroken is called once with what is wrong, and the end of the program's output */
-  constructor(program: StartableProgram, onBroken: (what: string) => void) {
+  constructor(program: StartableProgram, onBroken: (what: Message) => void) {
     const { copies, atOnce } = program
     let isBroken = false
-    const report = (what: string): void => {
+    const report = (what: Message): void => {
       if (isBroken) return
       isBroken = true
       onBroken(what)
@@ -90,13 +92,16 @@ class Copy {
 
   constructor(
     { program, args, env, dir }: StartableProgram,
-    private readonly report: (what: string) => void,
+    private readonly report: (what: Message) => void,
   ) {
     const { [WORKLOAD_CONFIG_ENV]: _config, ELECTRON_RUN_AS_NODE: _run, ...inherited } = process.env
     this.child = spawn(program, args, { cwd: dir, detached: true, env: { ...inherited, ...env } })
-    this.child.on('error', (error) => this.broken(`can't start: ${error.message}`))
+    this.child.on('error', (error) => this.broken(message.systems.program.cannotStart(error.message)))
     this.child.on('exit', (code, signal) =>
-      setTimeout(() => this.broken(`ended (${signal ?? `exit code ${code}`})`), LAST_OUTPUT_MS),
+      setTimeout(
+        () => this.broken(message.systems.program.ended(signal ?? message.processes.exitCode(code))),
+        LAST_OUTPUT_MS,
+      ),
     )
     this.child.stdin!.on('error', () => undefined) // its end is reported
     this.child.stdout!.setEncoding('utf8').on('data', (part: string) => this.read(part))
@@ -115,10 +120,7 @@ class Copy {
     const { op, withinMs } = request
     const limitMs = this.hasAnswered ? withinMs + HANGS_AFTER_MS : Math.max(withinMs + HANGS_AFTER_MS, STARTS_WITHIN_MS)
     const hangs = setTimeout(
-      () =>
-        this.broken(
-          `has not answered ${this.hasAnswered ? 'a' : 'its first'} request for ${limitMs / 1000} s, although withinMs was ${withinMs}`,
-        ),
+      () => this.broken(message.systems.program.hangs(!this.hasAnswered, limitMs / 1000, withinMs)),
       limitMs,
     )
     this.waiting.set(id, { op, answered, hangs })
@@ -134,7 +136,7 @@ class Copy {
   private read(part: string): void {
     const lines = (this.line + part).split('\n')
     this.line = lines.pop()!
-    if (this.line.length > LINE_CHARS_MAX) return this.broken('wrote a line that is longer than 16 MiB')
+    if (this.line.length > LINE_CHARS_MAX) return this.broken(message.systems.program.longLine)
     for (const line of lines) {
       if (line.trim() === '') continue
       const read = readAnswer(line, this.waiting)
@@ -147,10 +149,10 @@ class Copy {
     }
   }
 
-  private broken(what: string): void {
+  private broken(what: Message): void {
     if (this.isEnding) return
     const output = this.output.trim()
     this.end()
-    this.report(`the client program ${what}${output === '' ? '' : `. Its output ends: ${output}`}`)
+    this.report(output === '' ? what : message.systems.program.withOutput(what, output))
   }
 }

@@ -2,6 +2,8 @@
  * All client groups of a load. They share a clock, an outbox and the per-second counts; each group has its own open
  * loop.
  */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { LoadChange } from '@shared/run/load-change'
 import { seededRandom, shuffled } from '@shared/stats/random'
 import type { ServiceApi } from './api'
@@ -86,9 +88,9 @@ export class ClientGroups {
   }
 
   /** @returns why the change can't be applied, or null */
-  change(group: string, id: string, change: LoadChange | null): string | null {
+  change(group: string, id: string, change: LoadChange | null): Message | null {
     const generator = this.generators.get(group)
-    if (!generator) return `there is no client group ${group}`
+    if (!generator) return message.processes.load.noGroup(group)
     generator.change(id, change)
     return null
   }

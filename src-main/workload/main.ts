@@ -2,6 +2,9 @@
  * Entry point of the load generator. It reads its configuration from the environment and talks to the engine over the
  * IPC channel.
  */
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import { isMessage, packed } from '@shared/languages/text'
 import type { WorkloadCommand, WorkloadReport } from './protocol'
 import { ClientPrograms } from './client-programs'
 import { readConfig } from './config'
@@ -86,9 +89,9 @@ async function run(): Promise<void> {
       } else void report({ type: 'done', intended: 0, notSent: 0 })
     } else if (command.type === 'change') {
       const { order, group, id, change } = command
-      const failure = groups ? groups.change(group, id, change) : 'the load has not started'
+      const failure = groups ? groups.change(group, id, change) : message.processes.load.notStarted
       sendDue()
-      void report({ type: 'changed', order, failure })
+      void report({ type: 'changed', order, failure: packed(failure) })
     } else throw new Error(`unknown command ${JSON.stringify(command)}`)
   })
   const reported = report({ type: 'ready', timerLagsMs: lagsMs })
@@ -109,8 +112,8 @@ function report(message: WorkloadReport): Promise<void> {
 }
 
 async function die(error: unknown): Promise<void> {
-  const message = error instanceof Error ? error.message : String(error)
-  process.stderr.write(`load generator: ${message}\n`)
-  await report({ type: 'fatal', message })
+  const why = isMessage(error) ? error : textOf(error)
+  process.stderr.write(`load generator: ${why}\n`)
+  await report({ type: 'fatal', message: packed(why) })
   process.exit(1)
 }

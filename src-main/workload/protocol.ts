@@ -1,6 +1,7 @@
 /**
  * The protocol between the engine and the load generator: the start configuration, and the messages on the IPC channel.
  */
+import type { Text } from '@shared/languages/text'
 import type { LoadSettings, PlanSystem } from '@shared/plan/plan'
 import type { RaftSettings } from '@shared/raft'
 import type { LoadInterval } from '@shared/run/event'
@@ -100,9 +101,9 @@ export type WorkloadReport =
       rssBytes: number
     }
   /** answer to `change`; `failure` is null if the change was applied */
-  | { type: 'changed'; order: number; failure: string | null }
+  | { type: 'changed'; order: number; failure: Text | null }
   /** a complete second, sent once all requests intended in it have settled */
   | { type: 'interval'; interval: LoadInterval }
   /** All requests have settled and were reported. `notSent` counts those that were not sent in time. */
   | { type: 'done'; intended: number; notSent: number }
-  | { type: 'fatal'; message: string }
+  | { type: 'fatal'; message: Text }

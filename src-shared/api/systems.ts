@@ -18,8 +18,8 @@ const disclosedItem = z.object({
   text: z.string(),
   /** the content of a file */
   lines: z.array(z.string()).optional(),
-  /** a remark by Faultline, in English */
-  note: z.string().optional(),
+  /** a remark by Faultline */
+  note: textSchema.optional(),
 })
 export type DisclosedItem = z.infer<typeof disclosedItem>
 

@@ -1,5 +1,6 @@
 /** Reads a system description, with the means and the messages of plans. */
 import { isMap, isSeq, type Node } from 'yaml'
+import { message } from '../languages/message'
 import { described, duration, integer, text } from '../plan/field'
 import { type Format, missing, readFormat } from '../plan/format'
 import { openMap, type PlanMap } from '../plan/map'
@@ -16,7 +17,7 @@ import { type Names, readCommand, readText } from './texts'
 const FORMAT: Format = {
   key: 'system',
   version: 1,
-  what: 'a system description',
+  what: message.descriptions.what,
   kind: 'description',
   keys: [
     'system',
@@ -41,10 +42,10 @@ const FORMAT: Format = {
 }
 
 const fields = {
-  name: text({ help: 'the name of the system in reports, e.g. name: Orders service', maxLength: 100 }),
-  nodes: { ...integer({ help: 'number of nodes, or their names, e.g. [n1, n2, n3, lb]', min: 1, max: 9 }), initial: 3 },
+  name: text({ help: message.descriptions.help.name, maxLength: 100 }),
+  nodes: { ...integer({ help: message.descriptions.help.nodes, min: 1, max: 9 }), initial: 3 },
   readyWithin: {
-    ...duration({ help: 'how long the system may take to start', min: 1_000, max: 600_000, usual: 's' }),
+    ...duration({ help: message.descriptions.help.readyWithin, min: 1_000, max: 600_000, usual: 's' }),
     initial: 60_000,
   },
 }
@@ -73,9 +74,9 @@ function readDescription(root: PlanMap): Description {
   const names: Names = { source, nodes, known: knownNames({ ...base, values }) }
   const run = readTexts(root, 'run', names, readCommand)
   if (!root.has('run'))
-    missing(root, 'run', 'the command of each process of a node', 'run: { server: "./server --port ${http.port}" }')
+    missing(root, 'run', message.descriptions.parts.run, 'run: { server: "./server --port ${http.port}" }')
   else if (Object.keys(run).length === 0)
-    source.error('run', 'run has no command', 'server: ./server --port ${http.port}')
+    source.error('run', message.descriptions.names.noCommand, 'server: ./server --port ${http.port}')
   const description: Description = {
     system: 1,
     name,
@@ -97,11 +98,7 @@ function readDescription(root: PlanMap): Description {
   }
   for (const file of Object.keys(description.files)) {
     if (/^[\w.-]+$/.test(file) && !/^\.+$/.test(file)) continue
-    source.error(
-      `files.${file}`,
-      `"${file}" is not the name of a file in the node's folder`,
-      file.split('/').at(-1) || null,
-    )
+    source.error(`files.${file}`, message.descriptions.names.notFileName(file), file.split('/').at(-1) || null)
   }
   return description
 }
@@ -110,14 +107,14 @@ function readNodes(root: PlanMap, support: readonly string[]): string[] {
   if (isSeq(root.node('nodes'))) return readNames(root, 'nodes', support)
   const ids = Array.from({ length: root.readOr('nodes', fields.nodes) }, (_, index) => `n${index + 1}`)
   const taken = ids.find((id) => support.includes(id))
-  if (taken !== undefined) root.source.error('support', `"${taken}" is already the name of a node`)
+  if (taken !== undefined) root.source.error('support', message.descriptions.names.takenByNode(taken))
   return ids
 }
 
 function readPorts(root: PlanMap): string[] {
   const ports = root.has('ports') ? readNames(root, 'ports', ['id', 'number', 'dir', 'home', 'key', 'value']) : []
   if (ports.length === 0 && !root.source.isBroken('ports'))
-    missing(root, 'ports', 'a name for each port that a node listens on', 'ports: [http]')
+    missing(root, 'ports', message.descriptions.parts.ports, 'ports: [http]')
   return ports
 }
 
@@ -126,12 +123,13 @@ function readNames(root: PlanMap, key: string, reserved: readonly string[]): str
   const names: string[] = []
   for (const { path, node } of root.items(key)) {
     const name = writtenText(node) ?? ''
-    if (!NAME.test(name)) root.source.error(path, `${described(node)} is not ${NAME_RULE}`, null, node)
-    else if (names.includes(name)) root.source.error(path, `"${name}" is given twice`, null, node)
+    if (!NAME.test(name))
+      root.source.error(path, message.descriptions.names.notName(described(node), NAME_RULE), null, node)
+    else if (names.includes(name)) root.source.error(path, message.descriptions.names.givenTwice(name), null, node)
     else if (reserved.includes(name))
       root.source.error(
         path,
-        key === 'nodes' ? `"${name}" is already a support node` : `"${name}" has a meaning in placeholders`,
+        key === 'nodes' ? message.descriptions.names.takenBySupport(name) : message.descriptions.names.reserved(name),
         null,
         node,
       )
@@ -144,8 +142,14 @@ function readChildren(root: PlanMap, run: Description['run']): string[] {
   return root.items('children').flatMap(({ path, node }) => {
     const name = writtenText(node) ?? ''
     if (!/^[\w.+-]+$/.test(name))
-      root.source.error(path, `${described(node)} is not the name of a program`, name.split('/').at(-1) || null, node)
-    else if (Object.hasOwn(run, name)) root.source.error(path, `"${name}" is already a process of run`, null, node)
+      root.source.error(
+        path,
+        message.descriptions.names.notProgram(described(node)),
+        name.split('/').at(-1) || null,
+        node,
+      )
+    else if (Object.hasOwn(run, name))
+      root.source.error(path, message.descriptions.names.takenByProcess(name), null, node)
     else return [name]
     return []
   })
@@ -168,16 +172,16 @@ function readSettings(root: PlanMap, ports: readonly string[]): Description['set
 /** Placeholders name ports, settings and values alike, so each name has one meaning. */
 function isNewName(name: string, path: string, taken: readonly string[], source: Source): boolean {
   const isTaken = [...taken, 'id', 'number', 'dir', 'home', 'key', 'value'].includes(name)
-  if (!/^[A-Za-z]\w{0,39}$/.test(name)) source.error(path, `"${name}" is not a name of letters, digits and _`)
-  else if (isTaken) source.error(path, `"${name}" already has a meaning in placeholders`)
+  if (!/^[A-Za-z]\w{0,39}$/.test(name)) source.error(path, message.descriptions.names.notWord(name))
+  else if (isTaken) source.error(path, message.descriptions.names.takenByPlaceholder(name))
   return !source.isBroken(path)
 }
 
 /** Reads how to get each program: a text, or a map that also names a replacement. */
 function readPrograms(root: PlanMap): Description['programs'] {
   const map = root.openMap('programs')
-  const get = text({ help: 'how to get the program', maxLength: 500 })
-  const or = text({ help: 'a program that takes the same arguments', maxLength: 100 })
+  const get = text({ help: message.descriptions.help.get, maxLength: 500 })
+  const or = text({ help: message.descriptions.help.or, maxLength: 100 })
   return Object.fromEntries(
     (map?.keys ?? []).map((name) => {
       if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null }]
@@ -207,7 +211,7 @@ function readValues(root: PlanMap, names: Names): Description['values'] {
 function readJoined(path: string, node: Node, names: Names): Value {
   const map = openMap(names.source, path, node, { known: ['all', 'others', 'join'] })!
   const isWithItself = map.has('all')
-  if (isWithItself && map.has('others')) names.source.error(map.at('others'), 'all and others exclude each other')
+  if (isWithItself && map.has('others')) names.source.error(map.at('others'), message.descriptions.names.allOrOthers)
   return {
     kind: 'joined',
     each: readText(map.at(isWithItself ? 'all' : 'others'), map.node(isWithItself ? 'all' : 'others'), names),

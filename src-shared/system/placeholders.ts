@@ -1,12 +1,13 @@
 /** Placeholders in the texts of a description: `${http}`, `${n1.http.port}`, `${timeout.ms}`. */
 import { FaultlineError } from '../failure'
+import { message } from '../languages/message'
 import { type ByNode, type Description, textFor } from './description'
 import { type SettingTexts, settingValue } from './settings'
 
 export const PLACEHOLDER = /\$\{([^{}]*)\}/g
 /** Values can contain each other, so a short description can have a text of any length. */
 const FILLED_CHARS_MAX = 16 * 1024 * 1024
-const TOO_LONG = 'A text of the description is longer than 16 MiB when it is filled in.'
+const TOO_LONG = message.systems.tooLong
 
 /** Where a node of the running system is. */
 export interface Place {

@@ -1,4 +1,5 @@
 /** The processes of a node that a fault can name: those of `run`, and the programs in `children`. */
+import { message } from '../languages/message'
 import { anyOf, nearestWord } from '../plan/nearest'
 import type { Plan, Target } from '../plan/plan'
 import { settled } from '../plan/same'
@@ -29,20 +30,18 @@ export function checkProcesses(
   for (const { values, target, path } of faults) {
     const { process: name, disk } = values
     if (typeof name !== 'string') continue
-    if (!cluster.described) source.error(path, 'the nodes of this system have only one process: leave out process')
-    else if (disk === 'empty')
-      source.error(path, 'the processes of a node share its folder, so disk: empty stops them all')
+    if (!cluster.described) source.error(path, message.descriptions.faults.oneProcess)
+    else if (disk === 'empty') source.error(path, message.descriptions.faults.sharedFolder)
     if (!description) continue
     const known = [...Object.keys(description.run), ...description.children]
     const lacking = candidatesOf(target, cluster.nodes).filter((id) => !processesOf(description, id).includes(name))
     if (!known.includes(name))
       source.error(
         path,
-        `${description.name} has no process "${name}", only ${known.join(', ')}. To name a program that one of them starts, list it in the description under children`,
+        message.descriptions.faults.unknownProcess(description.name, name, known),
         nearestWord(name, known) ?? anyOf(known),
       )
-    else if (lacking.length > 0)
-      source.error(path, `the target can be ${lacking.join(', ')}, where ${name} doesn't run`)
+    else if (lacking.length > 0) source.error(path, message.descriptions.faults.notOnTarget(lacking, name))
   }
 }
 

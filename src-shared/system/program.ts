@@ -3,6 +3,8 @@
  * on standard output.
  * Both are JSON. `resources/handbook/systems.md` explains it to those who write one.
  */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { nearestWord } from '../plan/nearest'
 import { jsonOf } from '../text'
 
@@ -35,34 +37,27 @@ const SHOWN_CHARS = 200
 export function readAnswer(
   line: string,
   waiting: ReadonlyMap<number, Pick<ProgramRequest, 'op'>>,
-): { id: number; answer: ProgramAnswer } | { problem: string } {
+): { id: number; answer: ProgramAnswer } | { problem: Message } {
   const shown = line.length > SHOWN_CHARS ? `${line.slice(0, SHOWN_CHARS)}…` : line
   const written = objectIn(line)
-  const wrong = (why: string): { problem: string } => ({ problem: `wrote ${shown}, ${why}` })
-  if (!written)
-    return wrong(
-      'which is not an answer in JSON. Standard output is only for answers: write everything else to standard error',
-    )
+  const wrong = (why: Message): { problem: Message } => ({ problem: message.systems.program.wrote(shown, why) })
+  if (!written) return wrong(message.systems.program.notJson)
   const { outcome: word, value, error } = written
   const id =
     written['id'] === undefined ? (waiting.size === 1 ? [...waiting.keys()][0] : undefined) : Number(written['id'])
   if (id === undefined)
-    return wrong(
-      waiting.size === 0
-        ? 'but there was no request'
-        : 'which has no id. With several requests at once, an answer repeats the id of its request',
-    )
+    return wrong(waiting.size === 0 ? message.systems.program.noRequest : message.systems.program.noId)
   const request = waiting.get(id)
-  if (!request) return wrong(`but no request with the id ${JSON.stringify(written['id'])} waits for an answer`)
+  if (!request) return wrong(message.systems.program.unknownId(JSON.stringify(written['id'])))
   const outcome = OUTCOMES.find((one) => one === word)
   if (!outcome) {
     const near = typeof word === 'string' ? nearestWord(word, OUTCOMES) : null
-    return wrong(`whose outcome is none of ${OUTCOMES.join(', ')}${near ? `. Did it mean ${near}?` : ''}`)
+    return wrong(message.systems.program.unknownOutcome(OUTCOMES, near))
   }
   if (outcome !== 'ok')
     return { id, answer: { outcome, error: error === undefined || error === null ? null : String(error) } }
   if (request.op === 'read' && typeof value !== 'string' && value !== null)
-    return wrong('but the answer to a read needs a value: the text that was read, or null for an absent key')
+    return wrong(message.systems.program.noValue)
   return { id, answer: { outcome, value: request.op === 'read' ? (value as string | null) : null } }
 }
 

@@ -1,5 +1,7 @@
 /** Reads the parts of a description that talk to the system: `ready`, `status` and `client`. */
 import type { Node } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { choice, described, integer, text } from '../plan/field'
 import { missing } from '../plan/format'
 import type { PlanMap } from '../plan/map'
@@ -14,10 +16,7 @@ const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)$/
 export function readReady(root: PlanMap, names: Names, ports: readonly string[]): ReadyCheck[] {
   if (!root.has('ready')) return []
   return root.maps('ready', ['on', ...ASK_KEYS, 'ok']).map((map) => {
-    const on = map.readOptional(
-      'on',
-      choice({ help: 'the node to ask; without it, all are asked', options: ['all', ...names.nodes] }),
-    )
+    const on = map.readOptional('on', choice({ help: message.descriptions.help.on, options: ['all', ...names.nodes] }))
     return { node: on === 'all' ? null : on, ask: readAsk(map, names, ports), ok: readPattern(map, 'ok', names) }
   })
 }
@@ -31,16 +30,16 @@ export function readStatus(root: PlanMap, names: Names, ports: readonly string[]
     follower: readPattern(map, 'follower', names),
     term: map.has('term') ? readPattern(map, 'term', names) : null,
   }
-  if (status.term !== null) needsGroup(map, 'term', status.term, 'the number of the term')
+  if (status.term !== null) needsGroup(map, 'term', status.term, message.descriptions.parts.term)
   return status
 }
 
 const programFields = {
   copies: {
-    ...integer({ help: 'how many copies of the program run for each client group', min: 1, max: 64 }),
+    ...integer({ help: message.descriptions.help.copies, min: 1, max: 64 }),
     initial: 8,
   },
-  atOnce: { ...integer({ help: 'requests that one copy works on at the same time', min: 1, max: 10_000 }), initial: 1 },
+  atOnce: { ...integer({ help: message.descriptions.help.atOnce, min: 1, max: 10_000 }), initial: 1 },
 }
 
 export function readClient(root: PlanMap, names: Names, ports: readonly string[]): Client {
@@ -48,20 +47,20 @@ export function readClient(root: PlanMap, names: Names, ports: readonly string[]
     missing(
       root,
       'client',
-      'how a client writes and reads',
+      message.descriptions.parts.client,
       'client: { write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" } }',
     )
   const client = root.map('client', {
     known: ['node', 'port', 'write', 'read', 'elsewhere', 'program', 'copies', 'atOnce'],
   })
-  const node = client.readOptional('node', choice({ help: 'the only node that clients use', options: names.nodes }))
+  const node = client.readOptional('node', choice({ help: message.descriptions.help.node, options: names.nodes }))
   const port = client.has('port') ? readPort(client, ports) : (ports[0] ?? '')
   const isProgram = client.has('program')
   for (const key of isProgram ? ['write', 'read', 'elsewhere'] : ['copies', 'atOnce']) {
     if (client.has(key))
       names.source.error(
         client.at(key),
-        isProgram ? 'a client program makes the requests itself' : `${key} is for a client program`,
+        isProgram ? message.descriptions.requests.madeByProgram : message.descriptions.requests.onlyForProgram(key),
         isProgram ? null : 'program',
       )
   }
@@ -73,7 +72,7 @@ export function readClient(root: PlanMap, names: Names, ports: readonly string[]
   if (command.trim() === '')
     names.source.error(
       client.at('program'),
-      'the command of the client program is missing',
+      message.descriptions.requests.noProgram,
       'python3 ${home}/client.py',
       client.node('program'),
     )
@@ -102,14 +101,14 @@ function readRequests(
     missing(
       client,
       'write',
-      'the request that writes a value',
+      message.descriptions.parts.write,
       'write: { http: "PUT /kv/${key}", body: "${value}", ok: "^200" }',
     )
   const write = client.has('write') ? request('write', []) : { ask: { port, kind: 'text' as const, send: '' }, ok: '' }
   const read = client.has('read') ? request('read', ['absent']) : null
-  if (read) needsGroup(read.map, 'ok', read.ok, 'the value that was read')
+  if (read) needsGroup(read.map, 'ok', read.ok, message.descriptions.parts.value)
   if (read && !names.source.isBroken(read.map.path) && !textOf(read.ask).includes('${key}'))
-    names.source.error(read.map.path, 'the request has no ${key}, so it always reads the same value', '${key}')
+    names.source.error(read.map.path, message.descriptions.requests.noKey, '${key}')
   return {
     kind: 'requests',
     write: { ask: write.ask, ok: write.ok },
@@ -126,7 +125,7 @@ const textOf = (ask: Ask): string =>
   ask.kind === 'http' ? [ask.path, ...Object.values(ask.headers), ask.body].join(' ') : ask.send
 
 function readPort(map: PlanMap, ports: readonly string[]): string {
-  return map.read('port', choice({ help: 'the name of the port to ask', options: ports })) ?? ports[0] ?? ''
+  return map.read('port', choice({ help: message.descriptions.help.port, options: ports })) ?? ports[0] ?? ''
 }
 
 /** @param first the port without `port` */
@@ -136,7 +135,7 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
   if (map.has('http') === map.has('send')) {
     source.error(
       map.path,
-      map.has('http') ? 'http and send exclude each other' : 'the request is missing: http, or send for text over TCP',
+      map.has('http') ? message.descriptions.requests.httpOrSend : message.descriptions.requests.noRequest,
       'http: GET /health',
     )
     return { port, kind: 'text', send: '' }
@@ -147,12 +146,12 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
     if (/\\[rn]/.test(send))
       source.error(
         map.at('send'),
-        'the line end is written in single quotes or none, so it is sent as a backslash and a letter',
+        message.descriptions.requests.lineEnd,
         JSON.stringify(send.replaceAll('\\r', '\r').replaceAll('\\n', '\n')),
         map.node('send'),
       )
     for (const key of ['headers', 'body'])
-      if (map.has(key)) source.error(map.at(key), `${key} is for http requests`, 'send, with the whole text')
+      if (map.has(key)) source.error(map.at(key), message.descriptions.requests.onlyForHttp(key))
     return { port, kind: 'text', send }
   }
   const written = readText(map.at('http'), map.node('http'), names)
@@ -160,7 +159,7 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
   if (method === undefined && !source.isBroken(map.at('http')))
     source.error(
       map.at('http'),
-      `${described(map.node('http'))} is not a method and a path`,
+      message.descriptions.requests.notMethodAndPath(described(map.node('http'))),
       written.startsWith('/') ? `GET ${written}` : 'GET /health',
       map.node('http'),
     )
@@ -176,7 +175,7 @@ function readAsk(map: PlanMap, names: Names, ports: readonly string[], first = p
 }
 
 function readHeader(headers: PlanMap, name: string, names: Names): string {
-  const value = headers.read(name, text({ help: 'value of the header', maxLength: 1_000 }))
+  const value = headers.read(name, text({ help: message.descriptions.help.header, maxLength: 1_000 }))
   return value === undefined ? '' : readText(headers.at(name), headers.node(name), names)
 }
 
@@ -184,23 +183,23 @@ function readPattern(map: PlanMap, key: string, names: Names): Pattern {
   const { source } = names
   const node: Node | null = map.node(key)
   if (!map.has(key)) {
-    missing(map, key, 'a regular expression for the answer', `${key}: "^200"`)
+    missing(map, key, message.descriptions.parts.pattern, `${key}: "^200"`)
     return ''
   }
-  if (writtenText(node) === '') source.error(map.at(key), 'an empty pattern matches every answer', '"^200"', node)
+  if (writtenText(node) === '') source.error(map.at(key), message.descriptions.requests.emptyPattern, '"^200"', node)
   const pattern = readText(map.at(key), node, names)
   const problem = problemOf(pattern)
-  if (problem !== null) source.error(map.at(key), `this is not a valid regular expression: ${problem}`, null, node)
+  if (problem !== null) source.error(map.at(key), message.descriptions.requests.invalidPattern(problem), null, node)
   return pattern
 }
 
 /** A value that is read needs a place in the pattern. */
-function needsGroup(map: PlanMap, key: string, pattern: Pattern, what: string): void {
+function needsGroup(map: PlanMap, key: string, pattern: Pattern, what: Message): void {
   if (map.source.isBroken(map.at(key)) || pattern === '') return
   if (new RegExp(`${withoutNames(pattern)}|`, 's').exec('')!.length < 2)
     map.source.error(
       map.at(key),
-      `the pattern has no group in brackets for ${what}`,
+      message.descriptions.requests.noGroup(what),
       key === 'term' ? '"term":(\\d+)' : '"^200 (.*)$"',
       map.node(key),
     )

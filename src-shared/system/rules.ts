@@ -3,6 +3,8 @@
  * `loopWait + 2 * retryTimeout <= ttl`. Each side is a sum of settings, `nodes` and amounts, all of the same kind.
  */
 import { isMap } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { described, text } from '../plan/field'
 import { openMap, type PlanMap } from '../plan/map'
 import { nearestWord } from '../plan/nearest'
@@ -35,7 +37,7 @@ const comparisons = {
   '>': (a: number, b: number) => a > b,
 }
 const COMPARISON = new RegExp(`(${Object.keys(comparisons).join('|')})`)
-const because = text({ help: 'the reason for the rule', maxLength: 300 })
+const because = text({ help: message.descriptions.help.because, maxLength: 300 })
 
 /**
  * Returns a message for each rule that these values break.
@@ -45,7 +47,7 @@ export function brokenRules(
   { name: system, rules }: { name: string; rules: readonly Rule[] },
   settings: Readonly<Record<string, SettingValue>>,
   nodes: number,
-): { key: 'nodes' | 'settings'; message: string }[] {
+): { key: 'nodes' | 'settings'; message: Message }[] {
   const values: Record<string, SettingValue> = { nodes, ...settings }
   const sum = (terms: readonly Term[]): number =>
     terms.reduce((total, { factor, name }) => total + factor * (name === null ? 1 : Number(values[name])), 0)
@@ -53,7 +55,10 @@ export function brokenRules(
     .filter(({ left, comparison, right }) => !comparisons[comparison](sum(left), sum(right)))
     .map(({ text: rule, because: reason, left, right }) => ({
       key: [...left, ...right].some(({ name }) => name === 'nodes') ? 'nodes' : 'settings',
-      message: reason === null ? `${system} requires ${rule}` : `${system} requires ${rule}: ${reason}`,
+      message:
+        reason === null
+          ? message.descriptions.rules.broken(system, rule)
+          : message.descriptions.rules.brokenBecause(system, rule, reason),
     }))
 }
 
@@ -69,25 +74,25 @@ export function readRules(root: PlanMap, settings: Readonly<Record<string, Setti
     const at = map ? map.node('is') : node
     const written = writtenText(at)?.trim() ?? ''
     const [left = '', comparison, right = '', ...more] = written.split(COMPARISON)
-    const refuse = (message: string, suggestion: string | null): [] => {
-      root.source.error(path, message, suggestion, at ?? node)
+    const refuse = (problem: Message, suggestion: string | null): [] => {
+      root.source.error(path, problem, suggestion, at ?? node)
       return []
     }
     if (comparison === undefined || more.length > 0)
-      return refuse(`${described(at)} is not one comparison with ${Object.keys(comparisons).join(', ')}`, 'nodes >= 3')
+      return refuse(message.descriptions.rules.notComparison(described(at), Object.keys(comparisons)), 'nodes >= 3')
 
     const sides = [left, right].map((side) => side.split('+').map((term) => termOf(term.trim(), kinds)))
     const unknown = sides.flat().find(({ kind }) => kind === null)
     if (unknown)
       return refuse(
-        `"${unknown.name}" is neither an amount nor a setting with numbers. Each side is a sum (+) of these, which a number can multiply (2 * ttl)`,
+        message.descriptions.rules.unknownTerm(unknown.name!),
         nearestWord(
           unknown.name!,
           [...kinds.keys()].filter((name) => name !== unknown.name),
         ),
       )
     if (new Set(sides.flat().map(({ kind }) => kind)).size > 1)
-      return refuse('the rule mixes durations, sizes and plain numbers', null)
+      return refuse(message.descriptions.rules.mixedKinds, null)
     return {
       text: written,
       because: map?.readOptional('because', because) ?? null,

@@ -4,6 +4,8 @@
  * command.
  */
 import { isScalar, isSeq, type Node, parseDocument, Scalar } from 'yaml'
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
 import { choice, described, duration, type Field, flag, integer, size } from '../plan/field'
 import { anyOf } from '../plan/nearest'
 import { writtenText } from '../plan/source'
@@ -31,15 +33,15 @@ const TERABYTE = 2 ** 40
 export function settingFrom(
   node: Node | null,
   resolve: (node: unknown) => Node | null,
-): Setting | { problem: string; suggestion: string | null } {
+): Setting | { problem: Message; suggestion: string | null } {
   if (isSeq(node)) {
     const options = node.items.map((item) => writtenText(resolve(item)))
     if (options.length < 2 || options.some((option) => option === null))
-      return { problem: 'a list of choices has at least two words', suggestion: '[async, sync]' }
+      return { problem: message.descriptions.settings.tooFewChoices, suggestion: '[async, sync]' }
     return { kind: 'choice', initial: options[0]!, text: options[0]!, options: options as string[] }
   }
   const written = writtenText(node)
-  if (written === null) return { problem: `${described(node)} is not a default`, suggestion: '5s' }
+  if (written === null) return { problem: message.descriptions.settings.notDefault(described(node)), suggestion: '5s' }
   const typed = (kind: Setting['kind'], initial: SettingValue): Setting => {
     const setting = { kind, initial, text: '', options: [] }
     return { ...setting, text: textOf(setting, written, initial) }
@@ -50,8 +52,8 @@ export function settingFrom(
   if (time.ok) return typed('duration', time.value)
   if (bytes.ok) return typed('size', bytes.value)
   return {
-    problem: `${described(node)} is neither a duration, a size, a whole number, true nor false`,
-    suggestion: `[${written}, OTHER], to choose from these words`,
+    problem: message.descriptions.settings.unknownKind(described(node)),
+    suggestion: `[${written}, OTHER]`,
   }
 }
 
@@ -60,7 +62,7 @@ export function fieldOf(
   name: string,
   { kind, initial, options }: Setting,
 ): Field<SettingValue> & { initial: SettingValue } {
-  const help = `the setting ${name} of the system`
+  const help = message.descriptions.help.setting(name)
   const field = {
     duration: () => withUsualUnits(duration({ help, min: 0, max: DAY_MS }), initial as number, ['ms']),
     size: () => withUsualUnits(size({ help, min: 0, max: TERABYTE }), initial as number, ['B']),
@@ -131,7 +133,9 @@ function withUsualUnits(field: Field<number>, initial: number, units: readonly s
         return parsed.ok && parsed.value < FAR * initial && parsed.value * FAR > initial
       })
       const meant = likely.length > 0 ? likely : readings
-      return { ok: false, message: String(reading.message).replace(/\S+$/, meant[0]!), suggestion: anyOf(meant) }
+      const { noUnit, size: aSize, duration: aDuration } = message.planValues.units
+      const problem = noUnit(written, field.kind === 'size' ? aSize : aDuration, meant[0]!)
+      return { ok: false, message: problem, suggestion: anyOf(meant) }
     },
   }
 }

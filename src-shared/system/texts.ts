@@ -1,5 +1,6 @@
 /** Reads the texts of a description and checks their placeholders. */
 import { isScalar, type Node } from 'yaml'
+import { message } from '../languages/message'
 import { described } from '../plan/field'
 import { nearestWord } from '../plan/nearest'
 import { type Source, writtenText } from '../plan/source'
@@ -19,8 +20,8 @@ export function readText(path: string, node: Node | null, names: Names): string 
   if (written === null) {
     names.source.error(
       path,
-      `${described(node)} where a text was expected`,
-      isScalar(node) || node === null ? '""' : 'quote the text: ${…} in braces needs quotes',
+      message.descriptions.texts.notText(described(node), node !== null && !isScalar(node)),
+      isScalar(node) || node === null ? '""' : null,
       node,
     )
     return ''
@@ -31,12 +32,7 @@ export function readText(path: string, node: Node | null, names: Names): string 
     const [prefix, word] = isOfNode ? [`${head}.`, rest.join('.')] : ['', name]
     if (names.known.includes(word)) continue
     const near = nearestWord(word, names.known)
-    names.source.error(
-      path,
-      `\${${name}} has no value: there is no such port, setting or value`,
-      near && `\${${prefix}${near}}`,
-      node,
-    )
+    names.source.error(path, message.descriptions.texts.unknownPlaceholder(name), near && `\${${prefix}${near}}`, node)
   }
   return written
 }
@@ -44,20 +40,11 @@ export function readText(path: string, node: Node | null, names: Names): string 
 /** Reads a command, and checks its quotes too. */
 export function readCommand(path: string, node: Node | null, names: Names): string {
   const command = readText(path, node, names)
-  if (command.includes('\0')) names.source.error(path, "a command can't contain the character NUL", null, node)
-  else if (!isComplete(command))
-    names.source.error(
-      path,
-      'the command has a quote that is not closed, or ends with a backslash. Write an apostrophe as in a shell: "Bob\'s"',
-      null,
-      node,
-    )
+  if (command.includes('\0')) names.source.error(path, message.descriptions.texts.nul, null, node)
+  else if (!isComplete(command)) names.source.error(path, message.descriptions.texts.openQuote, null, node)
   else {
     const word = shellSyntaxIn(command)
-    if (word !== null) names.source.warn(path, shellSyntaxText(word))
+    if (word !== null) names.source.warn(path, message.descriptions.texts.shellSyntax(word))
   }
   return command
 }
-
-export const shellSyntaxText = (word: string): string =>
-  `no shell runs this command, so the program gets ${word} as an argument. Use sh -c '…' for a shell, or quote the word`

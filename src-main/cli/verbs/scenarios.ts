@@ -116,7 +116,7 @@ async function runScenarios({ argument: numbers, options, out }: Request, result
       }
       const run: ScenarioRun = { scenario, configuration, report: result.report }
       done.push(run)
-      out.line(translated(lineOf(run)))
+      out.line(lineOf(run))
     }
   }
   if (done.length === 0 && skipped[0]) throw skipped[0].why

@@ -62,7 +62,7 @@ function linesOf({ step, node, request, answer, pattern, ok, warning, remedy }: 
   const detail = (label: string, text: string | null): string[] =>
     (text?.trimEnd().split('\n') ?? []).map((line, i) => `      ${padded(i === 0 ? label : '', labelWidth)} ${line}`)
   return [
-    `${padded(warning ? say.warning : ok ? say.ok : say.failed, 6)} ${[translated(step), node, request && translated(request)].filter(Boolean).join('  ')}`,
+    `${padded(warning ? say.warning : ok ? say.ok : say.failed, 6)} ${[texts.systems.trial.steps[step], node, request].filter(Boolean).join('  ')}`,
     ...detail(say.details.answer, answer && translated(answer)),
     ...detail(say.details.pattern, pattern),
     ...detail(ok ? say.details.note : say.details.fix, remedy && translated(remedy)),

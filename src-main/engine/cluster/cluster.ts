@@ -317,7 +317,7 @@ export class Cluster implements ClusterContext {
   }
 
   /** Stops every process gracefully, and kills it if that takes too long. Returns the names of those still running. */
-  async stop(): Promise<string[]> {
+  async stop(): Promise<Text[]> {
     this.stopping = true
     this.prober.stop()
     this.clientPaths?.stop()

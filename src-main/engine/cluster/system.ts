@@ -43,7 +43,7 @@ export interface System {
   /** Returns what a starting node has not done yet, for people. */
   waitsFor?(node: string): Text | undefined
   /** Asks a node for its status, for people; absent = it answers HTTP requests for `/status` and `/metrics`. */
-  status?(node: string): { command: string; answer: Promise<string> }
+  status?(node: string): { command: string; answer: Promise<Text> }
   /** Sends a signal to all processes of a node; absent = there is one. */
   signal?(node: NodeProcess, signal: NodeJS.Signals): void
   /** Returns the processes of a node by name, since its last start; absent = every node has only one. */
@@ -78,7 +78,7 @@ export interface System {
   /** Returns the pids of what `open` has started, by name. Their use of the processor is recorded. */
   processes?(): Record<string, number | null>
   /** Ends what `open` has started, after all nodes. Returns the names of the processes that are still running. */
-  close?(): Promise<string[]>
+  close?(): Promise<Text[]>
 }
 
 /** One of several processes of a node. The others keep running while a fault acts on it. */

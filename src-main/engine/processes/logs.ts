@@ -1,5 +1,7 @@
 /** Reads the end of a process's log, which can have any size. */
 import { messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { readLog } from '../../janitor/log-limit'
 
 const TAIL_BYTES = 64 * 1024
@@ -14,12 +16,12 @@ const WRONG_ARGUMENT =
 const NOISE = /^(?:[\s{}[\]^~,]*|\s+at .*|Node\.js v[\d.]+)$/
 
 /** Returns the last lines of a log as one line of a message. The last error comes first if it is not among them. */
-export function logTail(logFile: string, count = 3): string {
+export function logTail(logFile: string, count = 3): Text {
   let text: string
   try {
     text = readLog(logFile).subarray(-TAIL_BYTES).toString('utf8')
   } catch (error) {
-    return `(can't read the log ${logFile}: ${messageOf(error)})`
+    return message.processes.unreadableLog(logFile, messageOf(error))
   }
   const lines = text
     .split(/\r?\n/)

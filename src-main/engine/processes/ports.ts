@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 
 const CONNECT_WITHIN_MS = 500
 const LOWEST = 10_000
@@ -39,8 +40,8 @@ export async function freePorts(count: number): Promise<number[]> {
   if (found.length < count) {
     throw new FaultlineError(
       'missing',
-      `only ${found.length} of ${count} ports are free on 127.0.0.1 between ${first} and ${last}`,
-      'close other programs that listen on these ports',
+      message.processes.tooFewPorts(found.length, count, first, last),
+      message.processes.closePrograms,
     )
   }
   return found
@@ -55,11 +56,7 @@ function portRange(): { first: number; last: number } {
   if (!configured) return { first: LOWEST, last: ephemeralStart() - 1 }
   const [first = Number.NaN, last = Number.NaN] = configured.split('-').map(Number)
   if (first >= 1 && last >= first && last <= 65_535) return { first, last }
-  throw new FaultlineError(
-    'usage',
-    `FAULTLINE_PORTS="${configured}" is not a valid range of ports`,
-    'write it as 10000-14999',
-  )
+  throw new FaultlineError('usage', message.processes.invalidPortRange(configured), message.processes.portRangeExample)
 }
 
 function isFree(port: number): Promise<boolean> {

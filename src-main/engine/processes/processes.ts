@@ -8,7 +8,8 @@ import { ChildProcess, spawn } from 'node:child_process'
 import { type EventEmitter, once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
-import type { Text } from '@shared/languages/text'
+import { message } from '@shared/languages/message'
+import { type Text, unpacked } from '@shared/languages/text'
 import { TOKEN_ENV } from '../../janitor/identity'
 import { procFile, statOf } from '../../janitor/state'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -53,7 +54,8 @@ function launch(command: string, args: string[], options: LaunchOptions, ipc: bo
       env: { ...withoutNodeSwitches(process.env), ...options.env, [TOKEN_ENV]: options.token },
     })
     child.on('error', () => undefined) // a failed start also shows as an undefined `pid`, which is handled below
-    if (child.pid === undefined) throw new FaultlineError('missing', `can't start ${options.name}: ${command}`)
+    if (child.pid === undefined)
+      throw new FaultlineError('missing', message.processes.cannotStart(options.name, command))
     return child
   } finally {
     closeSync(log)
@@ -128,21 +130,21 @@ let orders = 0
  * @param what names the order in error messages
  * @throws FaultlineError `instrument` if the order is refused or not answered in time, or the process exits
  */
-export async function order(child: Running, message: object, what: Text): Promise<void> {
+export async function order(child: Running, request: object, what: Text): Promise<void> {
   const number = ++orders
-  const answered = firstMessage<{ order?: number; failure: string | null }>(
+  const answered = firstMessage<{ order?: number; failure: Text | null }>(
     child,
     (answer) => answer.order === number,
     CONFIRMED_WITHIN_MS,
   )
-  tell(child, { ...message, order: number })
+  tell(child, { ...request, order: number })
   const answer = await answered
   const failure = answer
-    ? answer.failure
+    ? unpacked(answer.failure)
     : hasExited(child)
-      ? 'its process exited'
-      : `no answer within ${CONFIRMED_WITHIN_MS / 1000} s`
-  if (failure !== null) throw new FaultlineError('instrument', `${what}: ${failure}`)
+      ? message.processes.exited
+      : message.processes.noAnswerInSeconds(CONFIRMED_WITHIN_MS / 1000)
+  if (failure !== null) throw new FaultlineError('instrument', message.grammar.labelled(what, failure))
 }
 
 /** On every architecture, Linux reports CPU time to user space in units of 1/100 s (USER_HZ). */

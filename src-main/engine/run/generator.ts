@@ -2,7 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
+import { type Message, unpacked } from '@shared/languages/text'
 import { clientPrefix, longestSettlingMs } from '@shared/plan/loads'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
@@ -76,7 +76,7 @@ export class Generator {
           this.notSent = report.notSent
           return
         case 'fatal':
-          return listener.broken(say.failed(report.message))
+          return listener.broken(say.failed(unpacked(report.message)))
       }
     })
     this.child.on('exit', (code, signal) => {

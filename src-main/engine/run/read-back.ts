@@ -2,6 +2,7 @@
  * Reads every written key back after the load, for systems whose answers don't tell the order of writes. The reads are
  * recorded as operations of a client of their own, so the judge finds writes that are gone.
  */
+import type { Message } from '@shared/languages/text'
 import type { RetrySettings } from '@shared/plan/client'
 import { type OperationRecord, READ_BACK } from '@shared/run/operation'
 import { createClient } from '../../workload/client'
@@ -27,7 +28,7 @@ export async function readBack(
   keys: readonly string[],
   now: () => number,
   leader: string | null,
-  onBroken: (what: string) => void,
+  onBroken: (what: Message) => void,
 ): Promise<OperationRecord[]> {
   const { described, groups } = config
   if (described?.kind === 'requests' && described.read === null) return []

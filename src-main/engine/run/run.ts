@@ -282,7 +282,7 @@ export class Run {
   }
 
   /** Asks a node for its status in the system's own way; null = by HTTP. */
-  statusOf(id: string): { command: string; answer: Promise<string> } | null {
+  statusOf(id: string): { command: string; answer: Promise<Text> } | null {
     return this.experiment?.cluster.system.status?.(id) ?? null
   }
 

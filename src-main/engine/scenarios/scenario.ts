@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { z } from 'zod'
 import { messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { PlanVariant } from '@shared/plan/parse'
 import type { Verdict } from '@shared/run/report'
 import { FileProblem, readFolder, readPlanFile, readTextFile, type Listing } from '../plans'
@@ -68,7 +69,7 @@ function readScenario(folder: string, id: string): Scenario {
   const plan = readPlanFile(join(folder, id, 'plan.yaml'))
   const variant = (name: Configuration): PlanVariant => {
     const found = plan.variants.find((one) => one.name === name)
-    if (!found) throw new FileProblem(plan.file, `the variant "${name}" is missing`)
+    if (!found) throw new FileProblem(plan.file, message.scenarios.variantMissing(name))
     return found
   }
   return {

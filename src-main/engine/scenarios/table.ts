@@ -1,6 +1,9 @@
 /** Writes the results of scenarios and the recovery times of faults as tables, for the terminal and the handbook. */
+import { texts } from '@shared/languages'
+import { shipped } from '@shared/languages/shipped'
 import { headlineOf, invalidText, observedText } from '@shared/result/outcome'
 import { recoveryByKind } from '@shared/result/sections/faults'
+import { padded } from '@shared/result/width'
 import type { Report } from '@shared/run/report'
 import { markdownTable } from '../../report/markdown'
 import { type PlanFile, readPlanFile } from '../plans'
@@ -25,9 +28,7 @@ export function isAsWanted({ configuration, report }: ScenarioRun): boolean {
 export function keyFigures({ scenario, report }: ScenarioRun): string {
   return report.expectations
     .filter(({ metric }) => scenario.tells.metrics.includes(metric))
-    .map(
-      (one) => `${one.metric} ${observedText(one, report)} (${one.expected}${one.held === false ? ', not met' : ''})`,
-    )
+    .map((one) => texts.scenarios.figure(one.metric, observedText(one, report), one.expected, one.held === false))
     .join(' · ')
 }
 
@@ -82,7 +83,7 @@ export function lineOf(run: ScenarioRun): string {
   const { scenario, configuration, report } = run
   const mark = !report.valid ? '?' : isAsWanted(run) ? '✓' : '✗'
   const why = report.valid ? '' : `${invalidText(report)} `
-  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${headlineOf(report).padEnd(12)} ${why}${scenario.title}  ${keyFigures(run)}`
+  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${padded(texts.results.headlines[headlineOf(report)], 12)} ${why}${shipped(scenario.title)}  ${keyFigures(run)}`
 }
 
 /** Formats the number of a scenario. */

@@ -5,6 +5,7 @@ import { commands } from './commands'
 import { configurations } from './configurations'
 import { database } from './database'
 import { debriefs } from './debriefs'
+import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { effects } from './effects'
 import { events } from './events'
@@ -32,13 +33,16 @@ import { planSections } from './plan-sections'
 import { planSyntax } from './plan-syntax'
 import { planValues } from './plan-values'
 import { planning } from './planning'
+import { processes } from './processes'
 import { reading } from './reading'
 import { repeats } from './repeats'
 import { results } from './results'
+import { scenarios } from './scenarios'
 import { setup } from './setup.mjs'
 import { shell } from './shell'
 import { simulator } from './simulator'
 import { story } from './story'
+import { systems } from './systems'
 import { usage } from './usage'
 import { window } from './window'
 
@@ -53,6 +57,7 @@ export const texts = {
   configurations,
   database,
   debriefs,
+  descriptions,
   doctor,
   effects,
   events,
@@ -81,16 +86,19 @@ export const texts = {
   planSyntax,
   planValues,
   planning,
+  processes,
   reading,
   remedies,
   remediesWithoutRaft,
   repeats,
   results,
+  scenarios,
   setup,
   shell,
   shipped,
   simulator,
   story,
+  systems,
   usage,
   window,
 }

@@ -104,7 +104,7 @@ it('warns of a peer that calls a restarted node back past the proxy', async () =
 it('warns of a node that starts only once', async () => {
   expect(await tried(describe(SHARED, '"sh -c \'mkdir data && exec node ${home}/server.mjs\'"'))).toMatchObject({
     code: 0,
-    notOk: [{ step: 'restart', warning: true, remedy: expect.stringMatching(/exited with code 1.*mkdir/) }],
+    notOk: [{ step: 'restart', warning: true, remedy: expect.stringMatching(/exit code 1.*mkdir/) }],
   })
 })
 

@@ -78,5 +78,5 @@ it('a node without `ready` is not ready before it listens, and the message says 
 it('a start that takes too long names the check that is unmet', async () => {
   const checked = descriptionWith('readyWithin: 3s\nready: [{ http: GET /health, ok: "^204" }]')
   const { stderr } = await sandbox.run('up', '--plan', planOn(checked), '--trust')
-  expect(stderr).toMatch(/n1: GET \/health should match \^204, but got: .*ECONNREFUSED/)
+  expect(stderr).toMatch(/n1: the answer to GET \/health should match \^204, but was: .*ECONNREFUSED/)
 })

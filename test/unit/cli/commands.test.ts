@@ -16,8 +16,8 @@ it('the search finds the commands of all kinds of texts', () => {
     ['README.md', 1],
     ['resources/ci', 8],
     ['resources/handbook', 30],
-    ['src-shared/languages', 3],
-    ['src-main', 8],
+    ['src-shared/languages', 10],
+    ['src-main', 1],
   ] as const) {
     expect(found.filter(({ file }) => file.startsWith(folder)).length, folder).toBeGreaterThanOrEqual(least)
   }

@@ -13,7 +13,7 @@ it('all ports are different and within FAULTLINE_PORTS', async () => {
 
 it('too small a range is an error that names it', async () => {
   vi.stubEnv('FAULTLINE_PORTS', '26100-26101')
-  await expect(freePorts(3)).rejects.toThrow('of 3 ports are free on 127.0.0.1 between 26100 and 26101')
+  await expect(freePorts(3)).rejects.toThrow(/needs 3 ports, but only \d are free on 127.0.0.1 between 26100 and 26101/)
 })
 
 it.each(['26000', 'a-b', '5-1', '1-70000'])('"%s" is not a valid range', async (range) => {

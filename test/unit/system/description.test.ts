@@ -133,7 +133,7 @@ it.each([
     'free text as a setting',
     'mode: [async, sync]',
     'mode: async',
-    '6:78 settings.mode: "async" is neither a duration, a size, a whole number, true nor false ([async, OTHER], to choose from these words)',
+    '6:78 settings.mode: "async" is neither a duration, a size, a whole number, true nor false. For a word, list the words to choose from ([async, OTHER])',
   ],
   [
     'a path without a method',
@@ -145,7 +145,7 @@ it.each([
     'a pattern without a value',
     '"^200 (.*)$"',
     '"^200"',
-    '15:39 client.read.ok: the pattern has no group in brackets for the value that was read ("^200 (.*)$")',
+    '15:39 client.read.ok: the pattern has no group in parentheses for the value that was read ("^200 (.*)$")',
   ],
   [
     'a broken pattern',
@@ -157,7 +157,7 @@ it.each([
     'a line end in single quotes',
     'http: "GET /kv/${key}"',
     "send: 'GET ${key}\\r\\n'",
-    '15:17 client.read.send: the line end is written in single quotes or none, so it is sent as a backslash and a letter ("GET ${key}\\r\\n")',
+    '15:17 client.read.send: outside double quotes, a line end such as \\r is sent as a backslash and a letter ("GET ${key}\\r\\n")',
   ],
   ['a node that does not exist', '{ lb: haproxy', '{ lbb: haproxy', '12:10 run.api.lbb: unknown key "lbb" (lb)'],
 ])('explains %s', (_what, from, to, message) => {

@@ -42,5 +42,5 @@ it('accepts only the commands that a person has seen, and asks again after a cha
   expect(entry().isTrusted).toBe(true)
   writeFileSync(file, description('node --inspect'))
   expect(entry().isTrusted).toBe(false)
-  expect(() => trustVersion(file, version, data)).toThrow('has changed meanwhile')
+  expect(() => trustVersion(file, version, data)).toThrow('has changed since you reviewed it')
 })

@@ -30,37 +30,37 @@ it.each([
     'a debug line',
     'connected',
     only,
-    'wrote connected, which is not an answer in JSON. Standard output is only for answers: write everything else to standard error',
+    'The client program wrote connected, which is not an answer in JSON. Standard output is only for answers: write everything else to standard error',
   ],
   [
     'a missing id',
     '{"outcome":"ok"}',
     waiting,
-    'wrote {"outcome":"ok"}, which has no id. With several requests at once, an answer repeats the id of its request',
+    'The client program wrote {"outcome":"ok"}, which has no id. With several requests at once, an answer repeats the id of its request',
   ],
   [
     'a second answer',
     '{"id":6,"outcome":"ok"}',
     waiting,
-    'wrote {"id":6,"outcome":"ok"}, but no request with the id 6 waits for an answer',
+    'The client program wrote {"id":6,"outcome":"ok"}, but no request with the id 6 waits for an answer',
   ],
   [
     'a misspelt outcome',
     '{"outcome":"failed"}',
     only,
-    'wrote {"outcome":"failed"}, whose outcome is none of ok, fail, unknown. Did it mean fail?',
+    'The client program wrote {"outcome":"failed"}, whose outcome is none of ok, fail, unknown. Did it mean fail?',
   ],
   [
     'a read without a value',
     '{"outcome":"ok"}',
     only,
-    'wrote {"outcome":"ok"}, but the answer to a read needs a value: the text that was read, or null for an absent key',
+    'The client program wrote {"outcome":"ok"}, but the answer to a read needs a value: the text that was read, or null for an absent key',
   ],
   [
     'a number as a value',
     '{"outcome":"ok","value":5}',
     only,
-    'wrote {"outcome":"ok","value":5}, but the answer to a read needs a value: the text that was read, or null for an absent key',
+    'The client program wrote {"outcome":"ok","value":5}, but the answer to a read needs a value: the text that was read, or null for an absent key',
   ],
 ])('explains %s', (_what, line, requests, problem) => {
   expect(readAnswer(line, requests)).toEqual({ problem })
@@ -120,13 +120,13 @@ it('gives a busy copy no further request, and counts a request without an answer
 it('names a program that ends, with the end of its output', async () => {
   const broken = start('console.error("no such database"); process.exit(3)')
   void ask('k')
-  expect(await broken).toBe('the client program ended (exit code 3). Its output ends: no such database')
+  expect(await broken).toBe('The client program ended (exit code 3). Its output ends: no such database')
 })
 
 it('names a program that writes something else, and one that does not exist', async () => {
   const broken = start('console.log("hello")')
   void ask('k')
-  expect(await broken).toContain('the client program wrote hello, which is not an answer in JSON')
+  expect(await broken).toContain('The client program wrote hello, which is not an answer in JSON')
   const missing = new Promise<string>(
     (settle) =>
       (programs = new ClientPrograms(
@@ -134,7 +134,7 @@ it('names a program that writes something else, and one that does not exist', as
         settle,
       )),
   )
-  expect(await missing).toContain("the client program can't start")
+  expect(await missing).toContain("The client program can't start")
 })
 
 it('explains a description that has both a program and requests', () => {

@@ -1,7 +1,9 @@
 /** Sends one request of a description, and returns the answer as the text that its patterns are matched against. */
 import { request } from 'node:http'
 import { connect } from 'node:net'
-import { messageOf } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import type { Ask } from '@shared/system/description'
 import { fill, filledHeaders, type Scene } from '@shared/system/placeholders'
 import '../../../workload/linear-patterns'
@@ -9,7 +11,7 @@ import '../../../workload/linear-patterns'
 /** `text` is `200 BODY` for HTTP, otherwise all that arrived. `why` = there was no complete answer. */
 export interface Answer {
   text: string
-  why: string | null
+  why: Text | null
 }
 
 const ANSWER_CHARS_MAX = 1_000_000
@@ -41,7 +43,7 @@ export const askedText = (asked: Ask, scene: Scene, node: string, values: Record
 const SHOWN_MAX = 300
 
 /** The answer as people read it. */
-export function answerText({ text, why }: Answer): string {
+export function answerText({ text, why }: Answer): Text {
   if (text === '') return why ?? ''
   return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text
 }
@@ -70,7 +72,8 @@ function overHttp(
         response.setEncoding('utf8')
         response.on('data', (part: string) => {
           text += part
-          if (text.length > ANSWER_CHARS_MAX) response.destroy(new Error('the answer is too long'))
+          if (text.length > ANSWER_CHARS_MAX)
+            response.destroy(new FaultlineError('instrument', message.processes.tooLong))
         })
         response.on('end', () => settle({ text: `${response.statusCode} ${text}`, why: null }))
         response.on('error', (error) =>
@@ -87,21 +90,21 @@ function overTcp(port: number, send: string, isEnough: (text: string) => boolean
   return new Promise((settle) => {
     let text = ''
     const socket = connect({ host: '127.0.0.1', port, noDelay: true }, () => socket.write(send))
-    const end = (why: string | null): void => {
+    const end = (why: Text | null): void => {
       clearTimeout(timer)
       socket.destroy()
       settle({ text, why })
     }
-    const timer = setTimeout(() => end(text === '' ? `no answer within ${withinMs} ms` : null), withinMs)
+    const timer = setTimeout(() => end(text === '' ? message.processes.noAnswer(withinMs) : null), withinMs)
     socket.setEncoding('utf8')
     socket.on('data', (part: string) => {
       text += part
       if (isEnough(text) || text.length > ANSWER_CHARS_MAX) end(null)
     })
-    socket.on('error', (error) => end(messageOf(error)))
-    socket.on('close', () => end(text === '' ? 'the connection was closed without an answer' : null))
+    socket.on('error', (error) => end(textOf(error)))
+    socket.on('close', () => end(text === '' ? message.processes.closed : null))
   })
 }
 
-const reasonOf = (error: Error, withinMs: number): string =>
-  error.name === 'AbortError' || error.name === 'TimeoutError' ? `no answer within ${withinMs} ms` : messageOf(error)
+const reasonOf = (error: Error, withinMs: number): Text =>
+  error.name === 'AbortError' || error.name === 'TimeoutError' ? message.processes.noAnswer(withinMs) : textOf(error)

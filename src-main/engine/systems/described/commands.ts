@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { StartableProgram } from '@shared/system/client'
 import { type ByNode, type ClientProgram, type Description, textFor } from '@shared/system/description'
 import { commandOf, programOf } from '@shared/system/command'
@@ -112,8 +113,10 @@ export function locate(word: string, { description, home }: Scene): { program: s
   if (etcd !== null) return { program: etcd, env: {} }
   throw new FaultlineError(
     'missing',
-    `${description.name} needs the program ${word}, which is not ${word.includes('/') ? `at ${resolve(home, word)}` : 'in PATH'}.`,
-    get || 'Install it, or write its path in the description.',
+    word.includes('/')
+      ? message.systems.notAtPath(description.name, word, resolve(home, word))
+      : message.systems.notInPath(description.name, word),
+    get ? message.grammar.verbatim(get) : message.systems.install,
   )
 }
 

@@ -7,6 +7,8 @@
 import { basename } from 'node:path'
 import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { type Ask, type ByNode, type Description, textFor } from '@shared/system/description'
 import { commandOf } from '@shared/system/command'
 import { fill, type Scene } from '@shared/system/placeholders'
@@ -49,7 +51,7 @@ export function disclosureOf(given: Omit<Scene, 'places'>, nodes: readonly strin
         return {
           name,
           text: visible(quoted(settings[name]!)),
-          ...(others.length > 0 && { note: `a plan can also choose ${visible(others.join(', '))}` }),
+          ...(others.length > 0 && { note: message.systems.disclosure.otherChoices(visible(others.join(', '))) }),
         }
       }),
     },
@@ -95,13 +97,15 @@ function variantsOf<T>(
 }
 
 /** Writes a command as a shell would need it, with the program that really starts. */
-function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: string } {
+function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: Message } {
   const [program = '', ...args] = commandOf(text, scene, node)
   const replacement = replacementOf(program, scene)
   return {
     program,
     text: visible([replacement ?? program, ...args].map(quoted).join(' ')),
-    ...(replacement !== null && { note: `${visible(replacement)} runs instead of ${visible(program)}` }),
+    ...(replacement !== null && {
+      note: message.systems.disclosure.runsInstead(visible(replacement), visible(program)),
+    }),
   }
 }
 
@@ -114,11 +118,18 @@ function programItem(word: string, scene: Scene): DisclosedItem[] {
   const or = scene.description.programs[basename(word)]?.or ?? null
   const path = pathOf(word, scene)
   const item = { name: visible(word), text: visible(path ?? '') }
-  if (replacementOf(word, scene) !== null)
-    return [{ ...item, note: `a replacement for ${item.name}, which is not installed` }]
+  if (replacementOf(word, scene) !== null) return [{ ...item, note: message.systems.disclosure.replaces(item.name) }]
   if (path === null)
-    return [{ ...item, note: or === null ? 'not installed' : `not installed, nor is its replacement ${visible(or)}` }]
-  return [or === null ? item : { ...item, note: `where it is missing, ${visible(or)} runs instead` }]
+    return [
+      {
+        ...item,
+        note:
+          or === null
+            ? message.systems.disclosure.notInstalled
+            : message.systems.disclosure.neitherInstalled(visible(or)),
+      },
+    ]
+  return [or === null ? item : { ...item, note: message.systems.disclosure.ifMissing(visible(or)) }]
 }
 
 /** @returns null unless the program is missing, and the one that can replace it is there */

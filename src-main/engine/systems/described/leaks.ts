@@ -4,6 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { Place } from '@shared/system/placeholders'
 import { ephemeralStart } from '../../processes/ports'
 import { openSockets, type SocketRow, socketsOf, STATE } from '../../processes/listeners'
@@ -11,8 +13,8 @@ import { openSockets, type SocketRow, socketsOf, STATE } from '../../processes/l
 export interface Leak {
   kind: 'tcp' | 'udp'
   /** which processes and ports, as a sentence without its end */
-  what: string
-  remedy: string
+  what: Message
+  remedy: Message
 }
 
 /** A node, and the own ports of nodes that the description gives to it (`givenPorts`). */
@@ -59,13 +61,12 @@ function directConnection(rows: readonly Owned[], nodes: readonly Addressed[]): 
   const { from, to } = first
   const { ports } = nodes.find(({ id }) => id === to.node)!
   const [name = 'PORT'] = Object.keys(ports).filter((port) => ports[port]!.own === to.port)
-  const more = found.length === 1 ? '' : `; ${found.length - 1} more connections are like it`
   return {
     kind: 'tcp',
-    what: `${nameOf(from)} is connected to port ${to.port} of ${nameOf(to)} without a proxy${more}`,
+    what: message.systems.leaks.direct(nameOf(from), to.port, nameOf(to), found.length - 1),
     remedy: nodes.find(({ id }) => id === from.node)!.given?.includes(to.port)
-      ? `Faults on links can't reach this traffic. The description gives ${from.node} the address \${${name}} of ${to.node}: write \${${name}.public} there.`
-      : `Faults on links can't reach this traffic. ${from.node} has learned the address while running, so set the address that the program advertises to \${${name}.public}. ZooKeeper has no such setting, but advertises nothing if its own server line has the host 0.0.0.0, which also opens these ports to other computers. For a program that can do neither, there is no remedy: use faults on processes only.`,
+      ? message.systems.leaks.usePublicAddress(from.node, name, to.node)
+      : message.systems.leaks.advertisePublicAddress(from.node, name),
   }
 }
 
@@ -80,21 +81,23 @@ function datagrams(rows: readonly Owned[]): Leak | null {
   })
   if (found.length === 0) return null
   const each = [
-    ...new Map(found.map((row) => [`${row.node} ${row.port}`, `${nameOf(row)} on port ${row.port}`])).values(),
-  ].toSorted()
+    ...new Map(
+      found.map((row) => [`${row.node} ${row.port}`, message.systems.leaks.onPort(nameOf(row), row.port)]),
+    ).values(),
+  ].toSorted((a, b) => String(a).localeCompare(String(b), 'en'))
   return {
     kind: 'udp',
-    what: `Nodes listen for UDP: ${each.slice(0, SHOWN_MAX).join(', ')}${each.length > SHOWN_MAX ? `, and ${each.length - SHOWN_MAX} more` : ''}`,
-    remedy: "Faults on links can't reach UDP. Switch it off in the system's settings, or let it use TCP.",
+    what: message.systems.leaks.udp(each.slice(0, SHOWN_MAX), Math.max(0, each.length - SHOWN_MAX)),
+    remedy: message.systems.leaks.avoidUdp,
   }
 }
 
 const SHOWN_MAX = 4
 
-function nameOf({ node, pid }: Owner): string {
+function nameOf({ node, pid }: Owner): Text {
   try {
     const [program = ''] = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split(/[\0 ]/)
-    return `${node} (${basename(program)}, process ${pid})`
+    return message.systems.leaks.process(node, basename(program), pid)
   } catch {
     return node // it has ended
   }

@@ -2,6 +2,7 @@
 import { dirname } from 'node:path'
 import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import { nearestWord } from '@shared/plan/nearest'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
@@ -25,20 +26,14 @@ export async function locateDescribed({ described, nodes }: Pick<Plan['cluster']
 }> {
   const { reference } = described!
   if (process.platform !== 'linux')
-    throw new FaultlineError(
-      'missing',
-      'Described systems run only on Linux so far.',
-      'Use a Linux computer, or a virtual machine with Linux.',
-    )
+    throw new FaultlineError('missing', message.systems.onlyLinux, message.systems.useLinux)
   const { text, isShipped, ...options } = descriptionFor(described!)
   const { description } = options
   if (!isShipped && !isTrusted(dataFolder(), systemPath(reference, '.'), text))
-    throw new FaultlineError(
-      'untrusted',
-      `Nobody has accepted the commands of ${reference} yet, or it has changed.`,
-      `\`faultline system try ${reference}\` shows them and asks.`,
-      { file: systemPath(reference, '.'), use: useOf({ described, nodes }) },
-    )
+    throw new FaultlineError('untrusted', message.systems.untrusted(reference), message.systems.howToTrust(reference), {
+      file: systemPath(reference, '.'),
+      use: useOf({ described, nodes }),
+    })
   await provideEtcd(description)
   const replacements = replacementsIn(
     findPrograms({ ...options, places: placesOf(nodes.map(({ id }) => id)) }),
@@ -66,7 +61,11 @@ export function descriptionFor({
 }: NonNullable<Plan['cluster']['described']>): DescribedOptions & { text: string; isShipped: boolean } {
   const { file, text, found } = readSystem(reference, '.')
   if ('problem' in found)
-    throw new FaultlineError('usage', `${found.problem}.`, found.suggestion && `Did you mean ${found.suggestion}?`)
+    throw new FaultlineError(
+      'usage',
+      message.systems.sentence(found.problem),
+      found.suggestion ? message.systems.didYouMean(found.suggestion) : null,
+    )
   const { description } = found
   const settings = settingsOf(description, written, (name) => `cluster.settings.${name}`)
   return { description, home: dirname(file), settings, text, isShipped: !isFileReference(reference) }
@@ -103,16 +102,16 @@ export function settingsOf(
       const near = nearestWord(name, Object.keys(settings))
       throw new FaultlineError(
         'usage',
-        `${nameOf(name)}: the system has no such setting.`,
-        near ? `Did you mean ${near}?` : `Its settings are: ${Object.keys(settings).join(', ') || 'none'}.`,
+        message.systems.noSuchSetting(nameOf(name)),
+        near ? message.systems.didYouMean(near) : message.systems.settingsAre(Object.keys(settings)),
       )
     }
     const reading = readSetting(name, setting, value)
     if (!reading.ok)
       throw new FaultlineError(
         'usage',
-        `${nameOf(name)}: ${reading.message}.`,
-        reading.suggestion && `Did you mean ${reading.suggestion}?`,
+        message.systems.sentence(message.grammar.labelled(nameOf(name), reading.message)),
+        reading.suggestion ? message.systems.didYouMean(reading.suggestion) : null,
       )
     texts[name] = textOf(setting, value, reading.value)
   }
@@ -157,7 +156,7 @@ export const shippedSystems = (data: DataFolder): SystemEntry[] =>
 export function trustVersion(file: string, version: string, data: DataFolder): void {
   const text = readTextFile(file)
   if (versionOf(file, text) !== version)
-    throw new FaultlineError('untrusted', `${file} has changed meanwhile.`, 'Read its commands again.', { file })
+    throw new FaultlineError('untrusted', message.systems.changedMeanwhile(file), message.systems.reviewAgain, { file })
   trust(data, file, text)
 }
 

@@ -1,4 +1,6 @@
 /** Decides whether a node of a described system has finished starting. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import { isAccepting } from '../../processes/ports'
 import { answerText, ask, askedText } from './ask'
@@ -10,20 +12,20 @@ const ANSWER_WITHIN_MS = 1_000
  * Returns the first check of `ready` that a node doesn't pass; null if it is ready. A node without checks is ready
  * when one of the ports that it was given accepts connections.
  */
-export async function unmetCheck(scene: Scene, id: string): Promise<string | null> {
+export async function unmetCheck(scene: Scene, id: string): Promise<Message | null> {
   const checks = scene.description.ready.filter(({ node }) => node === null || node === id)
   if (checks.length === 0) {
     const given = givenPorts(scene, id)
     const ports = ownPorts(scene.places.find((place) => place.id === id)!).filter((port) => given.includes(port))
     const accepting = await Promise.all(ports.map(isAccepting))
-    return ports.length === 0 || accepting.includes(true) ? null : `nothing listens on port ${ports.join(', ')}`
+    return ports.length === 0 || accepting.includes(true) ? null : message.systems.node.notListening(ports.join(', '))
   }
   const unmet = await Promise.all(
     checks.map(async ({ ask: asked, ok }) => {
       const matches = (text: string): boolean => patternFor(ok, scene, id).test(text)
       const answer = await ask(asked, scene, id, {}, matches, ANSWER_WITHIN_MS)
       if (matches(answer.text)) return null
-      return `${askedText(asked, scene, id, {})} should match ${ok}, but got: ${answerText(answer)}`
+      return message.systems.node.unmet(askedText(asked, scene, id, {}), ok, answerText(answer))
     }),
   )
   return unmet.find((text) => text !== null) ?? null

@@ -5,6 +5,8 @@
  * which node dials, and joins the connection to the proxy of that link: see `../links/routes.ts`.
  */
 import type { Socket } from 'node:net'
+import { message } from '@shared/languages/message'
+import { packed } from '@shared/languages/text'
 import { NodeFinder } from '../../../janitor/node-finder'
 import { inodesOfPeers, socketsOf } from '../../processes/listeners'
 import type { LinkOrder } from '../../relay/protocol'
@@ -82,7 +84,8 @@ async function dialersOf(sockets: readonly Socket[]): Promise<(string | null)[]>
 /** Reports the first leak of each kind. */
 async function lookForLeaks(): Promise<void> {
   for (const { kind, what, remedy } of await findLeaks(finder.look(), nodes)) {
-    if (!leaks.has(kind)) report({ type: 'leak', what: `${what}. ${remedy}` })
+    if (!leaks.has(kind))
+      report({ type: 'leak', what: packed(message.grammar.sentences([message.systems.sentence(what), remedy])) })
     leaks.add(kind)
   }
   setTimeout(() => void lookForLeaks(), LEAKS_EVERY_MS)

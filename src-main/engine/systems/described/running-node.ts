@@ -6,6 +6,7 @@ import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Place } from '@shared/system/placeholders'
 import { readState } from '../../../janitor/state'
 import { Lives, type ProcessState } from '../../cluster/node-process'
@@ -25,6 +26,8 @@ export interface NodeSetting {
   place: Place
   processes: NodeProcesses
   nowNs(): number
+  /** closes the public ports with these names, which would otherwise accept connections until the exit is noticed */
+  beforeKill(ports: string[]): Promise<void>
   /** a fault has changed the state of a process, or the process is back */
   onChange(part: Part): void
 }
@@ -114,6 +117,7 @@ export class Part implements NodePart {
     if (this.state === 'running') {
       const listened = await portsListenedBy(this.pids())
       this.ports = Object.keys(place.ports).filter((name) => listened.includes(place.ports[name]!.own))
+      if (signal === 'SIGKILL') await this.node.setting.beforeKill(this.ports)
     }
     const pids = hasExited(this.node) ? [] : processes.signal(place.id, signal, this.name)
     if (pids.length === 0) return false
@@ -177,7 +181,7 @@ export class Part implements NodePart {
 
   private async expectExit(): Promise<void> {
     if (await this.exitsWithin(KILLED_WITHIN_MS)) return
-    throw new FaultlineError('instrument', `${this.name} on ${this.node.setting.place.id} did not exit after SIGKILL`)
+    throw new FaultlineError('instrument', message.systems.node.notKilled(this.name, this.node.setting.place.id))
   }
 
   private async exitsWithin(ms: number): Promise<boolean> {

@@ -6,6 +6,8 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import { type Message, type Text, unpacked } from '@shared/languages/text'
 import { type DescribedClient, requestsOf } from '@shared/system/client'
 import type { Description } from '@shared/system/description'
 import { fill, patternFor, type Place, type Scene } from '@shared/system/placeholders'
@@ -68,7 +70,7 @@ class Described implements System {
   private readonly statuses = new Map<string, Status>()
   private readonly terms = new CountedTerms()
   /** by node: what it has not done yet while it starts */
-  private readonly unmet = new Map<string, string>()
+  private readonly unmet = new Map<string, Message>()
   private placed: Scene | null = null
   /** the engine's own clients, one for each node */
   private readonly clients = new Map<string, Client>()
@@ -146,7 +148,7 @@ class Described implements System {
       ports: this.placeOf(id).ports,
       given: givenPorts(this.scene, id),
     }))
-    await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(report.what))
+    await this.router.start(nodes, (report) => report.type === 'leak' && this.cluster.leaked(unpacked(report.what)))
   }
 
   /** Starts all processes of a node. */
@@ -155,16 +157,13 @@ class Described implements System {
     if (node.lives.list.length === 0 || !existsSync(this.placeOf(node.id).dir)) writeFiles(this.scene, node.id)
     const commands = commandsOf(this.scene, node.id)
     if (commands.length === 0)
-      throw new FaultlineError(
-        'usage',
-        `The description has no command for ${node.id}.`,
-        'Add it to `run`, or use the nodes that the description names.',
-      )
+      throw new FaultlineError('usage', message.systems.noCommand(node.id), message.systems.addCommand)
     const running: RunningNode = new RunningNode(
       {
         place: this.placeOf(node.id),
         processes: this.nodeProcesses,
         nowNs: () => this.cluster.clock.nowNs(),
+        beforeKill: (ports) => this.router.order<RouterOrder>({ type: 'exited', node: node.id, ports }),
         onChange: (part) => this.partChanged(node, running, part),
       },
       commands,
@@ -186,7 +185,12 @@ class Described implements System {
     if (state !== 'down' && state !== 'starting') return
     const isStarted = state === 'starting'
     node.pid = running.pid ?? node.pid
-    this.cluster.note('info', isStarted ? `${name} on ${node.id} has started` : `${name} on ${node.id} has exited`)
+    this.cluster.note(
+      'info',
+      isStarted
+        ? message.systems.node.processStarted(name, node.id)
+        : message.systems.node.processExited(name, node.id),
+    )
     const pids = child ? [child.pid!] : []
     this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
     if (ports.includes(this.options.description.client.port)) this.cluster.clientPortChanged(node, isStarted)
@@ -209,7 +213,7 @@ class Described implements System {
     return this.scene.places.find(({ id }) => id === node)!
   }
 
-  waitsFor(node: string): string | undefined {
+  waitsFor(node: string): Message | undefined {
     return this.unmet.get(node)
   }
 
@@ -221,10 +225,10 @@ class Described implements System {
     node.child?.kill(signal)
   }
 
-  status(node: string): { command: string; answer: Promise<string> } {
+  status(node: string): { command: string; answer: Promise<Text> } {
     const { status, ready, client } = this.options.description
     const asked = status?.ask ?? ready[0]?.ask
-    if (!asked) return { command: '', answer: Promise.resolve(`The description has no status for ${node}.`) }
+    if (!asked) return { command: '', answer: Promise.resolve(message.systems.node.noStatus(node)) }
     const port = this.placeOf(node).ports[asked.port ?? client.port]!.own
     const text = askedText(asked, this.scene, node, {})
     const command =
@@ -234,27 +238,27 @@ class Described implements System {
     return {
       command,
       answer: ask(asked, this.scene, node, {}, () => false, LOOK_WITHIN_MS).then(
-        (answer) => answer.text || `${node}: ${answer.why}`,
+        (answer) => answer.text || message.grammar.labelled(node, answer.why ?? ''),
       ),
     }
   }
 
   async operate(node: NodeProcess): Promise<OperatorAnswer> {
-    return { kind: 'declined', why: `${node.id} runs a described system, which has no operations` }
+    return { kind: 'declined', why: message.processes.operator.noOperations(node.id) }
   }
 
   async setFailpoint(node: NodeProcess): Promise<void> {
-    throw new FaultlineError('usage', `${node.id} runs a described system, which has no failpoints`)
+    throw new FaultlineError('usage', message.processes.operator.noFailpoints(node.id))
   }
 
   processes(): Record<string, number | null> {
     return this.router.processes()
   }
 
-  async close(): Promise<string[]> {
+  async close(): Promise<Text[]> {
     for (const client of this.clients.values()) client.close()
     const left = await this.nodeProcesses.killAll(GONE_WITHIN_MS)
-    return [...left.map((pid) => `process ${pid}`), ...(await this.router.close())]
+    return [...left.map((pid) => message.processes.process(pid)), ...(await this.router.close())]
   }
 
   /** Whether a client can use the node: it takes a write, or says that another node has to be asked. */

@@ -1,5 +1,7 @@
 /** The steps of `system try` that write a value and read it back, as a client does. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { ClientProgram, ClientRequests } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import type { ProgramAnswer } from '@shared/system/program'
@@ -37,9 +39,7 @@ async function checkRequests(
   if (!read) return
   await steps.until('read', node, read.ask, [['client.read.ok', read.ok]], (answer) => {
     const value = patternFor(read.ok, scene, node, VALUES).exec(answer.text)?.[1]
-    return value === VALUES.value
-      ? null
-      : `The group in client.read.ok holds ${JSON.stringify(value ?? '')}, but ${VALUES.value} was written. Move the brackets around the value.`
+    return value === VALUES.value ? null : message.systems.trial.wrongGroup(JSON.stringify(value ?? ''), VALUES.value)
   })
   const absent = { ...VALUES, key: 'absent' }
   if (read.absent !== null)
@@ -71,11 +71,8 @@ async function checkProgram(
   other: string | undefined,
 ): Promise<void> {
   const { scene, lab } = steps
-  let broken: string | null = null
-  const programs = new ClientPrograms(
-    { ...startable(client, scene, lab), copies: 1 },
-    (what) => (broken = `${what[0]!.toUpperCase()}${what.slice(1)}`),
-  )
+  let broken: Message | null = null
+  const programs = new ClientPrograms({ ...startable(client, scene, lab), copies: 1 }, (what) => (broken = what))
   const check = async (op: 'write' | 'read', key: string, expected: string | null): Promise<void> => {
     for (; ; await delay(ASK_EVERY_MS)) {
       const answer = await askProgram(programs, scene, op, node, key)
@@ -85,9 +82,9 @@ async function checkProgram(
       if (broken === null && !steps.isOver()) continue
       const remedy =
         answer?.outcome === 'ok'
-          ? `The value must be ${JSON.stringify(expected)}.`
+          ? message.systems.trial.wrongValue(JSON.stringify(expected))
           : answer
-            ? 'The client program reports this. See the log of the node too.'
+            ? message.systems.trial.programReports
             : steps.remedyFor(node, { text: '', why: step.answer })
       steps.report({ ...step, remedy: broken ?? remedy })
       throw new Failed()
@@ -132,27 +129,25 @@ async function checkOtherNode(
       return steps.report({
         ...step,
         ok: true,
-        remedy: `${node} doesn't serve reads, so it is not known whether it has the value.`,
+        remedy: message.systems.trial.servesNoReads(node),
       })
     const interruption = steps.interruption()
     if (interruption === null && 'failure' in found)
       return steps.report({
         ...step,
         warning: true,
-        remedy: `This is neither a value nor a refusal. If only the leader serves clients, match this answer in client.elsewhere, or set followLeader in the plan.`,
+        remedy: message.systems.trial.unclearRead,
       })
     steps.report({
       ...step,
-      remedy:
-        interruption ??
-        `${node} doesn't return the value that ${writer} has stored, so a run would report lost writes. Check that the nodes form one cluster. If clients should use only one node, name it in client.node.`,
+      remedy: interruption ?? message.systems.trial.notCopied(node, writer),
     })
     throw new Failed()
   }
 }
 
-const shownAnswer = (answer: ProgramAnswer | null): string =>
-  answer ? JSON.stringify(answer) : `no answer within ${ANSWER_WITHIN_MS} ms`
+const shownAnswer = (answer: ProgramAnswer | null): Text =>
+  answer ? JSON.stringify(answer) : message.processes.noAnswer(ANSWER_WITHIN_MS)
 
 /** Passes one request to a client program, directly to the port of the node. Returns null without an answer in time. */
 async function askProgram(

@@ -1,5 +1,7 @@
 /** What the steps of `system try` share: asking a node until its answer matches, and reporting the result. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import type { Ask, Pattern } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import type { Lab } from '../../lab'
@@ -18,14 +20,14 @@ export interface TrialStep {
   /** the command or the request */
   request: string | null
   /** what came back: the answer, or the end of the node's output */
-  answer: string | null
+  answer: Text | null
   /** the pattern that matched, or should have matched, with its key in the description */
   pattern: string | null
   ok: boolean
   /** the system can be used, but not without limits; such a step doesn't fail the trial */
   warning: boolean
   /** what to correct; also a hint after a step that worked */
-  remedy: string | null
+  remedy: Message | null
 }
 
 export interface TrialListener {
@@ -38,7 +40,7 @@ export class Failed extends Error {}
 
 export class TrialSteps {
   /** the first process that has ended by itself */
-  exit: { node: string; name: string; how: string } | null = null
+  exit: { node: string; name: string; how: Text } | null = null
   private deadlineMs = 0
 
   constructor(
@@ -58,7 +60,7 @@ export class TrialSteps {
     node: string,
     asked: Ask,
     patterns: [key: string, pattern: Pattern][],
-    problemOf: (answer: Answer) => string | null = () => null,
+    problemOf: (answer: Answer) => Message | null = () => null,
     values = VALUES,
   ): Promise<void> {
     for (;;) {
@@ -108,23 +110,27 @@ export class TrialSteps {
     return this.exit !== null || Date.now() > this.deadlineMs || this.listener.isAborted()
   }
 
-  /** Says which process has exited, or that a person has stopped the trial; null if neither has happened. */
-  interruption(): string | null {
-    if (this.exit === null) return this.listener.isAborted() ? 'The trial was stopped.' : null
-    const { node, name, how } = this.exit
-    return `${node}: ${name} exited with ${how}. Its output ends: ${this.outputOf(node)}`
+  isAborted(): boolean {
+    return this.listener.isAborted()
   }
 
-  remedyFor(node: string, answer: Answer): string {
+  /** Says which process has exited, or that a person has stopped the trial; null if neither has happened. */
+  interruption(): Message | null {
+    if (this.exit === null) return this.listener.isAborted() ? message.systems.trial.stopped : null
+    const { node, name, how } = this.exit
+    return message.systems.trial.exited(node, name, how, this.outputOf(node))
+  }
+
+  remedyFor(node: string, answer: Answer): Message {
     return (
       this.interruption() ??
       (answer.text === ''
-        ? `${answer.why ?? 'There was no answer'}. Does the command pass the port to the program? ${node}'s output ends: ${this.outputOf(node)}`
-        : 'Change the pattern so that it matches this answer, or change the request.')
+        ? message.systems.trial.noAnswer(answer.why ?? message.processes.closed, node, this.outputOf(node))
+        : message.systems.trial.changePattern)
     )
   }
 
-  outputOf(node: string): string {
+  outputOf(node: string): Text {
     return logTail(this.lab.logFile(node), LOG_LINES)
   }
 

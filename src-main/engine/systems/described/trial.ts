@@ -6,13 +6,14 @@ import { createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import { formatDuration } from '@shared/plan/units'
 import { shellSyntaxIn } from '@shared/system/command'
 import { type Description, type Pattern, textFor } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import { brokenRules } from '@shared/system/rules'
 import { type SettingTexts, valuesOf } from '@shared/system/settings'
-import { shellSyntaxText } from '@shared/system/texts'
 import { Lab } from '../../lab'
 import { openToOthers } from '../../processes/listeners'
 import type { DataFolder } from '../../processes/paths'
@@ -43,18 +44,14 @@ export interface TrialOptions extends TrialListener {
 /** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
 export async function trySystem(options: TrialOptions): Promise<boolean> {
   if (process.platform !== 'linux')
-    throw new FaultlineError(
-      'missing',
-      'Described systems run only on Linux so far.',
-      'Use a Linux computer, or a virtual machine with Linux.',
-    )
+    throw new FaultlineError('missing', message.systems.onlyLinux, message.systems.useLinux)
   const { description, settings } = options
   const [broken] = brokenRules(
     description,
     valuesOf(description.settings, settings),
     description.nodes.length - description.support.length,
   )
-  if (broken) throw new FaultlineError('usage', `${broken.message}.`)
+  if (broken) throw new FaultlineError('usage', message.systems.sentence(broken.message))
   await provideEtcd(description)
   const free = await freePorts(2 * description.nodes.length * description.ports.length)
   const lab = new Lab(options.data)
@@ -121,8 +118,8 @@ class Trial {
       this.hasWorked = false
       this.steps.report({
         step: 'stop',
-        answer: `still running: ${left.join(', ')}`,
-        remedy: 'End these processes by hand.',
+        answer: message.systems.trial.stillRunning(left.join(', ')),
+        remedy: message.systems.trial.endByHand,
       })
     }
     await this.steps.lab.close()
@@ -133,7 +130,8 @@ class Trial {
     const child = this.processes.start([command])[0]!
     this.watched.add(child.pid!)
     child.once('exit', (code, signal) => {
-      if (this.watched.has(child.pid!)) this.steps.exit ??= { node, name, how: signal ?? `code ${code}` }
+      if (this.watched.has(child.pid!))
+        this.steps.exit ??= { node, name, how: signal ?? message.processes.exitCode(code) }
     })
   }
 
@@ -142,7 +140,7 @@ class Trial {
       .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)))
       .join(' ')
     const word = shellSyntaxIn(textFor(this.scene.description.run[name]!, node)!)
-    const warning = word !== null && { warning: true, remedy: shellSyntaxText(word) }
+    const warning = word !== null && { warning: true, remedy: message.descriptions.texts.shellSyntax(word) }
     this.steps.report({ step: 'start', node, request, ok: true, ...warning })
   }
 
@@ -181,10 +179,10 @@ class Trial {
         const isRight = role !== null && (role === 'follower' || leaders.length === 1)
         const remedy = isRight
           ? term === undefined
-            ? `status.term ${status.term} does not match this answer, so the term is not known.`
+            ? message.systems.trial.noTerm(status.term!)
             : null
           : leaders.length > 1 && role === 'leader'
-            ? `status.leader matches the answers of ${leaders.map((row) => row.node).join(' and ')}. It must match only that of the leader.`
+            ? message.systems.trial.severalLeaders(leaders.map((row) => row.node))
             : this.steps.remedyFor(node, answer)
         this.steps.report({
           step: 'status',
@@ -204,9 +202,9 @@ class Trial {
         if (leaders.length === 0)
           this.steps.report({
             step: 'status',
-            answer: 'no node leads',
+            answer: message.systems.trial.noLeader,
             pattern: `status.leader ${status.leader}`,
-            remedy: `No leader within ${formatDuration(this.scene.description.readyWithinMs)}. Compare the answers with status.leader.`,
+            remedy: message.systems.trial.noLeaderInTime(formatDuration(this.scene.description.readyWithinMs)),
           })
         throw new Failed()
       }
@@ -225,9 +223,10 @@ class Trial {
     for (const pid of processes.pidsOf(node)) this.watched.delete(pid)
     while (processes.signal(node, 'SIGKILL').length > 0 && !steps.isOver()) await delay(ASK_EVERY_MS)
     for (const command of commandsOf(this.scene, node)) this.start(command)
-    let unmet: string | null
+    let unmet: Message | null
     while ((unmet = await unmetCheck(this.scene, node)) !== null && !steps.isOver()) await delay(ASK_EVERY_MS)
     if (unmet === null) await delay(RECONNECTED_WITHIN_MS)
+    if (steps.isAborted()) return
     const interruption = steps.interruption()
     if (unmet === null && interruption === null) return steps.report({ step: 'restart', node, ok: true })
     steps.report({
@@ -235,7 +234,10 @@ class Trial {
       node,
       answer: unmet,
       warning: true,
-      remedy: `The system didn't come back after ${node} was killed and started again with the same folder, so it won't after the fault crash either. ${interruption ?? `${node}'s output ends: ${steps.outputOf(node)}`}`,
+      remedy: message.systems.trial.notBack(
+        node,
+        interruption ?? message.systems.trial.outputEnds(node, steps.outputOf(node)),
+      ),
     })
   }
 
@@ -259,10 +261,10 @@ class Trial {
         this.steps.report({
           step: 'addresses',
           node,
-          answer: `port ${ports.join(', ')} is open to other computers`,
+          answer: message.systems.trial.openPorts(ports.join(', ')),
           ok: true,
           warning: true,
-          remedy: 'Let the program listen on 127.0.0.1, if it has a setting for that.',
+          remedy: message.systems.trial.listenLocally,
         })
     }
   }

@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { votersOf } from '@shared/plan/outage'
 import type { RunEvent } from '@shared/run/event'
@@ -108,7 +109,8 @@ export class Membership {
         signal: AbortSignal.timeout(MAINTENANCE_WITHIN_MS),
       })
       for await (const _ of response.body ?? []) continue
-      if (!response.ok) return { kind: 'declined', why: `${node.id} answered ${response.status}` }
+      if (!response.ok)
+        return { kind: 'declined', why: message.processes.operator.answeredStatus(node.id, response.status) }
       this.onEvent({
         atNs: this.cluster.clock.nowNs(),
         kind: 'snapshot',
@@ -118,7 +120,7 @@ export class Membership {
       })
       return { kind: 'done' }
     } catch (error) {
-      return { kind: 'busy', why: `${node.id} did not answer: ${messageOf(error)}` }
+      return { kind: 'busy', why: message.processes.operator.noAnswer(node.id, messageOf(error)) }
     }
   }
 
@@ -156,12 +158,14 @@ export class Membership {
 function operatorAnswer({ id, leader }: NodeProcess, answer: GatewayAnswer): OperatorAnswer {
   if (answer.ok) return { kind: 'done' }
   const why =
-    answer.status === 0 ? `${id} did not answer: ${answer.why}` : `${id} answered ${answer.status}: ${answer.why}`
-  if (/not leader/.test(answer.why)) return { kind: 'not-leader', why, leader }
+    answer.status === 0
+      ? message.processes.operator.noAnswer(id, answer.why)
+      : message.processes.operator.answered(id, answer.status, answer.why)
+  if (/not leader/.test(String(answer.why))) return { kind: 'not-leader', why, leader }
   const isBusy =
     answer.status === 0 ||
     answer.status === 503 ||
     answer.status === 504 ||
-    /in sync with leader|unhealthy cluster/.test(answer.why)
+    /in sync with leader|unhealthy cluster/.test(String(answer.why))
   return { kind: isBusy ? 'busy' : 'declined', why }
 }

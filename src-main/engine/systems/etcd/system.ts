@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { connect } from 'node:tls'
 import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { votersOf } from '@shared/plan/outage'
 import type { NodeSample } from '@shared/run/event'
@@ -139,7 +140,7 @@ class Etcd implements System {
   }
 
   async setFailpoint(node: NodeProcess): Promise<void> {
-    throw new FaultlineError('usage', `${node.id} is an etcd member, which has no failpoints`)
+    throw new FaultlineError('usage', message.processes.operator.noFailpointsInEtcd(node.id))
   }
 
   processes(): Record<string, number | null> {

@@ -1,8 +1,9 @@
 /** Faultline's own Raft nodes (`src-main/node`): one Node.js process each, which reports over its IPC channel. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf } from '@shared/failure'
-import { unpacked } from '@shared/languages/text'
+import { textOf } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import { type Text, unpacked } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode } from '@shared/plan/plan'
@@ -42,15 +43,19 @@ const ANSWER_WITHIN_MS = 3_000
 /** Sends the request to the node's admin API. */
 async function operate(node: NodeProcess, request: AdminBody, token: string): Promise<OperatorAnswer> {
   const body = JSON.stringify(await orderOf(node, request))
-  const { status, text } = await ask(node.http, `/admin/${request.verb}`, ANSWER_WITHIN_MS, {
+  const {
+    status,
+    text,
+    why: silence = '',
+  } = await ask(node.http, `/admin/${request.verb}`, ANSWER_WITHIN_MS, {
     method: 'POST',
     headers: { authorization: `Bearer ${token}` },
     body,
   })
-  if (status === 0) return { kind: 'busy', why: `${node.id} did not answer: ${text}` }
+  if (status === 0) return { kind: 'busy', why: message.processes.operator.noAnswer(node.id, silence) }
   if (status === 200) return { kind: 'done' }
   const { error = '', leader = null } = (jsonOf(text) ?? {}) as { error?: string; leader?: string | null }
-  const why = `${node.id} answered ${status}: ${error}`
+  const why = message.processes.operator.answered(node.id, status, error)
   if (status === 421) return { kind: 'not-leader', why, leader }
   const isBusy = status === 503 || (status === 409 && /in progress/.test(error))
   return { kind: isBusy ? 'busy' : 'declined', why }
@@ -75,7 +80,7 @@ class FailpointOrders {
   /** @param onUnconfirmed called if a node that was suspended doesn't confirm the order later */
   constructor(
     private readonly nowNs: () => number,
-    private readonly onUnconfirmed: (why: string) => void,
+    private readonly onUnconfirmed: (why: Text) => void,
   ) {}
 
   /**
@@ -108,9 +113,12 @@ class FailpointOrders {
     const done = order(
       child,
       { type: 'failpoint', id: fault, failpoint },
-      `${node.id}: ${failpoint ? `failpoint ${failpoint.kind}` : 'clearing a failpoint'}`,
+      message.grammar.labelled(
+        node.id,
+        failpoint ? message.processes.operator.setFailpoint(failpoint.kind) : message.processes.operator.clearFailpoint,
+      ),
     )
-    if (state === 'paused') return void done.catch((error: unknown) => this.onUnconfirmed(messageOf(error)))
+    if (state === 'paused') return void done.catch((error: unknown) => this.onUnconfirmed(textOf(error)))
     try {
       await done
     } catch (error) {

@@ -2,6 +2,7 @@
  * The protocol between the engine and the process that gives each link between nodes its own proxy: the link process of
  * an etcd cluster, or the router of a described system.
  */
+import type { Message } from '@shared/languages/text'
 import type { LinkSample } from '@shared/run/event'
 
 /** `peer`: where the links to this node end */
@@ -27,7 +28,7 @@ export interface LinksConfig<N extends LinkedNode = LinkedNode> {
 /** What the process reports. Times are ns since the run's origin. */
 export type LinksReport =
   /** traffic between nodes that passes no proxy */
-  | { type: 'leak'; what: string }
+  | { type: 'leak'; what: Message }
   /**
    * When each member last answered each other: `answeredNs[a][b]` is the last arrival of data from b at a that followed
    * an arrival of data from a at b. 0 = never. Rows and columns are in the order of `nodes`.

@@ -1,0 +1,34 @@
+/** Child processes, ports, and the answers of nodes to an operator. */
+
+export const processes = {
+  noAnswer: (withinMs: number) => `no answer within ${withinMs} ms`,
+  tooLong: 'the answer is too long',
+  closed: 'the connection was closed without an answer',
+  unreadableLog: (logFile: string, reason: string) => `(Can't read the log ${logFile}: ${reason})`,
+  tooFewPorts: (free: number, needed: number, first: number, last: number) =>
+    `The lab needs ${needed} ports, but only ${free} are free on 127.0.0.1 between ${first} and ${last}.`,
+  closePrograms: 'Close other programs that listen on these ports.',
+  invalidPortRange: (range: string) => `FAULTLINE_PORTS="${range}" is not a valid range of ports.`,
+  portRangeExample: 'Write it like 10000-14999.',
+  cannotStart: (name: string, command: string) => `Can't start ${name}: ${command}`,
+  exited: 'its process exited',
+  noAnswerInSeconds: (seconds: number) => `no answer within ${seconds} s`,
+  process: (pid: number) => `process ${pid}`,
+
+  operator: {
+    noOperations: (node: string) => `${node} runs a described system, which has no operations`,
+    noFailpoints: (node: string) => `${node} runs a described system, which has no failpoints`,
+    answeredStatus: (node: string, status: number) => `${node} answered ${status}`,
+    noAnswer: (node: string, reason: string) => `${node} did not answer: ${reason}`,
+    answered: (node: string, status: number, reason: string) => `${node} answered ${status}: ${reason}`,
+    setFailpoint: (kind: string) => `setting the failpoint ${kind}`,
+    clearFailpoint: 'clearing a failpoint',
+    noFailpointsInEtcd: (node: string) => `${node} is an etcd member, which has no failpoints`,
+  },
+
+  load: {
+    noGroup: (group: string) => `there is no client group ${group}`,
+    notStarted: 'the load has not started',
+  },
+  exitCode: (code: number | null) => `exit code ${code}`,
+}
