@@ -15,7 +15,6 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { message } from '@shared/languages/message'
 import { readText } from '../../../src-main/cli/plan-file'
 import { LIST_FILE } from '../../../src-main/output/ownership'
 import type { Purpose } from '../../../src-main/output/recognize'
@@ -203,7 +202,7 @@ describe('a recorded history', () => {
   it('goes to the data folder if its own folder fails', () => {
     writeFileSync(at('gone'), 'a file now')
     expect(() => save('a', true, at('gone/h.jsonl'))).toThrow(
-      expect.objectContaining({ remedy: message.output.historySaved(at('histories/h.jsonl')) }),
+      expect.objectContaining({ remedy: expect.stringContaining(at('histories/h.jsonl')) }),
     )
     expect(textOf('histories/h.jsonl')).toBe('a')
   })

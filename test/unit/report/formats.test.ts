@@ -282,7 +282,7 @@ describe('files', () => {
     const failed = saveCopy(model, 'pdf', dir, () => Promise.reject(new Error('GPU process crashed')))
     await expect(failed).rejects.toMatchObject({
       message: 'The PDF could not be printed: GPU process crashed',
-      remedy: { english: expect.stringContaining('HTML') },
+      remedy: expect.stringContaining('HTML'),
     })
     expect(readdirSync(dir)).toEqual([])
   })
