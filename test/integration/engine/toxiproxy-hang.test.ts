@@ -46,7 +46,7 @@ class DeafReceiver {
 /** Sends until all buffers on the way are full. Resolves with the number of bytes. */
 async function fill(socket: Socket): Promise<number> {
   let bytes = 0
-  const chunk = Buffer.alloc(256 * 1024)
+  const chunk = Buffer.alloc(2 * 1024 * 1024)
   let blockedSinceMs = 0
   await until('every buffer on the way is full', () => {
     if (socket.writableLength === 0) {

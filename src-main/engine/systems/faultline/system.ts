@@ -54,8 +54,9 @@ async function operate(node: NodeProcess, request: AdminBody, token: string): Pr
   })
   if (status === 0) return { kind: 'busy', why: message.processes.operator.noAnswer(node.id, silence) }
   if (status === 200) return { kind: 'done' }
-  const { error = '', leader = null } = (jsonOf(text) ?? {}) as { error?: string; leader?: string | null }
-  const why = message.processes.operator.answered(node.id, status, error)
+  const answer = unpacked(jsonOf(text) ?? {}) as { error?: string; text?: Text; leader?: string | null }
+  const { error = '', leader = null } = answer
+  const why = message.processes.operator.answered(node.id, status, answer.text ?? error)
   if (status === 421) return { kind: 'not-leader', why, leader }
   const isBusy = status === 503 || (status === 409 && /in progress/.test(error))
   return { kind: isBusy ? 'busy' : 'declined', why }
