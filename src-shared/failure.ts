@@ -29,11 +29,11 @@ export interface Untrusted {
 export class FaultlineError extends Error {
   constructor(
     readonly code: FailureCode,
-    readonly text: Text,
-    readonly remedy: Text | null = null,
+    readonly text: Message,
+    readonly remedy: Message | null = null,
     readonly untrusted?: Untrusted,
   ) {
-    super(String(text))
+    super(text.english)
     this.name = 'FaultlineError'
   }
 }

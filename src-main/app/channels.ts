@@ -4,6 +4,7 @@ import { app, type BrowserWindow } from 'electron'
 import type { Channel, RequestOf, ResponseOf } from '@shared/api/contract'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { FaultlineError, type FailureCode } from '@shared/failure'
+import { asMessage } from '@shared/languages/message'
 import { describeSideBySide } from '@shared/result/side-by-side'
 import { describeConfigurations } from '@shared/result/configurations'
 import type { Document } from '@shared/result/document'
@@ -35,8 +36,8 @@ export function shellHandlers(
     const { code, message, remedy, file, use } = result.error
     throw new FaultlineError(
       code as FailureCode,
-      message,
-      remedy,
+      asMessage(message),
+      remedy === null ? null : asMessage(remedy),
       file === undefined ? undefined : { file, ...(use && { use }) },
     )
   }

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import { app, type BrowserWindow, dialog, nativeTheme, protocol } from 'electron'
 import type { Settings } from '@shared/api/settings'
 import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
 import { dataFolder } from '../engine/processes/paths'
 import { replaceFile } from '../output/write'
 import { prepareEnvironment } from '../setup/environment.mjs'
@@ -138,7 +139,7 @@ const start = process.argv.includes('--print-report') ? printReport : boot
 start().catch((error: unknown) => {
   const refusal = explainRefusal(error)
   const text = refusal
-    ? `${refusal.message}\n\n${refusal.remedy}`
+    ? `${translated(refusal.message)}\n\n${translated(refusal.remedy)}`
     : error instanceof Error
       ? (error.stack ?? error.message)
       : String(error)

@@ -1,7 +1,6 @@
 /** Shows a run in progress: its story or its log, and a status line. */
 import type { LiveFrame } from '@shared/api/live'
 import { texts, words } from '@shared/languages'
-import { shipped } from '@shared/languages/shipped'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
@@ -79,8 +78,8 @@ export class Progress {
     private readonly detail: Detail,
   ) {
     this.status = new StatusLine(print, detail === 'story' ? PLAIN_EVERY_MS.story : PLAIN_EVERY_MS.usual)
-    print(shipped(title))
-    if (hypothesis) print(shipped(hypothesis))
+    print(translated(title))
+    if (hypothesis) print(translated(hypothesis))
   }
 
   /** What a run needs to report its progress. */

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
-import { texts, repeatWords } from '@shared/languages'
+import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { faultKinds } from '@shared/plan/faults/index'
@@ -260,7 +260,7 @@ export class Archive {
     if (!ids.some((id) => this.store.repeats.load(id))) return null
     const [a, b, ...others] = ids
     if (a === undefined || b === undefined || others.length > 0)
-      throw new FaultlineError('usage', repeatWords.comparison.pairsOnly)
+      throw new FaultlineError('usage', message.repeats.comparison.pairsOnly)
     return [
       (await this.repeat(a)) ?? repeatOfOne(await this.model(a)),
       (await this.repeat(b)) ?? repeatOfOne(await this.model(b)),

@@ -1,7 +1,7 @@
 /** Reads the times of journals. A time has exactly one meaning, or it is refused: `Date.parse` would guess. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import type { Message } from '@shared/languages/text'
 
 const say = message.journals.time
 
@@ -33,7 +33,7 @@ const forms = [
  * @throws FaultlineError for anything but one definite time
  */
 export function timeOf(value: unknown, place: string): number {
-  const refused = (what: Text): FaultlineError => new FaultlineError('usage', what, say.remedy)
+  const refused = (what: Message): FaultlineError => new FaultlineError('usage', what, say.remedy)
   if (value === undefined || value === null || value === '') throw refused(say.missing(place))
   const text = typeof value === 'object' ? '' : String(value).trim().toLowerCase().replaceAll(/\s+/g, ' ')
   const ms = ofNumber(text) ?? ofCalendar(text)

@@ -4,7 +4,7 @@
  * It is written once, with values to replace, and read again by every later export to the same folder.
  */
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import type { Message } from '@shared/languages/text'
 import { text } from '@shared/plan/field'
 import { type Format, missing, type Opened, readFormat } from '@shared/plan/format'
 import type { PlanMap } from '@shared/plan/map'
@@ -41,14 +41,14 @@ export const targetFormat = (...keys: string[]): Format => ({
   bytesMax: 64 * 1024,
 })
 
-const name = (help: Text) =>
+const name = (help: Message) =>
   text({
     help,
     maxLength: 253,
     pattern: /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/,
     like: say.nameLike,
   })
-const shortName = (help: Text) =>
+const shortName = (help: Message) =>
   text({
     help,
     maxLength: 63,
@@ -105,7 +105,7 @@ function labelsOf(map: PlanMap, key: string): Record<string, string> {
 /** Returns a label's value as it is written: `1.10` and `no` are texts here. */
 function labelIn(labels: PlanMap, key: string): string {
   const value = writtenText(labels.node(key))
-  const refuse = (problem: Text): void => void labels.source.error(labels.at(key), problem, null, labels.node(key))
+  const refuse = (problem: Message): void => void labels.source.error(labels.at(key), problem, null, labels.node(key))
   const wrong = !LABEL_KEY.test(key) ? key : value !== null && !LABEL_VALUE.test(value) ? value : null
   if (wrong !== null) refuse(say.badLabel(JSON.stringify(wrong)))
   else if (value === null) refuse(say.oneValue(key))

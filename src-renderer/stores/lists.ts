@@ -1,7 +1,8 @@
 /** The lists that the engine provides: examples of plans, scenarios, and the checks of this computer. */
 import { computed, ref } from 'vue'
 import type { ScenarioEntry } from '@shared/api/contract'
-import { shipped, withShipped } from '@shared/languages/shipped'
+import { withShipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { loadable } from './engine'
 import { createStore } from './store'
 
@@ -10,8 +11,8 @@ export const examples = createStore('examples', () => {
   const plans = computed(() =>
     (value.value?.plans ?? []).map((plan) => ({
       ...plan,
-      title: shipped(plan.title),
-      hypothesis: plan.hypothesis && shipped(plan.hypothesis),
+      title: translated(plan.title),
+      hypothesis: plan.hypothesis && translated(plan.hypothesis),
     })),
   )
   const unreadable = computed(() => value.value?.unreadable ?? [])

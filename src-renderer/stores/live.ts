@@ -6,7 +6,8 @@ import { computed, markRaw, ref, shallowRef, triggerRef } from 'vue'
 import { unpacked } from '@shared/languages/text'
 import type { RequestOf } from '@shared/api/contract'
 import { liveFrame, type LiveFrame } from '@shared/api/live'
-import { shipped, withShipped } from '@shared/languages/shipped'
+import { withShipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { call, engine } from './engine'
 import { doctor } from './lists'
 import { LiveHistory } from './liveHistory'
@@ -67,7 +68,7 @@ export const live = createStore('live', () => {
     if (!parsed.success) return
     isLost.value = false
     const isUrgent = isImportantChange(latest, parsed.data)
-    latest = { ...parsed.data, title: shipped(parsed.data.title), drill: withShipped(parsed.data.drill) }
+    latest = { ...parsed.data, title: translated(parsed.data.title), drill: withShipped(parsed.data.drill) }
     lastFrameAtMs.value = performance.now()
     history.value.add(latest, lastFrameAtMs.value)
     run.value = latest.ended && latest.repeat?.isOver !== false ? null : latest.run

@@ -8,7 +8,7 @@ import { EditorState, type Transaction } from '@codemirror/state'
 import { computed, markRaw, ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import type { OwnPlanText } from '@shared/api/plans'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '@shared/plan/edit'
 import { emptyPlan } from '@shared/plan/new-plan'
 import { outlineOf } from '@shared/plan/parse'
@@ -35,9 +35,9 @@ const withLf = (text: string): string => text.replace(/\r\n?/g, '\n')
 function inOwnLanguage(plan: string): string {
   return ['title', 'hypothesis'].reduce((text, path) => {
     const written = (valueAt(text, path) ?? '').replace(/^"(.*)"$/, '$1')
-    return shipped(written) === written
+    return translated(written) === written
       ? text
-      : applyEdits(text, [(now) => setValue(now, path, asYaml(shipped(written)))])
+      : applyEdits(text, [(now) => setValue(now, path, asYaml(translated(written)))])
   }, plan)
 }
 
@@ -162,7 +162,7 @@ export const planner = createStore('planner', () => {
 
   /** Opens an example as a copy. The copy is kept only if it is changed. */
   function openExample(copyName: string, copy: string): void {
-    openCopy(shipped(copyName), inOwnLanguage(copy))
+    openCopy(translated(copyName), inOwnLanguage(copy))
     example.value = text.value
   }
 

@@ -1,7 +1,7 @@
 /** The recorded runs: the part that the list shows, the selected ones, and changes to them. */
 import { computed, ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { everyRun, filterRuns, type RunFilter, type RunOrder, sortRuns } from '@shared/result/runs'
 import type { RunLabels, RunSummary } from '@shared/run/report'
 import { call, loadable } from './engine'
@@ -9,7 +9,7 @@ import { createStore } from './store'
 
 export const runs = createStore('runs', () => {
   const { value, failure, isLoading, load } = loadable('runs:list')
-  const runs = computed(() => (value.value ?? []).map((run) => ({ ...run, title: shipped(run.title) })))
+  const runs = computed(() => (value.value ?? []).map((run) => ({ ...run, title: translated(run.title) })))
   const isKnown = computed(() => value.value !== null)
 
   const filter = ref<RunFilter>({ ...everyRun })

@@ -11,5 +11,6 @@ export const {
   events: eventWords,
   film: filmWords,
   gates: gateWords,
+  grammar,
   repeats: repeatWords,
 } = texts

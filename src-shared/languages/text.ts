@@ -6,7 +6,7 @@
  */
 export class Message {
   /**
-   * @param $message the id, which is the path in the catalogue: `files.cannotWrite`
+   * @param $message the id, which is the path in the catalogue: `reading.cannotWrite`
    * @param values JSON values and other messages
    * @param english the wording when it was made; it remains if a later version no longer has this id
    */

@@ -1,11 +1,16 @@
 /** Shows messages. This is the only step that knows a language. */
 import { texts } from '.'
 import { language } from './language'
-import { matched } from './matched'
 import { type Message, mapMessages, type Text } from './text'
 
-/** Returns a text in the language of this process or page. */
-export const translated = (text: Text): string => (typeof text === 'string' ? matched(text) : shown(text))
+/** Returns a text in the language of this process or page. A string stays as it is, unless a file that ships has it. */
+export const translated = (text: Text): string => (typeof text === 'string' ? shipped(text) : shown(text))
+
+function shipped(text: string): string {
+  if (Object.hasOwn(texts.shipped, text)) return texts.shipped[text]!
+  const service = /^Drill: (.+)$/.exec(text)?.[1] // the title that a drill's plan gets
+  return service === undefined ? text : texts.debriefs.named(shipped(service))
+}
 
 function shown({ $message: id, values, english }: Message): string {
   if (language === 'en') return english

@@ -3,7 +3,7 @@
  * detects, and why a rule can't fire. A burn rate of 1 uses up the error budget in exactly its period.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message, Text } from '../languages/text'
 import { totalRatePerS } from './loads'
 import type { AlertRule, Plan, Slo } from './plan'
 import { formatDuration, formatFactor, formatPercentage, parseDuration, parseFactor } from './units'
@@ -48,7 +48,7 @@ export function shortestOutageMs({ burn, longMs }: AlertRule, objective: number)
 export const isReachable = ({ burn }: Pick<AlertRule, 'burn'>, objective: number): boolean => burn * (1 - objective) < 1
 
 export interface Blind {
-  why: Text
+  why: Message
   /** false: it could fire if there were more requests than planned */
   isCertain: boolean
 }

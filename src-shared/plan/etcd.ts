@@ -3,7 +3,7 @@
  * suggested.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message, Text } from '../languages/text'
 import { inOrder } from './expand'
 import type { FaultKind } from './faults'
 import type { FaultSpec, Plan } from './plan'
@@ -57,7 +57,7 @@ function problemOf(
   { fault }: FaultSpec,
   { links }: DrawnTarget,
   calls: readonly Call[],
-): { key: string; message: Text; suggestion: Text | null } | null {
+): { key: string; message: Message; suggestion: Text | null } | null {
   const isInNode = ({ method, body }: Call): boolean =>
     method === 'NODE' || (method === 'START' && body !== null && 'voters' in (body as object))
   if (calls.some(isInNode)) {

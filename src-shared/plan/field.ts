@@ -5,7 +5,7 @@
  */
 import { isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message, Text } from '../languages/text'
 import { anyOf, choicesOf, nearestWord } from './nearest'
 import { writtenText } from './source'
 import {
@@ -25,7 +25,7 @@ import {
   type Quantity,
 } from './units'
 
-export type Reading<T> = { ok: true; value: T } | { ok: false; message: Text; suggestion: string | null }
+export type Reading<T> = { ok: true; value: T } | { ok: false; message: Message; suggestion: string | null }
 
 type Kind =
   'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice'
@@ -33,7 +33,7 @@ type Kind =
 export interface Field<T, K extends Kind = Kind> {
   kind: K
   /** one line, for help and forms */
-  help: Text
+  help: Message
   /** default; undefined = required */
   initial?: T
   /** smallest and largest value in the field's own unit (ms, bytes, per second, ratio) */
@@ -56,7 +56,7 @@ export type ValuesOf<F> = { [K in keyof F & string as `${K}${UnitOf<F[K]>}`]: F[
 export type Fields = Readonly<Record<string, Field<unknown>>>
 
 export interface Bounds {
-  help: Text
+  help: Message
   initial?: number
   min: number
   max: number
@@ -137,7 +137,7 @@ export function integer({ unit = '', ...of }: Bounds & { unit?: string }): Field
   }
 }
 
-export function flag(of: { help: Text; initial?: boolean }): Field<boolean> {
+export function flag(of: { help: Message; initial?: boolean }): Field<boolean> {
   return {
     ...of,
     kind: 'flag',
@@ -161,11 +161,11 @@ export function flag(of: { help: Text; initial?: boolean }): Field<boolean> {
 }
 
 export function text(of: {
-  help: Text
+  help: Message
   initial?: string
   maxLength: number
   pattern?: RegExp
-  like?: Text
+  like?: Message
 }): Field<string> {
   const { maxLength, pattern, like, ...rest } = of
   return {
@@ -197,7 +197,7 @@ const OPTIONS_LISTED_MAX = 12
 
 /** One of a few words. `synonyms` maps other tools' words to the right one, which an error then suggests. */
 export function choice<const W extends string>(of: {
-  help: Text
+  help: Message
   initial?: W
   options: readonly W[]
   synonyms?: Record<string, W>
@@ -260,7 +260,7 @@ function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'
   of: Bounds,
   parse: (text: string) => Quantity,
   format: (value: number) => string,
-  refine: (value: number) => { why: Text; nearest: number } | null = () => null,
+  refine: (value: number) => { why: Message; nearest: number } | null = () => null,
 ): Field<number, K> {
   const { help, initial, min, max } = of
   return {

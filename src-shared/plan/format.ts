@@ -1,7 +1,7 @@
 /** Opens a file in a format of its own, such as a system description, with the means and the messages of plans. */
 import { type Wanted, wrongKindOf } from '../file-kinds'
 import { isAbout, message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { described } from './field'
 import { openMap, type PlanMap } from './map'
 import { areAliasesValid, linesOf } from './parse'
@@ -16,7 +16,7 @@ export interface Format {
   /** the version that this code reads */
   version: number
   /** what the file is, with its article: `a system description` */
-  what: Text
+  what: Message
   /** tells it from files of other kinds */
   kind: Wanted
   keys: readonly string[]
@@ -41,7 +41,7 @@ export function readFormat<T>(
     value: null,
     problems: inOrder(causesOf(ownText, problems, true) ?? problems),
   })
-  const atStart = (message: Text): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
+  const atStart = (message: Message): Opened<T> => ({ value: null, problems: [problemAt(1, 1, message)] })
   const wrongKind = wrongKindOf(ownText, kind)
   if (wrongKind !== null) return atStart(wrongKind)
   if (ownText.length > bytesMax) return atStart(message.planSyntax.file.tooLarge(what, bytesMax / 1024))
@@ -76,7 +76,7 @@ export function readFormat<T>(
 }
 
 /** Reports a missing key, unless it is there with a misspelt name. */
-export function missing(map: PlanMap, key: string, what: Text, example: string): void {
+export function missing(map: PlanMap, key: string, what: Message, example: string): void {
   if (
     !map.source.problems.some(
       ({ message, suggestion }) => suggestion === key && isAbout(message, 'planSyntax.map.unknownKey'),

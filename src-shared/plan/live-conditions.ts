@@ -1,6 +1,6 @@
 /** Finds conditions of guards and of a fault's `when` that can't come true in the plan's run, or that always are. */
 import { message } from '../languages/message'
-import type { Message, Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '../run/latency'
 import { peakRatePerS } from './capacity'
 import { isMet, type LiveCondition } from './condition'
@@ -56,7 +56,7 @@ function problemOf(condition: LiveCondition, plan: Plan): Message | null {
  * Returns the highest value that a metric can have in this run, and the reason if it isn't obvious. The lowest one is
  * always 0.
  */
-function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: Text } {
+function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: Message } {
   const { cluster, loads, timeline, monkey } = plan
   const longestMs = longestSettlingMs(plan)
   switch (metric) {

@@ -3,7 +3,7 @@
  * must be one.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { inOrder } from './expand'
 import { faultOf } from './faults'
 import type { MembersChange } from './faults/fault'
@@ -30,7 +30,7 @@ export function checkMembers(plan: Plan, entryPaths: EntryPaths, source: Source)
 interface Misfit {
   /** key of the timeline entry */
   key: 'target' | 'with'
-  message: Text
+  message: Message
   suggestion: string | null
 }
 

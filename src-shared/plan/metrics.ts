@@ -3,13 +3,13 @@
  * `src-main/engine/run/conditions.ts` those of a run in progress.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'rate' | 'word'
 
 interface MetricMeaning {
   unit: MetricUnit
-  help: Text
+  help: Message
   /** keys of an expectation that select a part of the run or load */
   narrowedBy: readonly ('fault' | 'phase' | 'op' | 'group')[]
   /** It counts good requests, which the first objective defines. */
@@ -22,7 +22,7 @@ interface MetricMeaning {
   words?: readonly string[]
 }
 
-const percentile = (help: Text): MetricMeaning => ({
+const percentile = (help: Message): MetricMeaning => ({
   unit: 'duration',
   help,
   narrowedBy: ['fault', 'phase', 'op', 'group'],
@@ -155,7 +155,7 @@ export const liveMetrics = {
   leaderless: { unit: 'duration', help: message.metricHelp.live.leaderless },
   elections: { unit: 'count', help: message.metricHelp.live.elections },
   nodes_down: { unit: 'count', help: message.metricHelp.live.nodesDown },
-} satisfies Record<string, { unit: Exclude<MetricUnit, 'word'>; help: Text }>
+} satisfies Record<string, { unit: Exclude<MetricUnit, 'word'>; help: Message }>
 export type LiveMetric = keyof typeof liveMetrics
 
 export const liveMetricNames = Object.keys(liveMetrics) as LiveMetric[]

@@ -5,7 +5,7 @@
  * run.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import type { Reading } from './field'
 import { nearestNode, nearestWord } from './nearest'
 import { learnersOf, membersOf, votersOf } from './outage'
@@ -64,7 +64,7 @@ function unionMeant(text: string, nodes: readonly PlanNode[]): string | null {
 }
 
 interface Wrong {
-  message: Text
+  message: Message
   suggestion: string | null
 }
 
@@ -251,7 +251,7 @@ class Parser {
   }
 
   /** Keeps the first problem and skips the rest of the text. */
-  private fails(message: Text, suggestion: string | null = null): TargetPart[] {
+  private fails(message: Message, suggestion: string | null = null): TargetPart[] {
     this.problem ??= { message, suggestion }
     this.at = this.tokens.length
     return []

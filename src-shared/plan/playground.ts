@@ -3,7 +3,7 @@
  * then contains them, so that it can be repeated.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { addItem, applyEdit, applyEdits, asYaml, setValue } from './edit'
 import { parsePlan } from './parse'
 import { phaseTimes, RECOVERY_MARGIN_MS, recoveryHoldMs } from './phases'
@@ -83,7 +83,7 @@ export function withFault(
   id: string,
   atMs: number,
   forMs: number | 'end' | null,
-): { text: string; plan: Plan; entry: TimelineEntry } | { refused: Text } {
+): { text: string; plan: Plan; entry: TimelineEntry } | { refused: Message } {
   const { plan, problems } = parsePlan(text)
   if (!plan) return { refused: problems[0]?.message ?? message.planSyntax.edit.invalidPlan }
   const phase = phaseTimes(plan).findLast(({ fromMs }) => fromMs <= atMs) ?? phaseTimes(plan)[0]!

@@ -2,7 +2,7 @@
  * Targets that name an earlier fault: `same as crash-1` hits the nodes that crash-1 has hit, whatever they are by then.
  */
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { nearestWord } from './nearest'
 import { faultTimes } from './phases'
 import type { FaultSpec, Plan, Target } from './plan'
@@ -24,7 +24,7 @@ type SameTarget = Extract<Target, { kind: 'same' }>
 export function sameTarget(
   text: string,
   named: NamedTargets,
-  parse: (text: string) => { ok: true; value: Target } | { ok: false; message: Text; suggestion: string | null },
+  parse: (text: string) => { ok: true; value: Target } | { ok: false; message: Message; suggestion: string | null },
 ): ReturnType<typeof parse> {
   const entry = SAME_AS.exec(text)![1]!
   let root = entry

@@ -5,7 +5,7 @@
 import { parseDocument, Scalar } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
 import { message } from '../languages/message'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import type { Systems } from '../system/in-plan'
 import { applyEdit, asYaml, pathSteps, setValue } from './edit'
 import { nearestWord } from './nearest'
@@ -16,7 +16,7 @@ import { applySettings } from './variants'
 
 /** Why a value can't be set, and what to write instead. */
 export interface Refusal {
-  refused: Text
+  refused: Message
   suggestion: string | null
 }
 
@@ -49,7 +49,7 @@ export function setValues(text: string, settings: readonly string[]): { text: st
  * Changes only the characters of the value. Where anchors share values, only this place changes, which needs the text
  * to be written anew.
  */
-function withValue(text: string, path: string, value: string): string | { refused: Text } {
+function withValue(text: string, path: string, value: string): string | { refused: Message } {
   const outline = outlineOf(text)
   if (!outline || outline.source.aliases.length === 0) {
     const result = setValue(text, path, value)

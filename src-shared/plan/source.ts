@@ -3,7 +3,7 @@
  * a column.
  */
 import { isAlias, isScalar, visit, type Alias, type Document, type LineCounter, type Node } from 'yaml'
-import type { Text } from '../languages/text'
+import type { Message, Text } from '../languages/text'
 
 /** Paths of the timeline entries by id, e.g. `crash-1` → `timeline[0]`, and of the monkey. */
 export type EntryPaths = ReadonlyMap<string, string>
@@ -13,7 +13,7 @@ const PROBLEMS_MAX = 100
 /** Describes a value that a plan can have, for completion and help in an editor. */
 export interface ValueHelp {
   kind: string
-  help: Text
+  help: Message
   options?: readonly string[]
   initial?: unknown
   format(value: never): string
@@ -26,7 +26,7 @@ export interface Problem {
   column: number
   /** path in the document, e.g. `timeline[0].fault` */
   path: string
-  message: Text
+  message: Message
   /** what to write instead, e.g. the nearest right word; several values are separated by ` | `. A message is advice */
   suggestion: Text | null
   /**
@@ -86,17 +86,17 @@ export class Source {
    * Adds an error at a node. Without one, e.g. when a value is missing, it is placed at the nearest part of the path
    * that exists.
    */
-  error(path: string, message: Text, suggestion: Text | null = null, node: Node | null = null): void {
+  error(path: string, message: Message, suggestion: Text | null = null, node: Node | null = null): void {
     this.#add('error', path, message, suggestion, node)
   }
 
   /** Replaces all problems by this one, which makes them irrelevant. */
-  refuse(path: string, message: Text, suggestion: Text | null, node: Node | null): void {
+  refuse(path: string, message: Message, suggestion: Text | null, node: Node | null): void {
     this.problems.length = 0
     this.error(path, message, suggestion, node)
   }
 
-  warn(path: string, message: Text, suggestion: Text | null = null, more: Pick<Problem, 'replacement'> = {}): void {
+  warn(path: string, message: Message, suggestion: Text | null = null, more: Pick<Problem, 'replacement'> = {}): void {
     this.#add('warning', path, message, suggestion, null, more)
   }
 
@@ -139,7 +139,7 @@ export class Source {
   #add(
     severity: Problem['severity'],
     path: string,
-    message: Text,
+    message: Message,
     suggestion: Text | null,
     node: Node | null,
     more: Pick<Problem, 'replacement'> = {},

@@ -55,7 +55,7 @@ export function causesOf(planText: string, problems: readonly Problem[], hasPlac
 interface Cause {
   /** index in the line */
   at: number
-  message: Text
+  message: Message
   suggestion: Text | null
   /** the characters to replace, and by what if it is not the suggestion itself */
   length: number
@@ -181,7 +181,7 @@ function sentence(code: string, reason: string): Message {
 export const inOrder = (problems: readonly Problem[]): Problem[] =>
   problems.toSorted((a, b) => a.line - b.line || a.column - b.column)
 
-export const problemAt = (line: number, column: number, message: Text, suggestion: Text | null = null): Problem => ({
+export const problemAt = (line: number, column: number, message: Message, suggestion: Text | null = null): Problem => ({
   severity: 'error',
   line: Math.max(1, line),
   column: Math.max(1, column),

@@ -6,10 +6,10 @@
  * and factors it is read as a decimal point. Rates and sizes with one are refused, because both readings are likely.
  */
 import { message } from '../languages/message'
-import type { Message, Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { anyOf } from './nearest'
 
-export type Quantity = { ok: true; value: number } | { ok: false; message: Text; suggestion: string | null }
+export type Quantity = { ok: true; value: number } | { ok: false; message: Message; suggestion: string | null }
 
 /** The units of one kind of quantity. */
 interface Scale {

@@ -1,7 +1,6 @@
 /** Describes the comparison of configurations: the answer in a sentence, and the whole result as a document. */
-import { configurationWords as say, words } from '../languages'
+import { configurationWords as say, texts, words } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { ROUND_TRIPS_MIN } from '../plan/round-trips'
@@ -227,7 +226,7 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
     curves.length === 0 ? null : drawn(plot(curves))
   const isOfFile = isDescribed(comparison.configurations)
   return {
-    title: shipped(title),
+    title: translated(title),
     facts: [
       { kind: 'time', iso: started },
       [`${words.facts.comparison} `, code(comparison.comparison)],
@@ -286,14 +285,14 @@ function verdict(comparison: Comparison): Block {
       ? ['?', 'open', headlines.provisional]
       : name === null
         ? ['?', 'open', headlines.open]
-        : ['✓', 'good', words.labelled(headlines.winner, name)]
+        : ['✓', 'good', texts.grammar.labelled(headlines.winner, name)]
   return {
     kind: 'verdict',
     sign,
     headline,
     tone,
     sentence: translated(sentence),
-    end: words.clauses([
+    end: texts.grammar.clauses([
       say.end(
         configurations.reduce((sum, { trials }) => sum + trials, 0),
         duration(seconds * 1_000),
@@ -377,7 +376,7 @@ export function settingsBlocks(comparison: Comparison, systems = Infinity): Bloc
   const { configurations, recommendation } = comparison
   const winner = configurations.find(({ name }) => name === recommendation.name)
   if (!winner || isProvisional(comparison) || recommendation.settings.length === 0) return []
-  const measured = words.clauses([say.trialsOf(winner.trials), ...conditionsOf(comparison)])
+  const measured = texts.grammar.clauses([say.trialsOf(winner.trials), ...conditionsOf(comparison)])
   const longestTrip = winner.election_timeout_ms && duration(winner.election_timeout_ms[0] / ROUND_TRIPS_MIN)
   return [
     paragraph(

@@ -3,7 +3,7 @@
  * answers. Some runs end before their load: what was not measured is null, not 0.
  */
 import { words } from '../languages'
-import { shipped } from '../languages/shipped'
+import { translated } from '../languages/translated'
 import { ranElsewhere, type ReportModel } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
@@ -31,7 +31,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
 export function describeRun(model: ReportModel): Document {
   const { report, startedAt } = model
   return {
-    title: shipped(report.plan.title),
+    title: translated(report.plan.title),
     facts: [
       { kind: 'time', iso: startedAt },
       [`${words.facts.run} `, code(report.run)],

@@ -1,14 +1,12 @@
 /** Describes a drill's entries, and derives hints for drills without hints of their own. */
-import { drillWords, words } from '../languages'
+import { drillWords, grammar, words } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import { faultOf } from '../plan/faults'
 import { hiddenFaults } from '../plan/drill'
 import type { Plan } from '../plan/plan'
 import type { DrillEntry, Hypothesis } from '../run/drill'
-import { listed } from './grammar'
 
 const { entries } = drillWords.story
 const { hints } = message.debriefs
@@ -26,7 +24,7 @@ export function hintsFor(plan: Plan): Text[] {
 
 const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W }>) => string | null } = {
   begun: () => null,
-  message: ({ from, text }) => entries.message(shipped(from), shipped(text)),
+  message: ({ from, text }) => entries.message(translated(from), translated(text)),
   declared: () => entries.declared,
   hypothesis: ({ hypothesis }) =>
     hypothesis.causes.length === 0
@@ -36,7 +34,7 @@ const texts: { [W in DrillEntry['what']]: (entry: Extract<DrillEntry, { what: W 
     entries.action(drillWords.actions[action], node, refused && translated(refused)),
   'action-ended': () => entries.actionEnded,
   look: ({ at, node }) => entries.look(drillWords.looks[at], node),
-  hint: ({ text }) => entries.hint(shipped(text)),
+  hint: ({ text }) => entries.hint(translated(text)),
   over: () => null,
 }
 
@@ -46,6 +44,8 @@ export const entryText = (entry: DrillEntry): string | null => texts[entry.what]
 const hypothesisText = ({ causes }: Hypothesis): string =>
   causes
     .map(({ cause, nodes }) =>
-      nodes.length === 0 ? words.diagnosis.causes[cause] : drillWords.on(words.diagnosis.causes[cause], listed(nodes)),
+      nodes.length === 0
+        ? words.diagnosis.causes[cause]
+        : drillWords.on(words.diagnosis.causes[cause], grammar.and(nodes)),
     )
     .join(', ')

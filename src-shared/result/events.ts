@@ -1,7 +1,7 @@
 /** Describes each event of a run in one sentence, for the live log, the terminal and the report's log. */
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import { isText, type Message, type Text } from '../languages/text'
+import { translated } from '../languages/translated'
 import type { DrillEntry } from '../run/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../run/event'
 import type { Timeline } from '../run/report'
@@ -28,8 +28,8 @@ export function lineOf(event: EventDetails): Omit<LogLine, 'atMs'> | null {
 }
 
 export const shownLine = ({ source, text }: NonNullable<Sentence>): Omit<LogLine, 'atMs'> => ({
-  source: shipped(source),
-  text: shipped(text),
+  source: translated(source),
+  text: translated(text),
 })
 
 /** Describes the events of a result. Those of earlier versions already are sentences. */

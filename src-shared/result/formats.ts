@@ -1,4 +1,5 @@
 /** The file formats of reports, for the command line, the save menu and the messages between them. */
+import { texts } from '../languages'
 interface ReportFile {
   name: string
   extension: string
@@ -8,7 +9,7 @@ interface ReportFile {
 
 export const reportFormats = {
   html: { name: 'HTML', extension: 'html' },
-  film: { name: 'Film of the run', extension: 'html', ending: '-film' },
+  film: { name: texts.film.film, extension: 'html', ending: '-film' },
   pdf: { name: 'PDF', extension: 'pdf' },
   md: { name: 'Markdown', extension: 'md' },
   csv: { name: 'CSV', extension: 'csv' },

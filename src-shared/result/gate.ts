@@ -1,14 +1,12 @@
 /** Describes the result of a gate as a document: one line for each plan, with the reasons, then all values. */
-import { configurationWords, gateWords as say, repeatWords, words } from '../languages'
+import { configurationWords, gateWords as say, grammar, repeatWords, texts } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
 import type { FailedPercentile } from '../run/repeat'
 import { type Cell, type Document, partsOf, section, table, type Tone, warning } from './document'
-import { together } from './grammar'
 import { duration } from './numbers'
 import { nameOf, observedText } from './outcome'
 import { failedPercentileText } from './times'
@@ -116,16 +114,16 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
   const runs = plans.reduce((sum, { of }) => sum + of, 0)
   const results = plans.map((plan): Cell[] => [
     colored(plan.answer),
-    shipped(plan.title),
+    translated(plan.title),
     repeatWords.metIn(plan.held, plan.not_held, plan.of),
-    together(reasonsOf(plan).map(({ text }) => text)) || (plan.held === plan.of ? say.allMet : say.mostHeld),
+    grammar.sentences(reasonsOf(plan).map(({ text }) => text)) || (plan.held === plan.of ? say.allMet : say.mostHeld),
   ])
   const omissions = plans.flatMap((plan) =>
-    omissionsOf(plan).map(({ text }) => warning(words.labelled(shipped(plan.title), text))),
+    omissionsOf(plan).map(({ text }) => warning(texts.grammar.labelled(translated(plan.title), text))),
   )
   const values = plans.flatMap(({ title, expectations }) =>
     expectations.map((one): Cell[] => [
-      shipped(title),
+      translated(title),
       nameOf(one),
       one.expected,
       repeatWords.metIn(one.held, one.missed, one.of),

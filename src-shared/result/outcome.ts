@@ -2,9 +2,8 @@
  * Summarizes a run in one word, one sentence and three figures. Window, terminal, reports and the list of runs use the
  * same ones.
  */
-import { words } from '../languages'
+import { texts, words } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
 import { faultKinds } from '../plan/faults'
@@ -64,7 +63,7 @@ export function headlineOf({ verdict, valid, end, stopped_by, repeat, plan, titl
 
 /** Windows and lists show its title in their language. */
 export const isPlayground = (title: string | undefined): boolean =>
-  title === PLAYGROUND_TITLE || title === shipped(PLAYGROUND_TITLE)
+  title === PLAYGROUND_TITLE || title === translated(PLAYGROUND_TITLE)
 
 /** Returns the `summary` in `report.json`, which is also the first line on the terminal. */
 export const summaryOf = (report: Report): Message =>
@@ -319,7 +318,7 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
     case 'restored': {
       const from = isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id)
       const strays = report.faults.find(({ id }) => id === longest.id)!.stray_failures
-      return { value: longest.ms, note: strays ? words.separate([from, say.strays(strays.requests)]) : from }
+      return { value: longest.ms, note: strays ? texts.grammar.separate([from, say.strays(strays.requests)]) : from }
     }
     case 'no impact':
       return { value: say.noImpact, note: noImpactNote(report) }

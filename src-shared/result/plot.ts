@@ -2,7 +2,7 @@
  * Charts of a comparison as pure data: axes and marks in a unit square, with the origin at the bottom left. Outputs
  * only scale and colour them.
  */
-import { configurationWords as say, words } from '../languages'
+import { configurationWords as say, grammar } from '../languages'
 import type { Comparison, Trial } from '../run/comparison'
 import { ascending, quantile } from '../stats/quantiles'
 import { logScale } from './chart'
@@ -85,7 +85,7 @@ export function recoveredPlot(curves: readonly Curve[]): Plot {
                 kind: 'point',
                 series,
                 at: [x.place(median), 0.5],
-                title: words.labelled(curve.name, duration(median)),
+                title: grammar.labelled(curve.name, duration(median)),
               } as const,
             ]),
       ]
@@ -146,7 +146,7 @@ export function trialsPlot(curves: readonly Curve[]): Plot {
           kind: 'point',
           series,
           at: [x.place(ms), middle + (((i * 7) % 11) / 10 - 0.5) * 0.4 * row],
-          title: words.labelled(name, duration(ms)),
+          title: grammar.labelled(name, duration(ms)),
         })),
       ]
     }),
@@ -166,9 +166,9 @@ export function priceOfSpeedPlot({ configurations }: Comparison): Plot | null {
   const step = [1, 2, 5, 10, 20, 50, 100, 200].find((size) => top / size <= 5) ?? 500
   return {
     ...named('price'),
-    summary: words.separate(
+    summary: grammar.separate(
       points.map(({ name, median, needless }) =>
-        words.labelled(name, `${duration(median)}, ${needless.toLocaleString('en')}`),
+        grammar.labelled(name, `${duration(median)}, ${needless.toLocaleString('en')}`),
       ),
     ),
     x: x.axis,
@@ -228,7 +228,7 @@ export function heatmapPlot(cells: readonly GridCell[]): Plot | null {
   const middle = (i: number, n: number): number => (i + 0.5) / n
   return {
     ...named('grid'),
-    summary: words.separate(cells.map(({ name, medianMs }) => words.labelled(name, duration(medianMs)))),
+    summary: grammar.separate(cells.map(({ name, medianMs }) => grammar.labelled(name, duration(medianMs)))),
     x: {
       name: columns.path,
       ticks: columns.values.map((label, i) => ({ at: middle(i, columns.values.length), label })),
@@ -261,7 +261,9 @@ const percent = (ratio: number): string =>
   ratio === 0 || ratio >= 0.01 ? `${Math.round(ratio * 100)}${PERCENT}` : share(ratio)
 
 const medians = (curves: readonly Curve[]): string =>
-  words.separate(curves.map(({ name, sorted, count }) => words.labelled(name, duration(medianOf({ sorted, count })))))
+  grammar.separate(
+    curves.map(({ name, sorted, count }) => grammar.labelled(name, duration(medianOf({ sorted, count })))),
+  )
 
 /** Returns null if half of the trials have no result. */
 function medianOf({ sorted, count }: Pick<Curve, 'sorted' | 'count'>): number | null {

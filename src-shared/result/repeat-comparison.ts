@@ -4,7 +4,6 @@
  */
 import { configurationWords, repeatWords, words } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { planDifferences, type PlanDifference } from '../plan/difference'
@@ -172,7 +171,7 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
     Math.min(...of) < fewest && warning(say.tooFew(fewest)),
   ])
   const facts = [a, b].map(({ result }, i) =>
-    comparedFact(letters[i]!, shipped(result.title), result.started, result.repeat),
+    comparedFact(letters[i]!, translated(result.title), result.started, result.repeat),
   )
   return { title: translated(summary), facts, parts: [{ id: 'summary', question: null, sections: [comparison] }] }
 }

@@ -2,8 +2,7 @@
  * Describes the result of a repeat as a document: how often the hypothesis held, the spread of each expectation, and
  * every run.
  */
-import { configurationWords, repeatWords as say, words } from '../languages'
-import { shipped } from '../languages/shipped'
+import { configurationWords, grammar, repeatWords as say, words } from '../languages'
 import { translated } from '../languages/translated'
 import { metrics, type MetricUnit } from '../plan/metrics'
 import type { Metric } from '../plan/plan'
@@ -66,7 +65,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
   const { sections, questions } = say
   const chart = runsPlot(result, tracks)
   return {
-    title: shipped(title),
+    title: translated(title),
     facts: [{ kind: 'time', iso: started }, [`${words.facts.repeat} `, code(repeat)]],
     parts: partsOf([
       [
@@ -262,7 +261,7 @@ function runsPlot({ runs }: Repeat, tracks: readonly RepeatTrack[]): Plot | null
     id: 'runs',
     title: say.chart.title,
     caption: say.chart.caption(duration(drawn[0]!.track.windowMs), counted.length - drawn.length),
-    summary: words.separate(drawn.map(({ name, track }) => say.chart.lowest(name, share(lowest(track))))),
+    summary: grammar.separate(drawn.map(({ name, track }) => say.chart.lowest(name, share(lowest(track))))),
     x: {
       name: say.chart.time,
       ticks: timeTicks(0, endMs, 600).map((ms) => ({ at: ms / endMs, label: timeLabel(ms) })),

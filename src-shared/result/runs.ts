@@ -1,9 +1,9 @@
 /**
  * The list of runs: its columns, and how it is searched, filtered and sorted. Window and terminal use the same ones.
  */
-import { words } from '../languages'
+import { grammar, words } from '../languages'
 import { message } from '../languages/message'
-import { inBoth, shipped } from '../languages/shipped'
+import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { type Debrief, isVisibleToUsers } from '../run/drill'
@@ -84,7 +84,7 @@ export function scoreTone(points: number | null): Tone {
 export function detailOf({ title, differs = [], figures, verdict, ...run }: RunSummary): string {
   const isCanceled = verdict === 'NOT_HELD' && headlineOf({ verdict, title, ...run }) === 'CANCELED'
   const injected = isPlayground(title) ? (figures?.faults ?? []) : []
-  return words.clauses([
+  return grammar.clauses([
     ...(isCanceled ? [say.notHeldUntilThen] : []),
     ...injected,
     ...differs.map(({ name, value }) => `${name} ${value ?? words.comparison.absent}`),
@@ -108,7 +108,7 @@ export const runColumns = {
     value: (run) => outcomeOf(run)?.text ?? (run.end === 'RUNNING' ? say.running : say.notJudged),
     order: (run) => orderOf(outcomeOf(run), run),
   },
-  title: { name: say.plan, value: ({ title }) => shipped(title) },
+  title: { name: say.plan, value: ({ title }) => translated(title) },
   started: { name: say.started, value: ({ started }) => localTime(started), order: ({ started }) => started },
   duration: { name: say.duration, quantity: 'duration', value: ({ duration_ms }) => duration_ms },
   availability: {

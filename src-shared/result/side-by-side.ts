@@ -5,7 +5,6 @@
  */
 import { words } from '../languages'
 import { message } from '../languages/message'
-import { shipped } from '../languages/shipped'
 import type { Message, Text as Phrase } from '../languages/text'
 import { translated } from '../languages/translated'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
@@ -225,7 +224,7 @@ export function describeSideBySide(runs: readonly ReportModel[]): Document {
     note(say.oneRunEach),
   ])
   const facts = runs.map(({ report, startedAt }, i) =>
-    comparedFact(letterOf(i), shipped(report.plan.title), startedAt, report.run),
+    comparedFact(letterOf(i), translated(report.plan.title), startedAt, report.run),
   )
   return {
     title: translated(summary),

@@ -2,7 +2,7 @@
  * The timeline of a run: lanes of states and charts on one time axis. The window draws it interactively, reports as
  * SVG.
  */
-import { drillWords, words } from '../languages'
+import { drillWords, grammar, words } from '../languages'
 import { translated } from '../languages/translated'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { NodeState, Span, Timeline } from '../run/report'
@@ -125,7 +125,7 @@ export function lanesOf(timeline: Timeline, faultLanesMax = FAULT_LANES_MAX): La
 const interval = ({ fromMs, toMs }: Pick<Span, 'fromMs' | 'toMs'>): string => say.interval(moment(fromMs), moment(toMs))
 const described = (label: string, span: Pick<Span, 'fromMs' | 'toMs'>): { label: string; title: string } => ({
   label,
-  title: words.clauses([label, interval(span)]),
+  title: grammar.clauses([label, interval(span)]),
 })
 
 /** States that are recognizable without a text. */
@@ -133,7 +133,7 @@ const UNLABELLED: readonly NodeState[] = ['follower', 'running', 'paused', 'down
 
 function nodeSpan(node: string, { fromMs, toMs, state, label }: Span<NodeState>, key: string): LaneSpan {
   const name = say.states[state]
-  const title = words.clauses(
+  const title = grammar.clauses(
     [`${node} ${name}`, label && translated(label), interval({ fromMs, toMs })].filter((text) => text !== undefined),
   )
   return { key, fromMs, toMs, look: state, label: UNLABELLED.includes(state) ? '' : translated(label ?? name), title }
@@ -148,7 +148,7 @@ export function leaderIn(timeline: Timeline, span: Span<'led' | 'none'>): string
       .filter(({ state, fromMs, toMs }) => state === 'leader' && fromMs < span.toMs && toMs > span.fromMs)
       .map(({ fromMs, label }) => ({
         fromMs,
-        name: label === undefined ? id : words.clauses([id, translated(label)]),
+        name: label === undefined ? id : grammar.clauses([id, translated(label)]),
       })),
   )
   return [...new Set(claims.toSorted((a, b) => a.fromMs - b.fromMs).map(({ name }) => name))].join(' → ')
@@ -189,7 +189,7 @@ export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MA
         family,
         fromMs,
         toMs,
-        title: words.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}`, ...problem]),
+        title: grammar.clauses([name, `${say.planned} ${interval({ fromMs, toMs })}`, ...problem]),
       })
     }
     if (effective) {
@@ -202,7 +202,7 @@ export function faultLanes(faults: Timeline['faults'], lanesMax = FAULT_LANES_MA
         toMs,
         look: 'fault',
         ...labels,
-        title: words.clauses([name, `${say.effective} ${interval({ fromMs, toMs })}`]),
+        title: grammar.clauses([name, `${say.effective} ${interval({ fromMs, toMs })}`]),
       })
     }
   }
@@ -220,7 +220,7 @@ function alertLanes({ alerts = [] }: Timeline): LaneSpan[][] {
         toMs,
         look: severity,
         shortLabel,
-        ...described(words.labelled(shortLabel, name), { fromMs, toMs }),
+        ...described(grammar.labelled(shortLabel, name), { fromMs, toMs }),
       }
     }),
   )

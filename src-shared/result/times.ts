@@ -1,6 +1,6 @@
 /** Says how long clients waited and how many requests failed, in the same words everywhere. */
 import type { LiveFrame } from '../api/live'
-import { words } from '../languages'
+import { grammar, words } from '../languages'
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import { conditionOf, isMet } from '../plan/condition'
@@ -27,7 +27,7 @@ export function responseFigure({ requests, response_ms: times }: Report): Figure
       ? say.failedAfter(roughShare(failedShare), duration(failed.p50), duration(failed.max))
       : say.failedUntimed(roughShare(failedShare), count(failed.untimed))
   const parts = [...(isTooFew ? [covered] : []), ...(ok.requests > 0 ? [successes] : []), failures]
-  return { ...figure, value: all.p99, note: words.separate(parts) }
+  return { ...figure, value: all.p99, note: grammar.separate(parts) }
 }
 
 export function responseFiguresOf({ response_ms: times }: Report): ResponseFigures {

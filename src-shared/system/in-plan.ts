@@ -3,7 +3,7 @@
  * text hands in a way to find the description, so that this code needs no files.
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar, visit } from 'yaml'
-import type { Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import type { PlanMap } from '../plan/map'
 import type { Plan } from '../plan/plan'
 import { writtenText } from '../plan/source'
@@ -13,7 +13,8 @@ import { fieldOf, type SettingTexts, textOf } from './settings'
 
 /** Finds a description by its name or path. Null = it can't be looked up here, so what depends on it isn't checked. */
 export type Systems = (reference: string) => FoundSystem | null
-export type FoundSystem = { description: Description; warnings?: Text[] } | { problem: Text; suggestion: string | null }
+export type FoundSystem =
+  { description: Description; warnings?: Message[] } | { problem: Message; suggestion: string | null }
 
 let inWindow: Systems = () => null
 

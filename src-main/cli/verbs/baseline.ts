@@ -1,5 +1,5 @@
 import { gateWords, texts } from '@shared/languages'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { REPEATS_MAX } from '@shared/run/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineOf, formatBaselines, requireEvidence } from '../../engine/repeat/baseline'
@@ -45,7 +45,7 @@ export const baseline = verb({
         return EXIT.canceled
       }
       requireEvidence(model.result)
-      out.line(gateWords.saving.used(shipped(plan.title), usable, count))
+      out.line(gateWords.saving.used(translated(plan.title), usable, count))
       saved.push({ usable, values: baselineOf(model, (await archive.model(runs[0]!.run)).report.host) })
     }
     const written = writeOutputFile(file, 'baseline', formatBaselines(saved.map((one) => one.values)))

@@ -5,7 +5,6 @@ import type { LiveFrame } from '@shared/api/live'
 import { textOf } from '@shared/failure'
 import { drillWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { shipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
 import { type DrillAction, drillActions } from '@shared/plan/drill'
 import { nearestWord } from '@shared/plan/nearest'
@@ -52,7 +51,7 @@ export const drill = verb({
         say.level(String(brief.level)),
         brief.system,
         say.upTo(duration(brief.durationMs)),
-        shipped(brief.service),
+        translated(brief.service),
       ])
       out.line([...aligned(rows), '', say.hint].join('\n'))
       out.document({ drills: found.map(({ brief }) => brief) })
@@ -117,7 +116,9 @@ function statusPrinter(print: (line: string) => void): (frame: LiveFrame) => voi
   return ({ nowMs, state, reason, leader, load, nodes, alerts, drill: live, ended }) => {
     if (ended || nowMs < 0) return
     const news = [
-      ...(live?.messages ?? []).map(({ from, text }) => drillWords.story.entries.message(shipped(from), shipped(text))),
+      ...(live?.messages ?? []).map(({ from, text }) =>
+        drillWords.story.entries.message(translated(from), translated(text)),
+      ),
       ...alerts.flatMap((alert) => {
         const about = [words.timeline.severity[alert.severity], moment(alert.firedMs)] as const
         return [
@@ -181,8 +182,8 @@ async function play(
 ) {
   print(
     [
-      say.service(shipped(service), nodes, system, requestsPerS),
-      shipped(brief),
+      say.service(translated(service), nodes, system, requestsPerS),
+      translated(brief),
       ...(objective === null ? [] : [say.objective(translated(objective))]),
       '',
     ].join('\n'),
@@ -202,7 +203,7 @@ async function play(
     done = done
       .then(() => session.move(move))
       .then(
-        (text) => print(outcomeOf(move, text === null ? null : shipped(translated(text)), line)),
+        (text) => print(outcomeOf(move, text === null ? null : translated(translated(text)), line)),
         (error: unknown) => print(translated(textOf(error))),
       )
   })

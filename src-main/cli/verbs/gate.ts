@@ -2,7 +2,6 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gateWords as say, texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { shipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
 import { describeGate, gateSummary } from '@shared/result/gate'
 import type { RepeatModel } from '@shared/result/repeat'
@@ -89,7 +88,7 @@ async function decide(
   const first = await repeatRuns({ ...request, count }, archive, out)
   const early = gatePlan(name, first.result, baseline, tolerance)
   if (early.end !== 'COMPLETED' || !canChange(early)) return { result: early, model: first }
-  out.line(say.again(shipped(plan.title), count))
+  out.line(say.again(translated(plan.title), count))
   const second = await repeatRuns({ ...request, count: 2 * count, extended: first.result.repeat }, archive, out)
   return { result: gatePlan(name, second.result, baseline, tolerance), model: second }
 }

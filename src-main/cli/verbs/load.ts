@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { dirname, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { formatOperation } from '@shared/run/history'
@@ -53,7 +53,7 @@ export const load = verb({
         stop()
       }),
     )
-    out.line(say.start(shipped(plan.title), planDurationMs(plan) / 1000, urls))
+    out.line(say.start(translated(plan.title), planDurationMs(plan) / 1000, urls))
     let experiment: Promise<void> | null = null
     const failures: unknown[] = []
     const failed = new AbortController()

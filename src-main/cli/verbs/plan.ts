@@ -1,5 +1,4 @@
 import { texts } from '@shared/languages'
-import { shipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
 import { sightOf, type RuleSight } from '@shared/plan/alert-rules'
 import { peakRatePerS } from '@shared/plan/capacity'
@@ -67,7 +66,7 @@ function sightText({ slo, rule, severity, sees_outage_ms, blind }: RuleSight): s
 async function dryRun({ argument: file, options: { set, seed, variant }, out }: Request): Promise<number> {
   const { plan: parsed } = readPlan(file, set, variant)
   const schedule = expand(parsed, seedFor(parsed, seed))
-  out.line(say.heading(shipped(parsed.title), schedule.seed, schedule.duration_ms / 1000))
+  out.line(say.heading(translated(parsed.title), schedule.seed, schedule.duration_ms / 1000))
   for (const line of ['', ...scheduleLines(schedule)]) out.line(translated(line))
   out.document(schedule)
   return EXIT.held

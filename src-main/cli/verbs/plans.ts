@@ -1,5 +1,5 @@
 import { texts } from '@shared/languages'
-import { shipped as shippedText } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { planDurationMs } from '@shared/plan/phases'
 import { duration } from '@shared/result/numbers'
 import { readPlanFile } from '../../engine/plans'
@@ -19,7 +19,7 @@ export const plans = verb({
     for (const [kind, heading] of Object.entries(kinds)) {
       const rows = all
         .filter((one) => one.kind === kind)
-        .map(({ name, lasts, title }) => [`  ${name}`, lasts, shippedText(title)])
+        .map(({ name, lasts, title }) => [`  ${name}`, lasts, translated(title)])
       out.line([heading, ...aligned(rows), ''].join('\n'))
     }
     out.line(say.hint)

@@ -2,7 +2,7 @@ import { runLabels } from '@shared/api/contract'
 import { FaultlineError } from '@shared/failure'
 import { repeatWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { parseDuration } from '@shared/plan/units'
 import { megabytes } from '@shared/result/numbers'
 import { invalidText } from '@shared/result/outcome'
@@ -138,7 +138,7 @@ function changeLabels(archive: Archive, id: string, note: string | undefined, ta
  */
 const detailsOf = (run: RunSummary): string =>
   [
-    shipped(run.title),
+    translated(run.title),
     detailOf(run) && `(${detailOf(run)})`,
     run.repeat && `(${repeatWords.entry(run.repeat)})`,
     ...run.tags.map((tag) => `#${tag}`),

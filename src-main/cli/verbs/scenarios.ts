@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { shipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
 import { planDurationMs } from '@shared/plan/phases'
 import type { ReportModel } from '@shared/run/report'
@@ -82,7 +81,7 @@ function list(out: Output): number {
   const all = readableScenarios()
   const rows = all.map(({ number, title, plans, incident }) => {
     const seconds = configurations.map((which) => planDurationMs(plans[which].plan) / 1000)
-    return [pad(number), shipped(title), `${seconds.join(' + ')} s`, shipped(incident.when)]
+    return [pad(number), translated(title), `${seconds.join(' + ')} s`, translated(incident.when)]
   })
   out.line(aligned(rows).join('\n'))
   out.document({
@@ -111,7 +110,7 @@ async function runScenarios({ argument: numbers, options, out }: Request, result
       if (result instanceof FaultlineError) {
         skipped.push({ scenario: scenario.number, why: result })
         const why = message.grammar.sentences(result.remedy ? [result.text, result.remedy] : [result.text])
-        out.line(translated(say.skipped(pad(scenario.number), shipped(scenario.title), why)))
+        out.line(translated(say.skipped(pad(scenario.number), translated(scenario.title), why)))
         break
       }
       const run: ScenarioRun = { scenario, configuration, report: result.report }

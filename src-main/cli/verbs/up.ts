@@ -1,6 +1,6 @@
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
-import { message } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { baseToxics } from '@shared/plan/base-network'
 import { groupNames } from '@shared/plan/loads'
@@ -82,7 +82,7 @@ export const up = verb({
       const left = await session.stop()
       for (const { what, detail } of left) note(`faultline: ${translated(say.notCleaned(what, detail ?? null))}`)
     }
-    if (session.failure) throw new FaultlineError('missing', session.failure)
+    if (session.failure) throw new FaultlineError('missing', asMessage(session.failure))
     return EXIT.held
   },
 })

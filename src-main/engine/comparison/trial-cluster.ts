@@ -6,7 +6,7 @@
 import { cpus } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
-import { message } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { baseToxics, longestRoundTripMs } from '@shared/plan/base-network'
 import { addition, peerProxy } from '@shared/plan/faults/proxy-calls'
@@ -287,7 +287,7 @@ export class TrialCluster {
       await delay(random * this.cluster.settings.raft.heartbeatMs)
       if (leader && this.cluster.leader() === leader) return leader
       if (this.isAborted || this.failure !== null || performance.now() > deadlineMs)
-        throw new FaultlineError('instrument', this.failure ?? message.configurations.errors.unsteadyLeader)
+        throw new FaultlineError('instrument', asMessage(this.failure ?? message.configurations.errors.unsteadyLeader))
       await this.untilHealthy()
     }
   }
@@ -382,7 +382,7 @@ export class TrialCluster {
 
   private async until(holds: () => boolean | Promise<boolean>, otherwise: Text): Promise<void> {
     if (!(await this.holdsWithin(READY_WITHIN_MS, holds)))
-      throw new FaultlineError('instrument', this.failure ?? otherwise)
+      throw new FaultlineError('instrument', asMessage(this.failure ?? otherwise))
   }
 
   /**

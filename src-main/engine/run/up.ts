@@ -6,7 +6,7 @@ import { timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, messageOf, textOf } from '@shared/failure'
-import { message } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
@@ -165,7 +165,7 @@ async function answer(
   const call = match[2] as 'START' | 'STOP' | Parameters<Cluster['signal']>[1] | undefined
   if (call !== undefined && call !== 'START') {
     if (node.state === 'down' && (call === 'SIGKILL' || call === 'SIGSTOP'))
-      throw new FaultlineError('usage', `${id}: ${node.state}`)
+      throw new FaultlineError('usage', asMessage(`${id}: ${node.state}`))
     if (call === 'STOP') await cluster.stopNode(id)
     else cluster.signal(id, call)
     return { status: 200, body: { id } }

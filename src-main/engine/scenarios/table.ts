@@ -1,6 +1,6 @@
 /** Writes the results of scenarios and the recovery times of faults as tables, for the terminal and the handbook. */
 import { texts } from '@shared/languages'
-import { shipped } from '@shared/languages/shipped'
+import { translated } from '@shared/languages/translated'
 import { headlineOf, invalidText, observedText } from '@shared/result/outcome'
 import { recoveryByKind } from '@shared/result/sections/faults'
 import { padded } from '@shared/result/width'
@@ -83,7 +83,7 @@ export function lineOf(run: ScenarioRun): string {
   const { scenario, configuration, report } = run
   const mark = !report.valid ? '?' : isAsWanted(run) ? '✓' : '✗'
   const why = report.valid ? '' : `${invalidText(report)} `
-  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${padded(texts.results.headlines[headlineOf(report)], 12)} ${why}${shipped(scenario.title)}  ${keyFigures(run)}`
+  return `${mark} ${pad(scenario.number)} ${configuration.padEnd(4)} ${padded(texts.results.headlines[headlineOf(report)], 12)} ${why}${translated(scenario.title)}  ${keyFigures(run)}`
 }
 
 /** Formats the number of a scenario. */

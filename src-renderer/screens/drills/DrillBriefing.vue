@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, onMounted, useTemplateRef } from 'vue'
 import type { DrillBrief } from '@shared/api/drills'
-import { drillWords, texts, words } from '@shared/languages'
+import { drillWords, grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { type DrillAction, drillActions } from '@shared/plan/drill'
 import { clock, count } from '@shared/result/numbers'
@@ -23,7 +23,7 @@ const facts = computed(() => [
   { name: t.drills.brief.load, value: t.drills.brief.loadText(count(props.drill.requestsPerS)) },
   {
     name: t.drills.brief.system,
-    value: words.series([t.app.systems[props.drill.system as 'etcd'], t.live.nodes(props.drill.nodes)]),
+    value: grammar.series([t.app.systems[props.drill.system as 'etcd'], t.live.nodes(props.drill.nodes)]),
   },
   { name: t.drills.brief.duration, value: t.drills.brief.durationText(clock(props.drill.durationMs)) },
 ])

@@ -1,14 +1,13 @@
 <!-- The handbook of an operator: how to recognise each cause, and what to do about it. -->
 <script setup lang="ts">
-import { words } from '@shared/languages'
-import { together } from '@shared/result/grammar'
+import { grammar, words } from '@shared/languages'
 import { type Cause, causes } from '@shared/run/diagnosis'
 import { t } from '../../i18n'
 
 const anywhere = { nodes: [t.drills.handbook.node], links: [t.drills.handbook.link], detail: null }
 /** The texts have spaces around names such as n2. Chinese words need none. */
 const remedyOf = (cause: Cause): string =>
-  together(words.remedies[cause](anywhere)).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+  grammar.sentences(words.remedies[cause](anywhere)).replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
 const entries = causes.map((cause) => ({
   cause,
   name: words.diagnosis.causes[cause],

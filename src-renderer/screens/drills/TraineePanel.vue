@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
-import { drillWords, words } from '@shared/languages'
+import { drillWords, grammar } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import type { DrillAction } from '@shared/plan/drill'
 import { alertOf } from '@shared/result/alert-text'
@@ -68,7 +68,7 @@ const performed = computed(() =>
 const isOff = computed(() => props.isPreparing || drills.isFinishing)
 
 const nameOf = (action: DrillAction, node: string): string =>
-  node === '' ? drillWords.actions[action] : words.labelled(drillWords.actions[action], node)
+  node === '' ? drillWords.actions[action] : grammar.labelled(drillWords.actions[action], node)
 const act = (action: DrillAction, node: string): void => void drills.move({ kind: 'act', action, node })
 </script>
 

@@ -1,6 +1,6 @@
 <!-- One fault. It expands to a note, the parameters and an example for a plan. -->
 <script setup lang="ts">
-import { words } from '@shared/languages'
+import { grammar } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import type { CatalogueFault } from '@shared/plan/faults/catalogue'
 import { t } from '../../i18n'
@@ -28,7 +28,7 @@ function defaultOf({ initial }: Parameter): string {
     <div class="more in-column gap-2">
       <p class="soft">
         {{ t.faults.targets[fault.targets] }}
-        {{ t.faults.everyday(words.series(fault.everyday.map(translated))) }}
+        {{ t.faults.everyday(grammar.series(fault.everyday.map(translated))) }}
       </p>
       <p v-if="fault.caution" class="caution">
         <strong>{{ t.app.label(t.faults.caution) }}</strong> {{ translated(fault.caution) }}

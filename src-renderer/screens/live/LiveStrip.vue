@@ -3,7 +3,7 @@
 import { ProgressIndicator, ProgressRoot } from 'reka-ui'
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
-import { words } from '@shared/languages'
+import { grammar, words } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { alertOf } from '@shared/result/alert-text'
 import { clock, count, duration, roughShare, share, seconds } from '@shared/result/numbers'
@@ -36,7 +36,9 @@ const firing = computed(() => props.frame.alerts.filter(({ resolvedMs }) => reso
 /** A page comes before a ticket, then the oldest alert. */
 const worstAlert = computed(() => firing.value.find(({ severity }) => severity === 'page') ?? firing.value[0] ?? null)
 const alertsTitle = computed(() =>
-  words.separate(firing.value.map((alert) => words.labelled(words.timeline.severity[alert.severity], alertOf(alert)))),
+  grammar.separate(
+    firing.value.map((alert) => grammar.labelled(words.timeline.severity[alert.severity], alertOf(alert))),
+  ),
 )
 const stopText = computed(() => {
   if (live.stopRequestedAtMs === null || !live.isRunning) return t.live.stop

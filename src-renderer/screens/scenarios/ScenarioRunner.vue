@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ScenarioEntry } from '@shared/api/contract'
-import { words } from '@shared/languages'
+import { grammar, words } from '@shared/languages'
 import { clock, localTime } from '@shared/result/numbers'
 import { headlineOf, invalidText } from '@shared/result/outcome'
 import { t } from '../../i18n'
@@ -23,7 +23,7 @@ const outcome = computed(() => {
   if (last.invalid.length > 0) return `${invalidText(last)} ${when}`
   return isExpected === null
     ? when
-    : words.clauses([when, isExpected ? t.scenarios.asExpected : t.scenarios.notAsExpected])
+    : grammar.clauses([when, isExpected ? t.scenarios.asExpected : t.scenarios.notAsExpected])
 })
 const which = computed(() => t.scenarios.which[props.configuration.which])
 

@@ -46,9 +46,8 @@ import { systems } from './systems'
 import { usage } from './usage'
 import { window } from './window'
 
-/** Other languages have these texts by their English form. */
-const messages: Readonly<Record<string, string>> = {}
-const shipped = messages
+/** The texts in the files that ship. Other languages have them by their English form. */
+const shipped: Readonly<Record<string, string>> = {}
 
 export const texts = {
   archive,
@@ -74,7 +73,6 @@ export const texts = {
   journals,
   judging,
   lab,
-  messages,
   metricHelp,
   node,
   numbers,

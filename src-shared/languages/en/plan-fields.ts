@@ -165,6 +165,7 @@ export const planFields = {
     phase: 'phase in which it injects faults',
     gap: 'time between two faults, e.g. gap: [5s, 15s]',
     weight: 'probability, relative to the other weights',
+    for: 'duration, e.g. for: [1s, 3s]',
   },
 
   guard: {

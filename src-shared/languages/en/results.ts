@@ -18,10 +18,6 @@ export const results = {
 
   facts: { elsewhere: 'a cluster elsewhere', comparison: 'comparison', run: 'run', repeat: 'repeat', seed: 'seed' },
   latencies: { p50: 'p50', p99: 'p99', max: 'max' },
-  labelled: (name: string, text: string) => `${name}: ${text}`,
-  series: (texts: readonly string[]) => texts.join(', '),
-  clauses: (texts: readonly string[]) => texts.join(', '),
-  separate: (texts: readonly string[]) => texts.join('; '),
 
   /** the verdict, or why there is none */
   headlines: {

@@ -23,7 +23,6 @@ import { janitor } from './janitor'
 import { journals } from './journals'
 import { judging } from './judging'
 import { lab } from './lab'
-import { messages } from './messages'
 import { metricHelp } from './metric-help'
 import { node } from './node'
 import { numbers } from './numbers'
@@ -73,7 +72,6 @@ export const texts: typeof en.texts = {
   journals,
   judging,
   lab,
-  messages,
   metricHelp,
   node,
   numbers,

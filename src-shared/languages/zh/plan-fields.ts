@@ -163,6 +163,7 @@ export const planFields: typeof en.planFields = {
     phase: '在哪个阶段注入故障',
     gap: '两个故障之间的时间，例如 gap: [5s, 15s]',
     weight: '概率，相对于其他权重',
+    for: '持续时间，例如 for: [1s, 3s]',
   },
 
   guard: {

@@ -33,10 +33,6 @@ export const results: typeof en.results = {
 
   facts: { elsewhere: '别处的集群', comparison: '对比', run: '运行', repeat: '重复运行', seed: '种子' },
   latencies: { p50: 'p50', p99: 'p99', max: '最大' },
-  labelled: (name, text) => `${name}：${text}`,
-  series: (texts) => texts.join('、'),
-  clauses: (texts) => texts.join('，'),
-  separate: (texts) => texts.join('；'),
 
   headlines: {
     INVALID: '结果无效',

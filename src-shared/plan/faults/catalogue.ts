@@ -1,5 +1,5 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import type { Field } from '../field'
 import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
@@ -7,7 +7,7 @@ import { type Fault, faultKinds } from './index'
 export interface CatalogueParameter {
   name: string
   kind: Field<unknown>['kind']
-  help: Text
+  help: Message
   /** the default in the notation of plans; '' = optional, without a default; null = required */
   initial: string | null
   /** smallest and largest value in the notation of plans; null = no limit */
@@ -20,9 +20,9 @@ export interface CatalogueParameter {
 export interface CatalogueFault {
   fault: string
   family: FaultFamily
-  help: Text
-  everyday: readonly Text[]
-  caution: Text | null
+  help: Message
+  everyday: readonly Message[]
+  caution: Message | null
   targets: Fault['targets']
   parameters: CatalogueParameter[]
   /** a valid entry of a timeline */

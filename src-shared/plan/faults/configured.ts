@@ -1,7 +1,7 @@
 /**
  * The configured parameters of a fault as text, in the notation of plans: for the live view, the result and the report.
  */
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import type { FaultValues } from '../plan'
 import { faultOf } from './index'
 
@@ -9,7 +9,7 @@ export interface ConfiguredParameter {
   name: string
   /** in the notation of plans, e.g. `100ms` */
   value: string
-  help: Text
+  help: Message
   isDefault: boolean
 }
 

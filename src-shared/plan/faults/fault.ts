@@ -2,7 +2,7 @@
  * The definition of a fault: its description, its parameters, the calls that apply and undo it, and what it takes out
  * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import type { Cause } from '../../run/diagnosis'
 import type { Field } from '../field'
 import type { FaultValues, PlanNode, PlanSystem } from '../plan'
@@ -24,9 +24,9 @@ type ValuesOfFields<P> = { [K in keyof P]: P[K] extends Field<infer T> ? T : nev
 
 interface RequiredParts<V> {
   /** one line */
-  help: Text
+  help: Message
   /** what people call it who don't know its name; searches find it by these words, and the handbook lists them */
-  everyday: readonly Text[]
+  everyday: readonly Message[]
   /** other names for this fault, also those of other tools: a plan that uses one gets this fault suggested */
   alsoCalled: readonly string[]
   calls(scene: Scene<V>): FaultCalls
@@ -39,7 +39,7 @@ interface OptionalParts<V> {
   /** what is out of service while the fault lasts: the nodes, the links that it touches, or nothing */
   takesOut(values: V): 'nodes' | 'links' | 'nothing'
   /** a limitation or side effect that the user has to know before choosing this fault; null = none */
-  caution: Text | null
+  caution: Message | null
   /** the cause that a diagnosis should name; null = it has no rule for this fault */
   cause: Cause | null
   /** the only system that has it; null = all */
@@ -104,7 +104,7 @@ export type MembersChange =
 
 export interface Conflict {
   parameter: string
-  message: Text
+  message: Message
   suggestion: string | null
 }
 

@@ -3,7 +3,7 @@
  * fault ends.
  */
 import { message } from '../../languages/message'
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import { factor, flag, integer, optional, text } from '../field'
 import { nearestNode } from '../nearest'
 import type { PlanNode } from '../plan'
@@ -283,12 +283,12 @@ export function replaceInTurn(scene: Pick<Scene, 'drawn' | 'system'>): Call[] {
 const awaitState = (node: string, state: AwaitedState): Call => ({ method: 'AWAIT', path: node, body: state })
 
 /** A parameter that names a node by its id, not by a role. */
-function nodeId(help: Text) {
+function nodeId(help: Message) {
   return text({ help, maxLength: 100, pattern: /^[A-Za-z][A-Za-z0-9_]{0,15}$/, like: message.faultHelp.nodeId })
 }
 
 /** As `nodeId`, or `follower#2`. */
-function nodeOrFollower(help: Text) {
+function nodeOrFollower(help: Message) {
   return text({
     help,
     maxLength: 100,

@@ -3,7 +3,7 @@
  * fields; other fields are beside their readers.
  */
 import { message } from '../../languages/message'
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../field'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../retries'
 
@@ -228,7 +228,7 @@ export const alertFields = {
 
 // `drill`
 
-const sentence = (help: Text) => text({ help, maxLength: 1_000 })
+const sentence = (help: Message) => text({ help, maxLength: 1_000 })
 
 export const drillFields = {
   // the only name that a trainee sees before the debrief

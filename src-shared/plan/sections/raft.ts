@@ -1,7 +1,7 @@
 /** Reads `cluster.raft`: the settings for elections, reads, timers and snapshots. */
 import { isMap, isSeq } from 'yaml'
 import { message } from '../../languages/message'
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import { CHAIN_MAX_MOST, type RaftSettings, SNAPSHOT_DEFAULTS, type TimerSettings } from '../../raft'
 import { choice, described, duration, flag, integer, orNever } from '../field'
 import type { PlanMap } from '../map'
@@ -110,7 +110,7 @@ function readElectionTimeout(raft: PlanMap): [number, number] {
 
 // `timers` is the word `fixed`, or a map with one strategy and its limits.
 
-const bound = (help: Text, initial: number) => ({ ...duration({ help, min: 10, max: 600_000 }), initial })
+const bound = (help: Message, initial: number) => ({ ...duration({ help, min: 10, max: 600_000 }), initial })
 
 const backoffFields = { maxProbe: bound(message.planFields.raft.maxProbe, 1000) }
 const adaptiveFields = {

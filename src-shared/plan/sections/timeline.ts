@@ -1,7 +1,7 @@
 /** Reads `phases`, `timeline` and `monkey`: how long each phase lasts, and which faults begin when. */
 import { isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import type { Text } from '../../languages/text'
+import type { Message } from '../../languages/text'
 import { parseStart } from '../condition'
 import type { Fault } from '../faults'
 import { BASE_TOXIC } from '../faults/proxy-calls'
@@ -185,7 +185,7 @@ const monkeyFields = {
   phase: { ...choice({ help: message.planFields.monkey.phase, options: planPhases }), initial: 'faults' as const },
   gap: span({ help: message.planFields.monkey.gap, min: 100, initial: [5000, 15_000] }),
   weight: { ...integer({ help: message.planFields.monkey.weight, min: 1, max: 1000 }), initial: 1 },
-  for: span({ help: 'duration, e.g. for: [1s, 3s]', min: 100, initial: [1000, 5000] }),
+  for: span({ help: message.planFields.monkey.for, min: 100, initial: [1000, 5000] }),
 }
 
 /** Returns null if the plan has no monkey. */
@@ -211,7 +211,7 @@ export function readMonkey(plan: PlanMap, parts: Parts): Monkey | null {
 
 /** A duration, or a range with the shortest and the longest. */
 function span(of: {
-  help: Text
+  help: Message
   min: number
   initial: [number, number]
 }): Field<[number, number]> & { initial: [number, number] } {

@@ -52,7 +52,7 @@ export function diagnosis({ diagnosis: found, report }: ReportModel): Section | 
 /** "Slow disk: n3" */
 function causeText(finding: Finding): string {
   const [cause, place] = [words.diagnosis.causes[finding.cause], placeText(finding)]
-  return place === '' ? cause : words.labelled(cause, place)
+  return place === '' ? cause : texts.grammar.labelled(cause, place)
 }
 
 /** The visible line has time, cause, strongest evidence and first action. */
@@ -80,7 +80,7 @@ function incidentDetails(incident: Incident, index: number, remediesOf: Advice):
           say.symptom,
           symptom === null
             ? say.noSymptom
-            : words.clauses([
+            : texts.grammar.clauses([
                 say.symptoms[symptom.kind],
                 words.timeline.interval(moment(symptom.fromMs), moment(symptom.toMs)),
               ]),
@@ -115,7 +115,7 @@ const evidenceList = (evidence: readonly Evidence[]): Block =>
 /** "slowest fsync of n3: 59.4 ms, baseline 2 ms" */
 export function evidenceText({ what, value, usual, unit }: Evidence): string {
   if (value === null) return arrows(translated(what))
-  return words.labelled(
+  return texts.grammar.labelled(
     arrows(translated(what)),
     `${figure(value, unit)}${usual === null ? '' : words.diagnosis.baseline(figure(usual, unit))}`,
   )
@@ -139,7 +139,7 @@ export function placeText({ nodes, links, detail }: Pick<Finding, 'nodes' | 'lin
     places.length > PLACES_MAX
       ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1)
       : places.join(', ')
-  return arrows(detail && named ? words.labelled(translated(detail), named) : translated(detail ?? named))
+  return arrows(detail && named ? texts.grammar.labelled(translated(detail), named) : translated(detail ?? named))
 }
 
 function compared(truth: readonly TruthRow[]): Table {

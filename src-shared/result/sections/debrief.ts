@@ -1,12 +1,10 @@
 /** The first part of a drill's result: what happened, how the trainee did, and questions to think about. */
-import { drillWords as say, words } from '../../languages'
-import { shipped } from '../../languages/shipped'
+import { drillWords as say, grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Debrief } from '../../run/drill'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
 import { entryText } from '../drill-words'
-import { listed, together } from '../grammar'
 import { moment } from '../numbers'
 import { scoreTone } from '../runs'
 import { evidenceText } from './causes'
@@ -23,14 +21,16 @@ export function debrief({ drill }: ReportModel): Section | null {
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
         ? say.harmed
         : say.calm
-      : together(felt.map((fault) => say.felt(causeText(fault.cause), listed(fault.nodes), moment(fault.fromMs))))
+      : grammar.sentences(
+          felt.map((fault) => say.felt(causeText(fault.cause), grammar.and(fault.nodes), moment(fault.fromMs))),
+        )
   const known = (
     [
       [say.happened, cause],
       [say.remedy, remedy],
       [say.lesson, lesson],
     ] as const
-  ).flatMap(([name, value]) => (value === null ? [] : [[name, shipped(value)] as const]))
+  ).flatMap(([name, value]) => (value === null ? [] : [[name, translated(value)] as const]))
   const figures = parts.map(({ part, earned, of }): Figure => ({
     name: say.parts[part],
     quantity: 'count',
@@ -97,7 +97,7 @@ export function story({ drill }: ReportModel): Section | null {
   const moments: Moment[] = [
     ...drill.truth.map(({ fault, nodes, fromMs, id }) => ({
       atMs: fromMs,
-      what: [{ kind: 'fault', id }, say.story.fault(fault, listed(nodes))] as Text,
+      what: [{ kind: 'fault', id }, say.story.fault(fault, grammar.and(nodes))] as Text,
       question: '',
     })),
     ...drill.signals.map(({ atMs, kind, text, evidence }) => ({

@@ -1,8 +1,7 @@
 /** What clients experienced: availability, requests, objectives, alerts, response times and throughput. */
-import { words } from '../../languages'
+import { grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { alertsByRule, type SloResult } from '../../run/slo'
-import { together } from '../grammar'
 import type { EffortInterval } from '../../run/goodput'
 import { failedShareOf, type ResponseMs, type Times } from '../../run/response'
 import type { Report, ReportModel, Timeline } from '../../run/report'
@@ -73,7 +72,7 @@ function outages({ unavailability_ms: gaps, onsets_ms: onsets }: Report): Block 
   const say = words.service
   const began = say.onsets(onsets.slice(0, ONSETS_MAX).map(moment), Math.max(0, onsets.length - ONSETS_MAX))
   return paragraph(
-    onsets.length === 0 ? began : together([began, say.gaps(duration(gaps.longest), duration(gaps.total))]),
+    onsets.length === 0 ? began : grammar.sentences([began, say.gaps(duration(gaps.longest), duration(gaps.total))]),
   )
 }
 

@@ -1,7 +1,6 @@
 /** The first part of a result: verdict, expectations, key figures and timeline. */
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { shipped } from '../../languages/shipped'
 import { guardOf } from '../../run/repeat'
 import type { Report, ReportModel } from '../../run/report'
 import {
@@ -37,7 +36,7 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
-    hypothesis !== null && { kind: 'text', look: 'quote', text: shipped(hypothesis) },
+    hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },
     report.expectations.length > 0 && expectations(report),
     { kind: 'figures', figures: keyFigures(report) },
     paragraph([strong(say.next), ` ${nextAction(report)}`]),

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { texts as english } from '@shared/languages/en'
 import { languageNames } from '@shared/languages/language'
-import { inRoot } from '../../src-main/setup/places.mjs'
+import { inRoot } from '../../../src-main/setup/places.mjs'
 
 const languages = Object.keys(languageNames).filter((language) => language !== 'en')
 
@@ -51,7 +51,7 @@ function textsOf(file: string): string[] {
 
 describe.each(languages)('in languages/%s, the texts of', (language) => {
   it.each(['plans', 'comparisons', 'scenarios', 'drills'])('%s', async (folder) => {
-    const { texts: own } = (await import(`../../src-shared/languages/${language}/index.ts`)) as {
+    const { texts: own } = (await import(`../../../src-shared/languages/${language}/index.ts`)) as {
       texts: typeof english
     }
     const files = readdirSync(inRoot('resources', folder), { recursive: true, encoding: 'utf8' }).filter((name) =>

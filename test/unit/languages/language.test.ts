@@ -1,4 +1,4 @@
-/** The language of a process, and sentences that are translated where they are shown. */
+/** The language of a process, and what follows from it. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ofProcess } from '@shared/languages/language'
 
@@ -26,31 +26,11 @@ describe('in Chinese', () => {
     vi.resetModules()
     vi.unstubAllEnvs()
   })
-  const translatedIn = async (text: string): Promise<string> =>
-    (await import('@shared/languages/translated')).translated(text)
-
-  it('messages keep their values, in the order of the language', async () => {
-    expect(await translatedIn('There is no run "x y".')).toBe('没有运行“x y”。')
-    expect(await translatedIn('cluster.nodes has 3 items: the next one to add is cluster.nodes[3]')).toBe(
-      'cluster.nodes 有 3 项，下一个要加的是 cluster.nodes[3]',
-    )
-  })
-
-  it('quoted names stay as they are, even if they read like a message', async () => {
-    expect(await translatedIn('There is no plan "new node".')).toBe('没有计划“new node”。')
-  })
-
-  it('several sentences are translated one by one, and others stay as they are', async () => {
-    expect(await translatedIn('Wait until it ends, then try again. Try again in a moment.')).toBe(
-      '等它结束后再试。请稍后再试。',
-    )
-    expect(await translatedIn('My own text. It stays.')).toBe('My own text. It stays.')
-  })
 
   it('numbers, dates, lists and percentages follow the language', async () => {
     const { share, utcTime } = await import('@shared/result/numbers')
-    const { listed } = await import('@shared/result/grammar')
-    expect([share(0.9986), listed(['n1', 'n2', 'n3']), utcTime('2026-12-24T05:01:15Z')]).toEqual([
+    const { grammar } = await import('@shared/languages')
+    expect([share(0.9986), grammar.and(['n1', 'n2', 'n3']), utcTime('2026-12-24T05:01:15Z')]).toEqual([
       '99.86%',
       'n1、n2 和 n3',
       '2026/12/24 05:01:15 UTC',
