@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads'
 import { builtFile } from '@shared/built-file'
 import { language } from '@shared/languages/language'
-import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
+import { describeRepeat, type RepeatModel, spreadText } from '@shared/result/repeat'
 import { csvOf, renderCsv } from './csv'
 import { renderGateJunit, renderJunit, renderRepeatJunit } from './junit'
 
@@ -11,6 +11,7 @@ export const scriptFormats = {
   junit: renderJunit,
   repeatCsv: (model: RepeatModel) => csvOf(describeRepeat(model)),
   repeatJunit: renderRepeatJunit,
+  repeatSummary: ({ result }: RepeatModel) => [result.summary, ...result.expectations.map(spreadText)].join(' '),
   gateJunit: renderGateJunit,
 }
 type ScriptFormat = keyof typeof scriptFormats

@@ -228,11 +228,13 @@ export class TrialCluster {
   }
 
   /** Ends all processes and removes all files. Returns what is left, if anything. */
-  async stop(): Promise<string[]> {
+  async stop(): Promise<Text[]> {
     this.isAborted = true
     await this.recovery.catch(() => undefined)
     const items = await undoSteps(this.steps)
-    return items.filter(({ ok }) => !ok).map(({ what, detail }) => `${what}: ${detail}`)
+    return items
+      .filter(({ ok }) => !ok)
+      .map(({ what, detail }) => (detail ? message.grammar.labelled(what, detail) : what))
   }
 
   private observe(event: RunEvent): void {

@@ -1,8 +1,8 @@
 /** What runs of a plan have shown here, for its export: an experiment elsewhere can be compared with it. */
-import { spreadText } from '@shared/result/repeat'
+import { ranElsewhere } from '@shared/run/report'
+import { forScripts } from '../../report/for-scripts'
 import type { Archive } from '../archive'
 import { sha256Of } from '../plans'
-import { ranElsewhere } from '@shared/run/report'
 
 /** Returns the result of the newest repeat of this plan, or else of its newest run; null = it never ran here. */
 export async function observedIn(archive: Archive, planText: string): Promise<string | null> {
@@ -10,10 +10,7 @@ export async function observedIn(archive: Archive, planText: string): Promise<st
     .entries()
     .filter(({ sha256, valid, verdict }) => sha256 === sha256Of(planText) && valid === true && verdict !== null)
   const repeat = same.find((one) => one.repeat)
-  if (repeat) {
-    const { result } = (await archive.repeat(repeat.run))!
-    return [result.summary, ...result.expectations.map(spreadText)].join(' ')
-  }
+  if (repeat) return forScripts('repeatSummary', (await archive.repeat(repeat.run))!)
   for (const { run } of same) {
     const { report } = await archive.model(run)
     if (!ranElsewhere(report)) return String(report.summary)
