@@ -73,6 +73,6 @@ test('a comparison is saved in every format, with its answer', async ({ lab: { a
     await expect(page.getByText(`Saved: ${path}`)).toBeVisible()
     const file = readFileSync(path)
     const text = format === 'pdf' ? textOfPdf(file) : format === 'html' ? textOfHtml(file.toString()) : file.toString()
-    expect(text.replaceAll(/\s+/g, ' '), format).toContain(comparison.recommendation.sentence)
+    expect(text.replaceAll(/\s+/g, ' '), format).toContain(String(comparison.recommendation.sentence))
   }
 })
