@@ -16,9 +16,9 @@ rules:
 values:
   members: { all: "${id}=http://${etcdPeer.public}" }
   stores: { all: "${etcd.public}" }
+env:
+  ETCD_ENABLE_V2: true            # see start.sh. As a flag, etcd 3.6 would refuse it
 run:
-  # Patroni uses version 3 of etcd's API (etcd3 below), the only one in etcd 3.6. With it, Patroni 3.0.2, as in Debian 12, has a bug: after a
-  # partition, the old primary may take the lock from the new one (patroni/patroni#2689).
   etcd: >-
     etcd --name ${id} --data-dir ${dir}/etcd --logger zap --log-level error --pre-vote
     --listen-peer-urls http://${etcdPeer} --initial-advertise-peer-urls http://${etcdPeer.public} --initial-cluster ${members}
@@ -29,12 +29,23 @@ files:
   start.sh: |                     # Debian keeps the programs of PostgreSQL outside of PATH
     if [ "$(id -u)" = 0 ]; then echo "PostgreSQL refuses to run as root. Start Faultline as another user." >&2; exit 1; fi
     for folder in /usr/lib/postgresql/*/bin; do PATH="$PATH:$folder"; done
+    # Chooses the version of etcd's API, once. With version 3, Patroni 3.0.2 (Debian 12) has a bug: after a partition, the old primary may
+    # take the lock from the new one (patroni/patroni#2689). So it gets version 2, unless etcd is 3.6 or newer, which lacks it.
+    if ! grep -q ^etcd patroni.yml; then
+      api=etcd3
+      case "$(patroni --version)" in *" "[12].* | *" 3.0."[012])
+        ask='import http.client as h; c = h.HTTPConnection("${etcdPeer}"); c.request("GET", "/version"); print(c.getresponse().read())'
+        command -v python3 > /dev/null || { echo "Error: python3 is not in PATH." >&2; exit 1; }
+        until version=$(python3 -c "$ask" 2> /dev/null); do sleep 0.2; done
+        case "$version" in *'"etcdserver":"3.'[45].*) api=etcd ;; esac
+      esac
+      echo "$api: { hosts: '${stores}' }" >> patroni.yml
+    fi
     exec patroni patroni.yml
   patroni.yml: |
     scope: faultline
     name: ${id}
     restapi: { listen: "${rest}", connect_address: "${rest.public}" }
-    etcd3: { hosts: "${stores}" }
     bootstrap:
       dcs:
         ttl: ${ttl.s}
