@@ -2,7 +2,7 @@
  * Draws a result as Markdown for a pull request, with the verdict first. A section that would make it too long is left
  * out.
  */
-import { words } from '@shared/languages'
+import { texts, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, type Inline, plain, type Table, type Text, textOf } from '@shared/result/document'
 import { laneLines } from '@shared/run/lanes'
@@ -48,10 +48,13 @@ function block(one: Block): string {
       return one.title === undefined ? fenced(one.text) : `**${escaped(one.title)}**\n\n${fenced(one.text)}`
     case 'figures':
       return one.figures
-        .map(({ name, value, quantity, note }) => `- ${name}: **${text(textOf(value, quantity))}** (${escaped(note)})`)
+        .map(
+          ({ name, value, quantity, note }) =>
+            `- ${texts.grammar.labelled(name, texts.grammar.noted(`**${text(textOf(value, quantity))}**`, escaped(note)))}`,
+        )
         .join('\n')
     case 'facts':
-      return one.facts.map(({ name, value }) => `- ${escaped(name)}: ${text(value)}`).join('\n')
+      return one.facts.map(({ name, value }) => `- ${texts.grammar.labelled(escaped(name), text(value))}`).join('\n')
     case 'table':
       return one.title === undefined ? markdownTable(one) : `**${one.title}**\n\n${markdownTable(one)}`
     case 'details':

@@ -524,6 +524,7 @@ export const results = {
         : `${plural(incidents, 'incident')}: ${causes.length === 0 ? 'no known cause' : causes.join(', ')}`,
     none: 'No incident was found.',
     note: 'The diagnosis uses only what an operator could observe: the nodes’ own metrics, one health probe per node and second, and the clients’ requests. It does not know the injected faults.',
+    cores: (n: string) => `${n} ${n === '1' ? 'core' : 'cores'}`,
     unexplained: 'no known cause',
     alert: 'Alert',
     noAlert: 'none fired',
@@ -577,7 +578,8 @@ export const results = {
 
   overhead: {
     title: 'Monitoring overhead',
-    summary: (added: string) => `Toxiproxy adds ${added} to a request`,
+    summary: (added: string, path: 'client' | 'peer') =>
+      `Toxiproxy adds ${added} to ${path === 'client' ? 'a request' : 'a round trip between nodes'}`,
     none: 'The overhead was not measured: load never started, or an older version recorded the run.',
     columns: { path: 'Round trip', direct: 'Direct', proxied: 'With Toxiproxy', added: 'Difference', pairs: 'Pairs' },
     paths: { client: 'client to node', peer: 'node to node' },

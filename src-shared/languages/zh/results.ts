@@ -497,6 +497,7 @@ export const results: typeof en.results = {
         : `${incidents} 起故障事件：${causes.length === 0 ? '原因不明' : causes.join('、')}`,
     none: '没有发现故障事件。',
     note: '诊断只用运维人员看得到的信息：节点自身的指标、每个节点每秒一次的健康探测，以及客户端请求。它不知道注入了什么故障。',
+    cores: (n) => `${n} 核`,
     unexplained: '原因不明',
     alert: '告警',
     noAlert: '未触发',
@@ -550,7 +551,7 @@ export const results: typeof en.results = {
 
   overhead: {
     title: '监测开销',
-    summary: (added) => `Toxiproxy 让每个请求多花 ${added}`,
+    summary: (added, path) => `Toxiproxy 让${path === 'client' ? '每个请求' : '节点间的每次往返'}多花 ${added}`,
     none: '没有测量监测开销：负载从未开始，或者是旧版本记录的运行。',
     columns: { path: '往返', direct: '直连', proxied: '经 Toxiproxy', added: '差值', pairs: '对照数' },
     paths: { client: '客户端到节点', peer: '节点之间' },

@@ -124,7 +124,8 @@ export function evidenceText({ what, value, usual, unit }: Evidence): string {
 function figure(value: number, unit: Evidence['unit']): string {
   if (unit === 'ms') return duration(Number(value.toPrecision(3)))
   const number = String(Number(value.toPrecision(3)))
-  return unit === '' || unit === '/s' ? `${number}${unit}` : `${number} ${unit}`
+  if (unit === 'cores') return words.diagnosis.cores(number)
+  return number + (unit === '%' ? PERCENT : unit)
 }
 
 /** Replaces `->`, at which a line could break. */
@@ -138,7 +139,7 @@ export function placeText({ nodes, links, detail }: Pick<Finding, 'nodes' | 'lin
   const named =
     places.length > PLACES_MAX
       ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1)
-      : places.join(', ')
+      : texts.grammar.series(places)
   return arrows(detail && named ? texts.grammar.labelled(translated(detail), named) : translated(detail ?? named))
 }
 

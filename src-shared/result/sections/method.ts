@@ -46,7 +46,7 @@ export function overhead({ report }: ReportModel): Section | null {
   if (ranElsewhere(report)) return null
   const { calibration, cpu } = report
   const say = words.overhead
-  const added = calibration?.hops.find(({ path }) => path === 'client')?.added_ms ?? null
+  const hop = calibration?.hops.find(({ path }) => path === 'client') ?? calibration?.hops[0]
   const use = cpu.map((one) => [one.process, one.cores_mean, one.rss_bytes_max])
   return section(
     'overhead',
@@ -61,7 +61,7 @@ export function overhead({ report }: ReportModel): Section | null {
           say.processes,
         ),
     ],
-    { summary: added === null ? words.outcome.notMeasured : say.summary(duration(added)) },
+    { summary: hop ? say.summary(duration(hop.added_ms), hop.path) : words.outcome.notMeasured },
   )
 }
 
