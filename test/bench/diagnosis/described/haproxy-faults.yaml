@@ -2,7 +2,7 @@
 faultline: 1
 title: Diagnosis, faults of HAProxy
 seed: 301
-cluster: { system: api-behind-haproxy }
+cluster: { system: api-behind-haproxy, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: lb, support: true }] }
 load: { rate: 50/s, mix: { put: 100 }, client: { readTimeout: 1s } }
 phases: { warmup: 1s, baseline: 4s, faults: 28s, recovery: 7s }
 timeline:

@@ -2,6 +2,6 @@
 faultline: 1
 title: Diagnosis, healthy HTTP service
 seed: 301
-cluster: { system: http-service }
+cluster: { system: http-service, nodes: 3 }
 load: { rate: 50/s, client: { readTimeout: 1s } }
 phases: { warmup: 1s, baseline: 4s, faults: 7s, recovery: 3s }

@@ -2,6 +2,6 @@
 faultline: 1
 title: Diagnosis, healthy NATS
 seed: 301
-cluster: { system: nats-jetstream }
+cluster: { system: nats-jetstream, nodes: 3 }
 load: { rate: 50/s, client: { readTimeout: 1s } }
 phases: { warmup: 1s, baseline: 4s, faults: 7s, recovery: 3s }

@@ -2,7 +2,7 @@
 faultline: 1
 title: Diagnosis, faults of Valkey
 seed: 301
-cluster: { system: valkey-sentinel, settings: { downAfter: 1s } }
+cluster: { system: valkey-sentinel, settings: { downAfter: 1s }, nodes: 3 }
 load: { rate: 50/s, client: { readTimeout: 1s } }
 phases: { warmup: 1s, baseline: 4s, faults: 28s, recovery: 7s }
 timeline:

@@ -2,6 +2,6 @@
 faultline: 1
 title: Diagnosis, healthy Valkey
 seed: 301
-cluster: { system: valkey-sentinel, settings: { downAfter: 1s } }
+cluster: { system: valkey-sentinel, settings: { downAfter: 1s }, nodes: 3 }
 load: { rate: 50/s, client: { readTimeout: 1s } }
 phases: { warmup: 1s, baseline: 4s, faults: 7s, recovery: 3s }
