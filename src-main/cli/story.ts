@@ -4,6 +4,8 @@
  */
 import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
+import { isAbout } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { lineOf } from '@shared/result/events'
 import { recoveryOf, recoveryText } from '@shared/result/outcome'
 import type { EventDetails, Phase } from '@shared/run/event'
@@ -46,6 +48,8 @@ export class Story {
         return this.fault(event)
       case 'alert':
         return event.state === 'fired' ? this.once(`${event.slo} ${event.severity}`, logged(event)) : null
+      case 'note':
+        return event.level !== 'info' || isOfProcess(event.text) ? this.once(logged(event)) : null
       default:
         return isTrouble(event) ? this.once(logged(event)) : null
     }
@@ -121,6 +125,10 @@ function recoveryLine(fault: FaultResult, report: Report): string | null {
 
 const logged = (event: EventDetails): string | null => lineOf(event)?.text ?? null
 
+/** Whether a note says that one process of a node has ended or started. */
+const isOfProcess = (note: Text): boolean =>
+  isAbout(note, 'systems.node.processExited') || isAbout(note, 'systems.node.processStarted')
+
 /** Whether the event is something that nobody planned, or that makes the result doubtful. */
 function isTrouble(event: EventDetails): boolean {
   switch (event.kind) {
@@ -128,8 +136,6 @@ function isTrouble(event: EventDetails): boolean {
       return !event.expected
     case 'cleanup':
       return !event.ok
-    case 'note':
-      return event.level !== 'info'
     default:
       return ['last-words', 'guard', 'instrument', 'leak'].includes(event.kind)
   }

@@ -30,7 +30,7 @@ const QUEUE = { limit: 20_971_520, buffer: 10_000 }
 const [ENOSPC, EIO] = [28, 5]
 
 export function translate(spec: FaultSpec, pods: Pods, target: KubernetesTarget): Translation {
-  if (spec.values['process']) return 'it acts on one process of a node'
+  if (spec.values['process']) return message.exporting.oneProcess
   const found = translations[spec.fault] as Translate<FaultValues> | undefined
   return found ? found(spec.values, { spec, pods, target }) : say.noSuchFault
 }

@@ -156,7 +156,8 @@ function reasonAgainst(
   if (steps.length > STEPS_MAX) return say.tooManySteps(STEPS_MAX)
   for (const call of [...calls, ...undo]) {
     if (isOnProxy(call)) continue
-    if (call.process !== undefined) return 'it acts on one process of a node'
+    if (call.process !== undefined) return message.exporting.oneProcess
+    if (call.method === 'LOAD') return say.changesLoad
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method
     if (call.method !== 'SIGNAL' && call.body !== null) return say.insideNodes
     if (!Object.hasOwn(commands, name)) return say.noCommand(name)

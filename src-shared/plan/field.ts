@@ -5,7 +5,7 @@
  */
 import { isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../languages/message'
-import type { Message, Text } from '../languages/text'
+import type { Message } from '../languages/text'
 import { anyOf, choicesOf, nearestWord } from './nearest'
 import { writtenText } from './source'
 import {
@@ -248,9 +248,9 @@ export function optional<T, K extends Kind>(field: Field<T, K>): Field<T | null,
 }
 
 /** Describes a value in an error: its text in quotes, or what kind of value it is. */
-export function described(node: Node | null): Text {
+export function described(node: Node | null): Message {
   const word = writtenText(node)
-  if (word !== null) return `"${word.length > 60 ? `${word.slice(0, 57)}…` : word}"`
+  if (word !== null) return message.grammar.quoted(word.length > 60 ? `${word.slice(0, 57)}…` : word)
   if (node === null || isScalar(node)) return message.planValues.field.emptyValue
   return isSeq(node) ? message.planValues.field.list : message.planValues.field.map
 }
@@ -293,7 +293,7 @@ function quantity<K extends Exclude<Kind, 'integer' | 'flag' | 'text' | 'choice'
     return refined
       ? {
           ok: false,
-          message: message.grammar.labelled(`"${written}"`, refined.why),
+          message: message.grammar.labelled(message.grammar.quoted(written), refined.why),
           suggestion: format(Math.min(max, Math.max(min, refined.nearest))),
         }
       : bounded(value, of, format)

@@ -165,7 +165,7 @@ function parse(text: string, scale: Scale): Quantity {
   if (isAmbiguous)
     return {
       ok: false,
-      message: message.planValues.field.ambiguous(`"${text}"`, amounts.includes(',')),
+      message: message.planValues.field.ambiguous(message.grammar.quoted(text), amounts.includes(',')),
       suggestion: anyOf(readings),
     }
   if (!parts.every(({ isExact }) => isExact)) return refusal(text, scale, readings[0]!)

@@ -62,6 +62,8 @@ export interface FaultResult {
   id: string
   fault: string
   targets: string[]
+  /** the only process of its targets that it acted on; absent = all */
+  process?: string
   planned_ms: number | null
   requested_ms: number | null
   effective_ms: number | null

@@ -109,6 +109,8 @@ function readRequests(
   if (read) needsGroup(read.map, 'ok', read.ok, message.descriptions.parts.value)
   if (read && !names.source.isBroken(read.map.path) && !textOf(read.ask).includes('${key}'))
     names.source.error(read.map.path, message.descriptions.requests.noKey, '${key}')
+  if (read && 'map' in write && !names.source.isBroken(write.map.path) && !textOf(write.ask).includes('${value}'))
+    names.source.warn(write.map.path, message.descriptions.requests.noValue)
   return {
     kind: 'requests',
     write: { ask: write.ask, ok: write.ok },

@@ -85,6 +85,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
         id: spec.id,
         fault: spec.fault,
         targets: times.targets,
+        ...(typeof spec.values['process'] === 'string' && { process: spec.values['process'] }),
         planned_ms: round(times.planned?.fromMs),
         requested_ms: round(times.requestedMs),
         effective_ms: round(times.effectiveMs),

@@ -14,6 +14,7 @@ import { type Exported, noteLines, type Observed } from '../../export/exported'
 import { newProxyTarget, parseProxyTarget, type UpLine } from '../../export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../export/target'
 import { createFile, requireOutput, writeFiles } from '../../output/write'
+import { shellWord } from '../layout'
 import { optional, required } from '../options'
 import { BadPlan } from '../output'
 import { planArgument, planOptions, readPlan, readText, seedFor } from '../plan-file'
@@ -42,10 +43,10 @@ export const exportPlan = verb({
     const dir = options.out ?? resolve(engine)
     const isNew = !existsSync(join(dir, TARGET))
     const observed = await observedHere(text)
-    if (observed === null) out.line(say.noResult(file))
     const { faults, notes, files } = exported(engine, plan, seed, observed, dir, cluster)
     for (const line of noteLines(notes)) out.line(translated(line))
     if (faults === 0) throw usageError(message.commands.export.nothing)
+    if (observed === null) out.line(say.noResult(shellWord(file)))
     requireOutput(dir, 'export', Object.keys(files))
     writeFiles(dir, 'export', files)
     const lost = notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what))

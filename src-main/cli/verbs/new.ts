@@ -7,6 +7,7 @@ import { asYaml } from '@shared/plan/edit'
 import { NEW_PLAN } from '@shared/plan/new-plan'
 import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
+import { shellWord } from '../layout'
 import { optional, optionalWord } from '../options'
 import { choice, usageError } from '../values'
 import { verb } from '../verb'
@@ -45,7 +46,7 @@ function planFile(name: string | undefined): NewFile {
   return {
     file,
     text: NEW_PLAN.replace(/^title: .*$/m, () => `title: ${asYaml(titleOf(file))}`),
-    next: [`faultline plan check ${quoted(file)}`, `faultline run ${quoted(file)}`],
+    next: [`faultline plan check ${shellWord(file)}`, `faultline run ${shellWord(file)}`],
     remedy: otherName,
   }
 }
@@ -88,5 +89,3 @@ function pipelineFile(kind: (typeof PIPELINES)[number], name: string | undefined
       }
   }
 }
-
-const quoted = (file: string): string => (/^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", "'\\''")}'`)

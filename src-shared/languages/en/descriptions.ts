@@ -48,6 +48,7 @@ export const descriptions = {
     madeByProgram: 'a client program makes the requests itself',
     onlyForProgram: (key: string) => `${key} is for a client program`,
     noProgram: 'the command of the client program is missing',
+    noValue: 'the request has no ${value}, so every write will look lost',
     noKey: 'the request has no ${key}, so it always reads the same value',
     httpOrSend: "http and send can't be used together",
     noRequest: 'the request is missing: http, or send for text over TCP',

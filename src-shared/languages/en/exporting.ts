@@ -36,6 +36,7 @@ export const exporting = {
     tooManySteps: (most: number) => `it has more than ${most} steps`,
     insideNodes: "it acts inside Faultline's own nodes",
     noCommand: (name: string) => `target.yaml has no command ${name}`,
+    changesLoad: 'it changes the load, which the Chaos Toolkit doesn’t send',
   },
   target: {
     what: 'the target of an export',
@@ -59,4 +60,5 @@ export const exporting = {
     oneValue: (label: string) => `the label ${label} needs exactly one value`,
     commonLabels: 'all pods have these labels: name one that only the leader has',
   },
+  oneProcess: 'it acts on one process of a node',
 }

@@ -92,7 +92,7 @@ export const faultHelp = {
     caution: 'A load balancer sends them requests once its health checks succeed',
     to: 'number of replicas, e.g. to: 6',
     runAlready: (running: number) => `the cluster starts with ${running} replicas already`,
-    noRoom: (count: number) => `the cluster has room for ${count} replicas, because it has at most nine nodes`,
+    noRoom: (count: number) => `the cluster can have at most ${count} replicas`,
   },
   belowLog: BELOW_LOG,
 

@@ -18,6 +18,7 @@ export const grammar = {
   sentences: (texts: readonly string[]) => texts.join(' '),
   lines: (texts: readonly string[]) => texts.join('\n'),
   labelled: (name: string, text: string) => `${name}: ${text}`,
+  quoted: (text: string) => `"${text}"`,
   noted: (text: string, note: string) => `${text} (${note})`,
   /** the words of a user or another program, where a message is required */
   verbatim: (text: string) => text,

@@ -35,7 +35,9 @@ export const planValues = {
     unlike: (value: string, like: string) => `"${value}" is not ${like}`,
     wrongForm: (value: string, pattern: string) => `"${value}" is not of the form ${pattern}`,
     notOneOf: (found: string, words: readonly string[] | null) =>
-      `${found} is not one of ${words?.join(', ') ?? 'the words that are possible here'}`,
+      words?.length === 1
+        ? `${found} is not possible here: the only value is ${words[0]}`
+        : `${found} is not one of ${words?.join(', ') ?? 'the words that are possible here'}`,
     notA: (found: string, kind: string) => `${found} is not ${kind}`,
   },
 

@@ -314,6 +314,7 @@ export const results = {
     notBy: (time: string) => `not by ${time}`,
     strays: (fault: string, n: number, first: string, last: string) =>
       `${fault}: ${plural(n, 'stray failure')} after the service was back, ${first === last ? first : `${first} to ${last}`} after the fault took effect. Stray failures don’t count for the recovery time.`,
+    notSeen: 'not seen',
     notVerified: 'not verified',
     byKind: 'Recovery by fault type',
     byKindColumns: {

@@ -49,6 +49,7 @@ export const descriptions: typeof en.descriptions = {
     madeByProgram: '由客户端程序自己发请求',
     onlyForProgram: (key) => `${key} 用于客户端程序`,
     noProgram: '缺少客户端程序的命令',
+    noValue: '请求中没有 ${value}，每次写入都会被判为丢失',
     noKey: '请求中没有 ${key}，因此总是读同一个值',
     httpOrSend: 'http 和 send 不能同时使用',
     noRequest: '缺少请求：http，或者用 send 通过 TCP 发文本',

@@ -35,6 +35,7 @@ export const exporting: typeof en.exporting = {
     tooManySteps: (most) => `它超过 ${most} 步`,
     insideNodes: '它作用于 Faultline 自带节点的内部',
     noCommand: (name) => `target.yaml 中没有命令 ${name}`,
+    changesLoad: '它改变的是负载，而 Chaos Toolkit 不发送负载',
   },
   target: {
     what: '导出的目标文件',
@@ -57,4 +58,5 @@ export const exporting: typeof en.exporting = {
     oneValue: (label) => `标签 ${label} 必须有且只有一个值`,
     commonLabels: '所有 Pod 都有这些标签：请指定一个只有 leader 才有的标签',
   },
+  oneProcess: '它只作用于节点的一个进程',
 }

@@ -93,7 +93,7 @@ export const faultHelp: typeof en.faultHelp = {
     caution: '健康检查通过后，负载均衡才会把请求分给它们',
     to: '副本数，例如 to: 6',
     runAlready: (running) => `集群启动时已有 ${running} 个副本`,
-    noRoom: (count) => `集群最多九个节点，只容得下 ${count} 个副本`,
+    noRoom: (count) => `集群最多只能有 ${count} 个副本`,
   },
   belowLog: BELOW_LOG,
 

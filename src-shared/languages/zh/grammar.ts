@@ -14,6 +14,7 @@ export const grammar: typeof en.grammar = {
     texts.reduce((all, next) => (all === '' || /[。！？]$/.test(all) ? all + next : `${all} ${next}`), ''),
   lines: (texts) => texts.join('\n'),
   labelled: (name, text) => `${name}：${text}`,
+  quoted: (text) => `“${text}”`,
   noted: (text, note) => `${text}（${note}）`,
   verbatim: (text) => text,
 }

@@ -4,7 +4,7 @@ import { duration } from './numbers'
 
 export const judging: typeof en.judging = {
   silent: {
-    rule: (burn, windowMs) => `规则“${duration(windowMs)} 窗口、燃烧率 ${burn} 倍”`,
+    rule: (burn, windowMs) => `规则“燃烧率 ${burn} 倍，窗口 ${duration(windowMs)}”`,
     blind: (rule, isCertain, why) => `${rule}在这个计划中${isCertain ? '不可能' : '几乎不可能'}触发：${why}`,
     fewRequests: (rule, least, windowMs) =>
       `${rule}在中断期间无法计算：${duration(windowMs)} 内完成的请求不足 ${least} 个`,

@@ -72,8 +72,8 @@ export const planSections: typeof en.planSections = {
     linkForClientPath: '客户端路径属于节点，所以目标必须是节点或角色',
     linkForShape: (text) => `“${text}”是链路，而 shape 的目标必须是节点或角色`,
     noLinks: (text) => `“${text}”没有通往外部节点的链路`,
-    otherName: (found, fault) => `${found} 在计划中叫 ${fault}`,
-    unknownFault: (found) => `${found} 不是故障：\`faultline faults\` 会列出所有故障`,
+    otherName: (found, fault) => `${found}在计划中叫 ${fault}`,
+    unknownFault: (found) => `${found}不是故障：\`faultline faults\` 会列出所有故障`,
   },
 
   expect: {
@@ -87,7 +87,7 @@ export const planSections: typeof en.planSections = {
     faultAndPhase: 'fault 和 phase 都用来选时段，只能用一个',
     otherName: (name, metric) => `没有指标“${name}”，它叫 ${metric}`,
     unknownMetric: (name, hint) => `没有指标“${name}”：${hint}`,
-    notCondition: (node) => `${node} 不是条件`,
+    notCondition: (node) => `${node}不是条件`,
     notQuoted: (plain) => `${plain} 没有加引号`,
   },
 

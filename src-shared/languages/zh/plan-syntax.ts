@@ -6,7 +6,7 @@ export const planSyntax: typeof en.planSyntax = {
     tooDeep: (depthMax) => `嵌套超过 ${depthMax} 层，不是计划`,
     empty: '计划是空的',
     noVersion: '缺少 faultline：计划格式的版本',
-    unknownVersion: (node, version) => `${node} 不是计划格式的已知版本，只有 ${version}`,
+    unknownVersion: (node, version) => `${node}不是计划格式的已知版本，只有 ${version}`,
     tooManyAliases: (aliasesMax) => `超过 ${aliasesMax} 个别名`,
     noAnchor: (source) => `这个别名之前没有锚点 &${source}`,
     tooLarge: '计划最多 1 MiB',

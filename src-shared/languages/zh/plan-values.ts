@@ -20,8 +20,8 @@ export const planValues: typeof en.planValues = {
     wholeMilliseconds: '只能设为整毫秒',
     wholeBytes: '只能写整字节',
     multiplesOf: (whole) => `只能设为 ${whole} 的倍数`,
-    notInteger: (node) => `${node} 不是整数`,
-    notFlag: (node) => `${node} 既不是 true 也不是 false`,
+    notInteger: (node) => `${node}不是整数`,
+    notFlag: (node) => `${node}既不是 true 也不是 false`,
     emptyText: '文本为空',
     tooLong: (maxLength) => `超过 ${maxLength} 个字符`,
     tooSmall: (value, min) => `${value} 小于 ${min}`,
@@ -29,13 +29,13 @@ export const planValues: typeof en.planValues = {
     emptyValue: '空值',
     list: '列表',
     map: '映射',
-    notText: (found) => `${found} 不是文本`,
+    notText: (found) => `${found}不是文本`,
     ambiguous: (found, hasComma) => `${found}：${hasComma ? '逗号' : '句点'}既可能是千位分隔符，也可能是小数点`,
     unlike: (value, like) => `“${value}”不是${like}`,
     wrongForm: (value, pattern) => `“${value}”不符合 ${pattern} 的格式`,
     notOneOf: (found, words) =>
-      words === null ? `${found} 不是这里可用的词` : `${found} 不是以下之一：${words.join('、')}`,
-    notA: (found, kind) => `${found} 不是${kind}`,
+      words === null ? `${found}不是这里可用的词` : `${found}不是以下之一：${words.join('、')}`,
+    notA: (found, kind) => `${found}不是${kind}`,
   },
 
   units: {

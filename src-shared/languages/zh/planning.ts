@@ -8,7 +8,7 @@ export const planning: typeof en.planning = {
     resetProxies: (proxies, count, count2) =>
       `移除所有 toxic，启用所有代理（${proxies} 个：${count} 条节点间链路，${count2} 条客户端路径）`,
     removeFolder: '删除临时目录',
-    endProcesses: (nodes) => `结束 ${nodes} 个节点、压测端、Toxiproxy 和清理进程`,
+    endProcesses: (nodes) => `结束 ${nodes} 个节点、压测端、Toxiproxy 和守护进程`,
   },
   cleanupHeading: '清理（无论运行怎样结束）：',
   newPlan: `faultline: 1

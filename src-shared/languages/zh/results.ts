@@ -300,6 +300,7 @@ export const results: typeof en.results = {
     notBy: (time) => `到 ${time} 仍未恢复`,
     strays: (fault, n, first, last) =>
       `${fault}：服务恢复后有 ${n} 个零星失败，发生在故障生效后 ${first === last ? first : `${first} 至 ${last}`}。零星失败不计入恢复时间。`,
+    notSeen: '未观察到',
     notVerified: '未验证',
     byKind: '按故障类型统计恢复时间',
     byKindColumns: {

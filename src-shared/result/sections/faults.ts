@@ -1,5 +1,5 @@
 /** Each fault: how service recovered from it, and its details from the plan to the last call. */
-import { words } from '../../languages'
+import { grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { type FaultRecord, type FaultResult, isRaft, type Report, type ReportModel } from '../../run/report'
 import { meanOf, median } from '../../stats/quantiles'
@@ -69,7 +69,7 @@ function recoveryTable(report: Report): Table {
     report.faults.map((fault): Cell[] => [
       { kind: 'fault', id: fault.id },
       fault.fault,
-      targetsText(fault.targets),
+      targetsText(fault.targets.map((node) => (fault.process ? grammar.noted(node, fault.process) : node))),
       fault.effective_ms ?? (fault.not_shown ? translated(fault.not_shown) : say.notVerified),
       impact(fault, report),
       ...(hasAlerts ? [between(fault.effective_ms, fault.alert_ms ?? null)] : []),
@@ -98,7 +98,8 @@ function reached(fault: FaultResult, atMs: number | null, report: Report): Cell 
   const recovery = recoveryOf(fault)
   if (recovery.kind === 'not measured' || recovery.kind === 'no impact') return null
   if (atMs !== null) return atPrecision(atMs - fault.effective_ms!, report)
-  if (recovery.kind === 'restored' || recovery.atLeastMs === null) return words.outcome.notRestored
+  if (recovery.kind === 'restored') return say.notSeen // its P99 stayed high, or too few requests followed
+  if (recovery.atLeastMs === null) return words.outcome.notRestored
   return atLeastText({ atLeastMs: atPrecision(recovery.atLeastMs, report) })
 }
 

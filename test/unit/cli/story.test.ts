@@ -1,5 +1,6 @@
 // What the terminal tells about a run, and what it must not tell.
 import { describe, expect, it } from 'vitest'
+import { message } from '@shared/languages/message'
 import type { EventDetails, FaultStage } from '@shared/run/event'
 import type { FaultResult, Report } from '@shared/run/report'
 import { recoveryLines, Story } from '../../../src-main/cli/story'
@@ -133,4 +134,12 @@ describe('the recovery is that of the result', () => {
   ])('%j', (changes, lines) => {
     expect(recoveryLines({ faults: [{ ...judged, ...changes }] } as Report)).toEqual(lines)
   })
+})
+
+it('tells that only one process of a node has ended, and no other note', () => {
+  const story = new Story()
+  const told = [message.systems.node.processExited('store', 'n1'), message.systems.node.noStatus('n1')].map((text) =>
+    story.event({ kind: 'note', level: 'info', text }),
+  )
+  expect(told).toEqual(['store on n1 exited; the other processes of n1 keep running.', null])
 })

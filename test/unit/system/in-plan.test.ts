@@ -15,7 +15,7 @@ ports: [http]
 settings: { timeout: 5s, cache: 16MiB, replicas: 2, durable: true, mode: [async, sync] }
 run: { server: { lb: "./balance \${n1.http}", n1: ./serve, n2: ./serve } }
 status: { http: GET /status, leader: lead, follower: follow }
-client: { write: { http: "PUT /\${key}", ok: "^200" }, read: { http: "GET /\${key}", ok: "^200 (.*)$" } }
+client: { write: { http: "PUT /\${key}/\${value}", ok: "^200" }, read: { http: "GET /\${key}", ok: "^200 (.*)$" } }
 `
 const folder = newFolder()
 writeFileSync(join(folder, 'ours.yaml'), DESCRIPTION)
@@ -109,4 +109,11 @@ it('makes a text that means the same elsewhere, and changes nothing else in it',
   )
   expect(moved).toContain(`a: { cluster.system: "${folder}/ours.yaml" }, b: { cluster.system: etcd }`)
   expect(parsePlan(moved).plan!.cluster.nodes).toEqual(check('{ system: ./ours.yaml }').plan!.cluster.nodes)
+})
+
+it('warns of a write that never sends the value, which would make every write look lost', () => {
+  writeFileSync(join(folder, 'no-value.yaml'), DESCRIPTION.replace('/${value}', ''))
+  expect(check('{ system: ./no-value.yaml }').problems).toMatchObject([
+    { severity: 'warning', message: expect.stringContaining('the request has no ${value}') },
+  ])
 })

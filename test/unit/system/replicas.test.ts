@@ -64,7 +64,7 @@ it('starts the replicas that are missing, and stops them in reverse order', () =
 
 it.each([
   ['fault: scale, to: 3', 'the cluster starts with 3 replicas already'],
-  ['fault: scale, to: 9', 'the cluster has room for 8 replicas, because it has at most nine nodes'],
+  ['fault: scale, to: 9', 'the cluster can have at most 8 replicas'],
 ])('explains why %s is impossible', (entry, message) => {
   expect(errorOf(entry)).toBe(message)
 })

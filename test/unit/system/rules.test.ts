@@ -13,7 +13,7 @@ ports: [http]
 settings: { ttl: 30s, wait: 10s, cache: 16MiB, replicas: 2, durable: true }
 rules: ${rules}
 run: { server: ./serve }
-client: { write: { http: "PUT /\${key}", ok: "^200" }, read: { http: "GET /\${key}", ok: "^200 (.*)$" } }
+client: { write: { http: "PUT /\${key}/\${value}", ok: "^200" }, read: { http: "GET /\${key}", ok: "^200 (.*)$" } }
 `
 const shipped = (name: string): string => readFileSync(inRoot('resources', 'systems', `${name}.yaml`), 'utf8')
 

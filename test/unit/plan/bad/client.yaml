@@ -17,7 +17,7 @@ load:
     hegde: {}
 #   ^ error: unknown key "hegde" → hedge
     fallback: stale
-#             ^ error: "stale" is not one of local → local
+#             ^ error: "stale" is not possible here: the only value is local → local
 ---
 load: { client: { retry: 3 } }
 #                        ^ error: expected a map (times, backoff, wait, maxWait, jitter, budget), but found "3"

@@ -14,7 +14,7 @@ guards:
 ---
 guards:
   - { when: "availability < 20%", then: abort }
-#                                       ^ error: "abort" is not one of stop → stop
+#                                       ^ error: "abort" is not possible here: the only value is stop → stop
 ---
 guards:
   - { when: "latency.p90 > 1s", then: stop }
