@@ -30,6 +30,12 @@ export function windowOf({ rule }: Alert): Text {
   return named === null ? NONE : message.numbers.duration(named.longMs)
 }
 
+/** Names a rule for people: "burn rate 14.4 over 5 s". */
+export function ruleText(rule: string): Text {
+  const named = ruleNamed(rule)
+  return named === null ? rule : message.results.alerts.rule(named.burn, named.longMs)
+}
+
 function conditionOf({ rule, objective }: Alert): Text {
   const say = message.results.alerts
   const named = ruleNamed(rule)

@@ -6,6 +6,7 @@ import { expand } from '@shared/plan/expand'
 import type { ParsedPlan } from '@shared/plan/parse'
 import { scheduleLines } from '@shared/plan/schedule'
 import { parseTemplate } from '@shared/plan/set'
+import { ruleText } from '@shared/result/alert-text'
 import { duration } from '@shared/result/numbers'
 import type { Systems } from '@shared/system/in-plan'
 import { capacityPerS } from '../../engine/probes/capacity'
@@ -57,7 +58,7 @@ async function checkedPlan(text: string, systems: Systems): Promise<ParsedPlan> 
 }
 
 function sightText({ slo, rule, severity, sees_outage_ms, blind }: RuleSight): string {
-  const name = say.alert(slo, severity, translated(rule))
+  const name = say.alert(slo, severity, translated(ruleText(rule)))
   return sees_outage_ms === null
     ? say.blind(name, translated(blind ?? ''))
     : say.detects(name, duration(sees_outage_ms))

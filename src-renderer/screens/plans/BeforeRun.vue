@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { translated } from '@shared/languages/translated'
 import type { Problem } from '@shared/plan/plan'
 import { scheduleLines } from '@shared/plan/schedule'
+import { ruleText } from '@shared/result/alert-text'
 import type { Details } from '@shared/result/document'
 import { clock, duration, moment, NONE } from '@shared/result/numbers'
 import DetailsDialog from '../../document/DetailsDialog.vue'
@@ -30,9 +31,7 @@ const outage = computed(() => {
 const alerts = computed(() => {
   const known = (preview.value?.alerts ?? []).filter(({ sees_outage_ms }) => sees_outage_ms !== null)
   const first = known.toSorted((a, b) => a.sees_outage_ms! - b.sees_outage_ms!)[0]
-  return first
-    ? t.plans.preview.alert(first.severity, first.rule, duration(first.sees_outage_ms))
-    : t.plans.preview.noAlert
+  return first ? t.plans.preview.alert(first.severity, duration(first.sees_outage_ms)) : t.plans.preview.noAlert
 })
 const calls = computed(() => {
   const { schedule, cleanup } = preview.value!.schedule
@@ -48,7 +47,7 @@ function showDetails(): void {
     name: t.plans.preview.columns[name],
   }))
   const rows = alerts.map(({ rule, slo, severity, sees_outage_ms, blind }) => [
-    rule,
+    translated(ruleText(rule)),
     slo,
     severity,
     sees_outage_ms === null

@@ -200,9 +200,9 @@ export const commands = {
   plan: {
     valid: (file: string) => `${file}: valid`,
     validWithWarnings: (file: string) => `${file}: valid, with warnings`,
-    alert: (slo: string, severity: 'page' | 'ticket', rule: string) => `alert on ${slo}, ${severity}, ${rule}`,
-    detects: (alert: string, time: string) => `${alert}: detects a full outage after ${time}`,
-    blind: (alert: string, reason: string) => `${alert}: can't fire: ${reason}`,
+    alert: (slo: string, severity: 'page' | 'ticket', rule: string) => `The ${severity} for ${slo} (${rule})`,
+    detects: (alert: string, time: string) => `${alert} fires after ${time} of full outage`,
+    blind: (alert: string, reason: string) => `${alert} can't fire: ${reason}`,
     heading: (title: string, seed: number, seconds: number) => `${title} · seed ${seed} · ${seconds} s`,
   },
   plans: {

@@ -412,6 +412,7 @@ export const results = {
       `more than ${percent} % of the requests in ${duration(windowMs)} failed or took too long`,
     firesAtOnce: 'a request failed or took too long',
     /** without a known objective */
+    rule: (factor: number, windowMs: number) => `burn rate ${factor} over ${duration(windowMs)}`,
     burns: (factor: number, windowMs: number) =>
       `the error budget was used ${factor} times too fast over ${duration(windowMs)}`,
     fired: (severity: string, what: string) => `${severity} for ${what}.`,

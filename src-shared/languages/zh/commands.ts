@@ -189,7 +189,7 @@ export const commands: typeof en.commands = {
     validWithWarnings: (file) => `${file}：有效，但有警告`,
     alert: (slo, severity, rule) => `${slo} 的${severity === 'page' ? '紧急告警' : '工单告警'}（${rule}）`,
     detects: (alert, time) => `${alert}：服务完全中断 ${time} 后触发`,
-    blind: (alert, reason) => `${alert}：不会触发：${reason}`,
+    blind: (alert, reason) => `${alert}不会触发：${reason}`,
     heading: (title, seed, seconds) => `${title} · 种子 ${seed} · ${seconds} s`,
   },
   plans: {

@@ -395,6 +395,7 @@ export const results: typeof en.results = {
   alerts: {
     fires: (percent, windowMs) => `${within(duration(windowMs))}超过 ${percent}% 的请求失败或超时`,
     firesAtOnce: '有请求失败或超时',
+    rule: (factor, windowMs) => `燃烧率 ${factor} 倍，窗口 ${duration(windowMs)}`,
     burns: (factor, windowMs) => `${within(duration(windowMs))}错误预算消耗过快，达到 ${factor} 倍`,
     fired: (severity, what) => `${severity}：${what}。`,
     resolved: (severity, slo, window) => `${severity}已恢复：${slo}（${window} 窗口）。`,

@@ -141,7 +141,7 @@ export const plans = {
     electionText: (median: string, p95: string) => `after ${median}, in 95 % of crashes within ${p95}`,
     electionHelp: 'Simulated for an idle computer, without delays of disks and CPUs',
     alerts: 'Alerts',
-    alert: (severity: string, rule: string, time: string) => `${severity} ${rule} fires after ${time} of full outage`,
+    alert: (severity: 'page' | 'ticket', time: string) => `the first ${severity} fires after ${time} of full outage`,
     noAlert: 'no alert can fire',
     calls: 'Calls',
     callsText: (calls: number, undo: number, cleanup: number) =>

@@ -137,7 +137,7 @@ export const plans: typeof en.plans = {
     electionText: (median, p95) => `约 ${median}，95% 的崩溃在 ${p95} 以内`,
     electionHelp: '按空闲的电脑仿真，不含磁盘和 CPU 延迟',
     alerts: '告警',
-    alert: (severity, rule, time) => `${severity} ${rule}：服务完全中断 ${time} 后触发`,
+    alert: (severity, time) => `服务完全中断 ${time} 后触发第一条${severity === 'page' ? '紧急告警' : '工单告警'}`,
     noAlert: '不会触发任何告警',
     calls: '调用',
     callsText: (calls, undo, cleanup) => `注入 ${calls} 次，撤销 ${undo} 次，清理 ${cleanup} 次`,
