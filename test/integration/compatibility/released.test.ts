@@ -113,7 +113,7 @@ describe.each(releases)('release %s', (name) => {
     store.close()
     expect(
       missingIn(
-        judge(records, parsePlan(records.header.planText).plan!).report,
+        JSON.parse(JSON.stringify(judge(records, parsePlan(records.header.planText).plan!).report)),
         release.commands.find(({ line }) => line === 'show RUN')!.fields,
       ),
     ).toEqual([])

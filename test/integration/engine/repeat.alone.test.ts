@@ -144,7 +144,7 @@ it('a repeat starts again after its server was edited, and a lost write ends a b
 
   served('edited.yaml', 'title: Edited', 'lossy')
   const { code, stderr } = await sandbox.run(...words)
-  expect(stderr).toContain('It differs in: programs of the system.')
+  expect(stderr).toContain('it differs in: programs of the system.')
   expect([code, existsSync(baseline)], stderr).toEqual([99, false])
 })
 

@@ -18,9 +18,9 @@ title: a network that falls apart
 cluster: { nodes: 5, raft: { heartbeat: 50ms, electionTimeout: [300ms, 600ms] } }
 blastRadius: { nodes: 5, allowQuorumLoss: true }
 load: { rate: 20/s, keys: 20 }
-phases: { warmup: 0s, baseline: 1s, faults: ${SHAPES.length * 2.5}s, recovery: 7s }
+phases: { warmup: 0s, baseline: 1s, faults: ${SHAPES.length * 3.5}s, recovery: 7s }
 timeline:
-${SHAPES.map(([shape, mode], i) => `  - { id: ${shape}, at: ${i * 2_500}ms, for: 1500ms, fault: partition, shape: ${shape}, mode: ${mode}, target: leader }`).join('\n')}
+${SHAPES.map(([shape, mode], i) => `  - { id: ${shape}, at: ${i * 3_500}ms, for: 2500ms, fault: partition, shape: ${shape}, mode: ${mode}, target: leader }`).join('\n')}
 expect:
   - { metric: lost_writes, is: "== 0" }
 `

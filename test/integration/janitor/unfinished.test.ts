@@ -19,7 +19,7 @@ afterAll(endSleepers)
 
 it.each([
   { name: 'failed', act: async () => 'still running: n1', detail: 'still running: n1' },
-  { name: 'hangs', act: () => new Promise<null>(() => undefined), detail: 'not done after 0.1 s' },
+  { name: 'hangs', act: () => new Promise<null>(() => undefined), detail: 'not done after 100 ms' },
 ])('a process whose undo $name is killed before the lab folder is removed', async ({ act, detail }) => {
   const lab = new Lab(folders({ FAULTLINE_DATA: dataDir }))
   const left = await sleeper(lab.token)
