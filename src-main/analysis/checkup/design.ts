@@ -3,7 +3,7 @@
  *
  *   1. no fault. If the system fails there, nothing else runs
  *   2. the crash of a node, repeated with longer faults until the system has reacted within one
- *   3. every other experiment, once
+ *   3. every other experiment, once; a rolling restart is repeated with more time until it has reached every node
  *   4. those with a finding again, until it is confirmed or has had three runs
  *   5. the remedies that the description names for confirmed findings
  */
@@ -36,15 +36,25 @@ import {
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/promises'
 import { batteryOf, CONTROL, type Experiment, probeOf } from './battery'
-import { CONFIRMATIONS, type Count, countsOf, doubtOf, isClean, isConfirmed, needsAnother, shows } from './findings'
-import { type Basis, faultMsFor, planOf, promisesOf, shortestFaultMs } from './plans'
+import {
+  CONFIRMATIONS,
+  type Count,
+  countsOf,
+  doubtOf,
+  isClean,
+  isConfirmed,
+  missedNodes,
+  needsAnother,
+  shows,
+} from './findings'
+import { type Basis, faultMsFor, lengthOf, planOf, promisesOf, shortestFaultMs } from './plans'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
 
-/** Each probe lasts this many times longer than the one before. */
-const PROBE_FACTOR = 4
-const PROBE_MS_MAX = 60_000
+/** A fault that was too short is tried again, this many times as long. */
+const LONGER_FACTOR = 4
+const FAULT_MS_MAX = 60_000
 
 export interface Examined {
   subject: CheckupSubject
@@ -63,9 +73,10 @@ interface Trial {
   runs: StudyRun[]
 }
 
-/** Where an experiment stands. */
-interface Standing extends Trial {
+/** Where a row stands. */
+interface Standing extends Trial, Pick<Experiment, 'id' | 'name'> {
   experiment: Experiment
+  basis: Basis
   /** why it doesn't run; null = it does */
   refusal: Text | null
 }
@@ -128,7 +139,6 @@ export class CheckupDesign implements Design<Checkup> {
       rowOf(
         one,
         remedies.filter(({ of }) => of === one),
-        basis,
       ),
     )
     const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
@@ -160,27 +170,38 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   private stateOf(soFar: StudyRuns) {
+    const promises = promisesOf(this.basis.description)
     const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
-    const { probeMs, reactionMs } = this.probed(soFar)
-    const basis = { ...this.basis, control, faultMs: faultMsFor(reactionMs ?? 0, promisesOf(this.basis.description)) }
-    const standings: Standing[] = []
-    for (const experiment of this.experiments) {
-      const isProbe = experiment === this.probe
-      const variant = isProbe ? probeName(experiment, probeMs) : experiment.id
-      const text = this.textOf(experiment, isProbe ? { ...basis, faultMs: probeMs } : basis)
-      const refusal = standings[0] && isBroken(standings[0]) ? say.rows.afterControl : this.refusalOf(experiment, text)
-      standings.push({ experiment, variant, text, refusal, runs: runsOf(variant, soFar) })
-    }
-    return { standings, remedies: standings.flatMap((one) => this.remediesFor(one, basis, soFar)), basis, reactionMs }
+    const shortest = { ...this.basis, control, faultMs: shortestFaultMs(promises) }
+    const probes = this.probe ? this.standingsOf(this.probe, shortest, soFar) : []
+    const probed = probes.at(-1)?.runs.find(hasLength)
+    const reactionMs = probed ? reactionIn(probed) : null
+    const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
+    const all = this.experiments.flatMap((one) => (one === this.probe ? probes : this.standingsOf(one, basis, soFar)))
+    const standings = isBroken(all[0]!)
+      ? all.map((one, index) => (index === 0 ? one : { ...one, refusal: say.rows.afterControl }))
+      : all
+    return { standings, remedies: standings.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
   }
 
-  /** Returns the length of the current probe, and how long the system has needed to react in it. */
-  private probed(soFar: StudyRuns): { probeMs: number; reactionMs: number | null } {
-    for (let probeMs = shortestFaultMs(promisesOf(this.basis.description)); ; probeMs *= PROBE_FACTOR) {
-      const run = this.probe && runsOf(probeName(this.probe, probeMs), soFar).find(hasLength)
-      const reactionMs = run ? reactionIn(run) : null
-      if (!run || reactionMs !== null || probeMs * PROBE_FACTOR > PROBE_MS_MAX) return { probeMs, reactionMs }
-    }
+  /**
+   * Returns the experiment with a fault that is long enough, as far as its runs tell. Before it come the attempts that
+   * were too short but had a severe finding, because a longer fault may not show it.
+   */
+  private standingsOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): Standing[] {
+    const ms = lengthOf(experiment, basis)
+    const variant = isRetry ? `${experiment.id} for ${formatDuration(ms)}` : experiment.id
+    const text = this.textOf(experiment, basis)
+    const runs = runsOf(variant, soFar)
+    const { id, name } = experiment
+    const standing = { id, name, experiment, basis, variant, text, runs, refusal: this.refusalOf(experiment, text) }
+    const faultMs = basis.faultMs * LONGER_FACTOR
+    const run = runs.find(hasLength)
+    const isTooShort = run && (experiment === this.probe ? reactionIn(run) === null : missedNodes(run).length > 0)
+    if (!isTooShort || faultMs > FAULT_MS_MAX) return [standing]
+    const longer = this.standingsOf(experiment, { ...basis, faultMs }, soFar, true)
+    if (!countsOf(runs).some(({ finding }) => isSevere(finding))) return longer
+    return [{ ...standing, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
   }
 
   private refusalOf({ entry }: Experiment, text: string): Text | null {
@@ -192,8 +213,8 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   /** Returns the remedies for the confirmed findings of an experiment, up to the first that works for each. */
-  private remediesFor(standing: Standing, basis: Basis, soFar: StudyRuns): Tried[] {
-    const { experiment, runs, refusal } = standing
+  private remediesFor(standing: Standing, soFar: StudyRuns): Tried[] {
+    const { experiment, basis, runs, refusal } = standing
     if (refusal !== null || needsAnother(runs)) return []
     return countsOf(runs)
       .filter(isConfirmed)
@@ -202,7 +223,7 @@ export class CheckupDesign implements Design<Checkup> {
           .filter((one) => one.prevents === count.finding)
           .filter((one) => isAmong(experiment.id, one.in))
           .map(({ settings }): Tried => {
-            const variant = `${experiment.id} with ${Object.entries(settings)
+            const variant = `${standing.variant} with ${Object.entries(settings)
               .map((one) => one.join('='))
               .join(' ')}`
             const text = this.textOf(experiment, basis, settings)
@@ -236,8 +257,6 @@ export class CheckupDesign implements Design<Checkup> {
 /** No patterns select every experiment. */
 const isAmong = (id: string, patterns: readonly string[]): boolean =>
   patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
-
-const probeName = ({ id }: Experiment, ms: number): string => `${id} for ${formatDuration(ms)}`
 
 /** Returns the runs of a variant that count, up to the first round that lacks one. */
 function runsOf(variant: string, soFar: StudyRuns): StudyRun[] {
@@ -275,8 +294,9 @@ function preventsIn({ runs, count }: Tried): boolean | null {
 
 const isUndecided = (tried: Tried): boolean => preventsIn(tried) === null && tried.runs.length < CONFIRMATIONS
 
-function rowOf({ experiment, text, refusal, runs }: Standing, remedies: readonly Tried[], basis: Basis): CheckupRow {
-  const { id, name, entry } = experiment
+function rowOf(standing: Standing, remedies: readonly Tried[]): CheckupRow {
+  const { id, name, experiment, basis, text, refusal, runs } = standing
+  const { entry } = experiment
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count

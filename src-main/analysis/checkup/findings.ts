@@ -48,7 +48,7 @@ const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }:
   links.some((one) => one.link === link && one.periods.some(({ unseen }) => unseen !== undefined))
 
 /** Returns the nodes that a rolling restart had not reached when its time was over. */
-function missedNodes({ report, timeline }: StudyRun): string[] {
+export function missedNodes({ report, timeline }: StudyRun): string[] {
   const rolling = report.faults.find(({ fault }) => fault === 'rolling-restart')
   if (!rolling) return []
   const wasDown = (node: string): boolean =>

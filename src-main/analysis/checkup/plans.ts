@@ -136,7 +136,8 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
   ].join('\n')
 }
 
-function lengthOf({ demand }: Experiment, { faultMs, description }: Basis): number {
+/** Returns how long the fault of an experiment lasts. */
+export function lengthOf({ demand }: Experiment, { faultMs, description }: Basis): number {
   const promises = promisesOf(description)
   const shortestMs = shortestFaultMs(promises)
   switch (demand.kind) {

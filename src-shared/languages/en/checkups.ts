@@ -47,6 +47,7 @@ export const checkups = {
 
   experiments: {
     control: 'No fault',
+    briefly: (experiment: string, ms: number) => `${experiment}, for only ${duration(ms)}`,
     ofRole: {
       crash: (role: Role) => `${the[role]} crashes`,
       freeze: (role: Role) => `${the[role]} freezes`,

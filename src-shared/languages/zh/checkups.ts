@@ -36,6 +36,7 @@ export const checkups: typeof en.checkups = {
 
   experiments: {
     control: '无故障',
+    briefly: (experiment, ms) => `${experiment}，仅持续 ${duration(ms)}`,
     ofRole: {
       crash: (role) => `${the[role]}崩溃`,
       freeze: (role) => `${the[role]}卡住`,

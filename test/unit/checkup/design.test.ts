@@ -58,6 +58,31 @@ describe('faults last', () => {
     expect(plans[variants.indexOf('freeze-leader')]!.timeline[0]!.forMs).toBe(faultMs)
   })
 
+  it('longer after a probe with a severe finding, which keeps a row of its own', async () => {
+    const draw: Draw = (id, round, plan) => ({
+      ...failover(5_500)(id, round, plan),
+      ...(plan.timeline[0]?.forMs === 3_000 && LOSS),
+    })
+    const { result, row } = await checkedUp('etcd', draw, { only: ['crash-leader'] })
+    expect(result.rows.map(({ id, finding }) => [id, finding])).toEqual([
+      ['no-fault', null],
+      ['crash-leader-3s', 'lost-writes'],
+      ['crash-leader', 'outage'],
+    ])
+    expect(`${row('crash-leader-3s').name}`).toBe('The leader crashes, for only 3 s')
+    expect(row('crash-leader-3s').plan).toContain('for: 3s')
+    expect(result).toMatchObject({ reaction_ms: 5_500, answer: 'failed' })
+  })
+
+  it('until a rolling restart has reached every node', async () => {
+    const slowToStop: Draw = (id, _, plan) =>
+      id === 'rolling-restart' && Number(plan.timeline[0]!.forMs) < 17_000 ? { missed: ['n3'] } : undefined
+    const { row, variants } = await checkedUp('etcd', slowToStop, { only: ['rolling'] })
+    expect(variants.slice(2)).toEqual(['rolling-restart', 'rolling-restart for 24s'])
+    expect(row('rolling-restart').state).toBe('survived')
+    expect(row('rolling-restart').plan).toContain('for: 24s')
+  })
+
   it('3 s if the system never reacts, which is no failover when the node is back', async () => {
     const { result, row } = await checkedUp('etcd', failover(Infinity), { only: ['crash-leader'] })
     expect(result).toMatchObject({ reaction_ms: null, fault_ms: 3_000 })
