@@ -203,7 +203,7 @@ function readCompare(root: PlanMap, plan: Plan, variants: readonly Variant[], re
   const { kind, section } = openComparison(root)
   if (kind === 'trials') return { section: readTrials(root, section, variants), ofRuns: null }
   const ofRuns =
-    kind === 'figures' ? readFigureComparison(root, section, variants, reread) : readSearch(section, plan, reread)
+    kind === 'figures' ? readFigureComparison(root, section, plan, variants, reread) : readSearch(section, plan, reread)
   return { section: null, ofRuns }
 }
 

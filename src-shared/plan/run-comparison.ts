@@ -100,14 +100,14 @@ export const isMoreBetter = (metric: string): boolean => measuredOf(metric as Me
 export function readFigureComparison(
   root: PlanMap,
   section: PlanMap,
+  plan: Plan,
   variants: readonly Variant[],
   reread: Reread,
 ): Read<FigureComparison> {
   const { source } = section
   const by = measureOf(section, 'by')
   const metric = by && metricOf(by)
-  const price = metric && isMoreBetter(metric) ? 'response.p99' : 'availability'
-  const against = section.has('against') ? measureOf(section, 'against') : measure({ metric: price })
+  const against = section.has('against') ? measureOf(section, 'against') : usualPrice(metric, plan)
   const compared = configurationsIn(root, section, variants, whyUnused)
   const trials = section.readOr('trials', fields.runs)
   if (trials < RUNS_MIN)
@@ -122,6 +122,12 @@ export function readFigureComparison(
     source.warn(section.at('by'), say.missing(situation, unjudged))
   problems.push(...repeatedConfigurations(root, configurations, compared, false))
   return { comparison: { kind: 'figures', configurations, trials, difference }, problems }
+}
+
+/** Returns the default of `against`. Runs that end when they have recovered are comparable only until then. */
+function usualPrice(by: Metric | null, { phases }: Plan): YAMLMap {
+  const metric = by && isMoreBetter(by) ? 'response.p99' : 'availability'
+  return measure({ metric, ...(phases.untilRecovered && { phase: 'faults' }) })
 }
 
 export function readSearch(section: PlanMap, plan: Plan, reread: Reread): Read<Search> {

@@ -148,6 +148,14 @@ describe('plan check', () => {
     expect(warningsBy('{ metric: availability, phase: faults }')).toEqual([])
   })
 
+  it.each(['recovery', '{ metric: availability, phase: faults }'])(
+    'has no warning for the default price of %s',
+    (by) => {
+      const more = `compare: { vary: { cluster.nodes: [3, 5] }, by: ${by} }`
+      expect(problemsOf(textOf('until recovered', { more }))).toEqual([])
+    },
+  )
+
   it('warns of a fault that never lets the phase end', () => {
     expect(
       problemsOf(textOf('until recovered', { fault: CRASH.replace('at: 0s', 'at: 0s, until: end') })),
