@@ -58,7 +58,7 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
   const pools = nodes.map(() => new ConnectionPool(pool))
   const ids = nodes.map(({ id }) => id)
   const apis = ids.map((id) => api.of?.(id) ?? api)
-  const known = settings.followLeader ? createKnownLeader(ids) : null
+  const known = settings.followLeader ? createKnownLeader(ids, settings.sticky ?? false) : null
   const beliefs = known ? [known] : api.isServedByAll ? spreadOver(nodes) : [createLeaderBelief(ids)]
   /** by node: when the newest request that it has served began. A node may serve reads and no writes */
   const servedNs = { reads: nodes.map(() => -Infinity), writes: nodes.map(() => -Infinity) }
@@ -111,6 +111,7 @@ export function createClient<Request extends AnyRequest = ClientRequest>(
     let [last, attempts] = [first, 1]
     while (last.kind === 'lost' && last.error === 'ECONNREFUSED' && attempts < targets.length)
       last = await sendToNode(targets[attempts++]!, exchange, deadlineNs)
+    if (last.kind === 'lost') known?.failed(targets[0]!)
     const node = last.kind === 'answer' ? ids[targets[attempts - 1]!]! : null
     return settledOf(api.verdictOf(request.op, last, request), first, last, node, attempts)
   }
@@ -255,14 +256,20 @@ export function createLeaderBelief(ids: readonly string[], first = 0, step: 1 | 
   }
 }
 
-/** Returns a belief that only `follow` changes: answers of nodes don't matter to clients that know the leader. */
-function createKnownLeader(ids: readonly string[]): LeaderBelief & { follow(leader: string): void } {
-  let index = 0
+/**
+ * Returns the belief of clients that are told the leader, and ask no other node.
+ * @param isSticky they turn to a new leader only after the old one has failed
+ */
+function createKnownLeader(ids: readonly string[], isSticky: boolean): LeaderBelief & { follow(leader: string): void } {
+  let leader = 0
+  let connected: number | null = null
   return {
-    current: () => index,
+    current: () => (isSticky ? (connected ??= leader) : leader),
     named: () => null,
-    failed: () => undefined,
-    follow: (leader) => void (index = Math.max(0, ids.indexOf(leader))),
+    failed(asked) {
+      if (asked === connected) connected = null
+    },
+    follow: (id) => void (leader = Math.max(0, ids.indexOf(id))),
   }
 }
 

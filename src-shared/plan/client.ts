@@ -23,6 +23,8 @@ export interface ClientSettings extends ClientPolicies {
   pool: number | null
   /** requests go to a new leader at once; otherwise they stay with a node until it fails */
   followLeader?: true
+  /** with `followLeader`: requests go to a new leader only after one has failed */
+  sticky?: true
 }
 
 /** Returns the settings with another number of retries. Clients that have no retry settings get the defaults. */

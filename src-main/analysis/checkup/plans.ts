@@ -85,7 +85,9 @@ function loadOf(description: Description | null): object[] {
   const client = { ...timeouts(2 * withinMs), ...(isLed && { followLeader: true }) }
   const ledger = { name: USERS, rate: '40/s', mix: { put: 100 }, keys: 1_000_000, valueSize: '1KiB', client }
   if (!canRead(description)) return [ledger]
-  return [ledger, { name: 'sharing', rate: '20/s', ...shared, client }, ...(isLed ? [staying] : [])]
+  // A replica may answer reads and lag behind, which says nothing about clients that ask the leader.
+  const withLeader = { ...staying, client: { ...impatient, followLeader: true, sticky: true } }
+  return [ledger, { name: 'sharing', rate: '20/s', ...shared, client }, ...(isLed ? [withLeader] : [])]
 }
 
 const canRead = ({ client }: Description): boolean => client.kind !== 'requests' || client.read !== null

@@ -45,6 +45,7 @@ export const planFields = {
     readTimeout: 'timeout for the response, from the first byte sent',
     pool: 'maximum connections of the group to each node; others wait up to connectTimeout',
     followLeader: 'requests follow the leader, instead of staying with a node until it fails. For described systems',
+    sticky: 'with followLeader: requests stay with a deposed leader until one fails, as those of an open connection do',
     fallback: 'local: a read that no leader answers goes to any node, and may be stale',
   },
 

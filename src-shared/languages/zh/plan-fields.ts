@@ -45,6 +45,7 @@ export const planFields: typeof en.planFields = {
     readTimeout: '响应超时，从发出第一个字节算起',
     pool: '该组到每个节点的最大连接数，其余最多等待 connectTimeout',
     followLeader: '请求跟随 leader，而不是一直用同一个节点直到失败。用于自定义系统',
+    sticky: '与 followLeader 同用：leader 更换后，请求仍发往旧 leader，直到有请求失败，就像已建立的连接那样',
     fallback: 'local：leader 没有响应时，读请求转给任意节点，可能读到旧数据',
   },
 

@@ -86,6 +86,7 @@ export const settingFields = {
     }),
     initial: false,
   },
+  sticky: { ...flag({ help: message.planFields.client.sticky }), initial: false },
   fallback: optional(
     choice({
       help: message.planFields.client.fallback,

@@ -85,6 +85,7 @@ const known = [
   'readTimeout',
   'pool',
   'followLeader',
+  'sticky',
   'retry',
   'breaker',
   'bulkhead',
@@ -96,7 +97,7 @@ const known = [
 /** Policies that the plan leaves out are absent from the result. */
 export function readClient(load: PlanMap): ClientSettings {
   const client = load.map('client', { known })
-  const { followLeader, fallback, ...settings } = client.values(settingFields)
+  const { followLeader, sticky, fallback, ...settings } = client.values(settingFields)
   const read = Object.entries(policyFields).map(([policy, fields]: [string, Fields]) => [
     policy,
     client.has(policy) ? client.group(policy, fields) : null,
@@ -106,7 +107,7 @@ export function readClient(load: PlanMap): ClientSettings {
   ) as ClientPolicies
   if (policies.retry?.times === 0) delete policies.retry // so that a comparison can include no retries
   checkPolicies(client, policies, settings.readTimeoutMs)
-  return { ...settings, ...(followLeader && { followLeader }), ...policies }
+  return { ...settings, ...(followLeader && { followLeader }), ...(sticky && { sticky }), ...policies }
 }
 
 /** Reports settings that contradict each other. */

@@ -85,6 +85,18 @@ it('a client of a described system leaves a node that refuses, and one that foll
   expect(await execute(3)).toEqual([3, 0])
   client.follow('n2')
   expect(await execute(3)).toEqual([0, 3])
+  client.close()
+
+  failing.clear()
+  client = createClient(nodesOf(), { ...settings, followLeader: true, sticky: true }, now, () => 0, api)
+  client.follow('n2')
+  expect(await execute(3), 'a sticky client begins with the leader').toEqual([0, 3])
+  client.follow('n1')
+  expect(await execute(3), 'and stays when it is deposed').toEqual([0, 3])
+  failing.set(1, { status: 421, message: 'ask another one' })
+  expect(await execute(3)).toEqual([2, 1])
+  failing.set(0, { status: 421, message: 'ask another one' })
+  expect(await execute(3), 'it never asks a follower').toEqual([3, 0])
 })
 
 it.each([
