@@ -7,7 +7,7 @@ import { parseNodeSet, setWords } from './node-set'
 import { votersOf } from './outage'
 import type { PlanNode, PlanService, Target } from './plan'
 import { isRole, placeOf } from './roles'
-import { carriesData, linkNames, serviceOf } from './services'
+import { callLinks, carriesData, linkNames, serviceOf } from './services'
 
 const say = message.services.plan
 
@@ -61,7 +61,11 @@ function parseLink(
     const meant = near && ends.map((end) => (end === wrong ? near : end)).join(both ? '<->' : '->')
     return { ok: false, message: say.unknownEnd(wrong, known), suggestion: meant }
   }
-  const links = linksBetween(from, to, both).filter((link) => carriesData(cluster, link))
+  // The answers of its own dependencies flow towards a service too, but `*->db` means its callers.
+  const links =
+    ends[0] === '*' && !both
+      ? callLinks(cluster).filter((link) => to.includes(link.to))
+      : linksBetween(from, to, both).filter((link) => carriesData(cluster, link))
   if (links.length === 0) return { ok: false, message: say.noLink(text, known), suggestion: anyOf(known) }
   const apart = new Map(links.map((link) => [`${link.from} ${link.to}`, link]))
   return { ok: true, value: { text, kind: 'links', links: [...apart.values()] } }
