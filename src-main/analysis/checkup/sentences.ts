@@ -49,7 +49,10 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basi
 
 /** @param run one without a finding */
 export function noticedWithout({ report }: StudyRun, { demand }: Experiment): Message {
-  const [fault] = report.faults
+  const {
+    faults: [fault],
+    onsets_ms: onsets = [],
+  } = report
   if (!fault) return say.works(report.requests.total, report.availability.requests!)
   const sentence = ((): Message => {
     if (fault.onset_ms === null) return report.availability.requests === 1 ? say.nothing : say.almostNothing
@@ -57,9 +60,8 @@ export function noticedWithout({ report }: StudyRun, { demand }: Experiment): Me
     if (demand.kind === 'return') return say.returns(Math.max(0, restoredMs - fault.undone_ms!))
     if (demand.kind === 'dependency' && affected(report).length > 0)
       return say.asPromised(affected(report), unaffected(report))
-    // If requests also failed at the end of the fault, the time until then was not one outage.
-    if (demand.kind === 'rolling' || restoredMs >= fault.undone_ms!) return say.gaps(longestOutageMs(report))
-    return say.back(restoredMs - fault.effective_ms!)
+    const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
+    return isOneOutage ? say.back(restoredMs - fault.onset_ms) : say.gaps(longestOutageMs(report))
   })()
   const isUnproven = fault.fault === 'power-cut' && report.expectations.some(({ metric }) => metric === 'lost_writes')
   return isUnproven ? message.grammar.sentences([sentence, say.noLossSeen]) : sentence

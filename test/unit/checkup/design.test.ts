@@ -23,6 +23,16 @@ it('a system that survives everything gets one run for each experiment', async (
   expect(`${result.rows.at(-1)!.sentence}`).toContain('doesn’t prove')
 })
 
+it.each([
+  [[0], 'Service was back after 2.50 s.'],
+  [[2_200], 'Service was back after 300 ms.'],
+  [[0, 2_200], 'The longest time without a good answer was 300 ms.'],
+])('the good time before and between outages at %j ms is not told as one', async (onsetsMs, sentence) => {
+  const drawn = { backMs: 2_500, onsetsMs, values: { 'unavailability.longest': 300 } }
+  const { row } = await checkedUp('etcd', only('partial-leader', drawn), { only: ['partial-leader'] })
+  expect(`${row('partial-leader').sentence}`).toBe(sentence)
+})
+
 describe('the run without a fault', () => {
   it.each([
     ['fails twice', only('no-fault', { values: { availability: 0.5 } })],

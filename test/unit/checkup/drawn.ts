@@ -15,6 +15,8 @@ export interface Drawn extends Partial<Pick<Report, 'valid'>> {
   values?: Record<string, number | string>
   /** how long after the fault's effect service is back */
   backMs?: number
+  /** when each outage began, after the fault's effect; by default there is one, at once */
+  onsetsMs?: number[]
   notShown?: string
   /** nodes that a rolling restart doesn't reach */
   missed?: string[]
@@ -52,6 +54,7 @@ export async function checkedUp(
 
 function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Drawn): StudyRun {
   const { backMs, valid = true, notShown, missed = [] } = drawn
+  const onsets_ms = backMs === undefined ? [] : (drawn.onsetsMs ?? [0]).map((ms) => FAULT_AT_MS + ms)
   const outage = backMs === undefined ? {} : { 'unavailability.longest': backMs }
   const values: Record<string, number | string> = { ...UNNOTICED, ...outage, ...drawn.values }
   const expectations = plan.expect.map((one) => {
@@ -70,7 +73,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       undone_ms: FAULT_AT_MS + Number(forMs),
       elected_ms: null,
     },
-    onset_ms: backMs === undefined ? null : FAULT_AT_MS,
+    onset_ms: onsets_ms[0] ?? null,
     restored_ms: backMs === undefined ? null : FAULT_AT_MS + backMs,
     ...(notShown && { not_shown: notShown }),
   }))
@@ -80,6 +83,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
     report: {
       ...model.report,
       ...{ run, valid, invalid: valid ? [] : ['The computer was busy.'], end: 'COMPLETED', expectations, faults },
+      onsets_ms,
       availability: { requests: 1, slices: 1 },
       plan: { ...model.report.plan, seed },
     },
