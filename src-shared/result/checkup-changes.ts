@@ -2,8 +2,18 @@
 import { texts } from '../languages'
 import { translated } from '../languages/translated'
 import { type Checkup, type CheckupRow, FINDINGS } from '../run/checkup'
-import { noticedOf, resultOf, verdictBlock } from './checkup'
-import { type Cell, type Document, type Inline, partsOf, section, table, type Tone, warning } from './document'
+import { noticedOf, resultOf } from './checkup'
+import {
+  type Cell,
+  type Document,
+  type Inline,
+  partsOf,
+  section,
+  table,
+  type Tone,
+  verdictBlock,
+  warning,
+} from './document'
 
 const { changes: say, page } = texts.checkups
 

@@ -12,15 +12,14 @@ import {
   partsOf,
   type Section,
   section,
+  signed,
   strong,
   table,
-  type Tone,
+  verdictBlock,
 } from './document'
 import { duration } from './numbers'
 
 const say = texts.checkups.page
-
-const SIGNS: Record<Tone, string> = { good: '✓', weak: '△', bad: '✕', open: '?', invalid: '!' }
 
 /** The names of a finding's files in the folder of a check-up. */
 export const filesOfRow = ({ id }: Pick<CheckupRow, 'id'>) => ({ plan: `${id}.yaml`, film: `${id}-film.html` })
@@ -57,10 +56,6 @@ export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Do
 
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
-export function verdictBlock(tone: Tone, headline: string, sentence: string): Block {
-  return { kind: 'verdict', tone, sign: SIGNS[tone], headline, sentence, end: '' }
-}
-
 function verdictOf({ answer, end, rows, summary }: Checkup): Block {
   const sentence = translated(summary)
   if (answer === 'failed') return verdictBlock('bad', say.headlines.failed, sentence)
@@ -72,14 +67,9 @@ function verdictOf({ answer, end, rows, summary }: Checkup): Block {
 
 /** Returns the result of an experiment in a word or two. */
 export function resultOf({ state, finding }: Pick<CheckupRow, 'state' | 'finding'>): Inline {
-  if (state === 'found') {
-    const tone = isSevere(finding!) ? 'bad' : 'weak'
-    return { kind: 'tone', tone, text: `${SIGNS[tone]} ${say.findings[finding!]}` }
-  }
-  if (state === 'survived') return { kind: 'tone', tone: 'good', text: `${SIGNS.good} ${say.states.survived}` }
-  return state === 'unknown'
-    ? { kind: 'tone', tone: 'open', text: `${SIGNS.open} ${say.states.unknown}` }
-    : { kind: 'note', text: say.states[state] }
+  if (state === 'found') return signed(isSevere(finding!) ? 'bad' : 'weak', say.findings[finding!])
+  if (state === 'survived') return signed('good', say.states.survived)
+  return state === 'unknown' ? signed('open', say.states.unknown) : { kind: 'note', text: say.states[state] }
 }
 
 /** Returns what users would notice in an experiment, and the settings that were seen to prevent it. */

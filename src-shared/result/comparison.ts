@@ -20,6 +20,7 @@ import {
   table,
   type Table,
   type Tone,
+  verdictBlock,
   warning,
 } from './document'
 import { duration } from './numbers'
@@ -39,15 +40,15 @@ export function describeComparison({ result, trials }: ComparisonOutcome): Docum
 function describeFigures(result: FigureResult): Document {
   const { valid, recommendation, configurations, warnings, missing } = result
   const { name, provisional, sentence, conditions } = recommendation
-  const [sign, tone, headline]: [string, Tone, string] = !valid
-    ? ['!', 'invalid', headlines.invalid]
+  const [tone, headline]: [Tone, string] = !valid
+    ? ['invalid', headlines.invalid]
     : name === null
-      ? ['?', 'open', provisional ? headlines.provisional : headlines.open]
-      : ['✓', 'good', texts.grammar.labelled(headlines.winner, name)]
+      ? ['open', provisional ? headlines.provisional : headlines.open]
+      : ['good', texts.grammar.labelled(headlines.winner, name)]
   const early = configurations.filter((one) => one.stopped_early).map((one) => one.name)
   return documentOf(
     result,
-    { sign, tone, headline, sentence: translated(sentence) },
+    { tone, headline, sentence: translated(sentence) },
     [...warnings, ...(missing.length > 0 ? [say.addMissing] : [])],
     [
       resultTable(configurationWords.columns.configuration, configurations, ({ figure, against }) => [figure, against]),
@@ -68,17 +69,17 @@ function describeFigures(result: FigureResult): Document {
 
 function describeSearch(result: BreakingPoint): Document {
   const { valid, answer, end, holds_up_to: holds, breaks_from: breaks, configurations } = result
-  const looks: Record<BreakingPoint['answer'], [string, Tone, string]> = {
-    found: ['✓', 'good', say.headlines.found(holds ?? '', breaks ?? '')],
-    'not monotonic': ['?', 'open', say.headlines.notMonotonic],
-    holds: ['✓', 'good', say.headlines.holds],
-    breaks: ['✕', 'bad', say.headlines.breaks],
-    open: ['?', 'open', end === 'COMPLETED' ? say.headlines.open : headlines.provisional],
+  const looks: Record<BreakingPoint['answer'], [Tone, string]> = {
+    found: ['good', say.headlines.found(holds ?? '', breaks ?? '')],
+    'not monotonic': ['open', say.headlines.notMonotonic],
+    holds: ['good', say.headlines.holds],
+    breaks: ['bad', say.headlines.breaks],
+    open: ['open', end === 'COMPLETED' ? say.headlines.open : headlines.provisional],
   }
-  const [sign, tone, headline] = valid ? looks[answer] : (['!', 'invalid', headlines.invalid] as const)
+  const [tone, headline] = valid ? looks[answer] : (['invalid', headlines.invalid] as const)
   return documentOf(
     result,
-    { sign, tone, headline, sentence: translated(result.sentence) },
+    { tone, headline, sentence: translated(result.sentence) },
     [],
     [
       resultTable(result.find, configurations, (one) => [one.availability, one.response_p50, one.response_p99]),
@@ -96,7 +97,7 @@ const drawn = (plot: Plot | null): Block | null => plot && { kind: 'plot', plot 
 
 function documentOf(
   result: FigureResult | BreakingPoint,
-  verdict: Omit<Extract<Block, { kind: 'verdict' }>, 'kind' | 'end'>,
+  { tone, headline, sentence }: { tone: Tone; headline: string; sentence: string },
   warnings: readonly Text[],
   blocks: Parameters<typeof section>[2],
   evidence: readonly Section[],
@@ -119,7 +120,7 @@ function documentOf(
         null,
         [
           section('answer', sections.answer, [
-            { kind: 'verdict', ...verdict, end: say.end(runs, duration(seconds * 1_000)) },
+            verdictBlock(tone, headline, sentence, say.end(runs, duration(seconds * 1_000))),
             ...[...invalid, ...warnings].map((text) => warning(translated(text))),
           ]),
           section('results', say.results, blocks, { isBelow: true }),

@@ -21,6 +21,7 @@ import {
   table,
   type Table,
   type Tone,
+  verdictBlock,
   warning,
 } from './document'
 import { duration } from './numbers'
@@ -302,27 +303,16 @@ function verdict(comparison: Comparison): Block {
   const { valid, recommendation, configurations, seconds } = comparison
   const { headlines } = say
   const { name, sentence } = recommendation
-  const [sign, tone, headline]: [string, Tone, string] = !valid
-    ? ['!', 'invalid', headlines.invalid]
+  const [tone, headline]: [Tone, string] = !valid
+    ? ['invalid', headlines.invalid]
     : isProvisional(comparison)
-      ? ['?', 'open', headlines.provisional]
+      ? ['open', headlines.provisional]
       : name === null
-        ? ['?', 'open', headlines.open]
-        : ['✓', 'good', texts.grammar.labelled(headlines.winner, name)]
-  return {
-    kind: 'verdict',
-    sign,
-    headline,
-    tone,
-    sentence: translated(sentence),
-    end: texts.grammar.clauses([
-      say.end(
-        configurations.reduce((sum, { trials }) => sum + trials, 0),
-        duration(seconds * 1_000),
-      ),
-      ...conditionsOf(comparison),
-    ]),
-  }
+        ? ['open', headlines.open]
+        : ['good', texts.grammar.labelled(headlines.winner, name)]
+  const crashes = configurations.reduce((sum, { trials }) => sum + trials, 0)
+  const end = texts.grammar.clauses([say.end(crashes, duration(seconds * 1_000)), ...conditionsOf(comparison)])
+  return verdictBlock(tone, headline, translated(sentence), end)
 }
 
 /**

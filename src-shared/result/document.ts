@@ -16,6 +16,9 @@ import type { Timeline } from '../run/report'
  */
 export type Tone = 'good' | 'weak' | 'bad' | 'open' | 'invalid'
 
+/** For outputs without colours, and for readers who can't tell them apart. */
+export const toneSigns: Record<Tone, string> = { good: '✓', weak: '△', bad: '✕', open: '?', invalid: '!' }
+
 /** A piece of text. Outputs without links show the text only. */
 export type Inline =
   | string
@@ -165,6 +168,15 @@ export const facts = (all: readonly Optional<readonly [name: string, value: Text
   kind: 'facts',
   facts: present(all).map(([name, value]) => ({ name, value })),
 })
+export const verdictBlock = (tone: Tone, headline: string, sentence: string, end = ''): Block => ({
+  kind: 'verdict',
+  tone,
+  sign: toneSigns[tone],
+  headline,
+  sentence,
+  end,
+})
+export const signed = (tone: Tone, text: string): Inline => ({ kind: 'tone', tone, text: `${toneSigns[tone]} ${text}` })
 export const paragraph = (text: Text): Block => ({ kind: 'text', text })
 export const note = (text: Text): Block => ({ kind: 'text', look: 'note', text })
 export const warning = (text: Text): Block => ({ kind: 'text', look: 'warning', text })

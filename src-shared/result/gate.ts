@@ -6,13 +6,12 @@ import { translated } from '../languages/translated'
 import { isMost } from '../run/evidence'
 import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
 import type { FailedPercentile } from '../run/repeat'
-import { type Cell, type Document, partsOf, section, table, type Tone, warning } from './document'
+import { type Cell, type Document, partsOf, section, signed, table, type Tone, verdictBlock, warning } from './document'
 import { duration } from './numbers'
 import { nameOf, observedText } from './outcome'
 import { failedPercentileText } from './times'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
-export const gateSigns: Record<GateAnswer, string> = { passed: '✓', failed: '✕', open: '?' }
 
 export function gateSummary(plans: readonly GatedPlan[]): Message {
   const { summary, notCompared } = message.gates
@@ -106,11 +105,7 @@ function rangeText(one: GatedExpectation): string | null {
 
 export function describeGate({ answer, summary, seconds, plans }: Gate): Document {
   const { columns } = say
-  const colored = (one: GateAnswer): Cell => ({
-    kind: 'tone',
-    tone: gateTones[one],
-    text: `${gateSigns[one]} ${say.headline[one].toLowerCase()}`,
-  })
+  const colored = (one: GateAnswer): Cell => signed(gateTones[one], say.headline[one].toLowerCase())
   const runs = plans.reduce((sum, { of }) => sum + of, 0)
   const results = plans.map((plan): Cell[] => [
     colored(plan.answer),
@@ -142,14 +137,12 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
         null,
         [
           section('answer', say.title, [
-            {
-              kind: 'verdict',
-              tone: gateTones[answer],
-              sign: gateSigns[answer],
-              headline: say.headline[answer],
-              sentence: translated(summary),
-              end: say.end(plans.length, runs, duration(1_000 * seconds)),
-            },
+            verdictBlock(
+              gateTones[answer],
+              say.headline[answer],
+              translated(summary),
+              say.end(plans.length, runs, duration(1_000 * seconds)),
+            ),
             table('plans', [columns.answer, columns.plan, columns.held, columns.why], results),
             ...omissions,
           ]),

@@ -12,9 +12,9 @@ import {
   note,
   type Section,
   section,
+  signed,
   table,
   type Text,
-  type Tone,
 } from '../document'
 import { count, duration, NONE, PERCENT } from '../numbers'
 
@@ -74,8 +74,6 @@ const MOSTLY = 0.5
 /** Answers are slow if their median is this many times that of the baseline, and this much longer. */
 const SLOW = { times: 3, moreMs: 100 }
 
-const MARKS = { good: '✓', weak: '△', bad: '✕' } as const satisfies Partial<Record<Tone, string>>
-
 function cellOf(own: RequestImpact, usual: RequestImpact | undefined, objective: number): Text {
   const { availability, response_ms: times, error } = own
   if (availability === null) return NONE
@@ -84,11 +82,7 @@ function cellOf(own: RequestImpact, usual: RequestImpact | undefined, objective:
   const tone = availability < MOSTLY ? 'bad' : availability < objective || isSlow ? 'weak' : 'good'
   // Whole percents are enough for one look. They are rounded down, so that only all requests are 100 %.
   const percent = Math.floor(Number((100 * availability).toFixed(6)))
-  return [
-    { kind: 'tone', tone, text: `${MARKS[tone]} ${percent}${PERCENT}` },
-    ` · ${duration(times.p50)}`,
-    ...(error ? [` · ${inShort(error)}`] : []),
-  ]
+  return [signed(tone, `${percent}${PERCENT}`), ` · ${duration(times.p50)}`, ...(error ? [` · ${inShort(error)}`] : [])]
 }
 
 const errorText = (error: string): string => (error === LATE ? words.times.late : error)
