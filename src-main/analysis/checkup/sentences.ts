@@ -30,8 +30,11 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basi
       const untilMs = fault!.restored_ms ?? fault!.restored_not_before_ms!
       return (fault!.restored_ms === null ? say.notBack : say.backLate)(untilMs - fault!.undone_ms!)
     }
-    case 'unavailability.longest':
-      return say.outage(requests, Math.min(...values), lastsUntilHealed(report), unaffected(report))
+    case 'unavailability.longest': {
+      const ms = Math.min(...values)
+      if ((fault!.onset_ms ?? 0) >= (fault!.undone_ms ?? Infinity)) return say.outageAfter(requests, ms)
+      return say.outage(requests, ms, lastsUntilHealed(report, ms), unaffected(report))
+    }
     case 'availability.slices':
       return say.badSeconds(requests, 1 - Math.max(...values))
     case 'availability':
@@ -72,13 +75,14 @@ const numberOf = ({ observed, at_least }: ExpectationResult): number => Number(o
 const longestOutageMs = ({ expectations }: Report): number =>
   Math.max(0, ...expectations.filter(({ metric }) => metric === 'unavailability.longest').map(numberOf))
 
-/** Whether service came back only when the fault had ended, so that the outage had the length of the fault. */
-function lastsUntilHealed({ faults: [fault] }: Report): boolean {
-  const { restored_ms, undone_ms, fault: kind } = fault!
-  return kind !== 'rolling-restart' && undone_ms !== null && (restored_ms ?? Infinity) >= undone_ms - HEALING_MS
+/** Whether an outage of this length reaches the end of the fault, even if it began with the first failure. */
+function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {
+  const { onset_ms, restored_ms, undone_ms, fault: kind } = fault!
+  if (kind === 'rolling-restart' || onset_ms === null || undone_ms === null) return false
+  return Math.min(onset_ms + ms + HEALING_MS, restored_ms ?? Infinity) >= undone_ms - HEALING_MS
 }
 
-/** Requests that were due this shortly before the end of a fault can still get a good answer. */
+/** Requests that were due this shortly before the start or the end of a fault can still get a good answer. */
 const HEALING_MS = 500
 
 const duringFault = ({ impact = [] }: Report) => impact.find(({ fault }) => fault !== null)?.requests ?? []

@@ -78,6 +78,8 @@ export const checkups = {
     backLate: (ms: number) => `Requests failed for another ${duration(ms)} after the fault had ended.`,
     outage: (names: string[], ms: number, isUntilHealed: boolean, unaffected: string[]) =>
       `For ${duration(ms)}, no ${requestsOf(names)} succeeded in time${isUntilHealed ? ', and service returned only when the fault had ended' : ''}${others(unaffected)}.`,
+    outageAfter: (names: string[], ms: number) =>
+      `Service went on during the fault. When it had ended, no ${requestsOf(names)} succeeded in time for ${duration(ms)}.`,
     badSeconds: (names: string[], ratio: number) =>
       `Some ${requestsOf(names)} failed or were late ${ratio === 1 ? 'throughout the fault' : `in ${roughShare(ratio)} of the seconds of the fault`}.`,
     partly: (names: string[], ratio: number) => `${roughShare(ratio)} of the ${requestsOf(names)} failed or were late.`,

@@ -66,6 +66,8 @@ export const checkups: typeof en.checkups = {
     backLate: (ms) => `故障结束后，请求又失败了 ${duration(ms)}。`,
     outage: (names, ms, isUntilHealed, unaffected) =>
       `所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}${isUntilHealed ? '，故障结束后服务才恢复' : ''}${others(unaffected)}。`,
+    outageAfter: (names, ms) =>
+      `故障期间服务正常，但故障结束后，所有${requestsOf(names)}失败或过慢，持续 ${duration(ms)}。`,
     badSeconds: (names, ratio) =>
       `${ratio === 1 ? '整个故障期间' : `故障期间 ${roughShare(ratio)} 的秒数里`}，都有部分${requestsOf(names)}失败或过慢。`,
     partly: (names, ratio) => `${roughShare(ratio)} 的${requestsOf(names)}失败或过慢。`,

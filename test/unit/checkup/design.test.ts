@@ -33,6 +33,25 @@ it.each([
   expect(`${row('partial-leader').sentence}`).toBe(sentence)
 })
 
+it.each([
+  [[0], 3_100, 'For 2.70 s, no requests succeeded in time, and service returned only when the fault had ended.'],
+  [[3_400], 6_100, 'Service went on during the fault. When it had ended, no requests succeeded in time for 2.70 s.'],
+])('an outage from %j ms is placed in or after a fault of 3 s', async (onsetsMs, backMs, sentence) => {
+  const drawn = { backMs, onsetsMs, values: { 'unavailability.longest': 2_700 } }
+  const { row } = await checkedUp('etcd', only('isolate-follower', drawn), { only: ['isolate-follower'] })
+  expect(`${row('isolate-follower').sentence}`).toBe(sentence)
+})
+
+it('an early outage does not last until the end of the fault, although requests fail again then', async () => {
+  const draw: Draw = (id) =>
+    ({
+      'crash-leader': { backMs: 1_900 },
+      'isolate-leader': { backMs: 4_200, onsetsMs: [0, 4_000], values: { 'unavailability.longest': 2_100 } },
+    })[id]
+  const { row } = await checkedUp('etcd', draw, { only: ['isolate-leader'] })
+  expect(`${row('isolate-leader').sentence}`).toBe('For 2.10 s, no requests succeeded in time.')
+})
+
 describe('the run without a fault', () => {
   it.each([
     ['fails twice', only('no-fault', { values: { availability: 0.5 } })],
