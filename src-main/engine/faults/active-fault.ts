@@ -161,8 +161,8 @@ export class ActiveFault {
     let doneNs = this.acknowledgedNs
     for (const call of calls) {
       const dueNs = Math.max(this.acknowledgedNs + (call.after_ms ?? 0) * 1e6, doneNs + (call.gap_ms ?? 0) * 1e6)
-      while (!this.undoing && this.cluster.clock.nowNs() < dueNs)
-        await delay(Math.min(CHECK_EVERY_MS, (dueNs - this.cluster.clock.nowNs()) / 1e6))
+      const restMs = (): number => (dueNs - this.cluster.clock.nowNs()) / 1e6
+      for (let ms = restMs(); !this.undoing && ms > 0; ms = restMs()) await delay(Math.min(CHECK_EVERY_MS, ms))
       if (this.undoing) return
       try {
         await this.calls.perform(call, () => this.undoing !== null)
