@@ -1,3 +1,0 @@
-faultline: 1
-title: nodes that follow requests
-traces: {}
