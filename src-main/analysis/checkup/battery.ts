@@ -15,8 +15,8 @@ export type Demand =
   | { kind: 'failover' }
   /** several short outages at most */
   | { kind: 'rolling' }
-  /** the requests that don't need this service, and a quick error for the others */
-  | { kind: 'dependency'; service: string }
+  /** the requests that don't need this service, and a quick error for the others. `isCut`: no call reaches it */
+  | { kind: 'dependency'; service: string; isCut: boolean }
   /** nothing, because nothing is left that could serve */
   | { kind: 'return' }
 
@@ -120,7 +120,8 @@ function ofService({ name, nodes, control, isLed }: PlanService, plan: Plan): Ex
       what === 'slow'
         ? say.ofDependency.delayed(name, SLOW_CALL_MS)
         : say.ofDependency[what === 'failing' && !speaksHttp ? 'resetting' : what](name)
-    return experiment(`${name}-${what}`, text, entries[what], { kind: 'dependency', service: name })
+    const isCut = what === 'down' || what === 'silent'
+    return experiment(`${name}-${what}`, text, entries[what], { kind: 'dependency', service: name, isCut })
   })
   return [...asDependency, ...deaths]
 }

@@ -41,7 +41,7 @@ function answerOf(run: StudyRun, expectation: ExpectationResult): boolean | null
   return answer === true && missedNodes(run).length > 0 ? null : answer
 }
 
-/** Attempts on a link that is cut can't be counted. The links before it still show a retry storm. */
+/** Attempts on a link to a service that has died of the fault can't be counted. Other findings tell of that. */
 const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }: Report): boolean =>
   metric === 'calls' &&
   held === null &&

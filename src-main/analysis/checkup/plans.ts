@@ -13,10 +13,11 @@ import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/units'
 import { requestsSent } from '@shared/plan/workload'
 import type { FindingKind } from '@shared/run/checkup'
+import { endsOf } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { type Description, namedRequestsOf } from '@shared/system/description'
 import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
-import type { Experiment } from './battery'
+import type { Demand, Experiment } from './battery'
 
 /** A fault outlasts what is promised by this much, or a broken promise couldn't show. */
 const MARGIN_MS = 1_000
@@ -220,19 +221,26 @@ function expectationsOf({ id: fault, demand }: Experiment, basis: Basis, returnM
       return [...always, ...outages, ...seconds]
     }
     case 'dependency':
-      return [...always, ...ofDependency(fault, demand.service, outages, basis)]
+      return [...always, ...ofDependency(fault, demand, outages, basis)]
   }
 }
 
-function ofDependency(fault: string, service: string, outages: Written[], basis: Basis): Written[] {
+function ofDependency(
+  fault: string,
+  { service, isCut }: Extract<Demand, { kind: 'dependency' }>,
+  outages: Written[],
+  basis: Basis,
+): Written[] {
   const { needs, waitsMs } = promisesOf(basis.description)
   const mayFail = ({ op = '' }: Written): boolean => Object.hasOwn(needs, op) && needs[op]!.includes(service)
   const during = { fault, during: 'fault' }
   const kept = outages.filter((one) => !mayFail(one))
+  // Attempts on a link that is cut can't be counted, so a plan with a limit for them could never hold.
+  const counted = usualCalls(basis).filter(([link]) => !isCut || endsOf(link)[1] !== service)
   return [
     ...kept,
     ...outages.map(({ op }): Written => ({ metric: 'response.p90', ...during, op, is: atMost(waitsMs) })),
-    ...usualCalls(basis).map(([link, calls]): Written => {
+    ...counted.map(([link, calls]): Written => {
       const most = Number((CALLS_FACTOR_MAX * calls).toPrecision(2))
       return { metric: 'calls', ...during, link, is: `<= ${most}` }
     }),

@@ -2,7 +2,10 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { isSelected } from '@shared/run/checkup'
+import { descriptionFor } from '@shared/system/in-plan'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
+import { batteryOf } from '../../../src-main/analysis/checkup/battery'
+import { planOf } from '../../../src-main/analysis/checkup/plans'
 import { parseSystem, systemsFrom } from '../../../src-main/engine/plans'
 import { checkedUp, examined } from './drawn'
 
@@ -48,6 +51,24 @@ it('a request may fail while a service is broken that it needs, but it may not h
   const requestsOf = (metric: string) => plan!.expect.filter((one) => one.metric === metric).map(({ op }) => op)
   expect(requestsOf('unavailability.longest')).toEqual(['view', 'browse'])
   expect(requestsOf('response.p90')).toEqual(['order', 'view', 'browse'])
+})
+
+it.each([
+  ['payments-down', ['gateway->orders']],
+  ['payments-silent', ['gateway->orders']],
+  ['payments-failing', ['gateway->orders', 'orders->payments']],
+])('the plan of %s limits only the calls that a run can count', async (id, links) => {
+  const { text, plan, systems } = await examined('shop')
+  const control = {
+    impact: [{ requests: [{ total: 100 }] }],
+    links: ['gateway->orders', 'orders->payments'].map((link) => ({ link, periods: [{ calls: 50 }] })),
+  }
+  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
+  const written = planOf(
+    batteryOf(plan).find((one) => one.id === id)!,
+    basis,
+  )
+  expect(parsePlan(written, Infinity, systems).plan!.expect.flatMap(({ link }) => link ?? [])).toEqual(links)
 })
 
 it.each([
