@@ -67,6 +67,7 @@ files:
       connect_address: "${pg.public}"
       data_dir: ${dir}/data
       pgpass: ${dir}/pgpass
+      basebackup: { checkpoint: fast }    # otherwise a new replica waits 100 s for a checkpoint
       parameters: { unix_socket_directories: "${dir}", dynamic_shared_memory_type: mmap }
       pg_hba: [local all all trust, host all all 127.0.0.1/32 trust, host replication all 127.0.0.1/32 trust]
       authentication:
