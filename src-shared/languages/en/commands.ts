@@ -63,11 +63,11 @@ export const commands = {
       `Measuring ${id} with seed ${seed}. This takes up to ${time}.`,
     /** @param unattended and `fixed` in user-seconds; null = the drill has no fix */
     measured: (unattended: number, fixed: number | null, visible: string, paged: string) =>
-      `If nobody acts, users lose ${unattended} user-seconds${fixed === null ? '' : `; with the fix applied at once, ${fixed}`}. Time until the SLO is missed: ${visible}. Time until the first page: ${paged}.`,
+      `If nobody acts, users lose ${unattended} user-seconds${fixed === null ? '' : `; with the known remedy, ${fixed}`}. Time until the SLO is missed: ${visible}. Time until the first page: ${paged}.`,
     service: (name: string, nodes: number, system: string, rate: number) =>
       `${name}: ${nodes} nodes (${system}), ${rate} requests per second`,
     objective: (objective: string) => `Objective: ${objective}.`,
-    whenOver: 'Name the cause with `suspect`, then read the debrief with `done`.',
+    whenOver: 'If you haven’t named the cause yet, do so with `suspect`. `done` shows the debrief.',
     leads: (node: string) => `${node} leads`,
     good: (share: string) => `${share} good`,
     noAnswer: (nodes: readonly string[]) => `no answer from ${nodes.join(', ')}`,

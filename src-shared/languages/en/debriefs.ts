@@ -42,7 +42,7 @@ export const debriefs = {
     userSeconds: 'User-seconds outside the objective',
     you: 'You',
     nobody: 'Nobody',
-    byTheBook: 'The remedy at once',
+    byTheBook: 'The known remedy, at its planned time',
     note: 'Each request that was not good, in a second outside the objective, is one user who waited for a second. The two references were measured with the same drill beforehand.',
     none: (run: string) =>
       `What would have happened without you was not measured for this drill, so the damage doesn’t count. \`faultline drill ${run} --measure\` measures it for the next time.`,

@@ -177,7 +177,7 @@ export const help = {
       summary: 'practice an incident: find and fix a hidden fault in a real cluster',
       argument: 'a built-in drill, a sealed drill file, any plan, or a recorded run; without it, the drills are listed',
       seed: 'replay the drill with this seed instead of a new one',
-      measure: 'measure the two references for the debrief: nobody acts, and the fix is applied at once',
+      measure: 'measure the two references for the debrief: nobody acts, and the known remedy is applied',
       out: 'with --measure: store the references in FILE instead of the data folder',
       allowConcurrent: 'with --measure: start even if another run is measuring',
     },

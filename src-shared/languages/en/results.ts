@@ -188,7 +188,7 @@ export const results = {
     points: (points: string) => `${points} points`,
     differencesTitle: 'Different plan values',
     planValue: 'Plan value',
-    absent: 'not set',
+    absent: 'not in the plan',
     byDefault: (value: string) => `${value} (default)`,
     notComparable: 'not comparable, because a run is invalid',
     invalid: (run: string) => `${run} is invalid: its measurement was disturbed, so it can’t be compared.`,

@@ -61,10 +61,10 @@ export const commands: typeof en.commands = {
     areListed: '用 `faultline drill` 查看演练，用 `faultline runs` 查看运行记录。',
     measuring: (id, seed, time) => `正在测量 ${id}，种子 ${seed}，最长需要 ${time}。`,
     measured: (unattended, fixed, visible, paged) =>
-      `无人处理时损失 ${unattended} 用户·秒${fixed === null ? '' : `，立即按标准做法处理时损失 ${fixed} 用户·秒`}。SLO 不达标的时间：${visible}。首次紧急告警的时间：${paged}。`,
+      `无人处理时损失 ${unattended} 用户·秒${fixed === null ? '' : `，按标准做法处理时损失 ${fixed} 用户·秒`}。SLO 不达标的时间：${visible}。首次紧急告警的时间：${paged}。`,
     service: (name, nodes, system, rate) => `${name}：${nodes} 个节点（${system}），每秒 ${rate} 个请求`,
     objective: (objective) => `SLO：${objective}。`,
-    whenOver: '用 `suspect` 指出原因，再用 `done` 查看复盘。',
+    whenOver: '如果还没指出原因，请用 `suspect` 指出。用 `done` 查看复盘。',
     leads: (node) => `leader ${node}`,
     good: (share) => `可用率 ${share}`,
     noAnswer: (nodes) => `${nodes.join('、')} 没有响应`,

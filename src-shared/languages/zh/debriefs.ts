@@ -27,7 +27,7 @@ export const debriefs: typeof en.debriefs = {
     userSeconds: '不达标的用户·秒',
     you: '你的处理',
     nobody: '无人处理',
-    byTheBook: '立刻按标准做法处理',
+    byTheBook: '在预定时间按标准做法处理',
     note: '在服务不达标的每一秒里，每个异常请求算一位用户白等了一秒。两个参照值是事先用同一场演练测出来的。',
     none: (run) =>
       `这场演练还没测过“无人处理”时的损失，所以这一项不计分。运行 \`faultline drill ${run} --measure\` 测一次，下次就有了。`,

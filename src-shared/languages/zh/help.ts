@@ -168,7 +168,7 @@ export const help: typeof en.help = {
       summary: '故障演练：在真实集群中定位并修复未知故障',
       argument: '内置演练、盲演文件、任意计划或某次运行；省略时列出全部演练',
       seed: '用这个种子重做同一场演练；不指定时使用新种子',
-      measure: '测量复盘用的两个参照：无人处理，以及立即按标准做法处理',
+      measure: '测量复盘用的两个参照：无人处理，以及按标准做法处理',
       out: '配合 --measure：把参照存到 FILE，而不是数据目录',
       allowConcurrent: '配合 --measure：即使另一次运行正在测量也启动',
     },

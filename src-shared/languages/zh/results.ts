@@ -186,7 +186,7 @@ export const results: typeof en.results = {
     points: (points) => `${points} 个百分点`,
     differencesTitle: '计划中的不同取值',
     planValue: '配置项',
-    absent: '未设置',
+    absent: '计划中未设置',
     byDefault: (value) => `${value}（默认）`,
     notComparable: '有运行无效，不可比',
     invalid: (run) => `${run} 无效：测量受到干扰，不能拿来对比。`,
