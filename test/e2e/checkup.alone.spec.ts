@@ -1,4 +1,4 @@
-/** A check-up in the window: it is chosen, fills in, stops, continues, and leads to a plan and a report. */
+/** A check-up in the window: it is chosen, fills in, stops, continues, leads to a plan and a report, and is compared. */
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expectAccessible } from './axe'
@@ -7,8 +7,10 @@ import { expectToFit } from './layout'
 
 const RUNS_MS = 180_000
 
-test('a check-up finds that users of a shop without a timeout hang', async ({ lab }) => {
-  test.setTimeout(2 * RUNS_MS)
+test('a check-up finds that users of a shop without a timeout hang, and the next shows that a timeout helps', async ({
+  lab,
+}) => {
+  test.setTimeout(3 * RUNS_MS)
   const { page, app } = lab
   await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
   await expect(page.getByLabel('The leader crashes')).toBeChecked()
@@ -44,4 +46,18 @@ test('a check-up finds that users of a shop without a timeout hang', async ({ la
   await page.getByRole('button', { name: 'Open plan' }).click()
   await page.getByRole('menuitem', { name: 'payments doesn’t answer' }).click()
   await expect(page.getByText('payments-silent').first()).toBeVisible()
+
+  await page.getByRole('navigation').getByRole('button', { name: 'Check-up' }).click()
+  await page.getByRole('button', { name: 'New check-up' }).click()
+  await page.getByLabel('System').selectOption('shop')
+  await page.getByLabel('Settings').fill('payTimeout=500ms')
+  await page.getByLabel('Settings').blur()
+  await page.getByRole('button', { name: 'Select none' }).click()
+  await page.getByLabel('payments doesn’t answer').check()
+  await page.getByRole('button', { name: 'Start check-up' }).click()
+  await expect(row).toContainText('Survived', { timeout: RUNS_MS })
+  await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
+  await expect(row).toContainText(/better.*Degraded.*Survived/i)
+  await expectAccessible(page)
+  await expectToFit(lab, 'checkup-changes')
 })
