@@ -57,6 +57,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Start check-up' }).click()
   await expect(row).toContainText('Survived', { timeout: RUNS_MS })
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
+  await expect(page.getByText('0 experiments got worse, 1 got better')).toBeVisible()
   await expect(row).toContainText(/better.*Degraded.*Survived/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')

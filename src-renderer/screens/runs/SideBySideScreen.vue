@@ -19,7 +19,7 @@ const blocks = computed(() =>
  * scrolling.
  */
 const places = computed(() => ({
-  texts: blocks.value.filter(({ kind }) => kind === 'text'),
+  texts: blocks.value.filter(({ kind }) => kind === 'verdict' || kind === 'text'),
   timeline: blocks.value.filter(({ kind }) => kind === 'timeline'),
   tables: blocks.value.filter(({ kind }) => kind === 'table'),
 }))
@@ -38,7 +38,9 @@ const places = computed(() => ({
       <p v-for="(fact, i) in sideBySide.document.facts" :key="i" class="soft fact"><TextView :text="fact" /></p>
       <BlockView v-for="(block, i) in places.texts" :key="i" :block="block" />
       <BlockView v-for="(block, i) in places.timeline" :key="i" :block="block" />
-      <div class="tables halves"><BlockView v-for="(block, i) in places.tables" :key="i" :block="block" /></div>
+      <div class="tables" :class="{ halves: places.tables.length > 1 }">
+        <BlockView v-for="(block, i) in places.tables" :key="i" :block="block" />
+      </div>
     </template>
   </article>
 </template>
