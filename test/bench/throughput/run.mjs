@@ -1,5 +1,5 @@
 /**
- * Measures how many writes per second three nodes of Faultline and of etcd commit: `npm run bench`, in three minutes.
+ * Measures how many writes per second three nodes of Faultline and of etcd commit: `npm run bench`, in two minutes.
  * The systems take turns, with a fresh cluster in each round. `--json` prints every round, and with `--traces`
  * Faultline's nodes trace every hundredth request.
  */
