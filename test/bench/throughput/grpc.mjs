@@ -1,6 +1,6 @@
 /**
  * Writes to etcd over gRPC. As with etcd's own client, all clients share one connection. The frames of HTTP/2 (RFC 9113)
- * are written here, because a library would take several times the processor time of the HTTP load away from etcd.
+ * are written here, so that this load takes no more processor time from etcd than the HTTP load does from our nodes.
  */
 import { connect } from 'node:net'
 
@@ -106,7 +106,7 @@ function putRequest(key, value) {
   return Buffer.concat([Buffer.of(0), uint32(fields.length), fields])
 }
 
-/** Protobuf and HPACK agree on lengths below 127. */
+/** Puts the length first, as a varint of Protobuf. Below 127, HPACK writes the same. */
 function withLength(text) {
   const { length } = text
   return Buffer.concat([length < 128 ? Buffer.of(length) : Buffer.of(0x80 | length, length >> 7), Buffer.from(text)])
