@@ -3,12 +3,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { words } from '@shared/languages'
-import { parsePlan } from '@shared/plan/parse'
 import type { ReportModel } from '@shared/run/report'
 import type { ScoredDiagnosis } from '@shared/run/diagnosis'
 import { withMarked } from '../../../src-main/engine/scenarios/table'
 import { configurations, scenarios } from '../../../src-main/engine/scenarios/scenario'
-import { recorded } from './recorded'
+import { planOf, recorded } from './recorded'
 import { confusion, type Score, score } from './score'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -60,7 +59,7 @@ interface Row extends Entry {
 /** The page has tables for Faultline's own nodes and etcd, and one for described systems. */
 export type Part = 'raft' | 'described'
 
-const partOf = ({ text }: Entry): Part => (parsePlan(text).plan!.cluster.system === 'described' ? 'described' : 'raft')
+const partOf = ({ text }: Entry): Part => (planOf(text).cluster.system === 'described' ? 'described' : 'raft')
 
 /** Writes the tables of one part, if any of its runs is on record. @returns what is not on record */
 export function writePage(

@@ -5,7 +5,10 @@ import { createHash } from 'node:crypto'
 import { parsePlan } from '@shared/plan/parse'
 import type { ReportModel } from '@shared/run/report'
 import { judge } from '../../../src-main/analysis/judge/judge'
+import { systemsFrom } from '../../../src-main/engine/plans'
 import { openStore } from '../../../src-main/store/store'
+
+export const planOf = (text: string) => parsePlan(text, Infinity, systemsFrom('.')).plan!
 
 export interface Recorded {
   text: string
@@ -24,7 +27,7 @@ export function recorded(database: string, wanted: readonly Recorded[]): (Report
       const own = runs.filter((run) => run.sha256 === sha256).toSorted((a, b) => Number(b.valid) - Number(a.valid))
       for (const { run } of own) {
         const records = store.loadRecords(run)
-        if (records.header.seed === seed) return judge(records, parsePlan(text).plan!, { budgetMs: 1 })
+        if (records.header.seed === seed) return judge(records, planOf(text), { budgetMs: 1 })
       }
       return null
     })
