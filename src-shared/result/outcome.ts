@@ -11,7 +11,7 @@ import { type Metric, metrics } from '../plan/metrics'
 import { PLAYGROUND_TITLE } from '../plan/playground'
 import { hasViolation } from '../run/evidence'
 import type { ExpectationResult, FaultResult, Report, RunEnd, RunSummary, Verdict } from '../run/report'
-import type { Figure, Tone } from './document'
+import { type Figure, type Tone, toneSigns } from './document'
 import { faultName } from './fault-name'
 import { count, duration, factor, rate } from './numbers'
 import { observedTime, responseFigure } from './times'
@@ -23,10 +23,10 @@ const tell = message.results.outcome
 export type Headline = 'INVALID' | 'HELD' | 'NOT HELD' | 'INCONCLUSIVE' | 'CANCELED' | 'PLAYGROUND'
 
 export const headlineSigns: Record<Headline, string> = {
-  INVALID: '!',
-  HELD: '✓',
-  'NOT HELD': '✕',
-  INCONCLUSIVE: '?',
+  INVALID: toneSigns.invalid,
+  HELD: toneSigns.good,
+  'NOT HELD': toneSigns.bad,
+  INCONCLUSIVE: toneSigns.open,
   CANCELED: '–',
   PLAYGROUND: '○',
 }

@@ -5,6 +5,7 @@
  */
 import { cpus } from 'node:os'
 import { parseArgs } from 'node:util'
+import { ascending, quantile } from '../../../src-shared/stats/quantiles.ts'
 import { closedLoop } from './closed-loop.mjs'
 import { withCluster } from './clusters.mjs'
 import { writeOverGrpc } from './grpc.mjs'
@@ -76,14 +77,9 @@ function tableOf(all) {
 }
 
 function withRange(values, digits) {
-  const sorted = values.toSorted((a, b) => a - b)
+  const sorted = ascending(values)
   const [median, lowest, highest] = [quantile(sorted, 0.5), sorted[0], sorted.at(-1)].map((value) =>
     value.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits }),
   )
   return `${median} (${lowest} to ${highest})`
-}
-
-/** Nearest rank. */
-function quantile(sorted, q) {
-  return sorted[Math.max(0, Math.ceil(q * sorted.length) - 1)]
 }
