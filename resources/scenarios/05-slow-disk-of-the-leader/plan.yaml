@@ -5,7 +5,8 @@ seed: 42
 cluster:
   nodes: 3
   raft: { electionTimeout: [2s, 4s], requestTimeout: 6s }
-load: { rate: 50/s, mix: { put: 50, get: 50 }, keys: 50, client: { readTimeout: 7s } }
+# A leader that hands over its role gives up the writes that wait for its disk, so clients have to repeat them.
+load: { rate: 50/s, mix: { put: 50, get: 50 }, keys: 50, client: { readTimeout: 7s, retry: { times: 2 } } }
 phases: { warmup: 3s, baseline: 5s, faults: 14s, recovery: 14s }
 timeline:
   - { id: disk-1, at: 1s, for: 12s, fault: fsync-slow, delay: 10ms, grow: 125ms, target: leader }

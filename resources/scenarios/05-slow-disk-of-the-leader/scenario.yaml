@@ -8,6 +8,7 @@ unlike: "The delay is injected at the node's file layer and grows from 10 ms to 
 watch:
   - "Sync times grow only on the leader. Round trips stay the same."
   - "The slowest requests take as long as one or two syncs."
+  - "When leadership moves, the writes that wait for the slow disk fail. Clients repeat them on the new leader."
 operator:
   - "Move leadership to a node with a fast disk, then repair the slow one."
   - "Give the log its own disk."

@@ -17,7 +17,8 @@ timeline:
 slos:
   - { name: availability, objective: 99%, good: { outcome: ok, within: 2s, check: value } }
 expect:
-  - { metric: unavailability.longest, is: "<= 6s" }
+  # Reads go on: a follower confirms the leader even while it loads a snapshot.
+  - { metric: unavailability.longest, op: write, is: "<= 6s" }
   - { metric: lost_writes, is: "== 0" }
   - { metric: linearizable, is: "ok" }
 variants:

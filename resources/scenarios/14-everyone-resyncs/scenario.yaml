@@ -7,7 +7,7 @@ incident:
 unlike: "Here the quorum is lost, not the leader. Two more nodes restart 1 s after the first two are back, as in a rollout that follows a schedule."
 watch:
   - "Nearly all traffic to the restarted followers is snapshots."
-  - "The commit index stops until one of them has caught up."
+  - "The commit index stops until one of them has caught up. Writes time out, while reads go on."
 operator:
   - "Restart one node at a time, and wait until it has caught up."
   - "Keep enough of the log for the longest planned downtime."

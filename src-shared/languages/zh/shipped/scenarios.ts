@@ -43,6 +43,8 @@ export const scenarios: Readonly<Record<string, string>> = {
     '延迟在节点的文件层注入，从 10 ms 增加到 1.5 s。在 etcd 中，慢盘还会拖慢心跳，这里不会。盘超过一个选举超时没有响应，leader 就会退位，所以这个计划用了较长的超时。',
   'Sync times grow only on the leader. Round trips stay the same.': '只有 leader 的 fsync 变慢，往返时间不变。',
   'The slowest requests take as long as one or two syncs.': '最慢的请求，耗时相当于一两次 fsync。',
+  'When leadership moves, the writes that wait for the slow disk fail. Clients repeat them on the new leader.':
+    'leader 切换时，还在等慢盘的写入会失败。客户端会向新 leader 重试。',
   'Move leadership to a node with a fast disk, then repair the slow one.': '先把 leader 切到盘快的节点，再修慢盘。',
   'Give the log its own disk.': '给日志单独一块盘。',
   'the operator does nothing': '运维人员不处理',
@@ -137,7 +139,8 @@ export const scenarios: Readonly<Record<string, string>> = {
   'Here the quorum is lost, not the leader. Two more nodes restart 1 s after the first two are back, as in a rollout that follows a schedule.':
     '这里失去的是多数派，而不是 leader。前两个节点回来 1 秒后，又有两个节点重启，像是按时间表滚动发布。',
   'Nearly all traffic to the restarted followers is snapshots.': '发给重启节点的流量几乎全是快照。',
-  'The commit index stops until one of them has caught up.': '直到其中一个追上，提交位置才继续前进。',
+  'The commit index stops until one of them has caught up. Writes time out, while reads go on.':
+    '直到其中一个追上，提交位置才继续前进。写入超时，读请求照常。',
   'Restart one node at a time, and wait until it has caught up.': '节点要一个一个重启，等它追上再动下一个。',
   'Keep enough of the log for the longest planned downtime.': '保留足够的日志，覆盖最长的计划停机时间。',
   'no log entries kept before a snapshot': '快照之前不保留日志',
@@ -237,8 +240,8 @@ export const scenarios: Readonly<Record<string, string>> = {
   'A cluster works between sites that are 100 ms apart.': '机房之间往返 100 ms 时，集群仍能工作。',
   'An etcd cluster between AWS regions on both coasts of the USA lost its leader all the time. Its timeouts were the defaults of that version, made for a single site. With longer ones, it worked.':
     '一个横跨美国东西海岸 AWS 区域的 etcd 集群不停地丢 leader。它用的是该版本的默认超时，只适合单机房。调大之后就正常了。',
-  'The distance begins during the run, so that the cluster can start. The defaults of etcd have been 100 ms and 1 s since then.':
-    '为了让集群先启动，距离是在运行途中加上的。此后 etcd 的默认值一直是 100 ms 和 1 s。',
+  'The distance begins during the run, so that the cluster can start. A steady delay alone leaves the heartbeats regular, so messages are also held up for 400 ms every 4 s, as when TCP sends a packet again. The defaults of etcd have been 100 ms and 1 s since then.':
+    '为了让集群先启动，距离是在运行途中加上的。稳定的延迟不会打乱心跳，所以消息每 4 秒还会被卡住 400 ms，就像 TCP 重传数据包时那样。此后 etcd 的默认值一直是 100 ms 和 1 s。',
   'Elections begin although every member is healthy and no message is lost.': '成员都健康、消息也不丢，却开始选举。',
   'The round trips on all links are longer than the election timeout.': '所有链路的往返时间都大于选举超时。',
   'Set the heartbeat interval to the round trip between the members, and the election timeout to at least ten times that.':
