@@ -100,12 +100,13 @@ function list(out: Output): number {
   return EXIT.held
 }
 
-async function runScenarios({ argument: numbers, options, out }: Request, resultOf: Results): Promise<number> {
+async function runScenarios({ argument: numbers, options, out }: Request, resultsOf: Results): Promise<number> {
   const done: ScenarioRun[] = []
+  const all: ScenarioRun[] = []
   const skipped: { scenario: number; why: FaultlineError }[] = []
   for (const scenario of chosen(numbers)) {
     for (const configuration of configurations) {
-      const result = await resultOf(scenario.plans[configuration]).catch(asMissing)
+      const result = await resultsOf(scenario.plans[configuration]).catch(asMissing)
       if (!result) return EXIT.canceled
       if (result instanceof FaultlineError) {
         skipped.push({ scenario: scenario.number, why: result })
@@ -113,13 +114,14 @@ async function runScenarios({ argument: numbers, options, out }: Request, result
         out.line(translated(say.skipped(pad(scenario.number), translated(scenario.title), why)))
         break
       }
-      const run: ScenarioRun = { scenario, configuration, report: result.report }
-      done.push(run)
-      out.line(lineOf(run))
+      const runs = result.map(({ report }) => ({ scenario, configuration, report }))
+      all.push(...runs)
+      done.push(runs[0]!)
+      out.line(lineOf(runs[0]!))
     }
   }
   if (done.length === 0 && skipped[0]) throw skipped[0].why
-  saveTable(options, 'scenario verdicts', done, mergedTable)
+  saveTable(options, 'scenario verdicts', all, mergedTable)
   out.document({
     runs: done.map((run) => ({
       scenario: run.scenario.number,
@@ -147,9 +149,9 @@ export function exitOfScenarios(runs: readonly ScenarioRun[]): number {
   return conclusive.length === runs.length ? EXIT.held : EXIT.inconclusive
 }
 
-async function compareRecovery({ argument: on = 'nodes', options, out }: Request, resultOf: Results): Promise<number> {
+async function compareRecovery({ argument: on = 'nodes', options, out }: Request, resultsOf: Results): Promise<number> {
   if (!isRecoveryPlan(on)) throw usageError(say.noTable(on), validValues(on, Object.keys(recoveryPlans)))
-  const result = await resultOf(recoveryPlan(on))
+  const result = (await resultsOf(recoveryPlan(on)))?.[0]
   if (!result) return EXIT.canceled
   const { report } = result
   const table = recoveryTable(report)
@@ -180,15 +182,21 @@ function chosen(numbers: string | undefined): Scenario[] {
 
 type PlanText = Pick<PlanFile, 'plan' | 'text'>
 
-/** Returns the result of a plan, from a new or a recorded run; null when the user has interrupted the command. */
-type Results = (plan: PlanText) => Promise<ReportModel | null>
+/**
+ * Returns the result of a new run of a plan, or those of its recorded runs, newest first; null when the user has
+ * interrupted the command.
+ */
+type Results = (plan: PlanText) => Promise<ReportModel[] | null>
 
-async function withResults(call: Request, use: (call: Request, resultOf: Results) => Promise<number>): Promise<number> {
+async function withResults(
+  call: Request,
+  use: (call: Request, resultsOf: Results) => Promise<number>,
+): Promise<number> {
   const { out: file, recorded, verbose } = call.options
   if (file !== undefined) requireOutputFile(file, 'table')
   if (!recorded) await locateToxiproxy() // without it, no scenario can run
   using archive = await Archive.open()
-  if (recorded) return await use(call, (plan) => newestResult(archive, plan))
+  if (recorded) return await use(call, (plan) => recordedResults(archive, plan))
   let current: Run | null = null
   let isStopped = false
   using _ = onInterrupt((reason) => {
@@ -210,15 +218,18 @@ async function withResults(call: Request, use: (call: Request, resultOf: Results
     await current.begin()
     const { model } = await current.execute()
     progress.end(model.report)
-    return isStopped ? null : model
+    return isStopped ? null : [model]
   })
 }
 
-async function newestResult(archive: Archive, plan: PlanText): Promise<ReportModel> {
+/** Returns the valid runs, or else the newest invalid one. */
+async function recordedResults(archive: Archive, plan: PlanText): Promise<ReportModel[]> {
   const completed = recordedRuns(archive.list(), archive)(plan).filter(({ end }) => end === 'COMPLETED')
-  const newest = completed.find(({ valid }) => valid) ?? completed[0]
-  if (!newest) throw new FaultlineError('not-found', say.notRecorded(plan.plan.title), say.runOnce)
-  return archive.model(newest.run)
+  if (completed.length === 0) throw new FaultlineError('not-found', say.notRecorded(plan.plan.title), say.runOnce)
+  const valid = completed.filter((run) => run.valid)
+  const results: ReportModel[] = []
+  for (const { run } of valid.length > 0 ? valid : completed.slice(0, 1)) results.push(await archive.model(run))
+  return results
 }
 
 /**

@@ -46,12 +46,12 @@ export function mergedTable(before: string, runs: readonly ScenarioRun[]): strin
       .map((line) => cellsOf(line))
       .map((cells) => [cells[0]!, cells]),
   )
-  for (const run of runs) {
-    const { id, tells } = run.scenario
-    const cells = rows.get(id) ?? [id, '', '–', '–']
-    cells[1] = tells.metrics.join(', ')
-    cells[2 + configurations.indexOf(run.configuration)] = resultOf(run).replaceAll('|', '\\|')
-    rows.set(id, cells)
+  for (const alike of Map.groupBy(runs, ({ scenario, configuration }) => `${scenario.id}/${configuration}`).values()) {
+    const { scenario, configuration } = alike[0]!
+    const cells = rows.get(scenario.id) ?? [scenario.id, '', '–', '–']
+    cells[1] = scenario.tells.metrics.join(', ')
+    cells[2 + configurations.indexOf(configuration)] = resultOf(alike).replaceAll('|', '\\|')
+    rows.set(scenario.id, cells)
   }
   const sorted = [...rows.values()].toSorted(([a], [b]) => (a! < b! ? -1 : 1))
   return [HEAD, RULE, ...sorted.map((cells) => `| ${cells.join(' | ')} |`)].join('\n')
@@ -63,19 +63,32 @@ const cellsOf = (row: string): string[] =>
     .slice(1, -1)
     .map((cell) => cell.trim())
 
-/**
- * Returns the figures of a run, and what is wrong with it: another verdict than expected, or a disturbed measurement.
- */
-function resultOf(run: ScenarioRun): string {
-  const { scenario, configuration, report } = run
+/** Returns the figures of the runs of one configuration, how many they are, and what is wrong with any of them. */
+function resultOf(runs: readonly ScenarioRun[]): string {
+  const { scenario, report } = runs[0]!
   const figures = scenario.tells.metrics.flatMap((metric) =>
-    report.expectations.filter((one) => one.metric === metric).map((one) => observedText(one, report)),
+    report.expectations.flatMap((one, index) => (one.metric === metric ? rangeOf(runs, index) : [])),
   )
-  const problems = [
+  const notes = [...(runs.length > 1 ? [`${runs.length} runs`] : []), ...runs.flatMap(problemsOf)]
+  return [figures.join(', '), ...notes.map((note) => `(${note})`)].join(' ')
+}
+
+/** Formats the lowest and the highest value of the expectation with this index, or each outcome if not all are numbers. */
+function rangeOf(runs: readonly ScenarioRun[], index: number): string {
+  const results = runs
+    .map(({ report }) => ({ ...report.expectations[index]!, text: observedText(report.expectations[index]!, report) }))
+    .toSorted((a, b) => Number(a.observed) - Number(b.observed))
+  const values = [...new Set(results.map(({ text }) => text))]
+  const areNumbers = results.every(({ observed, on_failure }) => typeof observed === 'number' && !on_failure)
+  return areNumbers && values.length > 1 ? `${values[0]} to ${values.at(-1)}` : values.join(' or ')
+}
+
+function problemsOf(run: ScenarioRun): string[] {
+  const { configuration, report } = run
+  return [
     ...(isAsWanted(run) ? [] : [`${headlineOf(report)}, expected ${words(wantedVerdict[configuration])}`]),
     ...(report.valid ? [] : [`invalid: ${invalidText(report)}`]),
   ]
-  return [figures.join(', '), ...problems.map((problem) => `(${problem})`)].join(' ')
 }
 
 /** Formats a run as one line for the terminal. */

@@ -188,7 +188,8 @@ export const help = {
       recovery: 'inject faults repeatedly, and compare the recovery times',
       numbers: 'only these scenarios, e.g. 1,7,13',
       system: (systems: readonly string[]) => `${listed(systems, 'or')}; the default is nodes, Faultline's own cluster`,
-      recorded: 'use the newest valid recorded run of each plan instead of running it',
+      recorded:
+        'use the newest valid recorded run of each plan instead of running it; the table of scenarios has the range of all valid ones',
       out: 'write the result table to FILE as Markdown',
       update: 'update the result table in the handbook, keeping the rows of other scenarios',
       notes:

@@ -57,6 +57,19 @@ describe('verdicts of scenarios', () => {
     ).toEqual(['| 07-deaf | elections | 3 | 3 |', '| 12-a | elections | 3 | – |'])
   })
 
+  it('several runs of a configuration give the lowest and the highest value, and name a verdict that differs', () => {
+    const withElections = (observed: number | null, verdict: Report['verdict'] = 'NOT_HELD') => {
+      const run = ran('bad', verdict)
+      run.report.expectations[0].observed = observed
+      return { ...run, report: { ...run.report, faults: [] } }
+    }
+    const cellOf = (...runs: ScenarioRun[]) => mergedTable('', runs).split('\n')[2].split(' | ')[2]
+    expect(cellOf(withElections(9), withElections(12), withElections(2))).toBe('2 to 12 (3 runs)')
+    expect(cellOf(withElections(3), withElections(3))).toBe('3 (2 runs)')
+    expect(cellOf(withElections(3), withElections(0, 'HELD'))).toBe('0 to 3 (2 runs) (HELD, expected NOT HELD)')
+    expect(cellOf(withElections(3), withElections(null))).toBe('not measured or 3 (2 runs)')
+  })
+
   it('a page changes between its markers only', () => {
     const page = 'above\n<!-- begin t -->\nold\n<!-- end t -->\nbelow\n'
     expect(marked(page, 't')).toBe('old')
