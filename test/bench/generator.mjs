@@ -17,6 +17,7 @@ import { cpus, loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { ascending, median, quantile } from '../../src-shared/stats/quantiles.ts'
 
 const { values: given } = parseArgs({
   options: {
@@ -134,7 +135,7 @@ async function measure(name) {
   )
   const gapsUs = arrivals.slice(1).map((atMs, index) => Math.abs((atMs - arrivals[index]) * 1e3 - 1e6 / rate))
   const us = Math.round(((times[2] + times[3]) * 1e6) / arrivals.length)
-  return { us, requests: arrivals.length, gapP50: quantile(gapsUs, 0.5), ...(isFaultline(name) && lagsOfHistory()) }
+  return { us, requests: arrivals.length, gapP50: rounded(gapsUs, 0.5), ...(isFaultline(name) && lagsOfHistory()) }
 }
 
 /** @throws unless each request that arrived is in the history, and was good */
@@ -146,15 +147,14 @@ function lagsOfHistory() {
   if (good !== arrivals.length)
     throw new Error(`${arrivals.length} requests arrived, and ${good} good ones were recorded`)
   const lagsUs = lines.map((line) => JSON.parse(line)).map((one) => (one.start_ns - one.intended_ns) / 1e3)
-  return { lagP50: quantile(lagsUs, 0.5), lagP99: quantile(lagsUs, 0.99) }
+  return { lagP50: rounded(lagsUs, 0.5), lagP99: rounded(lagsUs, 0.99) }
 }
 
-function quantile(values, share) {
-  return Math.round(values.toSorted((a, b) => a - b)[Math.floor(share * values.length)])
+function rounded(values, share) {
+  return Math.round(quantile(ascending(values), share))
 }
 
 function spread(values, digits = 0) {
-  const sorted = values.toSorted((a, b) => a - b)
-  const median = (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2
-  return `${median.toFixed(digits)} (${sorted[0].toFixed(digits)}–${sorted.at(-1).toFixed(digits)})`
+  const sorted = ascending(values)
+  return `${median(values).toFixed(digits)} (${sorted[0].toFixed(digits)}–${sorted.at(-1).toFixed(digits)})`
 }

@@ -9,7 +9,7 @@ const FIRST_MS = 4
 const LAST_MS = 12
 const STEP_MS = 0.25
 /** With 1,000, chance moves the best broadcast time by half a millisecond. */
-const CRASHES = 5_000
+export const CRASHES = 5_000
 
 export interface Fit {
   broadcastMs: number

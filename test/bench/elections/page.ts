@@ -12,7 +12,7 @@ import {
   electionTimes,
 } from '../../../src-main/sim/election'
 import { chart, type Panel } from './chart'
-import { best, candidates, SEED, type Fit } from './fit'
+import { best, CRASHES as FIT_CRASHES, candidates, SEED, type Fit } from './fit'
 import { paperTimesMs, settings, type Setting } from './paper'
 
 const STATED_BROADCAST_MS = 15
@@ -74,7 +74,7 @@ function figuresTable(all: readonly Beside[]): string {
 
 function fitSentence(fits: readonly Fit[]): string {
   const { broadcastMs, worst } = best(fits)
-  return `Best: **${broadcastMs} ms**. No median of the other seven settings is further than ${(worst * 100).toFixed(1)} % from the paper’s.`
+  return `A broadcast time of **${broadcastMs} ms** fits best. With ${FIT_CRASHES.toLocaleString('en')} crashes each, the medians of the last seven settings are within ${(worst * 100).toFixed(1)} % of the paper’s.`
 }
 
 function panelOf({ setting, paperMs, simulated }: Beside): Panel {

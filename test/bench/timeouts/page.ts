@@ -11,6 +11,7 @@ import { duration, utcTime } from '@shared/result/numbers'
 import { plotSvg } from '@shared/result/plot-svg'
 import type { Comparison, Trial } from '@shared/run/comparison'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
+import { medianInterval } from '@shared/stats/ranks'
 import { markdownTable } from '../../../src-main/report/markdown'
 import { forecastTimes } from '../../../src-main/sim/forecast'
 import { chart } from '../elections/chart'
@@ -126,19 +127,26 @@ function besideThePaper(measurements: readonly Measured[]): string {
     'Time without a leader after a leader crash: the paper, the simulator and real processes',
   )
   writeFileSync(new URL('timeouts-figure-16.svg', HANDBOOK), drawing)
-  /** Trials without a result rank last. Returns null if they reach the middle. */
-  const medianOf = ({ sortedMs, trials: n }: { sortedMs: ArrayLike<number>; trials: number }): number | null => {
-    const middle = median([...Array.from(sortedMs), ...Array.from({ length: n - sortedMs.length }, () => Infinity)])
-    return middle === Infinity ? null : middle
-  }
+  /** Trials without a result rank last. */
+  const timesOf = ({ sortedMs, trials }: { sortedMs: ArrayLike<number>; trials: number }): number[] =>
+    Array.from({ length: trials }, (_, i) => sortedMs[i] ?? Infinity)
   const digits = (ms: number): string => ms.toLocaleString('en', { maximumSignificantDigits: 3 })
-  const text = (ms: number | null): string => (ms === null ? `>${digits(limitMs)}` : digits(ms))
+  const text = (ms: number | null): string | null =>
+    ms === null ? null : ms === Infinity ? `>${digits(limitMs)}` : digits(ms)
   const rows = panels.map(({ name, paper, simulated, measured }) => {
-    const [virtual, real] = [medianOf(simulated), medianOf(measured)]
-    return [name, digits(quantile(paper, 0.5)!), text(virtual), measured.trials === 0 ? null : text(real)]
+    const real = timesOf(measured)
+    const interval = medianInterval(real)
+    return [
+      name,
+      text(quantile(paper, 0.5)),
+      text(median(timesOf(simulated))),
+      text(median(real)),
+      interval && [...new Set([text(interval.low), text(interval.high)])].join(' to '),
+      String(real.length),
+    ]
   })
-  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes'].map((name, i) =>
-    i === 0 ? { name } : { name, quantity: 'duration' as const },
+  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes', '95 % interval', 'Crashes'].map(
+    (name, i) => (i === 0 ? { name } : { name, quantity: 'duration' as const }),
   )
   const busy = measurements
     .flatMap(({ comparison }) => [...comparison.invalid, ...comparison.warnings])
