@@ -5,12 +5,12 @@ export const powerCut = {
   help: 'kills the node process, discards the data in its folder that has not reached the disk, and restarts it when the fault ends, or earlier',
   everyday: ['power cut', 'pull the plug', 'missing fsync'],
   caution:
-    'Needs Linux and ext4. No loss proves nothing: unsynced overwrites, file names and the rest of a synced block survive here, but may not survive a real power cut',
+    'Needs Linux and ext4. A run without lost writes is no proof of safety: unsynced overwrites, file names and the rest of a synced block survive here, but may not survive a real power cut',
   restart: 'time from the kill to the restart; default: the whole fault',
   dropped: (who: string, bytes: number) =>
     `${who} lost power; ${bytes === 0 ? 'no unsynced data was found' : `${plural(bytes, 'unsynced byte was', 'unsynced bytes were')} dropped`}`,
   summary: (cuts: number, bytes: number, hasLoss: boolean) =>
-    `${cuts === 1 ? 'The power cut' : `The ${cuts} power cuts`} dropped ${plural(bytes, 'unsynced byte')}.${hasLoss ? '' : ' No loss proves nothing: a real power cut can take more, such as unsynced overwrites and file names.'}`,
+    `${cuts === 1 ? 'The power cut' : `The ${cuts} power cuts`} dropped ${plural(bytes, 'unsynced byte')}.${hasLoss ? '' : ' A run without lost writes is no proof of safety: a real power cut can take more, such as unsynced overwrites and file names.'}`,
   droppedLabel: 'Unsynced bytes dropped',
   running: (node: string) => `${node} was started again before its unsynced data could be dropped`,
   notOurs: (service: string) => `Faultline didn’t start ${service}, so it can’t cut its power.`,

@@ -20,7 +20,7 @@ const phases: Record<string, string> = {
 }
 
 export const events: typeof en.events = {
-  sources: { lab: '环境', load: '负载', alert: '告警', guard: '熔断', cleanup: '清理' },
+  sources: { lab: '环境', load: '负载', alert: '告警', guard: '保护', cleanup: '清理' },
   phase: (phase) => `进入${phases[phase] ?? phase}阶段。`,
   loadStart: '开始施加负载。',
   loadEnd: '停止施加负载。',
@@ -84,8 +84,8 @@ export const events: typeof en.events = {
   notMeasured: '未测量',
   size: (what, size, n) => `${what}，${size}（n = ${n}）`,
   withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail.replace(/[.。]$/, '')}）`}。`,
-  guard: (when, observed) => `触发熔断条件“${when}”，运行停止（实测 ${observed}）。`,
-  guardByFailures: (when, ratio) => `触发熔断条件“${when}”，运行停止（${ratio} 的请求失败）。`,
+  guard: (when, observed) => `触发保护条件“${when}”，运行停止（实测 ${observed}）。`,
+  guardByFailures: (when, ratio) => `触发保护条件“${when}”，运行停止（${ratio} 的请求失败）。`,
   cleanup: (what, ok) => (ok ? `清理：${what}` : `清理失败，未能确认“${what}”`),
   calibration: {
     hop: (added, path) =>

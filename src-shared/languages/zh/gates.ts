@@ -40,7 +40,7 @@ export const gates: typeof en.gates = {
   fewHeld: (held, planned) => `${planned} 次运行中只有 ${held} 次全部期望同时达标，需要超过一半。`,
   tooFew: (usable, planned, problem) =>
     `${planned} 次运行中有 ${usable} 次有效、完整且每个故障都确认生效，需要超过一半。${problem ?? ''}`,
-  guard: (runs, planned, guard) => `${planned} 次运行中有 ${runs} 次触发熔断条件而停止（${guard}）。`,
+  guard: (runs, planned, guard) => `${planned} 次运行中有 ${runs} 次触发保护条件而停止（${guard}）。`,
   notCompared: {
     plans: (titles) => (titles === null ? '没有与基准做任何对比。' : `${named(titles)}没有与基准对比。`),
     expectations: (n) => `有 ${n} 条期望没有与基准对比。`,

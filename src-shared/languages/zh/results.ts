@@ -209,7 +209,7 @@ export const results: typeof en.results = {
     title: '结论',
     run: (end, by) => `运行${ends[end] ?? end}${by === null ? '' : `：${by}`}`,
     byPerson: '人为停止',
-    byGuard: (when) => `触发熔断条件“${when}”`,
+    byGuard: (when) => `触发保护条件“${when}”`,
     invalid: '下面的数字不能反映集群的真实表现。',
     canceled: '运行被提前停止，结果只覆盖停止之前。',
     errored: '运行因出错而中断，结果只覆盖中断之前。',

@@ -15,8 +15,8 @@ it('it gives the dropped bytes of all cuts', () => {
   expect(summaryWith([1_000, 234], 5)).toContain('The 2 power cuts dropped 1,234 unsynced bytes.')
 })
 
-it('it warns that no loss proves nothing, unless writes were lost', () => {
-  expect(summaryWith([0], 0)).toContain('The power cut dropped 0 unsynced bytes. No loss proves nothing')
+it('it warns that a run without a loss is no proof, unless writes were lost', () => {
+  expect(summaryWith([0], 0)).toContain('The power cut dropped 0 unsynced bytes. A run without lost writes is no proof')
   expect(summaryWith([10], 5)).not.toContain('proves nothing')
 })
 
