@@ -1,5 +1,5 @@
 # The three narrowest ranges in figure 16 of the Raft paper. All nodes time out almost together, so votes split again and again; the paper's
-# longest trial took nearly nine minutes. Here a trial without a leader after 5 s counts as "not recovered". This takes about half an hour.
+# longest trial took nearly nine minutes. Here a trial without a leader after 5 s counts as "not recovered".
 faultline: 1
 title: Figure 16 of the Raft paper, narrow ranges
 cluster:
