@@ -17,7 +17,7 @@ const resultOf = (options: ElectionOptions) => electionResult(options, electionT
 
 const page = readFileSync(new URL('../../../resources/handbook/elections.md', import.meta.url), 'utf8')
 /** Time for a request and its answer with which the simulation matches the paper, as in the handbook. */
-const FITTED_BROADCAST_MS = Number(/^Best: \*\*([\d.]+) ms\*\*/m.exec(page)?.[1])
+const FITTED_BROADCAST_MS = Number(/^A broadcast time of \*\*([\d.]+) ms\*\*/m.exec(page)?.[1])
 
 describe('elections in virtual time', () => {
   it('equal seeds give equal elections to the last bit, and another seed gives others', () => {
