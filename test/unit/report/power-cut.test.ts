@@ -17,7 +17,7 @@ it('it gives the dropped bytes of all cuts', () => {
 
 it('it warns that a run without a loss is no proof, unless writes were lost', () => {
   expect(summaryWith([0], 0)).toContain('The power cut dropped 0 unsynced bytes. A run without lost writes is no proof')
-  expect(summaryWith([10], 5)).not.toContain('proves nothing')
+  expect(summaryWith([10], 5)).not.toContain('no proof')
 })
 
 it('a run without a power cut mentions none', () => {
