@@ -35,6 +35,7 @@ import {
 } from '@shared/run/study'
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
 import type { Remedy } from '@shared/system/promises'
+import { promisesOf } from './base-plan'
 import { batteryOf, CONTROL, type Experiment, probeOf } from './battery'
 import {
   CONFIRMATIONS,
@@ -47,7 +48,7 @@ import {
   needsAnother,
   shows,
 } from './findings'
-import { type Basis, faultMsFor, lengthOf, planOf, promisesOf, shortestFaultMs } from './plans'
+import { type Basis, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
 import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups

@@ -2,7 +2,7 @@
  * Writes the plans of a check-up. All share one base with the system, the load and the objective. Each expectation
  * stands for one kind of finding, so a plan that reproduces a finding does not hold.
  */
-import { Scalar, stringify } from 'yaml'
+import { Scalar } from 'yaml'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { has, httpLinks } from '@shared/plan/capabilities'
@@ -15,24 +15,16 @@ import { requestsSent } from '@shared/plan/workload'
 import type { FindingKind } from '@shared/run/checkup'
 import { endsOf } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import { type Description, namedRequestsOf } from '@shared/system/description'
+import type { Description } from '@shared/system/description'
 import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
+import { canRead, inLine, MARGIN_MS, promisesOf } from './base-plan'
 import type { Demand, Experiment } from './battery'
 
-/** A fault outlasts what is promised by this much, or a broken promise couldn't show. */
-const MARGIN_MS = 1_000
 const RETURN_MS_MIN = 10_000
-/** The group whose requests decide about outages. */
-const USERS = 'users'
-const RATE_PER_REQUEST = 15
-const RATE_MIN = 40
-const RATE_MAX = 150
 /** A request is degraded below this share of good answers, although it doesn't need the broken service. */
 const GOOD_SHARE_MIN = '90%'
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
 const CALLS_FACTOR_MAX = 5
-
-export const promisesOf = (description: Description | null): Promises => description?.promises ?? USUAL_PROMISES
 
 /** Returns the shortest length of a fault, in whole seconds as ms. */
 export const shortestFaultMs = ({ outageMs }: Promises): number => wholeSeconds(outageMs + MARGIN_MS)
@@ -42,56 +34,6 @@ export const faultMsFor = (reactionMs: number, promises: Promises): number =>
   Math.max(shortestFaultMs(promises), wholeSeconds(1.5 * reactionMs + MARGIN_MS))
 
 const wholeSeconds = (ms: number): number => Math.ceil(ms / 1_000) * 1_000
-
-/**
- * Returns the plan without a fault and without expectations.
- * @param description null for our nodes and etcd
- */
-export function basePlan(system: string, description: Description | null): string {
-  const promises = promisesOf(description)
-  const groups = loadOf(description)
-  return [
-    'faultline: 1',
-    `title: ${inLine(texts.checkups.title(description?.name ?? system))}`,
-    `cluster: ${inLine({ system, ...(description === null && { nodes: 3 }) })}`,
-    'load:',
-    ...groups.map((group) => `  - ${inLine(group)}`),
-    'slos:',
-    `  - { name: availability, objective: 99%, good: { within: ${formatDuration(promises.withinMs)} } }`,
-    'alerts: []',
-    'phases: { warmup: 1s, baseline: 2s, faults: 3s, recovery: until recovered or 13s, hold: 2s }',
-    '',
-  ].join('\n')
-}
-
-/**
- * No lost write may hide behind a later one. The answers of our nodes and of etcd name the value that a write replaced.
- * Other systems get a new key for each write, and all keys are read back. A few keys are read again and again, also by
- * clients that stay with a deposed leader, which shows stale reads.
- */
-function loadOf(description: Description | null): object[] {
-  const { withinMs, waitsMs } = promisesOf(description)
-  const timeouts = (ms: number) => ({ connectTimeout: formatDuration(ms), readTimeout: formatDuration(ms) })
-  if (description?.client.kind === 'named') {
-    const count = namedRequestsOf(description).filter(({ isSetup }) => !isSetup).length
-    const rate = `${Math.min(RATE_MAX, Math.max(RATE_MIN, count * RATE_PER_REQUEST))}/s`
-    return [{ name: USERS, rate, arrivals: 'constant', client: timeouts(Math.max(waitsMs, withinMs) + MARGIN_MS / 2) }]
-  }
-  const shared = { keys: 5, keyPrefix: 'shared' }
-  const impatient = timeouts(withinMs)
-  const staying = { name: 'staying', rate: '15/s', mix: { get: 100 }, ...shared, client: impatient }
-  // The clients of our nodes and of etcd try another node only after a failure.
-  if (description === null) return [{ name: USERS, rate: '80/s', ...shared, client: impatient }, staying]
-  const isLed = description.status !== null
-  const client = { ...timeouts(2 * withinMs), ...(isLed && { followLeader: true }) }
-  const ledger = { name: USERS, rate: '40/s', mix: { put: 100 }, keys: 1_000_000, valueSize: '1KiB', client }
-  if (!canRead(description)) return [ledger]
-  // A replica may answer reads and lag behind, which says nothing about clients that ask the leader.
-  const withLeader = { ...staying, client: { ...impatient, followLeader: true, sticky: true } }
-  return [ledger, { name: 'sharing', rate: '20/s', ...shared, client }, ...(isLed ? [withLeader] : [])]
-}
-
-const canRead = ({ client }: Description): boolean => client.kind !== 'requests' || client.read !== null
 
 /** What the plans of all experiments are made from. */
 export interface Basis {
@@ -260,6 +202,3 @@ export function usualCalls({ plan, control }: Pick<Basis, 'plan' | 'control'>): 
 const atMost = (ms: number): string => `<= ${formatDuration(ms)}`
 
 const quoted = (text: string): Scalar => Object.assign(new Scalar(text), { type: Scalar.QUOTE_DOUBLE })
-
-const inLine = (value: unknown): string =>
-  stringify(value, { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false }).trimEnd()
