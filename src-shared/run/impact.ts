@@ -47,17 +47,21 @@ export interface LinkResult {
   speaks: 'http' | 'tcp'
   /** the requests that caused its calls in the baseline; null = that is not known, so all requests count */
   used_by: string[] | null
+  /** the routes that the caller calls on its own clock, such as `GET /health`; absent = none were found */
+  background?: string[]
   periods: LinkPeriod[]
 }
 
 export interface LinkPeriod extends Period {
   /** users' requests that were due: those in `used_by`, or all */
   requests: number
-  /** HTTP only: calls that began, and those of them that had an error status or were cut off by the other side */
+  /** HTTP only: calls for users that began, and those of them that had an error status or were cut off by the other side */
   calls?: number
   failed?: number
   /** HTTP only; null = there were no requests */
   calls_per_request?: number | null
+  /** HTTP only: calls on the caller's own clock. They count in no other figure but connections and bytes */
+  background_calls?: number
   /** waits that the caller ended by closing the connection, for whatever reason */
   given_up: number
   connections: number

@@ -171,7 +171,7 @@ function timesOf(fault: string, during: Expectation['during'], findings: Finding
 
 /** A link on which no call was ever seen has no value: the caller may have reached the service in another way. */
 function callsOn(link: SeenLink | undefined, { intervals, requests }: Scope): Observation {
-  if (link === undefined || link.callsMs.length === 0) return NO_VALUE
+  if (link === undefined || link.callsMs.length + link.background.callsMs.length === 0) return NO_VALUE
   const value = perRequest(sum(intervals.map((interval) => countIn(link.callsMs, interval))), requests.length)
   if (value === null || unseenIn(link, intervals) === undefined) return exactly(value)
   return { value: null, atLeast: value, coverage: { at_least: value } }

@@ -43,6 +43,8 @@ export const impact = {
     notAttributed: (links: readonly string[]) =>
       `The baseline doesn’t show which requests cause the calls on ${listed(links)}, so these are divided by all requests.`,
     notHttp: 'Links without readable HTTP show sent bytes and new connections, divided by all requests.',
+    background: (from: string, to: string, routes: readonly string[]) =>
+      `${from} also calls ${to} in the background (${routes.join(', ')}); these calls are not counted.`,
     unseen: {
       hanging: (faults: readonly string[]) =>
         `During ${listed(faults)}, attempts to connect hung. These are not seen, and neither is a connect timeout.`,
@@ -66,6 +68,7 @@ export const impact = {
       calls: 'Calls',
       perRequest: 'Calls per request',
       failed: 'Failed',
+      background: 'Background calls',
       givenUp: 'Given up',
       timeout: 'Timeout',
       connections: 'New connections',

@@ -41,6 +41,7 @@ export const impact: typeof en.impact = {
     attributed: '调用次数除以在基线中引起这些调用的请求数。',
     notAttributed: (links) => `从基线看不出 ${joined(links)} 上的调用由哪些请求引起，所以除以全部请求数。`,
     notHttp: '读不到 HTTP 的链路显示发送的字节数和新建连接数，均除以全部请求数。',
+    background: (from, to, routes) => `${from} 还会在后台调用 ${to}（${routes.join('、')}），这些调用不计入。`,
     unseen: {
       hanging: (faults) => `${joined(faults)} 期间，建连请求一直挂起。这些尝试看不到，连接超时也看不到。`,
       refused: (faults) => `${joined(faults)} 期间，建连请求被拒绝。这些尝试看不到。`,
@@ -60,6 +61,7 @@ export const impact: typeof en.impact = {
       calls: '调用数',
       perRequest: '每请求调用数',
       failed: '失败',
+      background: '后台调用',
       givenUp: '放弃',
       timeout: '超时',
       connections: '新建连接',

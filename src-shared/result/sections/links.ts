@@ -34,7 +34,7 @@ export function calls({ report }: ReportModel): Section | null {
     say.title,
     [
       { ...table('calls', columns, rows, say.perRequest), isWide: true },
-      note(grammar.sentences([...denominators(links), ...unseen(links)])),
+      note(grammar.sentences([...denominators(links), ...background(links), ...unseen(links)])),
     ],
     { isBelow: true },
   )
@@ -68,6 +68,13 @@ function denominators(links: readonly LinkResult[]): string[] {
     ...(links.length > http.length ? [say.notHttp] : []),
   ]
 }
+
+const ROUTES_SHOWN = 3
+
+const background = (links: readonly LinkResult[]): string[] =>
+  links.flatMap(({ link, background: routes }) =>
+    routes ? say.background(...endsOf(link), routes.slice(0, ROUTES_SHOWN)) : [],
+  )
 
 function unseen(links: readonly LinkResult[]): string[] {
   const periods = links.flatMap((link) => link.periods)
@@ -121,12 +128,14 @@ export function links({ report, drill }: ReportModel): Section | null {
       ...[period.requests, period.calls ?? null, period.calls_per_request ?? null, period.failed ?? null],
       ...[period.given_up, period.timeout?.ms ?? null, period.connections, period.sent_bytes, period.received_bytes],
       period.unseen ? say.unseenAttempts[period.unseen] : null,
+      period.background_calls ?? null,
     ]),
   )
   const columns = columnsOf(say.columns, {
     ...({ link: null, fault: null, requests: 'count', calls: 'count', perRequest: 'factor', failed: 'count' } as const),
     ...({ givenUp: 'count', timeout: 'duration', connections: 'count', sent: 'count', received: 'count' } as const),
     unseen: null,
+    background: 'count',
   })
   return section(
     'links',

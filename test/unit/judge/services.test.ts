@@ -3,7 +3,7 @@ import type { LinkPeriod } from '@shared/run/impact'
 import type { ReportModel } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
 import { atNs, expectation } from './run'
-import { callAt, FROM_MS, isInFault, judgeShop, ofOrders, REFUSED, retrying, service, TO_MS } from './shop'
+import { callAt, FROM_MS, isInFault, judgeShop, ofOrders, REFUSED, retrying, service, type Shop, TO_MS } from './shop'
 
 const slow = judgeShop({ course: ofOrders((ms) => retrying(ms, 3)) })
 const healthy = judgeShop({ fault: null })
@@ -114,16 +114,16 @@ describe('the calls on a link', () => {
     expect(cache!.periods[0]).not.toHaveProperty('calls')
   })
 
-  it('are divided by all requests if health checks are among them', () => {
-    const moreCalls = Array.from({ length: 250 }, (_, i) => callAt(10 + i * 200, { request: 'GET /health' }))
+  it('are divided by all requests if some have another cause', () => {
+    const moreCalls = Array.from({ length: 250 }, (_, i) => callAt(10 + i * 200, { request: `GET /jobs/${i}` }))
     expect(judgeShop({ moreCalls }).report.links![0]).toMatchObject({
       used_by: null,
       periods: [{ calls_per_request: 0.3 }, {}],
     })
   })
 
-  it('are not attributed to a request that is merely in flight during health checks', () => {
-    const moreCalls = Array.from({ length: 25 }, (_, i) => callAt(22 + i * 2_000, { request: 'GET /health' }))
+  it('are not attributed to a request that is merely in flight during a few others', () => {
+    const moreCalls = Array.from({ length: 25 }, (_, i) => callAt(22 + i * 2_000, { request: `GET /jobs/${i}` }))
     expect(judgeShop({ moreCalls }).report.links![0]!.used_by).toEqual(['order'])
   })
 
@@ -167,6 +167,49 @@ describe('the calls on a link', () => {
   it('have no value on a link that was never used', () => {
     const { report } = judgeShop({ course: () => ({ calls: [] }), plan: { expect: [calls('<= 1.5')] } })
     expect(report.expectations[0]!.held).toBeNull()
+  })
+})
+
+describe('background calls', () => {
+  const every = (gapMs: number, request: string, fromMs = -600) =>
+    Array.from({ length: Math.floor(50_000 / gapMs) }, (_, i) => callAt(fromMs + i * gapMs, { request }))
+  const payments = (shop: Shop) => judgeShop(shop).report.links![0]!
+  const alwaysBusy = () => ({ tookMs: 300 })
+
+  it.each([
+    ['health checks', { moreCalls: every(201, 'GET /health') }, 'GET /health'],
+    ['checks of any name', { moreCalls: every(1_003, 'GET /', 10) }, 'GET /'],
+    ['checks while users always wait', { moreCalls: every(201, 'GET /up'), course: alwaysBusy }, 'GET /up'],
+    ['checks as frequent as orders', { moreCalls: every(100, 'GET /up'), course: alwaysBusy }, 'GET /up'],
+    ['checks of two replicas', { moreCalls: [...every(701, 'GET /', 5), ...every(701, 'GET /', 99)] }, 'GET /'],
+  ])('are not calls of users: %s', (_name, shop: Shop, route) => {
+    const { background, periods } = payments(shop)
+    expect(background).toEqual([route])
+    expect(periods.map(({ calls }) => calls)).toEqual([100, 80])
+    expect(periods[0]!.background_calls).toBeGreaterThan(8)
+  })
+
+  it('are subtracted from a route that users call too', () => {
+    const [baseline] = payments({ moreCalls: every(201, 'POST /charges') }).periods
+    expect(baseline!.calls_per_request).toBeCloseTo(1, 1)
+  })
+
+  it.each([
+    ['calls that follow the answer', { course: (op: string) => ({ calls: op === 'order' ? [{ afterMs: 9 }] : [] }) }],
+    ['a readiness check that is a real request', { moreCalls: [-900, -850, -800].map((ms) => callAt(ms)) }],
+    ['the same while users always wait', { moreCalls: [callAt(-900), callAt(-700)], course: alwaysBusy }],
+    [
+      'a cache that users refill every second',
+      { course: (_op: string, ms: number) => ({ calls: ms % 1_000 === 0 ? [{}] : [] }) },
+    ],
+    ['users who ask for /health', { course: () => ({ tookMs: 300, calls: [{ request: 'GET /health' }] }) }],
+  ])('are not found in %s', (_name, shop: Shop) => {
+    expect(payments(shop).background).toBeUndefined()
+  })
+
+  it('show no timeout of users’ calls', () => {
+    const moreCalls = every(201, 'GET /health').map((call) => ({ ...call, tookMs: 150, ending: 'given-up' as const }))
+    expect(duringFault(judgeShop({ moreCalls }))).toMatchObject({ given_up: 0 })
   })
 })
 

@@ -31,6 +31,7 @@ export function judgeLinks(
       link: seen.link,
       speaks: seen.isHttp ? 'http' : 'tcp',
       used_by: usedBy,
+      ...(seen.background.routes.length > 0 && { background: seen.background.routes }),
       periods: periods.map((period) => linkIn(period, seen, users, own)),
     }
   })
@@ -69,6 +70,7 @@ function linkIn(
       calls,
       failed: countIn(seen.failedMs, period),
       calls_per_request: perRequest(calls, requests),
+      background_calls: countIn(seen.background.callsMs, period),
     }),
     given_up: unusual!.filter(({ ending }) => ending === 'given-up').length,
     connections: total('connections'),

@@ -9,15 +9,18 @@ import { type FaultFinding, inForce } from '../faults'
 import { clip, type Interval, lengthMs, merged } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { TimedCall, TimedRun, TimedTraffic } from '../timed-run'
+import { backgroundTest, clocksOf, LEARNING_MS, presenceOf } from './background'
 
 export interface SeenLink {
   link: string
   caller: PlanService
   /** false: only connections, bytes and waits that were given up are seen */
   isHttp: boolean
-  /** when each HTTP call began, and each one that failed; ascending */
+  /** when each HTTP call for a user began, and each one that failed; ascending */
   callsMs: Float64Array
   failedMs: Float64Array
+  /** the calls that the caller makes on its own clock, such as health checks. No other field but `traffic` has them */
+  background: { routes: string[]; callsMs: Float64Array }
   /** calls that got no complete answer, or took `LONG_MS` or more */
   unusual: TimedCall[]
   traffic: TimedTraffic[]
@@ -44,27 +47,39 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       .filter(({ name }) => caller.calls.includes(name))
       .map((called) => ({ link: `${caller.name}->${called.name}`, caller, called })),
   )
+  if (links.length === 0) return []
+  const presence = presenceOf(run, Math.min(...around.faults.map(({ result }) => result.requested_ms ?? Infinity)))
+  const routes = earlyRoutes(run)
   const found = new Map(
-    links.map(({ link }) => [link, { all: [] as number[], failed: [] as number[], unusual: [] as TimedCall[] }]),
+    links.map(({ link }) => {
+      const clocks = clocksOf(routes.get(link) ?? new Map(), presence)
+      const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
+      return [link, { ...times, unusual: [] as TimedCall[], clocks, isBackground: backgroundTest(clocks, presence) }]
+    }),
   )
   for (const call of run.calls) {
     const own = found.get(call.link)
     if (own === undefined) continue
     const { atMs, tookMs, ending, request, status } = call
+    if (own.isBackground(call)) {
+      own.background.push(atMs)
+      continue
+    }
     if (request !== undefined) own.all.push(atMs)
     if (request !== undefined && (ending === 'cut' || isErrorStatus(status))) own.failed.push(atMs)
     if (ending === 'given-up' || ending === 'cut' || tookMs >= LONG_MS) own.unusual.push(call)
   }
   return links.map(({ link, caller, called }) => {
-    const { all, failed, unusual } = found.get(link)!
+    const { all, failed, background, clocks, unusual } = found.get(link)!
     const traffic = run.traffic.filter((reading) => reading.link === link)
-    const isUnreadable = all.length === 0 && traffic.some(({ sentBytes }) => sentBytes > 0)
+    const isUnreadable = all.length + background.length === 0 && traffic.some(({ sentBytes }) => sentBytes > 0)
     return {
       link,
       caller,
       isHttp: called.speaks === 'http' && !isUnreadable,
       callsMs: ascending(all),
       failedMs: ascending(failed),
+      background: { routes: [...clocks.keys()].sort(), callsMs: ascending(background) },
       unusual,
       traffic,
       blind: [
@@ -73,6 +88,19 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       ],
     }
   })
+}
+
+/** Returns when the calls of each route on each link began, in the first part of the run. */
+function earlyRoutes({ calls }: TimedRun): Map<string, Map<string, number[]>> {
+  const links = new Map<string, Map<string, number[]>>()
+  for (const { link, request, atMs } of calls) {
+    if (atMs >= LEARNING_MS) break
+    if (request === undefined) continue
+    const routes = links.get(link) ?? links.set(link, new Map()).get(link)!
+    const timesMs = routes.get(request) ?? routes.set(request, []).get(request)!
+    timesMs.push(atMs)
+  }
+  return links
 }
 
 /** Returns how many of the ascending times lie in the interval. */

@@ -33,9 +33,9 @@ export function flightsIn(requests: readonly Request[], { fromMs, toMs }: Interv
 
 /** Fewer calls can be a coincidence. */
 const CALLS_MIN = 3
-/** A slow request is also in flight during health checks, but has fewer calls than this for each request. */
+/** A slow request is also in flight during calls of other causes, but has fewer calls than this for each request. */
 const CALLS_PER_REQUEST_MIN = 0.25
-/** Calls that no user explains, such as health checks, may be this share of all. */
+/** Calls that no user explains may be this share of all. */
 const OTHER_SHARE_MAX = 0.05
 /** A request is cleared if it was alone this long, as a share of its time in flight. */
 const ALONE_SHARE_MIN = 0.1
