@@ -17,7 +17,7 @@ import { judgementBeside } from '@shared/result/sections/afterwards'
 import { type Found, toldApart } from '@shared/result/telling-apart'
 import type { ProcessLogs } from '@shared/run/logs'
 import { withRepeats } from '@shared/run/repeat-entries'
-import type { Report, ReportModel, RunLabels, RunSummary } from '@shared/run/report'
+import { type Report, type ReportModel, type RunLabels, type RunSummary, withoutNegativeTime } from '@shared/run/report'
 import { withKnownTimes, withRecordedTimes } from '../analysis/judge/earlier-times'
 import { judgeInWorker, rulesOfToday } from '../analysis/judge/judge-in-worker'
 import { logsOfWholeRun } from '../analysis/judge/logs'
@@ -355,7 +355,7 @@ function isLive({ lab }: { lab: string }): boolean {
   return isHeld(lab)
 }
 
-/** Adds the parts that the first versions did not store. */
+/** Adds the parts that the first versions did not store, and corrects the negative recoveries of earlier ones. */
 export function completed({ report, timeline, faults = [], ...rest }: ReportModel): ReportModel {
   const { groups = [], summary = summaryOf(report), fidelity } = report
   return {
@@ -364,6 +364,8 @@ export function completed({ report, timeline, faults = [], ...rest }: ReportMode
     report: {
       ...report,
       summary,
+      expectations: report.expectations.map(withoutNegativeTime),
+      ...(report.measures && { measures: report.measures.map(withoutNegativeTime) }),
       started: report.started ?? rest.startedAt,
       groups,
       fidelity: { ...fidelity, gates: fidelity.gates ?? [] },

@@ -73,7 +73,7 @@ export interface Measured {
 export function measuredOf(metric: Metric): Measured {
   const { unit, words, isProof } = metrics[metric]
   const usual = unit === 'ratio' || unit === 'rate' ? '>=' : isProof ? '==' : '<='
-  // Service may recover before the fault ends. All other values are at least 0.
+  // A negative limit asks that service is back before the fault ends.
   return { name: metric, unit, usual, isSigned: metric === 'recovery.from_heal', ...(words && { words }) }
 }
 

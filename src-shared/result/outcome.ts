@@ -164,15 +164,18 @@ export const nameOf = (expectation: Expected): string => translated(expectationN
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
   const { metric, fault, observed, held } = expectation
+  const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
   if (observed === null) {
     if (expectation.at_least !== undefined) return tell.atLeast(factor(expectation.at_least))
     if (metric === 'caught_up') return held === false ? tell.notCaughtUp : tell.notMeasured
-    const own = report.faults.filter(({ id }) => fault === undefined || id === fault || id.startsWith(`${fault}.`))
     const longest = metric.startsWith('recovery') ? longestRecovery({ ...report, faults: own }) : null
     if (longest?.kind !== 'not restored') return tell.notMeasured
     return metric === 'recovery' ? lowerBound(longest) : tell.notRestored
   }
   if (typeof observed === 'string') return observed
+  if (expectation.early_ms !== undefined) return tell.backEarly(message.numbers.duration(expectation.early_ms))
+  // Over several runs, 0 may mean that service was back before the fault ended.
+  if (metric === 'recovery.from_heal' && observed === 0 && own.length === 0) return message.numbers.duration(0)
   if (metric.startsWith('recovery')) return recoveryTime(observed, report)
   switch (metrics[metric as Metric]?.unit) {
     case 'ratio':
@@ -332,7 +335,9 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
         return { value: say.notMeasured, note: say.badBeforeFault }
       return {
         value: say.notMeasured,
-        note: report.faults.some(({ effective_ms }) => effective_ms !== null) ? say.tooFewAfter : say.noFaultEffective,
+        note: report.faults.some(({ effective_ms }) => effective_ms !== null)
+          ? say.impactUnclear
+          : say.noFaultEffective,
       }
   }
 }

@@ -86,6 +86,7 @@ export function expectationsOf(reports: readonly Report[]): RepeatedExpectation[
         failed_share: _s,
         on_failure: _n,
         at_least: _l,
+        early_ms: _e,
         ...expectation
       },
       i,

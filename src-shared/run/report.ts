@@ -62,7 +62,15 @@ export interface ExpectationResult {
   on_failure?: true
   /** for calls: attempts to connect were not seen, so there is only this lower bound */
   at_least?: number
+  /** for `recovery.from_heal`: service was back this long before the fault ended, so `observed` is 0 */
+  early_ms?: number
 }
+
+/** Returns the result with a recovery of 0 and `early_ms` in place of a negative time. */
+export const withoutNegativeTime = (result: ExpectationResult): ExpectationResult =>
+  typeof result.observed === 'number' && result.observed < 0
+    ? { ...result, observed: 0, early_ms: -result.observed }
+    : result
 
 /** The result of a fault. Times are in ms since load start; null = did not happen. */
 export interface FaultResult {

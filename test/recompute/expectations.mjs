@@ -26,12 +26,26 @@ export function expectationsOf(run, window, facts) {
   return run.plan.expect.map(({ is, ...asked }) => {
     const [, sign, limit] = /^(?:(<=|>=|==|!=|<|>) *)?(.*)$/.exec(is)
     const compare = COMPARE[sign ?? '==']
-    const observed = observe(run, window, facts, asked)
+    const signed = observe(run, window, facts, asked)
+    const isEarly = asked.metric === 'recovery.from_heal' && signed < 0
+    const observed = isEarly ? 0 : signed
+    const asksForEarly = numberOf(limit) < 0 || (sign === '<' && numberOf(limit) === 0)
     const leastMs = observed === null && asked.metric.startsWith('recovery') ? atLeastMs(facts.faults, asked) : null
     const isPast = leastMs !== null && !compare(leastMs, numberOf(limit))
     const held =
-      observed === null || observed === 'unknown' ? (isPast ? false : null) : compare(observed, numberOf(limit))
-    return { ...asked, expected: is, observed, held, ...coverageOf(run, window, facts, asked) }
+      observed === null || observed === 'unknown'
+        ? isPast
+          ? false
+          : null
+        : compare(asksForEarly ? signed : observed, numberOf(limit))
+    return {
+      ...asked,
+      expected: is,
+      observed,
+      held,
+      ...(isEarly && { early_ms: -signed }),
+      ...coverageOf(run, window, facts, asked),
+    }
   })
 }
 

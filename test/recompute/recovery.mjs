@@ -205,7 +205,7 @@ export function recoveryOf(whole, window, observedToMs) {
     if (bin.fromMs <= onsetMs || bin.fromMs + holdMs > scope.toMs) return false
     return !bins.slice(at).some((later) => later.fromMs < bin.fromMs + holdMs && failed(later))
   })
-  const restoredMs = holding.length === 0 ? null : backMs(measure, holding[0])
+  const restoredMs = holding.length === 0 ? null : Math.max(onsetMs, backMs(measure, holding[0]))
   const calm = holding.find((bin) => staysFast(measure, bin, scope))
   const isFine = ({ isGood, latencyMs }) => isGood && latencyMs <= mostP99Ms
   // If no hold was long enough, the success since the last failing bin may be the start of one.
@@ -220,7 +220,7 @@ export function recoveryOf(whole, window, observedToMs) {
     restoredMs,
     recoveredMs: calm === undefined ? null : Math.max(restoredMs, backMs(measure, calm, isFine)),
     censoredAtMs: restoredMs === null ? scope.toMs : null,
-    earliestMs: Math.min(scope.toMs, backMs(measure, next)),
+    earliestMs: Math.min(scope.toMs, Math.max(onsetMs, backMs(measure, next))),
   }
 }
 

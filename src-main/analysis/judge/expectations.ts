@@ -3,7 +3,7 @@ import { isMet } from '@shared/plan/condition'
 import { metrics } from '@shared/plan/metrics'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
 import { requestsMeantBy } from '@shared/plan/workload'
-import type { ExpectationResult, FaultResult } from '@shared/run/report'
+import { type ExpectationResult, type FaultResult, withoutNegativeTime } from '@shared/run/report'
 import type { Percentile } from '@shared/run/response'
 import type { SloResult } from '@shared/run/slo'
 import { largest } from '@shared/stats/quantiles'
@@ -37,7 +37,7 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
   return expectations.map((expectation) => {
     const observation = observe(expectation, findings)
     const { metric, slo, fault, during, phase, op, group, link } = expectation
-    return {
+    return withoutNegativeTime({
       metric,
       ...Object.fromEntries(
         Object.entries({ slo, fault, during, phase, op, group, link }).filter(([, value]) => value !== null),
@@ -48,14 +48,20 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
         observation.value ?? (metric === 'linearizable' ? (findings.integrity?.linearizable.verdict ?? null) : null),
       held: isHeld(observation, expectation),
       ...observation.coverage,
-    }
+    })
   })
 }
 
-/** A lower bound is enough to show that an upper limit is exceeded or that a lower limit is met. */
+/**
+ * A lower bound is enough to show that an upper limit is exceeded or that a lower limit is met. A recovery before the
+ * fault's end counts as 0, unless the condition asks for an earlier one, as `< 0s` and `<= -500ms` do.
+ */
 function isHeld({ value, atLeast }: Observation, expectation: Expectation): boolean | null {
-  if (value !== null) return isMet(expectation, atLeast ?? value, value)
-  return atLeast === null ? null : isMet(expectation, atLeast, Infinity)
+  const { relation, value: limit } = expectation
+  const isSigned = Number(limit) < 0 || (limit === 0 && relation === '<')
+  const counted = (one: number | string) => (typeof one === 'number' && !isSigned ? Math.max(0, one) : one)
+  if (value !== null) return isMet(expectation, counted(atLeast ?? value), counted(value))
+  return atLeast === null ? null : isMet(expectation, counted(atLeast), Infinity)
 }
 
 /** The measured value of one metric. */
@@ -230,7 +236,7 @@ function recoveryOfOne({ result, restoredNotBeforeMs }: FaultFinding, sinceMs: n
   if (result.effective_ms === null) return NO_VALUE
   if (result.onset_ms === null) return result.censored_at_ms === null ? exactly(0) : NO_VALUE
   if (sinceMs === null) return NO_VALUE
-  // `recovery.from_heal` is negative if service was back before the fault was undone.
+  // Negative if service was back before the fault was undone. Only `isHeld` uses the sign.
   const lasted = (untilMs: number): number => Math.round((untilMs - sinceMs) * 1e3) / 1e3
   if (result.restored_ms !== null) return exactly(lasted(result.restored_ms))
   return { value: null, atLeast: restoredNotBeforeMs === null ? null : lasted(restoredNotBeforeMs) }

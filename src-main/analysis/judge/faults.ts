@@ -67,7 +67,8 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
     const observedUntilMs = observationOf(times, all, observed, horizonMs).toMs
     const force = { fromMs: window.fromMs, toMs: Math.min(times.undoneMs ?? Infinity, window.toMs) }
     const whole = findRecovery(observed, window, observedUntilMs)
-    return withEachRequest(whole, observed, named, { force, window, observedUntilMs })
+    const requestedMs = Math.min(times.requestedMs ?? Infinity, window.fromMs)
+    return withEachRequest(whole, observed, named, { requestedMs, force, window, observedUntilMs })
   }
 
   return all.map((times) => {

@@ -12,7 +12,7 @@
  *              hold = max(`phases.hold`, 3 × maximum election timeout); 5 s by default
  *   restored   first moment at which both a read and a write had a good answer. This considers the requests that were due
  *              after the last bad one before `held`, up to the end of that bin. It ignores a kind without such
- *              requests.
+ *              requests. It is never before the onset.
  *   recovered  the same with slow requests counted as bad, for the first such bin from which P99 is normal as well:
  *              over every sliding window of max(1 s, 300/λ) inside max(hold, window), it is at most
  *              max(1.5·P99₀, P99₀ + 5 ms)
@@ -153,7 +153,8 @@ export function findRecovery(observed: ObservedService, window: Interval, observ
   const straysFrom = (bin: number | null) =>
     bin === null ? null : straysAfter(observed, service, bin, observedUntilMs)
   const found = findHold(service, onset.bin + 1, observedUntilMs)
-  const backMs = (bin: number): number => requests.backMs(binAt(bin, bins.widthMs)) ?? bin * bins.widthMs
+  const backMs = (bin: number): number =>
+    Math.max(onsetMs, requests.backMs(binAt(bin, bins.widthMs)) ?? bin * bins.widthMs)
   if (found.heldFrom === null) {
     const sinceMs =
       found.streakFrom === null
@@ -163,7 +164,7 @@ export function findRecovery(observed: ObservedService, window: Interval, observ
       ...nothing,
       onsetMs,
       censoredAtMs: observedUntilMs,
-      restoredNotBeforeMs: Math.min(observedUntilMs, sinceMs ?? observedUntilMs),
+      restoredNotBeforeMs: Math.min(observedUntilMs, Math.max(onsetMs, sinceMs ?? observedUntilMs)),
       strays: straysFrom(found.streakFrom),
     }
   }

@@ -3,7 +3,8 @@
  * whole looks normal (`recovery.ts`), so each one is also judged alone, without bins:
  *
  *   hurt       while the fault was in force, a tenth more of its requests were bad than in the baseline, and chance
- *              doesn't explain it; or so many were bad in a row that it is an outage
+ *              doesn't explain it; or the same holds for those in flight while it was injected; or so many were bad
+ *              in a row that it is an outage
  *   unclear    half of them were bad, but they are too few to rule out chance; or it was failing before the fault
  *   restored   its first good answer after which none is bad, for the hold and until the fault is undone. Once 20 in a
  *              row were good, a few strays don't count
@@ -36,6 +37,7 @@ export interface NamedRequests {
 
 export const MORE_BAD = 0.1
 export const UNCLEAR_FROM = 0.5
+const IN_FLIGHT_MS = 1_000
 /** Where the baseline has bad requests, long runs of good ones are rare even in a healthy service. */
 export const BACK_REQUESTS_IF_NOISY = 3
 
@@ -56,6 +58,8 @@ export function observeRequests({ requests, phases }: TimedRun, good: Good): Nam
 }
 
 export interface FaultSpan {
+  /** when its injection began, which can already end requests */
+  requestedMs: number
   /** from the effect to the undo */
   force: Interval
   /** the time in which a failure is attributed to the fault */
@@ -100,29 +104,39 @@ interface Hurt {
 
 function recoveryOf(named: NamedRequests, service: ObservedService, span: FaultSpan): Hurt | 'unhurt' | 'unclear' {
   const { requests, good, usualBad, chance } = named
-  const { force, window, observedUntilMs } = span
+  const { requestedMs, force, window, observedUntilMs } = span
   if (usualBad >= UNCLEAR_FROM) return 'unhurt' // it never worked, so no fault is to blame
-  const before = requests.filter(({ settledMs }) => settledMs < window.fromMs).slice(-2)
+  const before = requests.filter(({ settledMs }) => settledMs < requestedMs).slice(-2)
   if (before.length === 2 && !before.some(good)) return 'unclear'
 
   // The next fault hits requests in flight.
   const isOfNext = (request: Request): boolean =>
     !good(request) && request.settledMs > observedUntilMs && request.dueMs > observedUntilMs - service.bins.widthMs
+  // A request that has waited for longer is the damage of an earlier fault.
+  const sinceMs = requestedMs - Math.max(IN_FLIGHT_MS, service.baseline.p99LimitMs)
+  const inFlight = requestsIn(requests, { fromMs: sinceMs, toMs: window.fromMs }).filter(
+    ({ settledMs }) => settledMs >= requestedMs,
+  )
   const own = requestsIn(requests, { fromMs: window.fromMs, toMs: observedUntilMs }).filter((one) => !isOfNext(one))
   const attributed = requestsIn(own, window)
   const during = lengthMs(force) > 0 ? requestsIn(attributed, force) : []
-  const bad = during.filter((request) => !good(request))
-  const isMore = bad.length > 0 && bad.length / during.length >= usualBad + MORE_BAD
+  const badShare = (some: readonly Request[]): number => some.filter((one) => !good(one)).length / (some.length || 1)
+  const firstOfMany = (some: readonly Request[]): Request | undefined => {
+    const bad = some.filter((one) => !good(one))
+    const isMore = badShare(some) >= usualBad + MORE_BAD
+    return isMore && binomialTail(bad.length, some.length, chance) <= FALSE_OUTAGES_MAX ? bad[0] : undefined
+  }
+  const killed = firstOfMany(inFlight)
   const first =
-    isMore && binomialTail(bad.length, during.length, chance) <= FALSE_OUTAGES_MAX
-      ? bad[0]
-      : firstOutage(attributed, good, outageRequestsMin(chance, requests.length))
-  if (first === undefined) return isMore && bad.length / during.length >= UNCLEAR_FROM ? 'unclear' : 'unhurt'
+    firstOfMany(during) ?? firstOutage(attributed, good, outageRequestsMin(chance, requests.length)) ?? killed
+  if (first === undefined) return badShare(during) >= Math.max(UNCLEAR_FROM, usualBad + MORE_BAD) ? 'unclear' : 'unhurt'
 
-  const back = firstBack(own.slice(own.indexOf(first)), named, service.holdMs, force.toMs)
+  const hit = [...inFlight, ...own]
+  const back = firstBack(hit.slice(hit.indexOf(first)), named, service.holdMs, force.toMs)
+  const onsetMs = killed ? window.fromMs : first.dueMs
   return {
-    onsetMs: first.dueMs,
-    backMs: back?.settledMs ?? observedUntilMs,
+    onsetMs,
+    backMs: Math.max(onsetMs, back?.settledMs ?? observedUntilMs),
     isHeld: back !== undefined && back.dueMs + service.holdMs <= observedUntilMs,
   }
 }

@@ -8,7 +8,7 @@ export const metricHelp = {
     latencyMax: 'longest response time; a failed request counts as timed out',
     responseMax: 'longest time that a client waited, whatever the outcome',
     recovery: 'time from the effect of a fault until requests succeed again for good',
-    recoveryAfterEnd: 'time from the end of a fault until requests succeed again for good',
+    recoveryAfterEnd: 'time from the end of a fault until requests succeed again for good; 0 if they did before',
     caughtUp: 'time from the return of a node until it has applied everything that was committed by then',
     unavailability: 'longest time without a good request',
     leaderlessLongest: 'longest time without a leader acknowledged by a quorum',

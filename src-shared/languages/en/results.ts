@@ -72,6 +72,7 @@ export const results = {
     badBefore: (fault: string, good: number) =>
       `the service was bad before the fault ${fault} (${share(good)} of the requests were good)`,
     noEffectEither: (n: number) => (n === 1 ? '1 other fault has none either' : `${n} other faults have none either`),
+    backEarly: (time: string) => `0 s (back ${time} before the fault ended)`,
     notRestored: 'not restored',
     atLeast: (time: string) => `≥ ${time}`,
     notMeasured: 'not measured',
@@ -92,7 +93,7 @@ export const results = {
     slow: (longest: string) =>
       `no request failed, but the slowest took ${longest}; an objective with \`within\` counts late answers as failures`,
     badBeforeFault: 'the service was bad before the fault',
-    tooFewAfter: 'too few requests followed to show an impact',
+    impactUnclear: 'the requests neither show an impact nor rule one out',
     noFaultEffective: 'no fault took effect',
   },
 

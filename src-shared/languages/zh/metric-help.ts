@@ -9,7 +9,7 @@ export const metricHelp: typeof en.metricHelp = {
     latencyMax: '最长响应时间，失败的请求按超时计',
     responseMax: '客户端实际等待的最长时间，不论成败',
     recovery: '从故障生效到请求稳定恢复的时间',
-    recoveryAfterEnd: '从故障结束到请求稳定恢复的时间',
+    recoveryAfterEnd: '从故障结束到请求稳定恢复的时间；结束前已恢复则为 0',
     caughtUp: '从节点回来，到追平当时已提交日志的时间',
     unavailability: '最长没有正常请求的时间',
     leaderlessLongest: '最长没有 leader 得到多数派确认的时间',

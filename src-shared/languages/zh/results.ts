@@ -81,6 +81,7 @@ export const results: typeof en.results = {
     notMeasured: '未测到',
     notReported: '该系统不提供',
     notCaughtUp: '未追上',
+    backEarly: (time) => `0 s（故障结束前 ${time} 已恢复）`,
     noImpact: '无影响',
     availability: '可用率',
     p99: 'P99 响应时间',
@@ -95,7 +96,7 @@ export const results: typeof en.results = {
     continued: '请求一直正常',
     slow: (longest) => `没有请求失败，但最慢的用了 ${longest}；给 SLO 加上 \`within\`，慢请求就会算作失败`,
     badBeforeFault: '故障注入前服务就不正常',
-    tooFewAfter: '故障后的请求太少，看不出影响',
+    impactUnclear: '这些请求既不能证明有影响，也不能排除影响',
     noFaultEffective: '没有故障生效',
   },
 

@@ -98,7 +98,7 @@ function impact(fault: FaultResult, report: Report): Cell {
 function reached(fault: FaultResult, atMs: number | null, report: Report): Cell {
   const recovery = recoveryOf(fault)
   if (recovery.kind === 'not measured' || recovery.kind === 'no impact') return null
-  if (atMs !== null) return atPrecision(atMs - fault.effective_ms!, report)
+  if (atMs !== null) return atPrecision(Math.max(0, atMs - fault.effective_ms!), report)
   if (recovery.kind === 'restored') return say.notSeen // its P99 stayed high, or too few requests followed
   if (recovery.atLeastMs === null) return words.outcome.notRestored
   return atLeastText({ atLeastMs: atPrecision(recovery.atLeastMs, report) })
@@ -256,8 +256,9 @@ interface AnatomyStep {
   name: (typeof anatomySteps)[number]
   /** ms since load start; null = it did not happen */
   at_ms: number | null
-  /** ms since the fault took effect and since it was undone; negative = before that */
+  /** ms since the fault took effect; negative for its request */
   from_injection_ms: number | null
+  /** ms since it was undone; null = before that */
   from_heal_ms: number | null
   /** it had not happened when the observation ended, because the run ended or the next fault began */
   not_by_ms: number | null
@@ -282,7 +283,7 @@ export function anatomyOf(fault: FaultResult): AnatomyStep[] {
       name,
       at_ms,
       from_injection_ms: between(fault.effective_ms, at_ms),
-      from_heal_ms: between(fault.undone_ms, at_ms),
+      from_heal_ms: at_ms !== null && at_ms < (fault.undone_ms ?? 0) ? null : between(fault.undone_ms, at_ms),
       not_by_ms: name === 'restored' && at_ms === null ? fault.censored_at_ms : null,
       is_needless: name === 'restored' && recoveryOf(fault).kind === 'no impact',
     }

@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { RunEvent } from '@shared/run/event'
 import type { FaultResult } from '@shared/run/report'
 import type { RunRecords } from '../../../src-main/store/records'
+import { observedText } from '@shared/result/outcome'
+import { completed } from '../../../src-main/engine/archive'
+import { renderMarkdown } from '../../../src-main/report/markdown'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { defaultValues } from '../plan/default-values'
 import { REFUSED, atNs, crash, expectation, fault, load, plan, records, role } from './run'
@@ -262,6 +265,29 @@ describe('one fault', () => {
       }),
     )
     expect(report.expectations[0]).toMatchObject({ observed: 1_002, held: true })
+  })
+
+  it.each([
+    ['<= 2s', 2_000, true],
+    ['== 0s', 0, true],
+    ['< 0s', 0, true],
+    ['< -1s', -1_000, true],
+    ['< -2s', -2_000, false],
+  ])('recovery.from_heal is 0 if service was back before the undo, and is judged against %s', (is, limitMs, held) => {
+    const model = judge(
+      records({ events: fault('crash-1', STAGES), operations: outage(17_200, 20_768) }),
+      plan({
+        timeline: [crash('crash-1', 2_000)],
+        expect: [expectation('recovery.from_heal', is, limitMs, { fault: 'crash-1' })],
+      }),
+    )
+    const [result] = model.report.expectations
+    expect(result).toMatchObject({ observed: 0, early_ms: 1_228, held })
+    expect(observedText(result!, model.report)).toBe('0 s (back 1.23 s before the fault ended)')
+    expect(renderMarkdown(model)).not.toMatch(/[−-]1\.2\d s/)
+    const { early_ms: _early, ...stored } = { ...result!, observed: -1_228 }
+    const earlier = completed({ ...model, report: { ...model.report, expectations: [stored], measures: [stored] } })
+    expect([...earlier.report.expectations, ...earlier.report.measures!]).toEqual([result, result])
   })
 
   it('detection and election are the first after the effect', () => {

@@ -32,7 +32,7 @@ export interface Shop {
   course?(op: string, ms: number): Course | undefined
   /** every n-th request is an order */
   orderEvery?: number
-  fault?: { kind?: string; link?: string; node?: string; values?: Record<string, unknown> } | null
+  fault?: { kind?: string; link?: string; node?: string; values?: Record<string, unknown>; requestedMs?: number } | null
   moreCalls?: LinkCall[]
   events?: RunEvent[]
   logs?: LogRecord[]
@@ -50,7 +50,7 @@ const SERVICES = [service('web', ['payments', 'cache']), service('payments'), se
 
 export function judgeShop(shop: Shop = {}): ReportModel {
   const { services = SERVICES, orderEvery = 5 } = shop
-  const { kind = 'latency', link = 'web->payments', node, values = {} } = shop.fault ?? {}
+  const { kind = 'latency', link = 'web->payments', node, values = {}, requestedMs = FROM_MS } = shop.fault ?? {}
   const usual = plan()
   const entry: TimelineEntry = {
     ...{ id: 'f', entry: 'f', when: null, repeat: null, phase: 'faults', atMs: 2_000, forMs: TO_MS - FROM_MS },
@@ -72,7 +72,7 @@ export function judgeShop(shop: Shop = {}): ReportModel {
     ...shop.plan,
   })
   const calls = node ? [] : [{ method: 'POST', path: `/proxies/${link.replace('->', '-')}/toxics`, body: null }]
-  const stages = { requested: FROM_MS, acknowledged: FROM_MS, observed: FROM_MS + 100, undone: TO_MS }
+  const stages = { requested: requestedMs, acknowledged: FROM_MS, observed: FROM_MS + 100, undone: TO_MS }
   const events = [
     ...services.map(({ name }, i): RunEvent => ({ kind: 'node-started', atNs: 1e6, node: name, pid: 100 + i })),
     ...(shop.fault === null ? [] : fault('f', stages, [node ?? link], kind).map((event) => ({ ...event, calls }))),

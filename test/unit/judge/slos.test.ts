@@ -102,7 +102,7 @@ describe('the anatomy of a fault', () => {
   )
   const [found] = report.faults
 
-  it('lasts from the request until the service is restored, counted from the injection and from the heal', () => {
+  it('lasts from the request until the service is restored, counted from the injection; no step before the heal counts from that', () => {
     expect(
       anatomyOf(found!).map(({ name, at_ms, from_injection_ms, from_heal_ms }) => [
         name,
@@ -111,13 +111,13 @@ describe('the anatomy of a fault', () => {
         from_heal_ms,
       ]),
     ).toEqual([
-      ['requested', 17_000, -10, -5_000],
-      ['effective', 17_010, 0, -4_990],
-      ['suspected', 17_210, 200, -4_790],
-      ['campaign', 17_211, 201, -4_789],
-      ['elected', 17_250, 240, -4_750],
-      ['committed', 17_505, 495, -4_495],
-      ['restored', 17_505, 495, -4_495],
+      ['requested', 17_000, -10, null],
+      ['effective', 17_010, 0, null],
+      ['suspected', 17_210, 200, null],
+      ['campaign', 17_211, 201, null],
+      ['elected', 17_250, 240, null],
+      ['committed', 17_505, 495, null],
+      ['restored', 17_505, 495, null],
     ])
   })
 
