@@ -12,7 +12,10 @@ export interface ErrorCount {
 /** The reason of a request that succeeded, but took longer than the first objective allows. */
 export const LATE = 'late'
 
-/** The time in which a fault was in force, or the baseline. It covers the requests that were due in it. */
+/**
+ * The time in which a fault was in force, or the baseline. It covers the requests that were due in it, but one that a
+ * fault has hurt in flight counts for that fault. So does a call that failed, was given up or took long.
+ */
 export interface Period {
   /** null = the baseline, as far as no fault was in force */
   fault: string | null
@@ -71,8 +74,10 @@ export interface LinkPeriod extends Period {
   unseen?: 'hanging' | 'refused'
   /** absent unless the caller itself gave up after about the same time again and again */
   timeout?: SeenTimeout
-  /** HTTP only: the longest wait, if it took a second or more and the caller gave up on no call by itself */
+  /** HTTP only: the longest call, if it took a second or more and no timeout was found */
   waited_ms?: number
+  /** that call got no complete answer */
+  unanswered?: true
 }
 
 export interface SeenTimeout {
@@ -84,6 +89,8 @@ export interface SeenTimeout {
   times?: number
   /** the users' clients timed out before the caller answered, so it may have tried more often */
   at_least?: true
+  /** whether it called again after it had given up once; absent = it gave up more often, or the records don't tell */
+  retried?: boolean
 }
 
 /** A link in the timeline. The values cover the same sliding window as availability; null = no request was due. */

@@ -7,7 +7,7 @@ import { effort } from './goodput.mjs'
 import { electionsOf, leaderless } from './leadership.mjs'
 import { lostWrites } from './lost-writes.mjs'
 import { durationMs, ratio } from './plan.mjs'
-import { failures, goodRatio, goodSlices, latency, ofGroup, response, unavailability } from './requests.mjs'
+import { failures, goodRatio, goodSlices, isGood, latency, ofGroup, response, unavailability } from './requests.mjs'
 import { sloResults } from './slos.mjs'
 import { userUptime } from './uptime.mjs'
 import { intendedWithin } from './window.mjs'
@@ -54,7 +54,7 @@ function coverageOf(run, window, facts, { metric, ...asked }) {
   const [group, part] = metric.split('.')
   const span = group === 'latency' || group === 'response' ? spanOf(run, window, facts, asked) : null
   if (span === null) return {}
-  const operations = askedFor(run, span, asked)
+  const operations = askedFor(run, span, asked, metric, facts)
   const failed = failures(operations)
   const share = failed.length === 0 ? {} : { failed_share: failed.length / operations.length }
   if (group === 'response') return share
@@ -76,7 +76,7 @@ function observe(run, window, facts, { metric, slo: objective, ...asked }) {
     return null
   const span = spanOf(run, window, facts, asked)
   if (span === null) return null
-  const operations = askedFor(run, span, asked)
+  const operations = askedFor(run, span, asked, metric, facts)
   const [slo] = run.plan.slos
   const [group, part] = metric.split('.')
   switch (group) {
@@ -127,11 +127,38 @@ function spanOf({ plan }, window, { faults }, { phase, fault, during }) {
   return cause.scope ?? null
 }
 
-function askedFor({ plan, operations }, span, { op, group }) {
+function askedFor(run, span, { op, group, fault }, metric, { faults }) {
+  const { plan, operations } = run
   const ofGroupOnly = group === undefined ? operations : ofGroup(operations, group, plan)
-  return intendedWithin(ofGroupOnly, span).filter(
-    (operation) => op === undefined || (operation.op === 'get') === (op === 'read'),
-  )
+  const isByTime = fault === undefined || /^(availability\.|unavailability)/.test(metric)
+  const within = isByTime ? intendedWithin(ofGroupOnly, span) : countedWithin(ofGroupOnly, span, run, faults)
+  return within.filter((operation) => op === undefined || (operation.op === 'get') === (op === 'read'))
+}
+
+/**
+ * An operation that a fault hurt in flight counts at the fault's effect: its wait was normal when the fault was
+ * requested, and it was bad or went on for longer than normal. Normal is twice the longest good one of the 5 s before.
+ */
+function countedWithin(asked, { fromMs, toMs }, { plan, operations }, faults) {
+  const [slo] = plan.slos
+  const starts = faults
+    .filter(({ effective_ms }) => effective_ms !== null)
+    .toSorted((a, b) => a.effective_ms - b.effective_ms)
+    .map(({ requested_ms, effective_ms }) => {
+      const before = operations.filter(
+        (one) => one.settledMs < requested_ms && one.settledMs >= requested_ms - 5_000 && isGood(one, slo),
+      )
+      const normalMs = 2 * Math.max(0, ...before.map(({ intendedMs, settledMs }) => settledMs - intendedMs))
+      return { requested_ms, effective_ms, normalMs }
+    })
+  return asked.filter((operation) => {
+    const { intendedMs, settledMs } = operation
+    const next = starts.find(({ effective_ms }) => effective_ms > intendedMs)
+    const wasInFlight = next && settledMs >= next.requested_ms && next.requested_ms - intendedMs <= next.normalMs
+    const isHurt = wasInFlight && (!isGood(operation, slo) || settledMs - next.effective_ms > next.normalMs)
+    const atMs = isHurt ? next.effective_ms : intendedMs
+    return atMs >= fromMs && atMs < toMs
+  })
 }
 
 /** Counts from the injection, or from the heal. Without an onset, recovery takes no time. */

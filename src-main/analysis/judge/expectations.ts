@@ -11,6 +11,7 @@ import { requestAvailability, sliceAvailability, unavailability, userUptimeIn } 
 import { type FaultFinding, inForce } from './faults'
 import { attemptsPerOperation, effortOf } from './goodput'
 import { requestsOf } from './groups'
+import { type Hit, requestsCountedIn } from './in-flight'
 import type { Integrity } from './integrity'
 import { clip, type Interval, lengthMs, merged, roundToUs, totalAndLongest } from './intervals'
 import { countElections, hasLeaders } from './leadership'
@@ -31,6 +32,7 @@ export interface Findings {
   /** null = the workload has no checks */
   integrity: Integrity | null
   links: readonly SeenLink[]
+  hits: readonly Hit[]
 }
 
 export function judgeExpectations(expectations: readonly Expectation[], findings: Findings): ExpectationResult[] {
@@ -142,6 +144,9 @@ function observe(expectation: Expectation, findings: Findings): Observation {
     : measure[expectation.metric](scope ?? { intervals: [], requests: [] })
 }
 
+/** These metrics relate requests to the time in which they were due, so those in flight when a fault begins stay out. */
+const BY_START: readonly Metric[] = ['availability.slices', 'availability.uptime', 'unavailability.longest', 'calls']
+
 /** The part of the run that an expectation is about. */
 interface Scope {
   /** disjoint, in order */
@@ -154,7 +159,7 @@ interface Scope {
  *
  * @returns null when nothing was measured there
  */
-function scopeOf({ phase, fault, during, op, group }: Expectation, findings: Findings): Scope | null {
+function scopeOf({ metric, phase, fault, during, op, group }: Expectation, findings: Findings): Scope | null {
   const { measured, phases, requests: all } = findings.run
   const whole = phase === null ? measured : phases[phase]
   const intervals = (fault === null ? [whole] : timesOf(fault, during, findings)).filter(
@@ -162,7 +167,12 @@ function scopeOf({ phase, fault, during, op, group }: Expectation, findings: Fin
   )
   if (intervals.length === 0) return null
   const names = op === null ? null : requestsMeantBy(op, findings.plan.workload)
-  const requests = intervals.flatMap((interval) => requestsIn(all, interval, names))
+  const isByStart = fault === null || BY_START.includes(metric)
+  const requests = intervals
+    .flatMap((interval) =>
+      isByStart ? requestsIn(all, interval) : requestsCountedIn(all, interval, findings.good, findings.hits),
+    )
+    .filter((request) => names === null || names.includes(request.op))
   return { intervals, requests: group === null ? requests : requestsOf(group, requests, findings.plan) }
 }
 

@@ -5,6 +5,7 @@ import type { ErrorCount, ImpactRow, Period, RequestImpact } from '@shared/run/i
 import type { FaultResult, RequestResult } from '@shared/run/report'
 import { inForce } from './faults'
 import { serviceOf } from './groups'
+import { type Hit, requestsCountedIn } from './in-flight'
 import { gapsBetween, type Interval, lengthMs, overlap, roundToUs } from './intervals'
 import { errorOf, type Good, percentileOf, type Request, requestsIn, responsesMs } from './requests'
 import type { TimedRun } from './timed-run'
@@ -47,10 +48,16 @@ export const periodOf = ({ fault, fromMs, toMs }: TimedPeriod): Period => ({
 /** A fault that ends as the next one begins overlaps it for a moment. That is not worth a word. */
 const OVERLAP_SHARE_MIN = 0.05
 
-export function judgeImpact(plan: Plan, run: TimedRun, good: Good, periods: readonly TimedPeriod[]): ImpactRow[] {
+export function judgeImpact(
+  plan: Plan,
+  run: TimedRun,
+  good: Good,
+  hits: readonly Hit[],
+  periods: readonly TimedPeriod[],
+): ImpactRow[] {
   const names = namesSent(plan, run)
   return periods.map((period) => {
-    const byName = Map.groupBy(requestsIn(run.requests, period), ({ op }) => op)
+    const byName = Map.groupBy(requestsCountedIn(run.requests, period, good, hits), ({ op }) => op)
     const others = periods
       .filter((other) => other !== period && lengthMs(overlap(other, period)) > OVERLAP_SHARE_MIN * lengthMs(period))
       .flatMap(({ fault }) => fault ?? [])

@@ -24,6 +24,7 @@ import { judgeFidelity } from './fidelity'
 import { degradedReads, goodput } from './goodput'
 import { judgeGroups, serviceOf } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
+import { hitsOf } from './in-flight'
 import { judgeIntegrity } from './integrity'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
 import {
@@ -75,6 +76,8 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
   const faults = faultRecords(plan, run, analysed)
   const { budgetMs = BUDGET_MS, now = () => performance.now() } = options
   const integrity = has(plan, 'register') ? judgeIntegrity(run, plan, { budgetMs, now }) : null
+  const faultResults = analysed.map(({ result }) => result)
+  const hits = hitsOf(faultResults, run.requests, good)
   const findings: Findings = {
     plan,
     run,
@@ -83,9 +86,9 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     faults: analysed,
     leaderless: clip(leaderless, measured),
     integrity,
-    links: seenLinks(plan, run, { faults: analysed, records: faults, spans }),
+    links: seenLinks(plan, run, { faults: analysed, records: faults, spans, hits }),
+    hits,
   }
-  const faultResults = findings.faults.map(({ result }) => result)
   const periods = periodsOf(faultResults, run)
   const baseline = findings.faults.some(({ isBaselineBad }) => isBaselineBad) && { bad_baseline: true as const }
   const end = closing?.end ?? 'ERRORED'
@@ -110,7 +113,7 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     groups: judgeGroups(requests, good, measured, plan),
     ...(has(plan, 'named-requests') && {
       by_request: judgeRequests(plan, run, good),
-      impact: judgeImpact(plan, run, good, periods),
+      impact: judgeImpact(plan, run, good, hits, periods),
     }),
     ...(has(plan, 'services') && { links: judgeLinks(plan, run, findings.links, analysed, periods) }),
     slos: findings.slos,

@@ -1,7 +1,7 @@
 /** The texts of results that only named requests and services have. */
 import { listed, plural } from './grammar'
 
-const TIMES = ['once', 'twice', 'three times', 'four times', 'five times']
+const TIMES = ['twice', 'three times', 'four times', 'five times']
 
 export const impact = {
   title: 'Faults and requests',
@@ -30,7 +30,7 @@ export const impact = {
     errorCount: 'Times',
   },
   requestsNote:
-    'A request counts for a fault if it was due while the fault was in force. Waits include failed requests. history.jsonl has the status and the error of each one.',
+    'A request counts for a fault if it was due while the fault was in force, or if the fault hurt it in flight. Waits include failed requests. history.jsonl has the status and the error of each one.',
 
   links: {
     title: 'Calls between services',
@@ -47,17 +47,22 @@ export const impact = {
       `${from} also calls ${to} in the background (${routes.join(', ')}); these calls are not counted.`,
     unseen: {
       hanging: (faults: readonly string[]) =>
-        `During ${listed(faults)}, attempts to connect hung. These are not seen, and neither is a connect timeout.`,
+        `During ${listed(faults)}, any attempt to connect would hang. The lab can’t see such attempts, or a connect timeout.`,
       refused: (faults: readonly string[]) =>
-        `During ${listed(faults)}, attempts to connect were refused. These are not seen.`,
+        `During ${listed(faults)}, any attempt to connect would be refused. The lab can’t see such attempts.`,
     },
-    /** @param times for one request of a user; null = not known */
-    gaveUp: (from: string, to: string, time: string, times: number | null, isAtLeast: boolean) =>
-      `${from} gave up on ${to} after ${time}${times === null ? '' : times === 1 && !isAtLeast ? ', without a retry' : `, ${isAtLeast ? 'at least ' : ''}${TIMES[times - 1] ?? `${times} times`} for one request`}`,
+    /** @param isRetried null = not known */
+    gaveUpOnce: (from: string, to: string, time: string, isRetried: boolean | null) =>
+      `${from} gave up on ${to} after ${time}${isRetried === null ? '' : isRetried ? ' and called again' : ', without a retry'}`,
+    /** @param times for one request of a user */
+    gaveUpOften: (from: string, to: string, time: string, times: number, isAtLeast: boolean) =>
+      `${from} gave up on ${to} after ${time}, ${isAtLeast ? 'at least ' : ''}${TIMES[times - 2] ?? `${times} times`} for one request`,
     /** Without HTTP, only the last exchange is timed. A timeout may cover several, such as those of a login. */
     gaveUpOnStep: (from: string, to: string, time: string) =>
       `${from} gave up on ${to} after ${time} without an answer; its timeout is longer if it includes earlier steps, such as a login`,
-    waited: (from: string, to: string, time: string) => `${from} waited up to ${time} for ${to} without timing out`,
+    took: (from: string, to: string, time: string) => `Calls from ${from} to ${to} took up to ${time}`,
+    unanswered: (from: string, to: string, time: string) =>
+      `Calls from ${from} to ${to} went unanswered for up to ${time}`,
     during: (finding: string, faults: readonly string[]) => `${finding} (during ${listed(faults)}).`,
     details: 'Links between services',
     summary: (n: number) => `calls, timeouts and traffic of ${plural(n, 'link')}`,
@@ -77,7 +82,7 @@ export const impact = {
       unseen: 'Unseen attempts',
     },
     unseenAttempts: { hanging: 'hung', refused: 'refused' },
-    note: 'Failed: the answer had the status 5xx or 429, or the other side closed the connection. Given up: the caller closed it. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting.',
+    note: 'Failed: the answer had the status 5xx or 429, or the other side closed the connection. Given up: the caller closed it. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting. Where none is named, the caller may have one that the run didn’t reach.',
     charts: { http: 'Calls', tcp: 'Bytes sent' },
     chartCaption: 'per request',
     seriesPer: (link: string, names: readonly string[]) => `${link} per ${listed(names, 'or')}`,

@@ -30,7 +30,7 @@ export const impact: typeof en.impact = {
     errorCount: '次数',
   },
   requestsNote:
-    '计划在故障生效期间发出的请求，计入该故障。等待时间包含失败的请求。每个请求的状态码和错误见 history.jsonl。',
+    '计划在故障生效期间发出的请求，以及故障开始时尚未完成并因此受损的请求，计入该故障。等待时间包含失败的请求。每个请求的状态码和错误见 history.jsonl。',
 
   links: {
     title: '服务间调用',
@@ -43,14 +43,17 @@ export const impact: typeof en.impact = {
     notHttp: '读不到 HTTP 的链路显示发送的字节数和新建连接数，均除以全部请求数。',
     background: (from, to, routes) => `${from} 还会在后台调用 ${to}（${routes.join('、')}），这些调用不计入。`,
     unseen: {
-      hanging: (faults) => `${joined(faults)} 期间，建连请求一直挂起。这些尝试看不到，连接超时也看不到。`,
-      refused: (faults) => `${joined(faults)} 期间，建连请求被拒绝。这些尝试看不到。`,
+      hanging: (faults) => `${joined(faults)} 期间，任何建连请求都会挂起。这类尝试看不到，连接超时也看不到。`,
+      refused: (faults) => `${joined(faults)} 期间，任何建连请求都会被拒绝。这类尝试看不到。`,
     },
-    gaveUp: (from, to, time, times, isAtLeast) =>
-      `${from} 等待 ${to} ${time} 后放弃${times === null ? '' : times === 1 && !isAtLeast ? '，没有重试' : `，每个请求${isAtLeast ? '至少' : ''} ${times} 次`}`,
+    gaveUpOnce: (from, to, time, isRetried) =>
+      `${from} 等待 ${to} ${time} 后放弃${isRetried === null ? '' : isRetried ? '，随后再次调用' : '，没有重试'}`,
+    gaveUpOften: (from, to, time, times, isAtLeast) =>
+      `${from} 等待 ${to} ${time} 后放弃，每个请求${isAtLeast ? '至少' : ''} ${times} 次`,
     gaveUpOnStep: (from, to, time) =>
       `${from} 等待 ${to} 的响应 ${time} 后放弃；如果它的超时还包含登录等更早的步骤，实际超时会更长`,
-    waited: (from, to, time) => `${from} 等待 ${to} 最长达 ${time}，没有超时`,
+    took: (from, to, time) => `${from} 对 ${to} 的调用最长耗时 ${time}`,
+    unanswered: (from, to, time) => `${from} 对 ${to} 的调用最长 ${time} 没有得到响应`,
     during: (finding, faults) => `${finding}（${joined(faults)} 期间）。`,
     details: '服务间链路',
     summary: (n) => `${n} 条链路的调用、超时和流量`,
@@ -70,7 +73,7 @@ export const impact: typeof en.impact = {
       unseen: '未见的建连',
     },
     unseenAttempts: { hanging: '挂起', refused: '被拒绝' },
-    note: '失败：响应的状态码是 5xx 或 429，或对端关闭了连接。放弃：调用方关闭了连接。只有当调用方一再在大致相同的时间后放弃，而且它自己的客户端仍在等待时，才认定为超时。',
+    note: '失败：响应的状态码是 5xx 或 429，或对端关闭了连接。放弃：调用方关闭了连接。只有当调用方一再在大致相同的时间后放弃，而且它自己的客户端仍在等待时，才认定为超时。未列出超时的调用方也可能设有超时，只是本次运行没有触发。',
     charts: { http: '调用', tcp: '发送字节' },
     chartCaption: '每个请求',
     seriesPer: (link, names) => `${link} / ${names.join(' 或 ')}`,

@@ -1,6 +1,6 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
-import { endsOf, type LinkPeriod, type LinkResult } from '../../run/impact'
+import { endsOf, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/impact'
 import type { Report, ReportModel } from '../../run/report'
 import {
   type Block,
@@ -61,9 +61,9 @@ function cellOf(period: LinkPeriod, { speaks, used_by: usedBy, periods }: LinkRe
 function denominators(links: readonly LinkResult[]): string[] {
   const titles = (some: readonly LinkResult[]): string[] => some.map(({ link }) => linkTitle(link))
   const http = links.filter(({ speaks }) => speaks === 'http')
-  const unclear = http.filter(({ used_by }) => used_by === null)
+  const unclear = http.filter(({ used_by, periods }) => used_by === null && periods.some((period) => period.calls))
   return [
-    ...(http.length > unclear.length ? [say.attributed] : []),
+    ...(http.some(({ used_by }) => used_by !== null) ? [say.attributed] : []),
     ...(unclear.length > 0 ? [say.notAttributed(titles(unclear))] : []),
     ...(links.length > http.length ? [say.notHttp] : []),
   ]
@@ -86,7 +86,7 @@ function unseen(links: readonly LinkResult[]): string[] {
   })
 }
 
-/** Returns a sentence for each timeout that was seen, and for each long wait without one. */
+/** Returns a sentence for each timeout that was seen, and for the longest call where none was. */
 export function timeouts(report: Report): Block | null {
   const sentences = [...Map.groupBy(waitsOf(report), ({ text }) => text)].map(([text, all]) =>
     say.during(
@@ -100,15 +100,21 @@ export function timeouts(report: Report): Block | null {
 /** Returns each of these findings with the name of its fault. */
 export function waitsOf({ links = [] }: Report): { name: string; text: string }[] {
   return links.flatMap(({ link, speaks, periods }) =>
-    periods.flatMap(({ fault, timeout, waited_ms: waitedMs }) => {
+    periods.flatMap(({ fault, timeout, waited_ms: waitedMs, unanswered }) => {
       const [from, to] = endsOf(link)
       const name = fault ?? texts.impact.noFault
       if (timeout && speaks !== 'http') return [{ name, text: say.gaveUpOnStep(from, to, rough(timeout.ms)) }]
-      if (timeout)
-        return [{ name, text: say.gaveUp(from, to, rough(timeout.ms), timeout.times ?? null, !!timeout.at_least) }]
-      return waitedMs === undefined ? [] : [{ name, text: say.waited(from, to, rough(waitedMs)) }]
+      if (timeout) return [{ name, text: gaveUp(from, to, timeout) }]
+      return waitedMs === undefined
+        ? []
+        : [{ name, text: (unanswered ? say.unanswered : say.took)(from, to, rough(waitedMs)) }]
     }),
   )
+}
+
+function gaveUp(from: string, to: string, { ms, times = 1, at_least: isAtLeast, retried }: SeenTimeout): string {
+  if (times > 1) return say.gaveUpOften(from, to, rough(ms), times, isAtLeast === true)
+  return say.gaveUpOnce(from, to, rough(ms), retried ?? null)
 }
 
 /** Timers and the lab's own delay add a little, so a time within 2 % of a round one is shown as that. */

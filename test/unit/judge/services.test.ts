@@ -1,9 +1,22 @@
 import { describe, expect, it } from 'vitest'
+import { waitsOf } from '@shared/result/sections/links'
 import type { LinkPeriod } from '@shared/run/impact'
 import type { ReportModel } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
 import { atNs, expectation } from './run'
-import { callAt, FROM_MS, isInFault, judgeShop, ofOrders, REFUSED, retrying, service, type Shop, TO_MS } from './shop'
+import {
+  callAt,
+  type Course,
+  FROM_MS,
+  isInFault,
+  judgeShop,
+  ofOrders,
+  REFUSED,
+  retrying,
+  service,
+  type Shop,
+  TO_MS,
+} from './shop'
 
 const slow = judgeShop({ course: ofOrders((ms) => retrying(ms, 3)) })
 const healthy = judgeShop({ fault: null })
@@ -57,6 +70,37 @@ describe('the impact of a fault', () => {
     )
     const { report } = judgeShop({ course: ofOrders(() => REFUSED), plan: { expect: expect_ } })
     expect(report.expectations.map(({ observed }) => observed)).toEqual([0, 1, 1])
+  })
+})
+
+describe('a request in flight when a fault begins', () => {
+  const killed = (ms: number): Course => ({
+    ...{ tookMs: FROM_MS - ms + 1, failure: { status: 502, error: '502' } },
+    calls: [{ tookMs: FROM_MS - ms - 1, ending: 'cut' }],
+  })
+  const withLast = (last: (ms: number) => Course) => {
+    const { report } = judgeShop({
+      course: (op, ms) => (op === 'order' && ms > FROM_MS - 300 && ms < FROM_MS ? last(ms) : { tookMs: 300 }),
+      plan: { expect: [expectation('availability', '>= 100%', 1, { op: 'order', fault: 'f', during: 'fault' })] },
+    })
+    return { ...report, orders: report.impact![1]!.requests[0]! }
+  }
+
+  it('counts for the fault that kills it, and so does its call', () => {
+    const { orders, expectations, links } = withLast(killed)
+    expect(orders).toMatchObject({ total: 82, good: 80 })
+    expect(expectations[0]).toMatchObject({ observed: 80 / 82, held: false })
+    expect(links![0]!.periods.map(({ failed }) => failed)).toEqual([0, 2])
+  })
+
+  it('counts for the fault that stalls it', () => {
+    expect(withLast(() => ({ tookMs: 8_000 })).orders).toMatchObject({ total: 82, response_ms: { max: 8_000 } })
+  })
+
+  it('does not count if it ends as usual, or has hung since long before', () => {
+    expect(withLast(() => ({ tookMs: 300 })).orders.total).toBe(80)
+    const { report } = judgeShop({ course: (_op, ms) => (ms === FROM_MS - 2_000 ? killed(ms) : undefined) })
+    expect(report.impact![1]!.requests[0]).toMatchObject({ total: 80, good: 80 })
   })
 })
 
@@ -220,7 +264,12 @@ describe('the timeout of a caller', () => {
     [4, 250, 100],
   ])('is found with its %i attempts of %i ms, %i ms apart', (times, ms, pauseMs) => {
     const model = judgeShop({ course: ofOrders((at) => retrying(at, times, ms, pauseMs)) })
-    expect(duringFault(model).timeout).toEqual({ ms, times, calls: expect.any(Number) })
+    expect(duringFault(model).timeout).toEqual({
+      ms,
+      times,
+      calls: expect.any(Number),
+      ...(times === 1 && { retried: false }),
+    })
   })
 
   it('is found behind a breaker that opens', () => {
@@ -286,9 +335,71 @@ describe('the timeout of a caller', () => {
     expect(duringFault(judgeShop({ moreCalls })).timeout).toBeUndefined()
   })
 
+  it('is not claimed if a pool closes idle connections, for which no user waits', () => {
+    const closed = { link: 'web->cache', request: undefined, tookMs: 2_000, ending: 'given-up' } as const
+    const moreCalls = [0, 1, 2, 3].map((i) => callAt(18_000 + 500 * i, closed))
+    const waiting = judgeShop({ moreCalls, course: ofOrders(() => ({ tookMs: 2_002 })) })
+    expect(duringFault(judgeShop({ moreCalls }), 'web->cache').timeout).toBeUndefined()
+    expect(duringFault(waiting, 'web->cache').timeout?.ms).toBe(2_000)
+  })
+
   it('is missing if the caller waits as long as it takes', () => {
     const course = ofOrders(() => ({ tookMs: 2_502, calls: [{ tookMs: 2_500 }] }))
     expect(duringFault(judgeShop({ course }))).toMatchObject({ waited_ms: 2_500, given_up: 0 })
+  })
+})
+
+describe('the sentence about a slow link', () => {
+  const said = (shop: Shop): string[] => waitsOf(judgeShop(shop).report).map(({ text }) => text)
+  const givenUp = { tookMs: 500, ending: 'given-up' } as const
+  const failed = { tookMs: 503, failure: { status: 504, error: '504' } }
+  /** Every other order meets the slow replica. */
+  const half = (course: Course) => ofOrders((ms) => (ms % 200 === 0 ? course : undefined))
+  const GAVE_UP = 'web gave up on payments after 500 ms'
+
+  it('names a retry that succeeds on another replica', () => {
+    const course = half({ tookMs: 505, calls: [givenUp, { afterMs: 502 }] })
+    expect(said({ course })).toEqual([`${GAVE_UP} and called again`])
+  })
+
+  it('denies a retry if no extra call follows, also behind a breaker', () => {
+    const once = { ...failed, calls: [givenUp] }
+    const withBreaker = ofOrders((ms) => (ms < FROM_MS + 2_000 ? once : REFUSED))
+    for (const course of [half(once), withBreaker]) expect(said({ course })).toEqual([`${GAVE_UP}, without a retry`])
+  })
+
+  it('denies no retry that comes after the fault, or goes to another service', () => {
+    const services = [service('web', ['payments', 'spare']), service('payments'), service('spare')]
+    const elsewhere = half({ tookMs: 505, calls: [givenUp, { link: 'web->spare', afterMs: 502 }] })
+    expect(said({ course: half({ ...failed, calls: [givenUp, { afterMs: 9_000 }] }) })).toEqual([GAVE_UP])
+    expect(said({ services, course: elsewhere })).toEqual([GAVE_UP])
+  })
+
+  it('does not take the misses of a cache for retries', () => {
+    const course = (op: string, ms: number): Course =>
+      op === 'order' && isInFault(ms) ? { ...failed, calls: [givenUp] } : { calls: ms % 1_000 === 0 ? [{}] : [] }
+    expect(said({ course })).toEqual([`${GAVE_UP}, without a retry`])
+  })
+
+  it('does not blame a service for the retries of its caller', () => {
+    const services = [service('web', ['payments']), service('payments', ['bank']), service('bank')]
+    const attempt = (afterMs: number) => [
+      { afterMs, tookMs: 503, status: 504 },
+      { link: 'payments->bank', afterMs: afterMs + 1, ...givenUp },
+    ]
+    const course = (op: string, ms: number): Course | undefined => {
+      if (op !== 'order') return undefined
+      if (!isInFault(ms)) return { calls: [{}, { link: 'payments->bank' }] }
+      return { ...failed, tookMs: 1_010, calls: [...attempt(1), ...attempt(505)] }
+    }
+    expect(said({ services, course })).toEqual(['payments gave up on bank after 500 ms'])
+  })
+
+  it.each([
+    ['answered', 'Calls from web to payments took up to 2.50 s'],
+    ['cut', 'Calls from web to payments went unanswered for up to 2.50 s'],
+  ] as const)('says how long a call took that was %s, and nothing of a timeout', (ending, text) => {
+    expect(said({ course: ofOrders(() => ({ tookMs: 2_502, calls: [{ tookMs: 2_500, ending }] })) })).toEqual([text])
   })
 })
 

@@ -43,7 +43,7 @@ it('slow answers are marked although they are good', () => {
 
 it('says that attempts to connect are not seen under drop', () => {
   const model = judgeShop({ fault: { kind: 'partition', values: { mode: 'drop' } }, course: ofOrders(() => REFUSED) })
-  expect(textFormats.md(model)).toMatch(/≥ 0 calls per order[^]*During f, attempts to connect hung/)
+  expect(textFormats.md(model)).toMatch(/≥ 0 calls per order[^]*During f, any attempt to connect would hang/)
 })
 
 it('CSV has the numbers of each request and link', () => {

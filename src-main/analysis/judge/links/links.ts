@@ -1,16 +1,17 @@
 /** The calls, connections and bytes on each link between services, for each request of a user. */
 import type { Plan } from '@shared/plan/plan'
-import type { LinkPeriod, LinkResult, LinkSeries } from '@shared/run/impact'
+import type { LinkPeriod, LinkResult, LinkSeries, SeenTimeout } from '@shared/run/impact'
 import type { Timeline } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'
 import { namesSent, periodOf, type TimedPeriod } from '../impact'
 import { type Interval, roundToUs } from '../intervals'
-import type { Request } from '../requests'
+import { type Request, requestsIn } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
+import { attemptsOf } from './retries'
 import { countIn, LONG_MS, type SeenLink, unseenIn } from './seen'
-import { ownGiveUps, timeoutOf, timesOf } from './timeouts'
-import { flightsIn, usersOf } from './users'
+import { isIdleClose, ownGiveUps, timeoutOf, timesOf } from './timeouts'
+import { flightsIn, type UsedLink, usersOf } from './users'
 
 export function judgeLinks(
   plan: Plan,
@@ -22,17 +23,31 @@ export function judgeLinks(
   const baseline = periods.find(({ fault }) => fault === null)
   const flights = baseline && flightsIn(run.requests, baseline)
   const names = namesSent(plan, run)
-  return links.map((seen) => {
+  const used = links.map((seen) => {
     const found = flights && seen.isHttp ? usersOf(seen.callsMs, flights, baseline) : null
     const usedBy = found && names.filter((name) => found.includes(name))
-    const users = { requests: requestsNamed(usedBy, run), areKnown: usedBy !== null }
+    return { seen, usedBy, requests: requestsNamed(usedBy, run), areKnown: usedBy !== null }
+  })
+  const timeoutIn = (period: TimedPeriod, link: UsedLink, givenUp: readonly TimedCall[]): SeenTimeout | null => {
+    const timeout = timeoutOf(givenUp)
+    if (timeout === null || isIdleClose(timeout, link.seen, plan, requestsIn(run.requests, period))) return null
+    if (baseline === undefined || unseenIn(link.seen, [period])) return timeout
+    const nextMs = Math.min(run.horizonMs, ...periods.flatMap(({ fromMs }) => (fromMs >= period.toMs ? fromMs : [])))
+    const compared = { baseline, period, after: { fromMs: period.toMs, toMs: nextMs } }
+    return { ...timeout, ...attemptsOf(timesOf(timeout.ms, link, period), givenUp.length, link, used, compared) }
+  }
+  return used.map((link) => {
+    const { seen, usedBy } = link
     const own = ownGiveUps(seen, links, faults, run)
     return {
       link: seen.link,
       speaks: seen.isHttp ? 'http' : 'tcp',
       used_by: usedBy,
       ...(seen.background.routes.length > 0 && { background: seen.background.routes }),
-      periods: periods.map((period) => linkIn(period, seen, users, own)),
+      periods: periods.map((period) => {
+        const givenUp = own.filter(({ countedMs }) => countedMs >= period.fromMs && countedMs < period.toMs)
+        return linkIn(period, link, timeoutIn(period, link, givenUp))
+      }),
     }
   })
 }
@@ -43,26 +58,15 @@ const requestsNamed = (names: readonly string[] | null, { requests }: TimedRun):
 export const perRequest = (count: number, requests: number): number | null =>
   requests === 0 ? null : Math.round((count / requests) * 1e3) / 1e3
 
-/** @param own the waits that the caller gave up by itself */
-function linkIn(
-  period: TimedPeriod,
-  seen: SeenLink,
-  users: { requests: readonly Request[]; areKnown: boolean },
-  own: readonly TimedCall[],
-): LinkPeriod {
+function linkIn(period: TimedPeriod, { seen, ...users }: UsedLink, timeout: SeenTimeout | null): LinkPeriod {
   const isIn = (ms: number): boolean => ms >= period.fromMs && ms < period.toMs
   const requests = users.requests.filter(({ dueMs }) => isIn(dueMs)).length
   const traffic = seen.traffic.filter(({ atMs }) => isIn(atMs))
   const total = (field: 'connections' | 'sentBytes' | 'receivedBytes'): number =>
     traffic.reduce((sum, reading) => sum + reading[field], 0)
   const calls = countIn(seen.callsMs, period)
-  const [unusual, givenUp] = [seen.unusual, own].map((some) => some.filter(({ atMs }) => isIn(atMs)))
+  const unusual = seen.unusual.filter(({ countedMs }) => isIn(countedMs))
   const unseen = unseenIn(seen, [period])
-  const timeout = timeoutOf(givenUp!)
-  const longestMs = unusual!.reduce(
-    (most, { tookMs, ending }) => (ending === 'given-up' ? most : Math.max(most, tookMs)),
-    0,
-  )
   return {
     ...periodOf(period),
     requests,
@@ -72,16 +76,21 @@ function linkIn(
       calls_per_request: perRequest(calls, requests),
       background_calls: countIn(seen.background.callsMs, period),
     }),
-    given_up: unusual!.filter(({ ending }) => ending === 'given-up').length,
+    given_up: unusual.filter(({ ending }) => ending === 'given-up').length,
     connections: total('connections'),
     sent_bytes: total('sentBytes'),
     received_bytes: total('receivedBytes'),
     ...(unseen && { unseen }),
-    ...(timeout && {
-      timeout: { ...timeout, ...(!unseen && timesOf(timeout.ms, seen, users.requests, users.areKnown, period)) },
-    }),
-    ...(givenUp!.length === 0 && longestMs >= LONG_MS && { waited_ms: roundToUs(longestMs) }),
+    ...(timeout ? { timeout } : seen.isHttp && longestOf(unusual)),
   }
+}
+
+/** Returns the longest call, if it took `LONG_MS` or more. That it ended says nothing about a timeout of its caller. */
+function longestOf(calls: readonly TimedCall[]): Pick<LinkPeriod, 'waited_ms' | 'unanswered'> {
+  const longest = calls.toSorted((a, b) => a.tookMs - b.tookMs).at(-1)
+  if (longest === undefined || longest.tookMs < LONG_MS) return {}
+  const isAnswered = longest.ending === 'answered' || longest.ending === 'injected'
+  return { waited_ms: roundToUs(longest.tookMs), ...(!isAnswered && { unanswered: true }) }
 }
 
 /** Returns the series of each link, in the bins and with the sliding window of the timeline. */

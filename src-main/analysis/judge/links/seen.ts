@@ -6,6 +6,7 @@ import { type FaultRecord, ranElsewhere } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
 import { type FaultFinding, inForce } from '../faults'
+import { countedAt, type Hit } from '../in-flight'
 import { clip, type Interval, lengthMs, merged } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { TimedCall, TimedRun, TimedTraffic } from '../timed-run'
@@ -16,13 +17,14 @@ export interface SeenLink {
   caller: PlanService
   /** false: only connections, bytes and waits that were given up are seen */
   isHttp: boolean
-  /** when each HTTP call for a user began, and each one that failed; ascending */
+  /** when each HTTP call for a user began; ascending */
   callsMs: Float64Array
+  /** when each of them that failed counts (see `countedAt`); ascending */
   failedMs: Float64Array
   /** the calls that the caller makes on its own clock, such as health checks. No other field but `traffic` has them */
   background: { routes: string[]; callsMs: Float64Array }
   /** calls that got no complete answer, or took `LONG_MS` or more */
-  unusual: TimedCall[]
+  unusual: (TimedCall & { countedMs: number })[]
   traffic: TimedTraffic[]
   /** times in which attempts to connect never reached the lab */
   blind: (Interval & { why: NonNullable<LinkPeriod['unseen']> })[]
@@ -37,6 +39,7 @@ export interface Surroundings {
   faults: readonly FaultFinding[]
   records: readonly FaultRecord[]
   spans: readonly NodeSpan[]
+  hits: readonly Hit[]
 }
 
 /** Returns no links for a run elsewhere, of which only the users' requests are known. */
@@ -54,7 +57,10 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     links.map(({ link }) => {
       const clocks = clocksOf(routes.get(link) ?? new Map(), presence)
       const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
-      return [link, { ...times, unusual: [] as TimedCall[], clocks, isBackground: backgroundTest(clocks, presence) }]
+      return [
+        link,
+        { ...times, unusual: [] as SeenLink['unusual'], clocks, isBackground: backgroundTest(clocks, presence) },
+      ]
     }),
   )
   for (const call of run.calls) {
@@ -66,8 +72,12 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       continue
     }
     if (request !== undefined) own.all.push(atMs)
-    if (request !== undefined && (ending === 'cut' || isErrorStatus(status))) own.failed.push(atMs)
-    if (ending === 'given-up' || ending === 'cut' || tookMs >= LONG_MS) own.unusual.push(call)
+    const isFailure = request !== undefined && (ending === 'cut' || isErrorStatus(status))
+    const isUnusual = ending === 'given-up' || ending === 'cut' || tookMs >= LONG_MS
+    if (!isFailure && !isUnusual) continue
+    const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
+    if (isFailure) own.failed.push(countedMs)
+    if (isUnusual) own.unusual.push({ ...call, countedMs })
   }
   return links.map(({ link, caller, called }) => {
     const { all, failed, background, clocks, unusual } = found.get(link)!

@@ -5,6 +5,7 @@
  * client may have left. Only the other waits count, and only if most of them took about the same time.
  */
 import { faultOf } from '@shared/plan/faults'
+import type { Plan } from '@shared/plan/plan'
 import type { SeenTimeout } from '@shared/run/impact'
 import { median } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
@@ -13,6 +14,7 @@ import { type Interval, roundToUs } from '../intervals'
 import { isFailed, type Request } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
 import type { SeenLink } from './seen'
+import type { UsedLink } from './users'
 
 /** Within this time, a closed connection may be the effect of another event. */
 const REACTION_MS = 250
@@ -22,6 +24,7 @@ const CALLS_MIN = 3
 const ALIKE_SHARE_MIN = 0.6
 
 const endOf = ({ atMs, tookMs }: TimedCall): number => atMs + tookMs
+const hasLeft = (request: Request): boolean => isFailed(request) && request.status === undefined
 
 /** Returns the waits on a link that its caller gave up for no reason that the records show. */
 export function ownGiveUps(
@@ -29,7 +32,7 @@ export function ownGiveUps(
   all: readonly SeenLink[],
   faults: readonly FaultFinding[],
   { requests, events, horizonMs }: TimedRun,
-): TimedCall[] {
+): SeenLink['unusual'] {
   const isOwn = (node: string): boolean => caller.nodes.includes(node)
   const disturbed: Interval[] = [
     { fromMs: horizonMs, toMs: Infinity },
@@ -42,9 +45,7 @@ export function ownGiveUps(
       .map(({ result }) => ({ fromMs: result.requested_ms ?? Infinity, toMs: result.undone_ms ?? Infinity })),
   ]
   const left: Interval[] = [
-    ...requests
-      .filter((request) => isFailed(request) && request.status === undefined)
-      .map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })),
+    ...requests.filter(hasLeft).map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })),
     ...all
       .filter(({ link }) => link.endsWith(`->${caller.name}`))
       .flatMap((upstream) => upstream.unusual.filter(({ ending }) => ending === 'given-up' || ending === 'cut'))
@@ -74,6 +75,23 @@ export function timeoutOf(givenUp: readonly TimedCall[]): SeenTimeout | null {
   return { ms: roundToUs(median(alike.map(({ tookMs }) => tookMs))!), calls: alike.length }
 }
 
+/**
+ * Whether the waits were rather idle connections. Without HTTP, a message that needs no answer looks like a wait until a
+ * pool closes its connection. So if the caller serves users, one of them must have waited that long.
+ */
+export function isIdleClose(
+  { ms }: SeenTimeout,
+  { isHttp, caller: { name } }: SeenLink,
+  { cluster, workload }: Plan,
+  requests: readonly Request[],
+): boolean {
+  const servesUsers =
+    workload.requests.some(({ to }) => to === name) || cluster.services.some(({ calls }) => calls.includes(name))
+  const hasWaited = (request: Request): boolean =>
+    hasLeft(request) || request.settledMs - request.sentMs >= ms - toleranceMs(ms)
+  return !isHttp && servesUsers && !requests.some(hasWaited)
+}
+
 /** The counts may be off by this share, because of requests in flight when the fault begins. */
 const COUNT_TOLERANCE = 0.1
 
@@ -83,15 +101,10 @@ const COUNT_TOLERANCE = 0.1
  * With k times, each slow request that began and ended in the period has caused k give-ups. One that was still waiting
  * at its end has caused at most as many as fit into its time. The answer is the only k for which the number of give-ups
  * lies between these two sums, and which accounts for the time that the users waited.
- *
- * @param requests those that use the link, or all
- * @param areUsers false: it is not known which requests use the link
  */
 export function timesOf(
   timeoutMs: number,
-  { unusual }: SeenLink,
-  requests: readonly Request[],
-  areUsers: boolean,
+  { seen: { unusual }, requests, areKnown }: UsedLink,
   { fromMs, toMs }: Interval,
 ): Pick<SeenTimeout, 'times' | 'at_least'> {
   const shortestMs = timeoutMs - toleranceMs(timeoutMs)
@@ -104,10 +117,9 @@ export function timesOf(
   if (ended.length < CALLS_MIN) return {}
 
   const waitMs = median(ended.map(waitOf))!
-  const haveLeft =
-    2 * ended.filter((request) => isFailed(request) && request.status === undefined).length > ended.length
+  const haveLeft = 2 * ended.filter(hasLeft).length > ended.length
   // Pauses between attempts may take half of the wait. Where it may be a wait in a queue instead, they may not.
-  const filledMin = areUsers && !haveLeft ? 0.5 : 0.9
+  const filledMin = areKnown && !haveLeft ? 0.5 : 0.9
   const fits = (times: number): boolean => {
     const least = times * ended.length
     const most = waiting.reduce((sum, one) => sum + Math.min(times, Math.floor(waitOf(one) / timeoutMs)), least)

@@ -4,7 +4,14 @@
  */
 import { type Interval, lengthMs, merged } from '../intervals'
 import type { Request } from '../requests'
-import { countIn } from './seen'
+import { countIn, type SeenLink } from './seen'
+
+/** A link with the requests that cause its calls, or with all requests if `areKnown` is false. */
+export interface UsedLink {
+  seen: SeenLink
+  requests: readonly Request[]
+  areKnown: boolean
+}
 
 /** The number of requests of each name, the times in which they were in flight, and those in which they were alone. */
 export type Flights = Map<string, { count: number; any: Interval[]; alone: Interval[] }>
