@@ -1,24 +1,25 @@
 /** Drafts a description from the files that `faultline new --from` names, or from what is pasted. */
 import { dirname } from 'node:path'
-import { text as textOfStream } from 'node:stream/consumers'
 import { texts } from '@shared/languages'
 import { type Draft, draftDescription, type DraftSource } from '@shared/system/draft/draft'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/draft-source'
+import { WRITTEN_BYTES_MAX } from '../output/read'
 import { note } from './output'
+import { readBytes } from './plan-file'
 
 /** @param paths `-` is standard input @param file where the description will be */
-export async function draftFrom(paths: readonly string[], file: string): Promise<Draft> {
+export function draftFrom(paths: readonly string[], file: string): Draft {
   const sources: DraftSource[] = []
   for (const path of paths)
     sources.push(
       path === '-'
-        ? { ...draftSourceAt(path, dirname(file), await pasted()), name: texts.drafts.input }
+        ? { ...draftSourceAt(path, dirname(file), pasted()), name: texts.drafts.input }
         : draftSourceAt(path, dirname(file)),
     )
   return draftDescription(draftNameOf(dirname(paths[0]!)), sources)
 }
 
-function pasted(): Promise<string> {
+function pasted(): string {
   if (process.stdin.isTTY) note(texts.drafts.paste)
-  return textOfStream(process.stdin)
+  return new TextDecoder().decode(readBytes('-', WRITTEN_BYTES_MAX))
 }

@@ -1,6 +1,4 @@
 /** Reads plans and other text files that are named on the command line. */
-// oxlint-disable-next-line no-restricted-imports -- opens files only for reading
-import { closeSync, openSync, readFileSync, readSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { requireKind, type Wanted } from '@shared/file-kinds'
 import { texts } from '@shared/languages'
@@ -15,6 +13,7 @@ import { decodeText, encodingOf } from '@shared/text'
 import { fileErrorText, portable, systemsFrom, variantTextAt } from '../engine/plans'
 import { fileNamed } from '../engine/shipped'
 import { protectInput } from '../output/ownership'
+import { GENERATED_BYTES_MAX, type Input, piecesOf, readInput, WRITTEN_BYTES_MAX } from '../output/read'
 import { oneWord, optional, repeatable } from './options'
 import { BadPlan, note, problemLine } from './output'
 import { integer, text as anyText, usageError } from './values'
@@ -123,26 +122,24 @@ export function readComparisonPlan(
 export function readText(file: string, wanted?: Wanted): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
-  const decoded = decodeText(reading(file, () => readFileSync(file === '-' ? 0 : resolve(file))))
+  const decoded = decodeText(readBytes(file, wanted ? GENERATED_BYTES_MAX : WRITTEN_BYTES_MAX))
   if ('problem' in decoded) throw usageError(say.undecodable(nameOf(file), decoded.problem), decoded.remedy)
   if (wanted) requireKind(nameOf(file), decoded.text, wanted)
   return decoded.text
 }
 
-const nameOf = (file: string): Text => (file === '-' ? say.standardInput : file)
+/** @throws FaultlineError for a file that can't be read, or is larger */
+export const readBytes = (file: string, bytesMax: number): Buffer =>
+  reading(file, () => readInput(inputOf(file), bytesMax))
 
-const PIECE_BYTES = 1024 * 1024
+const inputOf = (file: string): Input => (file === '-' ? 0 : resolve(file))
+const nameOf = (file: string): Text => (file === '-' ? say.standardInput : file)
 
 /** Yields the text of a history, which can be too long for one string. @throws as `readText` */
 export function* readInPieces(file: string): Generator<string> {
-  const handle = file === '-' ? 0 : reading(file, () => openSync(resolve(file), 'r'))
+  const pieces = piecesOf(inputOf(file))
   try {
-    const bytes = Buffer.alloc(PIECE_BYTES)
-    const next = (): Buffer =>
-      bytes.subarray(
-        0,
-        reading(file, () => readSync(handle, bytes, 0, PIECE_BYTES, null)),
-      )
+    const next = (): Buffer => reading(file, () => pieces.next().value ?? Buffer.alloc(0))
     let piece = next()
     const encoding = encodingOf(piece)
     if ('problem' in encoding) throw usageError(say.undecodable(nameOf(file), encoding.problem), encoding.remedy)
@@ -159,7 +156,7 @@ export function* readInPieces(file: string): Generator<string> {
     if (!(error instanceof TypeError)) throw error
     throw usageError(say.undecodable(nameOf(file), message.reading.notIn('UTF-8')), message.reading.saveAsUtf8)
   } finally {
-    if (handle !== 0) closeSync(handle)
+    pieces.return(null)
   }
 }
 
@@ -167,7 +164,7 @@ export function* readInPieces(file: string): Generator<string> {
 function reading<T>(file: string, read: () => T): T {
   try {
     const result = read()
-    protectInput(file === '-' ? 0 : resolve(file))
+    protectInput(inputOf(file))
     return result
   } catch (error) {
     throw usageError(say.unreadable(file === '-' ? nameOf(file) : resolve(file), fileErrorText(error)))

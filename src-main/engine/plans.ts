@@ -3,7 +3,7 @@
  * the others.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { UnreadableFile } from '@shared/api/contract'
@@ -21,6 +21,7 @@ import type { Parts } from '@shared/system/parts'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { descriptionFor, type FoundSystem, isFileReference, type Systems, withReferences } from '@shared/system/in-plan'
 import { decodeText } from '@shared/text'
+import { readRegularFile, WRITTEN_BYTES_MAX } from '../output/read'
 import { inRoot } from '../setup/places.mjs'
 import { resourcePath } from './processes/paths'
 
@@ -119,8 +120,7 @@ export function readTextFile(file: string): string {
   const variant = variantTextAt(file)
   if (variant !== null) return variant
   try {
-    if (!statSync(file).isFile()) throw new FileProblem(file, message.archive.file.notFile)
-    const decoded = decodeText(readFileSync(file))
+    const decoded = decodeText(readRegularFile(file, WRITTEN_BYTES_MAX))
     if ('problem' in decoded)
       throw new FileProblem(file, message.archive.file.undecodable(decoded.problem, decoded.remedy))
     return decoded.text

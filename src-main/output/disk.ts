@@ -1,7 +1,8 @@
 /** Puts bytes on the disk so that a file is complete or absent. `write.ts` decides which names may be used. */
 import { createHash, randomBytes } from 'node:crypto'
-import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { piecesOf } from './read'
 
 /** A text or bytes, a long text in pieces, or a function that writes to the path that it gets. */
 export type Content = string | Uint8Array | Iterable<string> | ((path: string) => void)
@@ -10,8 +11,6 @@ export type Content = string | Uint8Array | Iterable<string> | ((path: string) =
 export interface Draft extends Disposable {
   path: string
 }
-
-const PIECE_BYTES = 1024 * 1024
 
 /** Writes a draft into `dir`. Its name is random, so that it can't be the name of another file. */
 export function draftIn(dir: string, content: Content): Draft {
@@ -63,14 +62,4 @@ export function hashOf(path: string): string {
 export function startOf(path: string): string {
   for (const piece of piecesOf(path)) return piece.toString('utf8')
   return ''
-}
-
-function* piecesOf(path: string): Generator<Buffer> {
-  const file = openSync(path, 'r')
-  try {
-    const bytes = Buffer.allocUnsafe(PIECE_BYTES)
-    for (let length = readSync(file, bytes); length > 0; length = readSync(file, bytes)) yield bytes.subarray(0, length)
-  } finally {
-    closeSync(file)
-  }
 }

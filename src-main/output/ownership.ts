@@ -2,11 +2,12 @@
  * Decides whether a file may be replaced. It may if Faultline wrote it for the same purpose, nobody has changed it
  * since, and this command has not read it. Each folder has a hidden list of such files with their hashes.
  */
-import { type BigIntStats, fstatSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { type BigIntStats, fstatSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { jsonOf } from '@shared/text'
 import { hashOf } from './disk'
+import { textOrNothing } from './read'
 import { isRecognized, type Purpose } from './recognize'
 
 /** It has no extension, so that `*.json` does not match it. */
@@ -36,8 +37,7 @@ const isInput = ({ dev, ino }: BigIntStats): boolean =>
 /** Returns an empty list if there is none, or if it is damaged. Files are then recognized by their content. */
 export function listIn(dir: string): FileList {
   const path = join(dir, LIST_FILE)
-  const text = statSync(path, { throwIfNoEntry: false })?.isFile() ? readFileSync(path, 'utf8') : ''
-  return new Map(Object.entries(listFormat.safeParse(jsonOf(text)).data ?? {}))
+  return new Map(Object.entries(listFormat.safeParse(jsonOf(textOrNothing(path))).data ?? {}))
 }
 
 export const listText = (list: FileList): string => `${JSON.stringify(Object.fromEntries(list), null, 2)}\n`

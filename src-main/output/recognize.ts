@@ -2,11 +2,12 @@
  * Recognizes Faultline's files by their content, where a folder has no list of them: earlier versions wrote none, and
  * copies of a folder often lack hidden files. In doubt, a file is the user's.
  */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { jsonOf } from '@shared/text'
 import { startOf } from './disk'
+import { textOrNothing } from './read'
 
 /** What a file was written for. A file replaces only one with the same purpose. */
 export type Purpose =
@@ -38,7 +39,7 @@ const begins =
 const has =
   (shape: z.ZodType): Test =>
   (path) =>
-    statSync(path).size < JSON_BYTES_MAX && shape.safeParse(jsonOf(readFileSync(path, 'utf8'))).success
+    shape.safeParse(jsonOf(textOrNothing(path, JSON_BYTES_MAX))).success
 /** For files whose own content proves too little: Faultline's `name` has to be in the same folder. */
 const beside =
   (name: string, purpose: Purpose, test: Test): Test =>

@@ -1,10 +1,11 @@
 /** Writes the files of a gate: its summary, its test cases, and a folder for each plan with the report of its runs. */
-import { existsSync, lstatSync, readFileSync } from 'node:fs'
+import { existsSync, lstatSync } from 'node:fs'
 import { join } from 'node:path'
 import { describeGate } from '@shared/result/gate'
 import type { RepeatModel } from '@shared/result/repeat'
 import type { Gate } from '@shared/run/gate'
 import { jsonOf } from '@shared/text'
+import { textOrNothing } from '../output/read'
 import { areWritable, writeFiles } from '../output/write'
 import { forScripts } from './for-scripts'
 import { markdownOf } from './markdown'
@@ -40,7 +41,6 @@ function folderOf({ title, repeat }: RepeatModel['result'], dir: string): string
 
 function isFreeFor(title: string, folder: string): boolean {
   if (existsSync(join(folder, 'report.json')) || existsSync(join(folder, 'comparison.json'))) return false
-  const file = join(folder, 'repeat.json')
-  const earlier = (existsSync(file) ? jsonOf(readFileSync(file, 'utf8')) : null) as { title?: string } | null
+  const earlier = jsonOf(textOrNothing(join(folder, 'repeat.json'))) as { title?: string } | null
   return earlier === null || earlier.title === title
 }

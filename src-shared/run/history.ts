@@ -237,6 +237,9 @@ function* recordsIn(chunks: Iterable<string>): Generator<TextRecord> {
     rest.text += chunk
     isByLine ??= hasRecordPerLine(rest.text, false)
     if (isByLine !== null) rest = yield* isByLine ? lines(rest, false) : items(rest)
+    if (rest.text.length <= RECORD_LENGTH_MAX) continue
+    yield rest
+    rest = { line: rest.line, text: '' }
   }
   isByLine ??= hasRecordPerLine(rest.text, true)
   rest = yield* isByLine ? lines(rest, true) : items(rest)
@@ -292,10 +295,7 @@ function* items({ line, text }: TextRecord): Generator<TextRecord, TextRecord> {
     from = mark.index + 1
     depth = 0
   }
-  const left = { line, text: text.slice(from) }
-  if (left.text.length <= RECORD_LENGTH_MAX) return left
-  yield left
-  return { line, text: '' }
+  return { line, text: text.slice(from) }
 }
 
 /** Returns the index after the closing quotation mark; -1 = it is missing. */

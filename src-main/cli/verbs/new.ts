@@ -75,7 +75,7 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
 
 async function descriptionFile(from: readonly string[], name = 'system'): Promise<NewFile> {
   const file = yamlFile(name)
-  const { text, doubts, variables } = await draftFrom(from, file)
+  const { text, doubts, variables } = draftFrom(from, file)
   return {
     file,
     text,

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { texts } from '@shared/languages'
 import { describeComparison } from '@shared/result/comparison'
@@ -7,6 +7,7 @@ import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
 import { storedCheckup } from '../../engine/checkup/checkups'
 import { storedComparison } from '../../engine/comparison/comparisons'
+import { textOrNothing } from '../../output/read'
 import { areWritable } from '../../output/write'
 import { render, renderCheckup, renderDocument, renderRepeat } from '../../report/formats'
 import { isCopyName, saveReport } from '../../report/save'
@@ -65,7 +66,7 @@ function withFixedNames(model: ReportModel, files: readonly string[], dir: strin
     .flatMap((format) => {
       const path = join(dir, `report.${format}`)
       if (!areWritable(dir, 'result', [basename(path)])) note(say.foreign(path))
-      else if (existsSync(path) && !readFileSync(path, 'utf8').includes(model.report.run)) note(say.otherRun(path))
+      else if (existsSync(path) && !textOrNothing(path).includes(model.report.run)) note(say.otherRun(path))
       else return [saveReport(model, format, dir)]
       return []
     })

@@ -1,5 +1,5 @@
 /** Reads and writes the result files of trainees. The window keeps a copy of each one that a trainer has opened. */
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { z } from 'zod'
 import type { UnreadableFile } from '@shared/api/contract'
@@ -19,6 +19,7 @@ import type { ReportModel } from '@shared/run/report'
 import { RESULTS_MAX } from '@shared/run/team'
 import { decodeText, jsonOf } from '@shared/text'
 import { visible } from '@shared/visible'
+import { readRegularFile } from '../../output/read'
 import { replaceFile } from '../../output/write'
 import { fileNameOf } from '../../report/save'
 import { fileErrorText } from '../plans'
@@ -64,7 +65,7 @@ function resultIn(path: string): DrillResult {
   const stats = statSync(path)
   if (!stats.isFile()) throw refused(say.notResult)
   if (stats.size > RESULT_BYTES_MAX) throw refused(say.tooLarge(RESULT_BYTES_MAX / 1024))
-  const decoded = decodeText(readFileSync(path))
+  const decoded = decodeText(readRegularFile(path, RESULT_BYTES_MAX))
   const json = 'text' in decoded ? jsonOf(decoded.text) : null
   const { faultlineDrillResult: version, faultlineDrill } = marks.safeParse(json).data ?? {}
   if (version === undefined) throw refused(faultlineDrill === undefined ? say.notResult : say.isDrill)

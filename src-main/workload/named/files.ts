@@ -1,6 +1,5 @@
 /** Reads the files that named requests need: lists, and certificates. */
 import { X509Certificate } from 'node:crypto'
-import { readFileSync, statSync } from 'node:fs'
 import { parse } from 'csv-parse/sync'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -8,6 +7,7 @@ import type { Message } from '@shared/languages/text'
 import type { Item, List } from '@shared/system/named/request'
 import { Secrets } from '@shared/system/secrets'
 import { decodeText } from '@shared/text'
+import { MIB, readRegularFile, TooLarge } from '../../output/read'
 
 const say = message.requests.files
 
@@ -63,11 +63,12 @@ export function certificatesOf(file: string): string[] {
 
 function bytesOf(file: string, key: string): Buffer {
   try {
-    if (statSync(file).size <= MEGABYTES_MAX * 2 ** 20) return readFileSync(file)
+    return readRegularFile(file, MEGABYTES_MAX * MIB)
   } catch (error) {
-    throw refusal(say.unreadable(file, key, messageOf(error).split(',')[0]!), say.relative)
+    if (error instanceof TooLarge) throw refusal(say.tooLarge(file, MEGABYTES_MAX))
+    const reason = error instanceof FaultlineError ? error.text : messageOf(error).split(',')[0]!
+    throw refusal(say.unreadable(file, key, reason), say.relative)
   }
-  throw refusal(say.tooLarge(file, MEGABYTES_MAX))
 }
 
 const refusal = (what: Message, remedy: Message | null = null): FaultlineError =>

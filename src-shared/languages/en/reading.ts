@@ -61,6 +61,8 @@ export const reading = {
     writeRate: 'write its rate into the `load` of a plan, and its thresholds into `expect`',
     writeCommand: 'write the command that it starts into a system description',
   },
+  tooLarge: (mebibytes: number) => `it is larger than ${mebibytes} MiB`,
+  noWriter: 'it is a pipe to which nothing was written',
   /** @param problem one of the next four */
   undecodable: (file: string, problem: string) => `${file} ${problem}.`,
   notIn: (encoding: string) => `is not in ${encoding}`,

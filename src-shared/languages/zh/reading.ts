@@ -60,6 +60,8 @@ export const reading: typeof en.reading = {
     writeRate: '请把请求速率写进计划的 `load`，把阈值写进 `expect`',
     writeCommand: '请把它启动的命令写进系统描述',
   },
+  tooLarge: (mebibytes) => `超过了 ${mebibytes} MiB`,
+  noWriter: '这是一个管道，但没有程序向它写入',
   undecodable: (file, problem) => `${file} ${problem}。`,
   notIn: (encoding) => `不是 ${encoding} 编码`,
   notText: '不是文本文件',

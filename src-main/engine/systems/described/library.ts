@@ -13,6 +13,7 @@ import { message } from '@shared/languages/message'
 import { asYaml, valueAt } from '@shared/plan/edit'
 import { draftDescription } from '@shared/system/draft/draft'
 import { jsonOf } from '@shared/text'
+import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../output/read'
 import { replaceFile, unusedPath, writeNew } from '../../../output/write'
 import { fileErrorText, readTextFile, sha256Of, systemPath } from '../../plans'
 import type { DataFolder } from '../../processes/paths'
@@ -91,7 +92,7 @@ export class SystemLibrary {
   /** The same draft is written only once. */
   private create(folder: string, text: string): OwnSystemText {
     const file = join(folder, FILE_NAME)
-    const isThere = statSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file, 'utf8') === text
+    const isThere = textOrNothing(file, WRITTEN_BYTES_MAX) === text
     return this.open(isThere ? file : writeNew(file, text))
   }
 
