@@ -24,6 +24,12 @@ export const visibleLines = (text: string): string[] =>
     .split('\n')
     .map(visible)
 
+/** What a terminal obeys: control characters but tabs and line feeds, and those that reverse the direction of writing. */
+export const CONTROLS = /(?![\t\n])[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
+
+/** Returns a text with escapes for its `CONTROLS`, and with its layout. CR LF counts as the end of a line. */
+export const withoutControls = (text: string): string => text.replaceAll('\r\n', '\n').replace(CONTROLS, escaped)
+
 function escaped(character: string): string {
   const code = character.codePointAt(0)!
   const hex = (digits: number): string => code.toString(16).padStart(digits, '0')

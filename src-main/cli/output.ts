@@ -5,7 +5,8 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Problem } from '@shared/plan/plan'
-import { visibleLines } from '@shared/visible'
+import { visibleLines, withoutControls } from '@shared/visible'
+import { terminal } from './log-commands'
 
 export interface Output {
   /** prints text for people: on stdout, or on stderr with `--json` */
@@ -26,10 +27,10 @@ export const note = (text: string): void => void process.stderr.write(`${text}\n
 
 /** Asks a question in the terminal. Ctrl-C and Ctrl-D mean "no". */
 export async function answerTo(question: string): Promise<string> {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr })
-  const closed = new Promise<string>((settle) => terminal.once('close', () => settle('no')))
-  const answer = await Promise.race([terminal.question(`${question} `), closed])
-  terminal.close()
+  const lines = createInterface({ input: process.stdin, output: terminal })
+  const closed = new Promise<string>((settle) => lines.once('close', () => settle('no')))
+  const answer = await Promise.race([lines.question(`${withoutControls(question)} `), closed])
+  lines.close()
   return answer.trim()
 }
 

@@ -13,6 +13,7 @@ import type { Report } from '@shared/run/report'
 import type { JournalListener } from '../engine/run/journal'
 import { cut } from './layout'
 import { flag } from './options'
+import { terminal } from './log-commands'
 import { note } from './output'
 import { recoveryLines, Story } from './story'
 
@@ -53,7 +54,7 @@ export class StatusLine {
   }
 
   erase(): void {
-    if (this.isDrawn) process.stderr.write('\r\x1b[2K')
+    if (this.isDrawn) terminal.write('\r\x1b[2K')
     this.isDrawn = false
   }
 

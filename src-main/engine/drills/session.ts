@@ -16,7 +16,7 @@ import { nodesText } from '@shared/result/node-graphs'
 import type { DrillMove, DrillReference, Lookout } from '@shared/run/drill'
 import type { NodeReading } from '@shared/run/node-readings'
 import { objectiveOf } from '@shared/run/slo'
-import { readLog } from '../../janitor/log-limit'
+import { readableLog } from '../processes/logs'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'
 
@@ -188,7 +188,7 @@ export class DrillSession {
 
   private async look(at: Lookout, node: string): Promise<Text> {
     const { http, logFile } = this.run.nodeAccess(node)
-    if (at === 'node-log') return readLog(logFile).toString().slice(-LOG_CHARACTERS)
+    if (at === 'node-log') return readableLog(logFile).slice(-LOG_CHARACTERS)
     const ofSystem = this.run.statusOf(node)
     if (ofSystem) return ofSystem.answer
     try {

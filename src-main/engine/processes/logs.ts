@@ -28,18 +28,21 @@ export const hide = (variables: readonly string[], secrets: Secrets): void => vo
 export const withoutSecrets = (text: string): string =>
   [...hidden.values()].reduce((left, secrets) => secrets.scrub(left), text)
 
+/** Returns a log without colours and secrets. Cut it only afterwards, because half a secret is not recognized. */
+export const readableLog = (logFile: string): string =>
+  withoutSecrets(stripVTControlCharacters(readLog(logFile).toString('utf8')))
+
 /** Returns the last lines of a log as they were printed, without colours. A process that never started has none. */
 export function logEnd(logFile: string): string {
   if (!existsSync(logFile)) return ''
-  const text = withoutSecrets(stripVTControlCharacters(readLog(logFile).toString('utf8')))
-  return text.slice(-TAIL_BYTES).trimEnd().split(/\r?\n/).slice(-SHOWN_LINES).join('\n')
+  return readableLog(logFile).slice(-TAIL_BYTES).trimEnd().split(/\r?\n/).slice(-SHOWN_LINES).join('\n')
 }
 
 /** Returns the last lines of a log as one line of a message. The last error comes first if it is not among them. */
 export function logTail(logFile: string, count = 3): Text {
   let text: string
   try {
-    text = withoutSecrets(readLog(logFile).subarray(-TAIL_BYTES).toString('utf8'))
+    text = readableLog(logFile).slice(-TAIL_BYTES)
   } catch (error) {
     return message.processes.unreadableLog(logFile, messageOf(error))
   }

@@ -1,7 +1,7 @@
-/** No text of a user acts as a command in the log of a CI job. */
+/** No text of a user acts as a command in a terminal, or in the log of a CI job. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { withoutCommands } from '../../../src-main/cli/log-commands'
+import { withoutCommands, withoutEscapes } from '../../../src-main/cli/log-commands'
 
 const pieces = [
   ':',
@@ -56,4 +56,18 @@ it('a JSON document has no command either, and keeps its values', () => {
 
 it.each(['## A heading [link]', 'std::vector, [::1]:80\n', 'plan.yaml:3:1: error: …'])('%j stays as it is', (text) => {
   expect(withoutCommands(text)).toBe(text)
+})
+
+it('control characters are printed as escapes, and lines, tabs and all scripts stay', () => {
+  expect(withoutEscapes('\x1b]0;title\x07\x1b[2Ja\rb\x9b2J\x7f\b\u202e')).toBe(
+    String.raw`\x1b]0;title\x07\x1b[2Ja\rb\x9b2J\x7f\x08\u202e`,
+  )
+  expect(withoutEscapes('a\tb\r\n中文\u3000👩‍💻\n')).toBe('a\tb\n中文\u3000👩‍💻\n')
+})
+
+it('a JSON document keeps its values without a control character', () => {
+  const value = { text: '\x1b\x7f\x9b\r\u202e' }
+  const printed = withoutEscapes(JSON.stringify(value, null, 2))
+  expect(printed).toMatch(/^[\n -~]+$/)
+  expect(JSON.parse(printed)).toEqual(value)
 })
