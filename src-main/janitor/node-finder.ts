@@ -3,8 +3,9 @@
  * is true:
  *
  * - the engine has started it for the node, or it descends from such a process;
+ * - it has inherited the node's mark;
  * - its environment names the lab and the node. Some programs overwrite their environment, such as Redis;
- * - it has no terminal, and works in the node's folder.
+ * - only where processes can't be marked: it has no terminal, and works in the node's folder.
  *
  * A process that was found once stays known. Only processes that are new since the last look are examined, so this can
  * be used while a run measures.
@@ -14,6 +15,7 @@ import { relative, sep } from 'node:path'
 import { platform, stateOf } from '../platform'
 import type { ProcessState, ProcessTable } from '../platform/platform'
 import { TOKEN_ENV } from './identity'
+import { nodeMark } from './marks'
 import { openFolderOf } from './unprivileged'
 
 export const NODE_ENV = 'FAULTLINE_NODE'
@@ -22,6 +24,7 @@ interface Known {
   /** null = it belongs to no node */
   node: string | null
   state: ProcessState
+  mark: string | null
   /** It was examined only once. A process that was just forked may still have its parent's environment. */
   isNew: boolean
 }
@@ -30,6 +33,8 @@ export class NodeFinder {
   private readonly known = new Map<number, Known>()
   /** each has a folder for each node */
   private readonly dirs: string[]
+  /** by node: the start of its marks */
+  private readonly marks = new Map<string, string>()
 
   /** @param nodesDir has a folder for each node; null = unknown */
   constructor(
@@ -38,13 +43,14 @@ export class NodeFinder {
   ) {
     // The kernel reports folders without links. On macOS, /tmp and /var are links.
     const real = (dir: string): string => (existsSync(dir) ? realpathSync(dir) : dir)
-    this.dirs = nodesDir === null ? [] : [real(nodesDir), openFolderOf(token)]
+    this.dirs = nodesDir === null || platform.canMark() ? [] : [real(nodesDir), openFolderOf(token)]
   }
 
   /** Adds a process that the engine has started for a node. */
   add(node: string, pid: number): void {
+    this.marks.set(node, nodeMark(this.token, node))
     const state = stateOf(pid)
-    if (state) this.known.set(pid, { node, state, isNew: false })
+    if (state) this.known.set(pid, { node, state, mark: null, isNew: false })
   }
 
   /** Returns the pids of the processes that run now, by node. */
@@ -70,6 +76,11 @@ export class NodeFinder {
     return this.known.get(pid)?.state
   }
 
+  /** Returns the mark of a node's process at the last look. */
+  markOf(pid: number): string | null {
+    return this.known.get(pid)?.mark ?? null
+  }
+
   private readonly isSettled = (pid: number): boolean => this.known.get(pid)?.isNew === false
 
   /** @param before the pids that were known when the table was requested. Later ones may be missing from it */
@@ -93,15 +104,18 @@ export class NodeFinder {
       return null
     }
     const isSame = last?.state.startTime === state.startTime // otherwise the pid was used again
+    const mark = (isSame ? last.mark : null) ?? table.markOf(pid)
     const node =
       (isSame ? last.node : null) ??
-      this.markOf(pid, state, table) ??
+      [...this.marks].find(([, start]) => mark?.startsWith(start))?.[0] ??
+      this.namedBy(pid, state, table) ??
       (state.parent > 1 ? this.nodeOf(state.parent, table, examined) : null)
-    this.known.set(pid, { node, state, isNew: !isSame })
+    this.known.set(pid, { node, state, mark, isNew: !isSame })
     return node
   }
 
-  private markOf(pid: number, { hasTerminal }: ProcessState, table: ProcessTable): string | null {
+  /** Returns the node that the environment or the folder of a process names. */
+  private namedBy(pid: number, { hasTerminal }: ProcessState, table: ProcessTable): string | null {
     if (table.variableOf(pid, TOKEN_ENV)?.value === this.token) return table.variableOf(pid, NODE_ENV)?.value ?? null
     const folder = this.dirs.length === 0 || hasTerminal ? null : table.folderOf(pid)
     const nodes = folder === null ? [] : this.dirs.map((dir) => relative(dir, folder).split(sep)[0]!)

@@ -1,8 +1,8 @@
 /**
  * Undoes what a dead engine left behind: resumes stopped processes, ends running ones, and removes the engine's
- * folders. It never touches a lab whose lock is held, nor a process that is not recorded in the lab's ledger.
+ * folders. It never touches a lab whose lock is held, nor a process that the lab has not started.
  */
-import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -12,6 +12,8 @@ import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Id
 import { NodeFinder } from './node-finder'
 import { openLedger, readLedger, type Outstanding } from './ledger'
 import { LOCK_FILE, lockFile, type Lock } from './lock'
+import { markedPids } from './marks'
+import { removeOwnFolder } from './own-folder'
 import { removeSharedMemory } from './shared-memory'
 import { removeOpenFolder } from './unprivileged'
 import { runUserCommand, untilStopsEnded } from './user-command'
@@ -104,7 +106,7 @@ export async function sweep(labDir: string): Promise<Swept> {
 
 /** Removes a lab folder and releases its lock. Used by the engine at the end of a run, and by the cleanup. */
 export function removeLab(labDir: string, lock: Lock): void {
-  rmSync(labDir, { recursive: true, force: true, maxRetries: 3 })
+  removeOwnFolder(labDir)
   lock.release()
 }
 
@@ -135,12 +137,16 @@ interface Found {
 
 /**
  * Finds processes that the engine spawned but could not record before it was killed, and those that nodes have started.
- * The lab's unique token identifies them, or their node.
+ * The lab's unique token identifies them, or their mark, or their node.
  */
 function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
   if (left.token === null) return []
   const known = new Set(left.processes.map(({ identity }) => identity.pid))
-  const pids = new Set([...pidsWithVariable(TOKEN_ENV, left.token), ...[...finder.look().values()].flat()])
+  const pids = new Set([
+    ...pidsWithVariable(TOKEN_ENV, left.token),
+    ...markedPids(left.token),
+    ...[...finder.look().values()].flat(),
+  ])
   return [...pids].flatMap((pid) => {
     const identity = known.has(pid) ? null : identify(pid)
     return identity && (identity.token ?? left.token) === left.token ? [{ name: say.unrecorded, identity }] : []

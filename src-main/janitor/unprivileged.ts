@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { platform } from '../platform'
+import { removeOwnFolder } from './own-folder'
 
 /** It doesn't depend on TMPDIR, which may be closed to other users. */
 export const OPEN_PARENT = '/tmp'
@@ -15,7 +16,7 @@ export const openFolderOf = (token: string): string =>
   join(OPEN_PARENT, `faultline-${createHash('sha256').update(token).digest('hex').slice(0, 16)}`)
 
 export function removeOpenFolder(token: string): void {
-  if (platform.unprivilegedUser()) rmSync(openFolderOf(token), { recursive: true, force: true, maxRetries: 3 })
+  if (platform.unprivilegedUser()) removeOwnFolder(openFolderOf(token))
 }
 
 /** Replaces the links to the folders of these nodes by copies. */

@@ -19,7 +19,17 @@ export interface Processes {
   tableSoon(isSettled?: (pid: number) => boolean): Promise<ProcessTable>
   /** Returns the user that runs the programs which refuse root; null = they run as this process does. */
   unprivilegedUser(): User | null
+  /** Returns whether processes can get a mark. */
+  canMark(): boolean
+  /**
+   * Returns a command that runs this one, with the same pid and with a mark that all its descendants inherit. They keep
+   * it even if they leave their parent and overwrite their environment. Without `canMark`, it is the same command.
+   * @param mark a decimal number below 2^63
+   */
+  marked(mark: string, command: Command): Command
 }
+
+type Command = readonly [program: string, ...args: string[]]
 
 export interface ProcessTable {
   pids: number[]
@@ -32,6 +42,8 @@ export interface ProcessTable {
   variableOf(pid: number, name: string): { value: string | null } | null
   /** Returns the working directory of a process without a terminal, with links resolved; null = unknown. */
   folderOf(pid: number): string | null
+  /** Returns the mark that a process has got from `marked`, or has inherited; null = it has none. */
+  markOf(pid: number): string | null
 }
 
 export interface ProcessState {
@@ -105,6 +117,8 @@ export interface Machine {
   ephemeralStart(): number | null
   /** Returns the System V shared memory that no process has attached. */
   unusedSharedMemory(): { id: string; creator: number }[]
+  /** Returns the paths on which a file system, a folder or a file is mounted. On macOS it is empty. */
+  mountPoints(): string[]
   /** whether a port whose queue is full is known to ignore new connections, so that they hang */
   canHangConnections: boolean
   /** whether a listener on 127.0.0.1 can take over a port on which another program listens on all addresses */

@@ -2,7 +2,6 @@
  * A running cluster: one process per node, and one proxy per directed link and client path. It starts, signals,
  * restarts and stops nodes, and forwards their reports. It knows nothing about timelines, faults or runs.
  */
-import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, textOf } from '@shared/failure'
@@ -10,6 +9,7 @@ import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
+import { removeOwnFolder } from '../../janitor/own-folder'
 import type { NodeReport } from '../../node/protocol'
 import type { TraceReport } from '../../node/traces'
 import type { Lab } from '../lab'
@@ -208,7 +208,7 @@ export class Cluster implements ClusterContext {
   configure(id: string, change: StartChange): void {
     const node = this.node(id)
     if ('disk' in change) {
-      rmSync(join(this.lab.nodesDir, id), { recursive: true, force: true })
+      removeOwnFolder(join(this.lab.nodesDir, id))
       Object.assign(node, { isNew: true, forced: null, snapshot: null })
     } else Object.assign(node, 'voters' in change ? { forced: change } : change)
   }

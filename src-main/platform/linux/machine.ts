@@ -14,6 +14,7 @@ export const linuxMachine: Machine = {
     rowsOf('/proc/sysvipc/shm').flatMap(([, id = '', , , creator, , users]) =>
       users === '0' ? [{ id, creator: Number(creator) }] : [],
     ),
+  mountPoints: () => rowsOf('/proc/self/mountinfo').flatMap(([, , , , path]) => (path ? unescaped(path) : [])),
   canHangConnections: true,
   canShadowListeners: false,
 }
@@ -21,5 +22,9 @@ export const linuxMachine: Machine = {
 /** Some sandboxes lack these tables. */
 function rowsOf(path: string): string[][] {
   const lines = existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []
-  return lines.map((line) => line.trim().split(/\s+/))
+  return lines.map((line) => line.trim().split(/[ \t]+/))
 }
+
+/** The kernel writes a space in a path as `\040`. */
+const unescaped = (path: string): string =>
+  path.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)))

@@ -1,5 +1,6 @@
 /** The processes of Linux, from /proc (proc(5)). */
 import type { Processes, ProcessState, ProcessTable, Usage } from '../platform'
+import { canMark, marked, markOf } from './marks'
 import { allPids, privateFile, privateLink, procFile, unprivilegedUser } from './proc'
 
 export const linuxProcesses: Processes = {
@@ -10,11 +11,13 @@ export const linuxProcesses: Processes = {
   table,
   tableSoon: async () => table(),
   unprivilegedUser,
+  canMark,
+  marked,
 }
 
 /** It reads a process only when it is asked about it. */
 function table(): ProcessTable {
-  return { pids: allPids(), stateOf, variableOf, folderOf: (pid) => privateLink(pid, 'cwd') }
+  return { pids: allPids(), stateOf, variableOf, markOf, folderOf: (pid) => privateLink(pid, 'cwd') }
 }
 
 function byPid<T>(pids: readonly number[], read: (pid: number) => T | null): Map<number, T> {

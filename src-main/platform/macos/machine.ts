@@ -20,6 +20,7 @@ export const macosMachine: Machine = {
   availableBytes: () => Math.max(freemem(), (totalmem() * Number(sysctl('kern.memorystatus_level'))) / 100),
   ephemeralStart: () => (ephemeralStart ??= Number(sysctl('net.inet.ip.portrange.first'))) || null,
   unusedSharedMemory: () => unusedIn(search(['ipcs', '-m', '-o', '-p'])),
+  mountPoints: () => [],
   canHangConnections: false,
   canShadowListeners: true, // BSD allows it with SO_REUSEADDR, which Node.js always sets
 }

@@ -42,6 +42,8 @@ export const macosProcesses: Processes = {
   },
 
   unprivilegedUser: () => null,
+  canMark: () => false,
+  marked: (_mark, command) => command,
 }
 
 const ps = (keywords: string, ...selection: string[]): Tool => ['ps', '-ww', '-o', keywords, ...selection]
@@ -100,6 +102,7 @@ function tableOf(
     stateOf: (pid) => states.get(pid) ?? null,
     variableOf: (pid, name) => variableIn(commands().get(pid), name),
     folderOf: (pid) => folders().get(pid) ?? null,
+    markOf: () => null,
   }
 }
 

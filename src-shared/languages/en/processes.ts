@@ -14,6 +14,8 @@ export const processes = {
   exited: 'its process exited',
   noAnswerInSeconds: (seconds: number) => `no answer within ${seconds} s`,
   process: (pid: number) => `process ${pid}`,
+  leftDaemon: (node: string, programs: readonly string[]) =>
+    `The command of ${node} exited with code 0 and left ${programs.join(', ')} running in the background, so Faultline ends ${node}. The command has to stay in the foreground: remove a final \`&\`, or turn off the daemon mode (nginx: \`daemon off;\`, Redis: \`--daemonize no\`).`,
 
   operator: {
     noOperations: (node: string) => `${node} runs a described system, which has no operations`,

@@ -15,6 +15,8 @@ export const processes: typeof en.processes = {
   exited: '进程已退出',
   noAnswerInSeconds: (seconds) => `${seconds} s 内没有响应`,
   process: (pid) => `进程 ${pid}`,
+  leftDaemon: (node, programs) =>
+    `${node} 的命令以退出码 0 退出，却把 ${programs.join('、')} 留在后台运行，因此 Faultline 会结束 ${node}。命令必须保持在前台：请去掉末尾的 \`&\`，或关闭守护进程模式（nginx：\`daemon off;\`，Redis：\`--daemonize no\`）。`,
 
   operator: {
     noOperations: (node) => `${node} 运行的是自定义系统，不支持运维操作`,

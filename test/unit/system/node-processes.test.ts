@@ -3,10 +3,12 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findLeaks } from '../../../src-main/engine/systems/described/leaks'
 import { TOKEN_ENV } from '../../../src-main/janitor/identity'
+import { commandMark, markedPids } from '../../../src-main/janitor/marks'
 import { NODE_ENV, NodeFinder } from '../../../src-main/janitor/node-finder'
+import { platform } from '../../../src-main/platform'
 import { newFolder } from '../../folder'
 
 const TOKEN = `test-${process.pid}`
@@ -40,18 +42,36 @@ async function start(
 }
 
 describe.runIf(process.platform === 'linux')('the processes of a node', () => {
-  it.each([
-    ['keeps its environment', 'setsid sleep 30 >/dev/null & echo $!'],
-    ['clears its environment', 'env -i setsid sleep 30 >/dev/null & echo $!'],
-  ])('include a daemon that %s', async (_what, script) => {
-    const { child, line } = await start('n1', 'sh', ['-c', script], { [TOKEN_ENV]: TOKEN, [NODE_ENV]: 'n1' })
+  /** Runs a script that prints the pid of a daemon, and exits. */
+  async function daemonOf([program, ...args]: readonly string[], env: Record<string, string> = {}): Promise<number> {
+    const { child, line } = await start('n1', program!, args, env)
+    onTestFinished(() => void process.kill(Number(line), 'SIGKILL'))
     if (child.exitCode === null) await once(child, 'exit')
-    try {
-      expect(new NodeFinder(TOKEN, folder).look()).toEqual(new Map([['n1', [Number(line)]]]))
-      expect(new NodeFinder('another', '/nowhere').look()).toEqual(new Map())
-    } finally {
-      process.kill(Number(line), 'SIGKILL')
-    }
+    return Number(line)
+  }
+
+  it('include a daemon that keeps its environment', async () => {
+    const env = { [TOKEN_ENV]: TOKEN, [NODE_ENV]: 'n1' }
+    const pid = await daemonOf(['sh', '-c', 'setsid sleep 30 >/dev/null & echo $!'], env)
+    expect(new NodeFinder(TOKEN, folder).look()).toEqual(new Map([['n1', [pid]]]))
+    expect(new NodeFinder('another', '/nowhere').look()).toEqual(new Map())
+  })
+
+  it('include a daemon that has left its environment, its folder and its output', async () => {
+    const script = 'cd /; env -i setsid sleep 30 >/dev/null 2>&1 & echo $!'
+    const pid = await daemonOf(platform.marked(commandMark(TOKEN, 'n1', 'main'), ['sh', '-c', script]))
+    const [own, other] = [new NodeFinder(TOKEN, folder), new NodeFinder('another', folder)]
+    for (const finder of [own, other]) for (const node of ['n0', 'n1']) finder.add(node, started[0]!.pid!)
+    expect([own.look(), markedPids(TOKEN)]).toEqual([new Map([['n1', [pid]]]), [pid]])
+    expect([other.look(), markedPids('another')]).toEqual([new Map(), []])
+  })
+
+  it('do not include a process of the user that works in its folder, unless processes have no marks', async () => {
+    const pid = await daemonOf(['sh', '-c', 'env -i setsid sleep 30 >/dev/null & echo $!'])
+    expect(new NodeFinder(TOKEN, folder).look()).toEqual(new Map())
+    const canMark = vi.spyOn(platform, 'canMark').mockReturnValue(false)
+    onTestFinished(() => canMark.mockRestore())
+    expect(new NodeFinder(TOKEN, folder).look()).toEqual(new Map([['n1', [pid]]]))
   })
 })
 

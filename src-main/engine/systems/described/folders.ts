@@ -1,8 +1,9 @@
 /** The folders of nodes, with their config files. */
-import { chmodSync, chownSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, chownSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Description, groupsOf } from '@shared/system/description'
 import { type Scene, textOf } from '@shared/system/placeholders'
+import { removeOwnFolder } from '../../../janitor/own-folder'
 import { OPEN_PARENT, openFolderOf } from '../../../janitor/unprivileged'
 import { platform } from '../../../platform'
 import type { Lab } from '../../lab'
@@ -25,7 +26,7 @@ export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
   const { dir } = scene.places.find(({ id }) => id === node)!
   const owner = ownerOf(scene.description)
   if (owner) {
-    for (const old of [dir, join(lab.nodesDir, node)]) rmSync(old, { recursive: true, force: true })
+    for (const old of [dir, join(lab.nodesDir, node)]) removeOwnFolder(old)
     mkdirSync(openFolderOf(lab.token), { recursive: true })
     chmodSync(openFolderOf(lab.token), 0o711) // whatever the umask is
     symlinkSync(dir, join(lab.nodesDir, node))

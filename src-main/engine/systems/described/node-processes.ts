@@ -1,6 +1,9 @@
 /** Starts, signals and measures the processes of the nodes of a described system, also those that left their parent. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { ChildProcess } from 'node:child_process'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { commandMark } from '../../../janitor/marks'
 import { NODE_ENV, NodeFinder } from '../../../janitor/node-finder'
 import { platform } from '../../../platform'
 import { isLoopback } from '../../../platform/addresses'
@@ -23,6 +26,8 @@ export class NodeProcesses {
   private readonly cpuMs = new Map<string, Map<number, number>>()
   /** names in `run` by session: each of these processes begins its own */
   private readonly sessions = new Map<number, string>()
+  /** the same by mark, which a daemon keeps when it begins a session of its own */
+  private readonly marks = new Map<string, string>()
   /** null = the processes have changed since the last look */
   private last: { atMs: number; pids: Map<string, number[]> } | null = null
 
@@ -43,7 +48,9 @@ export class NodeProcesses {
   /** Starts one more process of a node. */
   startOne({ node, name, program, args, env, dir, isUnprivileged }: Command): ChildProcess {
     const user = isUnprivileged ? platform.unprivilegedUser() : null
-    const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, {
+    const mark = commandMark(this.lab.token, node, name)
+    const [first, ...rest] = platform.marked(mark, [program, ...args])
+    const child = this.lab.launchProgram(first, rest, `${node} ${name}`, node, {
       env: {
         ...(user && { HOME: dir, USER: USER_NAME, LOGNAME: USER_NAME }),
         ...env,
@@ -55,6 +62,7 @@ export class NodeProcesses {
     })
     this.finder.add(node, child.pid!)
     this.sessions.set(child.pid!, name)
+    this.marks.set(mark, name)
     this.last = null
     return child
   }
@@ -77,6 +85,12 @@ export class NodeProcesses {
     return this.named(name, this.look().get(node) ?? [])
   }
 
+  /** Says that a command has to stay in the foreground, if it has just exited with 0 and left processes; else null. */
+  daemonLeftBy(node: string, name: string, exitCode: number | null): Message | null {
+    const programs = exitCode === 0 ? this.pidsOf(node, name).map((pid) => this.finder.stateOf(pid)!.name) : []
+    return programs.length === 0 ? null : message.processes.leftDaemon(node, [...new Set(programs)])
+  }
+
   private named(name: string | undefined, pids: number[]): number[] {
     return name === undefined ? pids : pids.filter((pid) => this.nameOf(pid, pids) === name)
   }
@@ -87,6 +101,7 @@ export class NodeProcesses {
       this.children.find((name) => name.slice(0, NAME_CHARS) === program.slice(0, NAME_CHARS)) ??
       (ofNode.includes(parent!) ? this.nameOf(parent!, ofNode) : undefined) ??
       this.sessions.get(session!) ??
+      this.marks.get(this.finder.markOf(pid) ?? '') ??
       platform.variableOf(pid, PROCESS_ENV)?.value ??
       undefined
     )

@@ -7,6 +7,7 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { Place } from '@shared/system/placeholders'
 import { platform } from '../../../platform'
 import { Lives, type ProcessState } from '../../cluster/node-process'
@@ -35,6 +36,10 @@ export class RunningNode extends EventEmitter implements Running {
   exitCode: number | null = null
   signalCode: NodeJS.Signals | null = null
   readonly parts: ReadonlyMap<string, Part>
+  /** set if it has ended because a command went into the background */
+  daemon: Message | null = null
+  /** it was told to stop, so its processes may exit in any order */
+  isStopping = false
   /** how the first process has ended */
   private ending: [code: number | null, signal: NodeJS.Signals | null] | null = null
 
@@ -70,6 +75,7 @@ export class RunningNode extends EventEmitter implements Running {
   kill(signal: NodeJS.Signals | number = 'SIGTERM'): boolean {
     const { processes, place } = this.setting
     if (hasExited(this)) return false
+    this.isStopping ||= signal === 'SIGTERM'
     // If faults have killed each process already, no exit will follow.
     if (signal === 'SIGKILL' || (signal === 'SIGTERM' && this.children.length === 0)) this.end(null, signal)
     else processes.signal(place.id, signal as NodeJS.Signals)
@@ -142,7 +148,11 @@ export class Part implements NodePart {
 
   private watch(child: ChildProcess): void {
     child.once('exit', (code, signal) => {
-      if (this.exiting === null || this.node.isEnding) this.node.end(code, signal)
+      const { node } = this
+      if (this.exiting !== null && !node.isEnding) return
+      if (!node.isEnding && !node.isStopping)
+        node.daemon = node.setting.processes.daemonLeftBy(node.setting.place.id, this.name, code)
+      node.end(code, signal)
     })
   }
 

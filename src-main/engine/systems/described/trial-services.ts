@@ -151,7 +151,11 @@ class ServicesTrial {
     if (event.kind === 'node-exited' && !event.expected) {
       const { node, code, signal } = event
       const how = signal ?? message.processes.exitCode(code)
-      this.report({ step: 'start', node, remedy: say.exited(node, how, this.outputOf(node)) })
+      this.report({
+        step: 'start',
+        node,
+        remedy: this.system.daemonOf(node) ?? say.exited(node, how, this.outputOf(node)),
+      })
     }
   }
 

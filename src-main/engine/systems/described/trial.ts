@@ -151,8 +151,9 @@ class Trial {
     const child = this.processes.start([command])[0]!
     this.watched.add(child.pid!)
     child.once('exit', (code, signal) => {
-      if (this.watched.has(child.pid!))
-        this.steps.exit ??= { node, name, how: signal ?? message.processes.exitCode(code) }
+      if (!this.watched.has(child.pid!)) return
+      const daemon = this.processes.daemonLeftBy(node, name, code)
+      this.steps.exit ??= { node, name, how: signal ?? message.processes.exitCode(code), daemon }
     })
   }
 
