@@ -4,7 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -38,6 +38,8 @@ export class Lab {
   readonly id: string
   readonly dir: string
   readonly nodesDir: string
+  /** the same without links, from before any program could replace it by one */
+  readonly realNodesDir: string
   /** bearer token of the control channels; also identifies the engine's processes */
   readonly token = randomBytes(24).toString('base64url')
   private readonly lock: Lock
@@ -62,6 +64,7 @@ export class Lab {
     this.ledger.append({ type: 'lab', token: this.token })
     this.nodesDir = options.keepDir ?? join(this.dir, 'nodes')
     mkdirSync(this.nodesDir, { recursive: true, mode: 0o700 })
+    this.realNodesDir = realpathSync(this.nodesDir)
     this.startJanitor()
   }
 

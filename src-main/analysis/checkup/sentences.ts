@@ -66,6 +66,7 @@ export function noticedWithout({ report }: StudyRun, { demand }: Experiment): Me
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
     return isOneOutage ? say.back(restoredMs - fault.onset_ms) : say.gaps(longestOutageMs(report))
   })()
+  if (fault.dropped_bytes === 0) return message.grammar.sentences([sentence, message.powerCut.plainCrash(1)])
   const isUnproven = fault.fault === 'power-cut' && report.expectations.some(({ metric }) => metric === 'lost_writes')
   return isUnproven ? message.grammar.sentences([sentence, say.noLossSeen]) : sentence
 }

@@ -1,7 +1,9 @@
 /** The data folders of a cluster's nodes, as far as power cuts need them. */
-import { join } from 'node:path'
+import { existsSync, realpathSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { OPEN_PARENT, openFolderOf } from '../../janitor/unprivileged'
 import { powerCutRefusal } from '../disk/extents'
 import { DiskFolder } from '../disk/folder'
 import type { ClusterContext } from './system'
@@ -9,6 +11,7 @@ import type { ClusterContext } from './system'
 export class Disks {
   /** why the power can't be cut; null = it can */
   refusal: Message | null = message.powerCut.refusal.notPrepared
+  /** by path */
   private readonly folders = new Map<string, DiskFolder>()
   /** by node: its cut in progress */
   private readonly cutting = new Map<string, Promise<number>>()
@@ -55,8 +58,12 @@ export class Disks {
     return cut && cut.atNs >= sinceNs ? cut.droppedBytes : null
   }
 
+  /** The lab's folder has only a link to the folder of an unprivileged node. No link is trusted, not even that one. */
   private folderOf(node: string): DiskFolder {
-    if (!this.folders.has(node)) this.folders.set(node, new DiskFolder(join(this.cluster.lab.nodesDir, node)))
-    return this.folders.get(node)!
+    const { token, realNodesDir } = this.cluster.lab
+    const open = join(realpathSync(OPEN_PARENT), basename(openFolderOf(token)), node)
+    const path = existsSync(open) ? open : join(realNodesDir, node)
+    if (!this.folders.has(path)) this.folders.set(path, new DiskFolder(path))
+    return this.folders.get(path)!
   }
 }

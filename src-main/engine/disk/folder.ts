@@ -1,10 +1,11 @@
 /**
- * A data folder that can lose its power. Only its own regular files are touched: symbolic links are not followed, and
- * mounts and files with a hard link elsewhere are left alone.
+ * A data folder that can lose its power. Only its own regular files are touched: symbolic links are not followed,
+ * even if one has replaced the folder or a folder above it. Mounts and files with a hard link elsewhere are left alone.
  */
 import { type BigIntStats, constants } from 'node:fs'
 import { access, type FileHandle, lstat, open, readdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
+import { platform } from '../../platform'
 import { extentsOf } from './extents'
 import { type Loss, lossOf } from './loss'
 
@@ -21,7 +22,7 @@ export class DiskFolder {
   /** by file: its size at the last sync */
   private syncedBytes = new Map<string, number>()
 
-  /** @param path may be a symbolic link, and may not exist yet */
+  /** @param path where Faultline has made the folder, with the links of that time resolved. It may not exist yet */
   constructor(private readonly path: string) {}
 
   /** Puts everything on the disk. Programs may be writing meanwhile. */
@@ -31,7 +32,7 @@ export class DiskFolder {
       await Promise.all(
         files
           .slice(first, first + SYNCS_AT_ONCE)
-          .map(({ path }) => withFile(path, constants.O_RDONLY, (file) => file.sync())),
+          .map((own) => withFile(own, constants.O_RDONLY, (file) => file.sync())),
       )
     this.syncedBytes = new Map(files.map(({ stats }) => [identityOf(stats), Number(stats.size)]))
   }
@@ -46,10 +47,11 @@ export class DiskFolder {
     // All files are examined first, because a change to one can make the kernel write others.
     const extents = await extentsOf(files.map(({ path }) => path))
     let droppedBytes = 0
-    for (const [index, { path, stats }] of files.entries()) {
+    for (const [index, own] of files.entries()) {
+      const { stats } = own
       if (extents[index]!.every(({ state }) => state === 'written')) continue
       const sizeBytes = Number(stats.size)
-      await withFile(path, constants.O_RDWR, async (file) => {
+      await withFile(own, constants.O_RDWR, async (file) => {
         const loss = lossOf({
           sizeBytes,
           blockBytes: Number(stats.blksize),
@@ -72,14 +74,14 @@ export class DiskFolder {
 const identityOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino} ${birthtimeNs}`
 
 /** Returns the files that have data and belong to the folder alone, each under one of its names. */
-async function ownFiles(folder: string): Promise<OwnFile[]> {
-  const root = await realpath(folder).catch(skipInaccessible)
-  if (root === null) return []
+async function ownFiles(root: string): Promise<OwnFile[]> {
+  if ((await realpath(root).catch(skipInaccessible)) !== root) return []
+  const mounts = new Set(platform.mountPoints()) // a bind mount can have the same device as its folder
   const { dev } = await lstat(root, { bigint: true })
   const files: OwnFile[] = []
   const visit = async (path: string): Promise<void> => {
     const stats = await lstat(path, { bigint: true }).catch(skipInaccessible)
-    if (stats?.dev !== dev) return
+    if (stats?.dev !== dev || mounts.has(path)) return
     if (stats.isFile() && stats.size > 0n && (await canExamine(path))) files.push({ path, stats })
     if (!stats.isDirectory()) return
     const names = (await readdir(path).catch(skipInaccessible)) ?? []
@@ -94,18 +96,24 @@ async function ownFiles(folder: string): Promise<OwnFile[]> {
 const canExamine = async (path: string): Promise<boolean> =>
   !/[\n\r\u2028\u2029]/.test(path) && (await access(path, constants.R_OK).catch(skipInaccessible)) !== null
 
-/** Returns null if the file is gone, or may not be opened in this mode. */
-async function withFile<T>(path: string, mode: number, use: (file: FileHandle) => Promise<T>): Promise<T | null> {
-  const file = await open(path, mode | constants.O_NOFOLLOW).catch(skipInaccessible)
+/** Returns null if the file is gone, was replaced or linked meanwhile, or may not be opened in this mode. */
+async function withFile<T>(
+  { path, stats }: OwnFile,
+  mode: number,
+  use: (file: FileHandle) => Promise<T>,
+): Promise<T | null> {
+  const file = await open(path, mode | constants.O_NOFOLLOW | constants.O_NONBLOCK).catch(skipInaccessible)
   try {
-    return file && (await use(file))
+    const now = await file?.stat({ bigint: true })
+    const isSame = now?.dev === stats.dev && identityOf(now) === identityOf(stats) && now.nlink <= stats.nlink
+    return isSame ? await use(file!) : null
   } finally {
     await file?.close()
   }
 }
 
 function skipInaccessible(error: NodeJS.ErrnoException): null {
-  if (['ENOENT', 'EACCES', 'EPERM', 'ETXTBSY'].includes(error.code ?? '')) return null
+  if (['ENOENT', 'ENOTDIR', 'ELOOP', 'EACCES', 'EPERM', 'ETXTBSY'].includes(error.code ?? '')) return null
   throw error
 }
 

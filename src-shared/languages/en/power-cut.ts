@@ -8,9 +8,11 @@ export const powerCut = {
     'Needs Linux and ext4. A run without lost writes is no proof of safety: unsynced overwrites, file names and the rest of a synced block survive here, but may not survive a real power cut',
   restart: 'time from the kill to the restart; default: the whole fault',
   dropped: (who: string, bytes: number) =>
-    `${who} lost power; ${bytes === 0 ? 'no unsynced data was found' : `${plural(bytes, 'unsynced byte was', 'unsynced bytes were')} dropped`}`,
+    `${who} lost power; ${bytes === 0 ? 'no unsynced data was found, so this was a plain crash' : `${plural(bytes, 'unsynced byte was', 'unsynced bytes were')} dropped`}`,
   summary: (cuts: number, bytes: number, hasLoss: boolean) =>
     `${cuts === 1 ? 'The power cut' : `The ${cuts} power cuts`} dropped ${plural(bytes, 'unsynced byte')}.${hasLoss ? '' : ' A run without lost writes is no proof of safety: a real power cut can take more, such as unsynced overwrites and file names.'}`,
+  plainCrash: (cuts: number) =>
+    `${cuts === 1 ? 'The power cut found no unsynced data to discard, so it was a plain crash' : `The ${cuts} power cuts found no unsynced data to discard, so they were plain crashes`}. A real power cut can take more, such as unsynced overwrites and data outside the node’s folder.`,
   droppedLabel: 'Unsynced bytes dropped',
   running: (node: string) => `${node} was started again before its unsynced data could be dropped`,
   notOurs: (service: string) => `Faultline didn’t start ${service}, so it can’t cut its power.`,

@@ -8,9 +8,11 @@ export const powerCut: typeof en.powerCut = {
     '需要 Linux 和 ext4。没有丢数据并不能证明安全：未同步的原地覆盖、文件名以及已同步块的剩余部分在这里都会保留，真实断电时却可能丢失',
   restart: '从杀掉进程到重启的时间；默认为整个故障期间',
   dropped: (who, bytes) =>
-    `${who} 已断电；${bytes === 0 ? '没有发现未同步的数据' : `丢弃了 ${bytes.toLocaleString('zh')} 字节未同步的数据`}`,
+    `${who} 已断电；${bytes === 0 ? '没有发现未同步的数据，因此这只是一次普通的崩溃' : `丢弃了 ${bytes.toLocaleString('zh')} 字节未同步的数据`}`,
   summary: (cuts, bytes, hasLoss) =>
     `${cuts === 1 ? '断电' : `${cuts} 次断电共`}丢弃了 ${bytes.toLocaleString('zh')} 字节未同步的数据。${hasLoss ? '' : '没有丢数据并不能证明安全：真实断电可能丢得更多，例如未同步的原地覆盖和文件名。'}`,
+  plainCrash: (cuts) =>
+    `${cuts === 1 ? '断电' : `${cuts} 次断电都`}没有发现可丢弃的未同步数据，因此只相当于普通的崩溃。真实断电可能丢得更多，例如未同步的原地覆盖和节点目录之外的数据。`,
   droppedLabel: '丢弃的未同步字节数',
   running: (node) => `还没来得及丢弃未同步的数据，${node} 就被重新启动了`,
   notOurs: (service) => `${service} 不是由 Faultline 启动的，因此无法让它断电。`,

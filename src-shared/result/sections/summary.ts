@@ -53,7 +53,8 @@ function powerCuts({ faults, lost_writes }: Report): Block | null {
   const bytes = faults.flatMap(({ dropped_bytes }) => dropped_bytes ?? [])
   if (bytes.length === 0) return null
   const total = bytes.reduce((sum, one) => sum + one, 0)
-  return paragraph(texts.powerCut.summary(bytes.length, total, Boolean(lost_writes)))
+  const { plainCrash, summary } = texts.powerCut
+  return paragraph(total === 0 ? plainCrash(bytes.length) : summary(bytes.length, total, Boolean(lost_writes)))
 }
 
 function stoppedBy({ stopped_by: by }: Report): string | null {

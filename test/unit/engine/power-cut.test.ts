@@ -1,10 +1,12 @@
 /** What a power cut removes from real files, and where it is refused. */
+import { spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { extentsOf, powerCutRefusal } from '../../../src-main/engine/disk/extents'
 import { DiskFolder } from '../../../src-main/engine/disk/folder'
 import { lossOf } from '../../../src-main/engine/disk/loss'
+import { removeOwnFolder } from '../../../src-main/janitor/own-folder'
 import { newFolder } from '../../folder'
 import { writePatterns } from './write-patterns'
 
@@ -17,7 +19,7 @@ const DATA = Buffer.alloc(10_001, 'b')
  */
 async function cutAfter(write: (folder: string, disk: DiskFolder) => unknown, expectedBytes: number): Promise<string> {
   for (let attempt = 1; ; attempt++) {
-    const folder = newFolder()
+    const folder = fs.realpathSync(newFolder())
     const disk = new DiskFolder(folder)
     await write(folder, disk)
     const droppedBytes = await disk.cut()
@@ -62,6 +64,35 @@ describe('on ext4', () => {
       fs.linkSync(join(outside, 'hard'), join(dir, 'hard'))
     }, 0)
     for (const name of ['soft', 'hard']) expect(fs.readFileSync(join(outside, name)).equals(DATA)).toBe(true)
+  })
+
+  it.each(['nodes', 'nodes/n1'])('files stay if a link to them has replaced the folder %s', async (replaced) => {
+    const [lab, outside] = [fs.realpathSync(newFolder()), newFolder()]
+    for (const root of [lab, outside]) fs.mkdirSync(join(root, 'nodes/n1'), { recursive: true })
+    const disk = new DiskFolder(join(lab, 'nodes/n1'))
+    await disk.sync()
+    fs.rmSync(join(lab, replaced), { recursive: true })
+    fs.symlinkSync(join(outside, replaced), join(lab, replaced))
+    fs.writeFileSync(join(lab, 'nodes/n1/file'), DATA, { flag: 'ax' })
+    expect(await disk.cut()).toBe(0)
+    expect(fs.readFileSync(join(outside, 'nodes/n1/file')).equals(DATA)).toBe(true)
+  })
+
+  it('files that are mounted into the folder stay, also when the folder is removed', async ({ skip }) => {
+    const [folder, outside] = [fs.realpathSync(newFolder()), newFolder()]
+    const mount = join(folder, 'my data')
+    fs.mkdirSync(mount)
+    skip(spawnSync('mount', ['--bind', outside, mount]).status !== 0, 'this user may not mount')
+    try {
+      fs.writeFileSync(join(mount, 'file'), DATA, { flag: 'ax' })
+      fs.writeFileSync(join(folder, 'own'), '')
+      expect(await new DiskFolder(folder).cut()).toBe(0)
+      removeOwnFolder(folder)
+      expect(fs.readdirSync(folder)).toEqual(['my data'])
+      expect(fs.readFileSync(join(outside, 'file')).equals(DATA)).toBe(true)
+    } finally {
+      spawnSync('umount', [mount])
+    }
   })
 
   it('a file with two names in the folder is cut once', () =>

@@ -16,8 +16,14 @@ it('it gives the dropped bytes of all cuts', () => {
 })
 
 it('it warns that a run without a loss is no proof, unless writes were lost', () => {
-  expect(summaryWith([0], 0)).toContain('The power cut dropped 0 unsynced bytes. A run without lost writes is no proof')
+  expect(summaryWith([7], 0)).toContain('The power cut dropped 7 unsynced bytes. A run without lost writes is no proof')
   expect(summaryWith([10], 5)).not.toContain('no proof')
+})
+
+it('a cut that found nothing to discard is called a plain crash', () => {
+  for (const lostWrites of [0, 5]) expect(summaryWith([0], lostWrites)).toContain('so it was a plain crash.')
+  expect(summaryWith([0, 0], 0)).toContain('The 2 power cuts found no unsynced data to discard')
+  expect(summaryWith([0, 10], 0)).not.toContain('plain crash')
 })
 
 it('a run without a power cut mentions none', () => {
