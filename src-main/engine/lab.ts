@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Call } from '@shared/plan/schedule'
+import { Secrets } from '@shared/system/secrets'
 import { identify } from '../janitor/identity'
 import { type Ledger, type LedgerRecord, openLedger } from '../janitor/ledger'
 import { acquireLock, type Lock } from '../janitor/lock'
@@ -18,7 +19,7 @@ import { removeSharedMemory } from '../janitor/shared-memory'
 import { removeLab, sweep } from '../janitor/sweep'
 import { keepOpenFolders, removeOpenFolder } from '../janitor/unprivileged'
 import type { UserCommand } from '../janitor/user-command'
-import { withoutSecrets } from './processes/logs'
+import { hideForNow, withoutSecrets } from './processes/logs'
 import type { DataFolder, Entry } from './processes/paths'
 import { ended, launchEntry, type LaunchOptions, launchProgram, tell } from './processes/processes'
 
@@ -42,6 +43,9 @@ export class Lab {
   readonly realNodesDir: string
   /** bearer token of the control channels; also identifies the engine's processes */
   readonly token = randomBytes(24).toString('base64url')
+  /** those that requests have sent to the lab's services */
+  readonly credentials = new Secrets()
+  private readonly stopHiding = hideForNow(this.credentials)
   private readonly lock: Lock
   private readonly ledger: Ledger
   private janitor: ChildProcess | null = null
@@ -67,6 +71,9 @@ export class Lab {
     this.realNodesDir = realpathSync(this.nodesDir)
     this.startJanitor()
   }
+
+  /** Keeps a credential out of all output of programs that is shown or stored. */
+  readonly hide = (value: string, placeholder: string): void => this.credentials.hide(value, placeholder)
 
   logFile(name: string): string {
     return join(this.dir, 'logs', `${name}.log`)
@@ -171,6 +178,7 @@ export class Lab {
     this.ledger.close()
     if (this.options.logsDir !== undefined) keepLogs(join(this.dir, 'logs'), this.options.logsDir)
     this.handOverTimedLogs()
+    this.stopHiding()
     if (areProcessesGone && this.stopped.size === 0) {
       removeSharedMemory(this.nodesDir)
       if (this.options.keepDir !== undefined) keepOpenFolders(this.token, this.options.keepDir)
@@ -214,7 +222,8 @@ function keepLogs(from: string, to: string): void {
       const log = readLog(join(from, name))
       if (log.length === 0) continue
       mkdirSync(to, { recursive: true })
-      const [text, scrubbed] = [log.toString(), withoutSecrets(log.toString())]
+      const text = log.toString()
+      const scrubbed = withoutSecrets(text)
       writeFileSync(join(to, name), scrubbed === text ? log : scrubbed)
     }
   } catch {

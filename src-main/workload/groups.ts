@@ -6,6 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { LoadChange } from '@shared/run/load-change'
 import { seededRandom, shuffled } from '@shared/stats/random'
+import type { Secrets } from '@shared/system/secrets'
 import type { ServiceApi } from './api'
 import { createClient } from './client'
 import type { ClientPrograms } from './client-programs'
@@ -35,13 +36,13 @@ export function apiOf({ described, system, reads }: WorkloadConfig): ServiceApi 
 export type WorkloadOf = (group: GroupConfig) => Workload
 
 /** Reads all that the workload needs, so that none of it delays a request. */
-export function loadWorkload(config: WorkloadConfig): WorkloadOf {
+export function loadWorkload(config: WorkloadConfig, secrets?: Secrets): WorkloadOf {
   const { described, seed } = config
   if (described?.kind !== 'named') {
     const api = apiOf(config)
     return () => new RegisterWorkload(api)
   }
-  const requests = new NamedRequests(described, seed)
+  const requests = new NamedRequests(described, seed, secrets)
   return ({ load, nodes }) => new NamedLoad(requests, nodes, seededRandom(seed, `kept/${load.name}`))
 }
 

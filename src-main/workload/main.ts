@@ -24,7 +24,9 @@ run().catch(die)
 
 async function run(): Promise<void> {
   const config = readConfig(process.env)
-  const workloadOf = loadWorkload(config)
+  const { described } = config
+  const secrets = described?.kind === 'named' ? secretsOf(described, reportCredential) : undefined
+  const workloadOf = loadWorkload(config, secrets)
   const loopLag = new LoopLag()
   let groups: ClientGroups | null = null
   let loadStartNs = 0n
@@ -106,9 +108,7 @@ async function run(): Promise<void> {
   })
   const reported = report({ type: 'ready', timerLagsMs: lagsMs })
   // Only now, because their start can take all processors for seconds.
-  const { described } = config
   const program = described?.kind === 'named' ? described.program : described
-  const secrets = described?.kind === 'named' ? secretsOf(described) : undefined
   if (program?.kind === 'program')
     for (const { load } of config.groups)
       programs.set(load.name, new ClientPrograms(program, (what) => void die(what), secrets))
@@ -133,6 +133,10 @@ function report(message: WorkloadReport): Promise<void> {
     if (!process.connected || !process.send) return resolve()
     process.send(message, () => resolve())
   })
+}
+
+function reportCredential(value: string, placeholder: string): void {
+  void report({ type: 'credential', value, placeholder })
 }
 
 async function die(error: unknown): Promise<void> {

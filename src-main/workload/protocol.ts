@@ -110,4 +110,6 @@ export type WorkloadReport =
   | { type: 'interval'; interval: LoadInterval }
   /** All requests have settled and were reported. `notSent` counts those that were not sent in time. */
   | { type: 'done'; intended: number; notSent: number }
+  /** a value that the engine has to keep out of logs and records, sent at once */
+  | { type: 'credential'; value: string; placeholder: string }
   | { type: 'fatal'; message: Text }

@@ -5,7 +5,6 @@
 import type { HttpError } from '@shared/plan/faults/http'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import { holderOf } from '../../janitor/port-holders'
-import { withoutSecrets } from '../processes/logs'
 import { isFree } from '../processes/ports'
 import { portTaken } from '../relay/held-ports'
 import type { LinkState, RelayConfig } from '../relay/protocol'
@@ -26,8 +25,6 @@ import type { ClusterContext, System } from './system'
 
 /** The times of this many reports with traffic are kept for each route. */
 const USES_KEPT = 20
-/** of a recorded method with its path */
-const REQUEST_CHARS_MAX = 200
 
 export type OnLinkRecords = (calls: LinkCall[], traffic: LinkTraffic[]) => void
 
@@ -165,8 +162,6 @@ export class Relay {
       if (now.used > this.countsOf(proxy).used) this.uses.set(proxy, [...this.usesOf(proxy), atNs].slice(-USES_KEPT))
       this.counts.set(proxy, now)
     }
-    // A path is shortened only afterwards, because half a secret would not be recognized.
-    for (const call of calls) if (call.request) call.request = withoutSecrets(call.request).slice(0, REQUEST_CHARS_MAX)
     this.onRecords(calls, traffic)
   }
 }

@@ -21,12 +21,20 @@ const NOISE = /^(?:[\s{}[\]^~,]*|\s+at .*|Node\.js v[\d.]+)$/
 
 /** by the variables that they have; the environment of a process doesn't change */
 const hidden = new Map<string, Secrets>()
+/** They are replaced first, because a credential can be made of a secret of the environment. */
+const ofLabs = new Set<Secrets>()
 
 /** Keeps the secrets of a description out of all output of programs that this process shows or stores from now on. */
 export const hide = (variables: readonly string[], secrets: Secrets): void => void hidden.set(variables.join(), secrets)
 
+/** The same for the credentials that a lab sends, until the returned function is called. */
+export function hideForNow(secrets: Secrets): () => void {
+  ofLabs.add(secrets)
+  return () => void ofLabs.delete(secrets)
+}
+
 export const withoutSecrets = (text: string): string =>
-  [...hidden.values()].reduce((left, secrets) => secrets.scrub(left), text)
+  [...ofLabs, ...hidden.values()].reduce((left, secrets) => secrets.scrub(left), text)
 
 /** Returns a log without colours and secrets. Cut it only afterwards, because half a secret is not recognized. */
 export const readableLog = (logFile: string): string =>

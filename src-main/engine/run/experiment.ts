@@ -13,6 +13,7 @@ import { unfold } from '@shared/plan/unfold'
 import type { NodeSample, ProbeReading } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
 import { HELD_BACK } from '../../workload/api'
+import { keepsCredentials } from '../../workload/named/credentials'
 import type { WorkloadConfig } from '../../workload/protocol'
 import { Cluster } from '../cluster/cluster'
 import { LinkUse } from '../cluster/link-use'
@@ -78,6 +79,8 @@ export class Experiment {
   notSent = 0
   /** null = the plan has no `traces` section */
   readonly tracing: TraceCollector | null
+  /** whether the load gets credentials from answers */
+  private keepsCredentials = false
   private readonly linkUse = new LinkUse()
   private readonly leaders = new Leaders()
   private readonly clientLoad: ClientLoad
@@ -136,7 +139,7 @@ export class Experiment {
         linkRecords: (calls, traffic) => {
           this.linkUse.add(calls, traffic)
           source.load.services.addLinks(calls, traffic)
-          recorder.add('calls', calls)
+          recorder.addCalls(calls, context.lab.credentials, this.keepsCredentials)
           recorder.add('traffic', traffic)
         },
         broken: fail,
@@ -153,6 +156,7 @@ export class Experiment {
     const alerts = new Alerts(plan, planDurationMs(plan), (event) => journal.event(event))
     source.alerts = alerts.recent
     const { client: described, clientNode } = cluster.system
+    this.keepsCredentials = described?.kind === 'named' && keepsCredentials(described.requests)
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
     const config: WorkloadConfig = {
       ...workloadOf(plan, seed, clock, (group) =>

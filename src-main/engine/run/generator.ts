@@ -77,6 +77,8 @@ export class Generator {
         case 'done':
           this.notSent = report.notSent
           return
+        case 'credential':
+          return lab.hide(report.value, report.placeholder)
         case 'fatal':
           return listener.broken(say.failed(unpacked(report.message)))
       }

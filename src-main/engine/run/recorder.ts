@@ -2,11 +2,18 @@
  * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
  * durable before the run continues, such as the request of a fault, is written at once.
  */
+import type { LinkCall } from '@shared/run/calls'
 import type { RunEvent } from '@shared/run/event'
+import type { Secrets } from '@shared/system/secrets'
 import type { Appended } from '../../store/records'
 import type { Store } from '../../store/store'
+import { withoutSecrets } from '../processes/logs'
 
 const FLUSH_EVERY_MS = 200
+/** of a recorded method with its path */
+const REQUEST_CHARS_MAX = 200
+/** During a login, a service may pass its new token on in a path. The lab learns the token only from the answer. */
+const LOGIN_WITHIN_MS = 10_000
 
 export class Recorder {
   private readonly waiting: Appended = {
@@ -22,6 +29,8 @@ export class Recorder {
     traces: [],
     logs: [],
   }
+  /** calls whose paths may still have secrets, oldest first */
+  private readonly held: { calls: LinkCall[]; credentials: Secrets; dueMs: number }[] = []
   private readonly timer: NodeJS.Timeout
   /**
    * error of the first failed write; no further writes are tried, because each would block until the database times out
@@ -41,6 +50,11 @@ export class Recorder {
     for (const record of records) waiting.push(record)
   }
 
+  /** Adds calls without the secrets in their paths. @param mayLearnMore answers may still add to the credentials */
+  addCalls(calls: LinkCall[], credentials: Secrets, mayLearnMore: boolean): void {
+    this.held.push({ calls, credentials, dueMs: performance.now() + (mayLearnMore ? LOGIN_WITHIN_MS : 0) })
+  }
+
   /** Writes the event to disk before it returns. @throws when this fails; nothing more is then written until `close` */
   eventNow(event: RunEvent): void {
     this.add('events', [event])
@@ -51,17 +65,31 @@ export class Recorder {
   /** Writes all remaining records, including those that could not be written before. @throws when this fails */
   close(): void {
     clearInterval(this.timer)
+    this.release(Infinity)
     this.flush()
   }
 
   private tryFlush(): void {
     if (this.failure !== null) return
     try {
+      this.release(performance.now())
       this.flush()
     } catch (error) {
       this.failure = error
       clearInterval(this.timer)
       this.onError(error)
+    }
+  }
+
+  private release(nowMs: number): void {
+    while (this.held.length > 0 && this.held[0]!.dueMs <= nowMs) {
+      const { calls, credentials } = this.held.shift()!
+      // A path is shortened only afterwards, because half a secret would not be recognized.
+      const stored = (request: string): string => withoutSecrets(credentials.scrub(request)).slice(0, REQUEST_CHARS_MAX)
+      this.add(
+        'calls',
+        calls.map((call) => (call.request ? { ...call, request: stored(call.request) } : call)),
+      )
     }
   }
 

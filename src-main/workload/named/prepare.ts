@@ -11,8 +11,8 @@ import {
   placeholdersOf,
 } from '@shared/system/named/request'
 import type { StartableProgram } from '@shared/system/program'
-import { variableOf } from '@shared/system/secrets'
-import { NamedRequests } from './requests'
+import { type Secrets, variableOf } from '@shared/system/secrets'
+import { NamedRequests, secretsOf } from './requests'
 
 /** The generator gets its configuration in an environment variable, which Linux limits to 128 KB. */
 const KILOBYTES_MAX = 110
@@ -28,12 +28,14 @@ export interface Surroundings {
   program: StartableProgram | null
   /** all secrets of the description, by variable */
   variables?: string[]
+  /** gets the credentials that are known before the first request */
+  onCredential?: Secrets['onHide']
 }
 
 /** @throws FaultlineError if a secret is missing, or a file can't be used */
 export function prepareNamed(
   client: NamedClient,
-  { home, valueOf, services, program, variables = [] }: Surroundings,
+  { home, valueOf, services, program, variables = [], onCredential }: Surroundings,
 ): NamedWorkload {
   const { requests, lists, node, ca, isHttps, isInsecure } = client
   const isOfRequests = (name: string): boolean =>
@@ -60,7 +62,7 @@ export function prepareNamed(
   }
   if (Buffer.byteLength(JSON.stringify(workload)) > KILOBYTES_MAX * 1024)
     throw new FaultlineError('usage', message.requests.files.tooMuch(KILOBYTES_MAX), message.requests.files.useFiles)
-  void new NamedRequests(workload, 0) // it reads all that the generator will read
+  void new NamedRequests(workload, 0, secretsOf(workload, onCredential)) // it reads all that the generator will read
   return workload
 }
 

@@ -14,6 +14,7 @@ import { namesIn } from '@shared/system/placeholders'
 import { base64Of, Secrets, variableOf } from '@shared/system/secrets'
 import { jsonOf } from '@shared/text'
 import type { Exchange } from '../attempt'
+import { Credentials } from './credentials'
 import { type Row, rowsOf } from './files'
 import {
   bodyTemplate,
@@ -31,6 +32,8 @@ import { Judge } from './verdict'
 
 /** Enough for the message of an error. */
 const UNCHECKED_BYTES = 64 * 1024
+/** A service may log rows that were never sent, such as its test users. Later rows are hidden when they are drawn. */
+const HIDDEN_ROWS = 1_000
 /** Some services and firewalls refuse a request without them. */
 const USUAL_HEADERS = { 'User-Agent': 'faultline', Accept: '*/*' }
 const ANY_NODE: Endpoint = { nodes: null, isHttps: false, host: null }
@@ -52,24 +55,32 @@ export interface PreparedRequest {
 export class NamedRequests {
   /** each after one that keeps the values that it needs */
   readonly all: PreparedRequest[]
-  readonly secrets: Secrets
+  private readonly credentials: Credentials
   private readonly fixed: Fixed
   private readonly lists = new Map<string, Rows>()
   private readonly builtIn: Record<string, () => Value>
   private readonly tls = new Map<string | null, ConnectionOptions>()
 
-  /** @throws FaultlineError if a secret is missing, or a file can't be used */
+  /**
+   * @param secrets gets the credentials of the requests too, each before it is sent
+   * @throws FaultlineError if a secret is missing, or a file can't be used
+   */
   constructor(
     private readonly workload: NamedWorkload,
     seed: number,
+    readonly secrets = secretsOf(workload),
   ) {
-    this.secrets = secretsOf(workload)
+    this.credentials = new Credentials(workload.requests, secrets)
     const placeholders = [...new Set(workload.requests.flatMap(placeholdersOf))]
     this.fixed = fixedValues(placeholders, workload.constants, this.secrets)
+    for (const [name, { value }] of this.fixed) this.credentials.note(name, value)
     for (const [name, list] of Object.entries(workload.lists)) {
       const used = placeholders.filter((one) => listOf(one) === name)
-      if (used.length > 0)
-        this.lists.set(name, new Rows(rowsOf(name, list, used, this.secrets), seededRandom(seed, `lists/${name}`)))
+      if (used.length === 0) continue
+      const rows = rowsOf(name, list, used, this.secrets)
+      for (const row of rows.slice(0, HIDDEN_ROWS))
+        for (const column in row) this.credentials.note(column, row[column]!)
+      this.lists.set(name, new Rows(rows, seededRandom(seed, `lists/${name}`)))
     }
     let counter = 0
     const random = seededRandom(seed, 'uuids')
@@ -95,7 +106,7 @@ export class NamedRequests {
     })
     const hasKey = placeholders.includes('key')
     const endpoint = this.workload.services[request.to ?? ''] ?? ANY_NODE
-    const judge = new Judge(request, this.fixed, this.secrets)
+    const judge = new Judge(request, this.fixed, this.secrets, this.credentials)
     return {
       request,
       endpoint,
@@ -107,7 +118,10 @@ export class NamedRequests {
         for (const { column, rows } of lists) {
           if (values.has(column)) continue
           const row = rows.next()
-          for (const name in row) values.set(name, row[name]!)
+          for (const name in row) {
+            values.set(name, row[name]!)
+            this.credentials.note(name, row[name]!)
+          }
         }
       },
       exchangeOf: request.http ? this.overHttp(request, endpoint, judge.readsBody) : this.toProgram(request),
@@ -161,10 +175,14 @@ export class NamedRequests {
 
   private basicAuthOf(text: string): Template {
     const credentials = template(text, this.fixed)
-    if (!this.isFixed(text)) return (values) => `Basic ${base64Of(credentials(values))}`
-    const encoded = base64Of(credentials(new Map()))
-    this.secrets.hide(encoded, '${basicAuth}')
-    return () => `Basic ${encoded}`
+    const header: Template = (values) => {
+      const encoded = base64Of(credentials(values))
+      this.secrets.hide(encoded, '${basicAuth}')
+      return `Basic ${encoded}`
+    }
+    if (!this.isFixed(text)) return header
+    const fixed = header(new Map())
+    return () => fixed
   }
 
   /** Requests with the same options share their connections. */
@@ -174,10 +192,14 @@ export class NamedRequests {
   }
 }
 
-/** @throws FaultlineError if one that the requests need is missing. The others only have to be hidden */
-export function secretsOf(workload: NamedWorkload): Secrets {
+/**
+ * @param onCredential gets each value that is hidden later
+ * @throws FaultlineError if one that the requests need is missing. The others only have to be hidden
+ */
+export function secretsOf(workload: NamedWorkload, onCredential?: Secrets['onHide']): Secrets {
   const secrets = Secrets.of(workload, process.env)
   for (const variable of workload.variables) secrets.hide(process.env[variable] ?? '', `\${env.${variable}}`)
+  secrets.onHide = onCredential
   return secrets
 }
 

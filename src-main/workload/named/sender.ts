@@ -3,13 +3,14 @@ import { randomInt } from 'node:crypto'
 import type { Message } from '@shared/languages/text'
 import type { Outcome } from '@shared/run/operation'
 import type { NamedWorkload } from '@shared/system/named/request'
+import type { Secrets } from '@shared/system/secrets'
 import type { ServiceApi } from '../api'
 import type { Attempt } from '../attempt'
 import { type ClientNode, createClient } from '../client'
 import { ClientPrograms } from '../client-programs'
 import { Answer } from './answer'
 import { type NamedCall, NamedLoad } from './load'
-import { NamedRequests } from './requests'
+import { NamedRequests, secretsOf } from './requests'
 import type { Value } from './template'
 import { type NamedVerdict, withPlaceholders } from './verdict'
 
@@ -37,14 +38,16 @@ export class NamedSender {
 
   /**
    * @param onBroken is called with what is wrong with a client program
+   * @param onCredential gets each credential that it sends or keeps
    * @throws FaultlineError if a secret is missing, or a file can't be used
    */
   constructor(
     private readonly workload: NamedWorkload,
     private readonly nodes: readonly ClientNode[],
     private readonly onBroken: (what: Message) => void = () => undefined,
+    onCredential?: Secrets['onHide'],
   ) {
-    this.requests = new NamedRequests(workload, randomInt(2 ** 31))
+    this.requests = new NamedRequests(workload, randomInt(2 ** 31), secretsOf(workload, onCredential))
     this.load = new NamedLoad(this.requests, nodes, Math.random)
   }
 

@@ -1,6 +1,7 @@
 /** Fills values into the texts of a request, encoded for where they go. */
 import type { Body, Item } from '@shared/system/named/request'
 import { PLACEHOLDER } from '@shared/system/placeholders'
+import { inXml } from '@shared/system/secrets'
 
 /** A value that is not a string, as its JSON: an object, an array, or a number with all its digits. */
 export class Json {
@@ -88,7 +89,7 @@ function jsonTemplate(text: string, fixed: Fixed): Template {
 function encodingFor(contentType: string): Encode {
   if (/json/i.test(contentType)) return (text) => JSON.stringify(text).slice(1, -1)
   if (/x-www-form-urlencoded/i.test(contentType)) return inUrl
-  if (/\bxml\b/i.test(contentType)) return (text) => text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`)
+  if (/\bxml\b/i.test(contentType)) return inXml
   return String
 }
 

@@ -6,6 +6,7 @@ import type { Secrets } from '@shared/system/secrets'
 import type { Attempt } from '../attempt'
 import type { Verdict } from '../outcome'
 import { Answer } from './answer'
+import type { Credentials } from './credentials'
 import { type Fixed, Json, template, type Template, textOf, type Value, type Values } from './template'
 
 export interface NamedVerdict extends Verdict {
@@ -47,6 +48,7 @@ export class Judge {
     private readonly request: NamedRequest,
     fixed: Fixed,
     private readonly secrets: Secrets,
+    private readonly credentials: Credentials,
   ) {
     this.contains = request.contains.map((text) => ({ text, filled: template(text, fixed) }))
     this.has = request.has.map(({ path, is }) => ({ path, is, filled: template(is ?? '', fixed) }))
@@ -75,7 +77,8 @@ export class Judge {
         error: this.limited(this.errorOfStatus(status, answer, values), String(status)),
         isRequestError: status < 500 && status !== 408 && status !== 429,
       }
-    const kept = this.wrongContent(answer, values) ?? this.keptFrom(answer, values)
+    const found = this.keptFrom(answer, values) // first, because it hides the credentials even of a wrong answer
+    const kept = this.wrongContent(answer, values) ?? found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
     const start = `${ofProgram ? 'ok' : status}, but`
     const error = this.limited(`${start} ${answer.problem ?? kept}`, `${start} the content is wrong`)
@@ -120,6 +123,7 @@ export class Judge {
         return 'name' in from
           ? `the ${from.kind} ${from.name} is missing`
           : lacking(answer, 'path' in from ? from.path : [])
+      this.credentials.note(name, value)
       if (textOf(value).length > KEPT_CHARS_MAX) return `${name} is too long to keep`
       kept.set(name, value)
     }

@@ -102,6 +102,7 @@ export function namedWorkloadOf(
     valueOf: (name) => fill(`\${${name}}`, withPlaceholders, scene.places[0]!.id),
     services: Object.fromEntries(endpoints),
     variables: variablesIn(scene.description),
+    onCredential: lab.hide,
     program: client.program && startable(client.program, scene, lab),
   })
 }

@@ -19,7 +19,7 @@ import type { LinkUse } from '../../cluster/link-use'
 import type { Wiring } from '../../cluster/mesh'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
-import { hide } from '../../processes/logs'
+import { hide, withoutSecrets } from '../../processes/logs'
 import { type Running, tell } from '../../processes/processes'
 import type { LinkState } from '../../relay/protocol'
 import { LinkProcess } from '../links/link-process'
@@ -325,7 +325,7 @@ export class Described implements System {
     return {
       command,
       answer: ask(asked, scene, node, {}, () => false, LOOK_WITHIN_MS).then(
-        (answer) => this.secrets.scrub(answer.text) || message.grammar.labelled(node, answerText(answer)),
+        (answer) => withoutSecrets(answer.text) || message.grammar.labelled(node, answerText(answer)),
       ),
     }
   }

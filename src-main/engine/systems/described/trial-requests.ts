@@ -19,13 +19,13 @@ const REPEATED_FOR_MS = 1_500
  * @returns whether all answers were good
  */
 export async function checkNamedRequests(
-  steps: Pick<TrialSteps, 'report' | 'outputOf' | 'isAborted'>,
+  steps: Pick<TrialSteps, 'report' | 'outputOf' | 'isAborted' | 'lab'>,
   workload: NamedWorkload,
   nodes: readonly { id: string; port: number }[],
   afterEach?: () => Promise<void>,
 ): Promise<boolean> {
   let broken: Message | null = null
-  const sender = new NamedSender(workload, nodes, (what) => (broken = what))
+  const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
   const good: NamedRequest[] = []
   const ordered = inOrderOfNeeds(workload.requests)
   try {

@@ -85,7 +85,7 @@ class ServicesTrial {
     private readonly options: Configured & TrialListener,
     private readonly plan: Plan,
     secrets: Secrets,
-    private readonly lab: Lab,
+    readonly lab: Lab,
   ) {
     const { nodes, services, raft } = plan.cluster
     const { description, home, settings } = options
