@@ -163,7 +163,8 @@ const timeOf = (atMs: number | null): string => (atMs === null ? '' : `${(atMs /
 const roughTimeOf = (atMs: number): string => `~${(atMs / 1000).toFixed(1)} s`.padStart(8)
 
 function statusOf(frame: LiveFrame): string {
-  const { nowMs, totalMs, phase, isLed, leader, load } = frame
+  const { nowMs, totalMs, phase, step, isLed, leader, load } = frame
+  if (phase === 'warmup' && step !== '') return `${`${(nowMs / 1000).toFixed(0)} s`.padStart(8)}  ${translated(step)}`
   const seconds = `${(nowMs / 1000).toFixed(0)}/${frame.mayEndEarly ? '≤' : ''}${(totalMs / 1000).toFixed(0)} s`
   return [
     seconds.padStart(8),

@@ -37,6 +37,7 @@ export class Story {
       case 'load-start':
         this.isLoadRunning = true
         return say.start(this.ready.size, this.leader?.node ?? null)
+      case 'warmed-up':
       case 'recovered':
         return logged(event)
       case 'load-end':
@@ -51,7 +52,7 @@ export class Story {
       case 'alert':
         return event.state === 'fired' ? this.once(`${event.slo} ${event.severity}`, logged(event)) : null
       case 'note':
-        return event.level !== 'info' || isOfProcess(event.text) || isAbout(event.text, 'recovering.limitReached')
+        return event.level !== 'info' || isOfProcess(event.text) || isOfWaiting(event.text)
           ? this.once(logged(event))
           : null
       default:
@@ -134,6 +135,10 @@ const logged = (event: EventDetails): string | null => lineOf(event)?.text ?? nu
 /** Whether a note says that one process of a node has ended or started. */
 const isOfProcess = (note: Text): boolean =>
   isAbout(note, 'systems.node.processExited') || isAbout(note, 'systems.node.processStarted')
+
+/** Whether a note says what a phase without a fixed length waits for. */
+const isOfWaiting = (note: Text): boolean =>
+  isAbout(note, 'warming.waiting') || isAbout(note, 'warming.trying') || isAbout(note, 'recovering.limitReached')
 
 /** Whether the event is something that nobody planned, or that makes the result doubtful. */
 function isTrouble(event: EventDetails): boolean {

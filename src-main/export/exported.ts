@@ -34,12 +34,15 @@ export function activeMs(spec: FaultSpec, plan: Plan): number {
 }
 
 /** Lists the sections of a plan that inject nothing. */
-export function unusedSections({ guards, expect, loads }: Plan, engine: string): Note[] {
+export function unusedSections({ guards, expect, loads, phases }: Plan, engine: string): Note[] {
   const why = message.exporting.unused(engine)
   return [
     ...(loads.length > 0 ? [{ what: 'load', isLost: true, why }] : []),
     ...(expect.length > 0 ? [{ what: 'expect', isLost: true, why }] : []),
     ...(guards.length > 0 ? [{ what: 'guards', isLost: true, why }] : []),
+    ...(phases.steadyWithinMs === undefined
+      ? []
+      : [{ what: 'phases.warmup', isLost: false, why: message.warming.exported(engine, phases.warmupMs) }]),
   ]
 }
 

@@ -207,15 +207,35 @@ export class Generator {
 
   private async send(request: ScheduledRequest): Promise<void> {
     const { intendedNs } = request
-    const session = this.sessions.take()
     const trace = this.nextTrace()
+    // A wait for a login is caused by the service, so it is no delay of the generator.
+    let waitsSinceNs: number | undefined
+    for (let wait; (wait = this.workload.awaited?.(request.op));) {
+      waitsSinceNs ??= this.now()
+      const error = await wait
+      if (error !== null) return this.fail(request, error, waitsSinceNs)
+    }
+    const session = this.sessions.take()
     const asked = this.workload.begin(request, session, trace)
     const settled = await this.client.execute(asked)
-    this.forget(request)
     const record = recordOf(asked.op, intendedNs, session.id, settled)
     if (trace !== undefined) record.trace = trace
     this.sessions.giveBack(session, this.workload.end(asked, settled, record))
-    const { outcome, isTimedOut, begunNs, settledNs } = settled
+    this.settle(request, record, waitsSinceNs ?? settled.begunNs)
+  }
+
+  /** Records a request that was never sent, because the one that it waited for has failed. */
+  private fail(request: ScheduledRequest, error: string, begunNs: number): void {
+    const session = this.sessions.take()
+    const times = { begunNs, startNs: begunNs, settledNs: this.now() }
+    const settled: Settled = { outcome: 'fail', isTimedOut: false, error, node: null, attempts: 0, ...times }
+    this.sessions.giveBack(session, 'kept')
+    this.settle(request, recordOf(request.op, request.intendedNs, session.id, settled), begunNs)
+  }
+
+  private settle(request: ScheduledRequest, record: OperationRecord, begunNs: number): void {
+    const { outcome, censored: isTimedOut, intended_ns: intendedNs, settled_ns: settledNs } = record
+    this.forget(request)
     const responseNs = outcome === 'ok' || isTimedOut ? settledNs - intendedNs : null
     this.intervals.settled(intendedNs, outcome, begunNs - intendedNs, responseNs)
     this.outbox.add(record)

@@ -94,7 +94,7 @@ export class RequestSchedule {
   }
 
   private curve(): RateCurve {
-    const { ratePerS } = this.load
+    const { ratePerS } = this.activeChange('base') ?? this.load
     const { change, sinceNs } =
       [...this.changes.values()].findLast(({ change: { kind } }) => ['rate', 'times', 'ramp'].includes(kind)) ?? {}
     const steady =

@@ -13,6 +13,11 @@ export interface Workload<Request extends AnyRequest = AnyRequest> {
   readonly kinds: RequestKinds
   /** turns a request into an exchange, and its answer into a verdict */
   readonly api: ServiceApi<Request>
+  /**
+   * Returns what a request has to wait for before it can begin; null = nothing. Ask again after the wait, unless that
+   * resolves to an error, with which the request fails.
+   */
+  awaited?(op: string): Promise<string | null> | null
   /** Returns what to ask for a request that is due. It may depend on earlier answers. */
   begin(due: ScheduledRequest, session: ClientSession, trace?: string): Request
   /**

@@ -42,6 +42,7 @@ import type { EntryPaths, Source } from './source'
 import { FAULTS_MAX, MONKEY, unfold } from './unfold'
 import { formatDuration } from './units'
 import { checkUntilRecovered, dependsOnLength } from './until-recovered'
+import { checkUntilSteady } from './until-steady'
 
 export function checkPlan(
   plan: Plan,
@@ -64,6 +65,7 @@ export function checkPlan(
   checkObserve(plan, source)
   checkCapacity(plan, entryPaths, source, capacityPerS)
   checkRunLength(plan, source)
+  checkUntilSteady(plan, entryPaths, source)
   checkUntilRecovered(plan, entryPaths, source)
   const description = descriptionFor(plan, systems)
   checkFollowing(plan, source)
@@ -185,7 +187,7 @@ function checkRecoveryPhase(plan: Plan, source: Source): void {
       formatDuration(neededMs),
       formatDuration(holdMs),
     ),
-    plan.phases.untilRecovered ? openText(formatDuration(neededMs)) : formatDuration(neededMs),
+    plan.phases.untilRecovered ? openText('recovery', formatDuration(neededMs)) : formatDuration(neededMs),
   )
 }
 

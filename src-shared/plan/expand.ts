@@ -11,7 +11,7 @@ import { groupNames } from './loads'
 import { callsOn } from './links'
 import { supportOf } from './outage'
 import { membersAfter, membersAtStart, type Members } from './members'
-import { faultDurationMs, faultTimes, planDurationMs } from './phases'
+import { faultDurationMs, faultTimes, planDurationMs, warmUpDelayMsMax } from './phases'
 import type { FaultSpec, Plan } from './plan'
 import {
   type Call,
@@ -33,6 +33,7 @@ export function expand(plan: Plan, seed: number): Schedule {
     seed,
     duration_ms: planDurationMs(plan),
     ...(plan.phases.untilRecovered && { earliest_end_ms: earliestEndMs(plan) }),
+    ...(warmUpDelayMsMax(plan) > 0 && { warm_up_delay_ms_max: warmUpDelayMsMax(plan) }),
     schedule: inOrder(plan, seed).map(({ spec, drawn, calls, undo }) => ({
       id: spec.id,
       fault: spec.fault,

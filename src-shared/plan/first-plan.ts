@@ -2,6 +2,7 @@
 import { texts } from '../languages'
 import { type Description, namedRequestsOf } from '../system/description'
 import { asYaml } from './edit'
+import { upToText } from './sections/open-rate'
 import { outlineOfSystem, type Outline } from './sections/services'
 
 const say = texts.services.firstPlan
@@ -39,8 +40,8 @@ export function firstPlan(description: Description, reference: string, title: st
     `hypothesis: ${JSON.stringify(say.hypothesis(description.name))}`,
     `cluster: { system: ${asYaml(reference)} }`,
     ...(isAlone ? ['blastRadius: { allowQuorumLoss: true }'] : []),
-    `load: { rate: ${Math.min(200, 20 * Math.max(2, named.length))}/s${mix} }`,
-    `phases: { warmup: 2s, baseline: 3s, faults: ${lastS}s, recovery: ${PAUSE_S}s }`,
+    `load: { rate: ${upToText(Math.min(200, 20 * Math.max(2, named.length)))}${mix} }`,
+    `phases: { warmup: until steady, baseline: 3s, faults: ${lastS}s, recovery: ${PAUSE_S}s }`,
     `slos: # ${say.slos}`,
     '  - { name: availability, objective: 99%, good: { within: 500ms } }',
     `timeline: # ${say.timeline}`,

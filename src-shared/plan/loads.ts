@@ -12,16 +12,21 @@ export const totalRatePerS = ({ loads }: Loads): number => loads.reduce((sum, { 
 export const longestDeadlineMs = (plan: Clients): number =>
   Math.max(...patientClients(plan).map((client) => longestOperationMs(client, plan.cluster.nodes.length)))
 
+/** A login that has failed, or whose token was refused, is repeated no sooner than this after its start. */
+export const SETUP_PAUSE_MS = 250
+
 /**
- * Returns the longest time from the intended start to the end of a request, including the wait for a connection of the
- * pool.
+ * Returns the longest time from the intended start to the end of a request, including the waits for a login and for a
+ * connection of the pool.
  */
-export const longestSettlingMs = (plan: Clients): number =>
-  Math.max(
+export function longestSettlingMs(plan: Clients & Pick<Plan, 'workload'>): number {
+  const ownMs = Math.max(
     ...patientClients(plan).map(
       (client) => longestWaitMs(client) + longestOperationMs(client, plan.cluster.nodes.length),
     ),
   )
+  return ownMs + plan.workload.requests.filter(({ isSetup }) => isSetup).length * (SETUP_PAUSE_MS + ownMs)
+}
 
 type Clients = Pick<Plan, 'loads' | 'cluster' | 'timeline'>
 

@@ -21,8 +21,15 @@ export function phaseTimes(plan: Pick<Plan, 'phases'>): PhaseTimes[] {
   })
 }
 
-/** Returns how long load lasts, in ms. With `recovery: until recovered`, that is the most. */
+/** Returns how long load lasts, in ms, if the system is steady at once and `until recovered` reaches its limit. */
 export const planDurationMs = (plan: Pick<Plan, 'phases'>): number => phaseTimes(plan).at(-1)!.toMs
+
+/** Returns by how much `warmup: until steady` can delay all later phases, in ms. */
+export const warmUpDelayMsMax = ({ phases }: Pick<Plan, 'phases'>): number =>
+  (phases.steadyWithinMs ?? phases.warmupMs) - phases.warmupMs
+
+/** Returns how long load lasts at most, in ms, even if the system is slow to become steady. */
+export const longestDurationMs = (plan: Pick<Plan, 'phases'>): number => planDurationMs(plan) + warmUpDelayMsMax(plan)
 
 /** Returns when the phase `recovery` begins, in ms since load start. */
 export const recoveryFromMs = (plan: Pick<Plan, 'phases'>): number => phaseTimes(plan).at(-1)!.fromMs

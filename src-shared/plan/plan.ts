@@ -169,6 +169,8 @@ export interface LoadSettings extends ValuesOf<typeof loadFields> {
   /** the weight of each request of the workload, by name; their sum is not necessarily 100 */
   mix: Record<string, number>
   client: ClientSettings
+  /** `rate: up to 40/s`: a warm-up that lasts until the system is steady may lower the rate */
+  mayBeLowered?: true
 }
 
 /** The delay of links from nodes of one zone to nodes of another or the same, in addition to that of all links. */
@@ -239,7 +241,10 @@ export interface Plan {
   /** client groups, at least one */
   loads: LoadSettings[]
   phases: {
+    /** with `steadyWithinMs`, its least length. `warmedUp` returns the plan with the length that it had in a run */
     warmupMs: number
+    /** present if the warm-up lasts until the system is steady: its limit */
+    steadyWithinMs?: number
     baselineMs: number
     faultsMs: number
     /** with `untilRecovered`, its limit */

@@ -37,8 +37,9 @@ cluster: { ${cluster.join(', ')} }
   const { plan } = parsePlan(head, Infinity, systems)
   const ofServices = plan !== null && has(plan, 'services')
   const radius = `blastRadius: { ${isKnown ? `nodes: ${nodes}, ` : ''}allowQuorumLoss: true }\n`
-  return `${head}${ofServices && !has(plan, 'leader') ? '' : radius}load: { rate: ${ofServices ? SERVICES_RATE_PER_S : 100}/s }
-phases: { warmup: 0s, baseline: 1s, faults: 1h, recovery: 10s }
+  const rate = `${isKnown ? '' : 'up to '}${ofServices ? SERVICES_RATE_PER_S : 100}/s`
+  return `${head}${ofServices && !has(plan, 'leader') ? '' : radius}load: { rate: ${rate} }
+phases: { warmup: ${isKnown ? '0s' : 'until steady'}, baseline: 1s, faults: 1h, recovery: 10s }
 slos:
   - { name: availability, objective: 99%, good: { outcome: ok, within: 500ms${ofServices ? '' : ', check: value'} } }
 `

@@ -10,7 +10,7 @@ import type { FaultFamily } from './faults/fault'
 import { addedRoundTrip } from './faults/round-trip'
 import { largestMinority, votersOf } from './outage'
 import { parsePlan } from './parse'
-import { expectedDurationMs, faultTimes, phaseTimes, planDurationMs } from './phases'
+import { expectedDurationMs, faultTimes, phaseTimes, planDurationMs, warmUpDelayMsMax } from './phases'
 import type { Plan, PlanPhase } from './plan'
 import type { Schedule } from './schedule'
 import { unfold } from './unfold'
@@ -80,6 +80,8 @@ export interface PlanPreview {
   durationMs: number
   /** the run ends sooner if the system recovers; then this is an estimate of its duration */
   expectedMs: number | null
+  /** the most by which `warmup: until steady` delays all later phases */
+  warmUpDelayMsMax: number
   phases: ReturnType<typeof phaseTimes>
   bars: FaultBar[]
   /** voters that are out at once in the worst case, and since when; null = no fault takes a node out */
@@ -98,6 +100,7 @@ export function previewOf(plan: Plan): PlanPreview {
   return {
     durationMs: planDurationMs(plan),
     expectedMs: plan.phases.untilRecovered ? expectedDurationMs(plan) : null,
+    warmUpDelayMsMax: warmUpDelayMsMax(plan),
     phases: phaseTimes(plan),
     bars: faultBars(plan),
     worst: worst && {

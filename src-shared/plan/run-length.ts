@@ -6,7 +6,7 @@
  */
 import { message } from '../languages/message'
 import { totalRatePerS } from './loads'
-import { planDurationMs } from './phases'
+import { longestDurationMs } from './phases'
 import type { Plan } from './plan'
 import type { Source } from './source'
 
@@ -15,7 +15,7 @@ const REQUEST_BYTES = 300
 
 export function checkRunLength(plan: Plan, source: Source): void {
   if (['load', 'phases'].some((path) => source.isBroken(path))) return
-  const seconds = planDurationMs(plan) / 1_000
+  const seconds = longestDurationMs(plan) / 1_000
   const allGb = (seconds * totalRatePerS(plan) * REQUEST_BYTES) / 1e9
   const keyGb = (seconds * Math.max(...plan.loads.map(({ keyPrefix }) => bytesPerKeyAndS(plan, keyPrefix)))) / 1e9
   const neededGb = allGb + keyGb

@@ -78,6 +78,8 @@ export interface Schedule {
   duration_ms: number
   /** only with `recovery: until recovered`: the run ends between this time and `duration_ms` */
   earliest_end_ms?: number
+  /** only with `warmup: until steady`: all times are later by up to this much, if the system is not steady at once */
+  warm_up_delay_ms_max?: number
   schedule: ScheduledFault[]
   /** steps that end every run, whatever happened, as sentences */
   cleanup: Message[]

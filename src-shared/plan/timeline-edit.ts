@@ -113,7 +113,7 @@ export function withRoom(text: string): EditResult {
   if (!short) return { edit: { from: 0, to: 0, insert: '' } }
   const length = formatDuration(short.neededMs)
   const isOpen = short.phase === 'recovery' && plan.phases.untilRecovered
-  return setValue(text, `phases.${short.phase}`, isOpen ? openText(length) : length)
+  return setValue(text, `phases.${short.phase}`, isOpen ? openText('recovery', length) : length)
 }
 
 /** Returns the latest end of an entry with its repetitions, in ms since the start of its phase. */

@@ -18,6 +18,7 @@ import {
   verdictBlock,
 } from './document'
 import { duration } from './numbers'
+import { loweredLoad } from './warm-up'
 
 const say = texts.checkups.page
 
@@ -56,8 +57,8 @@ export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Do
 
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
-function verdictOf({ answer, end, rows, summary }: Checkup): Block {
-  const sentence = translated(summary)
+function verdictOf({ answer, end, rows, summary, warm_up }: Checkup): Block {
+  const sentence = grammar.sentences([summary, ...loweredLoad(warm_up)].map((text) => translated(text)))
   if (answer === 'failed') return verdictBlock('bad', say.headlines.failed, sentence)
   if (answer === 'open')
     return verdictBlock('open', end === 'COMPLETED' ? say.headlines.open : say.incomplete, sentence)

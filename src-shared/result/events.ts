@@ -9,6 +9,7 @@ import { alertMessage, windowOf } from './alert-text'
 import { faultName } from './fault-name'
 import { count, rate } from './numbers'
 import { sizeMessage } from './size'
+import { endOfWarmUp, loweredLoad } from './warm-up'
 
 const say = message.events
 const { duration, roughShare, share } = message.numbers
@@ -50,6 +51,7 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
   phase: ({ phase }) => lab(say.phase(phase)),
   calibration: ({ calibration }) => lab(calibrationSentence(calibration)),
   'load-start': () => ({ source: say.sources.load, text: say.loadStart }),
+  'warmed-up': ({ warmUp }) => lab(message.grammar.sentences([endOfWarmUp(warmUp), ...loweredLoad(warmUp)])),
   recovered: ({ steadyMs }) => lab(message.recovering.ended(steadyMs)),
   'load-end': () => ({ source: say.sources.load, text: say.loadEnd }),
   fault: (event) => ({ source: event.id, text: faultSentence(event) }),

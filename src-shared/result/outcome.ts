@@ -15,6 +15,7 @@ import { type Figure, type Tone, toneSigns } from './document'
 import { faultName } from './fault-name'
 import { count, duration, factor, rate } from './numbers'
 import { observedTime, responseFigure } from './times'
+import { endOfWarmUp, loweredLoad } from './warm-up'
 
 const say = words.outcome
 /** The reasons for a verdict are stored, so they are messages. */
@@ -71,7 +72,8 @@ export const summaryOf = (report: Report): Message =>
 
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): Message {
-  if (report.valid) return message.grammar.sentences([decisionOf(report), ...missedObjectives(report)])
+  if (report.valid)
+    return message.grammar.sentences([decisionOf(report), ...missedObjectives(report), ...loweredLoad(report.warm_up)])
   const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
   return message.grammar.sentences([
     tell.asSentences(report.invalid),
@@ -100,6 +102,7 @@ function decisionOf(report: Report): Message {
       return isLong ? tell.missedMany(all, missed.length, missed.slice(0, NAMED_MAX)) : tell.missed(all, missed)
     }
     case 'INCONCLUSIVE': {
+      if (hasEndedInWarmUp(report)) return endOfWarmUp(report.warm_up!)
       if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? tell.playground : tell.noExpectations
       const open = expectations.filter(({ held }) => held === null).map(expectationName)
       const ended =
@@ -114,6 +117,9 @@ function decisionOf(report: Report): Message {
     }
   }
 }
+
+/** A playground goes on, because a person ends it. */
+const hasEndedInWarmUp = ({ warm_up, plan }: Report): boolean => warm_up?.end === 'bad' && !isPlayground(plan.title)
 
 function missedText(one: ExpectationResult, report: Report): Message {
   const sentence = one.on_failure ? tell.missedByFailures : tell.missedOne

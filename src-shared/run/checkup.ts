@@ -2,6 +2,7 @@
 import type { Text } from '../languages/text'
 import type { RunEnd } from './report'
 import type { StudyProgress } from './study'
+import type { WarmUp } from './warm-up'
 
 /** What an experiment can find, the worst first. */
 export const FINDINGS = ['lost-writes', 'stale-reads', 'no-recovery', 'outage', 'degraded'] as const
@@ -93,6 +94,8 @@ export interface Checkup {
   reaction_ms: number | null
   /** how long faults on nodes last */
   fault_ms: number
+  /** of the run without a fault, whose rates the other runs start with */
+  warm_up?: WarmUp | undefined
   /** in the order of the battery */
   rows: CheckupRow[]
 }

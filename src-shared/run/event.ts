@@ -10,6 +10,7 @@ import type { Call } from '../plan/schedule'
 import type { Deciles } from '../stats/quantiles'
 import type { DrillEntry } from './drill'
 import type { AlertChange } from './slo'
+import type { WarmUp } from './warm-up'
 
 /** `running`: no node of the system leads, or the node's status shows no known role */
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'running'
@@ -66,6 +67,8 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'phase'; phase: Phase }
   | CalibrationEvent
   | { kind: 'load-start' }
+  /** only with `warmup: until steady`; it is recorded when the end is decided, a moment before that end */
+  | { kind: 'warmed-up'; warmUp: WarmUp }
   /** the phase `recovery` ends before its limit; requests have succeeded for `steadyMs` */
   | { kind: 'recovered'; steadyMs: number }
   | { kind: 'load-end' }

@@ -5,6 +5,8 @@ const share = z.number().min(0).max(1)
 const positive = z.number().positive()
 
 export const loadChange = z.discriminatedUnion('kind', [
+  /** replaces the plan's rate, to which the other changes refer */
+  z.object({ kind: z.literal('base'), ratePerS: positive }),
   /** sets the rate */
   z.object({ kind: z.literal('rate'), ratePerS: positive }),
   /** multiplies the plan's rate */

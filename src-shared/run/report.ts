@@ -14,6 +14,7 @@ import type { LatencyMs } from './latency'
 import type { Violation } from './lanes'
 import type { ProcessLogs } from './logs'
 import type { ResponseFigures, ResponseMs } from './response'
+import type { WarmUp } from './warm-up'
 
 export type RunEnd = 'COMPLETED' | 'CANCELED' | 'ERRORED'
 export type Verdict = 'HELD' | 'NOT_HELD' | 'INCONCLUSIVE'
@@ -191,8 +192,10 @@ export interface Report {
   /** for services; empty if they ran elsewhere */
   links?: LinkResult[]
   faults: FaultResult[]
-  /** only if the plan has faults and the service was already bad in the baseline phase; the run then can't hold */
+  /** only if the service was bad after the warm-up, or in the baseline of a plan with faults; the run then can't hold */
   bad_baseline?: true
+  /** only with `warmup: until steady` */
+  warm_up?: WarmUp
   /** only if the phase `recovery` ended because the system had recovered: how long it lasted, and its limit */
   ended_early?: { recovery_ms: number; limit_ms: number }
   /** only if the plan sets `phases.hold`: how long service had to work to count as restored */

@@ -1,7 +1,10 @@
 /** Writes the base that all plans of a check-up share: the system, the load, the objective and the phases. */
 import { stringify } from 'yaml'
 import { texts } from '@shared/languages'
+import type { Plan } from '@shared/plan/plan'
+import { upToText } from '@shared/plan/sections/open-rate'
 import { formatDuration } from '@shared/plan/units'
+import type { Report } from '@shared/run/report'
 import { type Description, namedRequestsOf } from '@shared/system/description'
 import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
 
@@ -31,7 +34,7 @@ export function basePlan(system: string, description: Description | null): strin
     'slos:',
     `  - { name: availability, objective: 99%, good: { within: ${formatDuration(promises.withinMs)} } }`,
     'alerts: []',
-    'phases: { warmup: 1s, baseline: 2s, faults: 3s, recovery: until recovered or 13s, hold: 2s }',
+    'phases: { warmup: until steady, baseline: 2s, faults: 3s, recovery: until recovered or 13s, hold: 2s }',
     '',
   ].join('\n')
 }
@@ -46,21 +49,29 @@ function loadOf(description: Description | null): object[] {
   const timeouts = (ms: number) => ({ connectTimeout: formatDuration(ms), readTimeout: formatDuration(ms) })
   if (description?.client.kind === 'named') {
     const count = namedRequestsOf(description).filter(({ isSetup }) => !isSetup).length
-    const rate = `${Math.min(RATE_MAX, Math.max(RATE_MIN, count * RATE_PER_REQUEST))}/s`
+    const rate = upToText(Math.min(RATE_MAX, Math.max(RATE_MIN, count * RATE_PER_REQUEST)))
     return [{ name: USERS, rate, arrivals: 'constant', client: timeouts(Math.max(waitsMs, withinMs) + MARGIN_MS / 2) }]
   }
   const shared = { keys: 5, keyPrefix: 'shared' }
   const impatient = timeouts(withinMs)
-  const staying = { name: 'staying', rate: '15/s', mix: { get: 100 }, ...shared, client: impatient }
+  const staying = { name: 'staying', rate: upToText(15), mix: { get: 100 }, ...shared, client: impatient }
   // The clients of our nodes and of etcd try another node only after a failure.
-  if (description === null) return [{ name: USERS, rate: '80/s', ...shared, client: impatient }, staying]
+  if (description === null) return [{ name: USERS, rate: upToText(80), ...shared, client: impatient }, staying]
   const isLed = description.status !== null
   const client = { ...timeouts(2 * withinMs), ...(isLed && { followLeader: true }) }
-  const ledger = { name: USERS, rate: '40/s', mix: { put: 100 }, keys: 1_000_000, valueSize: '1KiB', client }
+  const ledger = { name: USERS, rate: upToText(40), mix: { put: 100 }, keys: 1_000_000, valueSize: '1KiB', client }
   if (!canRead(description)) return [ledger]
   // A replica may answer reads and lag behind, which says nothing about clients that ask the leader.
   const withLeader = { ...staying, client: { ...impatient, followLeader: true, sticky: true } }
-  return [ledger, { name: 'sharing', rate: '20/s', ...shared, client }, ...(isLed ? [withLeader] : [])]
+  return [ledger, { name: 'sharing', rate: upToText(20), ...shared, client }, ...(isLed ? [withLeader] : [])]
+}
+
+/** Returns the values with which later plans start at the rates that the run without a fault has found. */
+export function loweredRates({ loads }: Plan, control: Report | null): Record<string, string> {
+  const found = loads.map(({ name }) => control?.warm_up?.rates[name] ?? Infinity)
+  return Object.fromEntries(
+    found.flatMap((perS, i) => (perS < loads[i]!.ratePerS ? [[`load[${i}].rate`, upToText(perS)]] : [])),
+  )
 }
 
 export const canRead = ({ client }: Description): boolean => client.kind !== 'requests' || client.read !== null

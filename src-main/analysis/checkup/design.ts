@@ -162,6 +162,7 @@ export class CheckupDesign implements Design<Checkup> {
       },
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,
+      warm_up: basis.control?.warm_up,
       rows,
     }
   }

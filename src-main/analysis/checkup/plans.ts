@@ -17,7 +17,7 @@ import { endsOf } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { Description } from '@shared/system/description'
 import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
-import { canRead, inLine, MARGIN_MS, promisesOf } from './base-plan'
+import { canRead, inLine, loweredRates, MARGIN_MS, promisesOf } from './base-plan'
 import type { Demand, Experiment } from './battery'
 
 const RETURN_MS_MIN = 10_000
@@ -57,6 +57,7 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
     'phases.faults': formatDuration(faultMs),
     'phases.recovery': `until recovered or ${formatDuration(returnMs + holdMs + MARGIN_MS)}`,
     'phases.hold': formatDuration(holdMs),
+    ...loweredRates(basis.plan, basis.control),
     ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [`cluster.settings.${key}`, value])),
   }
   const edits = Object.entries(values).map(

@@ -36,11 +36,14 @@ interface JudgedFidelity {
 export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
   const withinMs = plan.slos[0]?.good.withinMs ?? 0
   const lagLimitMs = Math.max(SEND_LAG_FLOOR_MS, SEND_LAG_SLO_SHARE * withinMs)
+  // A cold system can take all processors. If it became steady after that, the stalls have disturbed nothing.
+  const isSteady = run.events.some((event) => event.kind === 'warmed-up' && event.warmUp.end === 'steady')
+  const fromMs = isSteady ? run.measured.fromMs : 0
   const figures: Omit<Fidelity, 'gates'> = {
     send_lag_ms_p99: sendLagMs(run, 0.99),
     not_sent: run.closing?.notSent ?? 0,
-    engine_stall_ms_max: stallMsMax(run, 'engine'),
-    generator_stall_ms_max: stallMsMax(run, 'generator'),
+    engine_stall_ms_max: stallMsMax(run, 'engine', fromMs),
+    generator_stall_ms_max: stallMsMax(run, 'generator', fromMs),
   }
   const gates = [
     gate('send_lag', sendLagMs(run, 1 - lateShareMax(run)), lagLimitMs),
@@ -50,7 +53,7 @@ export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
     gate('host_suspended', suspendedMsMax(run), SUSPENDED_LIMIT_MS),
   ]
   const forwarders = [...new Set(run.labSamples.map(({ process }) => process))].filter((name) => FORWARDER.test(name))
-  const linkStallsMs = forwarders.flatMap((process) => stallMsMax(run, process) ?? [])
+  const linkStallsMs = forwarders.flatMap((process) => stallMsMax(run, process, fromMs) ?? [])
   if (linkStallsMs.length > 0) gates.push(gate('link_stall', Math.max(...linkStallsMs), STALL_LIMIT_MS))
   const broken = gates.filter(({ passed }) => !passed)
   const reasons = broken.map(({ gate: name, measured, limit }, at) => {
@@ -125,10 +128,15 @@ function sendLagMs({ intervals, measured, requests }: TimedRun, share: number): 
 /**
  * Returns the longest stall of a process while load ran; null without a sample. Other stalls disturb no measurement.
  */
-function stallMsMax(run: TimedRun, process: string): number | null {
+function stallMsMax(run: TimedRun, process: string, fromMs: number): number | null {
   let longest: number | null = null
   for (const sample of run.labSamples) {
-    if (sample.process === process && sample.loopLagMsMax !== null && isDuringLoad(sample, run))
+    if (
+      sample.process === process &&
+      sample.loopLagMsMax !== null &&
+      sample.atMs >= fromMs &&
+      isDuringLoad(sample, run)
+    )
       longest = Math.max(longest ?? 0, sample.loopLagMsMax)
   }
   return longest

@@ -44,7 +44,7 @@ import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
 import { goodOf, requestsIn } from './requests'
 import { judgeSlos } from './slos'
-import { type TimedEvent, type TimedRun, timedRun } from './timed-run'
+import { planAsRun, type TimedEvent, type TimedRun, timedRun, warmUpOf } from './timed-run'
 import { buildTimeline } from './timeline'
 
 export interface JudgeOptions {
@@ -56,7 +56,9 @@ export interface JudgeOptions {
 
 const BUDGET_MS = 60_000
 
-export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = {}): ReportModel {
+export function judge(records: LongRecords, written: Plan, options: JudgeOptions = {}): ReportModel {
+  const plan = planAsRun(records, written)
+  const warmUp = warmUpOf(records)
   const run = timedRun(records, plan)
   const { header, closing, events, measured } = run
   const shown: Interval = { fromMs: 0, toMs: run.horizonMs > 0 ? run.horizonMs : run.endedMs }
@@ -90,7 +92,8 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     hits,
   }
   const periods = periodsOf(faultResults, run)
-  const baseline = findings.faults.some(({ isBaselineBad }) => isBaselineBad) && { bad_baseline: true as const }
+  const isBadBefore = warmUp?.end === 'bad' || findings.faults.some(({ isBaselineBad }) => isBaselineBad)
+  const baseline = isBadBefore && { bad_baseline: true as const }
   const end = closing?.end ?? 'ERRORED'
   const expectations = judgeExpectations(plan.expect, findings)
 
@@ -128,6 +131,7 @@ export function judge(records: LongRecords, plan: Plan, options: JudgeOptions = 
     }),
     faults: faultResults,
     ...baseline,
+    ...(warmUp && { warm_up: warmUp }),
     ...recoveryPhaseOf(plan, run),
     ...(hasAcks && { leaderless_ms: totalAndLongest(findings.leaderless) }),
     ...(isLed && {

@@ -7,6 +7,7 @@
 import { totalRatePerS } from '@shared/plan/loads'
 import { phaseTimes, planDurationMs } from '@shared/plan/phases'
 import type { Plan, PlanPhase } from '@shared/plan/plan'
+import { warmedUp } from '@shared/plan/until-steady'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import type {
   InnerSample,
@@ -20,6 +21,7 @@ import type {
 } from '@shared/run/event'
 import { groupedByKey, isOfRegister, type OperationsByKey, type RegisterRecord } from '@shared/run/operation'
 import { ranElsewhere } from '@shared/run/report'
+import type { WarmUp } from '@shared/run/warm-up'
 import type { LongRecords, RunClosing, RunHeader } from '../../store/records'
 import { recoveryBinMs } from './bins'
 import type { Interval } from './intervals'
@@ -83,6 +85,18 @@ export interface TimedRun {
 
 const NS_PER_MS = 1e6
 
+export const warmUpOf = ({ events }: Pick<LongRecords, 'events'>): WarmUp | undefined =>
+  events.find((event) => event.kind === 'warmed-up')?.warmUp
+
+/** Returns the plan with the warm-up and the rates that the run had. */
+export function planAsRun(records: LongRecords, plan: Plan): Plan {
+  const { steadyWithinMs } = plan.phases
+  if (steadyWithinMs === undefined || ranElsewhere(records.header)) return plan
+  // Without the event, the run was killed in its warm-up.
+  return warmedUp(plan, warmUpOf(records) ?? { ms: steadyWithinMs, rates: {} })
+}
+
+/** @param plan see `planAsRun` */
 export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   const { header, closing, intervals, operations } = records
   const loadStartNs = closing?.loadStartNs ?? records.events.find((event) => event.kind === 'load-start')?.atNs ?? null
@@ -113,7 +127,10 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
   // engine ran on. After the end of load the engine cleans up.
   const lastDueMs = latest(requests, 'dueMs') + recoveryBinMs(totalRatePerS(plan))
   const hasRequests = loadStartNs !== null && requests.length > 0
-  const horizonMs = hasRequests ? Math.min(planDurationMs(plan), endedMs, loadEndMs, lastDueMs) : 0
+  // The load goes on for a moment after a warm-up that ends the run.
+  const hasOnlyWarmUp = warmUpOf(records) !== undefined && !events.some(isAfterWarmUp)
+  const plannedMs = hasOnlyWarmUp ? plan.phases.warmupMs : planDurationMs(plan)
+  const horizonMs = hasRequests ? Math.min(plannedMs, endedMs, loadEndMs, lastDueMs) : 0
   const cut = ({ fromMs, toMs: endMs }: Interval): Interval => ({
     fromMs: Math.min(fromMs, horizonMs),
     toMs: Math.min(endMs, horizonMs),
@@ -151,6 +168,8 @@ export function timedRun(records: LongRecords, plan: Plan): TimedRun {
     operations: operations.byKey?.() ?? groupedByKey([...operations].filter(isOfRegister)),
   }
 }
+
+const isAfterWarmUp = (event: TimedEvent): boolean => event.kind === 'phase' && event.phase === 'baseline'
 
 /**
  * Moves a new leader that a poll found to the first write that was acknowledged since the previous poll, other than by

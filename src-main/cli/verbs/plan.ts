@@ -73,6 +73,7 @@ async function dryRun({ argument: file, options: { set, seed, variant }, out }: 
   const schedule = expand(parsed, seedFor(parsed, seed))
   out.line(say.heading(translated(parsed.title), schedule.seed, schedule.duration_ms / 1000))
   if (schedule.earliest_end_ms !== undefined) out.line(texts.recovering.mayEndFrom(schedule.earliest_end_ms))
+  if (schedule.warm_up_delay_ms_max !== undefined) out.line(texts.warming.mayDelay(schedule.warm_up_delay_ms_max))
   for (const line of ['', ...scheduleLines(schedule)]) out.line(translated(line))
   out.document(schedule)
   return EXIT.held

@@ -28,7 +28,7 @@ const { errors } = message.checkups
 /** The plan of a stored check-up has its subject under this key, so that it can continue. */
 const SUBJECT_KEY = 'x-checkup'
 /** Each experiment has its own. */
-const OWN_PATHS = /^(title|phases|timeline|expect|blastRadius|monkey|variants|compare|drill)\b/
+const OWN_PATHS = /^(title|phases(?!\.warmup\b)|timeline|expect|blastRadius|monkey|variants|compare|drill)\b/
 
 /**
  * Reads the system of a check-up, and writes the plan that its experiments share.

@@ -56,6 +56,11 @@ export class ClientLoad {
     }
   }
 
+  /** Takes over the rates that the warm-up has found. */
+  configure(loads: readonly LoadSettings[]): void {
+    for (const settings of loads) this.group(settings.name).settings = settings
+  }
+
   configured(group: string): LoadSettings {
     return this.group(group).settings
   }

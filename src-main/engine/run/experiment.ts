@@ -6,10 +6,11 @@ import { baseToxics } from '@shared/plan/base-network'
 import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/drops'
 import { liveMetrics } from '@shared/plan/metrics'
 import { groupNames, longestSettlingMs } from '@shared/plan/loads'
-import { faultTimes, planDurationMs } from '@shared/plan/phases'
-import type { FaultSpec, Plan } from '@shared/plan/plan'
+import { faultTimes, longestDurationMs, phaseTimes, planDurationMs } from '@shared/plan/phases'
+import type { FaultSpec, Plan, PlanPhase } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/services'
 import { unfold } from '@shared/plan/unfold'
+import { warmedUp } from '@shared/plan/until-steady'
 import type { NodeSample, ProbeReading } from '@shared/run/event'
 import type { OperationRecord } from '@shared/run/operation'
 import { HELD_BACK } from '../../workload/api'
@@ -37,12 +38,14 @@ import type { Recorder } from './recorder'
 import type { Undo } from './steps'
 import { performFault, type PlannedFault, type TimelineContext } from './timeline'
 import { RecoveryWatch, untilRecovered } from './until-recovered'
+import { OpenWarmUp } from './warm-up'
 
 const say = message.lab
 
 /** limits the size of the database; a trace takes about 5 KB */
 const TRACES_MAX = 10_000
 const LINKS_CHECKED_BEFORE_MS = 400
+const TIMELINE_EVERY_MS = 20
 /** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
 const DIRECT_ENV = 'FAULTLINE_DIRECT'
 
@@ -92,13 +95,18 @@ export class Experiment {
   private loadFinished: Promise<void> | null = null
   /** null = load hasn't started */
   private timeline: TimelineContext | null = null
-  /** null = the phase `recovery` has a fixed length */
-  private readonly recovery: RecoveryWatch | null
+  /** null = the warm-up has a fixed length */
+  private readonly warmUp: OpenWarmUp | null
+  /** These two begin when the times of the phases are known. null also if the phase `recovery` has a fixed length */
+  private recovery: RecoveryWatch | null = null
+  private alerts: Alerts | null = null
+  private settledRequests = 0
 
   constructor(private readonly context: ExperimentContext) {
     const { plan, clock, fail, journal, lab, recorder, source, system } = context
     this.clientLoad = new ClientLoad(plan.loads)
-    this.recovery = plan.phases.untilRecovered ? new RecoveryWatch(plan) : null
+    this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan)
+    if (!this.warmUp) this.follow(plan)
     this.tracing =
       plan.traces &&
       new TraceCollector({
@@ -152,9 +160,7 @@ export class Experiment {
   /** Starts the generator's process. It loads while the nodes start, and then waits for `prepareGenerator`. */
   launchGenerator(): void {
     const { cluster } = this
-    const { plan, seed, lab, clock, journal, recorder, source, fail } = this.context
-    const alerts = new Alerts(plan, planDurationMs(plan), (event) => journal.event(event))
-    source.alerts = alerts.recent
+    const { plan, seed, lab, clock, recorder, source, fail } = this.context
     const { client: described, clientNode } = cluster.system
     this.keepsCredentials = described?.kind === 'named' && keepsCredentials(described.requests)
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
@@ -183,7 +189,9 @@ export class Experiment {
         this.heldBack += operations.filter(({ error }) => error === HELD_BACK.program).length
         if (needsReadBack(plan))
           for (const { op, key } of operations) if (key !== undefined && op !== 'get') this.writtenKeys.add(key)
-        alerts.add(batch, source.loadStartNs!)
+        this.settledRequests += operations.length
+        this.warmUp?.add(batch)
+        this.alerts?.add(batch, source.loadStartNs!)
         this.recovery?.add(batch)
         this.tracing?.addOperations(operations, source.loadStartNs!)
         recorder.add('labSamples', [{ atNs: clock.nowNs(), process: 'generator', cpuMs, rssBytes, loopLagMsMax }])
@@ -242,14 +250,46 @@ export class Experiment {
   async performPhases(): Promise<void> {
     const { clock, halt, journal, source } = this.context
     const conditions = runConditions({ clock, halt, source, leaders: this.leaders, cluster: this.cluster })
-    const [walked, timeline] = [this.walkPhases(), this.performTimeline(conditions)]
     let isOver = false
+    const guards = this.watchGuards({ ...conditions, isHalted: () => isOver || conditions.isHalted() })
+    journal.phase('warmup')
+    journal.step('')
+    if (this.warmUp && !(await this.untilSteady(this.warmUp, conditions))) {
+      isOver = true
+      return guards
+    }
+    const [walked, timeline] = [this.walkPhases(), this.performTimeline(conditions)]
     const end = this.recovery
       ? untilRecovered(this.recovery, { cluster: this.cluster, source, conditions, journal })
       : this.until(planDurationMs(source.plan))
     const phases = Promise.all([walked, end]).then(() => (isOver = true))
-    const guards = this.watchGuards({ ...conditions, isHalted: () => isOver || conditions.isHalted() })
     await Promise.race([halt.halted, Promise.all([phases, this.checkLinks(), timeline, guards])])
+  }
+
+  /** @returns whether the run goes on. Faults would show nothing in a system that is bad without them */
+  private async untilSteady(open: OpenWarmUp, conditions: RunConditions): Promise<boolean> {
+    const { clock, halt, isPlayground, journal, plan, source } = this.context
+    const warmUp = await open.perform({ conditions, source, journal, load: this.generator! })
+    this.follow(warmedUp(plan, warmUp))
+    journal.eventNow({ atNs: clock.nowNs(), kind: 'warmed-up', warmUp })
+    return !halt.reason && (warmUp.end !== 'bad' || isPlayground)
+  }
+
+  /** Sets the plan that the run follows, with the final length of its warm-up and its final rates. */
+  private follow(plan: Plan): void {
+    const { journal, source } = this.context
+    this.alerts = new Alerts(plan, planDurationMs(plan), (event) => journal.event(event))
+    this.recovery = plan.phases.untilRecovered ? new RecoveryWatch(plan, this.settledRequests) : null
+    this.clientLoad.configure(plan.loads)
+    Object.assign(source, { plan, phases: phaseTimes(plan), alerts: this.alerts.recent })
+  }
+
+  /** Resolves when a person's fault can begin, in this phase or later. That ends the wait for a steady system. */
+  async untilPhase(earliest: PlanPhase): Promise<void> {
+    const { halt, source } = this.context
+    this.warmUp?.cut()
+    while (!this.timeline && !halt.reason) await halt.orAfter(TIMELINE_EVERY_MS)
+    await this.until(source.phases.find(({ phase }) => phase === earliest)!.fromMs)
   }
 
   /** Ends the load once, even if the run is stopped while this waits for the last responses. */
@@ -281,7 +321,8 @@ export class Experiment {
 
   private async performTimeline(conditions: RunConditions): Promise<void> {
     const { cluster } = this
-    const { plan, seed, clock, halt, source, fail } = this.context
+    const { seed, clock, halt, source, fail } = this.context
+    const { plan } = source
     const wallAt = (ms: number): number => clock.startedWallMs + source.loadStartNs! / 1e6 + ms
     const timeline = {
       plan,
@@ -300,8 +341,8 @@ export class Experiment {
   }
 
   private add(spec: FaultSpec): PlannedFault {
-    const { plan, journal, source, fail } = this.context
-    const { atMs, untilMs } = faultTimes(spec, plan)
+    const { journal, source, fail } = this.context
+    const { atMs, untilMs } = faultTimes(spec, source.plan)
     const calls = new CallPerformer(this.cluster, this.generator!)
     const active = new ActiveFault(
       spec,
@@ -331,7 +372,7 @@ export class Experiment {
 
   private async walkPhases(): Promise<void> {
     const { halt, journal, source } = this.context
-    for (const { phase, fromMs } of source.phases) {
+    for (const { phase, fromMs } of source.phases.slice(1)) {
       await this.until(fromMs)
       if (halt.reason) return
       journal.phase(phase)
@@ -341,14 +382,14 @@ export class Experiment {
 
   /** Looks a moment before the faults, so that it doesn't delay the first one. */
   private async checkLinks(): Promise<void> {
-    const { halt, plan } = this.context
-    await this.until(plan.phases.warmupMs + plan.phases.baselineMs - LINKS_CHECKED_BEFORE_MS)
+    const { halt, source } = this.context
+    await this.until(source.plan.phases.warmupMs + source.plan.phases.baselineMs - LINKS_CHECKED_BEFORE_MS)
     if (!halt.reason) await this.cluster.system.checkLinks?.(this.linkUse)
   }
 
   private async watchGuards(conditions: RunConditions): Promise<void> {
     const { clock, halt, journal, plan } = this.context
-    const fired = await firstToFire(plan.guards, planDurationMs(plan), conditions)
+    const fired = await firstToFire(plan.guards, longestDurationMs(plan), conditions)
     if (!fired) return
     const { when, metric } = fired.guard
     const failedShare = conditions.failuresBehind?.(metric, fired.observed) ?? null

@@ -4,7 +4,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Message, unpacked } from '@shared/languages/text'
 import { clientPrefix, longestSettlingMs } from '@shared/plan/loads'
-import { planDurationMs } from '@shared/plan/phases'
+import { longestDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import type { LoadChange } from '@shared/run/load-change'
 import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../workload/protocol'
@@ -48,7 +48,7 @@ export function workloadOf(
     groups: loads.map((load) => ({ load, clientPrefix: clientPrefix(load.name, plan), nodes: nodesOf(load.name) })),
     originNs,
     goodWithinMs: slos[0]?.good.withinMs ?? null,
-    durationMs: planDurationMs(plan),
+    durationMs: longestDurationMs(plan),
   }
 }
 

@@ -3,7 +3,6 @@
  * Whatever goes wrong, all faults are undone, all processes end, and the recorded part can be read.
  */
 import { join } from 'node:path'
-import { setTimeout as delay } from 'node:timers/promises'
 import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -239,7 +238,7 @@ export class Run {
 
   /**
    * Injects a fault now, through the same steps as a planned one. The plan of the run then contains it. In the first
-   * second of a playground it waits for the faults phase, since a fault ends with its phase.
+   * seconds of a playground it waits for the faults phase, since a fault ends with its phase.
    *
    * @param prefix of its id
    * @returns its id
@@ -247,10 +246,12 @@ export class Run {
    */
   async inject(fault: ManualFault, prefix = ''): Promise<string> {
     const { plan, isOpenEnded, isDrill } = this.request
-    const earliestMs = isOpenEnded && !isDrill ? phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs : 0
-    if (this.experiment && this.experiment.nowMs >= 0) await delay(Math.max(0, earliestMs - this.experiment.nowMs))
-    const nowMs = this.experiment?.nowMs ?? -1
-    if (nowMs < 0 || this.halt.reason) throw new FaultlineError('busy', say.fault.needsLoad)
+    const isPlayground = isOpenEnded && !isDrill
+    const earliestMs = isPlayground ? phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs : 0
+    if (this.experiment && this.experiment.nowMs >= 0)
+      await this.experiment.untilPhase(isPlayground ? 'faults' : 'warmup')
+    if ((this.experiment?.nowMs ?? -1) < 0 || this.halt.reason) throw new FaultlineError('busy', say.fault.needsLoad)
+    const nowMs = this.inPlan(this.experiment!.nowMs)
     let number = 1
     while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++
     const id = `${prefix}${fault.fault}-${number}`
@@ -320,6 +321,11 @@ export class Run {
     return this.manual.get(id)?.planned.active.failure ?? null
   }
 
+  /** Converts a time since load start to the times of the plan's text, in which the system is steady at once. */
+  private inPlan(ms: number): number {
+    return ms - (this.source.plan.phases.warmupMs - this.request.plan.phases.warmupMs)
+  }
+
   /**
    * Returns the plan's text with all faults that were injected by hand, at their actual times.
    *
@@ -338,7 +344,13 @@ export class Run {
         ],
       ) => {
         const add = (one: ManualFault): string | null => {
-          const added = withFault(text, one, id, fromMs, toMs <= nowMs ? toMs - fromMs : this.openEnd)
+          const added = withFault(
+            text,
+            one,
+            id,
+            this.inPlan(fromMs),
+            this.inPlan(toMs) <= nowMs ? toMs - fromMs : this.openEnd,
+          )
           return 'refused' in added ? null : added.text
         }
         return (isForRepeating && roles ? add(byRole(fault, roles)) : null) ?? add(fault) ?? text
@@ -351,7 +363,7 @@ export class Run {
   private followedPlan(): Plan {
     const { plan, isOpenEnded, isDrill, store } = this.request
     if (this.manual.size === 0 && !isOpenEnded) return plan
-    const endMs = Math.max(0, this.experiment?.nowMs ?? 0)
+    const endMs = Math.max(0, this.inPlan(this.experiment?.nowMs ?? 0))
     const followed = this.planText(endMs, !isDrill) // a trainee's actions are not repeated
     const text = isOpenEnded ? endedAt(followed, endMs) : followed
     const parsed = parsePlan(text)

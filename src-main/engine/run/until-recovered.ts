@@ -57,13 +57,17 @@ export class RecoveryWatch {
   /** The requests are evaluated once for each batch. */
   private steadiness: Steadiness | null = null
 
-  constructor(private readonly plan: Plan) {
+  /** @param settledBefore how many requests of the warm-up were reported before this watch began */
+  constructor(
+    private readonly plan: Plan,
+    private readonly settledBefore = 0,
+  ) {
     this.service = new SteadyService(plan)
     this.read = requestReader(plan)
   }
 
   add({ operations, atNs, oldestMs, groups }: Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'groups'>): void {
-    const settled = groups.reduce((sum, { intended, inFlight }) => sum + intended - inFlight, 0)
+    const settled = groups.reduce((sum, { intended, inFlight }) => sum + intended - inFlight, -this.settledBefore)
     this.service.add(operations.map(this.read), { atMs: atNs / 1e6, settled, oldestMs })
     this.steadiness = null
   }

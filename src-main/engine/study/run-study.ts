@@ -5,6 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import { expectedDurationMs, runsMs } from '@shared/plan/phases'
+import { withFixedRates } from '@shared/plan/until-steady'
 import { summaryOf } from '@shared/result/outcome'
 import { hasViolation } from '@shared/run/evidence'
 import { type Agenda, type Design, roundsOf, type Slot, type StudyHeader, type StudyRun } from '@shared/run/study'
@@ -98,7 +99,9 @@ export class RunStudy<Result extends object> extends Study<Result> {
     if (isAgain) this.note(message.repeats.again(seed))
     const measuring = await this.measuringOfNext()
     if (!measuring) return null
-    const { plan, text: planText } = this.design.variant(variant, this.soFar)
+    const { plan: written, text: planText } = this.design.variant(variant, this.soFar)
+    // Only a check-up looks for a rate. The runs of other studies are compared, so they all need the same.
+    const plan = this.kind === 'checkup' ? written : withFixedRates(written)
     const run = new Run({ plan, planText, seed, store, data, measuring, onEvent, onStep, onFrame })
     await run.begin()
     store.studies.addRun(this.id, run.id, variant)

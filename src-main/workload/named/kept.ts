@@ -38,6 +38,10 @@ export class KeptValues {
     }
   }
 
+  has(name: string): boolean {
+    return this.byName.get(name)?.findLast((cells) => !isGone(cells)) !== undefined
+  }
+
   /**
    * Draws values for a request.
    *

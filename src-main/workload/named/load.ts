@@ -3,7 +3,7 @@
  *
  * A request may be due before a value that it needs was kept. Its user then does what has to come first: the request
  * that keeps the value is sent and recorded instead. So the rate stays, and no record blames the service for a value
- * that the client lacked.
+ * that the client lacked. A login is sent only once: the other requests wait for it, and fail if it does.
  */
 import type { OperationRecord } from '@shared/run/operation'
 import type { ServiceApi } from '../api'
@@ -13,6 +13,7 @@ import type { SessionFate } from '../sessions'
 import type { Workload } from '../workload'
 import { type Cells, KeptValues } from './kept'
 import type { NamedRequests, PreparedRequest } from './requests'
+import { SetupGate } from './setup-gate'
 import type { Value } from './template'
 import type { NamedVerdict } from './verdict'
 
@@ -24,6 +25,8 @@ export interface NamedCall extends AnyRequest {
   cells: Cells
   /** its place in the turns of the replicas; each attempt takes the next one */
   turn: number
+  /** present if other requests wait for its answer */
+  gate?: SetupGate
 }
 
 interface Replicas {
@@ -39,6 +42,8 @@ export class NamedLoad implements Workload<NamedCall> {
   /** by service */
   private readonly replicas = new Map<string | null, Replicas>()
   private readonly kept: KeptValues
+  /** for each request with `setup: true` */
+  private readonly gates = new Map<string, SetupGate>()
 
   /** @param nodes those that the client group can reach, in the order of its client */
   constructor(
@@ -53,6 +58,7 @@ export class NamedLoad implements Workload<NamedCall> {
       const indexes = nodes.flatMap(({ id }, index) => (endpoint.nodes?.includes(id) === false ? [] : [index]))
       const orders = indexes.map((_, first) => [...indexes.slice(first), ...indexes.slice(0, first)])
       this.replicas.set(request.to, { orders, turns: 0 })
+      if (request.isSetup) this.gates.set(request.name, new SetupGate())
     }
     this.api = {
       exchangeOf: ({ prepared, values }, _isLocal, signal) => prepared.exchangeOf(values, signal),
@@ -67,11 +73,19 @@ export class NamedLoad implements Workload<NamedCall> {
     }
   }
 
+  awaited(op: string): Promise<string | null> | null {
+    if (this.gates.size === 0) return null
+    const prepared = this.byName.get(op)!
+    const lacking = prepared.needs.find((name) => !this.kept.has(name))
+    if (lacking === undefined) return null
+    return this.gateOf(lacking, prepared)?.awaited() ?? this.awaited(this.keeperOf(lacking))
+  }
+
   begin({ op, key }: Pick<ScheduledRequest, 'op' | 'key'>): NamedCall {
     const prepared = this.byName.get(op)!
     const { to, isRead, isIdempotent, forget } = prepared.request
     const cells = this.kept.draw(prepared.needs, forget)
-    if (typeof cells === 'string') return this.begin({ op: this.keeperOf(cells), key })
+    if (typeof cells === 'string') return this.beginKeeper(cells, prepared, key)
     const replicas = this.replicas.get(to)!
     if (replicas.orders.length === 0) throw new Error(`the client group has no address of ${to}, which ${op} goes to`)
 
@@ -87,15 +101,34 @@ export class NamedLoad implements Workload<NamedCall> {
 
   end(call: NamedCall, settled: Settled, record: Pick<OperationRecord, 'status'>): SessionFate {
     const { prepared, values, cells } = call
-    const { outcome, status, kept } = settled as Settled & NamedVerdict
+    const { outcome, status, kept, error } = settled as Settled & NamedVerdict
     if (status !== undefined) record.status = status
     for (const cell of cells.values()) cell.users--
-    if (status === 401 && outcome !== 'ok') for (const name of prepared.credentials) cells.get(name)!.isGone = true
+    if (status === 401 && outcome !== 'ok')
+      for (const name of prepared.credentials) {
+        cells.get(name)!.isGone = true
+        this.gateOf(name, prepared)?.refuse()
+      }
+    call.gate?.end(outcome === 'ok' ? null : `${call.op} failed: ${error ?? outcome}`)
     if (kept === undefined || kept.size === 0) return 'kept'
     for (const [name, value] of values)
       if (!cells.has(name) && !this.requests.isOwnValue(name)) cells.set(name, { value, users: 0, isGone: false })
     this.kept.add(kept, cells)
     return 'kept'
+  }
+
+  /** Begins the request that keeps a value, or a still earlier one that it needs. */
+  private beginKeeper(name: string, needing: PreparedRequest, key: string): NamedCall {
+    const op = this.keeperOf(name)
+    const call = this.begin({ op, key })
+    const gate = call.op === op ? this.gateOf(name, needing) : undefined
+    gate?.begin()
+    return gate ? { ...call, gate } : call
+  }
+
+  /** A request that uses a value up can't share it, so it waits for no other. */
+  private gateOf(name: string, { request }: PreparedRequest): SetupGate | undefined {
+    return request.forget.includes(name) ? undefined : this.gates.get(this.keeperOf(name))
   }
 
   /** The first one needs only values that still earlier requests keep. */

@@ -18,7 +18,8 @@ const props = defineProps<{ frame: LiveFrame }>()
 const elapsedMs = computed(() => Math.min(Math.max(0, props.frame.nowMs), props.frame.totalMs))
 /** Returns why the cluster isn't serving; otherwise the current step, or how long the state has lasted. */
 const explanation = computed(() => {
-  const { reason, step, stateForMs } = props.frame
+  const { phase, reason, step, stateForMs } = props.frame
+  if (phase === 'warmup' && step !== '') return translated(step)
   return translated(reason) || (step === '' ? t.live.stateFor(seconds(stateForMs, 0)) : translated(step))
 })
 const progress = computed(() => (props.frame.totalMs > 0 ? elapsedMs.value / props.frame.totalMs : 0))

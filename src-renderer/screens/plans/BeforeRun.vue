@@ -102,6 +102,9 @@ const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview
           {{
             preview.expectedMs === null ? clock(preview.durationMs) : texts.recovering.atMost(clock(preview.durationMs))
           }}
+          <span v-if="preview.warmUpDelayMsMax > 0" class="soft">{{
+            texts.warming.plusDelay(preview.warmUpDelayMsMax)
+          }}</span>
         </dd>
       </div>
       <div v-if="hasOutage" class="flexible gap-2">

@@ -198,7 +198,7 @@ export const checkups = {
     cutOff: (id: string) => `The check-up ${id} is in progress, or was cut off.`,
     continue: 'Start the same check-up again to continue it.',
     ownValue: (path: string) => `The check-up sets ${path} itself, for each experiment.`,
-    otherValues: 'Use --set for the settings of the system, and for cluster, load and slos.',
+    otherValues: 'Use --set for the settings of the system, and for cluster, load, slos and phases.warmup.',
   },
 
   verb: {

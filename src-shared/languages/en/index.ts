@@ -48,6 +48,7 @@ import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
 import { recovering } from './recovering'
+import { warming } from './warming'
 import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
@@ -117,6 +118,7 @@ export const texts = {
   processes,
   reading,
   recovering,
+  warming,
   remedies,
   remediesWithoutRaft,
   repeats,

@@ -32,7 +32,7 @@ export const planFields = {
 
   load: {
     name: 'name of the client group',
-    rate: 'requests per second of the group',
+    rate: 'requests per second of the group; after "up to", a warm-up until steady may lower it',
     arrivals: 'distribution of the intervals between requests',
     keys: 'number of keys',
     keyPrefix: 'prefix of all keys; groups without one share their keys',
@@ -142,7 +142,7 @@ export const planFields = {
   },
 
   phases: {
-    warmup: 'load runs, but nothing counts yet',
+    warmup: 'load runs, but nothing counts yet; until steady waits for good answers whose times have settled',
     baseline: 'steady state for comparison',
     faults: 'faults are injected',
     recovery:

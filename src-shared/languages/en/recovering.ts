@@ -6,11 +6,11 @@ export const recovering = {
   hold: 'how long service has to work to count as recovered; at least three election timeouts',
 
   syntax: {
-    unknown: (written: string) =>
-      `${written} is neither a duration nor "until recovered", which may have a limit: "until recovered or 20s"`,
+    neither: (written: string, until: string) =>
+      `${written} is neither a duration nor "${until}", which may have a limit: "${until} or 20s"`,
     comma: 'between braces, a comma ends the value: write the limit with "or", as in "until recovered or 20s"',
-    fixedOnly: (phase: string) =>
-      `${phase} needs a duration, because faults are timed from its end. Only recovery can end early`,
+    needsDuration: (phase: string) =>
+      `${phase} needs a duration, because faults are timed from its end. Only warmup and recovery can end on a condition`,
   },
 
   checks: {

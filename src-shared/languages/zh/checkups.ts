@@ -169,7 +169,7 @@ export const checkups: typeof en.checkups = {
     cutOff: (id) => `体检 ${id} 正在进行，或已中断。`,
     continue: '再次开始同样的体检即可继续。',
     ownValue: (path) => `${path} 由体检为每个实验自行设定。`,
-    otherValues: '--set 可用于系统的设置，以及 cluster、load 和 slos。',
+    otherValues: '--set 可用于系统的设置，以及 cluster、load、slos 和 phases.warmup。',
   },
 
   verb: {

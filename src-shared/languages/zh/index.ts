@@ -49,6 +49,7 @@ import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
 import { recovering } from './recovering'
+import { warming } from './warming'
 import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
@@ -116,6 +117,7 @@ export const texts: typeof en.texts = {
   processes,
   reading,
   recovering,
+  warming,
   remedies,
   remediesWithoutRaft,
   repeats,

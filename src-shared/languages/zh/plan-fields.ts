@@ -32,7 +32,7 @@ export const planFields: typeof en.planFields = {
 
   load: {
     name: '客户端组的名称',
-    rate: '该组每秒请求数',
+    rate: '该组每秒请求数；写上 up to 后，until steady 的预热可以降低它',
     arrivals: '请求间隔的分布',
     keys: '键数',
     keyPrefix: '所有键的前缀；没有前缀的组共用键',
@@ -140,7 +140,7 @@ export const planFields: typeof en.planFields = {
   },
 
   phases: {
-    warmup: '已有负载，但不计入统计',
+    warmup: '已有负载，但不计入统计；until steady 表示等到响应正常且响应时间稳定',
     baseline: '用于对照的稳态',
     faults: '注入故障',
     recovery: '故障之后，留给集群恢复的时间；写成 until recovered 则在确认恢复后立即结束',

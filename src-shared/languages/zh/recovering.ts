@@ -7,9 +7,10 @@ export const recovering: typeof en.recovering = {
   hold: '服务要连续正常多久才算恢复；至少为选举超时的三倍',
 
   syntax: {
-    unknown: (written) => `${written} 既不是时长，也不是 until recovered（可带上限：until recovered or 20s）`,
+    neither: (written, until) => `${written} 既不是时长，也不是 ${until}（可带上限：${until} or 20s）`,
     comma: '在花括号中，逗号表示值已结束：上限请用 or 连接，如 until recovered or 20s',
-    fixedOnly: (phase) => `${phase} 必须是固定时长，因为故障的时间以它的结束为准。只有 recovery 可以提前结束`,
+    needsDuration: (phase) =>
+      `${phase} 必须是固定时长，因为故障的时间以它的结束为准。只有 warmup 和 recovery 可以按条件结束`,
   },
 
   checks: {

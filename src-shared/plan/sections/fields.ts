@@ -6,6 +6,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../field'
 import { RETRIES_MAX, RETRY_DEFAULTS } from '../retries'
+import { orUpTo } from './open-rate'
 
 export const planPhases = ['warmup', 'baseline', 'faults', 'recovery'] as const
 
@@ -40,7 +41,7 @@ export const loadFields = {
     ...text({ help: message.planFields.load.name, maxLength: 100, pattern: NAME, like: NAME_RULE }),
     initial: 'client',
   },
-  rate: { ...rate({ help: message.planFields.load.rate, min: 0.1, max: 20_000 }), initial: 200 },
+  rate: orUpTo({ ...rate({ help: message.planFields.load.rate, min: 0.1, max: 20_000 }), initial: 200 }),
   arrivals: {
     ...choice({ help: message.planFields.load.arrivals, options: ['poisson', 'constant'] }),
     initial: 'poisson' as const,

@@ -9,6 +9,7 @@ import { reservedNames } from '../targets'
 import { formatDuration } from '../units'
 import { REGISTER, type Workload } from '../workload'
 import { loadFields, mixFields, policyFields, settingFields } from './fields'
+import { isUpTo } from './open-rate'
 
 const keys: Keys = { known: ['name', 'rate', 'arrivals', 'mix', 'keys', 'keyPrefix', 'valueSize', 'client'] }
 
@@ -37,7 +38,7 @@ function readLoad(load: PlanMap, nodeIds: readonly string[], workload: Workload)
     source.error(`${load.at('client')}.fallback`, message.requests.plan.noFallback)
   if (workload !== REGISTER && load.has('valueSize'))
     source.warn(load.at('valueSize'), message.requests.plan.noValueSize)
-  return { ...values, mix: readMix(load, workload), client }
+  return { ...values, mix: readMix(load, workload), client, ...(isUpTo(load.node('rate')) && { mayBeLowered: true }) }
 }
 
 function openLoads(plan: PlanMap): PlanMap[] {

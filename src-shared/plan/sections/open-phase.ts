@@ -1,4 +1,7 @@
-/** Reads the length of a phase that may end early: `until recovered`, or with a limit `until recovered or 20s`. */
+/**
+ * Reads the length of a phase that ends on a condition: `until steady` and `until recovered`, or with a limit
+ * `until recovered or 20s`.
+ */
 import { isMap, type Node } from 'yaml'
 import { message } from '../../languages/message'
 import { described, type Field, type Reading } from '../field'
@@ -6,59 +9,77 @@ import { editDistance, eachChoice } from '../nearest'
 import { writtenText } from '../source'
 import { readYaml } from '../yaml'
 
-export const UNTIL_RECOVERED = 'until recovered'
-/** Twice the default of a fixed phase, since only a run that doesn't recover lasts so long. */
-export const RECOVERY_LIMIT_MS = 30_000
+/** For each phase that can end on a condition: that condition, and the limit if the plan names none. */
+const OPEN_PHASES = {
+  warmup: { state: 'steady', limitMs: 60_000 },
+  // Twice the default of a fixed phase, since only a run that doesn't recover lasts so long.
+  recovery: { state: 'recovered', limitMs: 30_000 },
+} as const
+
+type OpenPhase = keyof typeof OPEN_PHASES
 
 const say = message.recovering.syntax
 
-const OPEN = /^until[ _-]?recovered(?![a-z])(.*)$/is
 /** What people write around the limit. */
 const LIMIT = /^[\s,;(]*(?:or after|or|at most|up to|within|maximum|max\.?|limit|<=|≤)?[\s:=]*(.*?)[\s)]*$/is
 /** Words for the same wish, which are answered with a suggestion. */
-const SIMILAR = /^(un?till?|till|auto|adaptive|dynamic|recover|when )/i
+const SIMILAR = /^(un?till?|till|auto|adaptive|dynamic|recover|steady|when )/i
 
-/** Whether the phase is written as one that ends when the system has recovered. */
-export const isOpen = (node: Node | null): boolean => OPEN.test(writtenText(node)?.trim() ?? '')
+/** Whether the phase is written as one that ends on its condition. */
+export const isOpen = (phase: OpenPhase, node: Node | null): boolean => afterCondition(phase, node) !== undefined
 
 /** Returns the text of an open phase. @param limit such as `20s`; empty = the default */
-export const openText = (limit: string): string => (limit === '' ? UNTIL_RECOVERED : `${UNTIL_RECOVERED} or ${limit}`)
+export const openText = (phase: OpenPhase, limit = ''): string =>
+  `until ${OPEN_PHASES[phase].state}${limit === '' ? '' : ` or ${limit}`}`
 
-/** A duration, or `until recovered`, which reads as its limit. */
-export function orUntilRecovered<F extends Field<number, 'duration'>>(field: F): F {
+/**
+ * A duration, or the phase's condition, which reads as its limit.
+ * @param limitField reads that limit
+ */
+export function orOpen<F extends Field<number, 'duration'>>(
+  phase: OpenPhase,
+  field: F,
+  limitField: Field<number> = field,
+): F {
   const read = (node: Node | null): Reading<number> => {
-    const [, rest] = OPEN.exec(writtenText(node)?.trim() ?? '') ?? []
-    if (rest === undefined) return unlessOpen(field.read(node), node) ?? refused(node)
-    if (rest.trim() === '') return { ok: true, value: RECOVERY_LIMIT_MS }
-    const limit = field.read(readYaml(JSON.stringify(LIMIT.exec(rest)![1]))!.contents)
-    return limit.ok ? limit : { ...limit, suggestion: eachChoice(limit.suggestion, openText) }
+    const rest = afterCondition(phase, node)
+    if (rest === undefined) return unlessOpen(field.read(node), node) ?? refused(phase, node)
+    if (rest.trim() === '') return { ok: true, value: OPEN_PHASES[phase].limitMs }
+    const limit = limitField.read(readYaml(JSON.stringify(LIMIT.exec(rest)![1]))!.contents)
+    return limit.ok ? limit : { ...limit, suggestion: eachChoice(limit.suggestion, (one) => openText(phase, one)) }
   }
-  return { ...field, words: [UNTIL_RECOVERED], read }
+  return { ...field, words: [openText(phase)], read }
 }
 
-/** A duration of a phase that can't end early, which says so to those who try. */
+/** A duration of a phase that can't end on a condition, which says so to those who try. */
 export function fixedOnly<F extends Field<number, 'duration'>>(phase: string, field: F): F {
   const read = (node: Node | null): Reading<number> =>
     unlessOpen(field.read(node), node) ?? {
       ok: false,
-      message: say.fixedOnly(phase),
+      message: say.needsDuration(phase),
       suggestion: field.format(field.initial!),
     }
   return { ...field, read }
 }
 
+/** Returns what is written after the phase's condition; undefined = the value doesn't begin with it. */
+const afterCondition = (phase: OpenPhase, node: Node | null): string | undefined =>
+  new RegExp(`^until[ _-]?${OPEN_PHASES[phase].state}(?![a-z])(.*)$`, 'is').exec(writtenText(node)?.trim() ?? '')?.[1]
+
 /** Returns the reading of a duration; null = the value was meant as an open phase. */
 function unlessOpen(reading: Reading<number>, node: Node | null): Reading<number> | null {
   if (reading.ok) return reading
   const written = writtenText(node)?.trim().toLowerCase() ?? ''
-  const isMisspelt = editDistance(written.slice(0, UNTIL_RECOVERED.length), UNTIL_RECOVERED) <= 3
+  const isMisspelt = [openText('warmup'), openText('recovery')].some(
+    (text) => editDistance(written.slice(0, text.length), text) <= 3,
+  )
   return (isMap(node) && node.has('until')) || SIMILAR.test(written) || isMisspelt ? null : reading
 }
 
 /** The suggestion keeps a limit that was written. */
-function refused(node: Node | null): Reading<number> {
+function refused(phase: OpenPhase, node: Node | null): Reading<number> {
   const limit = /\d+(?:\.\d+)?(?:ms|s|m|h)\b/.exec(String(node))?.[0] ?? ''
-  return { ok: false, message: say.unknown(described(node)), suggestion: openText(limit) }
+  return { ok: false, message: say.neither(described(node), openText(phase)), suggestion: openText(phase, limit) }
 }
 
 /** Between braces, `until recovered, at most 20s` makes a key of the limit. */

@@ -12,19 +12,20 @@ import type { Monkey, MonkeyFault, Plan, Repeat, StartCondition, TimelineEntry }
 import { writtenText } from '../source'
 import { MONKEY } from '../unfold'
 import { formatDuration } from '../units'
+import { WARM_UP_MS_MIN } from '../until-steady'
 import { namedTargets, openEntry, type Parts, readFault } from './entry'
 import { planPhases } from './fields'
-import { fixedOnly, isOpen, LIMIT_AS_KEY, orUntilRecovered } from './open-phase'
+import { fixedOnly, isOpen, LIMIT_AS_KEY, orOpen } from './open-phase'
 
 const HOUR_MS = 3_600_000
 export const PHASE_MAX_MS = HOUR_MS
 const REPEAT_MAX = 100
 
+const warmupFrom = (min: number) =>
+  duration({ help: message.planFields.phases.warmup, min, max: PHASE_MAX_MS, usual: 's' })
+
 const fields = {
-  warmup: fixedOnly('warmup', {
-    ...duration({ help: message.planFields.phases.warmup, min: 0, max: PHASE_MAX_MS, usual: 's' }),
-    initial: 5000,
-  }),
+  warmup: orOpen('warmup', { ...warmupFrom(0), initial: 5000 }, warmupFrom(WARM_UP_MS_MIN)),
   baseline: fixedOnly('baseline', {
     ...duration({ help: message.planFields.phases.baseline, min: 1000, max: PHASE_MAX_MS, usual: 's' }),
     initial: 10_000,
@@ -33,7 +34,7 @@ const fields = {
     ...duration({ help: message.planFields.phases.faults, min: 1000, max: PHASE_MAX_MS, usual: 's' }),
     initial: 30_000,
   },
-  recovery: orUntilRecovered({
+  recovery: orOpen('recovery', {
     ...duration({ help: message.planFields.phases.recovery, min: 0, max: PHASE_MAX_MS, usual: 's' }),
     initial: 15_000,
   }),
@@ -77,13 +78,16 @@ export const entryFields = {
 
 export function readPhases(plan: PlanMap): Plan['phases'] {
   const map = plan.map('phases', { known: [...Object.keys(fields), 'hold'], ignored: LIMIT_AS_KEY })
-  if ([...valuesIn(plan.source, plan.node('phases')).keys()].some((key) => LIMIT_AS_KEY.test(key)))
-    plan.source.error(map.at('recovery'), message.recovering.syntax.comma)
+  const keys = [...valuesIn(plan.source, plan.node('phases')).keys()]
+  const limitAt = keys.findIndex((key) => LIMIT_AS_KEY.test(key))
+  if (limitAt >= 0)
+    plan.source.error(map.at(keys[limitAt - 1] === 'warmup' ? 'warmup' : 'recovery'), message.recovering.syntax.comma)
   const lengths = map.values(fields)
   const holdMs = map.readOptional('hold', hold) ?? HOLD_MS
   return {
     ...lengths,
-    ...(isOpen(map.node('recovery')) && { untilRecovered: true }),
+    ...(isOpen('warmup', map.node('warmup')) && { warmupMs: WARM_UP_MS_MIN, steadyWithinMs: lengths.warmupMs }),
+    ...(isOpen('recovery', map.node('recovery')) && { untilRecovered: true }),
     ...(holdMs !== HOLD_MS && { holdMs }),
   }
 }

@@ -22,6 +22,7 @@ import {
 } from '../document'
 import { count, duration, factor, moment, NONE, share } from '../numbers'
 import { failuresText, responseFiguresOf } from '../times'
+import { endOfWarmUp } from '../warm-up'
 
 export function service({ report, timeline }: ReportModel): Section {
   const say = words.service
@@ -31,6 +32,7 @@ export function service({ report, timeline }: ReportModel): Section {
     say.title,
     [
       availability(report, timeline),
+      report.warm_up !== undefined && note(translated(endOfWarmUp(report.warm_up))),
       early !== undefined && note(texts.recovering.result.endedEarly(early.recovery_ms, early.limit_ms)),
       outages(report),
       outcomes(report),

@@ -87,6 +87,7 @@ function nextAction(report: Report): string {
   if (report.expectations.some(({ held }) => held === false)) return actions.missed
   if (report.end === 'ERRORED') return actions.errored
   if (report.end !== 'COMPLETED') return actions.unfinished
+  if (report.warm_up?.end === 'bad') return texts.warming.next
   if (report.faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
   if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined))
     return actions.badBefore

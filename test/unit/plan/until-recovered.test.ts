@@ -63,13 +63,13 @@ describe('the syntax', () => {
     expect(problemsOf(textOf(written))).toMatchObject([{ severity: 'error', path: 'phases.recovery', suggestion }])
   })
 
-  it('explains a comma between braces, and that the warm-up is fixed', () => {
+  it('explains a comma between braces, and that the baseline is fixed', () => {
     const withPhases = (phases: string) => problemsOf(`faultline: 1\ntitle: a\nphases: { ${phases} }`)
     expect(withPhases('recovery: until recovered, at most 20s')).toMatchObject([
       { path: 'phases.recovery', message: expect.stringContaining('a comma ends the value') },
     ])
-    expect(withPhases('warmup: until steady')).toMatchObject([
-      { path: 'phases.warmup', message: expect.stringContaining('Only recovery can end early'), suggestion: '5s' },
+    expect(withPhases('baseline: until steady')).toMatchObject([
+      { path: 'phases.baseline', message: expect.stringContaining('needs a duration'), suggestion: '10s' },
     ])
   })
 
