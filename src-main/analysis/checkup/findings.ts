@@ -82,7 +82,9 @@ export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => s
 export function needsAnother(runs: readonly StudyRun[]): boolean {
   const counts = countsOf(runs)
   if (counts.length > 0) return runs.length < ROUNDS && !counts.every(isConfirmed)
-  return runs.length < CONFIRMATIONS && !runs.some(isClean)
+  // A system that was bad for a whole warm-up would only use up another one.
+  const hasStayedBad = runs.some(({ report }) => report.valid && report.warm_up?.end === 'bad')
+  return runs.length < CONFIRMATIONS && !runs.some(isClean) && !hasStayedBad
 }
 
 /** Says why a run allows no conclusion. */

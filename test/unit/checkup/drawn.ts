@@ -11,7 +11,7 @@ import { dataFolder } from '../../../src-main/engine/processes/paths'
 import { model } from '../report/model'
 
 /** How a run differs from one in which users notice nothing. */
-export interface Drawn extends Partial<Pick<Report, 'valid'>> {
+export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_baseline'>> {
   values?: Record<string, number | string>
   /** how long after the fault's effect service is back */
   backMs?: number
@@ -84,6 +84,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       ...model.report,
       ...{ run, valid, invalid: valid ? [] : ['The computer was busy.'], end: 'COMPLETED', expectations, faults },
       onsets_ms,
+      ...(drawn.warm_up && { warm_up: drawn.warm_up, bad_baseline: drawn.bad_baseline }),
       availability: { requests: 1, slices: 1 },
       plan: { ...model.report.plan, seed },
     },
