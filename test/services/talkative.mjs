@@ -5,15 +5,16 @@ import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
 
 const { PORT, CALLS } = process.env
-const tokens = []
+let issued = 0
+let lastUsed
 
 createServer(async (request, response) => {
   const { url, headers } = request
   const said = `${url} ${headers.authorization} ${await text(request)} \x1b]0;title\x07\x1b[2J\r\x9b`
   console.log(said)
-  if (url !== '/login') return response.writeHead(url === '/fail' ? 500 : 200).end(`${tokens[0]} ${said}`)
-  const token = `HIDDEN-token-${tokens.length}`
-  tokens.push(token)
+  if (url.startsWith('/orders/')) lastUsed = headers.authorization.split(' ')[1]
+  if (url !== '/login') return response.writeHead(url === '/fail' ? 500 : 200).end(`${lastUsed} ${said}`)
+  const token = `HIDDEN-token-${issued++}`
   console.log(`issued ${token}`)
   await fetch(`${CALLS}/sessions/${token}`)
   await delay(600)

@@ -43,12 +43,16 @@ services:
     it('is ended, and its command is told to stay in the foreground', async () => {
       const { code, stdout } = await sandbox.run('system', 'try', withDaemon('sleep 0.2'), '--trust')
       expect(stdout).toContain('left sleep running in the background')
-      expect([code, started().length, running()]).toEqual([1, 1, []])
+      expect([code, started().length, running()]).toEqual([99, 1, []])
     })
 
     it('ends with a crash of its service, and with the run', async () => {
       withDaemon('exec node service.mjs')
-      const run = sandbox.start(['run', planWith('{ at: 0s, for: 1s, fault: crash, target: web }', '2s'), '--trust'])
+      const run = sandbox.start([
+        'run',
+        planWith('{ id: down, at: 0s, for: 1s, fault: crash, target: web }', '2s'),
+        '--trust',
+      ])
       await until('the service has started again', () => started().length === 2)
       expect(running()).not.toContain(started()[0])
       expect((await run.ended).stdout).not.toContain('foreground')
@@ -92,7 +96,7 @@ requests:
     expect(log('web')).toContain(line)
   expect(log('back')).toContain('/sessions/${token}')
   const stored = readdirSync(sandbox.data, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
+    .filter((entry) => entry.isFile() && entry.name !== 'system.yaml') // the copy of the description
     .map((entry): [string, string] => [entry.name, readFileSync(join(entry.parentPath, entry.name), 'latin1')])
   const printed = Object.entries({ trial: trial.stdout, stdout: run.stdout, stderr: run.stderr })
   const hidden = new RegExp(`HIDDEN|${base64Of('ann@example.com:HID')}`.slice(0, -4))
