@@ -84,7 +84,7 @@ requests:
   login: { to: web, http: POST /login, form: { email: "\${user.email}", password: "\${user.password}" }, keep: { token: token, order: order } }
   view: { to: web, http: "GET /orders/\${order}", headers: { Authorization: "Bearer \${token}" } }
   basic: { to: web, http: GET /basic, basicAuth: "\${user.email}:\${user.password}" }
-  fail: { to: web, http: POST /fail, headers: { Authorization: Bearer HIDDEN-literal } }`)
+  fail: { to: web, http: POST /fail, headers: { Authorization: Bearer HIDDEN-literal, X-Order: "\${order}" } }`)
   const trial = await sandbox.run('system', 'try', file, '--trust')
   expect(trial.stdout).toContain('500 ${token} /fail Bearer ${Authorization}')
   expect(trial.stdout + trial.stderr).not.toMatch(/(?!\n)\p{Cc}/u)
