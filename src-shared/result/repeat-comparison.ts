@@ -1,6 +1,6 @@
 /**
  * Compares two repeats: which plan values differ, and which figures differ by more than chance. A single run counts as
- * a repeat of one.
+ * a repeat of one. Runs with the same seed are compared in pairs.
  */
 import { configurationWords, repeatWords, words } from '../languages'
 import { message } from '../languages/message'
@@ -11,8 +11,9 @@ import { isDisturbed } from '../run/evidence'
 import type { Repeat } from '../run/repeat'
 import { typicalResponse } from '../run/repeat-entries'
 import type { ReportModel, RunFigures } from '../run/report'
+import { pairedDifferenceOf, samplesOf } from '../stats/pairs'
 import { finite, median } from '../stats/quantiles'
-import { differenceOf, fewestValues, holm } from '../stats/ranks'
+import { fewestValues, holm } from '../stats/ranks'
 import { comparedFact, differencesTable, whatDiffers } from './side-by-side'
 import { pText } from './configurations'
 import { type Cell, type Document, note, section, table, warning } from './document'
@@ -47,7 +48,7 @@ interface FigureComparison {
   difference: number | null
   low: number | null
   high: number | null
-  /** Mann–Whitney test, adjusted for the number of figures (Holm) */
+  /** of the runs in pairs and of all runs (`stats/pairs.ts`), adjusted for the number of figures (Holm) */
   p_adjusted: number
 }
 
@@ -90,12 +91,15 @@ export function repeatOfOne(model: ReportModel): RepeatModel {
 
 export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison {
   const differences = planDifferences([a.planText, b.planText])
-  const found = (Object.keys(figures) as (keyof typeof figures)[]).flatMap((metric) => {
-    const [of, than] = [a, b].map(({ result }) => valuesOf(result, metric))
-    return of!.length === 0 || than!.length === 0
-      ? []
-      : [{ metric, a: finite(median(of!)), b: finite(median(than!)), ...differenceOf(than!, of!) }]
-  })
+  const measured = (Object.keys(figures) as (keyof typeof figures)[])
+    .map((metric) => ({ metric, samples: samplesOf(valuesOf(b.result, metric), valuesOf(a.result, metric)) }))
+    .filter(({ samples }) => samples.a.length > 0 && samples.b.length > 0)
+  const found = measured.map(({ metric, samples }) => ({
+    metric,
+    a: finite(median(samples.b)),
+    b: finite(median(samples.a)),
+    ...pairedDifferenceOf(samples, measured.filter(isShown).length),
+  }))
   // The two P99s are one question, so each is adjusted without the other.
   const adjustedOf = (one: (typeof found)[number]): number => {
     const family = found.filter((other) => (isShown(one) ? isShown(other) : other.metric !== 'response_p99_ms'))
@@ -129,11 +133,16 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
   }
 }
 
-const countedFigures = ({ runs }: Repeat): RunFigures[] =>
-  runs.filter((run) => run.counts && !isDisturbed(run)).map((run) => run.figures)
+const countedRuns = ({ runs }: Repeat): Repeat['runs'] => runs.filter((run) => run.counts && !isDisturbed(run))
 
-const valuesOf = (result: Repeat, metric: keyof typeof figures): number[] =>
-  countedFigures(result).flatMap((one) => figures[metric].value(one) ?? [])
+/** Returns a figure by seed. */
+const valuesOf = (result: Repeat, metric: keyof typeof figures): Map<number, number> =>
+  new Map(
+    countedRuns(result).flatMap((run) => {
+      const value = figures[metric].value(run.figures)
+      return value === null ? [] : [[run.seed, value]]
+    }),
+  )
 
 const textOf = (metric: keyof typeof figures, value: number | null): Message =>
   value === null ? repeats.notReached : figures[metric].text(value)
@@ -141,7 +150,9 @@ const textOf = (metric: keyof typeof figures, value: number | null): Message =>
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
   const { summary, differences, metrics: all, held, of } = compareRepeats(a, b)
   const metrics = all.filter(isShown)
-  const failures = [a, b].map(({ result }) => failuresText(typicalResponse(countedFigures(result))))
+  const failures = [a, b].map(({ result }) =>
+    failuresText(typicalResponse(countedRuns(result).map((run) => run.figures))),
+  )
   const letters = ['A', 'B'] as const
   const { metric: name, difference, range, p } = say.columns
   const rows = metrics.map(({ metric, a: from, b: to, difference: by, low, high, p_adjusted }): Cell[] => {

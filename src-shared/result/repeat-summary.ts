@@ -7,7 +7,7 @@ import type { ExpectationResult, Report } from '../run/report'
 import { failedShareOf } from '../run/response'
 import type { StudyRecord } from '../run/study'
 import { ascending, finite, median } from '../stats/quantiles'
-import { medianInterval } from '../stats/ranks'
+import { medianInterval, minus } from '../stats/ranks'
 import { firstNumber } from '../stats/search'
 import { atPrecision, expectationName, headlineOf, reasonOf, summaryOf } from './outcome'
 import { figuresOf } from './runs'
@@ -98,6 +98,10 @@ export function expectationsOf(reports: readonly Report[]): RepeatedExpectation[
       })
       const numbers = results.flatMap(numberOf)
       const interval = medianInterval(numbers)
+      const usable = results
+        .filter(({ report }) => isUsable(report))
+        .flatMap((result) => numberOf(result).map((value) => ({ value, seed: result.report.plan.seed })))
+        .toSorted((a, b) => minus(a.value, b.value))
       return {
         ...expectation,
         held: results.filter(({ held }) => held === true).length,
@@ -111,7 +115,8 @@ export function expectationsOf(reports: readonly Report[]): RepeatedExpectation[
             ? worstOf(numbers, expectation)
             : (results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]?.observed ?? null),
         censored: numbers.filter((value) => value === Infinity).length,
-        values: [...ascending(results.filter(({ report }) => isUsable(report)).flatMap(numberOf))].map(finite),
+        values: usable.map(({ value }) => finite(value)),
+        seeds: usable.map(({ seed }) => seed),
         ...failedPercentileOf(results),
       }
     },

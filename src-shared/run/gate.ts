@@ -9,8 +9,9 @@ import { conditionOf } from '../plan/condition'
 import { metrics, type MetricUnit } from '../plan/metrics'
 import type { Metric } from '../plan/plan'
 import { RESOLUTION } from '../plan/run-comparison'
+import { pairedDifferenceOf, pairedNotAboveP, PAIRS_MIN, type Samples } from '../stats/pairs'
 import { ascending, finite, median } from '../stats/quantiles'
-import { differenceOf, fewestValues, holm, notAboveP, valuesNeeded } from '../stats/ranks'
+import { fewestValues, holm, minus, valuesNeeded } from '../stats/ranks'
 import { isDisturbed, isProof, verdictOfMost } from './evidence'
 import { type FailedPercentile, guardOf, type Repeat, type RepeatedExpectation } from './repeat'
 import type { Host, Verdict } from './report'
@@ -24,7 +25,7 @@ export interface Baseline {
   planText: string
   expectations: Pick<
     RepeatedExpectation,
-    'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'link' | 'values' | 'failures'
+    'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'link' | 'values' | 'seeds' | 'failures'
   >[]
 }
 
@@ -59,7 +60,7 @@ export interface GatedPlan extends Pick<
 
 export type NoBaseline = 'no baseline' | 'not in baseline'
 
-export interface GatedExpectation extends Omit<RepeatedExpectation, 'values'> {
+export interface GatedExpectation extends Omit<RepeatedExpectation, 'values' | 'seeds'> {
   answer: GateAnswer
   /** whether the limit of the plan is met */
   limit: GateAnswer
@@ -108,7 +109,7 @@ export function gatePlan(
   const { repeat, title, end, valid, held, not_held, of, planned, usable } = result
   const baseline = given === 'not in baseline' ? null : given
   const changes = changesOf(result.expectations, baseline, { worseBy, least })
-  const expectations = result.expectations.map(({ values: _, ...one }, i): GatedExpectation => {
+  const expectations = result.expectations.map(({ values: _v, seeds: _s, ...one }, i): GatedExpectation => {
     const [change, limit] = [changes[i]!, limitAnswer(one, planned)]
     const isNew = baseline !== null && signOf(one) !== 0 && !savedIn(baseline, one)?.values.length
     return {
@@ -172,20 +173,21 @@ function changesOf(
     const saved = savedIn(baseline, one)
     const sign = signOf(one)
     if (!saved || sign === 0 || saved.values.length === 0 || one.values.length === 0) return null
-    const [now, then] = [one, saved].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [
-      number[],
-      number[],
-    ]
-    return { sign, now, then, failures: saved.failures, margin: marginOf(saved, tolerance), ...differenceOf(now, then) }
+    return { sign, samples: costsOf(one, saved, sign), failures: saved.failures, margin: marginOf(saved, tolerance) }
   })
   const found = compared.filter((one) => one !== null)
-  const adjusted = holm(found.map(({ p }) => p))
+  const tests = found.map(({ samples }) => pairedDifferenceOf(samples, found.length))
+  const adjusted = holm(tests.map(({ p }) => p))
   return compared.map((one) => {
     if (one === null) return null
-    const { sign, now, then, failures, margin, value, low, high } = one
-    const p = adjusted[found.indexOf(one)]!
-    const answer =
-      value > margin && p < ALPHA ? 'worse' : notAboveP(now, then, margin) < ALPHA ? 'not worse' : 'unclear'
+    const { sign, samples, failures, margin } = one
+    const { a: now, b: then, differences } = samples
+    const [{ value, low, high }, p] = [tests[found.indexOf(one)]!, adjusted[found.indexOf(one)]!]
+    // The few seeds of a gate can be harder or easier than the many of its baseline, so the pairs have a veto.
+    const inPairs = differences.length < PAIRS_MIN ? value : median(differences)!
+    const isWorse = Math.min(value, inPairs) > margin && p < ALPHA
+    const isWithin = inPairs <= margin && pairedNotAboveP(samples, margin) < ALPHA
+    const answer = isWorse ? 'worse' : isWithin ? 'not worse' : 'unclear'
     const needed =
       answer === 'unclear' ? valuesNeeded(now, then, Math.max(margin, Math.abs(value)), found.length) : null
     const ends = [low, high].map((end) => finite(sign * end))
@@ -205,6 +207,19 @@ function changesOf(
 
 type Saved = Baseline['expectations'][number]
 type Measured = Omit<Saved, 'values'>
+
+/** Returns the values of the gate and of its baseline, with the sign that makes less better. */
+function costsOf(now: Saved, then: Saved, sign: number): Samples {
+  const [a, b] = [now, then].map(({ values }) => values.map((value) => sign * (value ?? Infinity))) as [
+    number[],
+    number[],
+  ]
+  const differences = (now.seeds ?? []).flatMap((seed, i) => {
+    const saved = b[then.seeds?.indexOf(seed) ?? -1]
+    return saved === undefined ? [] : minus(a[i]!, saved)
+  })
+  return { a, b, differences }
+}
 
 const savedIn = (baseline: Baseline | null, one: Measured): Saved | undefined =>
   baseline?.expectations.find((other) => identityOf(other) === identityOf(one))

@@ -84,6 +84,8 @@ export interface RepeatedExpectation extends Pick<
   censored: number
   /** of each usable run, in ascending order; null = not reached. Words are left out */
   values: (number | null)[]
+  /** the seed of each of these values; absent in baselines and comparisons of earlier versions */
+  seeds?: number[]
   /** only for a latency that fell on a failed request in some run */
   failures?: FailedPercentile
 }

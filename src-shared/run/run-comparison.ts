@@ -66,9 +66,9 @@ export interface RankedPair {
   difference: number | null
   low: number | null
   high: number | null
-  /** Mann–Whitney test on the ranks of the runs, adjusted for early stopping and for the choice of the first */
+  /** of the runs in pairs and of all runs (`stats/pairs.ts`), adjusted for the choice of the first */
   p_adjusted: number
-  /** probability that a run of `a` ranks below one of `b` */
+  /** probability that a run of `a` ranks below one of `b`; one with the same seed, if the pairs gave `p_adjusted` */
   effect: number
   answer: Answer
 }

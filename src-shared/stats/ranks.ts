@@ -112,8 +112,27 @@ export function holm(ps: readonly number[]): number[] {
   return adjusted
 }
 
-const minus = (x: number, y: number): number => (x === y ? 0 : x - y)
-const midpoint = (low: number, high: number): number => (low === high ? low : (low + high) / 2)
+/** Returns the two-sided p if all values of one sample exceed all of the other: 2 / C(m + n, m). */
+export function leastP(m: number, n: number): number {
+  let p = 2
+  for (let i = 1; i <= m; i++) p *= i / (n + i)
+  return Math.min(1, p)
+}
+
+/** Returns the rank of each item, from 1. Equal ones share the mean of their ranks. */
+export function meanRanks<T>(items: readonly T[], order: (a: T, b: T) => number): number[] {
+  const sorted = [...items.keys()].toSorted((i, j) => order(items[i]!, items[j]!))
+  const ranks = items.map(() => 0)
+  for (let first = 0, next = 1; first < sorted.length; first = next++) {
+    while (next < sorted.length && order(items[sorted[first]!]!, items[sorted[next]!]!) === 0) next++
+    for (let i = first; i < next; i++) ranks[sorted[i]!] = (first + next + 1) / 2
+  }
+  return ranks
+}
+
+/** These two also accept infinite values. */
+export const minus = (x: number, y: number): number => (x === y ? 0 : x - y)
+export const midpoint = (x: number, y: number): number => (x === -y ? 0 : (x + y) / 2)
 
 function centered(values: readonly number[]): number[] {
   const sorted = ascending(values)

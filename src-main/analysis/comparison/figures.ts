@@ -24,17 +24,16 @@ import {
   type StudyRun,
   type StudyRuns,
 } from '@shared/run/study'
+import { pairedDifferenceOf, pairedEquivalenceP, type Samples, samplesOf } from '@shared/stats/pairs'
 import { finite } from '@shared/stats/quantiles'
-import { differenceOf, equivalenceP } from '@shared/stats/ranks'
 import { conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, valueOf } from './measured'
-import { ALPHA, duel, type Entrant, isClearlyBehind, ranked, type Score } from './ranking'
+import { duel, type Entrant, gapsOf, isClearlyBehind, ranked, type Score } from './ranking'
 import { tryNext } from './try-next'
 import { unfeltSituations } from './unfelt'
 
 const say = message.studies.answers
 
-/** the level that a reader expects of an adjusted p */
-const NOMINAL = 0.05
+const ALPHA = 0.05
 
 interface Standing extends Entrant {
   configuration: RunConfiguration
@@ -72,7 +71,8 @@ function standingsOf(comparison: FigureComparison, soFar: StudyRuns): Standing[]
     const reports = counted.map(({ report }) => report)
     const scores = reports.flatMap((report): Score[] => {
       const [value, isMissed] = [valueOf(report, 0), hasHeld(report) === false]
-      return value === null && !isMissed ? [] : [{ isMissed, cost: value === null ? Infinity : sign * value }]
+      if (value === null && !isMissed) return []
+      return [{ seed: report.plan.seed, isMissed, cost: value === null ? Infinity : sign * value }]
     })
     const hasExpectations = configuration.plan.expect.length > 0
     const held = reports.filter((report) => hasHeld(report) ?? !hasExpectations).length
@@ -163,9 +163,17 @@ interface Duel {
   pair: RankedPair
 }
 
-/** Returns a measure of the usable runs. */
-const valuesOf = ({ counted }: Standing, index: number): number[] =>
-  counted.flatMap(({ report }) => valueOf(report, index) ?? [])
+/** Returns a measure of the usable runs of two configurations. */
+function measuresOf(a: Standing, b: Standing, index: number): Samples {
+  const bySeed = ({ counted }: Standing): Map<number, number> =>
+    new Map(
+      counted.flatMap(({ report }) => {
+        const value = valueOf(report, index)
+        return value === null ? [] : [[report.plan.seed, value]]
+      }),
+    )
+  return samplesOf(bySeed(a), bySeed(b))
+}
 
 const missedShare = ({ scores }: Standing): number => scores.filter(({ isMissed }) => isMissed).length / scores.length
 
@@ -173,20 +181,20 @@ const missedShare = ({ scores }: Standing): number => scores.filter(({ isMissed 
 function duelsOf([leader, ...rivals]: readonly Standing[], { difference: margin }: FigureComparison): Duel[] {
   if (!leader) return []
   const tests = rivals.map((rival) => {
-    const [a, b] = [valuesOf(leader, 0), valuesOf(rival, 0)]
-    const figure = a.length > 0 && b.length > 0 ? differenceOf(a, b) : null
+    const samples = measuresOf(leader, rival, 0)
+    const figure = samples.a.length > 0 && samples.b.length > 0 ? pairedDifferenceOf(samples) : null
     const { p, effect } = duel(leader, rival)
     const isSame = wholePlan(leader.configuration.plan) === wholePlan(rival.configuration.plan)
     const matters = missedShare(rival) > missedShare(leader) || Math.abs(figure?.value ?? 0) > margin
     const isBeaten = p < ALPHA && effect < 0.5 && matters && !isSame
-    const isEquivalent = rival.isFit === leader.isFit && figure !== null && equivalenceP(a, b, margin) < NOMINAL
+    const isEquivalent = rival.isFit === leader.isFit && figure !== null && pairedEquivalenceP(samples, margin) < ALPHA
     return { rival, figure, p, effect, isBeaten, isEquivalent }
   })
   // If it beats only some, each of these claims pays for all pairs that could have been the first and the last.
   const pairs = (rivals.length * (rivals.length + 1)) / 2
   const pOfAll = tests.every(({ isBeaten }) => isBeaten) ? Math.max(...tests.map(({ p }) => p)) : 1
   return tests.map(({ rival, figure, p, effect, isBeaten, isEquivalent }): Duel => {
-    const adjusted = Math.min(1, (Math.min(pOfAll, p * pairs) * NOMINAL) / ALPHA)
+    const adjusted = Math.min(pOfAll, p * pairs)
     return {
       rival,
       isBeaten,
@@ -198,7 +206,7 @@ function duelsOf([leader, ...rivals]: readonly Standing[], { difference: margin 
         high: finite(figure?.high ?? null),
         p_adjusted: adjusted,
         effect: Number(effect.toFixed(3)),
-        answer: isBeaten ? (adjusted < NOMINAL ? 'different' : 'unclear') : isEquivalent ? 'equivalent' : 'unclear',
+        answer: isBeaten ? (adjusted < ALPHA ? 'different' : 'unclear') : isEquivalent ? 'equivalent' : 'unclear',
       },
     }
   })
@@ -234,7 +242,8 @@ function answerOf(
         say.equivalent(names, best.figure!.metric, figureText(best.figure!, comparison.difference)),
         ...missed,
       )
-    return open(comparison.trials < RUNS_MIN ? say.tooFewRuns(RUNS_MIN) : say.unclear(names), ...missed)
+    if (comparison.trials < RUNS_MIN) return open(say.tooFewRuns(RUNS_MIN), ...missed)
+    return open(say.unclear(names), ...roundsWon(leader, unbeaten[0]!.rival), ...missed)
   }
   const second = resultOf(ranking[1]!)
   const price = priceOf(leader, ranking, comparison)
@@ -243,6 +252,7 @@ function answerOf(
     ...(best.figure && second.figure
       ? [say.figures(expectationName(best.figure), spreadText(best.figure), spreadText(second.figure), second.name)]
       : []),
+    ...roundsWon(leader, ranking[1]!),
     ...(price
       ? [
           say.price(
@@ -258,15 +268,26 @@ function answerOf(
   return { name: isEnough ? best.name : null, sentences }
 }
 
-/** Returns the first fit configuration whose every run has a better second figure than every run of the leader. */
+/** Says in how many of their common rounds the leader was ahead of a rival, unless it never was. */
+function roundsWon(leader: Standing, rival: Standing): Message[] {
+  const gaps = gapsOf(leader, rival)
+  const won = gaps.filter((gap) => gap < 0).length
+  return won === 0 ? [] : [say.roundsWon(leader.name, rival.name, won, gaps.length)]
+}
+
+/**
+ * Returns the first fit configuration with a better second figure than the leader: in every run against every run, or
+ * beyond chance in every round.
+ */
 function priceOf(leader: Standing, ranking: readonly Standing[], comparison: FigureComparison): Standing | undefined {
-  const costsOf = (one: Standing): number[] => valuesOf(one, 1).map((value) => signOf(comparison, 1) * value)
   const resolution = RESOLUTION[metrics[leader.configuration.plan.measures![1]!.metric as Metric].unit]
-  const own = costsOf(leader)
+  const isCost = (difference: number): boolean => signOf(comparison, 1) * difference > resolution
   return ranking.find((one) => {
-    const costs = costsOf(one)
-    const hasRuns = Math.min(own.length, costs.length) >= RUNS_MIN - 1
-    return one.isFit && hasRuns && Math.min(...own) - Math.max(...costs) > resolution
+    const samples = measuresOf(leader, one, 1)
+    const { a, b, differences } = samples
+    if (!one.isFit || Math.min(a.length, b.length) < RUNS_MIN - 1) return false
+    if (a.every((own) => b.every((other) => isCost(own - other)))) return true
+    return differences.length > 0 && differences.every(isCost) && pairedDifferenceOf(samples).p < ALPHA
   })
 }
 

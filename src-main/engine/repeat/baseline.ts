@@ -30,6 +30,7 @@ const expectation = z.object({
   link: name,
   slo: name,
   values: z.array(z.number().nullable()),
+  seeds: z.array(z.number()).optional(),
   failures: z.object({ above_ms: z.number(), least_share: z.number(), most_share: z.number() }).optional(),
 })
 const format = z.object({
@@ -63,7 +64,7 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
     host: { os, cpu, cores, ...(system !== undefined && { system }) },
     planText,
     expectations: result.expectations.map(
-      ({ metric, fault, during, phase, op, group, slo, link, values, failures }) => ({
+      ({ metric, fault, during, phase, op, group, slo, link, values, seeds, failures }) => ({
         metric,
         fault,
         during,
@@ -73,6 +74,7 @@ export function baselineOf({ result, planText }: RepeatModel, { os, cpu, cores, 
         slo,
         link,
         values,
+        seeds,
         failures,
       }),
     ),

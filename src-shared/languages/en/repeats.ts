@@ -101,7 +101,7 @@ export const repeats = {
     changed: (name: string, a: string, b: string) => `${name} ${a} → ${b}`,
     unchanged: 'no difference beyond chance',
     method:
-      'Each run is one value. The interval belongs to the Mann–Whitney test. With p < 0.05, chance hardly explains the difference.',
+      'Each run is one value. Runs with the same seed are compared in pairs, and all runs by the Mann–Whitney test. The interval belongs to the test with the stronger evidence. With p < 0.05, chance hardly explains the difference.',
     tooFew: (runs: number) => `No difference can be proven with fewer than ${runs} runs each.`,
     pairsOnly: 'Repeats can only be compared in pairs.',
   },

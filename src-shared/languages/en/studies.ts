@@ -105,6 +105,8 @@ export const studies = {
       `${name} held in ${held} of ${plural(of, 'run')} and ranks above every other configuration, beyond chance.`,
     figures: (figure: string, best: string, second: string, name: string) =>
       `Its ${figure} is ${best}, against ${second} for ${name}.`,
+    roundsWon: (name: string, rival: string, won: number, of: number) =>
+      `With the same seed, ${name} was ahead of ${rival} in ${won} of ${plural(of, 'round')}.`,
     price: (figure: string, own: string, other: string, name: string) =>
       `The price: its ${figure} is ${own}, against ${other} for ${name}.`,
     unfit: (unfit: string[]) => `${listed(unfit)} did not meet the expectations.`,
@@ -179,13 +181,14 @@ export const studies = {
     addMissing:
       'To add what is missing, use --add-missing on the command line, or “Add what is missing” in the window.',
     pairNote: (metric: string, difference: string) =>
-      `Differences of ${metric}. Different: the Mann–Whitney test on the ranks of the runs gives an adjusted p < 0.05. Equivalent: two one-sided tests show a difference below ${difference}.`,
+      `Differences of ${metric}. Different: the runs, in pairs with the same seed or all against all, give an adjusted p < 0.05. Equivalent: two one-sided tests show a difference below ${difference}.`,
     figureMethod: [
       'Each run follows the plan’s load and timeline on a system of its own. The run is the unit of all statistics.',
       'Runs take place in rounds, with one seed for each round and the configurations in random order. A disturbed run is repeated once, and an invalid run gives no figure.',
       'A run that missed an expectation ranks below all others. Otherwise the figure decides.',
-      'A configuration is recommended if it held in most runs and beats each other one in a Mann–Whitney test with p < 0.03. This is decided once, after the last run.',
-      'From its third run on, a configuration gets no more runs while all of its runs are far behind all of the best one’s. The test is stricter than 0.05 to allow for that.',
+      'A configuration is recommended if it held in most runs and beats each other one with p < 0.05. This is decided once, after the last run.',
+      'Two tests share those 5 %. One compares the runs of each round (Wilcoxon’s signed ranks, or a paired t-test if fewer than six rounds differ), and one all runs (Mann–Whitney).',
+      'From its third run on, a configuration gets no more runs while all of its runs are far behind all of the best one’s.',
     ],
     searchMethod: [
       'Each run follows the plan’s load and timeline on a system of its own. A disturbed run is repeated once, and an invalid run gives neither a verdict nor a figure.',

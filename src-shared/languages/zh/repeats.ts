@@ -79,7 +79,8 @@ export const repeats: typeof en.repeats = {
     held: '成立的运行',
     changed: (name, a, b) => `${name} ${a} → ${b}`,
     unchanged: '差异没有超出随机波动',
-    method: '每次运行算一个值，区间来自 Mann–Whitney 检验。p < 0.05 时，差异很难用随机波动解释。',
+    method:
+      '每次运行算一个值。种子相同的运行配对比较，全部运行再做 Mann–Whitney 检验；区间来自证据更强的那个检验。p < 0.05 时，差异很难用随机波动解释。',
     tooFew: (runs) => `每组少于 ${runs} 次运行时，无法证明有差异。`,
     pairsOnly: '重复运行只能两两对比。',
   },

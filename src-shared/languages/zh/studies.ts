@@ -81,6 +81,7 @@ export const studies: typeof en.studies = {
     firstAndHeld: (name, held, of) =>
       `${name} 在 ${of} 次运行中 ${held} 次成立，且优于其他每一组配置，差异超出随机波动。`,
     figures: (figure, best, second, name) => `它的 ${figure} 为 ${best}，而 ${name} 为 ${second}。`,
+    roundsWon: (name, rival, won, of) => `种子相同时，${name} 在 ${of} 轮中有 ${won} 轮领先于 ${rival}。`,
     price: (figure, own, other, name) => `代价：它的 ${figure} 为 ${own}，而 ${name} 为 ${other}。`,
     unfit: (unfit) => `${listed(unfit)} 没有达到期望。`,
     equivalent: (all, metric, difference) => `${listed(all)} 相当：${metric} 相差不到 ${difference}。`,
@@ -143,13 +144,14 @@ export const studies: typeof en.studies = {
     stoppedEarly: (early) => `${listed(early)} 明显落后，因此运行次数较少。`,
     addMissing: '要补上所缺的情形，请在命令行加 --add-missing，或在窗口中点“补上所缺的情形”。',
     pairNote: (metric, difference) =>
-      `比较的是 ${metric}。“有差异”：对各次运行的名次做 Mann–Whitney 检验，校正后 p < 0.05。“相当”：双单侧检验表明差值小于 ${difference}。`,
+      `比较的是 ${metric}。“有差异”：按种子配对比较或比较全部运行，校正后 p < 0.05。“相当”：双单侧检验表明差值小于 ${difference}。`,
     figureMethod: [
       '每次运行都新起一套系统，按计划的负载和时间线进行。所有统计都以“一次运行”为单位。',
       '运行分轮进行：每轮一个种子，各组配置的顺序随机。受干扰的运行重跑一次，无效的运行不提供任何数值。',
       '有期望未达标的运行排在其他运行之后，其余按对比指标排名。',
-      '一组配置在多数运行中成立，且对其他每一组的 Mann–Whitney 检验都有 p < 0.03，才会被推荐。只在最后一次运行之后判定一次。',
-      '跑满 3 次后，如果一组配置的每次运行都远远落后于第一名的每次运行，就暂停为它安排运行。检验比 0.05 更严，正是为此留出余量。',
+      '一组配置在多数运行中成立，且以 p < 0.05 胜过其他每一组，才会被推荐。只在最后一次运行之后判定一次。',
+      '这 5% 由两个检验分摊：一个比较同一轮的运行（Wilcoxon 符号秩检验；有差别的轮次少于 6 轮时用配对 t 检验），另一个比较全部运行（Mann–Whitney）。',
+      '跑满 3 次后，如果一组配置的每次运行都远远落后于第一名的每次运行，就暂停为它安排运行。',
     ],
     searchMethod: [
       '每次运行都新起一套系统，按计划的负载和时间线进行。受干扰的运行重跑一次，无效的运行既不提供结论，也不提供数值。',

@@ -61,6 +61,36 @@ it('recommends a configuration that is better beyond chance, with its price and 
   expect(result.configurations[1]!.expectations).toMatchObject([{ held: 6, of: 6, low: 0.99, high: 0.995 }])
 })
 
+describe('seeds that differ more than the configurations', () => {
+  const HARD = [0.91, 0.95, 0.905, 0.93, 0.94, 0.92]
+  const LEAD = [0.029, 0.047, 0.031, 0.038, 0.042, 0.033]
+  const draw = (plan: Plan, round: number): Drawn => {
+    const isAhead = timeoutOf(plan) === 1_000
+    return available(HARD[round]! + (isAhead ? LEAD[round]! : 0), 100 * (round + 1) + (isAhead ? 20 : 0))
+  }
+
+  it.each(['500ms, 1s', '500ms, 1s, 1500ms'])('do not hide the one of %s that wins every round', (values) => {
+    const { recommendation, pairs } = compared(by(values), draw).result
+    expect(recommendation.name).toBe('readTimeout 1s')
+    expect(`${recommendation.sentence}`).toMatch(/ahead of readTimeout 500ms in 6 of 6 rounds\. The price/)
+    expect(pairs[0]).toMatchObject({ answer: 'different', low: expect.closeTo(0.029), high: expect.closeTo(0.047) })
+  })
+
+  it('do not hide it if it lacks the round with the easiest seed', () => {
+    const { recommendation } = compared(by('500ms, 1s'), (plan, round) => ({
+      ...draw(plan, round),
+      valid: round !== 1 || timeoutOf(plan) === 500,
+    })).result
+    expect(recommendation.name).toBe('readTimeout 1s')
+    expect(`${recommendation.sentence}`).toContain('in 5 of 5 rounds')
+  })
+
+  it('do not hide that two are equivalent', () => {
+    const { pairs } = compared(by('500ms, 1500ms'), draw).result
+    expect(pairs).toMatchObject([{ answer: 'equivalent' }])
+  })
+})
+
 it('interleaves the configurations, and gives one that has clearly lost only three runs', () => {
   const { result, runs } = compared(by('100ms, 1s, 1500ms'), (plan) => available(timeoutOf(plan) === 100 ? 0.5 : 0.99))
   expect(runs.map(({ report }) => report.plan.seed)).toEqual([1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5, 5, 6, 6])

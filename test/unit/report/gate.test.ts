@@ -34,9 +34,31 @@ const recoveries = (ms: readonly (number | null)[], more?: Partial<Report>): Rep
   repeated(ms.map((one, i) => runOf(i + 1, one, more)))
 const around = (ms: number, count: number): number[] =>
   Array.from({ length: count }, (_, i) => ms + 10 * (i - count / 2))
-const baseline: Baseline = baselineOf(recoveries(around(200, 20)), host)
+/** The first seeds, which a gate shares with it, have the middle values. */
+const middleFirst = around(200, 20).toSorted((a, b) => Math.abs(a - 195) - Math.abs(b - 195))
+const baseline: Baseline = baselineOf(recoveries(middleFirst), host)
 const gated = (model: RepeatModel, before: Baseline | null = baseline): GatedPlan =>
   gatePlan('plan.yaml', model.result, before)
+
+describe('if seeds differ much, runs are compared with those of the same seed', () => {
+  const rest = around(200, 15)
+  const hardFirst = [500, 520, 540, 560, 580]
+  const saved = (ms: number[]): Baseline => parseBaselines(formatBaselines([baselineOf(recoveries(ms), host)]), '')[0]!
+  const answerOf = (ms: number[], before: Baseline) => gated(recoveries(ms), before).expectations[0]!.baseline!.answer
+
+  it('so that a plan passes whose first seeds are the hard ones', () => {
+    expect(answerOf(hardFirst, saved([...hardFirst, ...rest]))).toBe('not worse')
+  })
+
+  it('so that a slower plan fails whose first seeds are the easy ones', () => {
+    expect(answerOf([190, 205, 200, 215, 210], saved([20, 25, 30, 35, 40, ...rest]))).toBe('worse')
+  })
+
+  it('unless the baseline is from an earlier version, which has no seeds', () => {
+    const expectations = baseline.expectations.map(({ seeds: _, ...one }) => one)
+    expect(answerOf(around(400, 5), { ...baseline, expectations })).toBe('worse')
+  })
+})
 
 describe('compared with a saved baseline, a plan', () => {
   it('whose service takes twice as long to recover fails, although it meets its limit', () => {

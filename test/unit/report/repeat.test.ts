@@ -110,17 +110,23 @@ describe('a run that', () => {
 })
 
 describe('two repeats', () => {
-  const slower = (by: number): RepeatModel => {
+  const slower = (by: number, bySeed = (_seed: number) => 0): RepeatModel => {
     const runs = times.map((ms, i) => runOf(i + 1, ms))
     for (const { report } of runs)
       report.faults = [
-        { ...report.faults[0]!, effective_ms: 0, restored_ms: (report.expectations[0]!.observed as number) + by },
+        {
+          ...report.faults[0]!,
+          effective_ms: 0,
+          restored_ms: (report.expectations[0]!.observed as number) + by + bySeed(report.plan.seed),
+        },
       ]
     return repeated(runs)
   }
 
   it('differ only if chance hardly explains it', () => {
-    expect(compareRepeats(slower(0), slower(10)).summary).toBe('Same plan and seed: no difference beyond chance')
+    const varying = slower(10, (seed) => (seed % 2 === 0 ? 40 : -40))
+    expect(compareRepeats(slower(0), varying).summary).toBe('Same plan and seed: no difference beyond chance')
+    expect(compareRepeats(slower(0), slower(10)).summary).toBe('Same plan and seed: Longest recovery 180 ms → 190 ms')
     const { summary, metrics } = compareRepeats(slower(0), {
       ...slower(300),
       planText: `${model.planText}load: { rate: 60/s }\n`,
