@@ -9,6 +9,7 @@ import EngineNotice from './parts/EngineNotice.vue'
 import FailureNotice from './parts/FailureNotice.vue'
 import HelpDialog from './parts/HelpDialog.vue'
 import LabelsDialog from './parts/LabelsDialog.vue'
+import QueueNotice from './parts/QueueNotice.vue'
 import SavedNotice from './parts/SavedNotice.vue'
 import SideNav from './parts/SideNav.vue'
 import TrustDialog from './parts/TrustDialog.vue'
@@ -20,6 +21,7 @@ import { doctor, examples } from './stores/lists'
 import { live } from './stores/live'
 import { navigation } from './stores/navigation'
 import { notice } from './stores/notice'
+import { queue } from './stores/queue'
 import { repeat } from './stores/repeat'
 import { result } from './stores/result'
 import { runs } from './stores/runs'
@@ -39,6 +41,7 @@ const unsubscribe: (() => void)[] = []
 onMounted(() =>
   unsubscribe.push(engine.watchEngine(), live.watchFrames(), comparison.watchProgress(), checkup.watchProgress()),
 )
+onMounted(queue.forgetEarlier)
 /** Files and programs may have changed while another window was used. */
 const refreshSystems = (): void => void (live.isRunning || systems.refresh())
 onMounted(() => window.addEventListener('focus', refreshSystems))
@@ -89,6 +92,7 @@ watch(
     <main class="in-column">
       <div class="notices in-column gap-3 rigid">
         <EngineNotice />
+        <QueueNotice />
         <FailureNotice v-if="notice.failure && !engine.isGone" :failure="notice.failure">
           <button type="button" class="action" @click="notice.failure = null">{{ t.app.failure.dismiss }}</button>
         </FailureNotice>

@@ -14,7 +14,7 @@ export function useKeys(): void {
     if (navigation.screen === 'systems' && ownSystems.file) return trial.start()
     const isPlanning = navigation.screen === 'plans' && planner.isOpen
     const plan = isPlanning ? { text: planner.text } : examples.sample?.id
-    if (!plan || live.isRunning || live.isStarting || (isPlanning && !planner.isValid)) return
+    if (!plan || live.isStarting || (isPlanning && !planner.isValid)) return
     if (await live.start(plan)) navigation.go('live')
   }
 

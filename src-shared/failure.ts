@@ -18,6 +18,8 @@ export type FailureCode =
   | 'inconclusive'
   /** a run lost a write, or its history is not linearizable */
   | 'violated'
+  /** a person stopped it before it began */
+  | 'canceled'
 
 /** With the code `untrusted`: the path of the description, and the nodes and settings with which it was to run. */
 export interface Untrusted {

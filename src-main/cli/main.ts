@@ -60,7 +60,7 @@ function print(text: string): number {
 
 /** Prints why the verb failed. @returns the exit code */
 function reportFailure(error: unknown, json: boolean): number {
-  logError('command line', error)
+  if (!(error instanceof FaultlineError && error.code === 'canceled')) logError('command line', error)
   if (error instanceof FaultlineError || error instanceof StoreFailure) {
     const { code, remedy } = error
     const problems = error instanceof BadPlan && { problems: error.problems }
@@ -90,6 +90,7 @@ const exitCodes: Record<FailureCode, number> = {
   instrument: EXIT.inconclusive,
   inconclusive: EXIT.inconclusive,
   violated: EXIT.notHeld,
+  canceled: EXIT.canceled,
 }
 
 /** @returns the exit code, which is an error if a part of the output could not be written */

@@ -13,6 +13,9 @@ import { Progress } from './progress'
 
 const say = texts.studies.progress
 
+/** Ctrl-C comes too late for a study that is cleaning up, but it still holds for the next one of the command. */
+let isInterrupted = false
+
 interface Display<Result> {
   plan: Plan
   print: (line: string) => void
@@ -43,8 +46,10 @@ export async function performStudy<Result extends object>(
   })
   using _ = onInterrupt((reason) => {
     note(`\n${texts.commands.run.stopping(reason)}`)
+    isInterrupted = true
     study.stop('person')
   })
+  if (isInterrupted) study.stop('person')
   await study.begin()
   const { kind, done, of, leftMs } = study.progress
   progress.line(say.estimate(kind, of - done, leftMs === null ? null : roughly(leftMs)))

@@ -17,8 +17,8 @@ export function answerRequests(handlers: Handlers<'engine'> | Handlers<'files'>)
     try {
       return { ok: true, value: await all[channel]!(request) }
     } catch (error) {
-      const isQuestion = error instanceof FaultlineError && error.code === 'untrusted'
-      if (!isQuestion) logError('engine', error)
+      const isNoFailure = error instanceof FaultlineError && ['untrusted', 'canceled'].includes(error.code)
+      if (!isNoFailure) logError('engine', error)
       return { ok: false, error: failureOf(error) }
     }
   }

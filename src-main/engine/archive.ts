@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
-import { message } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { faultKinds } from '@shared/plan/faults/index'
 import { parsePlan } from '@shared/plan/parse'
@@ -18,6 +18,7 @@ import { type Found, toldApart } from '@shared/result/telling-apart'
 import type { ProcessLogs } from '@shared/run/logs'
 import { withRepeats } from '@shared/run/repeat-entries'
 import { type Report, type ReportModel, type RunLabels, type RunSummary, withoutNegativeTime } from '@shared/run/report'
+import type { StudyHeader } from '@shared/run/study'
 import { withKnownTimes, withRecordedTimes } from '../analysis/judge/earlier-times'
 import { judgeInWorker, rulesOfToday } from '../analysis/judge/judge-in-worker'
 import { logsOfWholeRun } from '../analysis/judge/logs'
@@ -259,9 +260,11 @@ export class Archive {
       reports.push(model.report)
       tracks.push(trackOf(model))
     }
+    const failure = record.end === 'ERRORED' ? (record.result as Partial<StudyHeader> | null)?.invalid?.[0] : undefined
+    if (reports.length === 0 && failure) throw new FaultlineError('inconclusive', asMessage(failure))
     if (reports.length === 0)
       throw new FaultlineError('not-found', message.archive.runs.firstInProgress(id), message.archive.runs.wait)
-    return { result: repeatOf({ ...record, repeat: id }, reports), planText: record.planText, tracks }
+    return { result: repeatOf({ ...record, repeat: id, failure }, reports), planText: record.planText, tracks }
   }
 
   /**

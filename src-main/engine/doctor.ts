@@ -35,6 +35,8 @@ interface Finding {
 export interface Check extends Finding {
   name: Text
   ok: boolean
+  /** what is wrong, as a headline; null = the check passed */
+  problem: Text | null
 }
 
 /** All checks by name, in the order of the output. A check returns null on platforms where it doesn't apply. */
@@ -80,8 +82,8 @@ export async function examine(data: DataFolder, leftOut: readonly CheckName[] = 
   const done: Check[] = []
   for (const name of Object.keys(checks) as CheckName[]) {
     if (leftOut.includes(name)) continue
-    const finding = await findingOf(checks[name], data)
-    if (finding) done.push({ name: message.doctor.names[name], ok: finding.remedy === null, ...finding })
+    const finding = await findingOf(name, data)
+    if (finding) done.push({ name: message.doctor.names[name], ok: finding.problem === null, ...finding })
   }
   return [...done, ...[...new Set([...SHIPPED_SYSTEMS, ...PARTS])].map(checkSystem)]
 }
@@ -92,21 +94,24 @@ export async function examine(data: DataFolder, leftOut: readonly CheckName[] = 
  */
 function checkSystem(name: ShippedSystem | PartName): Check {
   try {
-    return { name, ok: true, found: programsOf(name).join(', '), remedy: null, needed: false }
+    return { name, ok: true, problem: null, found: programsOf(name).join(', '), remedy: null, needed: false }
   } catch (error) {
-    if (error instanceof FaultlineError) return { name, ok: true, found: null, remedy: error.remedy, needed: false }
+    if (error instanceof FaultlineError)
+      return { name, ok: true, problem: null, found: null, remedy: error.remedy, needed: false }
     throw error
   }
 }
 
 /** A check fails if the operating system refuses something, such as writing to the data folder. */
-async function findingOf(check: Checker, data: DataFolder): Promise<Finding | null> {
+async function findingOf(name: CheckName, data: DataFolder): Promise<Omit<Check, 'name' | 'ok'> | null> {
+  const { problems, names, refused } = message.doctor
   try {
-    return await check(data)
+    const finding = await (checks[name] as Checker)(data)
+    return finding && { ...finding, problem: finding.remedy === null ? null : problems[name] }
   } catch (error) {
     const refusal = explainRefusal(error)
     if (!refusal) throw error
-    return { found: refusal.message, remedy: refusal.remedy, needed: true }
+    return { found: refusal.message, remedy: refusal.remedy, needed: true, problem: refused(names[name]) }
   }
 }
 

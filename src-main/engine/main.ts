@@ -28,6 +28,7 @@ import { scenarios } from './scenarios/scenario'
 import { seedsFor } from './study/conditions'
 import { CurrentStudy } from './study/current'
 import { WindowTrial } from './systems/described/window-trial'
+import { Turns } from './turns'
 
 z.config({ jitless: true })
 prepareEnvironment()
@@ -40,8 +41,12 @@ interface Cleanup {
   of: number
 }
 
+const NOTHING: Cleanup = { done: 0, of: 0 }
+
+/** It is current, and can be stopped, from the request that starts it. */
 interface CurrentRun {
-  run: Run
+  /** null until the first of several runs has begun */
+  run: Run | null
   stop(by: string): void
   ended: Promise<Cleanup>
 }
@@ -51,6 +56,7 @@ async function boot(): Promise<void> {
   const study = new CurrentStudy()
   const comparisons = new Comparisons(archive.store, archive.data, (progress) => send({ study: progress }), study)
   let current: CurrentRun | null = null
+  const turns = new Turns(() => current === null && study.kind === null)
 
   const onFrame = (live: LiveFrame): void => send({ live })
   const library = new DrillLibrary((run) => archive.planOf(run))
@@ -63,9 +69,9 @@ async function boot(): Promise<void> {
     if (current)
       throw new FaultlineError('busy', message.archive.window.runInProgress, message.archive.window.waitOrStop)
   }
-  const requireRun = (): CurrentRun => {
-    if (!current) throw new FaultlineError('not-found', message.archive.window.noRun)
-    return current
+  const required = <T>(run: T | null | undefined): T => {
+    if (!run) throw new FaultlineError('not-found', message.archive.window.noRun)
+    return run
   }
   /** Returns what every run of a plan needs. @throws FaultlineError for a plan with errors */
   const read = (written: string) => {
@@ -77,51 +83,52 @@ async function boot(): Promise<void> {
   }
   const start = async (written: string, isOpenEnded = false): Promise<{ run: string }> => {
     const parts = read(written)
-    const run = new Run({ ...parts, seed: parts.plan.seed, isOpenEnded })
-    await run.begin()
-    return follow(run)
+    return begin(new Run({ ...parts, seed: parts.plan.seed, isOpenEnded }))
   }
   /** Starts the runs of a repeat one after the other. Each is the current one in its turn. */
   const repeat = async (written: string, count: number): Promise<{ run: string }> => {
     const parts = read(written)
-    let [run, cleanup]: [Run | null, Cleanup] = [null, { done: 0, of: 0 }]
+    let cleanup = NOTHING
     const repeated = repeatStudy({
       ...{ ...parts, seeds: seedsFor([parts.plan], parts.plan.seed, count).seeds },
-      onRun: (next) => {
-        run = next
-        if (current) current.run = next
-      },
+      onRun: (run) => (own.run = run),
       onResult: ({ report }) => (cleanup = report.cleanup),
     })
-    await repeated.begin()
-    if (!run) {
-      await repeated.execute()
-      throw new FaultlineError('not-found', message.archive.window.repeatOver, message.archive.window.openUnderRuns)
-    }
-    return keep({ run, stop: (by) => repeated.stop(by), ended: repeated.execute().then(() => cleanup) })
+    const begun = repeated.begin()
+    const execute = (): Promise<Cleanup> => repeated.execute().then(() => cleanup)
+    const own = keep({ run: null, stop: (by) => repeated.stop(by), ended: begun.then(execute, () => NOTHING) })
+    await begun
+    if (own.run) return { run: own.run.id }
+    await own.ended
+    throw new FaultlineError('not-found', message.archive.window.repeatOver, message.archive.window.openUnderRuns)
   }
   const checkUp = async (subject: CheckupSubject, continued?: string): Promise<{ checkup: string }> => {
     requireIdle()
     const { store, data } = archive
-    const examined = await examineSystem(subject, homedir(), data)
-    const begun = checkupStudy(examined, await usableRemedies(examined), {
-      ...{ store, data, continued },
-      onProgress: (progress, result) => send({ study: { ...progress, kind: 'checkup', result } }),
+    const checkup = await study.begin('checkup', async () => {
+      const examined = await examineSystem(subject, homedir(), data)
+      return checkupStudy(examined, await usableRemedies(examined), {
+        ...{ store, data, continued },
+        onProgress: (progress, result) => send({ study: { ...progress, kind: 'checkup', result } }),
+      })
     })
-    return { checkup: await study.begin(begun) }
+    return { checkup }
   }
-  const follow = (run: Run): { run: string } =>
-    keep({ run, stop: (by) => run.stop(by), ended: run.execute().then(({ model }) => model.report.cleanup) })
-  const keep = (started: CurrentRun): { run: string } => {
-    current = started
-    const { id } = started.run
+  const begin = async (run: Run): Promise<{ run: string }> => {
+    const begun = run.begin()
+    const execute = (): Promise<Cleanup> => run.execute().then(({ model }) => model.report.cleanup)
+    keep({ run, stop: (by) => run.stop(by), ended: begun.then(execute, () => NOTHING) })
+    await begun
+    return { run: run.id }
+  }
+  const keep = (started: CurrentRun): CurrentRun => {
     started.ended
       .catch((error: unknown) => {
         logError('engine', error)
-        process.stderr.write(`run ${id}: ${messageOf(error)}\n`)
+        process.stderr.write(`run ${started.run?.id}: ${messageOf(error)}\n`)
       })
       .finally(() => (current = null))
-    return { run: id }
+    return (current = started)
   }
   /** Stops the current run and waits for its cleanup. Rejects when the run failed, which `keep` logs. */
   const stop = (run: CurrentRun, by: string): Promise<Cleanup> => {
@@ -133,12 +140,15 @@ async function boot(): Promise<void> {
    * @returns null when there is no run
    */
   const stopAll = async (by: string): Promise<Cleanup | null> => {
+    turns.leave(null)
     await trial?.stop()
     await study.stop(by)
     return current && stop(current, by)
   }
 
   answerRequests({
+    'turn:ask': async ({ id, title }) => ({ waiting: await turns.ask(id, title) }),
+    'turn:leave': ({ id }) => turns.leave(id),
     'run:start': async (request) => {
       requireIdle()
       if ('text' in request)
@@ -154,16 +164,15 @@ async function boot(): Promise<void> {
       requireIdle()
       if (sealed !== undefined) library.add(drillOfText(sealed))
       const session = sessionFor(archive, library.find(source), seed, onFrame, isTrial)
-      await session.run.begin()
+      const begun = await begin(session.run)
       drill = session
-      return follow(session.run)
+      return begun
     },
     'drill:measure': async ({ source }) => {
       requireIdle()
-      const own = new ReferenceMeasurement(archive, library.find(source), (run) => {
-        if (current) current.run = run
-        else keep({ run, stop: (by) => own.stop(by), ended: own.ended.then(() => ({ done: 0, of: 0 })) })
-      })
+      const own = new ReferenceMeasurement(archive, library.find(source), (run) => (current!.run = run))
+      const ended = own.ended.catch(() => null).then(() => NOTHING)
+      keep({ run: null, stop: (by) => own.stop(by), ended })
       measurement = own
       return own.ended.finally(() => (measurement = null))
     },
@@ -175,11 +184,11 @@ async function boot(): Promise<void> {
     'run:inject': async (fault) => {
       if (drill && !drill.hasEnded)
         throw new FaultlineError('busy', message.archive.window.faultsInDrill, message.archive.window.useActions)
-      return { id: await requireRun().run.inject(fault) }
+      return { id: await required(current?.run).inject(fault) }
     },
-    'run:end-fault': ({ id }) => requireRun().run.endFault(id),
-    'run:stop': async () => ({ cleanup: await stop(requireRun(), 'person') }),
-    'run:current': () => ({ run: current?.run.id ?? null, study: study.kind }),
+    'run:end-fault': ({ id }) => required(current?.run).endFault(id),
+    'run:stop': async () => ({ cleanup: await stop(required(current), 'person') }),
+    'run:current': () => ({ run: current?.run?.id ?? null, study: study.kind }),
     'comparison:start': async ({ text }) => ({ comparison: await comparisons.start(text) }),
     'comparison:continue': async ({ comparison }) => ({ comparison: await comparisons.continue(comparison) }),
     'checkup:start': (subject) => checkUp(subject),

@@ -2,13 +2,27 @@
  * Allows one measuring run at a time per user and machine, whatever the data folder: two runs on one host would distort
  * both results. Each measuring run holds its own lock file in the runtime folder, which the kernel releases if the
  * process dies.
+ *
+ * Those that want to measure next hold numbered lock files, which form a queue. A process keeps its place during its
+ * turn, so no other starts between its runs.
  */
-import { accessSync, constants, existsSync, lstatSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { isStopped } from './identity'
 import { isFileLocked, lockFile, type Lock } from './lock'
 
 const say = message.janitor
@@ -18,37 +32,46 @@ export interface Measuring extends Lock {
   wasAlone(): boolean
 }
 
+/** A process that measures, or an earlier place in the queue. */
+export interface Ahead {
+  pid: number
+  /** what it measures; null = unknown */
+  title: string | null
+}
+
+/** A place in the queue. `release` leaves the queue, or ends the turn. */
+export interface Place extends Lock {
+  /** Returns those that come first, in their order. If there is none, the turn of this place begins. */
+  ask(): Ahead[]
+}
+
+/** time between two questions of a place that waits */
+export const ASK_EVERY_MS = 300
+
 const GATE = 'measuring.gate'
-const SUFFIX = '.measuring'
-const CROWDED = '.crowded'
-let taken = 0
+/** Each attempt waits for a quarter of a second, and others hold the gate for milliseconds. */
+const GATE_ATTEMPTS = 20
+/** Lock files are named `PID-NUMBER`, with one of these endings. */
+const [MEASURING, PLACE] = ['.measuring', '.place']
+/** Plain files beside a lock file have its name, and one of these endings. */
+const [CROWDED, TITLE, TURN] = ['.crowded', '.title', '.turn']
+const TITLE_LENGTH_MAX = 200
+/** the lock files of this process's places that have their turn */
+const ownTurns = new Set<string>()
 
 /**
  * @param allowConcurrent measure even if other runs do; `wasAlone` then returns false for all of them
- * @returns null while another run is measuring
+ * @returns null while another run is measuring, or others wait and it is not this process's turn
  * @throws FaultlineError if the runtime folder can't be used; the message says why
  */
 export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFolder() } = {}): Measuring | null {
-  const gate = lockFile(join(folder, GATE)) // makes the check and the new lock one atomic step
-  if (!gate) return null
-  try {
-    const others = measuringNow(folder)
-    if (others.length > 0 && !allowConcurrent) return null
-    const path = join(folder, `${process.pid}-${Date.now()}-${taken++}${SUFFIX}`)
-    const lock = lockFile(path)
-    if (!lock) return null
-    for (const crowded of others.length > 0 ? [...others, path] : []) writeFileSync(crowded + CROWDED, '')
-    return {
-      wasAlone: () => !existsSync(path + CROWDED),
-      release() {
-        rmSync(path + CROWDED, { force: true })
-        rmSync(path, { force: true })
-        lock.release()
-      },
-    }
-  } finally {
-    gate.release()
-  }
+  using _ = enterGate(folder)
+  const others = heldIn(folder, MEASURING)
+  const isOwnTurn = [...ownTurns].some((path) => dirname(path) === folder)
+  if (!allowConcurrent && (others.length > 0 || (!isOwnTurn && placesBefore(folder, Infinity).length > 0))) return null
+  const { path, release } = lockNext(folder, MEASURING)
+  for (const crowded of others.length > 0 ? [...others, path] : []) writeFileSync(crowded + CROWDED, '')
+  return { wasAlone: () => !existsSync(path + CROWDED), release }
 }
 
 /**
@@ -63,27 +86,117 @@ export function reserveMeasuring({
 }: { allowConcurrent?: boolean; alternative?: Text } = {}): Measuring {
   const measuring = acquireMeasuring({ allowConcurrent })
   if (measuring) return measuring
-  const remedy = message.grammar.sentences(alternative ? [say.wait, alternative] : [say.wait])
-  throw new FaultlineError('busy', say.busy(otherMeasuringPids()), remedy)
+  throw busyError(aheadOf(runtimeFolder(), Infinity), alternative)
 }
+
+/** @param alternative what the user can do instead of waiting */
+export function busyError(ahead: readonly Ahead[], alternative?: Text): FaultlineError {
+  const pids = ahead.slice(0, 1).flatMap(({ pid }) => (pid === process.pid ? [] : pid))
+  return new FaultlineError(
+    'busy',
+    say.busy(pids),
+    message.grammar.sentences(alternative ? [say.wait, alternative] : [say.wait]),
+  )
+}
+
+/** Takes the last place in the queue. @param title tells those behind it what they wait for */
+export function joinQueue(title: string, folder = runtimeFolder()): Place {
+  using _ = enterGate(folder)
+  const { path, release } = lockNext(folder, PLACE)
+  writeFileSync(path + TITLE, title.slice(0, TITLE_LENGTH_MAX))
+  return {
+    ask() {
+      if (ownTurns.has(path)) return []
+      using _ = enterGate(folder)
+      const ahead = aheadOf(folder, numberOf(path))
+      if (ahead.length > 0) return ahead
+      writeFileSync(path + TURN, '')
+      ownTurns.add(path)
+      return []
+    },
+    release() {
+      ownTurns.delete(path)
+      release()
+    },
+  }
+}
+
+/** Says for whom a place waits. @param ahead at least one */
+export const waitingText = ([first, ...others]: readonly Ahead[]): Text =>
+  first!.pid === process.pid ? say.waitingHere(others.length) : say.waitingFor(first!.title, first!.pid, others.length)
 
 /** @returns pids of the other engines whose runs are measuring now */
-export function otherMeasuringPids(): number[] {
-  const pids = measuringNow(runtimeFolder()).map((path) => Number.parseInt(basename(path), 10))
-  return pids.filter((pid) => pid !== process.pid && !Number.isNaN(pid))
+export const otherMeasuringPids = (): number[] =>
+  heldIn(runtimeFolder(), MEASURING)
+    .map(pidOf)
+    .filter((pid) => pid !== process.pid && !Number.isNaN(pid))
+
+function aheadOf(folder: string, number: number): Ahead[] {
+  const places = placesBefore(folder, number)
+  const turns = places.filter(hasTurn).map(pidOf)
+  const measuring = heldIn(folder, MEASURING).filter((path) => !turns.includes(pidOf(path)))
+  return [...measuring, ...places].map((path) => ({ pid: pidOf(path), title: titleOf(path) }))
 }
 
-/** Returns the lock files of the runs that are measuring, and removes those of dead processes. */
-function measuringNow(folder: string): string[] {
-  const paths = readdirSync(folder)
-    .filter((name) => name.endsWith(SUFFIX))
+/** Returns the place that has its turn, and then the earlier ones. One that is suspended, as by Ctrl-Z, is passed. */
+const placesBefore = (folder: string, number: number): string[] =>
+  heldIn(folder, PLACE)
+    .filter((path) => hasTurn(path) || (numberOf(path) < number && !isStopped(pidOf(path))))
+    .toSorted((a, b) => Number(hasTurn(b)) - Number(hasTurn(a)) || numberOf(a) - numberOf(b))
+
+const hasTurn = (path: string): boolean => existsSync(path + TURN)
+const pidOf = (path: string): number => Number.parseInt(basename(path), 10)
+const numberOf = (path: string): number => Number.parseInt(basename(path).split('-')[1] ?? '', 10) || 0
+
+function titleOf(path: string): string | null {
+  try {
+    return readFileSync(path + TITLE, 'utf8')
+  } catch {
+    return null // a run has none, and a place may just have been left
+  }
+}
+
+const filesIn = (folder: string, ending: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith(ending))
     .map((name) => join(folder, name))
-  return paths.filter((path) => {
-    if (isFileLocked(path)) return true
-    rmSync(path + CROWDED, { force: true })
-    rmSync(path, { force: true })
-    return false
-  })
+
+const heldIn = (folder: string, ending: string): string[] => filesIn(folder, ending).filter(isFileLocked)
+
+/** Makes what follows one atomic step, and removes the files of dead processes. */
+function enterGate(folder: string): Disposable {
+  let gate: Lock | null = null
+  for (let i = 0; !gate && i < GATE_ATTEMPTS; i++) gate = lockFile(join(folder, GATE))
+  if (!gate) throw busyError([])
+  try {
+    for (const path of [MEASURING, PLACE].flatMap((ending) => filesIn(folder, ending)))
+      if (!isFileLocked(path)) remove(path)
+  } catch (error) {
+    gate.release()
+    throw error
+  }
+  return { [Symbol.dispose]: gate.release }
+}
+
+/** Locks a new file with a higher number than all others. The caller must be inside the gate. */
+function lockNext(folder: string, ending: string): Lock & { path: string } {
+  const number = Math.max(Date.now(), ...filesIn(folder, ending).map((path) => numberOf(path) + 1))
+  const path = join(folder, `${process.pid}-${number}${ending}`)
+  const lock = lockFile(path)
+  if (!lock) throw busyError([])
+  let isHeld = true
+  return {
+    path,
+    release() {
+      if (isHeld) remove(path) // a later lock may have the same name
+      isHeld = false
+      lock.release()
+    },
+  }
+}
+
+function remove(path: string): void {
+  for (const ending of [CROWDED, TITLE, TURN, '']) rmSync(path + ending, { force: true })
 }
 
 /**

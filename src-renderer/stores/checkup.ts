@@ -1,14 +1,16 @@
 /** The check-up: what is chosen for it, its progress, and the result that is shown. */
 import { computed, ref, shallowRef } from 'vue'
 import type { CheckupPreview } from '@shared/api/checkups'
+import { texts } from '@shared/languages'
 import { unpacked } from '@shared/languages/text'
 import type { RepeatFormat } from '@shared/result/formats'
 import type { Checkup, CheckupEntry, CheckupProgress, CheckupSubject } from '@shared/run/checkup'
+import { t } from '../i18n'
 import { call, engine, loadable } from './engine'
 import { navigation } from './navigation'
 import { saveFile, valueOf } from './notice'
+import { queue } from './queue'
 import { createStore } from './store'
-import { systems } from './systems'
 
 export const checkup = createStore('checkup', () => {
   const system = ref('faultline')
@@ -21,7 +23,6 @@ export const checkup = createStore('checkup', () => {
   /** of the check-up in progress, or a stored one; null = the form is shown */
   const shown = shallowRef<Checkup | null>(null)
   const stored = shallowRef<readonly CheckupEntry[]>([])
-  const isStarting = ref(false)
   const isMeasuring = computed(() => progress.value !== null && progress.value.step !== 'ended' && !engine.isGone)
   const preview = computed<CheckupPreview | null>(() => (problem.value ? null : previewed.value))
 
@@ -43,24 +44,22 @@ export const checkup = createStore('checkup', () => {
   async function start(): Promise<void> {
     const ids = preview.value?.experiments.map(({ id }) => id) ?? []
     const only = skipped.value.length === 0 ? [] : ids.filter((id) => !skipped.value.includes(id))
-    await begin(() => call('checkup:start', { ...subject(), only }))
+    const chosen = { ...subject(), only }
+    await begin(JSON.stringify(chosen), chosen.system.split('/').at(-1)!, () => call('checkup:start', chosen))
   }
 
   /** Shows the screen, and starts the whole check-up of a system. @param chosen a name, or the path of a description */
   async function startFor(chosen: string): Promise<void> {
     navigation.go('checkup')
-    if (isMeasuring.value) return
     choose(chosen)
-    shown.value = null
+    if (!isMeasuring.value) shown.value = null
     await start()
   }
 
-  const resume = (id: string): Promise<void> => begin(() => call('checkup:continue', { checkup: id }))
+  const resume = (id: string): Promise<void> => begin(id, id, () => call('checkup:continue', { checkup: id }))
 
-  async function begin(send: () => ReturnType<typeof call<'checkup:start'>>): Promise<void> {
-    isStarting.value = true
-    valueOf(await systems.trusted(send))
-    isStarting.value = false
+  async function begin(key: string, name: string, send: () => ReturnType<typeof call<'checkup:start'>>): Promise<void> {
+    await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
   }
 
   async function open(id: string): Promise<void> {
@@ -87,7 +86,7 @@ export const checkup = createStore('checkup', () => {
   }
 
   return {
-    ...{ system, settings, skipped, preview, problem, progress, shown, stored, isStarting, isMeasuring },
+    ...{ system, settings, skipped, preview, problem, progress, shown, stored, isMeasuring },
     ...{ foresee, choose, start, startFor, resume, open, list, save, watchProgress },
   }
 })

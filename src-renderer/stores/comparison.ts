@@ -7,11 +7,12 @@ import { unpacked } from '@shared/languages/text'
 import type { ComparisonForecast, ComparisonSummary, Failure } from '@shared/api/contract'
 import type { DocumentFormat } from '@shared/result/formats'
 import type { ComparisonOutcome, ComparisonProgress } from '@shared/run/comparison'
+import { t } from '../i18n'
 import { initialSetup, type Setup } from './comparisonSetup'
 import { call } from './engine'
 import { clearNotice, saveFile, valueOf } from './notice'
+import { queue, titleIn } from './queue'
 import { createStore } from './store'
-import { systems } from './systems'
 
 const FORECAST_AFTER_MS = 250
 
@@ -49,12 +50,14 @@ export const comparison = createStore('comparison', () => {
 
   async function start(text: string): Promise<void> {
     shown.value = null
-    valueOf(await systems.trusted(() => call('comparison:start', { text })))
+    const title = titleIn(text, t.app.nav.compare)
+    await queue.start({ key: text, title, stop: 'study:stop' }, () => call('comparison:start', { text }))
   }
 
   async function resume(comparison: string): Promise<void> {
     forecast.value = null // it may be of other configurations
-    valueOf(await systems.trusted(() => call('comparison:continue', { comparison })))
+    const title = stored.value.find((one) => one.comparison === comparison)?.title ?? comparison
+    await queue.start({ key: comparison, title, stop: 'study:stop' }, () => call('comparison:continue', { comparison }))
   }
 
   async function open(comparison: string): Promise<void> {

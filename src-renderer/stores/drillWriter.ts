@@ -10,15 +10,18 @@ import { outlineOf, parsePlan } from '@shared/plan/parse'
 import type { DrillReference } from '@shared/run/drill'
 import { isFileReference } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
+import { t } from '../i18n'
 import { drills } from './drills'
 import { call } from './engine'
 import { library } from './library'
 import { notice, valueOf } from './notice'
+import { queue, titleIn } from './queue'
 import { createStore } from './store'
 import { systems } from './systems'
 
 const KEY = 'faultline.drill'
 const CHECK_AFTER_MS = 200
+const QUEUE_KEY = 'references'
 const PROGRESS_EVERY_MS = 1_000
 
 const stored = z.object({
@@ -134,13 +137,16 @@ export const writer = createStore('drillWriter', () => {
       if (now.ok && now.value && measuring.value) measuring.value = now.value
     }, PROGRESS_EVERY_MS)
     const source = { text: text.value }
-    valueOf(await systems.trusted(() => call('drill:measure', { source })))
+    const title = titleIn(source.text, t.app.nav.drills)
+    await queue.start({ key: QUEUE_KEY, title, stop: null }, () => call('drill:measure', { source }))
     clearInterval(progress)
     await findReference()
     measuring.value = null
   }
 
-  const stopMeasuring = async (): Promise<void> => void valueOf(await call('run:stop', {}))
+  async function stopMeasuring(): Promise<void> {
+    if (!queue.cancel(QUEUE_KEY)) valueOf(await call('run:stop', {}))
+  }
 
   return {
     ...{ form, plan, errors, isDemanding, isComplete, isSaved, savedName: computed(() => draft.value.file?.name) },

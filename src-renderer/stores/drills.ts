@@ -78,6 +78,7 @@ export const drills = createStore('drills', () => {
 
   /** Starts a drill with a new seed. */
   async function start(source: DrillSource, { isTrial = false } = {}): Promise<void> {
+    if (isOn.value) return navigation.go('drills') // its answer must stay
     answer.value = noAnswer()
     recorded.value = ''
     isFinishing.value = false

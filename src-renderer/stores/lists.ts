@@ -43,9 +43,7 @@ export function isAsExpected({
 export const doctor = createStore('doctor', () => {
   const { value, failure, isLoading, load } = loadable('app:doctor')
   const problems = computed(() => (value.value?.checks ?? []).filter((check) => !check.ok))
-  /** true: runs can't work; false: the problems only make results inaccurate */
-  const isMissingSomething = computed(() => problems.value.some((check) => check.needed))
   /** null = not checked yet */
   const isReady = computed(() => value.value?.ok ?? null)
-  return { problems, isMissingSomething, isReady, failure, isLoading, load: () => load({}) }
+  return { problems, isReady, failure, isLoading, load: () => load({}) }
 })

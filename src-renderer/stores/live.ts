@@ -4,14 +4,16 @@
  */
 import { computed, markRaw, ref, shallowRef, triggerRef } from 'vue'
 import { unpacked } from '@shared/languages/text'
-import type { RequestOf } from '@shared/api/contract'
+import type { RequestOf, Result } from '@shared/api/contract'
 import { liveFrame, type LiveFrame } from '@shared/api/live'
 import { withShipped } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
+import { t } from '../i18n'
 import { call, engine } from './engine'
-import { doctor } from './lists'
+import { doctor, examples, scenarios } from './lists'
 import { LiveHistory } from './liveHistory'
 import { valueOf } from './notice'
+import { queue, titleIn } from './queue'
 import { createStore } from './store'
 import { systems } from './systems'
 
@@ -54,7 +56,7 @@ export const live = createStore('live', () => {
       stopRequestedAtMs.value === null &&
       ['warmup', 'baseline', 'faults', 'recovery'].includes(frame.value?.phase ?? ''),
   )
-  const canStart = computed(() => !isRunning.value && !isStarting.value && !engine.isGone && doctor.isReady !== false)
+  const canStart = computed(() => !isStarting.value && !engine.isGone && doctor.isReady !== false)
   const isStopping = computed(() => stopRequestedAtMs.value !== null && isRunning.value)
   /** age of the last frame if it is stale; otherwise null */
   const staleForMs = computed(() => {
@@ -87,9 +89,22 @@ export const live = createStore('live', () => {
     })
   }
 
-  /** @param what id of an example or scenario, the text of a plan, a playground, or a drill */
-  async function start(what: string | RequestOf<'run:start'> | RequestOf<'drill:start'>): Promise<boolean> {
-    if (isStarting.value || isRunning.value) return isRunning.value
+  /**
+   * @param what id of an example or scenario, the text of a plan, a playground, or a drill
+   * @returns whether it has begun or waits in the queue
+   */
+  function start(what: string | StartRequest): Promise<boolean> {
+    const request = typeof what === 'string' ? { plan: what } : what
+    const whole = 'text' in request ? { ...request, text: systems.withWholePaths(request.text) } : request
+    return new Promise((resolve) => {
+      const [key, title, onWait] = [JSON.stringify(whole), titleOf(whole), () => resolve(true)]
+      void queue
+        .start({ key, title, stop: 'run:stop', onWait }, () => begin(whole))
+        .then((run) => resolve(run !== null))
+    })
+  }
+
+  async function begin(request: StartRequest): Promise<Result<{ run: string }>> {
     isStarting.value = true
     isLost.value = false
     checkedAtMs = performance.now()
@@ -97,15 +112,11 @@ export const live = createStore('live', () => {
     cleanup.value = null
     manual.value = []
     frame.value = null
-    const request = typeof what === 'string' ? { plan: what } : what
     isDrill.value = 'source' in request
-    const whole = 'text' in request ? { ...request, text: systems.withWholePaths(request.text) } : request
-    const started = valueOf(
-      await systems.trusted(() => ('source' in whole ? call('drill:start', whole) : call('run:start', whole))),
-    )
+    const started = await ('source' in request ? call('drill:start', request) : call('run:start', request))
     isStarting.value = false
-    if (started && latest?.run !== started.run) run.value = started.run // a frame may arrive before the response
-    return started !== null
+    if (started.ok && latest?.run !== started.value.run) run.value = started.value.run // a frame may arrive before the response
+    return started
   }
 
   /** Injects a fault into the current run. */
@@ -117,6 +128,7 @@ export const live = createStore('live', () => {
   const endFault = async (id: string): Promise<void> => void valueOf(await call('run:end-fault', { id }))
 
   async function stop(): Promise<void> {
+    if (isStarting.value && !isRunning.value) return void call('run:stop', {})
     if (!isRunning.value || isStopping.value) return
     stopRequestedAtMs.value = performance.now()
     const stopped = valueOf(await call('run:stop', {}))
@@ -184,6 +196,17 @@ export const live = createStore('live', () => {
     watchFrames,
   }
 })
+
+type StartRequest = RequestOf<'run:start'> | RequestOf<'drill:start'>
+
+function titleOf(request: StartRequest): string {
+  if ('source' in request) return t.app.nav.drills
+  if ('playground' in request) return t.live.playground
+  if ('text' in request) return titleIn(request.text, t.app.queue.run)
+  const example = examples.plans.find(({ id }) => id === request.plan)
+  const scenario = scenarios.scenarios.find((one) => one.configurations.some(({ plan }) => plan === request.plan))
+  return (example ?? scenario)?.title ?? request.plan
+}
 
 /** Returns whether to show a frame at once: the run, phase, state, leader or a fault changed, or the run ended. */
 export function isImportantChange(before: LiveFrame | null, now: LiveFrame): boolean {

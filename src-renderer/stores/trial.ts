@@ -8,12 +8,12 @@ import { problemAt } from '@shared/plan/syntax'
 import type { Description } from '@shared/system/description'
 import { placeOfFailure, placeOfStep, type TrialState, type TrialStep } from '@shared/system/trial'
 import { call } from './engine'
-import { valueOf } from './notice'
 import { ownSystems } from './ownSystems'
+import { queue } from './queue'
 import { createStore } from './store'
-import { systems } from './systems'
 
 const ASK_EVERY_MS = 200
+const QUEUE_KEY = 'trial'
 const ANSWER_CHARS_MAX = 160
 
 /** What was tried. */
@@ -39,7 +39,11 @@ export const trial = createStore('trial', () => {
     isBusy.value = true
     const saved = await ownSystems.settle()
     const { text } = ownSystems
-    const first = saved && valueOf(await systems.trusted(() => call('trial:start', { file: saved.path })))
+    const first =
+      saved &&
+      (await queue.start({ key: QUEUE_KEY, title: saved.description.name, stop: null }, () =>
+        call('trial:start', { file: saved.path }),
+      ))
     if (saved && first) await follow({ ...saved, text }, first)
     isBusy.value = isStopping.value = false
   }
@@ -60,7 +64,7 @@ export const trial = createStore('trial', () => {
 
   async function stop(): Promise<void> {
     isStopping.value = isBusy.value
-    await call('trial:stop', {})
+    if (!queue.cancel(QUEUE_KEY)) await call('trial:stop', {})
   }
 
   return { state, isBusy, isStopping, isOutdated, elapsedMs, start, stop }

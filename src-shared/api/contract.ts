@@ -192,7 +192,9 @@ export const contract = {
           name: textSchema,
           found: textSchema.nullable(),
           ok: z.boolean(),
-          /** true: runs can't work without it; false: results may be inaccurate without it */
+          /** what is wrong, as a headline */
+          problem: textSchema.nullable(),
+          /** whether runs can't work without it */
           needed: z.boolean(),
           remedy: textSchema.nullable(),
         }),
@@ -227,6 +229,17 @@ export const contract = {
   ...drillChannels,
   ...systemChannels,
   ...settingsChannels,
+  /**
+   * asks for the turn to measure, which the page needs before it starts anything; responds with for whom it waits, or
+   * null. The page chooses the id, and asks again until it gets null
+   */
+  'turn:ask': {
+    by: 'engine',
+    request: z.object({ id: runId, title: z.string().max(1_000) }),
+    response: z.object({ waiting: textSchema.nullable() }),
+  },
+  /** leaves the queue, or ends the turn once a run has the computer; null = all places, as after a reload */
+  'turn:leave': { by: 'engine', request: z.object({ id: runId.nullable() }), response: z.void() },
   /**
    * starts a plan by its id from `plans:list` or `scenarios:list`, a plan by its text, or a playground; frames follow
    * on `live`. `repeat`: how many runs, each with its own seed

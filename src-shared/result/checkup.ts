@@ -16,6 +16,7 @@ import {
   strong,
   table,
   verdictBlock,
+  warning,
 } from './document'
 import { duration } from './numbers'
 import { loweredLoad } from './warm-up'
@@ -44,9 +45,19 @@ export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Do
         'summary',
         null,
         [
-          section('experiments', say.experiments, [verdictOf(checkup), tableOf(rows), ...notesOf(checkup)], {
-            isBelow: true,
-          }),
+          section(
+            'experiments',
+            say.experiments,
+            [
+              verdictOf(checkup),
+              ...(checkup.invalid ?? []).map((why) => warning(translated(why))),
+              tableOf(rows),
+              ...notesOf(checkup),
+            ],
+            {
+              isBelow: true,
+            },
+          ),
         ],
       ],
       ['findings', say.details, found.map((row) => detailsOf(row, hasFiles))],

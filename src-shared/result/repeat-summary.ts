@@ -1,5 +1,6 @@
 /** Summarizes the reports of a repeat in one result. */
 import { message } from '../languages/message'
+import type { Text } from '../languages/text'
 import { type Condition, conditionOf } from '../plan/condition'
 import { countedAnswer, countedVerdict, isDisturbed, isUsable, verdictOfAll } from '../run/evidence'
 import { attemptOf, countedOf, type Repeat, type RepeatedExpectation, type RepeatedRun, tallyOf } from '../run/repeat'
@@ -14,10 +15,11 @@ import { figuresOf } from './runs'
 
 const say = message.repeats
 
-type Header = { repeat: string } & Pick<StudyRecord, 'title' | 'started' | 'end' | 'seeds'>
+/** `failure`: why it ended as ERRORED */
+type Header = { repeat: string; failure?: Text | undefined } & Pick<StudyRecord, 'title' | 'started' | 'end' | 'seeds'>
 
 /** @param reports of all its runs, at least one, in the order in which they ran */
-export function repeatOf({ repeat, title, started, end, seeds }: Header, reports: readonly Report[]): Repeat {
+export function repeatOf({ repeat, title, started, end, seeds, failure }: Header, reports: readonly Report[]): Repeat {
   const attempts = reports.map(attemptOf)
   const ids = new Set(seeds.flatMap((seed) => countedOf(seed, attempts)?.run ?? []))
   const counted = reports.filter(({ run }) => ids.has(run))
@@ -38,7 +40,7 @@ export function repeatOf({ repeat, title, started, end, seeds }: Header, reports
     verdict: verdictOfAll(tally),
     valid: counted.length === 0 || counted.some((report) => !isDisturbed(report)),
     usable: counted.filter(isUsable).length,
-    problem: unusable ? summaryOf(unusable) : null,
+    problem: failure ?? (unusable ? summaryOf(unusable) : null),
     plan: { title, sha256, seed: seeds[0]! },
     ...tally,
     share: decided === 0 ? null : shareInterval(tally.held, decided),

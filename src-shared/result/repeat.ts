@@ -74,7 +74,8 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
         [
           section('answer', sections.answer, [
             verdict(result),
-            end !== 'COMPLETED' && warning(end === 'ERRORED' ? say.failed : say.stopped),
+            end !== 'COMPLETED' &&
+              warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
           ]),
           section(
             'expectations',

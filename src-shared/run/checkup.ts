@@ -85,6 +85,8 @@ export interface Checkup {
   subject: CheckupSubject
   started: string
   end: RunEnd
+  /** why it ended as ERRORED; absent otherwise */
+  invalid?: Text[]
   seconds: number
   answer: CheckupAnswer
   summary: Text

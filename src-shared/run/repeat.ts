@@ -112,7 +112,7 @@ export interface Repeat extends Tally {
   valid: boolean
   /** runs that count and are usable */
   usable: number
-  /** the outcome of the first run that counts and is not usable, in one sentence; null = there is none */
+  /** why it ended as ERRORED, or else the outcome of the first run that counts and is not usable; null = there is none */
   problem: Text | null
   plan: Report['plan']
   /** 95 % interval of the share of runs that hold, 0…1; null without a run that held or did not */

@@ -1,25 +1,38 @@
-/** Home: the message when a run can't start now, and the font. */
+/** Home: the queue when a run can't start now, and the font. */
 import { acquireMeasuring, runtimeFolder } from '../../src-main/janitor/measuring'
-import { expect, testInSharedWindow as test } from './lab'
+import { expect, shoot, testInSharedWindow as test } from './lab'
 
-test('while another run measures, Home names it and does not claim that something is missing', async ({
+test('while another process measures, a run waits in the queue, can be canceled, and begins in its turn', async ({
   lab: { page, data },
 }) => {
   const other = acquireMeasuring({ folder: runtimeFolder({ XDG_RUNTIME_DIR: data }) })
+  const queue = page.getByRole('status').filter({ has: page.getByRole('heading', { name: 'Queue', exact: true }) })
+  const startSample = async (): Promise<void> => {
+    await page.getByRole('navigation').getByRole('button', { name: 'Home' }).click()
+    await page.getByRole('button', { name: /^Run the sample/ }).click()
+  }
   try {
     await page.reload()
-    const computer = page.getByRole('status').filter({ hasText: 'This computer is busy' })
+    const computer = page.getByRole('status').filter({ hasText: 'This computer is in use' })
     await expect(computer).toContainText(`another run is measuring (process ${process.pid})`)
-    await page.getByRole('button', { name: /^Run the sample/ }).click()
-    const refusal = page.getByRole('status').filter({ hasText: 'Another run is in progress' })
-    await expect(refusal).toContainText(`process ${process.pid}`)
-    await expect(refusal).toContainText('Wait until it ends')
-    await expect(page.getByText('Something is missing on this computer')).toBeHidden()
-    await refusal.getByRole('button', { name: 'Dismiss' }).click()
-    await expect(refusal).toBeHidden()
+    await startSample()
+    await expect(queue).toContainText(`Waiting for the run of process ${process.pid}.`)
+    await queue.getByRole('button', { name: /^Cancel/ }).click()
+    await expect(queue).toBeHidden()
+    await startSample()
+    await page.getByRole('button', { name: 'Playground' }).click()
+    await expect(queue.getByRole('listitem').last()).toContainText('and for 1 more in the queue')
+    await shoot(page, 'queue')
   } finally {
     other?.release()
   }
+  await expect(queue.getByRole('listitem')).toHaveText([/^Playground.*Waiting for the measurement in this window/])
+  await shoot(page, 'queue-behind-a-run')
+  await page.getByRole('button', { name: /^Stop/ }).click()
+  await expect(queue).toBeHidden()
+  await expect(page.getByRole('heading', { name: /Playground/ })).toBeVisible()
+  await page.getByRole('button', { name: /^Stop/ }).click()
+  await expect(page.getByRole('navigation').getByRole('img')).toBeHidden()
 })
 
 test('the window brings its own fonts, which the content policy lets load', async ({ lab: { page } }) => {

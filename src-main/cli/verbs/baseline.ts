@@ -11,6 +11,7 @@ import { planOptions } from '../plan-file'
 import { verboseOption } from '../progress'
 import { readPlans, repeatRuns } from '../repeating'
 import { trustOption } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import { integer, path } from '../values'
 import { verb } from '../verb'
 
@@ -31,11 +32,13 @@ export const baseline = verb({
     new: flag(texts.help.verbs.compare.new),
     set: planOptions.set,
     verbose: verboseOption,
+    wait: waitOption,
     trust: trustOption,
   },
-  async run({ argument: files, options: { out: file, repeat: count, new: isNew, set, verbose, trust }, out }) {
+  async run({ argument: files, options: { out: file, repeat: count, new: isNew, set, verbose, wait, trust }, out }) {
     const plans = await readPlans(files, set, trust)
     requireOutputFile(file, 'baseline')
+    using _turn = await takeTurn(plans[0]!.plan.title, { wait })
     using archive = await Archive.open()
     const saved = []
     for (const { text, plan } of plans) {

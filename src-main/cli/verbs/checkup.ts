@@ -27,6 +27,7 @@ import { verboseOption } from '../progress'
 import { performStudy } from '../studying'
 import { summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import { listOf, path, text as anyText } from '../values'
 import { verb } from '../verb'
 
@@ -44,6 +45,7 @@ export const checkup = verb({
     out: optional(path('DIR'), say.out),
     ...exportOptions(repeatFormatNames),
     verbose: verboseOption,
+    wait: waitOption,
     trust: trustOption,
   },
   async run({ argument: name, options, out }) {
@@ -54,6 +56,7 @@ export const checkup = verb({
     await trustSystemOf(examined.plan, options.trust)
     if (options.out !== undefined) requireOutput(options.out, 'result', CHECKUP_FILES)
     const exportTo = await exporter(options, repeatFormatNames, renderCheckup, 'result')
+    using _turn = await takeTurn(examined.plan.title, options)
     using archive = await Archive.open()
     const { store, data } = archive
     const remedies = await usableRemedies(examined)

@@ -33,6 +33,7 @@ import { verboseOption } from '../progress'
 import { performStudy } from '../studying'
 import { linesOf, plain, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import { integer, path, text as anyText, usageError, type ValueType } from '../values'
 import { type Call, verb } from '../verb'
 import { JUDGING_MS_MAX } from './show'
@@ -65,6 +66,7 @@ const declared = {
   out: optional(path('DIR'), help.out),
   ...exportOptions(documentFormatNames),
   verbose: verboseOption,
+  wait: waitOption,
   trust: trustOption,
 }
 
@@ -128,6 +130,7 @@ async function comparePlan({ argument, options, out }: Request): Promise<number>
   const dir = options.out ?? null
   if (dir !== null) requireOutput(dir, 'result', COMPARISON_FILES)
   const exportTo = await exporter(options, documentFormatNames, renderDocument, 'result')
+  using _turn = await takeTurn(plan.title, options)
   using archive = await Archive.open()
   const { store, data } = archive
   const { kind, trials, configurations } = comparison

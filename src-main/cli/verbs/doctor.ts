@@ -45,7 +45,11 @@ export const doctor = verb({
     out.line(ok ? texts.commands.doctor.ready : texts.commands.doctor.notReady)
     const report = options.report && writeNew(REPORT_FILE, await bugReport(checks, loggedErrors(data.root)))
     if (report) out.line(texts.commands.doctor.wroteReport(report))
-    out.document({ ok, checks: checks.map(({ needed: _, ...check }) => check), ...(report && { report }) })
+    out.document({
+      ok,
+      checks: checks.map(({ needed: _n, problem: _p, ...check }) => check),
+      ...(report && { report }),
+    })
     return ok ? EXIT.held : EXIT.missing
   },
 })

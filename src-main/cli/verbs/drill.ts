@@ -26,6 +26,7 @@ import { flag, optional, optionalWord } from '../options'
 import { planOptions, withValues } from '../plan-file'
 import { stateOf } from '../progress'
 import { summaryOf } from '../summary'
+import { takeTurn, waitOption } from '../turn'
 import { integer, path, suggesting, usageError } from '../values'
 import { verb } from '../verb'
 import { saveResult, trainee } from './team'
@@ -45,6 +46,7 @@ export const drill = verb({
     name: optional(trainee, texts.training.help.nameOfDrill),
     measure: flag(help.measure),
     out: optional(path('FILE'), help.out),
+    wait: waitOption,
     'allow-concurrent': flag(help.allowConcurrent),
   },
   async run({ argument: name, options, out }) {
@@ -65,6 +67,7 @@ export const drill = verb({
     using archive = await Archive.open()
     const allowConcurrent = options['allow-concurrent']
     const chosen = findDrill(name, archive, (text) => withValues(text, options.set))
+    using _turn = await takeTurn('faultline drill', options)
     if (options.measure) {
       out.line(say.measuring(chosen.brief.id, seed ?? 1, duration(2 * chosen.brief.durationMs)))
       const measured = await measureReference(archive, chosen, seed ?? 1, {

@@ -21,6 +21,7 @@ import { type NamedPlan, readPlans, repeatRuns } from '../repeating'
 import { summaryOfDocument } from '../summary'
 import { toleranceOptions } from '../tolerance'
 import { trustOption } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import { integer, path, text as anyText, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -42,6 +43,7 @@ export const gate = verb({
     out: optional(path('DIR'), help.out),
     set: planOptions.set,
     verbose: verboseOption,
+    wait: waitOption,
     trust: trustOption,
   },
   async run({ argument: files, options, out }) {
@@ -53,6 +55,7 @@ export const gate = verb({
     for (const plan of plans)
       baselines.push(all && ((await baselineFor(plan, all, (text) => note(translated(text)))) ?? 'not in baseline'))
     if (dir !== null) requireOutput(dir, 'gate', GATE_FILES)
+    using _turn = await takeTurn(plans[0]!.plan.title, options)
     using archive = await Archive.open()
     const startedMs = performance.now()
     const [gated, models]: [GatedPlan[], RepeatModel[]] = [[], []]

@@ -18,6 +18,7 @@ import { onInterrupt } from '../interrupt'
 import { targetsOf } from '../load-targets'
 import { optional, required, words } from '../options'
 import { planOptions, readPlan, seedFor } from '../plan-file'
+import { takeTurn, waitOption } from '../turn'
 import { path, planName, text, usageError } from '../values'
 import { verb } from '../verb'
 
@@ -38,6 +39,7 @@ export const load = verb({
     with: optional(text('COMMAND'), help.with),
     ...planOptions,
     out: optional(path('FILE'), help.out(HISTORY)),
+    wait: waitOption,
   },
   async run({ argument: moreUrls, options, out }) {
     const { plan } = readPlan(options.plan, options.set, options.variant)
@@ -46,6 +48,7 @@ export const load = verb({
     const wanted = options.out ?? resolve(HISTORY)
     if (options.out === undefined) requireOutput(dirname(wanted), 'load', [])
     else requireOutputFile(wanted, 'load')
+    using _turn = options.wait ? await takeTurn(plan.title, options) : null
     const data = dataFolder()
     await sweepAll(data.root)
     let isStopped = false

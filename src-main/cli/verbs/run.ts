@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { repeatFormatNames, reportFormatNames } from '@shared/result/formats'
@@ -21,6 +22,7 @@ import { Progress, verboseOption } from '../progress'
 import { repeatRuns } from '../repeating'
 import { exitOf, summaryOf, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import { integer, path } from '../values'
 import { verb } from '../verb'
 
@@ -34,6 +36,7 @@ const declared = {
   out: optional(path('DIR'), texts.help.options.runFolder),
   ...exportOptions(reportFormatNames),
   verbose: verboseOption,
+  wait: waitOption,
   'allow-concurrent': flag(help.allowConcurrent),
   trust: trustOption,
 }
@@ -50,6 +53,7 @@ export const run = verb({
     if (dir !== undefined) requireOutput(dir, 'result', count === undefined ? RUN_FILES : REPEAT_FILES)
     if (count !== undefined) return repeatPlan({ text, plan, seed, count }, options, out)
     const save = await exporter(options, reportFormatNames, render, 'result')
+    using _turn = await takeTurn(plan.title, options, message.lab.run.allowConcurrent)
     using archive = await Archive.open()
     for (const { kind, what } of archive.swept.undone) note(say.run.swept(texts.janitor.kinds[kind], translated(what)))
     using progress = new Progress(out.line, plan, options.verbose ? 'log' : 'story')
@@ -88,6 +92,7 @@ async function repeatPlan(
   out: Output,
 ): Promise<number> {
   const save = await exporter(options, repeatFormatNames, renderRepeat, 'result')
+  using _turn = await takeTurn(request.plan.title, options)
   using archive = await Archive.open()
   const model = await repeatRuns(
     { ...request, allowConcurrent: options['allow-concurrent'], isNew: options.new, isVerbose: options.verbose },

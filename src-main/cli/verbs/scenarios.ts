@@ -39,6 +39,7 @@ import { flag, optional, optionalWord, type ValuesOf } from '../options'
 import { note, type Output } from '../output'
 import { Progress, verboseOption } from '../progress'
 import { exitOf, summaryOf } from '../summary'
+import { takeTurn, waitOption } from '../turn'
 import { path, usageError, validValues } from '../values'
 import { type Call, form, type Verb } from '../verb'
 
@@ -50,6 +51,7 @@ const declared = {
   out: optional(path('FILE'), help.out),
   update: flag(help.update),
   verbose: verboseOption,
+  wait: waitOption,
 }
 
 type Request = Call<string | undefined, typeof declared>
@@ -195,6 +197,7 @@ async function withResults(
   const { out: file, recorded, verbose } = call.options
   if (file !== undefined) requireOutputFile(file, 'table')
   if (!recorded) await locateToxiproxy() // without it, no scenario can run
+  using _turn = recorded ? null : await takeTurn('faultline scenarios', call.options)
   using archive = await Archive.open()
   if (recorded) return await use(call, (plan) => recordedResults(archive, plan))
   let current: Run | null = null

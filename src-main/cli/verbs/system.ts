@@ -10,6 +10,7 @@ import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { oneWord, repeatable } from '../options'
 import { trustedDescription, trustOption } from '../trust'
+import { takeTurn, waitOption } from '../turn'
 import type { ValueType } from '../values'
 import { form, type Verb } from '../verb'
 
@@ -25,7 +26,7 @@ const trial = form({
   action: 'try',
   help: help.try,
   argument: oneWord('NAME|FILE', help.argument),
-  options: { set: repeatable(assignment, help.set), trust: trustOption },
+  options: { set: repeatable(assignment, help.set), wait: waitOption, trust: trustOption },
   async run({ argument: name, options, out }) {
     const use = { nodes: [], settings: Object.fromEntries(options.set) }
     const { description, home, settings } = await trustedDescription(
@@ -34,6 +35,7 @@ const trial = form({
       use,
       (setting) => `--set ${setting}`,
     )
+    using _turn = options.wait ? await takeTurn(description.name, options) : null
     const data = dataFolder()
     await sweepAll(data.root)
     const steps: TrialStep[] = []

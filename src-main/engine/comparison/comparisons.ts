@@ -148,7 +148,7 @@ export class Comparisons {
       onProgress: (progress, result) =>
         this.onProgress({ ...progress, kind: request.comparison.kind, ...outcomeOf(store, result) }),
     })
-    return this.current.begin(study)
+    return this.current.begin(study.kind, () => study)
   }
 }
 

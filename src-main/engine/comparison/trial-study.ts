@@ -106,7 +106,6 @@ export class TrialStudy extends Study<Comparison> {
     return (left * ms) / count + calmMs(this.comparison.configurations.length)
   }
 
-  /** A failure is part of the result, with the trials before it. */
   protected override async measure(): Promise<void> {
     try {
       this.fsyncMs = quantile(ascending(await logWritesMs(this.request.data.root, FSYNCS_MS)), 0.99)
@@ -115,8 +114,6 @@ export class TrialStudy extends Study<Comparison> {
       if (this.isOver) return
       this.report('calm')
       await this.countNeedlessElections()
-    } catch (error) {
-      if (this.stoppedBy === null) this.fail(textOf(error))
     } finally {
       this.computed = null
     }
@@ -131,6 +128,7 @@ export class TrialStudy extends Study<Comparison> {
     const moment = seededRandom(seeds[0]!, `trial/${block}/${variant}/${this.repeated}`)()
     const times = await cluster.crashLeader(this.limitMs, moment)
     if (this.stoppedBy !== null) return
+    await this.expectSamePrograms()
     this.recovering = this.isWarm ? cluster.recover().catch(() => undefined) : this.end(configuration) // `resume` reports a failure
     store.trials.add(this.id, { configuration, block, ...times })
     const disturbance = this.disturbance(cluster)
@@ -187,6 +185,7 @@ export class TrialStudy extends Study<Comparison> {
           const cluster = await this.clusterOf(configuration)
           await cluster.resume()
           const elections = await cluster.countElections(CALM_MS, stallMs)
+          await this.expectSamePrograms()
           if (this.stoppedBy === null)
             this.request.store.trials.addCalm(this.id, { configuration, elections, seconds: CALM_MS / 1_000 })
           await this.end(configuration)

@@ -7,12 +7,12 @@ import { problemsWithSeed } from '@shared/plan/check'
 import { planDifferences } from '@shared/plan/difference'
 import type { Plan } from '@shared/plan/plan'
 import type { StudyRecord } from '@shared/run/study'
-import { sha256Of } from '../plans'
+import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
 import type { LocatedSystem } from '../systems'
 import { descriptionFor } from '../systems/described/located'
-import { filesOf, hashOf } from './programs'
+import { filesOf, Programs } from './programs'
 
 const say = message.repeats
 
@@ -32,20 +32,33 @@ export function seedsFor(plans: readonly Plan[], first: number, count: number): 
   return { seeds, leftOut }
 }
 
-/** @param systems one for each plan @throws FaultlineError if Toxiproxy is missing */
+/**
+ * Returns the conditions, and the files that have to stay as they are while the study runs.
+ *
+ * @param systems one for each plan
+ * @throws FaultlineError if Toxiproxy is missing; the reason of `signal`
+ */
 export async function conditionsOf(
   plans: readonly Plan[],
   systems: readonly LocatedSystem[],
-): Promise<Conditions['conditions']> {
+  signal: AbortSignal,
+): Promise<{ conditions: Conditions['conditions']; watched: Programs[] }> {
   const toxiproxy = await locateToxiproxy()
-  const programs = plans.flatMap(({ cluster }, i) =>
+  const files = plans.flatMap(({ cluster }, i) =>
     cluster.described ? filesOf(descriptionFor(cluster.described), cluster) : [systems[i]!.program!],
+  )
+  const programs = await Programs.read(distinct(files), signal)
+  const described = plans.flatMap(({ cluster }) =>
+    cluster.described ? readSystem(cluster.described.reference, '.').file : [],
   )
   const descriptions = distinct(systems.flatMap(({ description }) => description ?? []))
   return {
-    ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),
-    ...(descriptions.length > 0 && { description: sha256Of(descriptions.join('\n')) }),
-    programs: await hashOf(distinct(programs)),
+    conditions: {
+      ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),
+      ...(descriptions.length > 0 && { description: sha256Of(descriptions.join('\n')) }),
+      programs: programs.hash,
+    },
+    watched: [programs, await Programs.read(distinct(described))],
   }
 }
 

@@ -4,32 +4,52 @@ import { message } from '@shared/languages/message'
 import type { StudyKind } from '@shared/run/study'
 import type { Study } from './study'
 
-type Any = Pick<Study<object>, 'id' | 'kind' | 'begin' | 'execute' | 'stop'>
+type Any = Pick<Study<object>, 'id' | 'begin' | 'execute' | 'stop'>
+
+interface Current {
+  kind: StudyKind
+  /** null = it is being created */
+  study: Any | null
+  stoppedBy: string | null
+  ended?: Promise<unknown>
+}
 
 export class CurrentStudy {
-  private current: { study: Any; ended: Promise<unknown> } | null = null
+  private current: Current | null = null
 
   /** null = none is in progress */
   get kind(): StudyKind | null {
-    return this.current?.study.kind ?? null
+    return this.current?.kind ?? null
   }
 
-  /** Resolves with its id as soon as measuring has begun. @throws FaultlineError when it can't begin */
-  async begin(study: Any): Promise<string> {
+  /**
+   * Resolves with its id as soon as measuring has begun. It can be stopped from this call on.
+   * @throws FaultlineError when it can't begin
+   */
+  async begin(kind: StudyKind, create: () => Any | Promise<Any>): Promise<string> {
     const { inProgress, waitOrStop } = message.configurations.errors
     if (this.current) throw new FaultlineError('busy', inProgress, waitOrStop)
-    await study.begin()
-    const ended = study
-      .execute()
-      .catch((error: unknown) => process.stderr.write(`${study.kind} ${study.id}: ${messageOf(error)}\n`))
-      .finally(() => (this.current = null))
-    this.current = { study, ended }
-    return study.id
+    const current: Current = (this.current = { kind, study: null, stoppedBy: null })
+    const begun = (async () => {
+      const study = (current.study = await create())
+      if (current.stoppedBy !== null) study.stop(current.stoppedBy)
+      await study.begin()
+      return study
+    })()
+    const execute = (study: Any): Promise<unknown> =>
+      study.execute().catch((error: unknown) => process.stderr.write(`${kind} ${study.id}: ${messageOf(error)}\n`))
+    current.ended = begun.then(execute, () => undefined).finally(() => (this.current = null))
+    return begun.then(
+      ({ id }) => id,
+      (error: unknown) => current.ended!.then(() => Promise.reject(error)),
+    )
   }
 
   /** Resolves when everything is cleaned up. Does nothing if no study is in progress. */
   async stop(by: string): Promise<void> {
-    this.current?.study.stop(by)
-    await this.current?.ended
+    if (!this.current) return
+    this.current.stoppedBy ??= by
+    this.current.study?.stop(by)
+    await this.current.ended
   }
 }

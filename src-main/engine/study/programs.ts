@@ -6,7 +6,7 @@
  */
 import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
-import { dirname, isAbsolute, join, normalize } from 'node:path'
+import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
 import { clientProgramOf, textFor } from '@shared/system/description'
 import { commandOf, isComplete } from '@shared/system/command'
 import { fill, type Scene } from '@shared/system/placeholders'
@@ -14,6 +14,9 @@ import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/syste
 import { findPrograms, folderOf } from '../systems/described/commands'
 
 const SOURCE = /\.([cm]?[jt]s|py|rb|php|pl|lua|sh|go|rs|java|kt|scala|clj|exs?|erl|beam|class|jar|dll|so|node|wasm)$/
+const CONFIG = /\.(conf|cfg|ini|toml|ya?ml|properties|xml|env)$/
+/** `/dev/stdout` can be a file, but it is the lab's own output. */
+const OF_KERNEL = /^\/(dev|proc|sys)\//
 /** Bounds the search if a description is in a folder with much else, such as the home folder. */
 const ENTRIES_MAX = 20_000
 /** A larger file is data rather than a program. */
@@ -28,7 +31,12 @@ export function filesOf(configured: Configured, shape: Shape): string[] {
   const words = [...new Set([...scenes, wholeScene({ ...configured, home: HOME }, scenes)])].flatMap(wordsIn)
   const ofServices = scenesOf(configured, shape).flatMap((scene) => (scene.service?.cwd ? folderOf(scene) : []))
   const paths = words.map((word) => normalize(word.replace(HOME, () => home))).filter((path) => isAbsolute(path))
-  const named = [...findPrograms(configured, shape).values(), ...paths].filter((path) => statOf(path)?.isFile())
+  const relative = scenesOf(configured, shape).flatMap((scene) =>
+    scene.service ? wordsIn(scene).map((word) => resolve(folderOf(scene), word)) : [],
+  )
+  const named = [...findPrograms(configured, shape).values(), ...paths, ...relative.filter(isCode)].filter(
+    (path) => !OF_KERNEL.test(path) && statOf(path)?.isFile(),
+  )
   const folders = [
     home,
     ...ofServices,
@@ -38,20 +46,64 @@ export function filesOf(configured: Configured, shape: Shape): string[] {
   return [...new Set([...named, ...sourcesIn(folders)])].toSorted()
 }
 
-/** Returns a hash of the files' contents. A huge or unreadable file counts by its size and time of change. */
-export async function hashOf(files: readonly string[]): Promise<string> {
-  const hash = createHash('sha256')
-  for (const file of files) {
-    const { size = 0, mtimeMs } = statOf(file) ?? {}
-    const outline = `${size} ${mtimeMs}`
-    try {
-      for await (const chunk of size > BYTES_MAX ? [outline] : createReadStream(file)) hash.update(chunk as Buffer)
-    } catch {
-      hash.update(outline)
+/** The contents of some files at one moment. */
+export class Programs {
+  private constructor(
+    /** of all contents */
+    readonly hash: string,
+    /** those that a run is not expected to write, by path */
+    private readonly watched: Map<string, { stamp: string; hash: string }>,
+  ) {}
+
+  /** @param signal ends the reading with its reason */
+  static async read(files: readonly string[], signal?: AbortSignal): Promise<Programs> {
+    const [all, watched] = [createHash('sha256'), new Map<string, { stamp: string; hash: string }>()]
+    for (const file of files) {
+      const [stamp, own] = [stampOf(file), createHash('sha256')]
+      for await (const chunk of contentOf(file)) {
+        signal?.throwIfAborted()
+        for (const hash of [all, own]) hash.update(chunk)
+      }
+      all.update('\0')
+      if (isCode(file)) watched.set(file, { stamp, hash: own.digest('hex') })
     }
-    hash.update('\0')
+    return new Programs(all.digest('hex'), watched)
   }
-  return hash.digest('hex')
+
+  /**
+   * Returns the path of a file that has another content now; null = none has. It reads only files that were written
+   * since the last call. A build that writes the same content again changes nothing.
+   */
+  async changed(): Promise<string | null> {
+    for (const [file, known] of this.watched) {
+      const stamp = stampOf(file)
+      if (stamp === known.stamp) continue
+      if ((await Programs.read([file])).watched.get(file)?.hash !== known.hash) return file
+      known.stamp = stamp
+    }
+    return null
+  }
+}
+
+/** Whether a file is a program, a script or a configuration. Commands also name logs and data, which runs write. */
+const isCode = (path: string): boolean =>
+  SOURCE.test(path) || CONFIG.test(path) || extname(path) === '' || (Number(statOf(path)?.mode) & 0o100) !== 0
+
+/** Changes whenever a file is written, replaced or removed. */
+function stampOf(file: string): string {
+  const { ino, size, mtimeMs, ctimeMs } = statOf(file) ?? {}
+  return `${ino} ${size} ${mtimeMs} ${ctimeMs}`
+}
+
+/** A huge or unreadable file counts by its size and time of change. */
+async function* contentOf(file: string): AsyncGenerator<Buffer | string> {
+  const { size = 0, mtimeMs } = statOf(file) ?? {}
+  const outline = `${size} ${mtimeMs}`
+  try {
+    yield* size > BYTES_MAX ? [outline] : createReadStream(file)
+  } catch {
+    yield outline
+  }
 }
 
 /** Returns what could be a path in commands, variables and config files, also inside `--jar=…` or `sh -c '…'`. */

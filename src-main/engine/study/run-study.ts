@@ -2,6 +2,8 @@
  * A study whose measurements are ordinary runs, each with its own cluster and stored like any other. Its design says
  * which run comes next. A disturbed run is repeated once.
  */
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import { expectedDurationMs, runsMs } from '@shared/plan/phases'
@@ -70,11 +72,16 @@ export class RunStudy<Result extends object> extends Study<Result> {
     this.current ??= await this.beginRun(slot)
     if (!this.current) return
     const { report, timeline } = (await this.current.execute().finally(() => (this.current = null))).model
+    await this.expectSamePrograms().catch((error: unknown) => {
+      this.request.store.deleteRun(report.run)
+      rmSync(join(this.request.data.runs, report.run), { recursive: true, force: true })
+      throw error
+    })
     this.soFar.runs.push({ variant: slot.variant, report, timeline })
     this.request.onResult?.(this.soFar.runs.at(-1)!)
     const counted = roundsOf(slot.variant, this.soFar)[slot.round]?.report
     if (this.design.endsOnFailure && counted?.end === 'ERRORED' && !hasViolation(counted.expectations))
-      this.fail(summaryOf(counted))
+      this.fail(message.studies.failedTwice(summaryOf(counted)))
   }
 
   protected override abort(by: string): void {
@@ -99,6 +106,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
     if (isAgain) this.note(message.repeats.again(seed))
     const measuring = await this.measuringOfNext()
     if (!measuring) return null
+    await this.expectSamePrograms()
     const { plan: written, text: planText } = this.design.variant(variant, this.soFar)
     // Only a check-up looks for a rate. The runs of other studies are compared, so they all need the same.
     const plan = this.kind === 'checkup' ? written : withFixedRates(written)

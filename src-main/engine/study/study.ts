@@ -4,7 +4,7 @@
  * was. A subclass says what a measurement is: an ordinary run (`run-study.ts`), or a trial on a warm cluster.
  */
 import { join } from 'node:path'
-import { FaultlineError } from '@shared/failure'
+import { FaultlineError, textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
@@ -14,9 +14,11 @@ import { acquireLock, isHeld, type Lock } from '../../janitor/lock'
 import { type Measuring, reserveMeasuring } from '../../janitor/measuring'
 import { newRunId } from '../../store/runs'
 import type { Store } from '../../store/store'
+import { logError } from '../processes/error-log'
 import type { DataFolder } from '../processes/paths'
 import { type LocatedSystem, locateSystem } from '../systems'
 import { type Conditions, conditionsOf, differencesOf } from './conditions'
+import type { Programs } from './programs'
 
 const say = message.studies
 
@@ -51,6 +53,8 @@ export abstract class Study<Result extends object> {
   /** Its number of rounds may change when it continues, because no decision depends on that number. */
   protected readonly isExtensible: boolean = false
   private stored: Pick<StudyRecord, 'study' | 'started' | 'seconds' | 'conditions'> | null = null
+  private watched: Programs[] = []
+  private readonly beginning = new AbortController()
   private lock: Lock | null = null
   private failure: Text | null = null
   private step: StudyProgress['step'] = 'starting'
@@ -99,12 +103,18 @@ export abstract class Study<Result extends object> {
 
   /**
    * Reserves this computer, and finds a study to continue or creates one.
-   * @throws FaultlineError when it can't begin
+   * @throws FaultlineError when it can't begin, or `canceled` if it was stopped before anything was stored
    */
   async begin(): Promise<void> {
     const { title, planText, seeds, store, data, allowConcurrent = false, extended } = this.request
-    for (const { cluster } of this.plans) this.systems.push(await locateSystem(cluster))
-    const conditions = await conditionsOf(this.plans, this.systems)
+    const { signal } = this.beginning
+    for (const { cluster } of this.plans) {
+      signal.throwIfAborted()
+      this.systems.push(await locateSystem(cluster))
+    }
+    const { conditions, watched } = await conditionsOf(this.plans, this.systems, signal)
+    signal.throwIfAborted()
+    this.watched = watched
     this.measuring = reserveMeasuring({ allowConcurrent })
     let created: string | null = null
     try {
@@ -136,23 +146,25 @@ export abstract class Study<Result extends object> {
     }
   }
 
-  /** Measures, cleans up and returns the result, also after `stop`. `begin` must have succeeded. */
+  /** Measures, cleans up and returns the result, also after `stop` or a failure. `begin` must have succeeded. */
   async execute(): Promise<Result> {
-    let end: RunEnd = 'ERRORED'
     try {
-      this.report()
-      await this.measure()
-      end = this.stoppedBy !== null ? 'CANCELED' : this.failure === null ? 'COMPLETED' : 'ERRORED'
+      await this.attempt(() => {
+        this.report()
+        return this.measure()
+      })
+      this.report('cleanup')
+      await this.attempt(() => this.cleanUp())
+      await this.attempt(() => this.update(this.runEnd))
+      if (this.runEnd === 'ERRORED') this.addFailure(this.failure!)
+      this.request.store.studies.close(this.id, this.runEnd, this.seconds(), this.result)
+    } catch (error) {
+      this.fail(textOf(error))
+      this.addFailure(this.failure!)
+      throw error
     } finally {
-      try {
-        this.report('cleanup')
-        await this.cleanUp()
-        this.update(end)
-        this.request.store.studies.close(this.id, end, this.seconds(), this.result)
-      } finally {
-        this.release()
-        this.report('ended')
-      }
+      this.release()
+      this.report('ended')
     }
     return this.result
   }
@@ -161,6 +173,7 @@ export abstract class Study<Result extends object> {
   stop(by: string): void {
     if (this.stoppedBy !== null || this.step === 'cleanup' || this.step === 'ended') return
     this.stoppedBy = by
+    this.beginning.abort(new FaultlineError('canceled', say.stoppedAtStart(this.kind)))
     this.report('stopping')
     this.abort(by)
   }
@@ -187,6 +200,14 @@ export abstract class Study<Result extends object> {
     this.failure ??= why
   }
 
+  /** @throws FaultlineError if a program was edited since the study began. A measurement since then must not be kept. */
+  protected async expectSamePrograms(): Promise<void> {
+    for (const programs of this.watched) {
+      const file = await programs.changed()
+      if (file !== null) throw new FaultlineError('inconclusive', say.programChanged(this.kind, file), say.afterChange)
+    }
+  }
+
   protected note(text: Message): void {
     this.lastNote = text
     this.request.onNote?.(text)
@@ -195,6 +216,34 @@ export abstract class Study<Result extends object> {
   protected report(step = this.step): void {
     if (this.stoppedBy === null || !['starting', 'measuring', 'calm'].includes(step)) this.step = step
     if (this.latest) this.request.onProgress?.(this.progress, this.result)
+  }
+
+  /** An exception ends the study with its reason, unless stopping the study has caused it. */
+  private async attempt(step: () => unknown): Promise<void> {
+    try {
+      await step()
+    } catch (error) {
+      if (this.stoppedBy === null || this.step === 'cleanup') logError('engine', error)
+      const remedy = error instanceof FaultlineError ? error.remedy : null
+      const why = remedy ? message.grammar.sentences([textOf(error), remedy]) : textOf(error)
+      this.fail(error instanceof FaultlineError ? why : say.failed(this.kind, why))
+    }
+  }
+
+  private get runEnd(): RunEnd {
+    return this.stoppedBy !== null ? 'CANCELED' : this.failure === null ? 'COMPLETED' : 'ERRORED'
+  }
+
+  /** Gives every kind of result the reason of a failure, also if it is the last one that could be computed. */
+  private addFailure(failure: Text): void {
+    const { result } = this
+    this.latest!.result = {
+      ...result,
+      end: this.runEnd,
+      ...('valid' in result && { valid: false }),
+      invalid: [failure],
+    }
+    this.lastNote = failure
   }
 
   /** Computes the progress and the result so far, which is that of a study stopped now. */
@@ -207,7 +256,7 @@ export abstract class Study<Result extends object> {
       title: this.request.title,
       started,
       end,
-      invalid: end === 'ERRORED' && this.failure !== null ? [this.failure] : [],
+      invalid: end === 'ERRORED' ? [this.failure!] : [],
       seconds: this.seconds(),
       seed: this.request.seeds[0]!,
       system: String(conditions['system'] ?? this.systems[0]!.name),

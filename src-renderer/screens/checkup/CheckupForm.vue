@@ -45,7 +45,7 @@ function toggle(id: string): void {
         {{ say.settings }}
         <input v-model.lazy="checkup.settings" class="grow mono" :placeholder="example" spellcheck="false" />
       </label>
-      <button class="action primary" :disabled="!live.canStart || checkup.isStarting || chosen < 2">
+      <button class="action primary" :disabled="!live.canStart || chosen < 2">
         {{ say.start }}
       </button>
     </div>

@@ -146,7 +146,7 @@ function store(event: Event, name: 'latencyMs' | 'trials' | 'differenceMs' | 'st
         <button
           type="button"
           class="action primary"
-          :disabled="comparison.forecast === null || !live.canStart"
+          :disabled="(comparison.forecast === null && comparison.forecastFailure?.code !== 'busy') || !live.canStart"
           @click="comparison.start(text)"
         >
           {{ t.compare.measure }}

@@ -1,24 +1,17 @@
-<!-- Lists what is missing on this computer, or what would make results inaccurate, each with a remedy. -->
+<!-- One problem of this computer: what was found, and what to do. -->
 <script setup lang="ts">
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import { doctor } from '../../stores/lists'
+
+defineProps<{ check: (typeof doctor.problems)[number] }>()
 </script>
 
 <template>
-  <NoticeBar :title="doctor.isMissingSomething ? t.home.doctorTitle.missing : t.home.doctorTitle.busy">
-    <dl class="facts">
-      <template v-for="check in doctor.problems" :key="String(check.name)">
-        <dt>{{ translated(check.name) }}</dt>
-        <dd>
-          <span class="soft">{{
-            check.found === null ? t.home.doctorMissing : t.home.doctorFound(translated(check.found))
-          }}</span>
-          <span v-if="check.remedy" class="remedy">{{ translated(check.remedy) }}</span>
-        </dd>
-      </template>
-    </dl>
+  <NoticeBar :title="translated(check.problem ?? check.name)">
+    <p v-if="check.found !== null" class="soft">{{ t.home.doctorFound(translated(check.found)) }}</p>
+    <p v-if="check.remedy">{{ translated(check.remedy) }}</p>
     <template #actions>
       <button type="button" class="action" :disabled="doctor.isLoading" @click="doctor.load()">
         {{ t.home.checkAgain }}
@@ -26,17 +19,3 @@ import { doctor } from '../../stores/lists'
     </template>
   </NoticeBar>
 </template>
-
-<style scoped>
-dl {
-  margin-top: 4px;
-}
-
-dt {
-  font-weight: 500;
-}
-
-.remedy {
-  display: block;
-}
-</style>

@@ -33,7 +33,7 @@ async function start(plan: string): Promise<void> {
 
 <template>
   <div class="in-column gap-4">
-    <DoctorNotice v-if="doctor.problems.length > 0" />
+    <DoctorNotice v-for="check in doctor.problems" :key="String(check.name)" :check="check" />
     <FailureNotice v-if="failure && !engine.isGone" :failure="failure" />
     <UnreadableFiles :files="examples.unreadable" :is-loading="examples.isLoading" @reload="examples.load()" />
     <NoticeBar v-if="live.isRunning" :title="t.home.running" tone="plain">

@@ -9,11 +9,10 @@ import { navigation } from '../../stores/navigation'
 /** null = a run can start */
 export const reason = computed(() => {
   if (engine.isGone) return t.plans.preview.engineGone
-  if (live.isRunning) return t.plans.preview.busy
   return doctor.isReady === false ? t.plans.preview.notReady : null
 })
 
-/** Shows the run if it starts. Otherwise the notice says why it doesn't. */
+/** Shows the run if it starts or waits. Otherwise the notice says why it doesn't. */
 export async function start(text: string): Promise<boolean> {
   const isStarted = reason.value === null && (await live.start({ text }))
   if (isStarted) navigation.go('live')

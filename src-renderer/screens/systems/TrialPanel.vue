@@ -8,7 +8,6 @@ import type { TrialStep } from '@shared/system/trial'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { engine } from '../../stores/engine'
-import { live } from '../../stores/live'
 import { ownSystems } from '../../stores/ownSystems'
 import { trial } from '../../stores/trial'
 
@@ -54,7 +53,7 @@ watch(
         v-else
         type="button"
         class="action primary"
-        :disabled="!ownSystems.isValid || live.isRunning || engine.isGone"
+        :disabled="!ownSystems.isValid || engine.isGone"
         aria-keyshortcuts="Control+Enter"
         @click="trial.start()"
       >
@@ -62,7 +61,6 @@ watch(
       </button>
     </template>
     <p v-if="!ownSystems.isValid" class="soft">{{ say.hasErrors }}</p>
-    <p v-else-if="live.isRunning" class="soft">{{ t.plans.preview.busy }}</p>
     <p v-else-if="summary" class="summary" :class="summary.tone" role="status">{{ summary.text }}</p>
     <p v-else class="soft">{{ say.empty }}</p>
     <p v-if="trial.state?.failure" class="caution rigid">

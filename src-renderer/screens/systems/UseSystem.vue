@@ -14,7 +14,7 @@ import { trial } from '../../stores/trial'
 
 const say = t.ownSystems.next
 
-const canStart = computed(() => ownSystems.isValid && live.canStart && !trial.isBusy && !checkup.isMeasuring)
+const canStart = computed(() => ownSystems.isValid && live.canStart)
 /** After a good trial, the plan is the next step. */
 const hasWorked = computed(() => trial.state?.end === 'works' && !trial.isOutdated)
 

@@ -57,6 +57,7 @@ export const help = {
     json: 'print one JSON document on stdout, and everything else on stderr',
     lang: "use this language instead of FAULTLINE_LANG or the system's",
     help: 'show this help',
+    wait: 'if another run is measuring, wait in a queue until it has ended',
     plan: 'a file, the name of a built-in plan, or - for standard input',
     plans: 'files, or names of built-in plans',
     id: 'a run, a repeat or a comparison; `faultline runs` lists the runs and repeats',

@@ -1,6 +1,8 @@
 /** The clean-up after an engine that was killed, and the lock that lets one run measure at a time. */
 import { plural } from './grammar'
 
+const andOthers = (count: number): string => (count === 0 ? '' : `, and for ${count} more in the queue`)
+
 export const janitor = {
   kinds: {
     'stopped process': 'stopped process',
@@ -20,7 +22,12 @@ export const janitor = {
   survived: (pid: number, ms: number) => `pid ${pid} still exists ${ms} ms after SIGKILL`,
   busy: (pids: readonly number[]) =>
     `Another run is measuring on this computer${pids.length === 0 ? '' : ` (${pids.map((pid) => `process ${pid}`).join(', ')})`}. Two runs at once would distort both results.`,
-  wait: 'Wait until it ends, then start again.',
+  wait: 'Wait until it ends, then start again. In a terminal, --wait does that for you.',
+  /** @param others those that wait too, and come first */
+  waitingFor: (title: string | null, pid: number, others: number) =>
+    `Waiting for ${title === null ? `the run of process ${pid}` : `“${title}” (process ${pid})`}${andOthers(others)}.`,
+  waitingHere: (others: number) => `Waiting for the measurement in this window${andOthers(others)}.`,
+  leftQueue: 'Canceled while waiting. Nothing was measured.',
   foreignFolder: (folder: string) => `${folder} belongs to another user.`,
   setRuntimeFolder: 'Set XDG_RUNTIME_DIR to a folder of your own.',
 }

@@ -36,8 +36,7 @@ export const repeats = {
   seeds: (first: number, last: number) => (first === last ? `seed ${first}` : `seeds ${first} to ${last}`),
   stopped:
     'The repeat was stopped before its last run. To continue it, start the same plan with the same number of runs.',
-  failed:
-    'A run failed twice with the same seed, so the repeat ended early. To continue it, start the same plan with the same number of runs.',
+  failed: (why: string | null) => `The repeat ended early. ${why ?? ''}`.trim(),
   /** how sure the share of runs is */
   share: (low: string, high: string) =>
     `In the long run, between ${low} and ${high} of such runs hold (95 % confidence).`,

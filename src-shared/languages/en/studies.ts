@@ -40,6 +40,13 @@ export const studies = {
   cannotContinue: (id: string, what: string[]) =>
     `${id} can’t be continued: ${what.length === 0 ? 'it is complete, or in progress elsewhere' : `it differs in ${listed(what)}`}.`,
   startAgain: 'Start a new comparison.',
+  stoppedAtStart: (kind: StudyKind) => `The ${names[kind]} was stopped before it measured anything.`,
+  failed: (kind: StudyKind, why: string) => `The ${names[kind]} ended with an error: ${why}`,
+  failedTwice: (why: string) =>
+    `A run failed twice with the same seed. To continue, start the same plan with the same number of runs. ${why}`,
+  programChanged: (kind: StudyKind, file: string) =>
+    `${file} changed during the ${names[kind]}, which was stopped so that it doesn’t mix two versions. Only ${unit(kind)}s that ended before the change are kept.`,
+  afterChange: 'Start again to measure the new version, or undo the change to continue with the old one.',
   waiting: 'Another run is measuring on this computer. The next run starts when it ends.',
 
   progress: {

@@ -53,6 +53,7 @@ export const help: typeof en.help = {
     json: 'stdout 只输出一个 JSON 文档，其余内容输出到 stderr',
     lang: '输出语言，优先于 FAULTLINE_LANG 和系统语言',
     help: '显示本帮助',
+    wait: '如果另一次运行正在测量，就排队等它结束',
     plan: '文件、内置计划的名称，或用 - 表示标准输入',
     plans: '文件或内置计划的名称',
     id: '运行、重复运行或对比的 ID；前两种可用 `faultline runs` 列出',

@@ -1,6 +1,8 @@
 /** The clean-up after an engine that was killed, and the lock that lets one run measure at a time. */
 import type * as en from '../en/janitor'
 
+const andOthers = (count: number): string => (count === 0 ? '' : `，前面还有 ${count} 个在排队`)
+
 export const janitor: typeof en.janitor = {
   kinds: {
     'stopped process': '已挂起的进程',
@@ -18,7 +20,11 @@ export const janitor: typeof en.janitor = {
   survived: (pid, ms) => `SIGKILL 之后 ${ms} ms，进程 ${pid} 仍然存在`,
   busy: (pids) =>
     `本机有另一次运行正在测量${pids.length === 0 ? '' : `（进程 ${pids.join('、')}）`}。同时运行会互相影响结果。`,
-  wait: '请等它结束后再开始。',
+  wait: '请等它结束后再开始。在终端中，加上 --wait 即可自动排队。',
+  waitingFor: (title, pid, others) =>
+    `正在等待${title === null ? `进程 ${pid} 的运行` : `“${title}”（进程 ${pid}）`}结束${andOthers(others)}。`,
+  waitingHere: (others) => `正在等待本窗口中的测量结束${andOthers(others)}。`,
+  leftQueue: '已在排队时取消，没有进行任何测量。',
   foreignFolder: (folder) => `${folder} 属于其他用户。`,
   setRuntimeFolder: '请把 XDG_RUNTIME_DIR 设为自己的目录。',
 }

@@ -31,7 +31,7 @@ export const repeats: typeof en.repeats = {
   end: (runs, seeds) => `${runs} 次运行，${seeds}`,
   seeds: (first, last) => (first === last ? `种子 ${first}` : `种子 ${first}～${last}`),
   stopped: '重复运行中途被停止。用同一个计划、同样的次数再次启动，即可接着跑。',
-  failed: '同一个种子连续两次运行出错，重复运行提前结束。用同一个计划、同样的次数再次启动，即可接着跑。',
+  failed: (why) => `重复运行提前结束。${why ?? ''}`,
   share: (low, high) => `长期来看，这类运行有 ${low}～${high} 会成立（95% 置信度）。`,
   unseen: (of, failing) => `${of} 次运行没有失败，但真实的失败率仍可能高达 ${failing}。`,
   fewRuns: '至少 6 次运行，中位数才有 95% 置信区间。',

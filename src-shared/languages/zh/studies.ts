@@ -25,6 +25,12 @@ export const studies: typeof en.studies = {
   cannotContinue: (id, what) =>
     `无法继续 ${id}：${what.length === 0 ? '它已经完成，或者正在别处进行' : `${listed(what)}已经变了`}。`,
   startAgain: '请重新开始一次对比。',
+  stoppedAtStart: (kind) => `${names[kind]}还没开始测量就被停止了。`,
+  failed: (kind, why) => `${names[kind]}因出错而结束：${why}`,
+  failedTwice: (why) => `同一个种子连续两次运行出错。用同一个计划、同样的次数再次启动，即可接着跑。${why}`,
+  programChanged: (kind, file) =>
+    `${file} 在${names[kind]}期间被修改。为避免混用两个版本，${names[kind]}已停止，只保留修改之前结束的${unit(kind)}。`,
+  afterChange: '重新开始即可测量新版本；撤销修改后则可以接着测量旧版本。',
   waiting: '本机有其他运行正在测量，等它结束后继续。',
 
   progress: {

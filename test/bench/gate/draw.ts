@@ -41,10 +41,11 @@ export function drawnGates(
   return found
 }
 
+/** A gate has the first seeds of its baseline. Here the runs of a pair have nothing in common, which helps it least. */
 const repeated = (reports: readonly Report[]): Repeat =>
   repeatOf(
-    { repeat: '', title: '', started: '', end: 'COMPLETED', seeds: reports.map(({ plan }) => plan.seed) },
-    reports,
+    { repeat: '', title: '', started: '', end: 'COMPLETED', seeds: reports.map((_, seed) => seed) },
+    reports.map((report, seed) => ({ ...report, plan: { ...report.plan, seed } })),
   )
 
 function shuffled<T>(items: readonly T[], random: () => number): T[] {

@@ -2,7 +2,7 @@
  * `run PLAN --repeat N`: one result of several runs, which continues after it was stopped. These tests need the machine
  * alone, because only valid runs count.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Gate } from '@shared/run/gate'
@@ -159,4 +159,27 @@ it('the only workflow commands of a gate are its own annotations, whatever the p
   const commands = lines.filter((line) => /^\s*::|##\[/.test(line))
   expect(commands).toContainEqual(expect.stringMatching(/^::error file=.*lost_writes missed its limit/))
   expect(commands.filter((line) => !/^::(error|warning) file=/.test(line) || line.includes('##['))).toEqual([])
+})
+
+it('an edit of a script ends a repeat with its name, and a waiting command starts only afterwards', async () => {
+  const script = sandbox.file(
+    'server.mjs',
+    "import { createServer } from 'node:http'\ncreateServer((_, response) => response.end('ok')).listen(process.env.PORT, '127.0.0.1')\n",
+  )
+  const system = sandbox.file(
+    'edited.yaml',
+    'system: 1\nname: Edited\nservices: { web: { run: node server.mjs, ready: GET / } }\nrequests: { view: GET / }\n',
+  )
+  const plan = sandbox.file('edited-plan.yaml', PLAN.replace('nodes: 1', `system: ${system}`))
+  const going = sandbox.start(['run', plan, '--repeat', '9', '--trust', '--json'])
+  await until('the first run ends', () => going.stderr().includes('Run 1 of 9'))
+  const [canceled, waiter] = [1, 2].map(() => sandbox.start(['run', sandbox.file('plan.yaml', PLAN), '--wait']))
+  await until('both wait', () => [canceled!, waiter!].every((one) => one.stderr().includes('Waiting for “Quiet”')))
+  kill(canceled!.pid, 'SIGINT')
+  expect((await canceled!.ended).code).toBe(130)
+  appendFileSync(script, '// edited\n')
+  const { code, stdout } = await going.ended
+  expect(code).toBe(98)
+  expect(JSON.parse(stdout)).toMatchObject({ end: 'ERRORED', problem: expect.stringContaining(`${script} changed`) })
+  expect([0, 98]).toContain((await waiter!.ended).code)
 })

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { acquireLock, isHeld, LOCK_FILE } from '../../../src-main/janitor/lock'
-import { acquireMeasuring, runtimeFolder } from '../../../src-main/janitor/measuring'
+import { acquireMeasuring, joinQueue, runtimeFolder } from '../../../src-main/janitor/measuring'
 import { until } from '../../until'
 import { newFolder } from '../../folder'
 
@@ -73,6 +73,34 @@ describe('lab lock', () => {
 
   it('a folder that is not there is not held', () => {
     expect(isHeld(join(dir, 'nowhere'))).toBe(false)
+  })
+})
+
+describe('the queue', () => {
+  it('gives the turn in the order of arrival, and keeps it between two runs', () => {
+    const run = acquireMeasuring({ folder: dir })!
+    const [first, second, third] = ['first', 'second', 'third'].map((title) => joinQueue(title, dir))
+    expect(third!.ask().map(({ title }) => title)).toEqual([null, 'first', 'second'])
+    run.release()
+    expect(acquireMeasuring({ folder: dir })).toBeNull()
+    expect(second!.ask()).toEqual([{ pid: process.pid, title: 'first' }])
+    expect(first!.ask()).toEqual([])
+    acquireMeasuring({ folder: dir })!.release()
+    expect(second!.ask()).toHaveLength(1)
+    second!.release()
+    first!.release()
+    expect(third!.ask()).toEqual([])
+    third!.release()
+    expect(readdirSync(dir)).toEqual(['measuring.gate'])
+  })
+
+  it('passes a process that was killed while it waited', async () => {
+    const other = await heldElsewhere(join(dir, `${process.pid}-1.place`))
+    const place = joinQueue('next', dir)
+    expect(place.ask()).toHaveLength(1)
+    other.kill('SIGKILL')
+    await until('its turn', () => place.ask().length === 0)
+    place.release()
   })
 })
 

@@ -1,8 +1,9 @@
 /** An edit of anything that a described system runs is noticed, and what runs write is not. */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { filesOf, hashOf } from '../../../src-main/engine/study/programs'
+import { shapeOf } from '@shared/system/scenes'
+import { filesOf, Programs } from '../../../src-main/engine/study/programs'
 import { descriptionFor } from '../../../src-main/engine/systems/described/located'
 import { newFolder } from '../../folder'
 
@@ -42,11 +43,35 @@ it.each([
   for (const name of ['app/server.mjs', 'my lab/cache', edited]) write(name, 'before')
   const options = descriptionFor({ reference: join(root, 'my lab/shop.yaml'), settings: {} })
   // Without Node.js itself, which takes long to read.
-  const hash = (): Promise<string> =>
-    hashOf(filesOf(options, { nodes: [{ id: 'n1' }], services: [] }).filter((file) => file.startsWith(root)))
-  const before = await hash()
+  const read = (): Promise<Programs> =>
+    Programs.read(filesOf(options, { nodes: [{ id: 'n1' }], services: [] }).filter((file) => file.startsWith(root)))
+  const before = await read()
   write(edited, 'before')
-  expect(await hash()).toBe(before)
-  write(edited, 'after!')
-  expect((await hash()) !== before).toBe(isChanged)
+  expect([(await read()).hash, await before.changed()]).toEqual([before.hash, null])
+  write(edited, 'after, and longer')
+  expect((await read()).hash !== before.hash).toBe(isChanged)
+  expect(await before.changed()).toBe(isChanged ? join(root, edited) : null)
+})
+
+it('watches a script that a service names relative to its folder, but not the log that it names', async () => {
+  const root = newFolder()
+  mkdirSync(join(root, 'lab'))
+  const [file, script, log] = ['lab/shop.yaml', 'start', 'lab/calls.log'].map((name) => join(root, name))
+  writeFileSync(
+    file!,
+    `system: 1
+name: Shop
+services:
+  web: { run: 'sh ../start \${port} \${home}/calls.log /dev/stdout', ready: GET / }
+requests:
+  home: { to: web, http: GET / }
+`,
+  )
+  for (const path of [script!, log!]) writeFileSync(path, 'before')
+  const options = descriptionFor({ reference: file!, settings: {} })
+  const programs = await Programs.read(filesOf(options, shapeOf(options.description)))
+  writeFileSync(log!, 'written by a run')
+  expect(await programs.changed()).toBeNull()
+  rmSync(script!)
+  expect(await programs.changed()).toBe(script)
 })

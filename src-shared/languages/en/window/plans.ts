@@ -166,7 +166,6 @@ export const plans = {
     blind: (why: string) => `can’t fire: ${why}`,
     errors: (n: number) => (n === 1 ? 'Correct the error first.' : `Correct the ${n} errors first.`),
     engineGone: 'The engine has stopped.',
-    busy: 'Another run is in progress.',
     notReady: 'Something is missing on this computer: see Home.',
     line: (line: number) => `Line ${line}:`,
     more: (n: number) => `and ${n} more`,

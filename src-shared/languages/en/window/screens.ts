@@ -41,12 +41,7 @@ export const home = {
   recent: 'Recent runs',
   recentEmpty: 'No runs yet.',
   allRuns: 'All runs',
-  doctorTitle: {
-    missing: 'Something is missing on this computer',
-    busy: 'This computer is busy: results may be inaccurate',
-  },
   doctorFound: (found: string) => `found: ${found}`,
-  doctorMissing: 'not found',
   checkAgain: 'Check again',
 }
 

@@ -154,7 +154,6 @@ export const plans: typeof en.plans = {
     blind: (why) => `无法触发：${why}`,
     errors: (n) => `请先修正 ${n} 处错误。`,
     engineGone: '引擎已停止。',
-    busy: '已有运行正在进行。',
     notReady: '本机缺少必要组件，详见首页。',
     line: (line) => `第 ${line} 行：`,
     more: (n) => `还有 ${n} 处`,

@@ -39,9 +39,7 @@ export const home: typeof en.home = {
   recent: '最近运行',
   recentEmpty: '还没有运行。',
   allRuns: '全部运行',
-  doctorTitle: { missing: '本机缺少必要组件', busy: '本机负载较高，结果可能不准' },
   doctorFound: (found) => `实际：${found}`,
-  doctorMissing: '未找到',
   checkAgain: '重新检查',
 }
 
