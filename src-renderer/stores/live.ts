@@ -201,7 +201,7 @@ type StartRequest = RequestOf<'run:start'> | RequestOf<'drill:start'>
 
 function titleOf(request: StartRequest): string {
   if ('source' in request) return t.app.nav.drills
-  if ('playground' in request) return t.live.playground
+  if ('playground' in request) return t.app.queue.playground
   if ('text' in request) return titleIn(request.text, t.app.queue.run)
   const example = examples.plans.find(({ id }) => id === request.plan)
   const scenario = scenarios.scenarios.find((one) => one.configurations.some(({ plan }) => plan === request.plan))

@@ -35,7 +35,13 @@ export const app = {
     closingWhat: 'The window closes when all faults are undone and all processes have ended. This takes at most 10 s.',
   },
   failure: { title: 'The request failed', busy: 'Another run is in progress', dismiss: 'Dismiss' },
-  queue: { title: 'Queue', cancel: 'Cancel', cancelOne: (title: string) => `Cancel ${title}`, run: 'Run' },
+  queue: {
+    title: 'Queue',
+    cancel: 'Cancel',
+    cancelOne: (title: string) => `Cancel ${title}`,
+    run: 'Run',
+    playground: 'Playground',
+  },
   unreadable: {
     title: (n: number) => (n === 1 ? '1 file could not be read' : `${n} files could not be read`),
     remedy: (n: number): string =>

@@ -35,7 +35,7 @@ export const app: typeof en.app = {
     closingWhat: '撤销所有故障、结束所有进程后，窗口会自动关闭，最多 10 秒。',
   },
   failure: { title: '请求失败', busy: '已有运行正在进行', dismiss: '关闭' },
-  queue: { title: '队列', cancel: '取消', cancelOne: (title) => `取消 ${title}`, run: '运行' },
+  queue: { title: '队列', cancel: '取消', cancelOne: (title) => `取消 ${title}`, run: '运行', playground: '自由实验' },
   unreadable: {
     title: (n) => `${n} 个文件无法读取`,
     remedy: (_n) => '下面的列表不完整。请修正文件后重新加载。',
