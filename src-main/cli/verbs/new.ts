@@ -38,7 +38,7 @@ export const newPlan = verb({
   notes: help.notes,
   argument: optionalWord('FILE', help.file),
   options: {
-    from: repeatable(path('FILE'), help.from),
+    from: repeatable({ ...path('FILE'), read: (typed) => (typed === '-' ? typed : resolve(typed)) }, help.from),
     system: optional(path('FILE'), texts.services.firstPlan.help),
     ci: optional(choice('KIND', PIPELINES), help.ci),
   },
@@ -46,11 +46,7 @@ export const newPlan = verb({
     if (system !== undefined && (ci !== undefined || from.length > 0))
       throw usageError(message.services.firstPlan.alone)
     const created =
-      from.length > 0
-        ? await descriptionFile(from, name)
-        : ci === undefined
-          ? planFile(name, system)
-          : pipelineFile(ci, name)
+      from.length > 0 ? descriptionFile(from, name) : ci === undefined ? planFile(name, system) : pipelineFile(ci, name)
     if (!createFile(created.file, created.text)) throw usageError(exists(created.file), created.remedy)
     out.line([say.written(created.file), ...created.next].join('\n  '))
     out.document({ file: resolve(created.file) })
@@ -73,7 +69,7 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
   }
 }
 
-async function descriptionFile(from: readonly string[], name = 'system'): Promise<NewFile> {
+function descriptionFile(from: readonly string[], name = 'system'): NewFile {
   const file = yamlFile(name)
   const { text, doubts, variables } = draftFrom(from, file)
   return {
