@@ -15,7 +15,7 @@ import { cut } from './layout'
 import { flag } from './options'
 import { terminal } from './log-commands'
 import { note } from './output'
-import { recoveryLines, Story } from './story'
+import { factLines, recoveryLines, Story } from './story'
 
 const say = texts.story.status
 
@@ -107,7 +107,8 @@ export class Progress {
   /** Completes the story. */
   end(report: Report): void {
     this.flush(Infinity)
-    if (this.detail === 'story') for (const text of recoveryLines(report)) this.line(`${timeOf(null)}  ${text}`)
+    if (this.detail === 'story')
+      for (const text of [...recoveryLines(report), ...factLines(report)]) this.line(`${timeOf(null)}  ${text}`)
     this.status.erase()
   }
 

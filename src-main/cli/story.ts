@@ -6,8 +6,10 @@ import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
 import { isAbout } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { plain } from '@shared/result/document'
 import { lineOf } from '@shared/result/events'
 import { recoveryOf, recoveryText } from '@shared/result/outcome'
+import { factText, mostImportant } from '@shared/result/sections/services'
 import type { EventDetails, Phase } from '@shared/run/event'
 import type { FaultResult, Report } from '@shared/run/report'
 
@@ -107,6 +109,12 @@ type Counts = Pick<LiveFrame['bins'][number], 'ok' | 'good' | 'fail' | 'unknown'
 /** Returns how the service recovered from each fault. Only the judge knows, so these lines end the story. */
 export const recoveryLines = (report: Report): string[] =>
   report.faults.flatMap((fault) => recoveryLine(fault, report) ?? [])
+
+const FACTS_MAX = 8
+
+/** Returns the most important things that the services did. */
+export const factLines = ({ service_facts: all = [] }: Report): string[] =>
+  mostImportant(all, FACTS_MAX).map((fact) => plain(factText(fact)))
 
 function recoveryLine(fault: FaultResult, report: Report): string | null {
   const { id } = fault

@@ -16,6 +16,7 @@ import { requests } from './sections/impact'
 import { calls, links } from './sections/links'
 import { limits, overhead, plan, reproduce, terms, validity } from './sections/method'
 import { intervals, objectives, service } from './sections/service'
+import { serviceFacts } from './sections/services'
 import { timeline, verdict } from './sections/summary'
 
 /** Returns null if the section doesn't apply to this run. */
@@ -47,7 +48,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       needing('register', data),
     ],
   ],
-  ['why', words.questions.why, [course, diagnosis]],
+  ['why', words.questions.why, [needing('services', serviceFacts), course, diagnosis]],
   ['trust', words.questions.trust, [validity, overhead, limits, terms]],
   ['repeat', words.questions.repeat, [reproduce, plan]],
   // Long lists come last: a PDF leaves them out, and Markdown those that don't fit.

@@ -25,3 +25,6 @@ export function faultSpans({ report, timeline }: Pick<ReportModel, 'report' | 't
     })
     .toSorted((a, b) => a.fromMs - b.fromMs)
 }
+
+export const isIn = ({ fromMs, toMs }: Pick<FaultSpan, 'fromMs' | 'toMs'>, atMs: number): boolean =>
+  atMs >= fromMs && atMs < toMs

@@ -14,6 +14,7 @@ import type { LatencyMs } from './latency'
 import type { Violation } from './lanes'
 import type { ProcessLogs } from './logs'
 import type { ResponseFigures, ResponseMs } from './response'
+import type { ServiceFacts } from './service-facts'
 import type { WarmUp } from './warm-up'
 
 export type RunEnd = 'COMPLETED' | 'CANCELED' | 'ERRORED'
@@ -191,6 +192,8 @@ export interface Report {
   impact?: ImpactRow[]
   /** for services; empty if they ran elsewhere */
   links?: LinkResult[]
+  /** for services: what each one did after each fault; absent if they ran elsewhere, and in reports of earlier versions */
+  service_facts?: ServiceFacts[]
   faults: FaultResult[]
   /** only if the service was bad after the warm-up, or in the baseline of a plan with faults; the run then can't hold */
   bad_baseline?: true

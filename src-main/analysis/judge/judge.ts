@@ -9,7 +9,7 @@ import { has } from '@shared/plan/capabilities'
 import { holdMsOf } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { verdictOfRun } from '@shared/run/evidence'
-import type { Report, ReportModel } from '@shared/run/report'
+import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
 import { summaryOf } from '@shared/result/outcome'
 import type { LongRecords } from '../../store/records'
 import { debriefOf } from './drill/debrief'
@@ -39,10 +39,11 @@ import {
 import type { LinearizabilityResult } from './linearizability/check'
 import { judgeLinks, linkSeries } from './links/links'
 import { seenLinks } from './links/seen'
-import { logsOfResult } from './logs'
+import { logsOfResult, logsOfWholeRun } from './logs'
 import { poolAdvice, processUse } from './process-use'
 import { onsetsMs } from './recovery'
 import { goodOf, requestsIn } from './requests'
+import { serviceFacts } from './services/facts'
 import { judgeSlos } from './slos'
 import { planAsRun, type TimedEvent, type TimedRun, timedRun, warmUpOf } from './timed-run'
 import { buildTimeline } from './timeline'
@@ -162,6 +163,11 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     nodeSpans: spans,
     leaderless: isLed ? leaderless : null,
   })
+  const logged = [[...(records.logs ?? [])], records.closing?.loadStartNs ?? null, { report, timeline }] as const
+  if (has(plan, 'services') && !ranElsewhere(header)) {
+    const seen = { links: findings.links, spans, logs: logsOfWholeRun(...logged) }
+    report.service_facts = serviceFacts(plan, run, seen, { report, timeline, faults })
+  }
   return {
     report,
     faults,
@@ -172,7 +178,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     ...(violation !== undefined && { violation }),
     diagnosis,
     badRequests: badRequestsOf(run.requests, good, { report, timeline }),
-    logs: logsOfResult(records.logs ?? [], records.closing?.loadStartNs ?? null, { report, timeline }),
+    logs: logsOfResult(...logged),
     ...(drill === null ? {} : { drill }),
   }
 }

@@ -51,7 +51,7 @@ function closePlayer(): void {
 }
 
 async function showStory(): Promise<void> {
-  expanded.set(['course'], true)
+  expanded.set(['services', 'course'], true)
   await nextTick()
   const story = window.document.querySelector('[data-id="course"]')
   story?.querySelector('summary')?.focus({ preventScroll: true })

@@ -183,3 +183,12 @@ export const remediesWithoutRaft: Partial<typeof remedies> = {
           `Find what delays ${linksText(place.links)}. If the delay stays, check that the system’s timeouts allow for it.`,
         ],
 }
+
+/** These replace the advice to start, resume or restore something that the records show to work again. */
+export const remediesAfterwards: Partial<typeof remedies> = {
+  'disk-full': (place) => ['Find what filled that volume.', ...remedies['disk-full'](place).slice(1)],
+  crash: ({ nodes }) => [`Read what ${listed(nodes)} logged before the crash.`],
+  pause: ({ nodes }) => [`Find what stopped ${listed(nodes)}, such as a signal, a hypervisor or a debugger.`],
+  partition: ({ detail }) => [`Find why the links were cut${detail === null ? '' : ` (${detail})`}.`],
+  membership: (place) => remedies.membership(place).slice(1),
+}

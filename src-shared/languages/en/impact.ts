@@ -100,8 +100,6 @@ export const impact = {
     'An attempt is one request of the load generator, including its own retries. Retries inside the system are not counted here.',
   reproduceNote:
     'Save the run’s plan as plan.yaml. The seed determines targets, arrivals and times of faults, but not the operating system’s scheduling.',
-  diagnosisNote:
-    'The diagnosis uses only what an operator could observe: the calls and the traffic between the services, one health probe per process and second, and the users’ requests. It does not know the injected faults.',
   timelineSummary: (faults: number, from: string, to: string) =>
     `${plural(faults, 'fault')}, nodes, requests, availability and response times from ${from} to ${to}`,
 }

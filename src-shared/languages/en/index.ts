@@ -1,6 +1,6 @@
 /** All English texts. A text with values is a function of them. */
 import { archive } from './archive'
-import { causeNames, remedies, remediesWithoutRaft } from './causes'
+import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
@@ -53,6 +53,7 @@ import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
 import { scenarios } from './scenarios'
+import { serviceFacts } from './service-facts'
 import { services } from './services'
 import { setup } from './setup.mjs'
 import { shell } from './shell'
@@ -120,11 +121,13 @@ export const texts = {
   recovering,
   warming,
   remedies,
+  remediesAfterwards,
   remediesWithoutRaft,
   repeats,
   requests,
   results,
   scenarios,
+  serviceFacts,
   services,
   setup,
   shell,

@@ -228,8 +228,7 @@ export const results = {
       clean: 'Run “faultline clean”: the clean-up after this run was incomplete.',
       invalid: 'Remove the cause, then run the plan again with the same seed.',
       violated: 'Open “Data consistency” first: clients read wrong values.',
-      missed:
-        'Read the probable cause under “Why?” in the report. After a change, run the plan again with the same seed.',
+      missed: 'Read what happened under “Why?” in the report. After a change, run the plan again with the same seed.',
       errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
       badBefore:
@@ -531,14 +530,15 @@ export const results = {
       incidents === 0
         ? 'no incident'
         : `${plural(incidents, 'incident')}: ${causes.length === 0 ? 'no known cause' : causes.join(', ')}`,
-    none: 'No incident was found.',
-    note: 'The diagnosis uses only what an operator could observe: the nodes’ own metrics, one health probe per node and second, and the clients’ requests. It does not know the injected faults.',
+    none: 'The diagnosis found no incident.',
+    someBad: (requests: number) => `${plural(requests, 'request')} failed or took too long.`,
+    note: 'This is a guess, and can be wrong. It uses only what an operator could observe: the nodes’ own metrics, one health probe per node and second, and the clients’ requests. It does not know the injected faults.',
     cores: (n: string) => `${n} ${n === '1' ? 'core' : 'cores'}`,
     unexplained: 'no known cause',
     alert: 'Alert',
     noAlert: 'none fired',
     symptom: 'Effect on clients',
-    noSymptom: 'none',
+    noSymptom: 'No request failed at that time.',
     evidence: 'Evidence',
     baseline: (value: string) => `, baseline ${value}`,
     known: (time: string, ratio: string) => `(known after ${time}, with evidence in ${ratio} of the seconds)`,

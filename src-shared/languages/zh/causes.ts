@@ -167,3 +167,11 @@ export const remediesWithoutRaft: typeof en.remediesWithoutRaft = {
       ? remedies.latency(place)
       : ['排查这些链路的延迟来源。如果延迟无法消除，请确认系统的各项超时留有余量。'],
 }
+
+export const remediesAfterwards: typeof en.remediesAfterwards = {
+  'disk-full': (place) => ['查清是什么写满了该卷。', ...remedies['disk-full'](place).slice(1)],
+  crash: ({ nodes }) => [`查看 ${listed(nodes)} 崩溃前的日志。`],
+  pause: ({ nodes }) => [`查清是什么暂停了 ${listed(nodes)}，例如信号、虚拟化层或调试器。`],
+  partition: ({ detail }) => [`查清链路中断的原因${detail === null ? '' : `（${detail}）`}。`],
+  membership: (place) => remedies.membership(place).slice(1),
+}

@@ -87,7 +87,5 @@ export const impact: typeof en.impact = {
   outcomeTerm: '响应符合预期；不符合预期，且没有改变任何东西；不符合预期，但写请求可能已生效。',
   goodputNote: '一次尝试是负载生成器发出的一个请求，包含它自己的重试。系统内部的重试不计在内。',
   reproduceNote: '把这次运行的计划保存为 plan.yaml。种子决定目标、请求到达时间和故障时间，但不决定操作系统的调度。',
-  diagnosisNote:
-    '诊断只使用运维人员能观察到的信息：服务间的调用和流量、每个进程每秒一次的健康探测，以及用户的请求。它不知道注入了哪些故障。',
   timelineSummary: (faults, from, to) => `${from}～${to} 的 ${faults} 个故障、节点、请求、可用率和响应时间`,
 }

@@ -1,7 +1,7 @@
 /** All Chinese texts. */
 import type * as en from '../en'
 import { archive } from './archive'
-import { causeNames, remedies, remediesWithoutRaft } from './causes'
+import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
@@ -54,6 +54,7 @@ import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
 import { scenarios } from './scenarios'
+import { serviceFacts } from './service-facts'
 import { services } from './services'
 import { setup } from './setup'
 import { shell } from './shell'
@@ -119,11 +120,13 @@ export const texts: typeof en.texts = {
   recovering,
   warming,
   remedies,
+  remediesAfterwards,
   remediesWithoutRaft,
   repeats,
   requests,
   results,
   scenarios,
+  serviceFacts,
   services,
   setup,
   shell,

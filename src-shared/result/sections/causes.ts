@@ -26,13 +26,14 @@ import { count, duration, moment, PERCENT, seconds } from '../numbers'
 
 type Advice = (finding: Finding) => string[]
 
-export function diagnosis({ diagnosis: found, report }: ReportModel): Section | null {
-  if (found === undefined) return null
-  const remedies = had(report, 'raft') ? texts.remedies : { ...texts.remedies, ...texts.remediesWithoutRaft }
-  const remediesOf: Advice = ({ detail, ...finding }) =>
-    remedies[finding.cause]({ ...finding, detail: detail && translated(detail) })
+/** The diagnosis is measured to be right only for clusters. Services have their facts instead. */
+export function diagnosis(model: ReportModel): Section | null {
+  const { diagnosis: found, report, timeline } = model
+  if (found === undefined || had(report, 'services')) return null
+  const remediesOf = adviceOf(model)
   const say = words.diagnosis
   const { incidents, truth } = found
+  const bad = badIn(timeline, timeline.phases.find(({ phase }) => phase === 'warmup')?.toMs ?? 0, Infinity)
   const causes = new Set(
     incidents.flatMap(({ findings }) => findings.slice(0, 1).map(({ cause }) => say.causes[cause])),
   )
@@ -40,13 +41,40 @@ export function diagnosis({ diagnosis: found, report }: ReportModel): Section | 
     'diagnosis',
     say.title,
     [
-      incidents.length === 0 && paragraph(say.none),
-      ...incidents.map((incident, index) => incidentDetails(incident, index, remediesOf)),
+      note(say.note),
+      incidents.length === 0 && paragraph(texts.grammar.sentences([say.none, ...(bad > 0 ? [say.someBad(bad)] : [])])),
+      ...incidents.map((incident, index) => incidentDetails(incident, index, remediesOf, timeline)),
       truth.length > 0 && compared(truth),
-      note(had(report, 'services') ? texts.impact.diagnosisNote : say.note),
     ],
     { summary: say.summary(incidents.length, [...causes]) },
   )
+}
+
+/** The diagnosis works in whole seconds, and requests fail a little before and after what it finds. */
+const MARGIN_MS = 2_000
+
+/** Advises to start or resume only nodes that were still stopped when the run ended, and to restore only what lasted. */
+function adviceOf({ report, timeline }: ReportModel): Advice {
+  const urgent = had(report, 'raft') ? texts.remedies : { ...texts.remedies, ...texts.remediesWithoutRaft }
+  const isRunning = (node: string): boolean => {
+    const state = timeline.nodes.find(({ id }) => id === node)?.spans.at(-1)?.state
+    return state !== undefined && state !== 'down' && state !== 'paused'
+  }
+  return ({ detail, ...finding }) => {
+    const place = { ...finding, detail: detail && translated(detail) }
+    const afterwards = texts.remediesAfterwards[finding.cause]
+    if (afterwards === undefined) return urgent[finding.cause](place)
+    const stopped = finding.nodes.filter((node) => !isRunning(node))
+    const isOver = finding.links.length > 0 ? finding.toMs < timeline.toMs - MARGIN_MS : stopped.length === 0
+    return isOver ? afterwards(place) : urgent[finding.cause]({ ...place, nodes: stopped })
+  }
+}
+
+/** Returns the number of bad requests in the bins that begin in this time. */
+function badIn({ bins }: Timeline, fromMs: number, toMs: number): number {
+  const { startMs, ok, good = ok, fail, unknown } = bins
+  const badOf = (bin: number): number => fail[bin]! + unknown[bin]! + ok[bin]! - good[bin]!
+  return startMs.reduce((sum, ms, bin) => (ms >= fromMs && ms < toMs ? sum + badOf(bin) : sum), 0)
 }
 
 /** "Slow disk: n3" */
@@ -56,9 +84,11 @@ function causeText(finding: Finding): string {
 }
 
 /** The visible line has time, cause, strongest evidence and first action. */
-function incidentDetails(incident: Incident, index: number, remediesOf: Advice): Details {
+function incidentDetails(incident: Incident, index: number, remediesOf: Advice, timeline: Timeline): Details {
   const say = words.diagnosis
-  const { fromMs, alert, symptom, findings } = incident
+  const { fromMs, toMs, alert, symptom, findings } = incident
+  const bad = badIn(timeline, fromMs - MARGIN_MS, toMs + MARGIN_MS)
+  const slightEffect = bad === 0 ? say.noSymptom : say.someBad(bad)
   const first = findings[0]
   const evidence = first?.evidence[0] ?? symptom?.evidence[0]
   return {
@@ -79,7 +109,7 @@ function incidentDetails(incident: Incident, index: number, remediesOf: Advice):
         [
           say.symptom,
           symptom === null
-            ? say.noSymptom
+            ? slightEffect
             : texts.grammar.clauses([
                 say.symptoms[symptom.kind],
                 words.timeline.interval(moment(symptom.fromMs), moment(symptom.toMs)),

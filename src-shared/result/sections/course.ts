@@ -2,9 +2,10 @@
 import { grammar, texts, words } from '../../languages'
 import type { BadRequests } from '../../run/bad-requests'
 import type { EventDetails } from '../../run/event'
-import { type FaultSpan, faultSpans } from '../../run/fault-spans'
-import { AROUND_FAULT_MS, novelties, patternOf, type ProcessLine, readsAsTrouble } from '../../run/logs'
-import { type FaultResult, had, type ReportModel, type Timeline } from '../../run/report'
+import { type FaultSpan, faultSpans, isIn } from '../../run/fault-spans'
+import { novelties, patternOf, type ProcessLine, readsAsTrouble } from '../../run/logs'
+import { justBefore, newLinesIn } from '../../run/new-lines'
+import { type FaultResult, had, type ReportModel } from '../../run/report'
 import {
   type Block,
   code,
@@ -29,9 +30,6 @@ const say = texts.course
 const FAULTS_MAX = 6
 const REASONS_MAX = 3
 const LINES_MAX = 5
-const ARRIVES_WITHIN_MS = 50
-/** A request that was due this shortly before a fault may have failed because of it. */
-const IN_FLIGHT_MS = 500
 const LINES_OF_A_PROCESS_MAX = 2
 
 type Bad = Pick<BadRequests, 'op' | 'reason'> & BadRequests['during'][number]
@@ -71,8 +69,7 @@ export function course(model: ReportModel): Section | null {
 
 /** Errors and log lines that were there just before the fault are left out: they may be the damage of an earlier one. */
 function storyOf(span: FaultSpan, { report, timeline, badRequests, logs }: ReportModel): Story {
-  const starts = startsOf(timeline)
-  const before = { fromMs: span.fromMs - AROUND_FAULT_MS.before, toMs: span.fromMs - IN_FLIGHT_MS }
+  const before = justBefore(span)
   const { startMs, widthMs } = timeline.bins
   const isEarlier = ({ bins }: BadRequests): boolean => bins.some(([bin]) => isIn(before, startMs[bin]! + widthMs))
   const badOf = (groups: readonly BadRequests[]): Bad[] =>
@@ -81,36 +78,14 @@ function storyOf(span: FaultSpan, { report, timeline, badRequests, logs }: Repor
         during.filter(({ fault }) => fault === span.fault).map((own) => ({ op, reason, ...own })),
       )
       .toSorted((a, b) => b.requests - a.requests)
-  const lines = logs?.lines ?? []
-  const known = new Set(lines.filter(({ atMs }) => isIn(before, atMs)).map(({ novelty }) => novelty))
   return {
     ...span,
     result: report.faults.find(({ id }) => id === span.fault)!,
     bad: badRequests ? badOf(badRequests.filter((group) => !isEarlier(group))) : null,
     earlier: badOf(badRequests?.filter(isEarlier) ?? []),
-    lines: telling(
-      lines.filter((line) => isIn(span, line.atMs) && !isOfStart(line, starts) && !known.has(line.novelty)),
-    ),
+    lines: telling(newLinesIn(span, logs?.lines ?? [], timeline)),
   }
 }
-
-type Start = Pick<FaultSpan, 'fromMs' | 'toMs'> & { node: string }
-
-/** Returns the time from each start of a process until it was ready. A start that failed is not among them. */
-function startsOf({ log }: Timeline): Start[] {
-  const begun = new Map<string, number>()
-  return log.flatMap(({ atMs, ...entry }) => {
-    if (!('event' in entry)) return []
-    const { event } = entry
-    if (event.kind === 'node-started') begun.set(event.node, atMs)
-    if (event.kind !== 'node-ready') return []
-    return [{ node: event.node, fromMs: begun.get(event.node) ?? atMs, toMs: atMs + ARRIVES_WITHIN_MS }]
-  })
-}
-
-/** What a process writes while it starts is new since the baseline, but explains no failure. */
-const isOfStart = ({ process, atMs }: ProcessLine, starts: readonly Start[]): boolean =>
-  starts.some((start) => start.node === process && isIn(start, atMs))
 
 /** Returns the first line of some new patterns: those that report trouble before others, and few of each process. */
 function telling(lines: readonly ProcessLine[]): ProcessLine[] {
@@ -230,6 +205,4 @@ function endSteps({ undone_ms, onset_ms, restored_ms, censored_at_ms }: FaultRes
 
 const reasonOf = (bad: Bad): Inline => code(reasonText(bad))
 const quoted = ({ process, text }: ProcessLine): Inline[] => [say.logged(process), code(text)]
-const isIn = ({ fromMs, toMs }: Pick<FaultSpan, 'fromMs' | 'toMs'>, atMs: number): boolean =>
-  atMs >= fromMs && atMs < toMs
 const sum = (bad: Story['bad']): number => (bad ?? []).reduce((all, { requests }) => all + requests, 0)

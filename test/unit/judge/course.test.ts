@@ -62,9 +62,9 @@ describe('the logs of a result', () => {
 })
 
 describe('the story of a fault', () => {
-  it('comes before the diagnosis, and leads from the fault to the log line', () => {
+  it('follows what the services did, and leads from the fault to the log line', () => {
     const why = describeRun(failed).parts.find(({ id }) => id === 'why')!
-    expect(why.sections.map(({ id }) => id)).toEqual(['course', 'diagnosis'])
+    expect(why.sections.map(({ id }) => id)).toEqual(['services', 'course'])
     expect(storyOf(failed).slice(0, 7)).toEqual([
       'f (latency on web→payments) took effect at 17 s. 80 requests then failed or took too long: order (80).',
       'Commonest reason (80 times): 503',

@@ -34,6 +34,7 @@ export interface Shop {
   orderEvery?: number
   fault?: { kind?: string; link?: string; node?: string; values?: Record<string, unknown>; requestedMs?: number } | null
   moreCalls?: LinkCall[]
+  moreTraffic?: LinkTraffic[]
   events?: RunEvent[]
   logs?: LogRecord[]
   nodeSamples?: NodeSample[]
@@ -84,8 +85,12 @@ export function judgeShop(shop: Shop = {}): ReportModel {
   )
 }
 
-function traffic({ course, orderEvery = 5, moreCalls = [] }: Shop) {
-  const [operations, calls, readings]: [OperationRecord[], LinkCall[], LinkTraffic[]] = [[], [...moreCalls], []]
+function traffic({ course, orderEvery = 5, moreCalls = [], moreTraffic = [] }: Shop) {
+  const [operations, calls, readings]: [OperationRecord[], LinkCall[], LinkTraffic[]] = [
+    [],
+    [...moreCalls],
+    [...moreTraffic],
+  ]
   for (let i = 0; i * 20 < TOTAL_MS; i++) {
     const [ms, op] = [i * 20, i % orderEvery === 0 ? 'order' : 'search']
     const { tookMs = 4, failure, calls: own = op === 'order' ? [{}] : [], isCacheSilent } = course?.(op, ms) ?? {}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { blocksOf } from '@shared/result/document'
+import { type Block, blocksOf } from '@shared/result/document'
 import { describeRun } from '@shared/result/describe'
 import { evidenceText, placeText } from '@shared/result/sections/causes'
 import type { Finding } from '@shared/run/diagnosis'
@@ -20,34 +20,52 @@ it('a long list of links is shortened', () => {
   )
 })
 
-it('the same advice is given once for each incident', () => {
-  const crashed = (...nodes: string[]): Finding => ({
-    cause: 'crash',
-    nodes,
-    links: [],
-    detail: null,
-    fromMs: 0,
-    toMs: 1,
-    foundMs: 1,
-    agreement: 1,
-    evidence: [],
+const crashed = (...nodes: string[]): Finding => ({
+  ...{ cause: 'crash', nodes, links: [], detail: null },
+  ...{ fromMs: 0, toMs: 1, foundMs: 1, agreement: 1, evidence: [] },
+})
+
+/** Returns the blocks of a result with one incident, in which the nodes `down` stay down and `failed` requests fail. */
+function diagnosed(findings: Finding[], down: string[] = [], failed = 0): Block[] {
+  const run = changed(({ timeline }) => {
+    const { fromMs, toMs, bins } = timeline
+    timeline.nodes = ['n1', 'n2'].map((id) => ({
+      id,
+      spans: [{ fromMs, toMs, state: down.includes(id) ? 'down' : 'follower' }],
+    }))
+    Object.assign(bins, { good: bins.ok, unknown: bins.ok.map(() => 0), fail: bins.ok.map((_, i) => (i ? 0 : failed)) })
   })
-  const incident = {
-    fromMs: 0,
-    toMs: 1,
-    alert: null,
-    symptom: null,
-    findings: [crashed('n1'), crashed('n2'), crashed('n2')],
-  }
-  const lists = blocksOf(describeRun({ ...model, diagnosis: { incidents: [incident], truth: [] } })).flatMap((block) =>
-    block.kind === 'list' ? [block.items] : [],
-  )
-  const advice = lists.flat().filter((item) => /^(Start|If a majority)/.test(String(item)))
-  expect(advice).toEqual([
+  const incident = { fromMs: 0, toMs: 1, alert: null, symptom: null, findings }
+  return blocksOf(describeRun({ ...run, diagnosis: { incidents: [incident], truth: [] } }))
+}
+
+const adviceIn = (blocks: Block[]) =>
+  blocks
+    .flatMap((block) => (block.kind === 'list' ? block.items : []))
+    .filter((item) => /^(Start|If a majority|Read what|Restore|Find why)/.test(String(item)))
+
+it('the same advice is given once for each incident', () => {
+  expect(adviceIn(diagnosed([crashed('n1'), crashed('n2'), crashed('n2')], ['n1', 'n2']))).toEqual([
     'Start n1 again, and read the end of its log.',
     expect.stringContaining('If a majority'),
     'Start n2 again, and read the end of its log.',
   ])
+})
+
+it('nobody is advised to start a node that runs again, or to restore a link that works again', () => {
+  expect(adviceIn(diagnosed([crashed('n1')]))).toEqual(['Read what n1 logged before the crash.'])
+  expect(adviceIn(diagnosed([crashed('n1', 'n2')], ['n2']))[0]).toBe('Start n2 again, and read the end of its log.')
+  const cut: Finding = { ...crashed(), cause: 'partition', links: ['n1->n2'] }
+  expect(adviceIn(diagnosed([cut]))).toEqual(['Find why the links were cut.'])
+  expect(adviceIn(diagnosed([{ ...cut, toMs: model.timeline.toMs }]))[0]).toMatch(/^Restore the links/)
+})
+
+it('an incident names the failed requests that were too few for a symptom', () => {
+  const effectOf = (failed: number) =>
+    diagnosed([crashed('n1')], [], failed)
+      .flatMap((block) => (block.kind === 'facts' ? block.facts : []))
+      .find(({ name }) => name === 'Effect on clients')!.value
+  expect([2, 0].map(effectOf)).toEqual(['2 requests failed or took too long.', 'No request failed at that time.'])
 })
 
 it('a run that something else made invalid doesn’t claim that all checks passed', () => {

@@ -1,0 +1,98 @@
+/** Finds the errors that services answered and logged, if these were new since the baseline. */
+import { isIn } from '@shared/run/fault-spans'
+import { endsOf } from '@shared/run/impact'
+import { newLinesIn } from '@shared/run/new-lines'
+import { patternOf, type ProcessLine, readsAsTrouble } from '@shared/run/logs'
+import type { ServiceFact } from '@shared/run/service-facts'
+import { type Interval, lengthMs } from '../intervals'
+import { errorOf, isFailed } from '../requests'
+import { requestsByService, type Scene } from './scene'
+
+interface Answer {
+  atMs: number
+  request: string
+  error: string
+}
+
+export function answersToUsers(scene: Scene): ServiceFact[] {
+  const madeUp = madeUpAnswers(scene)
+  return [...requestsByService(scene)].flatMap(([service, requests]) => {
+    const answers = requests
+      .filter((request) => isFailed(request) && request.status !== undefined)
+      .filter(
+        ({ status, sentMs, settledMs }) =>
+          !madeUp.some((one) => one.status === status && sentMs < one.toMs && settledMs >= one.fromMs),
+      )
+      .map((request) => ({ atMs: request.settledMs, request: request.op, error: errorOf(request) }))
+    return commonest({ service }, answers, scene)
+  })
+}
+
+export const answersToCallers = (scene: Scene): ServiceFact[] =>
+  [...scene.calls].flatMap(([link, { errors }]) => {
+    const [caller, service] = endsOf(link)
+    const answers = errors.map(({ atMs, request, status }) => ({ atMs, request: request!, error: String(status) }))
+    return commonest({ service, caller }, answers, scene)
+  })
+
+/** Returns when `http-error` answered users in place of a service, and with which status. */
+function madeUpAnswers({ plan, run, results, faults }: Scene): (Interval & { status: number })[] {
+  const names = plan.cluster.services.flatMap(({ name, nodes }) => [name, ...nodes])
+  const isBetweenServices = (target: string): boolean => target.includes('->') && names.includes(endsOf(target)[0])
+  return results.flatMap(({ id, fault, targets, requested_ms: fromMs, undone_ms: toMs }) => {
+    if (fault !== 'http-error' || fromMs === null || targets.every(isBetweenServices)) return []
+    const status = faults.find((one) => one.id === id)?.parameters.find(({ name }) => name === 'status')?.value
+    return [{ fromMs, toMs: toMs ?? run.horizonMs, status: Number(status) }]
+  })
+}
+
+/** An error that the baseline had too is notable from this count on, and from this many times its rate there. */
+const KNOWN_COUNT_MIN = 10
+const TIMES_BASELINE = 3
+
+function commonest(about: { service: string; caller?: string }, answers: Answer[], scene: Scene): ServiceFact[] {
+  const { baseline, windows } = scene
+  const kinds = [...Map.groupBy(answers, ({ error }) => `${error.slice(0, 3)} ${patternOf(error)}`).values()]
+  const during = (time: Interval, alike: Answer[]): Answer[] => alike.filter(({ atMs }) => isIn(time, atMs))
+  return windows.flatMap((window): ServiceFact[] => {
+    const notable = kinds.flatMap((alike) => {
+      const [own, usual] = [during(window, alike), during(baseline, alike).length]
+      const expected = (usual * lengthMs(window)) / lengthMs(baseline)
+      return own.length >= (usual === 0 ? 1 : Math.max(KNOWN_COUNT_MIN, TIMES_BASELINE * expected)) ? [own] : []
+    })
+    const [most] = notable.sort((a, b) => b.length - a.length)
+    if (most === undefined) return []
+    const { atMs, request, error } = most.reduce((first, one) => (one.atMs < first.atMs ? one : first))
+    const isOneRequest = most.every((one) => one.request === request)
+    return [{ ...about, kind: 'answered', at_ms: atMs, error, count: most.length, ...(isOneRequest && { request }) }]
+  })
+}
+
+/** A line that reports no trouble is notable only if it is repeated this often. */
+const REPEATS_MIN = 5
+/** The line of a stack trace that names the error. */
+const NAMES_ERROR = /(?:error|exception|fatal|panic)\w*:/i
+
+/** Chooses for each service the commonest new line that reports trouble, or else the commonest new line. */
+export function loggedErrors({ plan, logs, timeline, windows }: Scene): ServiceFact[] {
+  return windows.flatMap((window) => {
+    const lines = newLinesIn(window, logs.lines, timeline)
+    return plan.cluster.services.flatMap(({ name, nodes }): ServiceFact[] => {
+      const own = lines.filter(({ process }) => nodes.includes(process))
+      const [best] = [...Map.groupBy(own, ({ text }) => patternOf(text)).values()]
+        .filter((alike) => readsAsTrouble(alike[0]!) || alike.length >= REPEATS_MIN)
+        .sort((a, b) => byFirstLine(readsAsTrouble, a, b) || b.length - a.length || byFirstLine(namesError, a, b))
+      if (best === undefined) return []
+      const isCut = logs.lines.length < logs.recorded || logs.thinned.some((process) => nodes.includes(process))
+      const { atMs, text } = best[0]!
+      return [
+        { service: name, kind: 'logged', at_ms: atMs, text, count: best.length, ...(isCut && { at_least: true }) },
+      ]
+    })
+  })
+}
+
+const namesError = ({ text }: ProcessLine): boolean => NAMES_ERROR.test(text)
+
+const byFirstLine = (isBetter: (line: ProcessLine) => boolean, a: ProcessLine[], b: ProcessLine[]): number =>
+  Number(isBetter(b[0]!)) - Number(isBetter(a[0]!))

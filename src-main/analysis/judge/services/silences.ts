@@ -1,0 +1,188 @@
+/**
+ * Finds when a service stopped calling another one, and when it kept sending on connections that gave no answer.
+ *
+ * A silence counts only where a call would have been seen: the called service listened, no fault refused or dropped new
+ * connections, and the caller ran. Traffic other than HTTP is read every 200 ms, which limits the precision of its times.
+ */
+import type { PlanService } from '@shared/plan/plan'
+import { isIn } from '@shared/run/fault-spans'
+import { endsOf } from '@shared/run/impact'
+import type { ServiceFact } from '@shared/run/service-facts'
+import { inForce } from '../faults'
+import { clip, gapsBetween, type Interval, lengthMs } from '../intervals'
+import { countIn, type SeenLink } from '../links/seen'
+import type { TimedTraffic } from '../timed-run'
+import { timesAway } from './exits'
+import { openAt } from './http-calls'
+import type { Scene } from './scene'
+
+/** A silence is notable if it lasts this long, and this many times the longest one of the baseline. */
+const SILENCE_MS_MIN = 1_000
+const TIMES_BASELINE = 4
+/** With fewer calls, the baseline doesn't show how long a usual silence is. */
+const BASELINE_CALLS_MIN = 8
+/** A probe is sent every second. */
+const PROBE_EVERY_MS = 1_000
+/** The kernel repeats a dropped attempt to connect with pauses of at most its age, and one second more. */
+const SYN_PAUSE_MS = 1_000
+/** The longest time between two readings of the traffic, with a margin. */
+const READING_MS = 250
+const WORK_MIN = 3
+
+export const silences = (scene: Scene): ServiceFact[] =>
+  scene.links.flatMap((link) => {
+    const hidden = hiddenTimes(link, scene)
+    return [
+      ...stoppedCalling(link, seenSilences(usesOf(link), hidden, scene), scene),
+      ...keptSending(link, seenSilences(readingsWith('receivedBytes', link), hidden, scene), scene),
+    ]
+  })
+
+/** The part of a gap between two calls or answers that the lab could see. */
+interface Silence extends Interval {
+  /** when the whole gap began */
+  gapFromMs: number
+  /** the least length that is notable */
+  limitMs: number
+}
+
+function stoppedCalling(link: SeenLink, all: readonly Silence[], scene: Scene): ServiceFact[] {
+  const called = calledOf(link, scene)
+  const calls = scene.calls.get(link.link)
+  return all
+    .filter((silence) => hadWork(link.caller, silence, scene) && !hasUnreadCalls(link, silence))
+    .map((silence) => {
+      const waiting = calls ? openAt(calls, (silence.fromMs + silence.toMs) / 2) : 0
+      return {
+        service: link.caller.name,
+        kind: 'stopped-calling',
+        at_ms: silence.fromMs,
+        called: called.name,
+        again_ms: endOf(silence, scene),
+        ...(silence.fromMs > silence.gapFromMs && { after_unseen: true }),
+        ...(mayHaveTried(link, silence, scene) && { may_have_tried: true }),
+        ...(waiting > 0 && { waiting }),
+        ...(countIn(link.background.callsMs, silence) > 0 && { background: true }),
+      }
+    })
+}
+
+function keptSending(link: SeenLink, all: readonly Silence[], scene: Scene): ServiceFact[] {
+  const [service, called] = endsOf(link.link)
+  const [sentMs, openedMs] = [readingsWith('sentBytes', link), readingsWith('connections', link)]
+  return all
+    .filter((silence) => gapsOf(sentMs, silence, silence.limitMs).length === 0 && countIn(openedMs, silence) === 0)
+    .map((silence) => ({
+      service,
+      kind: 'kept-sending',
+      at_ms: silence.fromMs,
+      called,
+      until_ms: endOf(silence, scene),
+    }))
+}
+
+/** Whether an HTTP link had traffic that is no recorded call, such as connections that a fault reset at once. */
+function hasUnreadCalls({ isHttp, traffic, background }: SeenLink, { fromMs, toMs }: Silence): boolean {
+  const own = traffic.filter(({ atMs }) => isHttp && isIn({ fromMs: fromMs + READING_MS, toMs }, atMs))
+  const periodic = countIn(background.callsMs, { fromMs: fromMs - READING_MS, toMs })
+  const opened = own.reduce((sum, { connections }) => sum + connections, 0)
+  return opened > periodic + 1 || (periodic === 0 && own.filter(({ sentBytes }) => sentBytes > 0).length > 1)
+}
+
+/** Whether attempts to connect can have gone unseen although the called service could be reached. */
+function mayHaveTried(link: SeenLink, silence: Silence, scene: Scene): boolean {
+  const { nodes, control } = calledOf(link, scene)
+  const isUnwatched = control !== 'signals' && !scene.run.probes.some(({ node }) => nodes.includes(node))
+  const isPartlyAway = nodes.some((node) => clip(timesUnreachable(node, scene), silence).length > 0)
+  const isRepeating = link.blind.some(
+    (cut) =>
+      cut.why === 'hanging' &&
+      cut.toMs > silence.gapFromMs &&
+      silence.toMs <= cut.toMs + lengthMs(cut) + SYN_PAUSE_MS &&
+      cut.toMs <= silence.fromMs,
+  )
+  return isUnwatched || isPartlyAway || isRepeating
+}
+
+const calledOf = ({ link }: SeenLink, { plan }: Scene): PlanService =>
+  plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!
+
+const endOf = ({ toMs }: Interval, { run }: Scene): number | null => (toMs < run.horizonMs ? toMs : null)
+
+const readingsWith = (field: keyof Omit<TimedTraffic, 'link' | 'atMs'>, { traffic }: SeenLink): Float64Array =>
+  Float64Array.from(
+    traffic.filter((reading) => reading[field] > 0),
+    ({ atMs }) => atMs,
+  )
+
+/** Returns when the caller used a link: its calls for users, or else any byte or connection. Ascending. */
+function usesOf({ isHttp, callsMs, traffic }: SeenLink): Float64Array {
+  if (isHttp) return callsMs
+  const used = traffic.filter(({ sentBytes, connections }) => sentBytes + connections > 0)
+  return Float64Array.from(used, ({ atMs }) => atMs)
+}
+
+/** Returns the gaps that are much longer than those of the baseline, each from the end of its last hidden time. */
+function seenSilences(timesMs: Float64Array, hidden: readonly Interval[], scene: Scene): Silence[] {
+  const { baseline, run, windows } = scene
+  if (countIn(timesMs, baseline) < BASELINE_CALLS_MIN) return []
+  const usualMs = gapsOf(timesMs, baseline, 0).reduce((most, gap) => Math.max(most, lengthMs(gap)), 0)
+  const limitMs = Math.max(SILENCE_MS_MIN, TIMES_BASELINE * usualMs)
+  return gapsOf(timesMs, { fromMs: windows[0]!.fromMs, toMs: run.horizonMs }, limitMs).flatMap(({ fromMs, toMs }) => {
+    // The last call may be a moment earlier than the fault that ended the calls.
+    const gapFromMs = windows.find((one) => isIn({ fromMs, toMs: fromMs + 2 * usualMs }, one.fromMs))?.fromMs ?? fromMs
+    const seen = gapsBetween(hidden, { fromMs: gapFromMs, toMs }).at(-1)
+    return seen?.toMs === toMs && lengthMs(seen) >= limitMs ? [{ ...seen, gapFromMs, limitMs }] : []
+  })
+}
+
+/** Returns the gaps between ascending times, including those at both ends of the interval. */
+function gapsOf(timesMs: Float64Array, within: Interval, leastMs: number): Interval[] {
+  const gaps: Interval[] = []
+  let { fromMs } = within
+  for (const toMs of timesMs) {
+    if (!isIn(within, toMs)) continue
+    if (toMs - fromMs >= leastMs) gaps.push({ fromMs, toMs })
+    fromMs = toMs
+  }
+  return within.toMs - fromMs >= leastMs ? [...gaps, { fromMs, toMs: within.toMs }] : gaps
+}
+
+/** Returns when the caller could not call, or its attempts would not have been seen. */
+function hiddenTimes(link: SeenLink, scene: Scene): Interval[] {
+  const timesStopped = (node: string): Interval[] => [
+    ...timesAway(node, scene.run),
+    ...scene.spans.filter((span) => span.node === node && span.isPaused),
+  ]
+  // The last records of a run that broke off may be missing.
+  const { closing, horizonMs } = scene.run
+  const isBrokenOff = closing === null || closing.end === 'ERRORED'
+  return [
+    ...(isBrokenOff ? [{ fromMs: horizonMs - SILENCE_MS_MIN, toMs: Infinity }] : []),
+    ...link.blind,
+    ...common(calledOf(link, scene).nodes.map((node) => timesUnreachable(node, scene))),
+    ...common(link.caller.nodes.map(timesStopped)),
+  ]
+}
+
+const common = (lists: readonly Interval[][]): Interval[] =>
+  lists.reduce((shared, own) => shared.flatMap((interval) => clip(own, interval)))
+
+/** Returns when a node may not have listened: it was away, a probe was refused, or a fault hit one of its processes. */
+function timesUnreachable(node: string, { run, results }: Scene): Interval[] {
+  const away = timesAway(node, run)
+  const refused = run.probes
+    .filter((probe) => probe.node === node && probe.way === 'straight' && probe.failure === 'refused')
+    .filter(({ atMs }) => !away.some(({ fromMs, toMs }) => isIn({ fromMs: fromMs - PROBE_EVERY_MS, toMs }, atMs)))
+    .map(({ atMs }) => ({ fromMs: atMs - PROBE_EVERY_MS, toMs: atMs + PROBE_EVERY_MS }))
+  const hit = results.filter(({ process, targets }) => process !== undefined && targets.includes(node))
+  return [...away, ...refused, ...hit.flatMap((result) => inForce(result, run.horizonMs) ?? [])]
+}
+
+/** A service that nobody calls at the time has no reason to call others. One that nobody ever calls has its own work. */
+function hadWork({ name }: PlanService, time: Interval, { plan, links }: Scene): boolean {
+  const incoming = links.filter(({ link }) => endsOf(link)[1] === name)
+  if (incoming.length === 0 || plan.workload.requests.some(({ to }) => to === name)) return true
+  const middle = { fromMs: time.fromMs + lengthMs(time) / 4, toMs: time.toMs - lengthMs(time) / 4 }
+  return incoming.some((link) => countIn(usesOf(link), middle) >= WORK_MIN)
+}
