@@ -21,6 +21,14 @@ export interface Exchange {
   program?: Pick<ProgramRequest, 'op' | 'key' | 'value' | 'input'>
   /** aborts the exchange when its answer is no longer needed */
   signal?: AbortSignal | undefined
+  /** HTTP only: is asked at the read timeout whether the connection stays open. The attempt times out in any case. */
+  linger?: (timedOut: Attempt) => Lingering | null
+}
+
+/** An exchange that goes on after its attempt has timed out, until it ends or is aborted. */
+export interface Lingering {
+  signal: AbortSignal
+  onEnd(made: Attempt): void
 }
 
 export interface TextExchange {

@@ -14,6 +14,7 @@ import { describedApi } from './described-api'
 import { etcdApi } from './etcd-api'
 import { faultlineApi } from './faultline-api'
 import { Generator, type Totals } from './generator'
+import type { LongWaits } from './long-waits'
 import { NamedLoad } from './named/load'
 import { NamedRequests } from './named/requests'
 import type { GeneratorHealth, Outbox } from './outbox'
@@ -63,6 +64,7 @@ export class ClientGroups {
     private readonly outbox: Outbox,
     private readonly now: () => number,
     programs: ReadonlyMap<string, ClientPrograms>,
+    longWaits?: LongWaits,
   ) {
     const { seed, durationMs, groups, traces } = config
     this.endNs = durationMs * 1e6
@@ -71,12 +73,14 @@ export class ClientGroups {
       const workload = workloadOf(group)
       const nodes =
         config.system === 'etcd' ? shuffled(group.nodes, seededRandom(seed, `members/${group.load.name}`)) : group.nodes
+      // A request that waits on would exceed a limit of connections.
+      const mayWaitOn = longWaits && config.described?.kind === 'named' && group.load.client.pool === null
       const client = createClient(
         nodes,
         group.load.client,
         now,
         seededRandom(seed, `retries/${group.load.name}`),
-        workload.api,
+        mayWaitOn ? longWaits.sampling(workload.api) : workload.api,
         programs.get(group.load.name),
       )
       return new Generator(

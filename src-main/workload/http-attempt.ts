@@ -29,6 +29,7 @@ const RECEIVED = Buffer.allocUnsafe(64 * 1024)
 const NO_BYTES = Buffer.alloc(0)
 /** The name that Node gives to a connection that ends before its answer. */
 const CUT = 'ECONNRESET'
+const NO_LIMITS: AttemptLimits = { connectByNs: Infinity, readTimeoutMs: Infinity, deadlineNs: Infinity }
 
 /** The connections of a client group to one node. Each carries one exchange at a time. */
 export class HttpConnections {
@@ -147,6 +148,7 @@ class Connection implements HttpListener {
     resolve: (made: Attempt) => void,
   ): void {
     const onEnd = (made: Attempt): void => {
+      if (this.lingers(current, made)) return resolve(made)
       this.current = null
       if (made.kind === 'answer' && this.isReusableAfter(current, made.endNs)) this.owner.keep(this)
       else this.drop(CUT)
@@ -211,6 +213,23 @@ class Connection implements HttpListener {
 
   end(head: HttpHead): void {
     if (this.current && !head.isInterim) this.current.answer = head
+  }
+
+  /** Returns whether the exchange goes on without a time limit, although its attempt has ended. */
+  private lingers(current: Current, made: Attempt): boolean {
+    const isWaiting = made.kind === 'lost' && made.isTimedOut && current.isWritten && !this.owner.pace.isLimited('down')
+    const lingering = isWaiting ? current.exchange.linger?.(made) : null
+    if (!lingering) return false
+    const leave = (): void => this.drop(CUT)
+    const onEnd = (last: Attempt): void => {
+      lingering.signal.removeEventListener('abort', leave)
+      this.current = null
+      leave()
+      lingering.onEnd(last)
+    }
+    current.course = new Course(NO_LIMITS, this.owner.now, onEnd, made.begunNs, this.alarm)
+    lingering.signal.addEventListener('abort', leave)
+    return true
   }
 
   private send(current: Current): void {

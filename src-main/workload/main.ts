@@ -9,6 +9,7 @@ import type { WorkloadCommand, WorkloadReport } from './protocol'
 import { ClientPrograms } from './client-programs'
 import { readConfig } from './config'
 import { ClientGroups, loadWorkload } from './groups'
+import { LongWaits } from './long-waits'
 import { LoopLag } from './loop-lag'
 import { secretsOf } from './named/requests'
 import { Outbox } from './outbox'
@@ -33,6 +34,7 @@ async function run(): Promise<void> {
   let isDone = false
   const tickers: NodeJS.Timeout[] = []
   let leader: string | null = null
+  const longWaits = new LongWaits((wait, endNs) => void report({ type: 'long-wait', wait, endNs }))
 
   const outbox = new Outbox(report, () => {
     const { user, system } = process.cpuUsage()
@@ -68,7 +70,7 @@ async function run(): Promise<void> {
     if (groups) throw new Error('start: the load has already started')
     loadStartNs = BigInt(config.originNs) + BigInt(Math.round(atNs))
     const now = (): number => Number(process.hrtime.bigint() - loadStartNs)
-    const running = (groups = new ClientGroups(config, workloadOf, outbox, now, programs))
+    const running = (groups = new ClientGroups(config, workloadOf, outbox, now, programs, longWaits))
     if (leader !== null) running.follow(leader)
     sendDue()
     loopLag.start() // delays before the load don't count
@@ -86,6 +88,7 @@ async function run(): Promise<void> {
     isDone = true
     for (const ticker of tickers) clearInterval(ticker)
     loopLag.stop()
+    longWaits.end()
     running.close()
     await outbox.drain()
     await report({ type: 'done', ...running.totals() })
@@ -96,6 +99,9 @@ async function run(): Promise<void> {
     else if (command.type === 'leader') {
       leader = command.node
       groups?.follow(leader)
+    } else if (command.type === 'fault') {
+      if (command.isInForce) longWaits.begin(command.id)
+      else longWaits.end(command.id)
     } else if (command.type === 'stop') {
       if (groups) stop(groups)
       else void report({ type: 'done', intended: 0, notSent: 0 })

@@ -6,6 +6,7 @@ import type { LoadSettings, PlanSystem } from '@shared/plan/plan'
 import type { RaftSettings } from '@shared/raft'
 import type { LoadInterval } from '@shared/run/event'
 import type { DescribedClient } from '@shared/system/client'
+import type { LongWait } from '@shared/run/impact'
 import type { LoadChange } from '@shared/run/load-change'
 import type { OperationRecord } from '@shared/run/operation'
 
@@ -51,6 +52,8 @@ export type WorkloadCommand =
   | { type: 'start'; atNs: number }
   /** Names the node that leads now, for clients that follow the leader. */
   | { type: 'leader'; node: string }
+  /** Says that a fault begins or ends. Meanwhile a few requests wait beyond their timeout. */
+  | { type: 'fault'; id: string; isInForce: boolean }
   /** Starts no further requests. Those in flight settle by their deadline, or are reported as unknown. */
   | { type: 'stop' }
   /** Applies a change to a group's load, or ends it if `change` is null. The answer `changed` repeats `order`. */
@@ -106,6 +109,8 @@ export type WorkloadReport =
     }
   /** answer to `change`; `failure` is null if the change was applied */
   | { type: 'changed'; order: number; failure: Text | null }
+  /** a request that waited beyond its timeout has ended, at `endNs` since the start of the load */
+  | { type: 'long-wait'; wait: LongWait; endNs: number }
   /** a complete second, sent once all requests intended in it have settled */
   | { type: 'interval'; interval: LoadInterval }
   /** All requests have settled and were reported. `notSent` counts those that were not sent in time. */

@@ -54,6 +54,7 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
   'warmed-up': ({ warmUp }) => lab(message.grammar.sentences([endOfWarmUp(warmUp), ...loweredLoad(warmUp)])),
   recovered: ({ steadyMs }) => lab(message.recovering.ended(steadyMs)),
   'load-end': () => ({ source: say.sources.load, text: say.loadEnd }),
+  'long-wait': () => null,
   fault: (event) => ({ source: event.id, text: faultSentence(event) }),
   alert: (event) => ({ source: say.sources.alert, text: alertSentence(event) }),
   guard: (event) => ({

@@ -11,6 +11,7 @@ import type { Deciles } from '../stats/quantiles'
 import type { DrillEntry } from './drill'
 import type { AlertChange } from './slo'
 import type { WarmUp } from './warm-up'
+import type { LongWait } from './impact'
 
 /** `running`: no node of the system leads, or the node's status shows no known role */
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'running'
@@ -72,6 +73,7 @@ export type RunEvent = { atNs: number } & (
   /** the phase `recovery` ends before its limit; requests have succeeded for `steadyMs` */
   | { kind: 'recovered'; steadyMs: number }
   | { kind: 'load-end' }
+  | ({ kind: 'long-wait' } & LongWait)
   /** a node process was spawned, is ready (log replayed, serving), or exited */
   | { kind: 'node-started'; node: string; pid: number | null }
   | { kind: 'node-ready'; node: string; pid: number | null; boot: string }

@@ -41,6 +41,26 @@ export interface RequestImpact {
   response_ms: Pick<Times, 'p50' | 'p99' | 'max'>
   /** the commonest one; absent if all requests were good */
   error?: ErrorCount
+  /** of the few requests that waited beyond the read timeout; absent = none did. They count as timeouts above */
+  real_ends?: RealEnd[]
+}
+
+/** A request that timed out during a fault, and whose connection stayed open until it really ended. */
+export interface LongWait {
+  fault: string
+  op: string
+  /** since it was sent */
+  tookMs: number
+  /** `waiting`: it had no answer when the fault or the load ended */
+  ending: 'ok' | 'failed' | 'waiting'
+  error?: string
+}
+
+/** The requests that ended in one way. */
+export interface RealEnd extends Pick<LongWait, 'ending' | 'error'> {
+  requests: number
+  /** the longest of their waits */
+  ms: number
 }
 
 export interface LinkResult {

@@ -1,6 +1,7 @@
 /** Says what users would notice in an experiment. Every figure in it is one of a single run. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { realEndSentences } from '@shared/result/real-ends'
 import type { FindingKind } from '@shared/run/checkup'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
@@ -39,8 +40,12 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basi
       return say.badSeconds(requests, 1 - Math.max(...values))
     case 'availability':
       return say.partly(requests, 1 - Math.max(...values))
-    case 'response.p90':
-      return say.hangs(requests, Math.min(...values))
+    case 'response.p90': {
+      const hanging = duringFault(report).filter(({ name }) => requests.includes(name))
+      const others = requests.filter((name) => !hanging.some((one) => one.name === name && one.real_ends))
+      const rest = others.length > 0 ? [say.hangs(others, Math.min(...values))] : []
+      return message.grammar.sentences([...realEndSentences(hanging), ...rest])
+    }
     case 'calls': {
       const usual = new Map(usualCalls(basis))
       const factors = alike.map((one) => ({ link: one.link!, factor: numberOf(one) / usual.get(one.link!)! }))

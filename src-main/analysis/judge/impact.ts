@@ -7,6 +7,7 @@ import { inForce } from './faults'
 import { serviceOf } from './groups'
 import { type Hit, requestsCountedIn } from './in-flight'
 import { gapsBetween, type Interval, lengthMs, overlap, roundToUs } from './intervals'
+import { realEndsOf } from './long-waits'
 import { errorOf, type Good, percentileOf, type Request, requestsIn, responsesMs } from './requests'
 import type { TimedRun } from './timed-run'
 
@@ -64,7 +65,10 @@ export function judgeImpact(
     return {
       ...periodOf(period),
       ...(others.length > 0 && { with: others }),
-      requests: names.map((name) => impactOn(name, byName.get(name) ?? [], good)),
+      requests: names.map((name) => {
+        const ends = realEndsOf(run.events, period.fault, name)
+        return { ...impactOn(name, byName.get(name) ?? [], good), ...(ends.length > 0 && { real_ends: ends }) }
+      }),
     }
   })
 }

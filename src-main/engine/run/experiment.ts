@@ -197,6 +197,8 @@ export class Experiment {
         recorder.add('labSamples', [{ atNs: clock.nowNs(), process: 'generator', cpuMs, rssBytes, loopLagMsMax }])
       },
       interval: (interval) => recorder.add('intervals', [interval]),
+      longWait: (wait, endNs) =>
+        this.context.journal.event({ atNs: source.loadStartNs! + endNs, kind: 'long-wait', ...wait }),
       broken: fail,
     })
   }
@@ -349,7 +351,10 @@ export class Experiment {
       this.cluster,
       calls,
       this.clientLoad,
-      (event) => journal.eventNow(event),
+      (event) => {
+        journal.eventNow(event)
+        this.generator!.notice(event)
+      },
       (why) => fail(message.grammar.labelled(`${spec.fault} ${spec.id}`, why)),
     )
     const planned = { active, fromMs: atMs, toMs: untilMs }

@@ -6,6 +6,8 @@ import { type Message, unpacked } from '@shared/languages/text'
 import { clientPrefix, longestSettlingMs } from '@shared/plan/loads'
 import { longestDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
+import type { RunEvent } from '@shared/run/event'
+import type { LongWait } from '@shared/run/impact'
 import type { LoadChange } from '@shared/run/load-change'
 import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../workload/protocol'
 import type { Lab } from '../lab'
@@ -29,6 +31,8 @@ export type Interval = Extract<WorkloadReport, { type: 'interval' }>['interval']
 export interface GeneratorListener {
   batch(batch: Batch): void
   interval(interval: Interval): void
+  /** @param endNs since the start of the load */
+  longWait?(wait: LongWait, endNs: number): void
   /** the generator ended unexpectedly or reported that it can't continue */
   broken(what: Message): void
 }
@@ -74,6 +78,8 @@ export class Generator {
           return listener.batch(report)
         case 'interval':
           return listener.interval(report.interval)
+        case 'long-wait':
+          return listener.longWait?.(report.wait, report.endNs)
         case 'done':
           this.notSent = report.notSent
           return
@@ -126,6 +132,12 @@ export class Generator {
   /** Names the current leader, for clients that follow it. */
   follow(leader: string): void {
     tell(this.child, { type: 'leader', node: leader })
+  }
+
+  /** Passes on that a fault begins or ends. */
+  notice(event: RunEvent): void {
+    if (event.kind === 'fault' && (event.stage === 'requested' || event.stage === 'undo-requested'))
+      tell(this.child, { type: 'fault', id: event.id, isInForce: event.stage === 'requested' })
   }
 
   /**

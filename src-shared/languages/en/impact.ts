@@ -1,5 +1,6 @@
 /** The texts of results that only named requests and services have. */
 import { listed, plural } from './grammar'
+import { duration } from './numbers'
 
 const TIMES = ['twice', 'three times', 'four times', 'five times']
 
@@ -11,6 +12,14 @@ export const impact = {
   failedWith: (request: string, error: string) => `${request} failed with “${error}”`,
   badBefore: '(failing before)',
   legend: 'Good answers · median wait · commonest error. ✓ fine, △ slow or partly failing, ✕ mostly failing.',
+  hung: {
+    ok: (names: string[], ms: number) => `Some ${listed(names)} requests hung for ${duration(ms)} and then succeeded.`,
+    failed: (names: string[], ms: number, error: string) =>
+      `Some ${listed(names)} requests hung for ${duration(ms)} and then failed with “${error}”.`,
+    waiting: (names: string[], ms: number) =>
+      `Some ${listed(names)} requests hung for ${duration(ms)} and were still waiting when the fault ended.`,
+  },
+  hungNote: 'These few requests were allowed to wait beyond the read timeout. All figures count them as timeouts.',
 
   requests: 'Requests by name',
   requestsSummary: (all: number, failing: readonly string[]) =>

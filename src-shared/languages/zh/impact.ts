@@ -1,5 +1,6 @@
 /** The texts of results that only named requests and services have. */
 import type * as en from '../en/impact'
+import { duration } from './numbers'
 
 const joined = (names: readonly string[]): string => names.join('、')
 
@@ -11,6 +12,12 @@ export const impact: typeof en.impact = {
   failedWith: (request, error) => `${request} 失败，错误为“${error}”`,
   badBefore: '（此前已在失败）',
   legend: '正常响应占比 · 等待时间中位数 · 最常见的错误。✓ 正常，△ 变慢或部分失败，✕ 大多失败。',
+  hung: {
+    ok: (names, ms) => `部分 ${joined(names)} 请求卡了 ${duration(ms)} 后成功。`,
+    failed: (names, ms, error) => `部分 ${joined(names)} 请求卡了 ${duration(ms)} 后失败，错误为“${error}”。`,
+    waiting: (names, ms) => `部分 ${joined(names)} 请求卡了 ${duration(ms)}，故障结束时仍在等待。`,
+  },
+  hungNote: '这几个请求在读超时之后继续等待。在所有统计中，它们仍算作超时。',
 
   requests: '各请求的结果',
   requestsSummary: (all, failing) =>

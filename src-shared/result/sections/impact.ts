@@ -1,5 +1,6 @@
 /** What each fault did to each named request: a table to read at one look, and the numbers behind it. */
 import { grammar, texts, words } from '../../languages'
+import { translated } from '../../languages/translated'
 import { type ErrorCount, type ImpactRow, LATE, type Period, type RequestImpact } from '../../run/impact'
 import type { Report, ReportModel } from '../../run/report'
 import { objectiveOf } from '../../run/slo'
@@ -17,6 +18,7 @@ import {
   type Text,
 } from '../document'
 import { count, duration, NONE, PERCENT } from '../numbers'
+import { realEndSentences } from '../real-ends'
 
 const say = texts.impact
 
@@ -35,7 +37,14 @@ export function impactBlocks(report: Report): Block[] {
     .map(({ id }): Cell[] => [[{ kind: 'fault', id }, aside(say.notConfirmed)], ...requests.map(() => null)])
   const columns = [words.faults.columns.fault, ...requests.map(({ name }) => name)]
   const grid: Block = { ...table('impact', columns, [...rows, ...unconfirmed], say.title), isWide: true }
-  return [grid, note(say.legend), ...wholeErrors(impact)]
+  return [grid, note(say.legend), ...wholeErrors(impact), ...realEnds(impact)]
+}
+
+function realEnds(impact: readonly ImpactRow[]): Block[] {
+  const items = impact.flatMap(({ fault, requests: all }) =>
+    realEndSentences(all).map((sentence) => grammar.labelled(fault!, translated(sentence))),
+  )
+  return items.length === 0 ? [] : [list(items), note(say.hungNote)]
 }
 
 const WHOLE_ERRORS_MAX = 8

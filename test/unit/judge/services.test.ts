@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { realEndSentences } from '@shared/result/real-ends'
 import { waitsOf } from '@shared/result/sections/links'
-import type { LinkPeriod } from '@shared/run/impact'
+import type { RunEvent } from '@shared/run/event'
+import type { LinkPeriod, LongWait } from '@shared/run/impact'
 import type { ReportModel } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
-import { atNs, expectation } from './run'
+import { atNs, expectation, fault } from './run'
 import {
   callAt,
   type Course,
@@ -23,7 +25,7 @@ const healthy = judgeShop({ fault: null })
 const missed = judgeShop()
 
 const duringFault = ({ report }: ReportModel, link = 'web->payments'): LinkPeriod =>
-  report.links!.find((one) => one.link === link)!.periods.find(({ fault }) => fault === 'f')!
+  report.links!.find((one) => one.link === link)!.periods.find((period) => period.fault === 'f')!
 
 it('the result of services has nothing of clusters and registers', () => {
   const { report, timeline } = slow
@@ -104,6 +106,39 @@ describe('a request in flight when a fault begins', () => {
   })
 })
 
+describe('the requests that waited beyond their timeout', () => {
+  const ended = (atMs: number, tookMs: number, wait: Pick<LongWait, 'ending' | 'error'>): RunEvent => ({
+    ...{ kind: 'long-wait', atNs: atNs(atMs), fault: 'f', op: 'order', tookMs },
+    ...wait,
+  })
+  const undo = fault('f', { 'undo-requested': TO_MS }, ['web->payments'], 'latency')
+  const said = (...events: RunEvent[]): string[] =>
+    realEndSentences(judgeShop({ events: [...undo, ...events] }).report.impact![1]!.requests).map(String)
+
+  it('say how they really ended', () => {
+    const refused = { ending: 'failed', error: '401 Unauthorized' } as const
+    expect(
+      said(ended(23_000, 5_900, refused), ended(23_200, 6_000, refused), ended(21_000, 3_000, { ending: 'ok' })),
+    ).toEqual([
+      'Some order requests hung for 6 s and then failed with “401 Unauthorized”.',
+      'Some order requests hung for 3 s and then succeeded.',
+    ])
+  })
+
+  it('were still waiting if only the end of the fault brought their answer', () => {
+    expect(said(ended(TO_MS + 10, 7_910, { ending: 'ok' }))).toEqual([
+      'Some order requests hung for 7.90 s and were still waiting when the fault ended.',
+    ])
+  })
+
+  it('show no timeout of a service when they leave', () => {
+    const moreCalls = [0, 1, 2].map((i) => callAt(17_100 + i, { tookMs: 7_902, ending: 'given-up' }))
+    const events = [0, 1, 2].map((i) => ended(TO_MS + i, 7_901, { ending: 'waiting' }))
+    expect(duringFault(judgeShop({ moreCalls })).timeout).toBeDefined()
+    expect(duringFault(judgeShop({ moreCalls, events })).timeout).toBeUndefined()
+  })
+})
+
 describe('a rare request', () => {
   const rare = (course: Parameters<typeof ofOrders>[0], orderEvery = 50) =>
     judgeShop({ orderEvery, course: ofOrders(course) }).report
@@ -115,8 +150,8 @@ describe('a rare request', () => {
   })
 
   it('that fails every other time is an impact until its last failure', () => {
-    const [fault] = rare((ms) => (ms % 2_000 === 0 ? REFUSED : undefined)).faults
-    expect(fault).toMatchObject({ onset_ms: 18_000, restored_ms: 25_004 })
+    const [result] = rare((ms) => (ms % 2_000 === 0 ? REFUSED : undefined)).faults
+    expect(result).toMatchObject({ onset_ms: 18_000, restored_ms: 25_004 })
   })
 
   it('that never comes back is not restored', () => {

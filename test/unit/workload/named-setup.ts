@@ -14,6 +14,7 @@ import { readFormat } from '@shared/plan/format'
 import { seededRandom } from '@shared/stats/random'
 import { type NamedWorkload, readNamedRequests, type RequestTarget } from '@shared/system/named-requests'
 import { createClient } from '../../../src-main/workload/client'
+import type { LongWaits } from '../../../src-main/workload/long-waits'
 import { NamedLoad } from '../../../src-main/workload/named/load'
 import { prepareNamed, type Surroundings } from '../../../src-main/workload/named/prepare'
 import { NamedRequests } from '../../../src-main/workload/named/requests'
@@ -81,12 +82,22 @@ export async function serviceOf(reply: Reply = () => [200], tls?: { key: string;
 export function usersOf(
   workload: NamedWorkload,
   services: { port: number }[],
-  { seed = 1, ...settings }: ClientPolicies & { seed?: number; readTimeoutMs?: number } = {},
+  {
+    seed = 1,
+    longWaits,
+    ...settings
+  }: ClientPolicies & { seed?: number; readTimeoutMs?: number; longWaits?: LongWaits } = {},
 ) {
   const nodes = services.map(({ port }, index) => ({ id: `web${index + 1}`, port }))
   const load = new NamedLoad(new NamedRequests(workload, seed), nodes, seededRandom(seed, 'kept'))
   const limits = { connectTimeoutMs: 20_000, readTimeoutMs: 20_000, pool: null, ...settings }
-  const client = createClient(nodes, limits, () => performance.now() * 1e6, Math.random, load.api)
+  const client = createClient(
+    nodes,
+    limits,
+    () => performance.now() * 1e6,
+    Math.random,
+    longWaits?.sampling(load.api) ?? load.api,
+  )
   onTestFinished(() => client.close())
   return async (op: string) => {
     const call = load.begin({ op, key: 'k7' })

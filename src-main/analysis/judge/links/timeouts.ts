@@ -46,6 +46,11 @@ export function ownGiveUps(
   ]
   const left: Interval[] = [
     ...requests.filter(hasLeft).map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })),
+    ...events.flatMap((event) =>
+      event.kind === 'long-wait' && event.ending === 'waiting'
+        ? [{ fromMs: event.atMs - event.tookMs, toMs: event.atMs }]
+        : [],
+    ),
     ...all
       .filter(({ link }) => link.endsWith(`->${caller.name}`))
       .flatMap((upstream) => upstream.unusual.filter(({ ending }) => ending === 'given-up' || ending === 'cut'))
