@@ -6,6 +6,7 @@ import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
 import { isAbout } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import { plain } from '@shared/result/document'
 import { lineOf } from '@shared/result/events'
 import { recoveryOf, recoveryText } from '@shared/result/outcome'
@@ -119,6 +120,7 @@ export const factLines = ({ service_facts: all = [] }: Report): string[] =>
 function recoveryLine(fault: FaultResult, report: Report): string | null {
   const { id } = fault
   if (fault.effective_ms === null) return null
+  if (fault.unexercised) return texts.exercise.ofFault(id, translated(fault.not_shown!))
   if (fault.not_shown !== undefined) return say.recovery.notConfirmed(id)
   if (fault.good_before !== undefined) return say.recovery.badBefore(id)
   const recovery = recoveryOf(fault)

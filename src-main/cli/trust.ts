@@ -35,7 +35,7 @@ export async function trustedDescription(
   isAccepted: boolean,
   use: SystemUse,
   nameOf: (setting: string) => string,
-): Promise<{ description: Description; home: string; settings: SettingTexts }> {
+): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseSystem(text)
@@ -46,7 +46,7 @@ export async function trustedDescription(
     if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes), visible(name))
     trust(data, file, text)
   }
-  return found
+  return { ...found, file, text }
 }
 
 /** The same for the system that a plan names, if a file describes it. */

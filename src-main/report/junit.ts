@@ -21,7 +21,7 @@ import { omissionsOf, reasonsOf } from '@shared/result/gate'
 import { type RepeatModel, spreadText } from '@shared/result/repeat'
 import { NONE } from '@shared/result/numbers'
 import { failuresText, responseFiguresOf } from '@shared/result/times'
-import { type Checkup, type CheckupRow, isSevere } from '@shared/run/checkup'
+import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '@shared/run/checkup'
 import type { GateAnswer, GatedPlan } from '@shared/run/gate'
 import type { Repeat } from '@shared/run/repeat'
 import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
@@ -94,9 +94,10 @@ export function renderGateJunit(plans: readonly GatedPlan[], models: readonly Re
 
 /** The same for a check-up, with a case for each experiment. Only a confirmed severe finding is a failure. */
 export function renderCheckupJunit({ checkup, title, started, seconds, summary, rows }: Checkup): string {
-  const outcomeOf = ({ state, findings }: CheckupRow): Outcome => {
-    if (findings.some(({ finding, confirmed }) => confirmed && isSevere(finding))) return 'failure'
-    return state === 'survived' ? 'passed' : state === 'unknown' ? 'error' : 'skipped'
+  const outcomeOf = (row: CheckupRow): Outcome => {
+    if (row.findings.some(({ finding, confirmed }) => confirmed && isSevere(finding))) return 'failure'
+    if (row.state === 'unknown') return 'error'
+    return isJudged(row) && !isWeakness(row) ? 'passed' : 'skipped'
   }
   const cases = rows.map((row): Case => ({
     name: row.id,

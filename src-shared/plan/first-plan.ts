@@ -19,10 +19,22 @@ interface Trial {
   fault: string
 }
 
-/** @param reference the description, as the plan has to name it */
-export function firstPlan(description: Description, reference: string, title: string): string {
-  const { services } = outlineOfSystem(description)
-  const trials = services.length > 0 ? trialsOfServices(services) : trialsOfCluster(description)
+/**
+ * @param reference the description, as the plan has to name it
+ * @param unused the links that no request has used in a trial; they get no faults
+ */
+export function firstPlan(
+  description: Description,
+  reference: string,
+  title: string,
+  unused: readonly string[] = [],
+): string {
+  const { services, requests } = outlineOfSystem(description)
+  const inUse = services.map((one) => ({
+    ...one,
+    calls: one.calls.filter((to) => !unused.includes(`${one.name}->${to}`)),
+  }))
+  const trials = services.length > 0 ? trialsOfServices({ services: inUse, requests }) : trialsOfCluster(description)
   const named = namedRequestsOf(description).filter(({ isSetup }) => !isSetup)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
@@ -44,6 +56,7 @@ export function firstPlan(description: Description, reference: string, title: st
     `phases: { warmup: until steady, baseline: 3s, faults: ${lastS}s, recovery: ${PAUSE_S}s }`,
     `slos: # ${say.slos}`,
     '  - { name: availability, objective: 99%, good: { within: 500ms } }',
+    ...(unused.length > 0 ? [`# ${say.unusedLinks(unused)}`] : []),
     `timeline: # ${say.timeline}`,
     ...trials.map(
       ({ id, fault }, index) => `  - { id: ${id}, at: ${index * (FAULT_S + PAUSE_S)}s, for: ${FAULT_S}s, ${fault} }`,
@@ -56,18 +69,16 @@ export function firstPlan(description: Description, reference: string, title: st
 
 /**
  * Each dependency is slow once, and gone once. To keep the plan short, only one of them also hangs and answers with
- * errors: the last one that speaks HTTP, if any does. A service without dependencies is itself the target.
+ * errors: the last one that speaks HTTP, if any does. Without dependencies, the service of the requests is the target.
  */
-function trialsOfServices(services: Outline['services']): Trial[] {
+function trialsOfServices({ services, requests }: Outline): Trial[] {
   const called = services.filter(({ name }) => services.some(({ calls }) => calls.includes(name)))
   if (called.length === 0) {
-    const { name } = services[0]!
+    const { name, control } = services.find((one) => requests.some(({ to }) => to === one.name)) ?? services[0]!
     const slow = { id: `${name}-slow`, fault: `fault: latency, latency: 100ms, path: client, target: ${name}` }
     return [
       slow,
-      ...(services[0]!.control === 'signals'
-        ? [{ id: `${name}-down`, fault: `fault: crash, target: 1 of ${name}` }]
-        : []),
+      ...(control === 'signals' ? [{ id: `${name}-down`, fault: `fault: crash, target: 1 of ${name}` }] : []),
     ]
   }
   const closer = called.findLast(({ speaks }) => speaks === 'http') ?? called.at(-1)!

@@ -131,6 +131,12 @@ const all = {
     narrowedBy: ['fault', 'phase', 'op', 'link'],
     isDiluted: true,
   },
+  wrong_answers: {
+    unit: 'count',
+    help: message.metricHelp.judged.wrongAnswers,
+    needs: ['named-requests'],
+    narrowedBy: ['fault', 'phase', 'op', 'group'],
+  },
   lost_writes: {
     unit: 'count',
     help: message.metricHelp.judged.lostWrites,

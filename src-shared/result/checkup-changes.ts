@@ -1,7 +1,7 @@
 /** Two check-ups side by side. Only confirmed findings count as a change. */
 import { texts } from '../languages'
 import { translated } from '../languages/translated'
-import { type Checkup, type CheckupRow, FINDINGS } from '../run/checkup'
+import { type Checkup, type CheckupRow, FINDINGS, isJudged } from '../run/checkup'
 import { noticedOf, resultOf } from './checkup'
 import {
   type Cell,
@@ -47,8 +47,7 @@ const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.fi
 
 /** The worst finding that only one side has decides. */
 function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
-  const isJudged = (row?: CheckupRow): row is CheckupRow => row?.state === 'found' || row?.state === 'survived'
-  if (!isJudged(before) || !isJudged(after)) return 'unclear'
+  if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
   for (const kind of FINDINGS) {
     const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))
     if ((a === undefined) === (b === undefined)) continue

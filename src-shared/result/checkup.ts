@@ -1,7 +1,16 @@
 /** A check-up as a document: its experiments with the worst first, then each finding with its plan. */
 import { grammar, texts } from '../languages'
 import { translated } from '../languages/translated'
-import { type Checkup, type CheckupRow, type Finding, isSevere, type TriedRemedy, worstFirst } from '../run/checkup'
+import {
+  type Checkup,
+  type CheckupRow,
+  type Finding,
+  isSevere,
+  isWeakness,
+  type RowState,
+  type TriedRemedy,
+  worstFirst,
+} from '../run/checkup'
 import {
   type Block,
   type Document,
@@ -15,6 +24,7 @@ import {
   signed,
   strong,
   table,
+  type Tone,
   verdictBlock,
   warning,
 } from './document'
@@ -73,16 +83,19 @@ function verdictOf({ answer, end, rows, summary, warm_up }: Checkup): Block {
   if (answer === 'failed') return verdictBlock('bad', say.headlines.failed, sentence)
   if (answer === 'open')
     return verdictBlock('open', end === 'COMPLETED' ? say.headlines.open : say.incomplete, sentence)
-  const isClean = rows.every(({ state }) => state !== 'found')
+  const isClean = !rows.some(isWeakness)
   return verdictBlock(isClean ? 'good' : 'weak', isClean ? say.noFindings : say.headlines.passed, sentence)
 }
 
 /** Returns the result of an experiment in a word or two. */
-export function resultOf({ state, finding }: Pick<CheckupRow, 'state' | 'finding'>): Inline {
+export function resultOf({ state, finding, fault }: Pick<CheckupRow, 'state' | 'finding' | 'fault'>): Inline {
   if (state === 'found') return signed(isSevere(finding!) ? 'bad' : 'weak', say.findings[finding!])
-  if (state === 'survived') return signed('good', say.states.survived)
-  return state === 'unknown' ? signed('open', say.states.unknown) : { kind: 'note', text: say.states[state] }
+  const text = state === 'survived' && fault === null ? say.works : say.states[state]
+  const tone = TONES[state]
+  return tone === undefined ? { kind: 'note', text } : signed(tone, text)
 }
+
+const TONES: Partial<Record<RowState, Tone>> = { survived: 'good', 'single-point': 'weak', unknown: 'open' }
 
 /** Returns what users would notice in an experiment, and the settings that were seen to prevent it. */
 export function noticedOf({ findings, sentence }: CheckupRow): string {
@@ -101,9 +114,13 @@ function tableOf(rows: readonly CheckupRow[]): Block {
   return { ...table('experiments', Object.values(say.columns), cells), isMain: true }
 }
 
-function notesOf({ rows, promises }: Checkup): Block[] {
-  const hasOutage = promises.waits_ms !== undefined && rows.some(({ finding }) => finding === 'outage')
-  return [note(grammar.sentences([say.limit(duration(promises.within_ms)), ...(hasOutage ? [say.needs] : [])]))]
+function notesOf({ promises, unused_links: unused, likely_needs: needs }: Checkup): Block[] {
+  const written = Object.entries(needs ?? {}).map(([request, services]) => `${request}: [${services.join(', ')}]`)
+  return [
+    note(say.limit(duration(promises.within_ms))),
+    ...(unused ? [note(say.unused(unused))] : []),
+    ...(needs ? [note(say.likelyNeeds(`promises: { needs: { ${written.join(', ')} } }`))] : []),
+  ]
 }
 
 function detailsOf(row: CheckupRow, hasFiles: boolean): Section {

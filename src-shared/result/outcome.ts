@@ -104,7 +104,7 @@ function decisionOf(report: Report): Message {
     case 'INCONCLUSIVE': {
       if (hasEndedInWarmUp(report)) return endOfWarmUp(report.warm_up!)
       if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? tell.playground : tell.noExpectations
-      const open = expectations.filter(({ held }) => held === null).map(expectationName)
+      const open = expectations.filter(({ held, unexercised }) => held === null && !unexercised).map(expectationName)
       const ended =
         end === 'ERRORED' && stopped_by ? message.grammar.noted(tell.endedEarly, stopped_by) : tell.endedEarly
       const why = [
@@ -138,7 +138,9 @@ function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
   const named = found
     .slice(0, NAMED_MAX)
-    .map(({ id, fault, not_shown }) => tell.noEffect(faultName(id, fault), not_shown!))
+    .map(({ id, fault, not_shown, unexercised }) =>
+      (unexercised ? message.exercise.ofFault : tell.noEffect)(faultName(id, fault), not_shown!),
+    )
   return found.length <= NAMED_MAX ? named : [...named, tell.noEffectEither(found.length - NAMED_MAX)]
 }
 
@@ -212,11 +214,11 @@ export type Recovery =
   | { kind: 'restored'; ms: number }
 
 export function recoveryOf(
-  { effective_ms, onset_ms, restored_ms, censored_at_ms, restored_not_before_ms: earliestMs }: FaultResult,
+  { effective_ms, onset_ms, restored_ms, censored_at_ms, restored_not_before_ms: earliestMs, unexercised }: FaultResult,
   sinceMs = effective_ms,
 ): Recovery {
   if (effective_ms === null || sinceMs === null) return { kind: 'not measured' }
-  if (onset_ms === null) return { kind: censored_at_ms == null ? 'no impact' : 'not measured' }
+  if (onset_ms === null) return { kind: censored_at_ms == null && !unexercised ? 'no impact' : 'not measured' }
   if (restored_ms !== null) return { kind: 'restored', ms: Math.max(0, restored_ms - sinceMs) }
   if (censored_at_ms == null) return { kind: 'not restored', observedMs: null, atLeastMs: null }
   const isBack = earliestMs !== undefined && earliestMs < censored_at_ms
@@ -337,6 +339,8 @@ function recoveryFigure(report: Report): Pick<Figure, 'value' | 'note'> {
     case 'no impact':
       return { value: say.noImpact, note: noImpactNote(report) }
     case 'not measured':
+      if (report.faults.some(({ unexercised }) => unexercised))
+        return { value: say.notMeasured, note: texts.exercise.state }
       if (report.faults.some(({ good_before }) => good_before !== undefined))
         return { value: say.notMeasured, note: say.badBeforeFault }
       return {

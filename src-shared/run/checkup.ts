@@ -5,7 +5,7 @@ import type { StudyProgress } from './study'
 import type { WarmUp } from './warm-up'
 
 /** What an experiment can find, the worst first. */
-export const FINDINGS = ['lost-writes', 'stale-reads', 'no-recovery', 'outage', 'degraded'] as const
+export const FINDINGS = ['lost-writes', 'stale-reads', 'no-recovery', 'wrong-answers', 'outage', 'degraded'] as const
 export type FindingKind = (typeof FINDINGS)[number]
 
 /** Whether a finding outlasts its fault. A confirmed one fails the check-up. */
@@ -26,7 +26,7 @@ export interface Finding {
   /** the runs that showed it, and those that could have */
   seen: number
   of: number
-  /** it was seen twice */
+  /** it was seen twice, or once if chance can't cause it */
   confirmed: boolean
   /** what users would notice */
   sentence: Text
@@ -46,10 +46,37 @@ export interface TriedRemedy {
 }
 
 /**
- * waiting: it has not run yet. not-tried: it can't run here, or the system failed without a fault. unknown: its runs
- * allow no conclusion.
+ * How an experiment has ended, the worst first.
+ *
+ * - `single-point`: requests failed while the only replica of a service was down.
+ * - `unknown`: its runs allow no conclusion.
+ * - `unavoidable`: requests failed while all nodes were down.
+ * - `promised`: requests failed, but no more than the promises allow.
+ * - `survived`: requests met the fault, and users didn't notice it.
+ * - `not-exercised`: no request has met the fault.
+ * - `waiting`: it has not run yet.
+ * - `not-tried`: it can't run here, or the run without a fault didn't pass.
  */
-export type RowState = 'found' | 'survived' | 'unknown' | 'not-tried' | 'waiting'
+const STATES = [
+  'found',
+  'single-point',
+  'unknown',
+  'unavoidable',
+  'promised',
+  'survived',
+  'not-exercised',
+  'waiting',
+  'not-tried',
+] as const
+export type RowState = (typeof STATES)[number]
+
+/** Whether the row says how the system deals with its fault. */
+export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
+  !['unknown', 'not-exercised', 'waiting', 'not-tried'].includes(state)
+
+/** Whether the row shows something that its owner may want to mend. */
+export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
+  state === 'found' || state === 'single-point'
 
 /** One experiment of the battery. */
 export interface CheckupRow {
@@ -62,7 +89,7 @@ export interface CheckupRow {
   state: RowState
   /** the worst one that any run showed */
   finding: FindingKind | null
-  /** whether that one was seen twice */
+  /** whether that one is confirmed */
   confirmed: boolean
   /** all of them, the worst first */
   findings: Finding[]
@@ -98,6 +125,10 @@ export interface Checkup {
   fault_ms: number
   /** of the run without a fault, whose rates the other runs start with */
   warm_up?: WarmUp | undefined
+  /** the links that no request used in the run without a fault; absent = none */
+  unused_links?: string[]
+  /** for each request, the services without which it failed quickly: what `promises.needs` may list; absent = none */
+  likely_needs?: Record<string, string[]>
   /** in the order of the battery */
   rows: CheckupRow[]
 }
@@ -119,8 +150,7 @@ export function isSelected(id: string, pattern: string): boolean {
 
 /** Returns the rows with findings first, the worst at the top. Equal ones keep their order. */
 export function worstFirst(rows: readonly CheckupRow[]): CheckupRow[] {
-  const states: RowState[] = ['found', 'unknown', 'survived', 'waiting', 'not-tried']
   const rank = ({ finding, state }: CheckupRow): number =>
-    finding === null ? FINDINGS.length + states.indexOf(state) : FINDINGS.indexOf(finding)
+    finding === null ? FINDINGS.length + STATES.indexOf(state) : FINDINGS.indexOf(finding)
   return rows.toSorted((a, b) => rank(a) - rank(b) || Number(b.confirmed) - Number(a.confirmed))
 }

@@ -66,6 +66,8 @@ export interface ExpectationResult {
   at_least?: number
   /** for `recovery.from_heal`: service was back this long before the fault ended, so `observed` is 0 */
   early_ms?: number
+  /** the value is within its limit, but no request has met the fault, so `held` is null */
+  unexercised?: true
 }
 
 /** Returns the result with a recovery of 0 and `early_ms` in place of a negative time. */
@@ -114,6 +116,8 @@ export interface FaultResult {
   dropped_bytes?: number
   /** why the fault has no confirmed effect, which makes the verdict inconclusive; absent if it has one */
   not_shown?: Text
+  /** no request has met the fault, and `not_shown` says how that is known */
+  unexercised?: true
   /**
    * only if the service was already bad before the fault, which therefore has no recovery: the ratio of good requests
    * then, 0…1
@@ -192,6 +196,8 @@ export interface Report {
   impact?: ImpactRow[]
   /** for services; empty if they ran elsewhere */
   links?: LinkResult[]
+  /** those of them that carried no data in the measured time, or only calls that no request had caused */
+  unused_links?: string[]
   /** for services: what each one did after each fault; absent if they ran elsewhere, and in reports of earlier versions */
   service_facts?: ServiceFacts[]
   faults: FaultResult[]

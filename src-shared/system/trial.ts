@@ -21,7 +21,13 @@ export interface TrialStep {
   warning: boolean
   /** what to correct; also a hint after a step that worked */
   remedy: Message | null
+  /** only for a link: no request has used it */
+  unused?: true
 }
+
+/** Returns the links that no request has used, such as `web->db`. It takes the steps of a trial that has worked. */
+export const unusedLinksIn = (steps: readonly TrialStep[]): string[] =>
+  steps.flatMap(({ unused, request }) => (unused ? request! : []))
 
 /** A trial in the window, as far as it has come. */
 export interface TrialState {
@@ -52,8 +58,8 @@ export function placeOfFailure(text: string, { services }: Description, message:
 /** Returns the paths that a step may be about, the most exact one first. */
 function pathsOf({ step, node, request, pattern }: TrialStep, { services }: Description): string[] {
   if (step === 'request') return ['.http', ''].map((key) => `requests.${request?.split(':')[0]}${key}`)
-  if (step === 'link') {
-    const [from = '', to = ''] = request?.split('->') ?? []
+  if (step === 'link' && request !== null) {
+    const [from = '', to = ''] = request.split('->')
     const env = Object.entries(services.find(({ name }) => name === from)?.description.env ?? {})
     const naming = env.filter(([, { others }]) => namesIn(others ?? '').some((name) => name.split('.')[0] === to))
     return pathsIn(from, [`calls.${to}`, ...naming.map(([variable]) => `env.${variable}`), 'run'])

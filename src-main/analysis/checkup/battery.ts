@@ -3,6 +3,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { has, httpLinks } from '@shared/plan/capabilities'
 import type { Plan, PlanService } from '@shared/plan/plan'
+import { linkNames } from '@shared/plan/services'
 import { endsOf } from '@shared/run/impact'
 
 const say = message.checkups.experiments
@@ -26,6 +27,12 @@ export interface Experiment {
   /** the keys of its entry in a timeline; null = there is no fault */
   entry: ({ fault: string; target: string } & Partial<Record<string, string>>) | null
   demand: Demand
+  /** how long the fault lasts; absent = that follows from the demand */
+  lengthMs?: number
+  /** the service or node that the fault takes away, if it has no other replica */
+  onlyReplica?: string
+  /** the links without which no request can meet the fault; absent = that doesn't depend on links */
+  links?: string[]
 }
 
 export const CONTROL: Experiment = { id: 'no-fault', name: say.control, entry: null, demand: { kind: 'steady' } }
@@ -55,8 +62,10 @@ function ofCluster(plan: Plan): Experiment[] {
   const members = plan.cluster.nodes.filter(({ support, spare }) => !support && !spare).map(({ id }) => id)
   const support = plan.cluster.nodes.filter((node) => node.support).map(({ id }) => id)
   const powerCut = experiment('power-cut', say.powerCut, { fault: 'power-cut', target: 'all' }, RETURN)
-  const alone = (id: string): Experiment =>
-    experiment(`crash-${id}`, say.dies(id), { fault: 'crash', target: id }, RETURN)
+  const alone = (id: string): Experiment => ({
+    ...experiment(`crash-${id}`, say.dies(id), { fault: 'crash', target: id }, RETURN),
+    ...((support.includes(id) ? support : members).length === 1 && { onlyReplica: id }),
+  })
   if (members.length === 1) return [...[...members, ...support].map(alone), powerCut]
   const roles = has(plan, 'leader')
     ? [...ofRole('leader', 'leader', 'follower#1'), ...ofRole('follower', 'follower#1', 'follower#2')]
@@ -93,7 +102,19 @@ function ofRole(role: 'leader' | 'follower' | 'node', target: string, other: str
   )
 }
 
-function ofService({ name, nodes, control, isLed }: PlanService, plan: Plan): Experiment[] {
+/** The crash of a service that gets no requests can show on any of its links: a worker is only a caller. */
+function ofService(service: PlanService, plan: Plan): Experiment[] {
+  const { name, calls } = service
+  const links = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
+  const isEntry = plan.workload.requests.some(({ to }) => to === name)
+  const ofProcess = isEntry ? undefined : [...links, ...calls.map((called) => `${name}->${called}`)]
+  return faultsOf(service, plan).map((one) => {
+    const own = one.entry!.fault === 'crash' ? ofProcess : links
+    return { ...one, ...(own && { links: own }) }
+  })
+}
+
+function faultsOf({ name, nodes, control, isLed }: PlanService, plan: Plan): Experiment[] {
   const running = nodes.filter((id) => !plan.cluster.nodes.find((node) => node.id === id)!.spare)
   const callers = plan.cluster.services.filter(({ calls }) => calls.includes(name))
   // The user's own stop command runs only in a plan that the user has written for it.
@@ -103,10 +124,9 @@ function ofService({ name, nodes, control, isLed }: PlanService, plan: Plan): Ex
     return experiment(`${id}-dies`, what, { fault: 'crash', target }, FAILOVER)
   })
   const crash = { fault: 'crash', target: name }
-  if (callers.length === 0) {
-    const isAlone = control === 'signals' && running.length === 1
-    return isAlone ? [experiment(`${name}-dies`, say.dies(name), crash, RETURN)] : deaths
-  }
+  const alone = control === 'signals' && running.length === 1 && { onlyReplica: name }
+  if (callers.length === 0)
+    return alone ? [{ ...experiment(`${name}-dies`, say.dies(name), crash, RETURN), ...alone }] : deaths
   const target = `${callers.length === 1 ? callers[0]!.name : '*'}->${name}`
   const speaksHttp = httpLinks(plan.cluster).some((link) => endsOf(link)[1] === name)
   const entries = {
@@ -121,7 +141,8 @@ function ofService({ name, nodes, control, isLed }: PlanService, plan: Plan): Ex
         ? say.ofDependency.delayed(name, SLOW_CALL_MS)
         : say.ofDependency[what === 'failing' && !speaksHttp ? 'resetting' : what](name)
     const isCut = what === 'down' || what === 'silent'
-    return experiment(`${name}-${what}`, text, entries[what], { kind: 'dependency', service: name, isCut })
+    const demand = { kind: 'dependency', service: name, isCut } as const
+    return { ...experiment(`${name}-${what}`, text, entries[what], demand), ...(what === 'down' && alone) }
   })
   return [...asDependency, ...deaths]
 }

@@ -3,21 +3,19 @@
  *
  *   1. no fault. If the system fails there, nothing else runs
  *   2. the crash of a node, repeated with longer faults until the system has reacted within one
- *   3. every other experiment, once; a rolling restart is repeated with more time until it has reached every node
- *   4. those with a finding again, until it is confirmed or has had three runs
- *   5. the remedies that the description names for confirmed findings
+ *   3. every other experiment that a request can meet, once; a rolling restart is repeated with more time until it has reached every node
+ *   4. those with a finding again, until two have shown it or it has had three runs
+ *   5. a silent dependency for half a minute, if users hung until its fault ended
+ *   6. the remedies that the description names for findings that two runs have shown
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, removeValue, setValue } from '@shared/plan/edit'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/units'
 import {
   type Checkup,
-  type CheckupRow,
   type CheckupSubject,
-  type Finding,
   FINDINGS,
   isSelected,
   isSevere,
@@ -41,21 +39,23 @@ import {
   CONFIRMATIONS,
   type Count,
   countsOf,
-  doubtOf,
+  hasEndlessWaits,
   isClean,
-  isConfirmed,
+  isRepeated,
   missedNodes,
   needsAnother,
   shows,
 } from './findings'
 import { type Basis, faultMsFor, lengthOf, planOf, shortestFaultMs } from './plans'
-import { noticedIn, noticedWithout } from './sentences'
+import { type Attempt, conclusionOf, likelyNeeds, rowOf } from './rows'
 
 const say = message.checkups
 
 /** A fault that was too short is tried again, this many times as long. */
 const LONGER_FACTOR = 4
 const FAULT_MS_MAX = 60_000
+/** Outlasts 30 s, the commonest default timeout. */
+const LONG_FAULT_MS = 35_000
 
 export interface Examined {
   subject: CheckupSubject
@@ -75,12 +75,7 @@ interface Trial {
 }
 
 /** Where a row stands. */
-interface Standing extends Trial, Pick<Experiment, 'id' | 'name'> {
-  experiment: Experiment
-  basis: Basis
-  /** why it doesn't run; null = it does */
-  refusal: Text | null
-}
+type Standing = Trial & Attempt
 
 interface Tried extends Trial {
   of: Standing
@@ -114,19 +109,20 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   variant(name: string, soFar: StudyRuns): { plan: Plan; text: string } {
-    const { standings, remedies } = this.stateOf(soFar)
-    const { text } = [...standings, ...remedies].find(({ variant }) => variant === name)!
+    const { standings, long, remedies } = this.stateOf(soFar)
+    const { text } = [...standings, ...long.values(), ...remedies].find(({ variant }) => variant === name)!
     return { plan: this.parse(text).plan!, text }
   }
 
   agenda(soFar: StudyRuns): Agenda {
-    const { standings, remedies } = this.stateOf(soFar)
-    const open = standings.filter(({ refusal, runs }) => refusal === null && needsAnother(runs))
+    const { standings, long, remedies } = this.stateOf(soFar)
+    const open = standings.filter(({ skipped, runs }) => skipped === null && needsAnother(runs))
     // The lengths of the other faults follow from the probe's first usable run.
     const turnOf = ({ experiment, runs }: Standing): number =>
       experiment === CONTROL ? -2 : experiment === this.probe && !runs.some(hasLength) ? -1 : runs.length
     const inOrder = open.toSorted((a, b) => turnOf(a) - turnOf(b))
-    const slots = [...inOrder, ...remedies.filter(isUndecided)].map(({ variant, runs }): Slot => ({
+    const waiting = [...long.values()].filter(({ runs }) => runs.length === 0)
+    const slots = [...inOrder, ...waiting, ...remedies.filter(isUndecided)].map(({ variant, runs }): Slot => ({
       variant,
       round: runs.length,
     }))
@@ -135,13 +131,16 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   combine(soFar: StudyRuns, header: StudyHeader): Checkup {
-    const { standings, remedies, basis, reactionMs } = this.stateOf(soFar)
+    const { standings, long, remedies, basis, reactionMs } = this.stateOf(soFar)
     const rows = standings.map((one) =>
-      rowOf(
-        one,
-        remedies.filter(({ of }) => of === one),
+      rowOf({ ...one, longRun: long.get(one)?.runs.find(hasLength) }, (finding) =>
+        remedies
+          .filter(({ of, count, runs }) => of === one && count.finding === finding && runs.length > 0)
+          .map(remedyOf),
       ),
     )
+    const needs = likelyNeeds(standings)
+    const unused = basis.control?.unused_links ?? []
     const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
     const checked = standings[0]!.text
     return {
@@ -163,6 +162,8 @@ export class CheckupDesign implements Design<Checkup> {
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,
       warm_up: basis.control?.warm_up,
+      ...(unused.length > 0 && { unused_links: unused }),
+      ...(Object.keys(needs).length > 0 && { likely_needs: needs }),
       rows,
     }
   }
@@ -181,9 +182,10 @@ export class CheckupDesign implements Design<Checkup> {
     const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
     const all = this.experiments.flatMap((one) => (one === this.probe ? probes : this.standingsOf(one, basis, soFar)))
     const standings = isBroken(all[0]!)
-      ? all.map((one, index) => (index === 0 ? one : { ...one, refusal: say.rows.afterControl }))
+      ? all.map((one, index) => (index === 0 ? one : { ...one, skipped: notTried(say.rows.afterControl) }))
       : all
-    return { standings, remedies: standings.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
+    const long = new Map(standings.filter(needsLongRun).map((one) => [one, this.longRunOf(one, soFar)]))
+    return { standings, long, remedies: standings.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
   }
 
   /**
@@ -196,7 +198,16 @@ export class CheckupDesign implements Design<Checkup> {
     const text = this.textOf(experiment, basis)
     const runs = runsOf(variant, soFar)
     const { id, name } = experiment
-    const standing = { id, name, experiment, basis, variant, text, runs, refusal: this.refusalOf(experiment, text) }
+    const standing = {
+      id,
+      name,
+      experiment,
+      basis,
+      variant,
+      text,
+      runs,
+      skipped: this.whySkipped(experiment, basis, text),
+    }
     const faultMs = basis.faultMs * LONGER_FACTOR
     const run = runs.find(hasLength)
     const isTooShort = run && (experiment === this.probe ? reactionIn(run) === null : missedNodes(run).length > 0)
@@ -206,20 +217,31 @@ export class CheckupDesign implements Design<Checkup> {
     return [{ ...standing, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
   }
 
-  private refusalOf({ entry }: Experiment, text: string): Text | null {
+  private longRunOf({ experiment, basis }: Standing, soFar: StudyRuns): Trial {
+    const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
+    return {
+      variant,
+      text: this.textOf({ ...experiment, lengthMs: LONG_FAULT_MS }, basis),
+      runs: runsOf(variant, soFar),
+    }
+  }
+
+  private whySkipped({ entry, links }: Experiment, { control }: Basis, text: string): Attempt['skipped'] {
     const { plan, problems } = this.parse(text)
     const refusal = entry && this.examined.refusals[entry.fault]
-    return (
-      refusal ?? (plan ? null : say.rows.impossible(problems.find(({ severity }) => severity === 'error')!.message))
-    )
+    if (refusal) return notTried(refusal)
+    if (!plan) return notTried(say.rows.impossible(problems.find(({ severity }) => severity === 'error')!.message))
+    if (links === undefined || !control?.unused_links) return null
+    if (!links.every((link) => control.unused_links!.includes(link))) return null
+    return { state: 'not-exercised', why: links.length > 0 ? say.rows.unusedLinks(links) : say.rows.noLinks }
   }
 
   /** Returns the remedies for the confirmed findings of an experiment, up to the first that works for each. */
   private remediesFor(standing: Standing, soFar: StudyRuns): Tried[] {
-    const { experiment, basis, runs, refusal } = standing
-    if (refusal !== null || needsAnother(runs)) return []
+    const { experiment, basis, runs, skipped } = standing
+    if (skipped !== null || needsAnother(runs)) return []
     return countsOf(runs)
-      .filter(isConfirmed)
+      .filter(isRepeated)
       .flatMap((count) => {
         const all = this.remedies
           .filter((one) => one.prevents === count.finding)
@@ -243,7 +265,7 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   private textOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
-    const key = JSON.stringify([experiment.id, basis.faultMs, basis.control?.run, settings])
+    const key = JSON.stringify([experiment.id, experiment.lengthMs, basis.faultMs, basis.control?.run, settings])
     const text = this.written.get(key) ?? planOf(experiment, basis, settings)
     this.written.set(key, text)
     return text
@@ -256,6 +278,8 @@ export class CheckupDesign implements Design<Checkup> {
   }
 }
 
+const notTried = (why: Text): Attempt['skipped'] => ({ state: 'not-tried', why })
+
 /** No patterns select every experiment. */
 const isAmong = (id: string, patterns: readonly string[]): boolean =>
   patterns.length === 0 || patterns.some((pattern) => isSelected(id, pattern))
@@ -265,6 +289,10 @@ function runsOf(variant: string, soFar: StudyRuns): StudyRun[] {
   const rounds = [...roundsOf(variant, soFar), null]
   return rounds.slice(0, rounds.indexOf(null)) as StudyRun[]
 }
+
+/** Only a dependency that stays silent shows how long its callers are willing to wait. */
+const needsLongRun = ({ experiment: { entry, demand }, runs }: Standing): boolean =>
+  demand.kind === 'dependency' && entry!['mode'] === 'drop' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS
 
 const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
 
@@ -279,10 +307,9 @@ function reactionIn({ report }: StudyRun): number | null {
 const RESTART_MS = 1_000
 
 /** Whether the system has failed without a fault. A single slow run is forgiven, a single lost write is not. */
-function isBroken({ runs, refusal }: Standing): boolean {
-  if (refusal !== null) return true
-  if (needsAnother(runs)) return false
-  return !runs.some(isClean) || countsOf(runs).some((one) => isConfirmed(one) || isSevere(one.finding))
+function isBroken({ runs, skipped }: Standing): boolean {
+  if (skipped !== null || countsOf(runs).some(({ finding }) => isSevere(finding))) return true
+  return !needsAnother(runs) && (!runs.some(isClean) || countsOf(runs).some(isRepeated))
 }
 
 /** A remedy works if its finding is gone in as many runs as confirmed it, and no worse one has come instead. */
@@ -296,83 +323,9 @@ function preventsIn({ runs, count }: Tried): boolean | null {
 
 const isUndecided = (tried: Tried): boolean => preventsIn(tried) === null && tried.runs.length < CONFIRMATIONS
 
-function rowOf(standing: Standing, remedies: readonly Tried[]): CheckupRow {
-  const { id, name, experiment, basis, text, refusal, runs } = standing
-  const { entry } = experiment
-  const counts = countsOf(runs)
-  const findings = counts.map((count): Finding => {
-    const { finding, seen, of } = count
-    return {
-      finding,
-      seen: seen.length,
-      of,
-      confirmed: isConfirmed(count),
-      sentence: noticedIn(seen[0]!, finding, basis),
-      run: seen[0]!.report.run,
-      remedies: remedies.filter((one) => one.count.finding === finding && one.runs.length > 0).map(remedyOf),
-    }
-  })
-  const [worst] = findings
-  const clean = runs.find(isClean)
-  const [state, sentence]: [CheckupRow['state'], Text] = worst
-    ? ['found', worst.sentence]
-    : clean
-      ? ['survived', noticedWithout(clean, experiment)]
-      : refusal !== null
-        ? ['not-tried', refusal]
-        : runs.length > 0
-          ? ['unknown', doubtOf(runs.at(-1)!)]
-          : ['waiting', '']
-  return {
-    id,
-    name,
-    fault: entry?.fault ?? null,
-    target: entry?.target ?? null,
-    state,
-    finding: worst?.finding ?? null,
-    confirmed: worst?.confirmed ?? false,
-    findings,
-    sentence,
-    runs: runs.map(({ report }) => report.run),
-    plan: state === 'not-tried' ? null : forPeople(text, counts[0]?.seen[0]!.report.plan.seed ?? basis.plan.seed),
-  }
-}
-
 const remedyOf = (tried: Tried): TriedRemedy => ({
   settings: tried.settings,
   prevents: preventsIn(tried),
   leaves: countsOf(tried.runs).find(({ finding }) => finding !== tried.count.finding)?.finding ?? null,
   runs: tried.runs.map(({ report }) => report.run),
 })
-
-/** Only the plan of a stored run needs the outline of its description. */
-const forPeople = (text: string, seed: number): string =>
-  applyEdits(text, [(now) => removeValue(now, 'cluster.outline'), (now) => setValue(now, 'seed', String(seed))])
-
-function conclusionOf(
-  rows: readonly CheckupRow[],
-  isControlBroken: boolean,
-  isComplete: boolean,
-): Pick<Checkup, 'answer' | 'summary'> {
-  if (isControlBroken) return { answer: 'open', summary: say.summary.broken(rows[0]!.sentence) }
-  const faults = rows.slice(1)
-  const severe = faults.flatMap(({ findings }) => findings.filter(({ finding }) => isSevere(finding)))
-  const inState = (state: CheckupRow['state']): number => faults.filter((row) => row.state === state).length
-  const isOpen = !isComplete || severe.length > 0 || inState('unknown') > 0 || inState('not-tried') === faults.length
-  const found = Map.groupBy(
-    faults.filter(({ confirmed }) => confirmed),
-    ({ finding }) => finding!,
-  )
-  return {
-    answer: severe.some(({ confirmed }) => confirmed) ? 'failed' : isOpen ? 'open' : 'passed',
-    summary: say.summary.counts({
-      faults: faults.length,
-      survived: inState('survived'),
-      found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
-      unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
-      unknown: inState('unknown'),
-      notTried: inState('not-tried'),
-      waiting: inState('waiting'),
-    }),
-  }
-}

@@ -1,14 +1,15 @@
 /** What the runs of one experiment show. The rule of evidence (`evidence.ts`) decides which expectations count. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { reasonOf } from '@shared/result/outcome'
+import { expectationName, reasonOf } from '@shared/result/outcome'
 import { type FindingKind, FINDINGS } from '@shared/run/checkup'
-import { countedAnswer, isProof, isUsable } from '@shared/run/evidence'
+import { countedAnswer, isDisturbed, isProof, isUsable } from '@shared/run/evidence'
+import type { RequestImpact } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
-import { type CheckedMetric, findingOf } from './plans'
+import { type CheckedMetric, findingOf, strayLimit } from './plans'
 
-/** A finding is confirmed when two runs show it. It gets three. */
+/** A finding gets three runs to show twice. */
 export const CONFIRMATIONS = 2
 export const ROUNDS = 3
 
@@ -22,14 +23,18 @@ export function shows(run: StudyRun, finding: FindingKind): boolean | null {
 export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResult[] =>
   run.report.expectations
     .filter((one) => findingOf(one) === finding && answerOf(run, one) === false)
-    .filter(({ metric }) => !CAUSES[metric as CheckedMetric]?.some((cause) => shows(run, cause)))
+    .filter((one) => !run.report.expectations.some((other) => isCause(other, one) && answerOf(run, other) === false))
+
+/** What has happened to one request doesn't explain what has happened to another. */
+const isCause = (cause: ExpectationResult, { metric, op }: ExpectationResult): boolean =>
+  CAUSES[metric as CheckedMetric]?.includes(findingOf(cause)) === true && (cause.op === undefined || cause.op === op)
 
 /** A lost write makes reads stale, and an outage also lowers the availability. */
 const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {
   linearizable: ['lost-writes'],
-  'unavailability.longest': ['no-recovery'],
-  'availability.slices': ['no-recovery', 'outage'],
-  availability: ['no-recovery', 'outage'],
+  'unavailability.longest': ['no-recovery', 'wrong-answers'],
+  'availability.slices': ['no-recovery', 'wrong-answers', 'outage'],
+  availability: ['no-recovery', 'wrong-answers', 'outage'],
 }
 
 /** A missed limit says nothing about a fault that was not seen to act, or that met a service which was failing. */
@@ -73,25 +78,56 @@ export function countsOf(runs: readonly StudyRun[]): Count[] {
   })
 }
 
-export const isConfirmed = ({ seen }: Count): boolean => seen.length >= CONFIRMATIONS
+/** Whether the finding has come again. Only then does its absence say something about a remedy. */
+export const isRepeated = ({ seen }: Count): boolean => seen.length >= CONFIRMATIONS
+
+/** One run is enough for what chance can't cause, such as a lost write. */
+export const isConfirmed = (count: Count): boolean =>
+  isRepeated(count) || count.seen.some((run) => missedFor(run, count.finding).some(isProof))
 
 /** Whether a run shows that there is no finding of any kind. */
 export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => shows(run, finding) === false)
 
-/** Whether an experiment needs another run: to confirm a finding, or because its first run told nothing. */
-export function needsAnother(runs: readonly StudyRun[]): boolean {
-  const counts = countsOf(runs)
-  if (counts.length > 0) return runs.length < ROUNDS && !counts.every(isConfirmed)
-  // A system that was bad for a whole warm-up would only use up another one.
-  const hasStayedBad = runs.some(({ report }) => report.valid && report.warm_up?.end === 'bad')
-  return runs.length < CONFIRMATIONS && !runs.some(isClean) && !hasStayedBad
+/** Whether the run was valid, but no request has met its fault. */
+export const isUnexercised = ({ report }: StudyRun): boolean =>
+  !isDisturbed(report) && report.faults.some(({ unexercised }) => unexercised)
+
+/** Whether more than a single request of a name was bad during the fault, or it caused an outage. */
+export function wasNoticed({ report: { faults, impact = [] } }: StudyRun): boolean {
+  const [usual, during] = [impact.find(({ fault }) => fault === null), impact.find(({ fault }) => fault !== null)]
+  const isHurt = ({ name, good, total }: RequestImpact): boolean =>
+    total - good > strayLimit(total, usual?.requests.find((one) => one.name === name)?.availability ?? 1)
+  return faults.some(({ onset_ms }) => onset_ms !== null) || (during?.requests.some(isHurt) ?? false)
 }
 
-/** Says why a run allows no conclusion. */
+/** Whether users hung, and those who stayed had no answer when the fault ended. */
+export const hasEndlessWaits = (run: StudyRun): boolean =>
+  missedFor(run, 'degraded').some(({ metric }) => metric === 'response.p90') &&
+  (run.report.impact ?? []).some(({ requests }) =>
+    requests.some(({ real_ends }) => real_ends?.some(({ ending }) => ending === 'waiting')),
+  )
+
+/** Whether an experiment needs another run: to repeat a finding, or because its first run told nothing. */
+export function needsAnother(runs: readonly StudyRun[]): boolean {
+  const counts = countsOf(runs)
+  if (counts.length > 0) return runs.length < ROUNDS && !counts.every(isRepeated)
+  // A system that was bad for a whole warm-up would only use up another one.
+  const hasStayedBad = runs.some(({ report }) => report.valid && report.warm_up?.end === 'bad')
+  return runs.length < CONFIRMATIONS && !runs.some((run) => isClean(run) || isUnexercised(run)) && !hasStayedBad
+}
+
+/** Says in one sentence why a run allows no conclusion: the first cause, not what has followed from it. */
 export function doubtOf(run: StudyRun): Text {
   const { report } = run
+  const { rows: say } = message.checkups
+  const { sentence } = message.systems
+  if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
+  if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
+  const [fault] = report.faults
+  if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
+  if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)
   const missed = missedNodes(run)
-  if (isUsable(report) && missed.length > 0) return message.checkups.rows.notReached(missed)
-  const notShown = report.faults.find(({ not_shown }) => not_shown !== undefined)?.not_shown
-  return report.valid && notShown !== undefined ? message.checkups.rows.notShown(notShown) : reasonOf(report)
+  if (missed.length > 0) return say.notReached(missed)
+  const open = report.expectations.find(({ held }) => held === null)
+  return open ? say.noValue(expectationName(open)) : reasonOf(report)
 }

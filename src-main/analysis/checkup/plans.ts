@@ -7,6 +7,7 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { has, httpLinks } from '@shared/plan/capabilities'
 import { applyEdits, setValue } from '@shared/plan/edit'
+import { totalRatePerS } from '@shared/plan/loads'
 import { votersOf } from '@shared/plan/outage'
 import { holdMsOf } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
@@ -15,14 +16,13 @@ import { requestsSent } from '@shared/plan/workload'
 import type { FindingKind } from '@shared/run/checkup'
 import { endsOf } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
+import { isWrongAnswer } from '@shared/run/wrong-answer'
 import type { Description } from '@shared/system/description'
 import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
 import { canRead, inLine, loweredRates, MARGIN_MS, promisesOf } from './base-plan'
 import type { Demand, Experiment } from './battery'
 
 const RETURN_MS_MIN = 10_000
-/** A request is degraded below this share of good answers, although it doesn't need the broken service. */
-const GOOD_SHARE_MIN = '90%'
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
 const CALLS_FACTOR_MAX = 5
 
@@ -83,7 +83,8 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
 }
 
 /** Returns how long the fault of an experiment lasts. */
-export function lengthOf({ demand }: Experiment, { faultMs, description }: Basis): number {
+export function lengthOf({ demand, lengthMs }: Experiment, { faultMs, description }: Basis): number {
+  if (lengthMs !== undefined) return lengthMs
   const promises = promisesOf(description)
   const shortestMs = shortestFaultMs(promises)
   switch (demand.kind) {
@@ -109,6 +110,7 @@ const FINDING_OF = {
   lost_writes: 'lost-writes',
   linearizable: 'stale-reads',
   'recovery.from_heal': 'no-recovery',
+  wrong_answers: 'wrong-answers',
   'unavailability.longest': 'outage',
   'availability.slices': 'degraded',
   availability: 'degraded',
@@ -122,7 +124,8 @@ export type CheckedMetric = keyof typeof FINDING_OF
 export const findingOf = ({ metric }: Pick<ExpectationResult, 'metric'>): FindingKind =>
   FINDING_OF[metric as CheckedMetric]
 
-function expectationsOf({ id: fault, demand }: Experiment, basis: Basis, returnMs: number): Written[] {
+function expectationsOf(experiment: Experiment, basis: Basis, returnMs: number): Written[] {
+  const { id: fault, demand } = experiment
   const { plan, description } = basis
   const { keepsWrites, freshReads, outageMs } = promisesOf(description)
   const isChecked = has(plan, 'register') && (description === null || canRead(description))
@@ -136,9 +139,15 @@ function expectationsOf({ id: fault, demand }: Experiment, basis: Basis, returnM
   if (demand.kind === 'steady')
     return [
       ...data,
-      ...scopes.map((one): Written => ({ metric: 'availability', phase: 'faults', ...one, is: '>= 95%' })),
+      ...['baseline', 'faults'].flatMap((phase) =>
+        scopes.map((one): Written => ({ metric: 'availability', phase, ...one, is: '>= 95%' })),
+      ),
     ]
-  const always: Written[] = [...data, { metric: 'recovery.from_heal', fault, is: atMost(returnMs) }]
+  const always: Written[] = [
+    ...data,
+    { metric: 'recovery.from_heal', fault, is: atMost(returnMs) },
+    ...alwaysRight(basis).map((op): Written => ({ metric: 'wrong_answers', fault, op, is: '== 0' })),
+  ]
   const outages = scopes.map((one): Written => ({
     metric: 'unavailability.longest',
     fault,
@@ -164,7 +173,7 @@ function expectationsOf({ id: fault, demand }: Experiment, basis: Basis, returnM
       return [...always, ...outages, ...seconds]
     }
     case 'dependency':
-      return [...always, ...ofDependency(fault, demand, outages, basis)]
+      return [...always, ...ofDependency(fault, demand, outages, basis, lengthOf(experiment, basis))]
   }
 }
 
@@ -173,6 +182,7 @@ function ofDependency(
   { service, isCut }: Extract<Demand, { kind: 'dependency' }>,
   outages: Written[],
   basis: Basis,
+  faultMs: number,
 ): Written[] {
   const { needs, waitsMs } = promisesOf(basis.description)
   const mayFail = ({ op = '' }: Written): boolean => Object.hasOwn(needs, op) && needs[op]!.includes(service)
@@ -187,8 +197,37 @@ function ofDependency(
       const most = Number((CALLS_FACTOR_MAX * calls).toPrecision(2))
       return { metric: 'calls', ...during, link, is: `<= ${most}` }
     }),
-    ...kept.map(({ op }): Written => ({ metric: 'availability', ...during, op, is: `>= ${GOOD_SHARE_MIN}` })),
+    ...kept.map(({ op }): Written => ({ metric: 'availability', ...during, op, is: leastGood(op!, faultMs, basis) })),
   ]
+}
+
+/** Returns the requests that got no wrong answer without a fault. For the others, one would say nothing about a fault. */
+function alwaysRight({ plan, control }: Basis): string[] {
+  const wasWrong = (op: string): boolean =>
+    control?.by_request?.some(({ name, errors }) => name === op && errors.some(isWrongAnswer)) ?? false
+  const names = has(plan, 'named-requests') ? requestsSent(plan).map(({ name }) => name) : []
+  return names.filter((name) => !wasWrong(name))
+}
+
+/**
+ * Returns how many of these requests can be bad without a fault to blame: a single one, or the usual number and three
+ * standard deviations.
+ *
+ * @param usual the ratio of good ones without a fault
+ */
+export function strayLimit(requests: number, usual: number): number {
+  const expected = requests * (1 - usual)
+  return Math.max(1.5, expected + 3 * Math.sqrt(expected))
+}
+
+/** Returns the limit for a request that has to go on working. No promise allows it more than stray failures. */
+function leastGood(op: string, faultMs: number, { plan, control }: Basis): string {
+  const own = control?.by_request?.find(({ name }) => name === op)
+  const share = own && control ? own.requests.total / control.requests.total : 1 / requestsSent(plan).length
+  const perS = control?.goodput?.asked_per_s ?? totalRatePerS(plan)
+  const requests = Math.max(1, (share * perS * faultMs) / 1_000)
+  const least = Math.max(0, 1 - strayLimit(requests, own?.availability.requests ?? 1) / requests)
+  return `>= ${Math.min(99, Math.floor(least * 1_000) / 10)}%`
 }
 
 /** Returns the calls for each request of any user on the links that were in regular use without a fault. */

@@ -5,20 +5,38 @@ import { realEndSentences } from '@shared/result/real-ends'
 import type { FindingKind } from '@shared/run/checkup'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
+import { isWrongAnswer } from '@shared/run/wrong-answer'
 import type { Experiment } from './battery'
-import { missedFor } from './findings'
+import { missedFor, wasNoticed } from './findings'
 import { type Basis, type CheckedMetric, usualCalls } from './plans'
 
 const say = message.checkups.noticed
 
-/** @param run one that shows the finding */
-export function noticedIn(run: StudyRun, finding: FindingKind, basis: Pick<Basis, 'plan' | 'control'>): Message {
+type Context = Pick<Basis, 'plan' | 'control'>
+
+/**
+ * @param run one that shows the finding
+ * @param longRun the same fault, long enough for hanging requests to end by themselves
+ */
+export function noticedIn(
+  run: StudyRun,
+  finding: FindingKind,
+  { onlyReplica }: Experiment,
+  basis: Context,
+  longRun?: StudyRun,
+): Message {
   const byMetric = Map.groupBy(missedFor(run, finding), ({ metric }) => metric)
-  return message.grammar.sentences([...byMetric.values()].map((alike) => sentenceOf(alike, run.report, basis)))
+  const hasEnds = longRun && duringFault(longRun.report).some(({ real_ends }) => real_ends)
+  const reportFor = (metric: string): Report => (metric === 'response.p90' && hasEnds ? longRun : run).report
+  return message.grammar.sentences([
+    ...[...byMetric].map(([metric, alike]) => sentenceOf(alike, reportFor(metric), basis)),
+    ...(finding === 'outage' && onlyReplica !== undefined ? [say.singlePoint(onlyReplica)] : []),
+    ...(finding === 'outage' || finding === 'no-recovery' ? refusedAfterwards(run.report, basis) : []),
+  ])
 }
 
 /** @param alike missed expectations with the same metric */
-function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basis, 'plan' | 'control'>): Message {
+function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context): Message {
   const requests = alike.flatMap(({ op }) => op ?? [])
   const values = alike.map(numberOf)
   const [fault] = report.faults
@@ -30,6 +48,13 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basi
     case 'recovery.from_heal': {
       const untilMs = fault!.restored_ms ?? fault!.restored_not_before_ms!
       return (fault!.restored_ms === null ? say.notBack : say.backLate)(untilMs - fault!.undone_ms!)
+    }
+    case 'wrong_answers': {
+      const errors = (report.by_request ?? [])
+        .filter(({ name }) => requests.includes(name))
+        .flatMap((one) => one.errors)
+      const total = values.reduce((sum, value) => sum + value, 0)
+      return say.wrong(requests, total, errors.find(isWrongAnswer)?.error ?? null)
     }
     case 'unavailability.longest': {
       const ms = Math.min(...values)
@@ -56,25 +81,51 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Pick<Basi
 }
 
 /** @param run one without a finding */
-export function noticedWithout({ report }: StudyRun, { demand }: Experiment): Message {
+export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experiment, basis: Context): Message {
+  const { report } = run
   const {
     faults: [fault],
     onsets_ms: onsets = [],
   } = report
   if (!fault) return say.works(report.requests.total, report.availability.requests!)
   const sentence = ((): Message => {
-    if (fault.onset_ms === null) return report.availability.requests === 1 ? say.nothing : say.almostNothing
+    if (!wasNoticed(run)) return report.availability.requests === 1 ? say.nothing : say.almostNothing
+    const hurt = affected(report)
+    if (hurt.length > 0 && (demand.kind === 'dependency' || fault.onset_ms === null))
+      return say.during(hurt, unaffected(report))
     const restoredMs = fault.restored_ms!
-    if (demand.kind === 'return') return say.returns(Math.max(0, restoredMs - fault.undone_ms!))
-    if (demand.kind === 'dependency' && affected(report).length > 0)
-      return say.asPromised(affected(report), unaffected(report))
+    if (demand.kind === 'return')
+      return say.away(restoredMs - fault.onset_ms!, Math.max(0, restoredMs - fault.undone_ms!))
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
-    return isOneOutage ? say.back(restoredMs - fault.onset_ms) : say.gaps(longestOutageMs(report))
+    return isOneOutage ? say.back(restoredMs - fault.onset_ms!) : say.gaps(longestOutageMs(report))
   })()
-  if (fault.dropped_bytes === 0) return message.grammar.sentences([sentence, message.powerCut.plainCrash(1)])
   const isUnproven = fault.fault === 'power-cut' && report.expectations.some(({ metric }) => metric === 'lost_writes')
-  return isUnproven ? message.grammar.sentences([sentence, say.noLossSeen]) : sentence
+  return message.grammar.sentences([
+    ...(onlyReplica !== undefined && wasNoticed(run) ? [say.singlePoint(onlyReplica)] : []),
+    sentence,
+    ...refusedAfterwards(report, basis),
+    ...(fault.dropped_bytes === 0 ? [message.powerCut.plainCrash(1)] : isUnproven ? [say.noLossSeen] : []),
+  ])
 }
+
+/**
+ * Tells of answers such as 404 and 401 that came only after the fault, and never without one. They show that a service
+ * has forgotten something. The report has only the commonest error of each period, so their number is a lower bound.
+ */
+function refusedAfterwards({ by_request: all = [], impact = [] }: Report, { control }: Context): Message[] {
+  return all.flatMap(({ name, errors }) => {
+    const usual = control?.by_request?.find((one) => one.name === name)?.errors ?? []
+    const found = errors.find(({ status = 0, error }) => isRefusal(status) && !usual.some((one) => one.error === error))
+    if (found === undefined) return []
+    const earlier = impact
+      .flatMap(({ requests }) => requests.filter((one) => one.name === name))
+      .map(({ total, good, error }) => total - good - (error && error.error !== found.error ? error.requests : 0))
+    const later = earlier.reduce((rest, count) => rest - count, found.requests)
+    return later > 0 ? say.refusedAfterwards(name, later, found.error, later < found.requests) : []
+  })
+}
+
+const isRefusal = (status: number): boolean => status >= 400 && status < 500 && status !== 408 && status !== 429
 
 const numberOf = ({ observed, at_least }: ExpectationResult): number => Number(observed ?? at_least)
 
@@ -91,7 +142,7 @@ function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {
 /** Requests that were due this shortly before the start or the end of a fault can still get a good answer. */
 const HEALING_MS = 500
 
-const duringFault = ({ impact = [] }: Report) => impact.find(({ fault }) => fault !== null)?.requests ?? []
+export const duringFault = ({ impact = [] }: Report) => impact.find(({ fault }) => fault !== null)?.requests ?? []
 
 const unaffected = (report: Report): string[] =>
   duringFault(report).flatMap(({ name, availability }) => (availability === 1 ? name : []))

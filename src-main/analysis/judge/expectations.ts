@@ -6,6 +6,7 @@ import { requestsMeantBy } from '@shared/plan/workload'
 import { type ExpectationResult, type FaultResult, withoutNegativeTime } from '@shared/run/report'
 import type { Percentile } from '@shared/run/response'
 import type { SloResult } from '@shared/run/slo'
+import { isWrongAnswer } from '@shared/run/wrong-answer'
 import { largest } from '@shared/stats/quantiles'
 import { requestAvailability, sliceAvailability, unavailability, userUptimeIn } from './availability'
 import { type FaultFinding, inForce } from './faults'
@@ -38,6 +39,7 @@ export interface Findings {
 export function judgeExpectations(expectations: readonly Expectation[], findings: Findings): ExpectationResult[] {
   return expectations.map((expectation) => {
     const observation = observe(expectation, findings)
+    const held = isHeld(observation, expectation)
     const { metric, slo, fault, during, phase, op, group, link } = expectation
     return withoutNegativeTime({
       metric,
@@ -48,10 +50,17 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
       // Shown even where "unknown" decides nothing.
       observed:
         observation.value ?? (metric === 'linearizable' ? (findings.integrity?.linearizable.verdict ?? null) : null),
-      held: isHeld(observation, expectation),
+      ...(held === true && isAboutUnexercised(expectation, findings) ? { held: null, unexercised: true } : { held }),
       ...observation.coverage,
     })
   })
+}
+
+/** Whether no request has met any of the faults that an expectation covers. */
+function isAboutUnexercised({ fault, phase }: Expectation, findings: Findings): boolean {
+  const faults = fault === null ? findings.faults : findingsOf(fault, findings)
+  const isBefore = phase === 'warmup' || phase === 'baseline'
+  return !isBefore && faults.length > 0 && faults.every(({ result }) => result.unexercised)
 }
 
 /**
@@ -126,6 +135,7 @@ function observe(expectation: Expectation, findings: Findings): Observation {
         findings.links.find(({ link }) => link === expectation.link),
         scope,
       ),
+    wrong_answers: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter(isWrongAnswer).length),
     // The whole history counts, warm-up included: an acknowledged write must never be lost.
     lost_writes: () => exactly(findings.run.requests.length === 0 ? null : (findings.integrity?.lostWrites ?? null)),
     linearizable: () => {

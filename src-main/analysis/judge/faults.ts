@@ -212,8 +212,6 @@ function plannedFor(spec: FaultSpec, plan: Plan, cameTrueMs: number | null): Int
 function whyNotShown(own: readonly FaultEvent[]): Text | null {
   const has = (stage: FaultStage): boolean => own.some((event) => event.stage === stage)
   const size = own.findLast((event) => event.size !== undefined)?.size
-  const unexercised = own.find((event) => event.unexercised !== undefined)?.unexercised
-  if (unexercised !== undefined) return unexercised
   if (has('observed')) return size?.isWeaker ? message.judging.notShown.weaker : null
   const failed = own.find((event) => event.stage === 'failed')
   if (failed) return failed.detail ?? message.judging.notShown.failed

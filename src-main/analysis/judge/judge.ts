@@ -17,6 +17,7 @@ import { judgeAlerts, silentObjectives } from './alerts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
 import { diagnosisOf } from './diagnosis-truth'
+import { unusedLinks, withExercise } from './exercise'
 import { type Findings, judgeExpectations } from './expectations'
 import { faultRecords } from './fault-records'
 import { analyseFaults, type FaultFinding } from './faults'
@@ -75,12 +76,18 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
   const fidelity = judgeFidelity(run, plan)
   const claims = dualClaims(spans, measured)
   const { alerts, silent } = judgeAlerts(plan, run)
-  const analysed = analyseFaults(plan, run, good, alerts)
+  const applied = analyseFaults(plan, run, good, alerts)
+  const hits = hitsOf(
+    applied.map(({ result }) => result),
+    run.requests,
+    good,
+  )
+  const links = seenLinks(plan, run, { faults: applied, records: faultRecords(plan, run, applied), spans, hits })
+  const analysed = withExercise(applied, plan, run, links)
   const faults = faultRecords(plan, run, analysed)
   const { budgetMs = BUDGET_MS, now = () => performance.now() } = options
   const integrity = has(plan, 'register') ? judgeIntegrity(run, plan, { budgetMs, now }) : null
   const faultResults = analysed.map(({ result }) => result)
-  const hits = hitsOf(faultResults, run.requests, good)
   const findings: Findings = {
     plan,
     run,
@@ -89,7 +96,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     faults: analysed,
     leaderless: clip(leaderless, measured),
     integrity,
-    links: seenLinks(plan, run, { faults: analysed, records: faults, spans, hits }),
+    links,
     hits,
   }
   const periods = periodsOf(faultResults, run)
@@ -119,7 +126,10 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
       by_request: judgeRequests(plan, run, good),
       impact: judgeImpact(plan, run, good, hits, periods),
     }),
-    ...(has(plan, 'services') && { links: judgeLinks(plan, run, findings.links, analysed, periods) }),
+    ...(has(plan, 'services') && {
+      links: judgeLinks(plan, run, links, analysed, periods),
+      unused_links: unusedLinks(links, run),
+    }),
     slos: findings.slos,
     alerts,
     no_alert: silentObjectives(findings.slos, alerts, silent),

@@ -10,7 +10,7 @@ import { isDisturbed } from '@shared/run/evidence'
 import type { StudyRun } from '@shared/run/study'
 import { isFileReference } from '@shared/system/in-plan'
 import type { Examined } from '../../analysis/checkup/design'
-import { countsOf, doubtOf, isClean } from '../../analysis/checkup/findings'
+import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../analysis/checkup/findings'
 import { Archive } from '../../engine/archive'
 import { checkupStudy, examineSystem, listCheckups, previewOf, usableRemedies } from '../../engine/checkup/checkups'
 import { dataFolder } from '../../engine/processes/paths'
@@ -85,11 +85,16 @@ function referenceOf(name: string): string {
 }
 
 function lineOf(run: StudyRun, number: number, of: number): string {
+  return say.ran(number, of, run.variant, inShort(run))
+}
+
+function inShort(run: StudyRun): string {
   const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
-  const otherwise = isClean(run)
-    ? page.states.survived
-    : texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))
-  return say.ran(number, of, run.variant, findings.length > 0 ? texts.grammar.series(findings) : otherwise)
+  if (findings.length > 0) return texts.grammar.series(findings)
+  if (isClean(run))
+    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states.survived
+  if (isUnexercised(run)) return translated(doubtOf(run))
+  return texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))
 }
 
 function listExperiments(examined: Examined, out: Output): void {

@@ -7,7 +7,9 @@ import { asYaml } from '@shared/plan/edit'
 import { firstPlan } from '@shared/plan/first-plan'
 import { NEW_PLAN } from '@shared/plan/new-plan'
 import { parseSystem } from '../../engine/plans'
+import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
+import { unusedLinksOf } from '../../engine/systems/described/unused-links'
 import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
 import { draftFrom } from '../draft'
@@ -58,13 +60,14 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
   const name = given ?? (system && `${basename(system).replace(/\.ya?ml$/i, '')}-plan`)
   if (name === undefined) throw usageError(message.usage.missingArgument, nameFile)
   const file = yamlFile(name)
+  const { text, notes } =
+    system !== undefined
+      ? planOn(system, file)
+      : { text: NEW_PLAN.replace(/^title: .*$/m, () => `title: ${asYaml(titleOf(file))}`), notes: [] }
   return {
     file,
-    text:
-      system !== undefined
-        ? planOn(system, file)
-        : NEW_PLAN.replace(/^title: .*$/m, () => `title: ${asYaml(titleOf(file))}`),
-    next: [`faultline plan check ${shellWord(file)}`, `faultline run ${shellWord(file)}`],
+    text,
+    next: [...notes, `faultline plan check ${shellWord(file)}`, `faultline run ${shellWord(file)}`],
     remedy: otherName,
   }
 }
@@ -87,12 +90,20 @@ function descriptionFile(from: readonly string[], name = 'system'): NewFile {
 const yamlFile = (name: string): string => (/\.ya?ml$/i.test(name) ? name : `${name}.yaml`)
 
 /** @throws BadPlan for a description with errors */
-function planOn(system: string, file: string): string {
+function planOn(system: string, file: string): { text: string; notes: string[] } {
   const { file: found, isShipped } = systemFileNamed(system)
-  const { description, problems } = parseSystem(readText(found))
+  const written = readText(found)
+  const { description, problems } = parseSystem(written)
   if (!description) throw new BadPlan(system, problems, 'description')
   const way = relative(dirname(resolve(file)), resolve(found))
-  return firstPlan(description, isShipped ? system : way.startsWith('../') ? way : `./${way}`, titleOf(file))
+  const reference = isShipped ? system : way.startsWith('../') ? way : `./${way}`
+  const unused = unusedLinksOf(dataFolder(), found, written)
+  const { untried, unusedLinks } = texts.services.firstPlan
+  const isUnknown = unused === null && !isShipped && description.services.some(({ calls }) => calls.length > 0)
+  return {
+    text: firstPlan(description, reference, titleOf(file), unused ?? []),
+    notes: isUnknown ? [untried(shellWord(system))] : unused?.length ? [unusedLinks(unused)] : [],
+  }
 }
 
 /** Returns the name of a file as words, because plans are told apart by their titles. */

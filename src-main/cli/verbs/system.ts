@@ -2,9 +2,11 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { padded, widthOf } from '@shared/result/width'
 import { addressText } from '@shared/system/addresses'
+import { unusedLinksIn } from '@shared/system/trial'
 import { dataFolder } from '../../engine/processes/paths'
 import { fixedLinksOf, holdLinks } from '../../engine/systems/described/held-links'
 import { type TrialStep, trySystem } from '../../engine/systems/described/trial'
+import { rememberUnusedLinks } from '../../engine/systems/described/unused-links'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
@@ -29,7 +31,7 @@ const trial = form({
   options: { set: repeatable(assignment, help.set), wait: waitOption, trust: trustOption },
   async run({ argument: name, options, out }) {
     const use = { nodes: [], settings: Object.fromEntries(options.set) }
-    const { description, home, settings } = await trustedDescription(
+    const { description, home, settings, file, text } = await trustedDescription(
       name,
       options.trust,
       use,
@@ -55,6 +57,7 @@ const trial = form({
       },
     })
     if (!isAborted) out.line(!ok ? say.fails : steps.every((step) => step.ok) ? say.works : say.worksInPart)
+    if (ok && options.set.length === 0) rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
     out.document({ ok, name: description.name, steps })
     return isAborted ? EXIT.canceled : ok ? EXIT.held : EXIT.notHeld
   },

@@ -18,7 +18,7 @@ import type { Cluster } from '../cluster/cluster'
 import type { Toxic } from '../processes/toxiproxy-api'
 import { CAN_DROP } from '../relay/gate'
 import { type CallPerformer, Declined } from './calls'
-import { Exercise } from './exercise'
+import { type Exercise, exerciseOfNodes, LinkExercise } from './exercise'
 import type { FaultObserver, Observation } from './fault'
 import { observerOf } from './index'
 import type { ClientLoad } from './client-load'
@@ -130,11 +130,15 @@ export class ActiveFault {
   private findWays(calls: readonly Call[], drawn: DrawnTarget): void {
     const { cluster, spec } = this
     this.ways = tappedWays(cluster, calls)
-    if (this.ways.length === 0) return
+    if (this.ways.length === 0) {
+      if (faultOf(spec.fault).touches(spec.values) === 'nodes')
+        this.exercise = exerciseOfNodes(cluster, drawn.nodes, cluster.clock.nowNs())
+      return
+    }
     const hasToxics = calls.some(isOnProxy)
     if (hasToxics) this.observer = throughTaps(this.observer, this.ways)
     if (!hasToxics || untappedLinks({ cluster, drawn }).length === 0)
-      this.exercise = new Exercise(cluster.relay, spec, this.ways, cluster.clock.nowNs())
+      this.exercise = new LinkExercise(cluster.relay, spec, this.ways, cluster.clock.nowNs())
   }
 
   /** Whether a call drops the data of a link on which new connections can't be made to hang. */

@@ -1,10 +1,11 @@
 /**
- * Finds out whether a service has met a fault on its links. Probes show that the fault was there, but a service has not
- * survived a fault that none of its calls has met.
+ * Finds out whether any traffic has met a fault on a link or on a replica. Probes show that the fault was there, but a
+ * system has not survived a fault that none of its calls has met. The judge adds whether requests caused the traffic.
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { FaultSpec } from '@shared/plan/plan'
+import { linkName, type Mesh } from '../cluster/mesh'
 import type { Relay } from '../cluster/relay'
 import type { RouteCounts } from '../relay/tap/protocol'
 import { closesAddress, type TappedWay } from './tapped'
@@ -20,11 +21,40 @@ const BUSY_PAUSE_NS = 300e6
 
 type Counter = 'up' | 'down' | 'closes' | 'unread'
 
-export class Exercise {
+/** Create it just before the fault is applied. */
+export interface Exercise {
+  /** Returns why the fault, which has just been undone, was not exercised; null = it was. */
+  whyNot(untilNs: number): Message | null
+}
+
+/** Returns null if no link leads to these nodes, as in a cluster. */
+export function exerciseOfNodes(
+  { mesh, relay }: { mesh: Pick<Mesh, 'addresses'>; relay: Pick<Relay, 'countsOf' | 'usesOf'> },
+  nodes: readonly string[],
+  fromNs: number,
+): Exercise | null {
+  // Every member of a cluster takes part in a call to any of them.
+  const isMember = (node: string): boolean =>
+    mesh.addresses.some((address) => address.followsLeader && address.nodes.includes(node))
+  const isHit = (node: string): boolean => nodes.includes(node) || (isMember(node) && nodes.some(isMember))
+  const routes = mesh.addresses
+    .flatMap(({ from, nodes: behind }) => behind.filter(isHit).map((node) => linkName(from, node)))
+    .map((proxy) => ({ proxy, used: relay.countsOf(proxy).used, usesNs: relay.usesOf(proxy) }))
+  if (routes.length === 0) return null
+  return {
+    whyNot(untilNs) {
+      const wasMet = routes.some(
+        ({ proxy, used, usesNs }) => relay.countsOf(proxy).used > used || isRegular(usesNs, fromNs, untilNs),
+      )
+      return wasMet ? null : message.exercise.noCallTo(nodes)
+    },
+  }
+}
+
+export class LinkExercise implements Exercise {
   private readonly before: RouteCounts[]
   private readonly usesBefore: (readonly number[])[]
 
-  /** Call it just before the fault is applied. */
   constructor(
     private readonly relay: Pick<Relay, 'countsOf' | 'usesOf'>,
     private readonly spec: Pick<FaultSpec, 'id' | 'fault' | 'values'>,
@@ -35,7 +65,6 @@ export class Exercise {
     this.usesBefore = ways.map(({ route }) => relay.usesOf(route.proxy))
   }
 
-  /** Returns why the fault, which has just been undone, was not exercised; null = it was. */
   whyNot(untilNs: number): Message | null {
     const names = this.ways.map(({ name }) => name)
     if (this.spec.fault === 'http-error') return this.whyNoError(names)

@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { firstPlan } from '@shared/plan/first-plan'
 import type { Description } from '@shared/system/description'
+import { unusedLinksIn } from '@shared/system/trial'
 import { t } from '../../i18n'
 import { checkup } from '../../stores/checkup'
 import { live } from '../../stores/live'
@@ -30,7 +31,8 @@ async function play(system: string): Promise<void> {
 
 async function plan(path: string, description: Description): Promise<void> {
   const title = say.planTitle(description.name)
-  planner.openCopy(title, firstPlan(description, path, title))
+  const unused = hasWorked.value ? unusedLinksIn(trial.state!.steps) : []
+  planner.openCopy(title, firstPlan(description, path, title, unused))
   await systems.read(path)
   navigation.go('plans')
 }

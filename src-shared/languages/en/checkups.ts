@@ -14,18 +14,16 @@ const counted: Record<FindingKind, string> = {
   'lost-writes': 'lost writes',
   'stale-reads': 'stale reads',
   'no-recovery': 'no recovery',
+  'wrong-answers': 'wrong answers',
   outage: 'outage',
   degraded: 'degraded service',
 }
 
 interface Counts {
   faults: number
-  survived: number
+  states: Partial<Record<RowState, number>>
   found: Partial<Record<FindingKind, number>>
   unconfirmed: number
-  unknown: number
-  notTried: number
-  waiting: number
 }
 
 export const checkups = {
@@ -91,23 +89,38 @@ export const checkups = {
     nothing: 'Every request was good.',
     almostNothing: 'Only single requests failed or were late.',
     back: (ms: number) => `Service was back after ${duration(ms)}.`,
-    returns: (ms: number) => `Service was back ${duration(ms)} after the restart.`,
+    away: (ms: number, afterMs: number) =>
+      `Requests failed for ${duration(ms)}, until ${duration(afterMs)} after the restart.`,
+    singlePoint: (service: string) => `${service} has only one replica, so it is a single point of failure.`,
+    wrong: (names: string[], count: number, example: string | null) =>
+      `${listed(names)} got ${plural(count, 'answer')} that claimed success but ${count === 1 ? 'was' : 'were'} wrong${example === null ? '' : ` (${example})`}.`,
+    refusedAfterwards: (name: string, count: number, error: string, isLowerBound: boolean) =>
+      `Afterwards, ${isLowerBound ? 'at least ' : ''}${plural(count, `${name} request`)} got “${error}”, which none did without a fault.`,
     gaps: (ms: number) => `The longest time without a good answer was ${duration(ms)}.`,
-    asPromised: (affected: [name: string, ratio: number][], unaffected: string[]) =>
-      `${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} of the ${name} requests`))} failed or were late, which the promises allow${others(unaffected)}.`,
+    during: (affected: [name: string, ratio: number][], unaffected: string[]) =>
+      `${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} of the ${name} requests`))} failed or were late during the fault${others(unaffected)}.`,
     noLossSeen: 'No write was lost, which doesn’t prove that none can be.',
   },
 
   rows: {
-    afterControl: 'The system failed without a fault.',
+    afterControl: 'The run without a fault did not pass.',
+    unusedLinks: (links: string[]) => `No request used ${listed(links)} in the run without a fault.`,
+    noLinks: 'No request goes to this service, and it has no link to another one.',
     impossible: (why: string) => `Not possible on this system: ${why}.`,
     notShown: (why: string) => `The fault had no confirmed effect: ${why}`,
+    badBefore: (good: number) => `The system was still bad before the fault: ${share(good)} of the requests were good.`,
+    noValue: (name: string) => `The records give no value for ${name}.`,
     notReached: (nodes: string[]) => `The time was over before ${listed(nodes)} had been restarted.`,
   },
 
   summary: {
     broken: (why: string) => `Nothing was judged, because the run without a fault did not pass. ${why}`,
-    counts: ({ faults, survived, found, unconfirmed, unknown, notTried, waiting }: Counts) => {
+    failsAlone: (what: string) => `The system fails even without a fault, so no fault was tried. ${what}`,
+    onlyControl: (what: string) => `Only the run without a fault was selected. ${what}`,
+    noRun: 'The run without a fault has not been judged yet.',
+    tally: ({ faults, states, found, unconfirmed }: Counts) => {
+      const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
+      const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
       const findings = Object.entries(counted).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
         return count ? `${name} (${count})` : []
@@ -117,6 +130,10 @@ export const checkups = {
           `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(faults - waiting, 'fault')}.`,
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
+        single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
+        promised > 0 && `${promised} made requests fail within the promises.`,
+        unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
+        unexercised > 0 && `${plural(unexercised, 'was', 'were')} met by no request.`,
         unknown > 0 && `${unknown} could not be judged.`,
         notTried > 0 && `${notTried} could not be tried.`,
         waiting > 0 && `${plural(waiting, 'fault has', 'faults have')} not been tried yet.`,
@@ -137,13 +154,20 @@ export const checkups = {
       'lost-writes': 'Lost writes',
       'stale-reads': 'Stale reads',
       'no-recovery': 'No recovery',
+      'wrong-answers': 'Wrong answers',
       outage: 'Outage',
       degraded: 'Degraded',
     } as Record<FindingKind, string>,
-    states: { survived: 'Survived', unknown: 'Not judged', 'not-tried': 'Not tried', waiting: 'Waiting' } as Record<
-      Exclude<RowState, 'found'>,
-      string
-    >,
+    states: {
+      'single-point': 'Single point of failure',
+      unknown: 'Not judged',
+      unavoidable: 'Unavoidable outage',
+      promised: 'Allowed by promises',
+      survived: 'Survived',
+      'not-exercised': 'Not exercised',
+      waiting: 'Waiting',
+      'not-tried': 'Not tried',
+    } as Record<Exclude<RowState, 'found'>, string>,
     columns: { experiment: 'Experiment', result: 'Result', runs: 'Runs', noticed: 'What users would notice' },
     experiments: 'Experiments',
     seen: (seen: number, of: number) => `${seen} of ${of}`,
@@ -151,7 +175,11 @@ export const checkups = {
     details: 'What was found?',
     confirmed: (seen: number, of: number) => `Confirmed: seen in ${seen} of ${plural(of, 'run')}.`,
     unconfirmed: (seen: number, of: number) => `Not confirmed: seen in ${seen} of ${plural(of, 'run')}.`,
-    needs: 'If a request can’t work without this service, list that under “promises: needs” in the description.',
+    works: 'Works',
+    unused: (links: string[]) =>
+      `No request used ${listed(links)}. Add a request that does, or check the address with \`faultline system try\`.`,
+    likelyNeeds: (yaml: string) =>
+      `Some requests failed quickly while a service was broken. If they can’t work without it, say so in the description: ${yaml}`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,
     film: 'Film',
     run: 'Result and film: ',
@@ -169,14 +197,15 @@ export const checkups = {
       'The data was not checked: the system promises nothing about it, or its requests can’t read it back.',
     within: (time: string) => `A good answer comes within ${time}.`,
     outage: (time: string) =>
-      `Requests fail for at most ${time}, unless the description says that they need what is broken.`,
+      `Requests fail for at most ${time} when a node does. When a dependency is broken, only those fail that the description says need it, and none gets a wrong answer.`,
     waits: (time: string) => `Users wait at most ${time} for an error.`,
     change: 'A description states its own promises under “promises”: see `faultline handbook checkup`.',
     lengths: 'Faults and runs',
     reaction: (reaction: string, fault: string) =>
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
     noReaction: (fault: string) => `No failover was measured, so faults last ${fault}.`,
-    fresh: 'Each run has a fresh system. A finding counts as confirmed when two of at most three runs show it.',
+    fresh:
+      'Each run has a fresh system. A finding is confirmed when two of at most three runs show it; one lost write or stale read is enough.',
     limits: 'An experiment without a finding ran once. That doesn’t prove that the system always survives its fault.',
   },
 
@@ -214,6 +243,7 @@ export const checkups = {
     ran: (number: number, of: number, variant: string, result: string) =>
       `Run ${number} of about ${of}, ${variant}: ${result}`,
     disturbed: 'disturbed',
+    noticed: 'Requests failed, but no promise was broken',
     reproduce: (file: string) => `Reproduce the worst finding: faultline run ${file}`,
     continue: 'The same command continues this check-up.',
   },

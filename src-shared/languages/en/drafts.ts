@@ -35,6 +35,8 @@ export const drafts = {
       `Faultline passes a free port in PORT. If this service always listens on ${port}, add \`port: ${port}\`.`,
     guessedPort: (variable: string, service: string) =>
       `${variable} is a guess. The service has to read the port of ${service} from a variable, because it is not the usual one.`,
+    fixedPort: (service: string, port: number) =>
+      `Start it with 127.0.0.1:${port} as the address of ${service}, or no fault reaches that link. A container needs the host's network for that.`,
     noAddress: (service: string) =>
       `It depends on ${service}, but no variable has that address. Pass \${${service}} to it, or faults can't reach that link.`,
     outside: (host: string) =>

@@ -13,6 +13,7 @@ import { drafts } from './drafts'
 import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
+import { exercise } from './exercise'
 import { exporting } from './exporting'
 import { faultHelp } from './fault-help'
 import { film } from './film'
@@ -84,6 +85,7 @@ export const texts = {
   effects,
   events,
   evidence,
+  exercise,
   exporting,
   faultHelp,
   film,

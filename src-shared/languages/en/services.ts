@@ -109,6 +109,11 @@ export const services = {
         ', ',
       ),
     unused: 'no request has used this link, so a fault on it may reach nothing',
+    onlyChecks: 'only health checks have used this link, so a fault on it may reach no request',
+    unreached: (service: string) =>
+      `no request goes to ${service} and no service calls it, so a fault on it reaches nobody`,
+    linkOrRemove: (service: string) =>
+      `Pass \${${service}} to the service that uses it, or remove it. A service with at needs calls: { ${service}: PORT } instead.`,
     ifItShould: (remedy: string) => `Add a request that needs it. If there is one: ${remedy}`,
     bypass: (from: string, to: string, port: number) =>
       `The service ${from} is connected to ${to} directly, on port ${port}, so no fault on a link reaches this connection`,
@@ -126,6 +131,10 @@ export const services = {
     hypothesis: (system: string) => `${system} keeps answering under each of these faults, and recovers within 3 s.`,
     slos: 'later answers count as failures',
     timeline: 'one fault at a time',
+    unusedLinks: (links: readonly string[]) =>
+      `No request used ${listed(links)} in the last trial, so this plan has no fault there.`,
+    untried: (system: string) =>
+      `The plan has faults on all links. After “faultline system try ${system}”, a new one leaves out those that no request uses.`,
     expect: 'delete the lines of requests that may fail, such as writes without their database',
   },
 

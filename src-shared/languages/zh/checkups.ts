@@ -13,6 +13,7 @@ const findings: Record<FindingKind, string> = {
   'lost-writes': '写入丢失',
   'stale-reads': '读到旧值',
   'no-recovery': '无法恢复',
+  'wrong-answers': '响应错误',
   outage: '服务中断',
   degraded: '服务降级',
 }
@@ -77,23 +78,37 @@ export const checkups: typeof en.checkups = {
     nothing: '所有请求都合格。',
     almostNothing: '只有个别请求失败或过慢。',
     back: (ms) => `服务在 ${duration(ms)} 后恢复。`,
-    returns: (ms) => `重启 ${duration(ms)} 后服务恢复。`,
+    away: (ms, afterMs) => `请求失败了 ${duration(ms)}，直到重启后 ${duration(afterMs)} 才恢复。`,
+    singlePoint: (service) => `${service} 只有一个副本，是单点故障。`,
+    wrong: (names, count, example) =>
+      `${listed(names)} 收到 ${count} 个声称成功、内容却不对的响应${example === null ? '' : `（${example}）`}。`,
+    refusedAfterwards: (name, count, error, isLowerBound) =>
+      `故障结束后，${isLowerBound ? '至少' : ''}有 ${count} 个 ${name} 请求得到“${error}”，无故障时没有出现过。`,
     gaps: (ms) => `最长有 ${duration(ms)} 没有合格响应。`,
-    asPromised: (affected, unaffected) =>
-      `${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} 的 ${name} 请求`))}失败或过慢，在承诺允许的范围内${others(unaffected)}。`,
+    during: (affected, unaffected) =>
+      `故障期间，${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} 的 ${name} 请求`))}失败或过慢${others(unaffected)}。`,
     noLossSeen: '没有写入丢失，但这不能证明不会丢失。',
   },
 
   rows: {
-    afterControl: '系统在没有故障时就不正常。',
+    afterControl: '无故障的运行没有通过。',
+    unusedLinks: (links) => `在无故障的运行中，没有请求用到 ${listed(links)}。`,
+    noLinks: '没有请求发往这个服务，它与其他服务之间也没有链路。',
     impossible: (why) => `无法在这个系统上进行：${why}。`,
     notShown: (why) => `未能确认故障生效：${why}`,
+    badBefore: (good) => `故障之前系统就不正常：只有 ${share(good)} 的请求合格。`,
+    noValue: (name) => `记录中得不出 ${name} 的值。`,
     notReached: (nodes) => `时间用完时，${listed(nodes)} 还没有重启。`,
   },
 
   summary: {
     broken: (why) => `无故障的运行没有通过，所以未做任何判定。${why}`,
-    counts: ({ faults, survived, found, unconfirmed, unknown, notTried, waiting }) => {
+    failsAlone: (what) => `系统在没有故障时就不正常，所以没有尝试任何故障。${what}`,
+    onlyControl: (what) => `只选择了无故障的运行。${what}`,
+    noRun: '无故障的运行尚未判定。',
+    tally: ({ faults, states, found, unconfirmed }) => {
+      const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
+      const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
       const confirmed = Object.entries(findings).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
         return count ? `${name} ${count} 项` : []
@@ -103,6 +118,10 @@ export const checkups: typeof en.checkups = {
           `${waiting > 0 ? '已尝试的 ' : ''}${faults - waiting} 种故障中，系统经受住了 ${survived} 种。`,
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
+        single > 0 && `${single} 种崩溃击中了单点。`,
+        promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
+        unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
+        unexercised > 0 && `${unexercised} 种没有被任何请求触发。`,
         unknown > 0 && `${unknown} 种无法判定。`,
         notTried > 0 && `${notTried} 种无法尝试。`,
         waiting > 0 && `${waiting} 种故障尚未尝试。`,
@@ -117,7 +136,16 @@ export const checkups: typeof en.checkups = {
     noFindings: '未发现问题',
     incomplete: '未完成',
     findings,
-    states: { survived: '经受住', unknown: '未判定', 'not-tried': '未尝试', waiting: '等待中' },
+    states: {
+      'single-point': '单点故障',
+      unknown: '未判定',
+      unavoidable: '不可避免的中断',
+      promised: '承诺允许',
+      survived: '经受住',
+      'not-exercised': '未触发',
+      waiting: '等待中',
+      'not-tried': '未尝试',
+    },
     columns: { experiment: '实验', result: '结果', runs: '运行', noticed: '用户会察觉到什么' },
     experiments: '实验',
     seen: (seen, of) => `${of} 次中 ${seen} 次`,
@@ -125,7 +153,10 @@ export const checkups: typeof en.checkups = {
     details: '发现了什么？',
     confirmed: (seen, of) => `已确认：${of} 次运行中出现 ${seen} 次。`,
     unconfirmed: (seen, of) => `未确认：${of} 次运行中出现 ${seen} 次。`,
-    needs: '如果某种请求离不开这个服务，请在描述文件的“promises: needs”下写明。',
+    works: '正常',
+    unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或用 \`faultline system try\` 检查地址。`,
+    likelyNeeds: (yaml) =>
+      `某个服务出故障时，有些请求很快就失败了。如果它们确实离不开这个服务，请在描述文件中写明：${yaml}`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
     film: '回放',
     run: '结果和回放：',
@@ -141,13 +172,14 @@ export const checkups: typeof en.checkups = {
     freshReads: '读取返回最新的写入。',
     dataUnchecked: '没有检查数据：系统对数据没有承诺，或者它的请求无法读回数据。',
     within: (time) => `合格响应在 ${time} 内到达。`,
-    outage: (time) => `请求最多失败 ${time}，除非描述文件写明它离不开出故障的部分。`,
+    outage: (time) =>
+      `节点故障时，请求最多失败 ${time}。依赖故障时，只有描述文件写明离不开它的请求可以失败，且都不能得到错误的内容。`,
     waits: (time) => `用户最多等 ${time} 就得到错误。`,
     change: '描述文件可以在“promises”下写自己的承诺，见 `faultline handbook checkup`。',
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
-    fresh: '每次运行都使用全新的系统。最多三次运行中出现两次，才算确认。',
+    fresh: '每次运行都使用全新的系统。最多三次运行中出现两次才算确认；写入丢失或读到旧值只需一次。',
     limits: '没有发现问题的实验只运行了一次，不能证明系统总能经受住这种故障。',
   },
 
@@ -183,6 +215,7 @@ export const checkups: typeof en.checkups = {
     out: '把 checkup.json、HTML 报告，以及每项发现的计划和回放写入 DIR',
     none: '还没有体检记录。开始一次：faultline checkup faultline',
     ran: (number, of, variant, result) => `第 ${number} 次运行（约 ${of} 次），${variant}：${result}`,
+    noticed: '有请求失败，但没有违反承诺',
     disturbed: '受到干扰',
     reproduce: (file) => `复现最严重的问题：faultline run ${file}`,
     continue: '再次执行同一条命令即可继续这次体检。',

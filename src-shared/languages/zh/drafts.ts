@@ -32,6 +32,8 @@ export const drafts: typeof en.drafts = {
     ownPort: (port) => `Faultline 通过 PORT 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
     guessedPort: (variable, service) =>
       `${variable} 是猜测的。${service} 不使用默认端口，所以此服务必须从变量中读取它的端口。`,
+    fixedPort: (service, port) =>
+      `启动它时把 ${service} 的地址设为 127.0.0.1:${port}，否则故障到不了这条链路。容器需要使用宿主机网络才能做到。`,
     noAddress: (service) =>
       `它依赖 ${service}，但没有变量包含该地址。请把 \${${service}} 传给它，否则故障无法作用于这条链路。`,
     outside: (host) =>

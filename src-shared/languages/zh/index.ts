@@ -14,6 +14,7 @@ import { drafts } from './drafts'
 import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
+import { exercise } from './exercise'
 import { exporting } from './exporting'
 import { faultHelp } from './fault-help'
 import { film } from './film'
@@ -83,6 +84,7 @@ export const texts: typeof en.texts = {
   effects,
   events,
   evidence,
+  exercise,
   exporting,
   faultHelp,
   film,

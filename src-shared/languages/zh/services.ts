@@ -96,6 +96,10 @@ export const services: typeof en.services = {
       `响应不合格（${error}）。请改正 requests.${name}，或它的预期：ok、contains、has 和 keep。`,
     used: (calls, connections, bytes) => `${calls > 0 ? `${calls} 次调用，` : ''}${connections} 个连接，${bytes} 字节`,
     unused: '没有请求用到这条链路，其上的故障可能不起作用',
+    onlyChecks: '这条链路上只有健康检查，所以它上面的故障可能影响不到任何请求',
+    unreached: (service) => `没有请求发往 ${service}，也没有服务调用它，所以它的故障不会影响任何人`,
+    linkOrRemove: (service) =>
+      `把 \${${service}} 传给用到它的服务，或者删除它。带 at 的服务需要改写 calls: { ${service}: PORT }。`,
     ifItShould: (remedy) => `请添加一个需要它的请求。如果已有这样的请求：${remedy}`,
     bypass: (from, to, port) => `${from} 通过端口 ${port} 直接连接了 ${to}，链路上的故障影响不到这个连接`,
     useFixedPort: (from, to, port) => `请在 ${from} 的配置中把 ${to} 的地址设为 127.0.0.1:${port}，然后重启 ${from}。`,
@@ -110,6 +114,9 @@ export const services: typeof en.services = {
     hypothesis: (system) => `${system} 在以下每个故障期间都能继续响应，并在 3 秒内恢复。`,
     slos: '更慢的响应算作失败',
     timeline: '每次一个故障',
+    unusedLinks: (links) => `上次试运行时没有请求用到 ${listed(links)}，所以这个计划不在那里注入故障。`,
+    untried: (system) =>
+      `这个计划在所有链路上都注入故障。执行“faultline system try ${system}”之后，新计划会略过没有请求用到的链路。`,
     expect: '允许失败的请求（例如数据库不可用时的写入），请删除对应的行',
   },
 

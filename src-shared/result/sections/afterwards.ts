@@ -82,7 +82,7 @@ function textsOf(report: Report): Map<string, string> {
     [words.summary.title, words.headlines[headlineOf(report)]],
     ...report.expectations.map((one): [string, string] => [
       `${nameOf(one)} ${one.expected}`,
-      `${observedText(one, report)} ${plain(resultOf(one.held))}`,
+      `${observedText(one, report)} ${plain(resultOf(one))}`,
     ]),
     ...keyFigures(report).map(({ name, value, quantity }): [string, string] => [name, plain(textOf(value, quantity))]),
   ])

@@ -75,7 +75,12 @@ export const aside = (text: string): Inline => ({ kind: 'note', text: ` ${text}`
 /** Says when the figures of a row are not the work of its fault alone. */
 function remarksOn({ fault, with: others }: ImpactRow, { faults }: Report): Inline[] {
   const wasBad = faults.some(({ id, good_before }) => id === fault && good_before !== undefined)
-  return [...(others ? [aside(say.together(others))] : []), ...(wasBad ? [aside(say.badBefore)] : [])]
+  const wasMissed = faults.some(({ id, unexercised }) => id === fault && unexercised)
+  return [
+    ...(others ? [aside(say.together(others))] : []),
+    ...(wasBad ? [aside(say.badBefore)] : []),
+    ...(wasMissed ? [aside(texts.exercise.remark)] : []),
+  ]
 }
 
 /** Below this ratio, a request fails more often than not. */

@@ -2,7 +2,7 @@
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { guardOf } from '../../run/repeat'
-import type { Report, ReportModel } from '../../run/report'
+import type { ExpectationResult, Report, ReportModel } from '../../run/report'
 import {
   type Block,
   type Cell,
@@ -68,7 +68,7 @@ function expectations(report: Report): Block {
     nameOf(one),
     one.expected,
     observedText(one, report),
-    resultOf(one.held),
+    resultOf(one),
   ])
   return table(
     'expectations',
@@ -77,7 +77,8 @@ function expectations(report: Report): Block {
   )
 }
 
-export const resultOf = (held: boolean | null): Inline => toned(held, say.met, say.missed, say.open)
+export const resultOf = ({ held, unexercised }: ExpectationResult): Inline =>
+  toned(held, say.met, say.missed, unexercised ? texts.exercise.state : say.open)
 
 function nextAction(report: Report): string {
   const { actions } = say
@@ -88,6 +89,7 @@ function nextAction(report: Report): string {
   if (report.end === 'ERRORED') return actions.errored
   if (report.end !== 'COMPLETED') return actions.unfinished
   if (report.warm_up?.end === 'bad') return texts.warming.next
+  if (report.faults.some(({ unexercised }) => unexercised)) return texts.exercise.next
   if (report.faults.some(({ not_shown }) => not_shown !== undefined)) return actions.noEffect
   if (report.verdict === 'INCONCLUSIVE' && report.faults.some(({ good_before }) => good_before !== undefined))
     return actions.badBefore

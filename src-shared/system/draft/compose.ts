@@ -65,7 +65,7 @@ export function servicesOfCompose({ services }: z.infer<typeof composeFile>, sou
     const isLanguage = /(?:^|\/)(?:node|python|golang|ruby|php)(?:[:@]|$)/.test(image) && written.command !== undefined
     return written.build !== undefined || isLanguage
       ? asProgram({ ...service, env }, written, source, resolved)
-      : asRunning(service, image)
+      : asRunning({ ...service, env }, image)
   })
 }
 
@@ -94,7 +94,6 @@ function asRunning(service: DraftService, image: string): DraftService {
   return {
     ...service,
     is: { at: published === undefined ? null : `127.0.0.1:${published}` },
-    dependsOn: [],
     doubts: [...service.doubts, doubt],
   }
 }

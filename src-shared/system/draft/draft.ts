@@ -86,7 +86,8 @@ function entrance(services: readonly DraftService[]): DraftService {
   const isCalled = (service: DraftService): boolean =>
     new RegExp(`\\$\\{${nameOf(service)}[.}]`).test(JSON.stringify(services.map(({ is, env }) => [is, env])))
   const open = services.filter(({ is, name, published }) => 'run' in is && (published.length > 0 || name === 'web'))
-  return open.find((service) => !isCalled(service)) ?? open[0] ?? services[0]!
+  const callers = services.filter(({ calls }) => Object.keys(calls).length > 0)
+  return [...open, ...callers].find((service) => !isCalled(service)) ?? open[0] ?? services[0]!
 }
 
 /** A request to this computer goes to a service of the files. Other hosts are services that already run. */
@@ -104,9 +105,14 @@ function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): D
 }
 
 /** An unknown command or address is left empty, so that `system try` points at its line. */
-function entryOf({ is, env, more }: DraftService): object {
+function entryOf({ is, env, more, calls }: DraftService): object {
   const [key, value] = Object.entries(is)[0]!
-  return { [key]: value ?? '', ...more, ...(Object.keys(env).length > 0 && { env }) }
+  return {
+    [key]: value ?? '',
+    ...more,
+    ...(Object.keys(calls).length > 0 && { calls }),
+    ...(Object.keys(env).length > 0 && { env }),
+  }
 }
 
 /** Names requests by method and path, such as `post_orders`. */

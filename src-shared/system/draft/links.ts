@@ -79,7 +79,26 @@ function linkFrom(caller: DraftService, services: DraftService[]): void {
     Object.assign(env, { [name]: `\${${nameOf(to)}.host}`, [`${prefix}PORT`]: `\${${nameOf(to)}.port}` })
   }
   const unlinked = services.filter((one) => caller.dependsOn.includes(one.name) && !called.has(one))
-  caller.doubts.push(...unlinked.map((one) => say.noAddress(nameOf(one))))
+  if ('at' in caller.is) useFixedPorts(caller, [...called, ...unlinked], services)
+  else caller.doubts.push(...unlinked.map((one) => say.noAddress(nameOf(one))))
+}
+
+/** Below the ports that Linux gives to outgoing connections. */
+const FIRST_FIXED_PORT = 15_001
+
+/**
+ * A service that already runs can't be given addresses, so each of its links gets a fixed port. Its variables stay only
+ * if it calls another service: they show what to start it with.
+ */
+function useFixedPorts(caller: DraftService, called: readonly DraftService[], services: readonly DraftService[]): void {
+  if (called.length === 0) caller.env = {}
+  for (const to of called) {
+    const taken = services.flatMap(({ published, calls }) => [...published, ...Object.values(calls)])
+    let port = FIRST_FIXED_PORT
+    while (taken.includes(port)) port++
+    caller.calls[nameOf(to)] = port
+    caller.doubts.push(say.fixedPort(nameOf(to), port))
+  }
 }
 
 /** Adds the server that a process of this computer expects at a port, although no file starts it. */

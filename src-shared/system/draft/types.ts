@@ -26,6 +26,8 @@ export interface DraftService {
   /** further keys of the service, such as `ready` */
   more: Record<string, string | number>
   dependsOn: string[]
+  /** for a service that already runs: the fixed port of its link to each service that it calls */
+  calls: Record<string, number>
   /** what the draft couldn't know */
   doubts: Message[]
 }
@@ -51,6 +53,7 @@ export const draftService = (name: string, known: Pick<DraftService, 'is'> & Par
   env: {},
   more: {},
   dependsOn: [],
+  calls: {},
   doubts: [],
   ...known,
 })

@@ -54,14 +54,21 @@ it('an early outage does not last until the end of the fault, although requests 
 
 describe('the run without a fault', () => {
   it.each([
-    ['fails twice', only('no-fault', { values: { availability: 0.5 } })],
-    ['loses a write once', only('no-fault', LOSS, [0])],
-    ['is never valid', only('no-fault', { valid: false })],
-  ])('ends the check-up if it %s', async (_, draw) => {
+    ['fails twice', only('no-fault', { values: { availability: 0.5 } }), 'open'],
+    ['loses a write once', only('no-fault', LOSS, [0]), 'failed'],
+    ['is never valid', only('no-fault', { valid: false }), 'open'],
+  ])('ends the check-up if it %s', async (_, draw, answer) => {
     const { result, variants } = await checkedUp('etcd', draw)
     expect(new Set(variants)).toEqual(new Set(['no-fault']))
-    expect(result.answer).toBe('open')
+    expect(result.answer).toBe(answer)
     expect(result.rows.slice(1).map(({ state }) => state)).toEqual(Array(16).fill('not-tried'))
+  })
+
+  it('is an answer of its own if nothing else is selected', async () => {
+    const { result } = await checkedUp('etcd', undefined, { only: ['no-fault'] })
+    expect(result.answer).toBe('passed')
+    expect(`${result.summary}`).toMatch(/^Only the run without a fault was selected\. .* were good\.$/)
+    expect(markdownOf(describeCheckup(result))).not.toContain('Survived')
   })
 
   it('may be slow once', async () => {
@@ -123,13 +130,20 @@ describe('a finding', () => {
   it.each([
     [[0, 1, 2], { seen: 2, of: 2, confirmed: true }, 'failed'],
     [[0, 2], { seen: 2, of: 3, confirmed: true }, 'failed'],
-    [[0], { seen: 1, of: 3, confirmed: false }, 'open'],
+    [[0], { seen: 1, of: 3, confirmed: true }, 'failed'],
   ])('in rounds %j counts as %j', async (rounds, count, answer) => {
     const { result, row, variants } = await checkedUp('etcd', only('slow-leader', LOSS, rounds))
     expect(row('slow-leader').findings).toMatchObject([{ finding: 'lost-writes', ...count }])
     expect(result.answer).toBe(answer)
     expect(variants.lastIndexOf('slow-leader')).toBeGreaterThan(variants.indexOf('power-cut'))
     expect(markdownOf(describeCheckup(result))).toContain(`${count.seen} of ${count.of}`)
+  })
+
+  it('that chance can cause is not confirmed by one run', async () => {
+    const draw = only('slow-leader', { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 }, [0])
+    const { result, row } = await checkedUp('etcd', draw)
+    expect(row('slow-leader').findings).toMatchObject([{ finding: 'no-recovery', seen: 1, of: 3, confirmed: false }])
+    expect(result.answer).toBe('open')
   })
 
   it('of a lost write counts in an invalid run, and one of an outage does not', async () => {
@@ -219,7 +233,7 @@ it('two check-ups differ only in their confirmed findings', async () => {
   const before = await checkedUp('etcd', only('power-cut', LOSS))
   const after = await checkedUp(
     'etcd',
-    (...all) => only('slow-leader', LOSS)(...all) ?? only('mute-leader', LOSS, [0])(...all),
+    (...all) => only('slow-leader', LOSS)(...all) ?? only('mute-leader', { backMs: 2_900 }, [0])(...all),
   )
   const changes = compareCheckups(before.result, after.result).rows.filter(({ change }) => change !== 'same')
   expect(changes.map(({ id, change }) => `${id} ${change}`)).toEqual([
@@ -234,7 +248,7 @@ it('two check-ups differ only in their confirmed findings', async () => {
 it('a hiccup when a node returns is no finding, and is not told as a long outage', async () => {
   const hiccup = { backMs: 3_100, values: { 'unavailability.longest': 80 } }
   const { row } = await checkedUp('etcd', only('freeze-follower', hiccup), { only: ['freeze-follower'] })
-  expect(row('freeze-follower').state).toBe('survived')
+  expect(row('freeze-follower').state).toBe('promised')
   expect(`${row('freeze-follower').sentence}`).toBe('The longest time without a good answer was 80 ms.')
 })
 

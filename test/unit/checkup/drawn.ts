@@ -2,6 +2,7 @@
 import { isMet } from '@shared/plan/condition'
 import type { Plan } from '@shared/plan/plan'
 import type { CheckupSubject } from '@shared/run/checkup'
+import type { RequestImpact } from '@shared/run/impact'
 import type { Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
 import { descriptionFor } from '@shared/system/in-plan'
@@ -20,6 +21,10 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   notShown?: string
   /** nodes that a rolling restart doesn't reach */
   missed?: string[]
+  /** for named requests: what the fault does to each one, of 45 */
+  requests?: Record<string, Partial<RequestImpact>>
+  more?: Partial<Report>
+  unexercised?: true
 }
 
 export type Draw = (id: string, round: number, plan: Plan) => Drawn | undefined
@@ -52,13 +57,22 @@ export async function checkedUp(
   return { result, row, plans, variants: soFar.runs.map(({ variant }) => variant) }
 }
 
+const impactOf = (requests: NonNullable<Drawn['requests']>) =>
+  Object.entries(requests).map(([name, { good = 45, ...more }]) => ({
+    name,
+    total: 45,
+    good,
+    availability: good / 45,
+    ...more,
+  }))
+
 function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Drawn): StudyRun {
   const { backMs, valid = true, notShown, missed = [] } = drawn
   const onsets_ms = backMs === undefined ? [] : (drawn.onsetsMs ?? [0]).map((ms) => FAULT_AT_MS + ms)
   const outage = backMs === undefined ? {} : { 'unavailability.longest': backMs }
   const values: Record<string, number | string> = { ...UNNOTICED, ...outage, ...drawn.values }
   const expectations = plan.expect.map((one) => {
-    const observed = values[one.metric] ?? 0
+    const observed = values[`${one.metric} ${one.op}`] ?? values[one.metric] ?? 0
     const scope = { ...(one.op && { op: one.op }), ...(one.link && { link: one.link }) }
     return { metric: one.metric, ...scope, expected: one.is, observed, held: isMet(one, observed, observed) }
   })
@@ -76,6 +90,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
     onset_ms: onsets_ms[0] ?? null,
     restored_ms: backMs === undefined ? null : FAULT_AT_MS + backMs,
     ...(notShown && { not_shown: notShown }),
+    ...(drawn.unexercised && { unexercised: true }),
   }))
   const spansOf = (id: string) => (missed.includes(id) ? [] : [{ fromMs: 0, toMs: 1, state: 'down' as const }])
   return {
@@ -87,6 +102,8 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       ...(drawn.warm_up && { warm_up: drawn.warm_up, bad_baseline: drawn.bad_baseline }),
       availability: { requests: 1, slices: 1 },
       plan: { ...model.report.plan, seed },
+      ...(drawn.requests && { impact: [{ fault: 'f', from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }] }),
+      ...drawn.more,
     },
     timeline: { ...model.timeline, nodes: nodes.map((id) => ({ id, spans: spansOf(id) })) },
   }

@@ -1,6 +1,6 @@
 /** A fault on a link counts only if the service has met it. */
 import { expect, it } from 'vitest'
-import { Exercise } from '../../../src-main/engine/faults/exercise'
+import { exerciseOfNodes, LinkExercise } from '../../../src-main/engine/faults/exercise'
 import type { TappedWay } from '../../../src-main/engine/faults/tapped'
 import { NO_COUNTS, type RouteCounts } from '../../../src-main/engine/relay/tap/protocol'
 
@@ -21,7 +21,7 @@ function whyNot({ fault = 'latency', way, counts, usedS = [], replicas = 1 }: Ca
   ]
   let now = NO_COUNTS
   const relay = { countsOf: () => now, usesOf: () => usedS.map((seconds) => seconds * 1e9) }
-  const exercise = new Exercise(relay, { id: 'f', fault, values: {} }, ways, 20e9)
+  const exercise = new LinkExercise(relay, { id: 'f', fault, values: {} }, ways, 20e9)
   now = { ...NO_COUNTS, ...counts }
   return exercise.whyNot(25e9)?.toString() ?? null
 }
@@ -48,3 +48,19 @@ it.each<[string, Case, RegExp]>([
   ['no call was drawn', { fault: 'http-error', counts: errors(3, 0) }, /none of 3 calls/],
   ['the link carries TLS', { fault: 'http-error', counts: { ...errors(0, 0), unread: 4 } }, /TLS, HTTP\/2/],
 ])('a fault was not exercised if %s', (_, one, why) => expect(whyNot(one)).toMatch(why))
+
+/** @param usedS when each replica was called before its crash at 20 s */
+function whyNotCrash(node: string, usedS: Record<string, number[]>, followsLeader = false) {
+  const mesh = { addresses: [{ from: 'web', nodes: ['db1', 'db2'], followsLeader }] }
+  const relay = { countsOf: () => NO_COUNTS, usesOf: (proxy: string) => (usedS[proxy] ?? []).map((s) => s * 1e9) }
+  return exerciseOfNodes({ mesh, relay }, [node], 20e9)?.whyNot(25e9)?.toString() ?? null
+}
+
+it('a crash was exercised only if that replica was in use', () => {
+  expect(whyNotCrash('db1', { 'web-db1': BUSY })).toBeNull()
+  expect(whyNotCrash('db2', { 'web-db1': BUSY })).toMatch(/no call to db2 was seen/)
+  expect(whyNotCrash('db1', { 'web-db1': [1, 1.2, 1.4] })).toMatch(/no call to db1 was seen/)
+})
+
+it('a follower takes part in the calls to its leader', () =>
+  expect(whyNotCrash('db2', { 'web-db1': BUSY }, true)).toBeNull())

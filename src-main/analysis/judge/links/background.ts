@@ -52,7 +52,7 @@ export function clocksOf(routes: ReadonlyMap<string, number[]>, presence: Presen
     const byChance = (under.length * idleMs) / (lengthMs(calm) || 1)
     const prefersUsers = idle < byChance - SIGMAS * Math.sqrt((byChance * busyMs) / (lengthMs(calm) || 1))
     const gapMs = rhythmOf(timesMs)
-    const isNamedSo = HEALTH_CHECK.test(route)
+    const isNamedSo = isNamedAsCheck(route)
     const beganAlone = gapMs !== null && before.length >= CALLS_MIN && spanOf(before) >= gapMs
     const hasOwnRhythm = gapMs !== null && (beganAlone || !gapsMs.some((usersMs) => isMultiple(usersMs / gapMs)))
     const signs = [isNamedSo, hasOwnRhythm, before.length + idle >= 2].filter(Boolean).length
@@ -83,6 +83,9 @@ export function backgroundTest(
     return isOfClock
   }
 }
+
+/** Whether a route has one of the usual names of a health check, such as `GET /healthz`. */
+export const isNamedAsCheck = (route: string): boolean => HEALTH_CHECK.test(route)
 
 const HEALTH_CHECK =
   /^(GET|HEAD|OPTIONS) .*\/_*(health\w*|health-check|ready\w*|readiness|live(z|ness)?|alive|ping)\/?$/i

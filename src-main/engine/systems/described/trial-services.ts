@@ -10,12 +10,14 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/services'
 import type { RunEvent } from '@shared/run/event'
+import { endsOf } from '@shared/run/impact'
 import { addressText } from '@shared/system/addresses'
 import { shellSyntaxIn, withPort } from '@shared/system/command'
-import { textFor } from '@shared/system/description'
+import { namedRequestsOf, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { type Configured, sceneOf } from '@shared/system/scenes'
 import type { Secrets } from '@shared/system/secrets'
+import { isNamedAsCheck } from '../../../analysis/judge/links/background'
 import { Cluster } from '../../cluster/cluster'
 import { LinkUse } from '../../cluster/link-use'
 import { monitoringOf } from '../../cluster/system'
@@ -35,6 +37,7 @@ const say = message.services.trial
 
 /** Links report several times a second, and a service may call another one after it has answered. */
 const USED_WITHIN_MS = 1_500
+const REPORTED_WITHIN_MS = 300
 /** A service that listens elsewhere for so long will hardly open the right port. */
 const WRONG_PORT_FOR_MS = 10_000
 const GROUP = 'client'
@@ -77,7 +80,8 @@ function planFor({ description, settings }: Configured): Plan {
 class ServicesTrial {
   private readonly cluster: Cluster
   private readonly system: Described
-  private readonly use = new LinkUse()
+  /** what has passed the links since the first request */
+  private use = new LinkUse()
   private readonly bypasses = new Map<string, Bypass>()
   private hasFailed = false
 
@@ -110,6 +114,8 @@ class ServicesTrial {
       await cluster.start()
       if (await this.becomesReady()) {
         const entries = entryNodes(this.plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
+        await delay(REPORTED_WITHIN_MS)
+        this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
         await checkNamedRequests(this, this.system.client as NamedWorkload, entries, () => this.lookForBypasses())
         if (!this.isAborted()) await this.checkLinks()
         await this.checkAddresses()
@@ -222,22 +228,42 @@ class ServicesTrial {
       service.calls.map((call) => ({ service, call, link: `${service.name}->${call.to}` })),
     )
     const untilMs = performance.now() + USED_WITHIN_MS
-    while (!links.every(({ link }) => this.use.isUsed(link)) && performance.now() < untilMs) await delay(ASK_EVERY_MS)
+    while (!links.every(({ link }) => this.isUsedByRequests(link)) && performance.now() < untilMs)
+      await delay(ASK_EVERY_MS)
     await this.cluster.relay.finish()
     for (const { service, call, link } of links.filter((one) => !this.bypasses.has(one.link))) {
       const { calls, connections, bytes } = this.use.of(link)
       const step = { step: 'link', request: link } as const
-      if (this.use.isUsed(link)) this.report({ ...step, answer: say.used(calls, connections, bytes), ok: true })
+      if (this.isUsedByRequests(link)) this.report({ ...step, answer: say.used(calls, connections, bytes), ok: true })
       else
         this.report({
           ...step,
-          answer: say.unused,
+          answer: calls > 0 ? say.onlyChecks : say.unused,
           warning: true,
+          unused: true,
           remedy: say.ifItShould(howToLink(service, call.to, call)),
         })
     }
     for (const { link, isDescribed, what, remedy } of this.bypasses.values())
       this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
+    const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
+    const asked = this.plan.workload.requests.map(({ to }) => to)
+    for (const { name, nodes } of this.plan.cluster.services)
+      if (!linked.includes(name) && !asked.includes(name))
+        this.report({
+          step: 'link',
+          node: nodes[0]!,
+          answer: say.unreached(name),
+          warning: true,
+          remedy: say.linkOrRemove(name),
+        })
+  }
+
+  /** Health checks don't count, unless a request asks for that route itself. */
+  private isUsedByRequests(link: string): boolean {
+    const { routes, bytes } = this.use.of(link)
+    const asked = namedRequestsOf(this.options.description).map(({ http }) => `${http?.method} ${http?.path}`)
+    return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || asked.includes(route))
   }
 
   private async checkAddresses(): Promise<void> {

@@ -1,0 +1,137 @@
+/**
+ * A fault that no request has met is not exercised, and the system has not survived it.
+ *
+ * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
+ * from requests. Health checks don't, and neither does the work of a service that no request leads to.
+ */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
+import { faultOf } from '@shared/plan/faults'
+import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/services'
+import { endsOf } from '@shared/run/impact'
+import { ranElsewhere } from '@shared/run/report'
+import { ascending, median } from '@shared/stats/quantiles'
+import { type FaultFinding, inForce } from './faults'
+import type { Interval } from './intervals'
+import { countIn, LONG_MS, type SeenLink, unseenIn } from './links/seen'
+import type { TimedRun } from './timed-run'
+
+const say = message.exercise
+
+/** Returns the faults, with the reason at each one that was not exercised. */
+export function withExercise(
+  faults: readonly FaultFinding[],
+  plan: Plan,
+  run: TimedRun,
+  links: readonly SeenLink[],
+): FaultFinding[] {
+  if (!has(plan, 'services') || ranElsewhere(run.header)) return [...faults]
+  const reach = reachOf(plan, run, links)
+  return faults.map((finding) => {
+    const why = whyNotExercised(finding, { plan, run, links, reach })
+    return why === null ? finding : { ...finding, result: { ...finding.result, not_shown: why, unexercised: true } }
+  })
+}
+
+/** Returns the links that carried nothing in the measured time, or only calls that no request had caused. */
+export const unusedLinks = (links: readonly SeenLink[], { measured }: TimedRun): string[] =>
+  links.filter((link) => !isUsedIn(link, measured)).map(({ link }) => link)
+
+/** The services and the links that requests lead to. */
+interface Reach {
+  services: Set<string>
+  links: Set<SeenLink>
+}
+
+interface Records {
+  plan: Plan
+  run: TimedRun
+  links: readonly SeenLink[]
+  reach: Reach
+}
+
+function whyNotExercised({ spec, result }: FaultFinding, records: Records): Text | null {
+  const { run } = records
+  const wasNoticed = result.onset_ms !== null || result.good_before !== undefined
+  const recorded = run.events.flatMap((event) =>
+    event.kind === 'fault' && event.id === spec.id ? (event.unexercised ?? []) : [],
+  )[0]
+  // Calls to something that is out of service leave no record, so the users' failures are the better evidence.
+  const isUnseen = wasNoticed && faultOf(spec.fault).takesOut(spec.values) !== 'nothing'
+  if (recorded !== undefined) return isUnseen ? null : recorded
+  const force = inForce(result, run.horizonMs)
+  if (wasNoticed || force === null) return null
+  const reasons = result.targets.map((target) => whyUnreached(target, force, records))
+  return reasons.includes(null) ? null : (reasons[0] ?? null)
+}
+
+/** @param target a node, or a link between two. Any other target, such as a client path, is always reached */
+function whyUnreached(target: string, force: Interval, { plan, links, reach }: Records): Text | null {
+  const ends = target.split('->').map((node) => serviceOf(plan.cluster, node)?.name)
+  const [first, second = first] = ends
+  if (first === undefined) return null
+  if (first === second) return reach.services.has(first) ? null : say.noRequestTo(first)
+  const between = links.filter(({ link }) => endsOf(link).every((end) => ends.includes(end)))
+  if (between.length === 0 || between.some((link) => reach.links.has(link) && mayHaveCalls(link, force))) return null
+  const { link, caller } = between[0]!
+  return reach.services.has(caller.name) ? say.onlyBackground(link) : say.noRequestTo(caller.name)
+}
+
+/** Whether a request may have caused a call during a fault, or one that was still open when it began. */
+function mayHaveCalls(link: SeenLink, { fromMs, toMs }: Interval): boolean {
+  if (!link.isHttp || unseenIn(link, [{ fromMs, toMs }]) !== undefined) return true
+  const wasOpen = link.unusual.some(({ atMs, tookMs }) => atMs < fromMs && atMs + tookMs >= fromMs)
+  return wasOpen || countIn(link.callsMs, { fromMs: fromMs - LONG_MS, toMs }) > 0
+}
+
+function reachOf({ workload }: Plan, run: TimedRun, seen: readonly SeenLink[]): Reach {
+  const dueMs = [...Map.groupBy(run.requests, ({ op }) => op)].map(
+    ([name, own]) => [name, ascending(own.map((request) => request.dueMs))] as const,
+  )
+  const sent = dueMs.map(([name]) => name)
+  const services = new Set(workload.requests.flatMap(({ name, to }) => (to !== null && sent.includes(name) ? to : [])))
+  const load = { fromMs: 0, toMs: run.horizonMs }
+  const mixed = dueMs.filter(([name]) => !workload.requests.find((one) => one.name === name)?.isSetup)
+  const used = seen.filter((link) => isUsedIn(link, load) && (link.isHttp || !isHeartbeat(link, mixed, load)))
+  const links = new Set<SeenLink>()
+  // A set is iterated in the order of insertion, including what is added on the way.
+  for (const service of services)
+    for (const link of used.filter(({ caller }) => caller.name === service)) {
+      links.add(link)
+      services.add(endsOf(link.link)[1])
+    }
+  return { services, links }
+}
+
+const isUsedIn = (link: SeenLink, interval: Interval): boolean =>
+  link.isHttp ? countIn(link.callsMs, interval) > 0 : sendingMs(link, interval).length > 0
+
+/** Returns the times of the readings that show data from the caller. */
+const sendingMs = ({ traffic }: SeenLink, { fromMs, toMs }: Interval): number[] =>
+  traffic.flatMap(({ atMs, sentBytes }) => (sentBytes > 0 && atMs >= fromMs && atMs < toMs ? atMs : []))
+
+/** The tap reads its counters every 200 ms, so regular pauses differ by this much. */
+const READING_MS = 250
+/** In the pause between two pings, each kind of request is sent at least this often. */
+const REQUESTS_PER_PAUSE_MIN = 4
+
+/**
+ * Whether a link in another protocol than HTTP only carries what a pool sends to keep its connections: data at regular
+ * intervals, and far more rarely than any request.
+ *
+ * @param requests when the requests of each name were due, ascending
+ */
+function isHeartbeat(link: SeenLink, requests: readonly (readonly [string, Float64Array])[], load: Interval): boolean {
+  const timesMs = sendingMs(link, load)
+  const pauses = timesMs.slice(1).map((toMs, at) => ({ fromMs: timesMs[at]!, toMs }))
+  const lengthsMs = pauses.map(({ fromMs, toMs }) => toMs - fromMs)
+  const usualMs = median(lengthsMs)
+  if (usualMs === null || usualMs < 2 * READING_MS) return false
+  const isRare = ([, dueMs]: readonly [string, Float64Array]): boolean =>
+    median(pauses.map((pause) => countIn(dueMs, pause)))! >= REQUESTS_PER_PAUSE_MIN
+  // A fault delays a ping or makes the pool connect again, which changes a few of the pauses.
+  const regular = lengthsMs.filter((ms) => Math.abs(ms - usualMs) <= READING_MS)
+  return 2 * regular.length > lengthsMs.length && requests.every(isRare)
+}

@@ -1,0 +1,111 @@
+/** What a check-up calls survived, and what it doesn't. The shop promises that an order needs payments. */
+import { describe, expect, it } from 'vitest'
+import { describeCheckup } from '@shared/result/checkup'
+import { markdownOf } from '../../../src-main/report/markdown'
+import { checkedUp, type Drawn } from './drawn'
+
+async function rowOf(id: string, drawn: Drawn, ofOthers: Record<string, Drawn> = {}) {
+  const all: Record<string, Drawn> = {
+    'no-fault': { more: { goodput: { asked_per_s: 45 } } },
+    [id]: drawn,
+    ...ofOthers,
+  }
+  const { row, result, variants } = await checkedUp('shop', (own) => all[own], {
+    only: [id, ...Object.keys(ofOthers)],
+  })
+  return { ...row(id), said: `${row(id).sentence}`, page: markdownOf(describeCheckup(result)), result, variants }
+}
+
+const REFUSED = { good: 0, error: { error: '503', status: 503, requests: 45 } }
+const viewsFail = (values = {}): Drawn => ({
+  requests: { view: REFUSED },
+  values: { 'unavailability.longest view': 3_000, ...values },
+})
+
+it('the crash of the only replica is a single point of failure, and tells what was forgotten', async () => {
+  const errors = [{ error: '404 no such order', status: 404, requests: 12 }]
+  const down = { good: 0, error: { error: 'refused', requests: 45 } }
+  const more = { by_request: [{ name: 'view', errors }] }
+  const { state, said, page } = await rowOf('gateway-dies', { backMs: 3_200, requests: { view: down }, more })
+  expect(state).toBe('single-point')
+  expect(said).toMatch(/^gateway has only one replica.* failed for 3\.20 s.* Afterwards, 12 view requests got “404 no/)
+  expect(page).toContain('survived 0 of 1')
+  expect(page).not.toContain('NO FINDINGS')
+})
+
+it('the outage of a power cut is unavoidable, and no weakness', async () => {
+  const draw = (id: string) => (id === 'power-cut' ? { backMs: 3_500 } : undefined)
+  const { row, result } = await checkedUp('etcd', draw, { only: ['power-cut'] })
+  expect(row('power-cut').state).toBe('unavoidable')
+  expect(markdownOf(describeCheckup(result))).toMatch(/NO FINDINGS.*survived 1 of 2 faults\. 1 caused an unavoidable/s)
+})
+
+describe('a request that needs the broken service', () => {
+  it('may fail, which is not surviving', async () =>
+    expect((await rowOf('payments-failing', { requests: { order: REFUSED } })).state).toBe('promised'))
+
+  it('may not get a wrong answer', async () => {
+    const more = { by_request: [{ name: 'order', errors: [{ error: '201, but paid is false', status: 201 }] }] }
+    const { finding, said } = await rowOf('payments-failing', { values: { 'wrong_answers order': 45 }, more })
+    expect(finding).toBe('wrong-answers')
+    expect(said).toContain('(201, but paid is false)')
+  })
+})
+
+it.each([
+  [45, 'survived'],
+  [44, 'survived'],
+  [42, 'found'],
+  [40, 'found'],
+])('a request that has to go on working, with %d good answers of 45: %s', async (good, state) => {
+  const drawn = { requests: { view: { good } }, values: { 'availability view': good / 45 } }
+  expect((await rowOf('payments-failing', drawn)).state).toBe(state)
+})
+
+describe('`needs` is advised', () => {
+  it('for a quick error', async () =>
+    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: \\[payments\\]'))
+
+  it.each([
+    ['a hang', viewsFail({ 'response.p90 view': 2_500 }), {}],
+    ['a wrong answer', viewsFail({ 'wrong_answers view': 45 }), {}],
+    ['late answers', { ...viewsFail(), requests: { view: { good: 0, error: { error: 'late', requests: 45 } } } }, {}],
+    [
+      'a quick error, if another fault of the service causes a hang',
+      viewsFail(),
+      { 'payments-silent': viewsFail({ 'response.p90 view': 2_500 }) },
+    ],
+  ])('not for %s', async (_, drawn, others) =>
+    expect((await rowOf('payments-down', drawn, others)).result).not.toHaveProperty('likely_needs'),
+  )
+})
+
+it('an unused link is named, and gets no run', async () => {
+  const draw = (id: string) => (id === 'no-fault' ? { more: { unused_links: ['orders->payments'] } } : undefined)
+  const { result, variants } = await checkedUp('shop', draw, { only: ['payments', 'stock-slow'] })
+  expect(variants).toEqual(['no-fault', 'stock-slow'])
+  expect(result.rows.filter(({ id }) => id.startsWith('payments')).map(({ state }) => state)).toEqual(
+    Array(4).fill('not-exercised'),
+  )
+  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 5 faults\. 4 were met by no request/)
+})
+
+it('a check-up in which no request has met a fault has no answer', async () => {
+  const { state, runs, result } = await rowOf('payments-slow', { notShown: 'Not exercised', unexercised: true })
+  expect([state, runs.length, result.answer]).toEqual(['not-exercised', 1, 'open'])
+})
+
+it('users who hang until the end of a short fault get one long enough to end their wait', async () => {
+  const { row, variants } = await checkedUp(
+    'shop',
+    (id, _, plan) => {
+      const isLong = Number(plan.timeline[0]?.forMs) > 30_000
+      const end = isLong ? { ending: 'failed', error: '401 log in', ms: 30_000 } : { ending: 'waiting', ms: 2_900 }
+      const requests = { order: { good: 0, real_ends: [{ ...end, requests: 3 }] } }
+      return id === 'payments-silent' ? { requests, values: { 'response.p90 order': 2_500 } } : undefined
+    },
+    { only: ['payments-silent'] },
+  )
+  expect(variants.slice(1)).toEqual(['payments-silent', 'payments-silent', 'payments-silent for 35s'])
+  expect(`${row('payments-silent').sentence}`).toMatch(/30(\.0)? s.*401 log in/)
+})

@@ -1,0 +1,96 @@
+/** A fault that no request has met is not exercised, whatever kind of fault it is. */
+import { describe, expect, it } from 'vitest'
+import { describeRun } from '@shared/result/describe'
+import type { LinkTraffic } from '@shared/run/calls'
+import { markdownOf } from '../../../src-main/report/markdown'
+import { atNs, expectation, TOTAL_MS } from './run'
+import { callAt, isInFault, judgeShop, ofOrders, REFUSED, service, type Shop } from './shop'
+
+const SERVICES = [
+  service('web', ['payments', 'cache', 'spare', 'db']),
+  service('payments'),
+  service('cache', [], 'tcp'),
+  service('spare'),
+  service('db', [], 'tcp'),
+  service('worker', ['payments']),
+]
+const available = { ...expectation('availability', '>= 99%', 0.99), fault: 'f' }
+const judged = (shop: Shop) => judgeShop({ services: SERVICES, plan: { expect: [available] }, ...shop })
+const crash = (node: string) => ({ fault: { kind: 'crash', node } })
+
+const every = (ms: number): number[] => Array.from({ length: TOTAL_MS / ms }, (_, at) => at * ms + 10)
+const healthChecks = every(700).map((ms) => callAt(ms, { link: 'web->spare', request: 'GET /health' }))
+const ownWork = every(130).map((ms) => callAt(ms, { link: 'worker->payments' }))
+const sentToDb = (timesMs: number[]): LinkTraffic[] =>
+  timesMs.map((ms) => ({ link: 'web->db', atNs: atNs(ms), connections: 0, sentBytes: 6, receivedBytes: 6 }))
+
+it.each<[string, Shop]>([
+  ['a delay on a link that requests use', {}],
+  ['the crash of a service that requests use', crash('cache')],
+  [
+    'the crash of a database that requests use at irregular times',
+    { ...crash('db'), moreTraffic: sentToDb([1, 2, 6, 7, 15, 17, 28].map((s) => s * 1e3)) },
+  ],
+  ['the crash of a worker, if requests fail', { ...crash('worker'), course: ofOrders(() => REFUSED) }],
+])('%s is exercised', (_, shop) => {
+  const { faults, verdict } = judged(shop).report
+  expect(faults[0]).not.toHaveProperty('not_shown')
+  expect(verdict).not.toBe('INCONCLUSIVE')
+})
+
+it.each<[string, Shop, RegExp]>([
+  ['the crash of a database that nothing uses', crash('db'), /no request leads to db/],
+  [
+    'the crash of a database that only gets pings',
+    { ...crash('db'), moreTraffic: sentToDb(every(1_000)) },
+    /leads to db/,
+  ],
+  [
+    'the crash of a fallback that only gets health checks',
+    { ...crash('spare'), moreCalls: healthChecks },
+    /leads to spare/,
+  ],
+  ['a delay of health checks', { fault: { link: 'web->spare' }, moreCalls: healthChecks }, /web->spare carried only/],
+  ['the crash of a worker', { ...crash('worker'), moreCalls: ownWork }, /no request leads to worker/],
+  ['a delay of the calls of a worker', { fault: { link: 'worker->payments' }, moreCalls: ownWork }, /leads to worker/],
+  [
+    'a delay on a link whose breaker is open',
+    { course: (_, ms) => (isInFault(ms) || isInFault(ms + 2_000) ? { calls: [] } : undefined) },
+    /web->payments carried only/,
+  ],
+])('%s is not exercised', (_, shop, why) => {
+  const { faults, verdict } = judged(shop).report
+  expect(faults[0]!.unexercised).toBe(true)
+  expect(`${faults[0]!.not_shown}`).toMatch(why)
+  expect(verdict).toBe('INCONCLUSIVE')
+})
+
+describe('an expectation about a fault that was not exercised', () => {
+  it('keeps its value, but is not met', () => {
+    const model = judged(crash('db'))
+    expect(model.report.expectations).toMatchObject([{ observed: 1, held: null, unexercised: true }])
+    expect(`${model.report.summary}`).not.toContain('no value')
+    const page = markdownOf(describeRun(model))
+    expect(page).toContain('not exercised')
+    expect(page).not.toMatch(/✓ met|no impact/)
+  })
+
+  it('is met if it is about the time before the fault', () => {
+    const before = { ...available, fault: null, phase: 'baseline' as const }
+    expect(judged({ ...crash('db'), plan: { expect: [before] } }).report.expectations[0]!.held).toBe(true)
+  })
+})
+
+it('a link is unused if it carries nothing, or only health checks', () => {
+  const { report } = judged({ fault: null, plan: {}, moreCalls: [...healthChecks, ...ownWork] })
+  expect(report.unused_links).toEqual(['web->spare', 'web->db'])
+})
+
+it('an answer is wrong if it claims success, and an error or a late answer is not', () => {
+  const wrong = { ...expectation('wrong_answers', '== 0', 0), fault: 'f' }
+  const observed = (course: Shop['course']) =>
+    judged({ course, plan: { expect: [wrong] } }).report.expectations[0]!.observed
+  expect(observed(ofOrders(() => ({ failure: { status: 200, error: '200, but paid is false' } })))).toBe(80)
+  expect(observed(ofOrders(() => REFUSED))).toBe(0)
+  expect(observed(ofOrders(() => ({ tookMs: 900 })))).toBe(0)
+})
