@@ -17,6 +17,7 @@ import type { AlertResult } from '@shared/run/slo'
 import { pageWithin } from './alerts'
 import { recoveryBinMs } from './bins'
 import type { Outage } from './due-requests'
+import { hitOf } from './in-flight'
 import { type Interval, roundToUs } from './intervals'
 import { newLeaders } from './leadership'
 import { badBefore, beginsToFail, findRecovery, type ObservedService, observeService, type Recovery } from './recovery'
@@ -67,8 +68,8 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
     const observedUntilMs = observationOf(times, all, observed, horizonMs).toMs
     const force = { fromMs: window.fromMs, toMs: Math.min(times.undoneMs ?? Infinity, window.toMs) }
     const whole = findRecovery(observed, window, observedUntilMs)
-    const requestedMs = Math.min(times.requestedMs ?? Infinity, window.fromMs)
-    return withEachRequest(whole, observed, named, { requestedMs, force, window, observedUntilMs })
+    const hit = hitOf(Math.min(times.requestedMs ?? Infinity, window.fromMs), window.fromMs, requests, good)
+    return withEachRequest(whole, observed, named, { hit, force, window, observedUntilMs })
   }
 
   return all.map((times) => {

@@ -17,24 +17,34 @@ export interface Hit {
 const LOOK_BACK_MS = 5_000
 
 /** Returns the beginnings of the faults that took effect, in their order. */
-export function hitsOf(faults: readonly FaultResult[], requests: readonly Request[], good: Good): Hit[] {
-  const hits = faults.flatMap(({ requested_ms: requestedMs, effective_ms: effectiveMs }): Hit[] => {
-    if (requestedMs === null || effectiveMs === null) return []
-    let longestMs = 0
-    for (const request of requests) {
-      const { dueMs, settledMs } = request
-      if (settledMs < requestedMs && settledMs >= requestedMs - LOOK_BACK_MS && good(request))
-        longestMs = Math.max(longestMs, settledMs - dueMs)
-    }
-    return [{ requestedMs, effectiveMs, normalMs: 2 * longestMs }]
-  })
-  return hits.sort((a, b) => a.effectiveMs - b.effectiveMs)
+export const hitsOf = (faults: readonly FaultResult[], requests: readonly Request[], good: Good): Hit[] =>
+  faults
+    .flatMap(({ requested_ms: requestedMs, effective_ms: effectiveMs }) =>
+      requestedMs === null || effectiveMs === null ? [] : hitOf(requestedMs, effectiveMs, requests, good),
+    )
+    .sort((a, b) => a.effectiveMs - b.effectiveMs)
+
+export function hitOf(requestedMs: number, effectiveMs: number, requests: readonly Request[], good: Good): Hit {
+  let longestMs = 0
+  for (const request of requests) {
+    const { dueMs, settledMs } = request
+    if (settledMs < requestedMs && settledMs >= requestedMs - LOOK_BACK_MS && good(request))
+      longestMs = Math.max(longestMs, settledMs - dueMs)
+  }
+  return { requestedMs, effectiveMs, normalMs: 2 * longestMs }
 }
 
-/** A fault has hurt a wait that was normal until then, and that ended badly or lasted much longer. */
-export function countedAt({ fromMs, toMs }: Interval, isBad: boolean, hits: readonly Hit[]): number {
+/** Whether a wait went on when the fault began, and was normal until then. A longer one has an earlier cause. */
+export const wasInFlight = ({ fromMs, toMs }: Interval, { requestedMs, effectiveMs, normalMs }: Hit): boolean =>
+  fromMs < effectiveMs && toMs >= requestedMs && requestedMs - fromMs <= normalMs
+
+export const waitOf = ({ dueMs, settledMs }: Request): Interval => ({ fromMs: dueMs, toMs: settledMs })
+
+/** A fault has hurt a wait in flight if that ended badly or lasted much longer. */
+export function countedAt(wait: Interval, isBad: boolean, hits: readonly Hit[]): number {
+  const { fromMs, toMs } = wait
   const hit = hits.find(({ effectiveMs }) => effectiveMs > fromMs)
-  if (hit === undefined || toMs < hit.requestedMs || hit.requestedMs - fromMs > hit.normalMs) return fromMs
+  if (hit === undefined || !wasInFlight(wait, hit)) return fromMs
   return isBad || toMs - hit.effectiveMs > hit.normalMs ? hit.effectiveMs : fromMs
 }
 
@@ -47,7 +57,7 @@ export function requestsCountedIn(
 ): Request[] {
   return requests.filter((request) => {
     if (request.dueMs >= toMs) return false
-    const atMs = countedAt({ fromMs: request.dueMs, toMs: request.settledMs }, !good(request), hits)
+    const atMs = countedAt(waitOf(request), !good(request), hits)
     return atMs >= fromMs && atMs < toMs
   })
 }

@@ -12,6 +12,7 @@
  * The service is restored when the load as a whole and each of its requests are.
  */
 import { binomialTail } from '@shared/stats/binomial'
+import { type Hit, waitOf, wasInFlight } from './in-flight'
 import { type Interval, lengthMs } from './intervals'
 import {
   BACK_REQUESTS,
@@ -37,7 +38,6 @@ export interface NamedRequests {
 
 export const MORE_BAD = 0.1
 export const UNCLEAR_FROM = 0.5
-const IN_FLIGHT_MS = 1_000
 /** Where the baseline has bad requests, long runs of good ones are rare even in a healthy service. */
 export const BACK_REQUESTS_IF_NOISY = 3
 
@@ -58,8 +58,7 @@ export function observeRequests({ requests, phases }: TimedRun, good: Good): Nam
 }
 
 export interface FaultSpan {
-  /** when its injection began, which can already end requests */
-  requestedMs: number
+  hit: Hit
   /** from the effect to the undo */
   force: Interval
   /** the time in which a failure is attributed to the fault */
@@ -104,19 +103,15 @@ interface Hurt {
 
 function recoveryOf(named: NamedRequests, service: ObservedService, span: FaultSpan): Hurt | 'unhurt' | 'unclear' {
   const { requests, good, usualBad, chance } = named
-  const { requestedMs, force, window, observedUntilMs } = span
+  const { hit, force, window, observedUntilMs } = span
   if (usualBad >= UNCLEAR_FROM) return 'unhurt' // it never worked, so no fault is to blame
-  const before = requests.filter(({ settledMs }) => settledMs < requestedMs).slice(-2)
+  const before = requests.filter(({ settledMs }) => settledMs < hit.requestedMs).slice(-2)
   if (before.length === 2 && !before.some(good)) return 'unclear'
 
   // The next fault hits requests in flight.
   const isOfNext = (request: Request): boolean =>
     !good(request) && request.settledMs > observedUntilMs && request.dueMs > observedUntilMs - service.bins.widthMs
-  // A request that has waited for longer is the damage of an earlier fault.
-  const sinceMs = requestedMs - Math.max(IN_FLIGHT_MS, service.baseline.p99LimitMs)
-  const inFlight = requestsIn(requests, { fromMs: sinceMs, toMs: window.fromMs }).filter(
-    ({ settledMs }) => settledMs >= requestedMs,
-  )
+  const inFlight = requests.filter((request) => wasInFlight(waitOf(request), hit))
   const own = requestsIn(requests, { fromMs: window.fromMs, toMs: observedUntilMs }).filter((one) => !isOfNext(one))
   const attributed = requestsIn(own, window)
   const during = lengthMs(force) > 0 ? requestsIn(attributed, force) : []
@@ -131,8 +126,8 @@ function recoveryOf(named: NamedRequests, service: ObservedService, span: FaultS
     firstOfMany(during) ?? firstOutage(attributed, good, outageRequestsMin(chance, requests.length)) ?? killed
   if (first === undefined) return badShare(during) >= Math.max(UNCLEAR_FROM, usualBad + MORE_BAD) ? 'unclear' : 'unhurt'
 
-  const hit = [...inFlight, ...own]
-  const back = firstBack(hit.slice(hit.indexOf(first)), named, service.holdMs, force.toMs)
+  const exposed = [...inFlight, ...own]
+  const back = firstBack(exposed.slice(exposed.indexOf(first)), named, service.holdMs, force.toMs)
   const onsetMs = killed ? window.fromMs : first.dueMs
   return {
     onsetMs,
