@@ -70,11 +70,12 @@ export interface ExpectationResult {
   unexercised?: true
 }
 
-/** Returns the result with a recovery of 0 and `early_ms` in place of a negative time. */
-export const withoutNegativeTime = (result: ExpectationResult): ExpectationResult =>
-  typeof result.observed === 'number' && result.observed < 0
-    ? { ...result, observed: 0, early_ms: -result.observed }
-    : result
+/** Returns the result with 0 in place of a negative time. Only one since the fault's end says how early service was back. */
+export function withoutNegativeTime(result: ExpectationResult): ExpectationResult {
+  const { metric, observed } = result
+  if (typeof observed !== 'number' || observed >= 0) return result
+  return { ...result, observed: 0, ...(metric === 'recovery.from_heal' && { early_ms: -observed }) }
+}
 
 /** The result of a fault. Times are in ms since load start; null = did not happen. */
 export interface FaultResult {

@@ -290,6 +290,13 @@ describe('one fault', () => {
     expect([...earlier.report.expectations, ...earlier.report.measures!]).toEqual([result, result])
   })
 
+  it('a negative recovery of an earlier version is 0, and says nothing about the end of the fault', () => {
+    const model = judge(records({ operations: outage(17_200, 20_768) }), plan({}))
+    const stored = { metric: 'recovery', expected: '<= 1s', observed: -12, held: true }
+    const { report } = completed({ ...model, report: { ...model.report, expectations: [stored] } })
+    expect(report.expectations).toEqual([{ ...stored, observed: 0 }])
+  })
+
   it('detection and election are the first after the effect', () => {
     const events: RunRecords['events'] = [
       { kind: 'campaign', atNs: atNs(16_000), node: 'n2', term: 2, pre: true },
