@@ -134,9 +134,9 @@ export class Generator {
     tell(this.child, { type: 'leader', node: leader })
   }
 
-  /** Passes on that a fault begins or ends. */
+  /** Passes on that a fault begins or ends. A fault with nothing to undo has no stage `undo-requested`. */
   notice(event: RunEvent): void {
-    if (event.kind === 'fault' && (event.stage === 'requested' || event.stage === 'undo-requested'))
+    if (event.kind === 'fault' && ['requested', 'undo-requested', 'undone'].includes(event.stage))
       tell(this.child, { type: 'fault', id: event.id, isInForce: event.stage === 'requested' })
   }
 
