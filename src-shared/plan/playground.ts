@@ -12,8 +12,9 @@ import { holdMsOf, phaseTimes, RECOVERY_MARGIN_MS } from './phases'
 import { type Plan, type PlanPhase, SYSTEMS, type TimelineEntry } from './plan'
 import { symbolicFollower } from './roles'
 import type { RoleView } from './schedule'
+import { upToText } from './sections/open-rate'
 import { SERVICES_RATE_PER_S } from './services'
-import { formatDuration } from './units'
+import { formatDuration, formatRate } from './units'
 
 /** The title by which the list of runs recognizes a playground. */
 export const PLAYGROUND_TITLE = 'Playground'
@@ -37,7 +38,7 @@ cluster: { ${cluster.join(', ')} }
   const { plan } = parsePlan(head, Infinity, systems)
   const ofServices = plan !== null && has(plan, 'services')
   const radius = `blastRadius: { ${isKnown ? `nodes: ${nodes}, ` : ''}allowQuorumLoss: true }\n`
-  const rate = `${isKnown ? '' : 'up to '}${ofServices ? SERVICES_RATE_PER_S : 100}/s`
+  const rate = (isKnown ? formatRate : upToText)(ofServices ? SERVICES_RATE_PER_S : 100)
   return `${head}${ofServices && !has(plan, 'leader') ? '' : radius}load: { rate: ${rate} }
 phases: { warmup: ${isKnown ? '0s' : 'until steady'}, baseline: 1s, faults: 1h, recovery: 10s }
 slos:

@@ -90,10 +90,12 @@ export const warmUpOf = ({ events }: Pick<LongRecords, 'events'>): WarmUp | unde
 
 /** Returns the plan with the warm-up and the rates that the run had. */
 export function planAsRun(records: LongRecords, plan: Plan): Plan {
+  // The event decides, because a playground that is stopped in its warm-up is stored with a fixed one.
+  const warmUp = warmUpOf(records)
+  if (warmUp) return warmedUp(plan, warmUp)
   const { steadyWithinMs } = plan.phases
-  if (steadyWithinMs === undefined || ranElsewhere(records.header)) return plan
-  // Without the event, the run was killed in its warm-up.
-  return warmedUp(plan, warmUpOf(records) ?? { ms: steadyWithinMs, rates: {} })
+  const isKilledInWarmUp = steadyWithinMs !== undefined && !ranElsewhere(records.header)
+  return isKilledInWarmUp ? warmedUp(plan, { ms: steadyWithinMs, rates: {} }) : plan
 }
 
 /** @param plan see `planAsRun` */

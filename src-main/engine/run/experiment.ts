@@ -286,12 +286,17 @@ export class Experiment {
     Object.assign(source, { plan, phases: phaseTimes(plan), alerts: this.alerts.recent })
   }
 
-  /** Resolves when a person's fault can begin, in this phase or later. That ends the wait for a steady system. */
-  async untilPhase(earliest: PlanPhase): Promise<void> {
+  /**
+   * Resolves when a person's fault can begin, in this phase or later. That ends the wait for a steady system.
+   *
+   * @returns false if the run has ended first
+   */
+  async untilPhase(earliest: PlanPhase): Promise<boolean> {
     const { halt, source } = this.context
     this.warmUp?.cut()
-    while (!this.timeline && !halt.reason) await halt.orAfter(TIMELINE_EVERY_MS)
+    while (!this.timeline && !halt.reason && !this.loadFinished) await halt.orAfter(TIMELINE_EVERY_MS)
     await this.until(source.phases.find(({ phase }) => phase === earliest)!.fromMs)
+    return this.timeline !== null && !halt.reason
   }
 
   /** Ends the load once, even if the run is stopped while this waits for the last responses. */

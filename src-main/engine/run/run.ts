@@ -246,11 +246,11 @@ export class Run {
    */
   async inject(fault: ManualFault, prefix = ''): Promise<string> {
     const { plan, isOpenEnded, isDrill } = this.request
-    const isPlayground = isOpenEnded && !isDrill
-    const earliestMs = isPlayground ? phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs : 0
-    if (this.experiment && this.experiment.nowMs >= 0)
-      await this.experiment.untilPhase(isPlayground ? 'faults' : 'warmup')
-    if ((this.experiment?.nowMs ?? -1) < 0 || this.halt.reason) throw new FaultlineError('busy', say.fault.needsLoad)
+    const firstAllowed = plan.phases.steadyWithinMs === undefined ? 'warmup' : 'baseline'
+    const earliest = isOpenEnded && !isDrill ? 'faults' : firstAllowed
+    const earliestMs = phaseTimes(plan).find(({ phase }) => phase === earliest)!.fromMs
+    const hasLoad = this.experiment && this.experiment.nowMs >= 0 && (await this.experiment.untilPhase(earliest))
+    if (!hasLoad) throw new FaultlineError('busy', say.fault.needsLoad)
     const nowMs = this.inPlan(this.experiment!.nowMs)
     let number = 1
     while (this.source.faults.some(({ active }) => active.spec.id === `${prefix}${fault.fault}-${number}`)) number++

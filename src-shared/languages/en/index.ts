@@ -49,7 +49,6 @@ import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
 import { recovering } from './recovering'
-import { warming } from './warming'
 import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
@@ -65,6 +64,7 @@ import { systems } from './systems'
 import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
+import { warming } from './warming'
 import { window } from './window'
 
 /** The texts in the files that ship. Other languages have them by their English form. */
@@ -121,7 +121,6 @@ export const texts = {
   processes,
   reading,
   recovering,
-  warming,
   remedies,
   remediesAfterwards,
   remediesWithoutRaft,
@@ -141,5 +140,6 @@ export const texts = {
   training,
   usage,
   versions,
+  warming,
   window,
 }

@@ -50,7 +50,6 @@ import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
 import { recovering } from './recovering'
-import { warming } from './warming'
 import { repeats } from './repeats'
 import { requests } from './requests'
 import { results } from './results'
@@ -67,6 +66,7 @@ import { systems } from './systems'
 import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
+import { warming } from './warming'
 import { window } from './window'
 
 export const texts: typeof en.texts = {
@@ -120,7 +120,6 @@ export const texts: typeof en.texts = {
   processes,
   reading,
   recovering,
-  warming,
   remedies,
   remediesAfterwards,
   remediesWithoutRaft,
@@ -140,5 +139,6 @@ export const texts: typeof en.texts = {
   training,
   usage,
   versions,
+  warming,
   window,
 }

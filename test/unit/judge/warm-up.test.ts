@@ -52,3 +52,10 @@ it('counts no request of a run that was killed in its warm-up', () => {
   const operations = load((_, ms) => (ms < 4_000 ? {} : null))
   expect(judge(records({ closing: null, operations }), OPEN).report.requests.total).toBe(0)
 })
+
+it('counts no request of a playground that was stopped in its warm-up, whose stored plan has a short one', () => {
+  const stored = { ...FIXED, phases: { ...FIXED.phases, warmupMs: 1_000 } }
+  const operations = load((_, ms) => (ms < 4_950 ? {} : null))
+  const events = [LEADER, ended({ end: 'cut', ...COMMON })]
+  expect(judge(records({ events, operations }), stored).report.requests.total).toBe(0)
+})
