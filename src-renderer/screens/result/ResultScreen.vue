@@ -53,7 +53,7 @@ function closePlayer(): void {
 async function showStory(): Promise<void> {
   expanded.set(['services', 'course'], true)
   await nextTick()
-  const story = window.document.querySelector('[data-id="course"]')
+  const story = window.document.querySelector('[data-id="services"], [data-id="course"]')
   story?.querySelector('summary')?.focus({ preventScroll: true })
   story?.closest('section')?.scrollIntoView()
 }
