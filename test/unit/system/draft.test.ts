@@ -213,3 +213,25 @@ it.each([
   ['curl localhost\ncurl -s $URL/a', 'Command 2 in input has no URL'],
   ['web: a\nweb: b', 'web is defined twice'],
 ])('refuses %j with its cause', (text, cause) => expect(() => drafted(source(text))).toThrow(cause))
+
+it('an image that calls other services keeps its variables, and gets a fixed port for each link', () => {
+  const draft = drafted(
+    source(`services:
+  db: { image: "postgres:16" }
+  mail: { image: example/mail, ports: ["15001:25"], environment: { MODE: quiet } }
+  app:
+    image: example/app
+    ports: ["8000:80"]
+    depends_on: [db, mail]
+    environment: { DATABASE_URL: "postgres://app@db/app" }
+`),
+  )
+  expect(draft.services.app).toEqual({
+    at: '127.0.0.1:8000',
+    calls: { db: 15_002, mail: 15_003 },
+    env: { DATABASE_URL: 'postgres://app@${db}/app' },
+  })
+  expect(draft.services.mail).toEqual({ at: '127.0.0.1:15001' })
+  expect(draft.requests.home.to).toBe('app')
+  expect(errorsIn(draft)).toEqual([])
+})

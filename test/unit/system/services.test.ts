@@ -219,6 +219,14 @@ describe('a plan', () => {
     },
   )
 
+  it('has no fault on a link that no request has used, and says so', () => {
+    const text = firstPlan(described(SHOP), './shop.yaml', 'First', ['web->db'])
+    expect(text).toContain('# No request used web->db')
+    expect(text).toContain('id: pay-slow')
+    expect(text).not.toMatch(/id: db-/)
+    expect(planOn(SHOP, text).problems).toEqual([])
+  })
+
   it.each(SHIPPED_SYSTEMS)('can be written for %s', (name) => {
     const systems = systemsFrom('.')
     const { description } = systems(name) as { description: Description }
