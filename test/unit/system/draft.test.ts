@@ -217,7 +217,7 @@ it.each([
 it('an image that calls other services keeps its variables, and gets a fixed port for each link', () => {
   const draft = drafted(
     source(`services:
-  db: { image: "postgres:16" }
+  db: { image: example/db, ports: ["5433:5432"] }
   mail: { image: example/mail, ports: ["15001:25"], environment: { MODE: quiet } }
   app:
     image: example/app
