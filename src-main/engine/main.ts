@@ -140,7 +140,7 @@ async function boot(): Promise<void> {
    * @returns null when there is no run
    */
   const stopAll = async (by: string): Promise<Cleanup | null> => {
-    turns.leave(null)
+    turns.close()
     await trial?.stop()
     await study.stop(by)
     return current && stop(current, by)

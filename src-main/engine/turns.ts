@@ -1,22 +1,27 @@
 /** The places of the window in the queue of this computer. The page waits for its turn before it starts anything. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { ASK_EVERY_MS, joinQueue, type Place, waitingText } from '../janitor/measuring'
 
 export class Turns {
   private readonly places = new Map<string, Place>()
+  private isClosed = false
 
   /** @param isIdle false while a run is still being stored, which outlasts its reservation */
   constructor(private readonly isIdle: () => boolean) {}
 
   /**
    * Joins the queue at the first call with an id. Later calls take a moment, so that the page can repeat them at once.
-   * @returns for whom it waits; null = it is its turn, or it has left meanwhile
+   * @returns for whom it waits; null = it is its turn
+   * @throws FaultlineError `canceled` if it has left meanwhile, or the queue is closed
    */
   async ask(id: string, title: string): Promise<Text | null> {
     if (this.places.has(id)) await delay(ASK_EVERY_MS)
-    else this.places.set(id, joinQueue(title))
-    const ahead = this.places.get(id)?.ask() ?? []
+    else if (!this.isClosed) this.places.set(id, joinQueue(title))
+    const ahead = this.places.get(id)?.ask()
+    if (!ahead) throw new FaultlineError('canceled', message.janitor.leftQueue)
     if (ahead.length > 0) return waitingText(ahead)
     return this.isIdle() ? null : waitingText([{ pid: process.pid, title: null }])
   }
@@ -28,5 +33,11 @@ export class Turns {
       place.release()
       this.places.delete(own)
     }
+  }
+
+  /** Leaves all places and takes no new one, so that nothing begins while the engine ends. */
+  close(): void {
+    this.isClosed = true
+    this.leave(null)
   }
 }

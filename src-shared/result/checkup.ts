@@ -64,9 +64,7 @@ export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Do
               tableOf(rows),
               ...notesOf(checkup),
             ],
-            {
-              isBelow: true,
-            },
+            { isBelow: true },
           ),
         ],
       ],

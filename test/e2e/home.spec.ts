@@ -30,7 +30,7 @@ test('while another process measures, a run waits in the queue, can be canceled,
   await shoot(page, 'queue-behind-a-run')
   await page.getByRole('button', { name: /^Stop/ }).click()
   await expect(queue).toBeHidden()
-  await expect(page.getByRole('heading', { name: /Playground/ })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Playground', exact: true })).toBeVisible()
   await page.getByRole('button', { name: /^Stop/ }).click()
   await expect(page.getByRole('navigation').getByRole('img')).toBeHidden()
 })

@@ -237,11 +237,12 @@ export abstract class Study<Result extends object> {
   /** Gives every kind of result the reason of a failure, also if it is the last one that could be computed. */
   private addFailure(failure: Text): void {
     const { result } = this
+    const { invalid = [] } = result as Partial<StudyHeader>
     this.latest!.result = {
       ...result,
       end: this.runEnd,
       ...('valid' in result && { valid: false }),
-      invalid: [failure],
+      invalid: [...new Set([failure, ...invalid])],
     }
     this.lastNote = failure
   }
