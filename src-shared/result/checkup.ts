@@ -40,7 +40,11 @@ export const filesOfRow = ({ id }: Pick<CheckupRow, 'id'>) => ({ plan: `${id}.ya
 export function describeCheckup(checkup: Checkup, { hasFiles = false } = {}): Document {
   const rows = worstFirst(checkup.rows)
   const found = rows.filter(({ state }) => state === 'found')
-  const runs = rows.flatMap((row) => [...row.runs, ...row.findings.flatMap(remedyRuns)])
+  const runs = rows.flatMap((row) => [
+    ...row.runs,
+    ...(row.long_run ? [row.long_run] : []),
+    ...row.findings.flatMap(remedyRuns),
+  ])
   return {
     title: checkup.title,
     facts: [

@@ -48,7 +48,7 @@ export interface TriedRemedy {
 /**
  * How an experiment has ended, the worst first.
  *
- * - `single-point`: requests failed while the only replica of a service was down.
+ * - `single-point`: requests failed while one node was down, and no other took over.
  * - `unknown`: its runs allow no conclusion.
  * - `unavoidable`: requests failed while all nodes were down.
  * - `promised`: requests failed, but no more than the promises allow.
@@ -97,6 +97,8 @@ export interface CheckupRow {
   sentence: Text
   /** those that count, without the runs of remedies */
   runs: string[]
+  /** the run with a longer fault, which shows how hanging requests end; absent = there is none */
+  long_run?: string
   /** the text of a plan that repeats it; null = it can't run */
   plan: string | null
 }

@@ -102,12 +102,13 @@ function ofRole(role: 'leader' | 'follower' | 'node', target: string, other: str
   )
 }
 
-/** The crash of a service that gets no requests can show on any of its links: a worker is only a caller. */
+/** Only a run can tell whether requests depend on a worker, because no link leads to it. */
 function ofService(service: PlanService, plan: Plan): Experiment[] {
   const { name, calls } = service
   const links = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
   const isEntry = plan.workload.requests.some(({ to }) => to === name)
-  const ofProcess = isEntry ? undefined : [...links, ...calls.map((called) => `${name}->${called}`)]
+  const isWorker = links.length === 0 && calls.length > 0
+  const ofProcess = isEntry || isWorker ? undefined : [...links, ...calls.map((called) => `${name}->${called}`)]
   return faultsOf(service, plan).map((one) => {
     const own = one.entry!.fault === 'crash' ? ofProcess : links
     return { ...one, ...(own && { links: own }) }

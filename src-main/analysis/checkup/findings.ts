@@ -7,6 +7,7 @@ import { countedAnswer, isDisturbed, isProof, isUsable } from '@shared/run/evide
 import type { RequestImpact } from '@shared/run/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
+import { isWrongAnswer } from '@shared/run/wrong-answer'
 import { type CheckedMetric, findingOf, strayLimit } from './plans'
 
 /** A finding gets three runs to show twice. */
@@ -23,11 +24,19 @@ export function shows(run: StudyRun, finding: FindingKind): boolean | null {
 export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResult[] =>
   run.report.expectations
     .filter((one) => findingOf(one) === finding && answerOf(run, one) === false)
-    .filter((one) => !run.report.expectations.some((other) => isCause(other, one) && answerOf(run, other) === false))
+    .filter(
+      (one) => !run.report.expectations.some((other) => isCause(other, one, run) && answerOf(run, other) === false),
+    )
 
-/** What has happened to one request doesn't explain what has happened to another. */
-const isCause = (cause: ExpectationResult, { metric, op }: ExpectationResult): boolean =>
-  CAUSES[metric as CheckedMetric]?.includes(findingOf(cause)) === true && (cause.op === undefined || cause.op === op)
+/** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
+function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {
+  if (!CAUSES[metric as CheckedMetric]?.includes(findingOf(cause)) || (cause.op ?? op) !== op) return false
+  const commonest = duringFault(report).find(({ name }) => name === op)?.error
+  return cause.metric !== 'wrong_answers' || (commonest !== undefined && isWrongAnswer(commonest))
+}
+
+export const duringFault = ({ impact = [] }: Report): RequestImpact[] =>
+  impact.find(({ fault }) => fault !== null)?.requests ?? []
 
 /** A lost write makes reads stale, and an outage also lowers the availability. */
 const CAUSES: Partial<Record<CheckedMetric, FindingKind[]>> = {

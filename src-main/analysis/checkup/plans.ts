@@ -139,9 +139,9 @@ function expectationsOf(experiment: Experiment, basis: Basis, returnMs: number):
   if (demand.kind === 'steady')
     return [
       ...data,
-      ...['baseline', 'faults'].flatMap((phase) =>
-        scopes.map((one): Written => ({ metric: 'availability', phase, ...one, is: '>= 95%' })),
-      ),
+      // The baseline is too short for every request to be sent in it.
+      { metric: 'availability', phase: 'baseline', ...(!has(plan, 'named-requests') && scopes[0]), is: '>= 95%' },
+      ...scopes.map((one): Written => ({ metric: 'availability', phase: 'faults', ...one, is: '>= 95%' })),
     ]
   const always: Written[] = [
     ...data,
@@ -227,7 +227,7 @@ function leastGood(op: string, faultMs: number, { plan, control }: Basis): strin
   const perS = control?.goodput?.asked_per_s ?? totalRatePerS(plan)
   const requests = Math.max(1, (share * perS * faultMs) / 1_000)
   const least = Math.max(0, 1 - strayLimit(requests, own?.availability.requests ?? 1) / requests)
-  return `>= ${Math.min(99, Math.floor(least * 1_000) / 10)}%`
+  return `>= ${Math.floor(least * 1_000) / 10}%`
 }
 
 /** Returns the calls for each request of any user on the links that were in regular use without a fault. */

@@ -15,9 +15,9 @@ import {
 import { LATE } from '@shared/run/impact'
 import type { StudyRun } from '@shared/run/study'
 import type { Experiment } from './battery'
-import { countsOf, doubtOf, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
+import { countsOf, doubtOf, duringFault, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
 import type { Basis } from './plans'
-import { duringFault, noticedIn, noticedWithout } from './sentences'
+import { noticedIn, noticedWithout } from './sentences'
 
 const say = message.checkups
 
@@ -36,7 +36,7 @@ export interface Attempt extends Pick<Experiment, 'id' | 'name'> {
 
 /** @param remediesOf returns the remedies that were tried for a finding */
 export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => TriedRemedy[]): CheckupRow {
-  const { id, name, experiment, basis, text, runs } = attempt
+  const { id, name, experiment, basis, text, runs, longRun } = attempt
   const { entry } = experiment
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
@@ -46,7 +46,7 @@ export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => Tr
       seen: seen.length,
       of,
       confirmed: isConfirmed(count),
-      sentence: noticedIn(seen[0]!, finding, experiment, basis, attempt.longRun),
+      sentence: noticedIn(seen[0]!, finding, experiment, basis, longRun),
       run: seen[0]!.report.run,
       remedies: remediesOf(finding),
     }
@@ -64,6 +64,7 @@ export function rowOf(attempt: Attempt, remediesOf: (finding: FindingKind) => Tr
     findings,
     sentence,
     runs: runs.map(({ report }) => report.run),
+    ...(longRun && { long_run: longRun.report.run }),
     plan: state === 'not-tried' ? null : forPeople(text, counts[0]?.seen[0]!.report.plan.seed ?? basis.plan.seed),
   }
 }
@@ -78,10 +79,10 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
 }
 
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, onlyReplica }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, entry }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
   if (demand.kind !== 'return') return 'promised'
-  return onlyReplica === undefined ? 'unavoidable' : 'single-point'
+  return entry!.target === 'all' ? 'unavoidable' : 'single-point'
 }
 
 /** Only the plan of a stored run needs the outline of its description. */

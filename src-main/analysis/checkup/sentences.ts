@@ -7,7 +7,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/study'
 import { isWrongAnswer } from '@shared/run/wrong-answer'
 import type { Experiment } from './battery'
-import { missedFor, wasNoticed } from './findings'
+import { duringFault, missedFor, wasNoticed } from './findings'
 import { type Basis, type CheckedMetric, usualCalls } from './plans'
 
 const say = message.checkups.noticed
@@ -94,14 +94,15 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     if (hurt.length > 0 && (demand.kind === 'dependency' || fault.onset_ms === null))
       return say.during(hurt, unaffected(report))
     const restoredMs = fault.restored_ms!
-    if (demand.kind === 'return')
-      return say.away(restoredMs - fault.onset_ms!, Math.max(0, restoredMs - fault.undone_ms!))
+    if (demand.kind === 'return' && restoredMs >= fault.undone_ms!)
+      return say.away(restoredMs - fault.onset_ms!, restoredMs - fault.undone_ms!)
     const isOneOutage = demand.kind !== 'rolling' && restoredMs < fault.undone_ms! && onsets.length <= 1
     return isOneOutage ? say.back(restoredMs - fault.onset_ms!) : say.gaps(longestOutageMs(report))
   })()
+  const isGone = demand.kind === 'return' ? wasNoticed(run) : affected(report).some(([, bad]) => bad > 0.5)
   const isUnproven = fault.fault === 'power-cut' && report.expectations.some(({ metric }) => metric === 'lost_writes')
   return message.grammar.sentences([
-    ...(onlyReplica !== undefined && wasNoticed(run) ? [say.singlePoint(onlyReplica)] : []),
+    ...(onlyReplica !== undefined && isGone ? [say.singlePoint(onlyReplica)] : []),
     sentence,
     ...refusedAfterwards(report, basis),
     ...(fault.dropped_bytes === 0 ? [message.powerCut.plainCrash(1)] : isUnproven ? [say.noLossSeen] : []),
@@ -141,8 +142,6 @@ function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {
 
 /** Requests that were due this shortly before the start or the end of a fault can still get a good answer. */
 const HEALING_MS = 500
-
-export const duringFault = ({ impact = [] }: Report) => impact.find(({ fault }) => fault !== null)?.requests ?? []
 
 const unaffected = (report: Report): string[] =>
   duringFault(report).flatMap(({ name, availability }) => (availability === 1 ? name : []))

@@ -11,7 +11,7 @@ import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/services'
 import { endsOf } from '@shared/run/impact'
-import { ranElsewhere } from '@shared/run/report'
+import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
 import { type FaultFinding, inForce } from './faults'
 import type { Interval } from './intervals'
@@ -30,7 +30,7 @@ export function withExercise(
   if (!has(plan, 'services') || ranElsewhere(run.header)) return [...faults]
   const reach = reachOf(plan, run, links)
   return faults.map((finding) => {
-    const why = whyNotExercised(finding, { plan, run, links, reach })
+    const why = whyNotExercised(finding, { plan, run, faults, links, reach })
     return why === null ? finding : { ...finding, result: { ...finding.result, not_shown: why, unexercised: true } }
   })
 }
@@ -48,23 +48,33 @@ interface Reach {
 interface Records {
   plan: Plan
   run: TimedRun
+  faults: readonly FaultFinding[]
   links: readonly SeenLink[]
   reach: Reach
 }
 
 function whyNotExercised({ spec, result }: FaultFinding, records: Records): Text | null {
   const { run } = records
-  const wasNoticed = result.onset_ms !== null || result.good_before !== undefined
+  const { takesOut, isRemedy, revives } = faultOf(spec.fault)
+  const wasFailing = result.onset_ms !== null || result.good_before !== undefined
   const recorded = run.events.flatMap((event) =>
     event.kind === 'fault' && event.id === spec.id ? (event.unexercised ?? []) : [],
   )[0]
   // Calls to something that is out of service leave no record, so the users' failures are the better evidence.
-  const isUnseen = wasNoticed && faultOf(spec.fault).takesOut(spec.values) !== 'nothing'
+  const isUnseen =
+    isRemedy || revives ? wasFailing : takesOut(spec.values) !== 'nothing' && isOnlyCause(result, records)
   if (recorded !== undefined) return isUnseen ? null : recorded
   const force = inForce(result, run.horizonMs)
-  if (wasNoticed || force === null) return null
+  if (wasFailing || force === null) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)
+}
+
+/** Whether requests began to fail after a fault, while no other one was in force. */
+function isOnlyCause(own: FaultResult, { faults, run }: Records): boolean {
+  const { onset_ms: onsetMs } = own
+  const others = faults.flatMap(({ result }) => (result === own ? [] : (inForce(result, run.horizonMs) ?? [])))
+  return onsetMs !== null && !others.some(({ fromMs, toMs }) => onsetMs >= fromMs - LONG_MS && onsetMs <= toMs)
 }
 
 /** @param target a node, or a link between two. Any other target, such as a client path, is always reached */
@@ -114,6 +124,7 @@ const sendingMs = ({ traffic }: SeenLink, { fromMs, toMs }: Interval): number[] 
 
 /** The tap reads its counters every 200 ms, so regular pauses differ by this much. */
 const READING_MS = 250
+const PAUSES_MIN = 3
 /** In the pause between two pings, each kind of request is sent at least this often. */
 const REQUESTS_PER_PAUSE_MIN = 4
 
@@ -128,7 +139,7 @@ function isHeartbeat(link: SeenLink, requests: readonly (readonly [string, Float
   const pauses = timesMs.slice(1).map((toMs, at) => ({ fromMs: timesMs[at]!, toMs }))
   const lengthsMs = pauses.map(({ fromMs, toMs }) => toMs - fromMs)
   const usualMs = median(lengthsMs)
-  if (usualMs === null || usualMs < 2 * READING_MS) return false
+  if (usualMs === null || pauses.length < PAUSES_MIN || usualMs < 2 * READING_MS) return false
   const isRare = ([, dueMs]: readonly [string, Float64Array]): boolean =>
     median(pauses.map((pause) => countIn(dueMs, pause)))! >= REQUESTS_PER_PAUSE_MIN
   // A fault delays a ping or makes the pool connect again, which changes a few of the pauses.

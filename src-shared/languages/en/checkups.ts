@@ -121,19 +121,19 @@ export const checkups = {
     tally: ({ faults, states, found, unconfirmed }: Counts) => {
       const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
+      const met = faults - waiting - unexercised
       const findings = Object.entries(counted).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
         return count ? `${name} (${count})` : []
       })
       return [
-        waiting < faults &&
-          `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(faults - waiting, 'fault')}.`,
+        met > 0 && `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`,
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
         promised > 0 && `${promised} made requests fail within the promises.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
-        unexercised > 0 && `${plural(unexercised, 'was', 'were')} met by no request.`,
+        unexercised > 0 && `${plural(unexercised, met > 0 ? 'other fault' : 'fault')} reached no request.`,
         unknown > 0 && `${unknown} could not be judged.`,
         notTried > 0 && `${notTried} could not be tried.`,
         waiting > 0 && `${plural(waiting, 'fault has', 'faults have')} not been tried yet.`,
@@ -197,7 +197,7 @@ export const checkups = {
       'The data was not checked: the system promises nothing about it, or its requests can’t read it back.',
     within: (time: string) => `A good answer comes within ${time}.`,
     outage: (time: string) =>
-      `Requests fail for at most ${time} when a node does. When a dependency is broken, only those fail that the description says need it, and none gets a wrong answer.`,
+      `Requests fail for at most ${time}, unless the description says that they need what is broken.`,
     waits: (time: string) => `Users wait at most ${time} for an error.`,
     change: 'A description states its own promises under “promises”: see `faultline handbook checkup`.',
     lengths: 'Faults and runs',
@@ -205,7 +205,7 @@ export const checkups = {
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
     noReaction: (fault: string) => `No failover was measured, so faults last ${fault}.`,
     fresh:
-      'Each run has a fresh system. A finding is confirmed when two of at most three runs show it; one lost write or stale read is enough.',
+      'Each run has a fresh system. An experiment with a finding runs until two runs have shown it, and at most three times.',
     limits: 'An experiment without a finding ran once. That doesn’t prove that the system always survives its fault.',
   },
 

@@ -7,9 +7,8 @@ export const exercise = {
   ofFault: (fault: string, why: string) => `${fault}: ${why}`,
   noCallTo: (nodes: readonly string[]) =>
     `Not exercised: no call to ${listed(nodes)} was seen just before the fault or during it`,
-  noRequestTo: (service: string) =>
-    `Not exercised: no request leads to ${service}, so none shows what happened to its work`,
+  noRequestTo: (service: string) => `Not exercised: no request was seen to lead to ${service}, and none shows its work`,
   onlyBackground: (link: string) =>
-    `Not exercised: ${link} carried only what its caller sends by itself, such as health checks`,
+    `Not exercised: no call on ${link} was seen to come from a request. Health checks and calls at fixed intervals don’t count`,
   next: 'Add a request that uses what the fault breaks, or remove the fault. Then run the plan again.',
 }

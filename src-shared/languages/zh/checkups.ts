@@ -109,19 +109,19 @@ export const checkups: typeof en.checkups = {
     tally: ({ faults, states, found, unconfirmed }) => {
       const { survived = 0, promised = 0, unavoidable = 0, unknown = 0, waiting = 0 } = states
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
+      const met = faults - waiting - unexercised
       const confirmed = Object.entries(findings).flatMap(([kind, name]) => {
         const count = found[kind as FindingKind]
         return count ? `${name} ${count} 项` : []
       })
       return [
-        waiting < faults &&
-          `${waiting > 0 ? '已尝试的 ' : ''}${faults - waiting} 种故障中，系统经受住了 ${survived} 种。`,
+        met > 0 && `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`,
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,
         promised > 0 && `${promised} 种导致请求失败，但在承诺范围内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
-        unexercised > 0 && `${unexercised} 种没有被任何请求触发。`,
+        unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障没有被任何请求触发。`,
         unknown > 0 && `${unknown} 种无法判定。`,
         notTried > 0 && `${notTried} 种无法尝试。`,
         waiting > 0 && `${waiting} 种故障尚未尝试。`,
@@ -172,14 +172,13 @@ export const checkups: typeof en.checkups = {
     freshReads: '读取返回最新的写入。',
     dataUnchecked: '没有检查数据：系统对数据没有承诺，或者它的请求无法读回数据。',
     within: (time) => `合格响应在 ${time} 内到达。`,
-    outage: (time) =>
-      `节点故障时，请求最多失败 ${time}。依赖故障时，只有描述文件写明离不开它的请求可以失败，且都不能得到错误的内容。`,
+    outage: (time) => `请求最多失败 ${time}，除非描述文件写明它离不开出故障的部分。`,
     waits: (time) => `用户最多等 ${time} 就得到错误。`,
     change: '描述文件可以在“promises”下写自己的承诺，见 `faultline handbook checkup`。',
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
-    fresh: '每次运行都使用全新的系统。最多三次运行中出现两次才算确认；写入丢失或读到旧值只需一次。',
+    fresh: '每次运行都使用全新的系统。有发现的实验会重复到两次出现为止，最多运行三次。',
     limits: '没有发现问题的实验只运行了一次，不能证明系统总能经受住这种故障。',
   },
 

@@ -7,7 +7,7 @@ export const exercise: typeof en.exercise = {
   remark: '（未触发）',
   ofFault: (fault, why) => `${fault}：${why}`,
   noCallTo: (nodes) => `故障未被触发：故障前夕和故障期间都没有看到调用到达 ${listed(nodes)}`,
-  noRequestTo: (service) => `故障未被触发：没有请求通向 ${service}，所以看不出它的工作受到了什么影响`,
-  onlyBackground: (link) => `故障未被触发：${link} 上只有调用方自行发出的流量，例如健康检查`,
+  noRequestTo: (service) => `故障未被触发：没有看到请求通向 ${service}，也没有请求反映它的工作`,
+  onlyBackground: (link) => `故障未被触发：在 ${link} 上没有看到由请求引起的调用；健康检查和定时调用不算在内`,
   next: '添加一个会用到故障对象的请求，或删除这个故障，然后重新运行计划。',
 }

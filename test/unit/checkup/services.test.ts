@@ -52,6 +52,11 @@ describe('a request that needs the broken service', () => {
   })
 })
 
+it('one wrong answer hides no outage', async () => {
+  const { findings } = await rowOf('payments-down', viewsFail({ 'wrong_answers view': 1 }))
+  expect(findings.map(({ finding }) => finding)).toEqual(['wrong-answers', 'outage'])
+})
+
 it.each([
   [45, 'survived'],
   [44, 'survived'],
@@ -87,7 +92,7 @@ it('an unused link is named, and gets no run', async () => {
   expect(result.rows.filter(({ id }) => id.startsWith('payments')).map(({ state }) => state)).toEqual(
     Array(4).fill('not-exercised'),
   )
-  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 5 faults\. 4 were met by no request/)
+  expect(markdownOf(describeCheckup(result))).toMatch(/survived 1 of 1 fault\. 4 other faults reached no request/)
 })
 
 it('a check-up in which no request has met a fault has no answer', async () => {

@@ -39,24 +39,28 @@ it.each<[string, Shop]>([
 })
 
 it.each<[string, Shop, RegExp]>([
-  ['the crash of a database that nothing uses', crash('db'), /no request leads to db/],
+  ['the crash of a database that nothing uses', crash('db'), /no request was seen to lead to db/],
   [
     'the crash of a database that only gets pings',
     { ...crash('db'), moreTraffic: sentToDb(every(1_000)) },
-    /leads to db/,
+    /lead to db/,
   ],
   [
     'the crash of a fallback that only gets health checks',
     { ...crash('spare'), moreCalls: healthChecks },
-    /leads to spare/,
+    /lead to spare/,
   ],
-  ['a delay of health checks', { fault: { link: 'web->spare' }, moreCalls: healthChecks }, /web->spare carried only/],
-  ['the crash of a worker', { ...crash('worker'), moreCalls: ownWork }, /no request leads to worker/],
-  ['a delay of the calls of a worker', { fault: { link: 'worker->payments' }, moreCalls: ownWork }, /leads to worker/],
+  [
+    'a delay of health checks',
+    { fault: { link: 'web->spare' }, moreCalls: healthChecks },
+    /no call on web->spare was seen/,
+  ],
+  ['the crash of a worker', { ...crash('worker'), moreCalls: ownWork }, /no request was seen to lead to worker/],
+  ['a delay of the calls of a worker', { fault: { link: 'worker->payments' }, moreCalls: ownWork }, /lead to worker/],
   [
     'a delay on a link whose breaker is open',
     { course: (_, ms) => (isInFault(ms) || isInFault(ms + 2_000) ? { calls: [] } : undefined) },
-    /web->payments carried only/,
+    /no call on web->payments was seen/,
   ],
 ])('%s is not exercised', (_, shop, why) => {
   const { faults, verdict } = judged(shop).report
