@@ -92,6 +92,8 @@ export interface LinkPeriod extends Period {
   received_bytes: number
   /** Attempts to connect hung or were refused. Those are not seen, so the numbers above are lower bounds. */
   unseen?: 'hanging' | 'refused'
+  /** that was so only in a part of the period */
+  unseen_in_part?: true
   /** absent unless the caller itself gave up after about the same time again and again */
   timeout?: SeenTimeout
   /** HTTP only: the longest call, if it took a second or more and no timeout was found */

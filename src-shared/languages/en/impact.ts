@@ -54,6 +54,7 @@ export const impact = {
     notHttp: 'Links without readable HTTP show sent bytes and new connections, divided by all requests.',
     background: (from: string, to: string, routes: readonly string[]) =>
       `${from} also calls ${to} in the background (${routes.join(', ')}); these calls are not counted.`,
+    partOf: (fault: string) => `a part of ${fault}`,
     unseen: {
       hanging: (faults: readonly string[]) =>
         `During ${listed(faults)}, any attempt to connect would hang. The lab can’t see such attempts, or a connect timeout.`,

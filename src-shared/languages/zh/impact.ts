@@ -49,6 +49,7 @@ export const impact: typeof en.impact = {
     notAttributed: (links) => `从基线看不出 ${joined(links)} 上的调用由哪些请求引起，所以除以全部请求数。`,
     notHttp: '读不到 HTTP 的链路显示发送的字节数和新建连接数，均除以全部请求数。',
     background: (from, to, routes) => `${from} 还会在后台调用 ${to}（${routes.join('、')}），这些调用不计入。`,
+    partOf: (fault) => `${fault}（部分时段）`,
     unseen: {
       hanging: (faults) => `${joined(faults)} 期间，任何建连请求都会挂起。这类尝试看不到，连接超时也看不到。`,
       refused: (faults) => `${joined(faults)} 期间，任何建连请求都会被拒绝。这类尝试看不到。`,

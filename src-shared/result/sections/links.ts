@@ -76,13 +76,15 @@ const background = (links: readonly LinkResult[]): string[] =>
     routes ? say.background(...endsOf(link), routes.slice(0, ROUTES_SHOWN)) : [],
   )
 
-function unseen(links: readonly LinkResult[]): string[] {
+/** Says when attempts to connect were not seen on some of these links. */
+export function unseen(links: readonly LinkResult[]): string[] {
   const periods = links.flatMap((link) => link.periods)
   return (['hanging', 'refused'] as const).flatMap((why) => {
-    const faults = new Set(
-      periods.flatMap(({ fault, unseen: own }) => (own === why ? [fault ?? texts.impact.noFault] : [])),
+    const own = periods.filter((period) => period.unseen === why)
+    const times = [...Map.groupBy(own, ({ fault }) => fault ?? texts.impact.noFault)].map(([name, all]) =>
+      all.every((period) => period.unseen_in_part) ? say.partOf(name) : name,
     )
-    return faults.size === 0 ? [] : [say.unseen[why]([...faults])]
+    return times.length === 0 ? [] : [say.unseen[why](times)]
   })
 }
 

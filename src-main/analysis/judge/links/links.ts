@@ -9,7 +9,7 @@ import { type Interval, roundToUs } from '../intervals'
 import { type Request, requestsIn } from '../requests'
 import type { TimedCall, TimedRun } from '../timed-run'
 import { attemptsOf } from './retries'
-import { countIn, LONG_MS, type SeenLink, unseenIn } from './seen'
+import { blindShare, countIn, LONG_MS, type SeenLink, unseenIn } from './seen'
 import { isIdleClose, ownGiveUps, timeoutOf, timesOf } from './timeouts'
 import { flightsIn, type UsedLink, usersOf } from './users'
 
@@ -38,7 +38,7 @@ export function judgeLinks(
   }
   return used.map((link) => {
     const { seen, usedBy } = link
-    const own = ownGiveUps(seen, links, faults, run)
+    const own = ownGiveUps(plan, seen, links, faults, run)
     return {
       link: seen.link,
       speaks: seen.isHttp ? 'http' : 'tcp',
@@ -57,6 +57,9 @@ const requestsNamed = (names: readonly string[] | null, { requests }: TimedRun):
 
 export const perRequest = (count: number, requests: number): number | null =>
   requests === 0 ? null : Math.round((count / requests) * 1e3) / 1e3
+
+/** A fault takes a moment to act. */
+const THROUGHOUT_SHARE_MIN = 0.95
 
 function linkIn(period: TimedPeriod, { seen, ...users }: UsedLink, timeout: SeenTimeout | null): LinkPeriod {
   const isIn = (ms: number): boolean => ms >= period.fromMs && ms < period.toMs
@@ -81,6 +84,7 @@ function linkIn(period: TimedPeriod, { seen, ...users }: UsedLink, timeout: Seen
     sent_bytes: total('sentBytes'),
     received_bytes: total('receivedBytes'),
     ...(unseen && { unseen }),
+    ...(unseen && blindShare(seen, unseen, [period]) < THROUGHOUT_SHARE_MIN && { unseen_in_part: true }),
     ...(timeout ? { timeout } : seen.isHttp && longestOf(unusual)),
   }
 }

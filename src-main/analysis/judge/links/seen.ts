@@ -123,12 +123,14 @@ export function countIn(timesMs: Float64Array, { fromMs, toMs }: Interval): numb
 const BLIND_SHARE_MIN = 0.02
 
 /** Returns why attempts to connect were not seen during these times; undefined = all were. */
-export function unseenIn({ blind }: SeenLink, intervals: readonly Interval[]): LinkPeriod['unseen'] {
+export const unseenIn = (link: SeenLink, intervals: readonly Interval[]): LinkPeriod['unseen'] =>
+  (['hanging', 'refused'] as const).find((reason) => blindShare(link, reason, intervals) > BLIND_SHARE_MIN)
+
+/** Returns the share of these times in which attempts to connect were not seen for this reason. */
+export function blindShare({ blind }: SeenLink, reason: LinkPeriod['unseen'], intervals: readonly Interval[]): number {
   const totalMs = (some: readonly Interval[]): number => some.reduce((sum, one) => sum + lengthMs(one), 0)
-  return (['hanging', 'refused'] as const).find((reason) => {
-    const own = merged(blind.filter(({ why }) => why === reason))
-    return totalMs(intervals.flatMap((interval) => clip(own, interval))) > BLIND_SHARE_MIN * totalMs(intervals)
-  })
+  const own = merged(blind.filter(({ why }) => why === reason))
+  return totalMs(intervals.flatMap((interval) => clip(own, interval))) / totalMs(intervals) || 0
 }
 
 /** Returns when no replica of a service ran. The link's address refuses connections then. */

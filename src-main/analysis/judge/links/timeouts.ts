@@ -26,8 +26,19 @@ const ALIKE_SHARE_MIN = 0.6
 const endOf = ({ atMs, tookMs }: TimedCall): number => atMs + tookMs
 const hasLeft = (request: Request): boolean => isFailed(request) && request.status === undefined
 
+/** Returns the names of the requests that go to services from which no calls lead to this one. */
+function requestsPast(service: string, { cluster, workload }: Plan): string[] {
+  const above = new Set([service])
+  for (const called of above)
+    for (const { name, calls } of cluster.services) if (calls.includes(called)) above.add(name)
+  const past = workload.requests.filter(({ to }) => to !== null && !above.has(to))
+  // If none leads to it, it may get its work in a way that the lab doesn't know.
+  return past.length === workload.requests.length ? [] : past.map(({ name }) => name)
+}
+
 /** Returns the waits on a link that its caller gave up for no reason that the records show. */
 export function ownGiveUps(
+  plan: Plan,
   { caller, unusual }: SeenLink,
   all: readonly SeenLink[],
   faults: readonly FaultFinding[],
@@ -44,10 +55,13 @@ export function ownGiveUps(
       .filter(({ spec, result }) => faultOf(spec.fault).family === 'process' && result.targets.some(isOwn))
       .map(({ result }) => ({ fromMs: result.requested_ms ?? Infinity, toMs: result.undone_ms ?? Infinity })),
   ]
+  const past = requestsPast(caller.name, plan)
   const left: Interval[] = [
-    ...requests.filter(hasLeft).map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })),
+    ...requests
+      .filter((request) => hasLeft(request) && !past.includes(request.op))
+      .map(({ sentMs, settledMs }) => ({ fromMs: sentMs, toMs: settledMs })),
     ...events.flatMap((event) =>
-      event.kind === 'long-wait' && event.ending === 'waiting'
+      event.kind === 'long-wait' && event.ending === 'waiting' && !past.includes(event.op)
         ? [{ fromMs: event.atMs - event.tookMs, toMs: event.atMs }]
         : [],
     ),
