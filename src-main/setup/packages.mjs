@@ -5,7 +5,7 @@ import { findOnPath, reasonOf, run } from './run.mjs'
 
 /**
  * The required libraries and programs with their Debian packages. Ubuntu renamed some; the first available one is used.
- * @type {Record<'libraries' | 'display' | 'tools', Record<string, string[]>>}
+ * @type {Record<'libraries' | 'display' | 'tools' | 'witnesses', Record<string, string[]>>}
  */
 export const needs = {
   libraries: {
@@ -17,6 +17,7 @@ export const needs = {
   },
   display: { 'xvfb-run': ['xvfb'], Xvfb: ['xvfb'], xauth: ['xauth'] },
   tools: { lsof: ['lsof'], ps: ['procps'] },
+  witnesses: { nginx: ['nginx-light'], gunicorn: ['gunicorn'], javac: ['default-jdk-headless'] },
 }
 
 /** @param {NodeJS.ProcessEnv} [env] @param {string} [platform] */
@@ -43,10 +44,15 @@ export async function missingPackages({ virtualDisplay }) {
   return [...seen.values()]
 }
 
-/** Returns the missing packages with which the tests run Faultline's code for macOS. @returns {string[][]} */
-export function missingTools() {
-  const programs = process.platform === 'linux' ? Object.entries(needs.tools) : []
-  return programs.flatMap(([program, packages]) => (findOnPath(program) === null ? [packages] : []))
+/**
+ * Returns the missing packages of programs that the tests run.
+ * @param {'tools' | 'witnesses'} group those for Faultline's code for macOS, or the servers that write down their calls
+ * @returns {string[][]}
+ */
+export function missingPrograms(group) {
+  const programs = process.platform === 'linux' ? Object.entries(needs[group]) : []
+  const searchPath = `${process.env['PATH']}:/usr/sbin`
+  return programs.flatMap(([program, packages]) => (findOnPath(program, searchPath) === null ? [packages] : []))
 }
 
 /** @param {string} listing of `ldconfig -p` @returns {Set<string>} */

@@ -7,7 +7,7 @@ import { prepareEnvironment, withoutNodeSwitches } from './environment.mjs'
 import { findEtcd } from './etcd.mjs'
 import { EXIT } from './exit-codes.mjs'
 import { underRightNode } from './node-version.mjs'
-import { hasDisplay, installPackages, missingPackages, missingTools } from './packages.mjs'
+import { hasDisplay, installPackages, missingPackages, missingPrograms } from './packages.mjs'
 import { inRoot, root } from './places.mjs'
 import { makeReady } from './ready.mjs'
 import { sandboxObstacle } from './sandbox.mjs'
@@ -59,7 +59,12 @@ async function prepare() {
 /** @returns {Promise<string[]>} what failed */
 async function preparePackages() {
   const ofWindows = level === 'integration' ? [] : await missingPackages({ virtualDisplay: !hasDisplay() })
-  const remedy = await installPackages([...ofWindows, ...(level === 'e2e' ? [] : missingTools())], say)
+  const remedy = await installPackages([...ofWindows, ...(level === 'e2e' ? [] : missingPrograms('tools'))], say)
+  // One at a time, so that a package that can't be had doesn't keep the others away.
+  for (const packages of level === 'e2e' ? [] : missingPrograms('witnesses')) {
+    const problem = await installPackages([packages], say)
+    if (problem !== null) say(`${problem}\nThe test with ${packages[0]} will be skipped.`)
+  }
   return remedy === null ? [] : [remedy]
 }
 
