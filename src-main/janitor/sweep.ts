@@ -141,14 +141,16 @@ interface Found {
  */
 function unrecorded(left: Outstanding, finder: NodeFinder): Found[] {
   if (left.token === null) return []
-  const known = new Set(left.processes.map(({ identity }) => identity.pid))
+  // A recorded process that has replaced its environment, as with `env -i`, no longer matches its record.
+  const isRecorded = (pid: number): boolean =>
+    left.processes.some(({ identity }) => identity.pid === pid && isSame(identity))
   const pids = new Set([
     ...pidsWithVariable(TOKEN_ENV, left.token),
     ...markedPids(left.token),
     ...[...finder.look().values()].flat(),
   ])
   return [...pids].flatMap((pid) => {
-    const identity = known.has(pid) ? null : identify(pid)
+    const identity = isRecorded(pid) ? null : identify(pid)
     return identity && (identity.token ?? left.token) === left.token ? [{ name: say.unrecorded, identity }] : []
   })
 }

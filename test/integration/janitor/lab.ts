@@ -12,10 +12,11 @@ export const DEAF = `process.on('SIGTERM', () => {}); ${SLEEP}`
 
 const children: ChildProcess[] = []
 
-/** Starts a process that runs until it is ended, and resolves when its code runs. */
-export async function sleeper(token: string = TOKEN, code = SLEEP): Promise<Identity> {
+/** Starts a process that runs until it is ended, and resolves when its code runs. @param before a command that runs it */
+export async function sleeper(token: string = TOKEN, code = SLEEP, before: readonly string[] = []): Promise<Identity> {
   const env = { ...process.env, FAULTLINE_TOKEN: token }
-  const child = spawn(process.execPath, ['-e', code], { env, stdio: ['ignore', 'pipe', 'inherit'], detached: true })
+  const [program, ...args] = [...before, process.execPath, '-e', code]
+  const child = spawn(program!, args, { env, stdio: ['ignore', 'pipe', 'inherit'], detached: true })
   children.push(child)
   await new Promise((resolve, reject) => {
     child.stdout?.once('data', resolve)

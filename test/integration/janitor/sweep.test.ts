@@ -4,7 +4,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { endProcess, isSame, isStopped } from '../../../src-main/janitor/identity'
 import { openLedger, type LedgerRecord } from '../../../src-main/janitor/ledger'
 import { acquireLock, isHeld } from '../../../src-main/janitor/lock'
+import { commandMark } from '../../../src-main/janitor/marks'
 import { sweep, sweepAll } from '../../../src-main/janitor/sweep'
+import { platform } from '../../../src-main/platform'
 import { DEAF, TOKEN, dataFolder, endSleepers, isAlive, sleeper } from './lab'
 import { until } from '../../until'
 
@@ -103,6 +105,21 @@ describe('sweep', () => {
     ])
     expect(isAlive(other.pid)).toBe(true)
   })
+
+  it.runIf(platform.canMark())(
+    'a recorded process that has replaced its environment is found by its mark',
+    async () => {
+      const token = `${TOKEN}-${process.pid}`
+      const node = await sleeper(
+        token,
+        DEAF,
+        platform.marked(commandMark(token, 'n1', 'main'), ['env', '-i', 'PORT=1']),
+      )
+      write({ type: 'lab', token }, { type: 'process-started', name: 'n1 main', identity: { ...node, token } })
+      expect((await sweep(lab.labDir)).undone).toHaveLength(1)
+      expect(isAlive(node.pid)).toBe(false)
+    },
+  )
 
   it('a lab that is just being set up is left alone; an old one without a ledger is removed', async () => {
     expect(await sweep(lab.labDir)).toMatchObject({ held: false, undone: [] })
