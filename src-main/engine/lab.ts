@@ -103,7 +103,7 @@ export class Lab {
     args: string[],
     name: string,
     log: string,
-    options: Pick<LaunchOptions, 'env' | 'cwd' | 'user'>,
+    options: Pick<LaunchOptions, 'env' | 'cwd' | 'user' | 'mark'>,
   ): ChildProcess {
     return this.recorded(
       name,

@@ -27,6 +27,8 @@ export interface Processes {
    * @param mark a decimal number below 2^63
    */
   marked(mark: string, command: Command): Command
+  /** Returns whether a command from `marked` has exited because the system could not execute its program. */
+  wasNotExecuted(program: string, exitCode: number | null, readOutput: () => string): boolean
 }
 
 type Command = readonly [program: string, ...args: string[]]

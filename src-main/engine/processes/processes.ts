@@ -11,6 +11,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
 import { TOKEN_ENV } from '../../janitor/identity'
+import { platform } from '../../platform'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
 import { type Entry, entryPath } from './paths'
 
@@ -25,6 +26,8 @@ export interface LaunchOptions {
   cwd?: string
   /** the user that it runs as; default: the engine's */
   user?: { uid: number; gid: number } | null
+  /** is inherited by all its descendants; see janitor/marks.ts */
+  mark?: string
   /** V8 flags, for entries that run under Node */
   v8Flags?: readonly string[]
 }
@@ -46,9 +49,10 @@ export function launchProgram(path: string, args: string[], options: LaunchOptio
 }
 
 function launch(command: string, args: string[], options: LaunchOptions, ipc: boolean): ChildProcess {
+  const [first, ...rest] = options.mark ? platform.marked(options.mark, [command, ...args]) : [command, ...args]
   const log = openSync(options.logFile, 'a')
   try {
-    const child = spawn(command, args, {
+    const child = spawn(first, rest, {
       detached: true,
       cwd: options.cwd,
       ...options.user,

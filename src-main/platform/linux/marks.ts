@@ -21,6 +21,13 @@ export function canMark(): boolean {
 export const marked: Processes['marked'] = (mark, command) =>
   canMark() ? [prlimit!, optionFor(mark), '--', ...command] : command
 
+/** `prlimit` then exits as a shell does, and names the program in the user's language. */
+export const wasNotExecuted: Processes['wasNotExecuted'] = (program, exitCode, readOutput) =>
+  (exitCode === 126 || exitCode === 127) &&
+  readOutput()
+    .split('\n')
+    .some((line) => line.startsWith('prlimit: ') && line.includes(program))
+
 export const markOf = (pid: number): string | null => markIn(privateFile(pid, 'limits') ?? '')
 
 const optionFor = (mark: string): string => `--locks=${mark}:`

@@ -1,6 +1,6 @@
 /** The processes of Linux, from /proc (proc(5)). */
 import type { Processes, ProcessState, ProcessTable, Usage } from '../platform'
-import { canMark, marked, markOf } from './marks'
+import { canMark, marked, markOf, wasNotExecuted } from './marks'
 import { allPids, privateFile, privateLink, procFile, unprivilegedUser } from './proc'
 
 export const linuxProcesses: Processes = {
@@ -13,6 +13,7 @@ export const linuxProcesses: Processes = {
   unprivilegedUser,
   canMark,
   marked,
+  wasNotExecuted,
 }
 
 /** It reads a process only when it is asked about it. */

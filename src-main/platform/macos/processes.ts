@@ -44,6 +44,7 @@ export const macosProcesses: Processes = {
   unprivilegedUser: () => null,
   canMark: () => false,
   marked: (_mark, command) => command,
+  wasNotExecuted: () => false,
 }
 
 const ps = (keywords: string, ...selection: string[]): Tool => ['ps', '-ww', '-o', keywords, ...selection]

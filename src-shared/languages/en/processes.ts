@@ -11,6 +11,8 @@ export const processes = {
   invalidPortRange: (range: string) => `FAULTLINE_PORTS="${range}" is not a valid range of ports.`,
   portRangeExample: 'Write it like 10000-14999.',
   cannotStart: (name: string, command: string) => `Can't start ${name}: ${command}`,
+  cannotExecute: (node: string, program: string) =>
+    `Can't start ${node}: the system can't execute ${program}. Check its permissions. If it is a script, its first line has to name an installed interpreter, without a Windows line end.`,
   exited: 'its process exited',
   noAnswerInSeconds: (seconds: number) => `no answer within ${seconds} s`,
   process: (pid: number) => `process ${pid}`,

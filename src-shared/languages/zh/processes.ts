@@ -12,6 +12,8 @@ export const processes: typeof en.processes = {
   invalidPortRange: (range) => `FAULTLINE_PORTS="${range}" 不是有效的端口范围。`,
   portRangeExample: '写法如 10000-14999。',
   cannotStart: (name, command) => `无法启动 ${name}：${command}`,
+  cannotExecute: (node, program) =>
+    `无法启动 ${node}：系统无法执行 ${program}。请检查它的权限。如果它是脚本，第一行必须指向已安装的解释器，且不能带 Windows 换行符。`,
   exited: '进程已退出',
   noAnswerInSeconds: (seconds) => `${seconds} s 内没有响应`,
   process: (pid) => `进程 ${pid}`,

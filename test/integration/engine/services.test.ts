@@ -1,5 +1,5 @@
 /** Services with real processes: those that the lab starts, parts that ship, and services that already run. */
-import { copyFileSync, existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { chmodSync, copyFileSync, existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
@@ -58,6 +58,15 @@ it('starts dependencies first, sends each request, and tells used links from unu
   expect(steps).toContainEqual(expect.objectContaining({ request: 'web->back', ok: true }))
   expect(steps).toContainEqual(expect.objectContaining({ request: 'web->idle', warning: true }))
   expect([code, sandbox.leftovers()]).toEqual([0, NOTHING])
+})
+
+it('names a program that the system cannot execute', async () => {
+  chmodSync(sandbox.file('app.py', '#!/no/such/python\n'), 0o755)
+  const file = describing('\n  web: { run: ./app.py }')
+  const { stdout, stderr } = await sandbox.run('system', 'try', file, '--trust')
+  expect(stdout + stderr).toMatch(/Can't start web[^]*app\.py/)
+  expect(stdout + stderr).not.toContain('prlimit')
+  expect(sandbox.leftovers()).toEqual(NOTHING)
 })
 
 it('performs faults of processes on replicas, and keeps a secret out of all that it stores', async () => {

@@ -9,6 +9,7 @@ import { platform } from '../../../platform'
 import { isLoopback } from '../../../platform/addresses'
 import { NAME_CHARS, type OpenSocket, USER_NAME } from '../../../platform/platform'
 import type { Lab } from '../../lab'
+import { logEnd } from '../../processes/logs'
 import type { Command } from './commands'
 
 const LOOK_EVERY_MS = 20
@@ -49,8 +50,7 @@ export class NodeProcesses {
   startOne({ node, name, program, args, env, dir, isUnprivileged }: Command): ChildProcess {
     const user = isUnprivileged ? platform.unprivilegedUser() : null
     const mark = commandMark(this.lab.token, node, name)
-    const [first, ...rest] = platform.marked(mark, [program, ...args])
-    const child = this.lab.launchProgram(first, rest, `${node} ${name}`, node, {
+    const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, {
       env: {
         ...(user && { HOME: dir, USER: USER_NAME, LOGNAME: USER_NAME }),
         ...env,
@@ -59,6 +59,7 @@ export class NodeProcesses {
       },
       cwd: dir,
       user,
+      mark,
     })
     this.finder.add(node, child.pid!)
     this.sessions.set(child.pid!, name)
@@ -85,8 +86,10 @@ export class NodeProcesses {
     return this.named(name, this.look().get(node) ?? [])
   }
 
-  /** Says that a command has to stay in the foreground, if it has just exited with 0 and left processes; else null. */
-  daemonLeftBy(node: string, name: string, exitCode: number | null): Message | null {
+  /** Explains the exit of a command that could not be executed, or that went into the background; else null. */
+  explainExit({ node, name, program }: Command, exitCode: number | null): Message | null {
+    if (platform.wasNotExecuted(program, exitCode, () => logEnd(this.lab.logFile(node))))
+      return message.processes.cannotExecute(node, program)
     const programs = exitCode === 0 ? this.pidsOf(node, name).map((pid) => this.finder.stateOf(pid)!.name) : []
     return programs.length === 0 ? null : message.processes.leftDaemon(node, [...new Set(programs)])
   }

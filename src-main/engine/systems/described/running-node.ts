@@ -36,8 +36,8 @@ export class RunningNode extends EventEmitter implements Running {
   exitCode: number | null = null
   signalCode: NodeJS.Signals | null = null
   readonly parts: ReadonlyMap<string, Part>
-  /** set if it has ended because a command went into the background */
-  daemon: Message | null = null
+  /** set if it has ended because of a mistake in a command */
+  explanation: Message | null = null
   /** it was told to stop, so its processes may exit in any order */
   isStopping = false
   /** how the first process has ended */
@@ -150,8 +150,7 @@ export class Part implements NodePart {
     child.once('exit', (code, signal) => {
       const { node } = this
       if (this.exiting !== null && !node.isEnding) return
-      if (!node.isEnding && !node.isStopping)
-        node.daemon = node.setting.processes.daemonLeftBy(node.setting.place.id, this.name, code)
+      if (!node.isEnding && !node.isStopping) node.explanation = node.setting.processes.explainExit(this.command!, code)
       node.end(code, signal)
     })
   }

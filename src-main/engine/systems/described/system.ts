@@ -164,16 +164,16 @@ export class Described implements System {
     return dependenciesOf(node, this.services)
   }
 
-  /** Returns why a node has ended, if its command went into the background. */
-  daemonOf(node: string): Message | null {
-    return this.running.get(node)?.daemon ?? null
+  /** Returns why a node has ended, if one of its commands has a mistake. */
+  explanationOf(node: string): Message | null {
+    return this.running.get(node)?.explanation ?? null
   }
 
   /** Nobody will start a service that should already run, so there is no point in waiting for it to listen. */
   startFailure(): FaultlineError | null {
     for (const { id, state, lives } of this.cluster.nodes) {
-      const daemon = this.daemonOf(id)
-      if (daemon) return new FaultlineError('missing', daemon)
+      const explanation = this.explanationOf(id)
+      if (explanation) return new FaultlineError('missing', explanation)
       const { at } = this.placeOf(id)
       const isLate = this.cluster.clock.nowNs() - (lives.list[0]?.startedNs ?? Infinity) > FOUND_WITHIN_MS * 1e6
       if (at && state === 'starting' && isLate && isAbout(this.waitsFor(id) ?? '', 'services.run.nothingAt'))
@@ -248,7 +248,7 @@ export class Described implements System {
     this.tellRouter({ type: 'started', node: node.id, pids: running.children.map(({ pid }) => pid!) })
     running.once('exit', () => {
       this.tellRouter({ type: 'exited', node: node.id })
-      if (running.daemon) this.cluster.note('error', running.daemon)
+      if (running.explanation) this.cluster.note('error', running.explanation)
     })
     return running
   }

@@ -160,7 +160,7 @@ class ServicesTrial {
       this.report({
         step: 'start',
         node,
-        remedy: this.system.daemonOf(node) ?? say.exited(node, how, this.outputOf(node)),
+        remedy: this.system.explanationOf(node) ?? say.exited(node, how, this.outputOf(node)),
       })
     }
   }

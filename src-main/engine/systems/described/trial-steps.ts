@@ -43,7 +43,7 @@ export class Failed extends Error {}
 
 export class TrialSteps {
   /** the first process that has ended by itself */
-  exit: { node: string; name: string; how: Text; daemon: Message | null } | null = null
+  exit: { node: string; name: string; how: Text; explanation: Message | null } | null = null
   private deadlineMs = 0
 
   constructor(
@@ -120,8 +120,8 @@ export class TrialSteps {
   /** Says which process has exited, or that a person has stopped the trial; null if neither has happened. */
   interruption(): Message | null {
     if (this.exit === null) return this.listener.isAborted() ? message.systems.trial.stopped : null
-    const { node, name, how, daemon } = this.exit
-    return daemon ?? message.systems.trial.exited(node, name, how, this.outputOf(node))
+    const { node, name, how, explanation } = this.exit
+    return explanation ?? message.systems.trial.exited(node, name, how, this.outputOf(node))
   }
 
   remedyFor(node: string, answer: Answer): Message {

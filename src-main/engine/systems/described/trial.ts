@@ -152,8 +152,8 @@ class Trial {
     this.watched.add(child.pid!)
     child.once('exit', (code, signal) => {
       if (!this.watched.has(child.pid!)) return
-      const daemon = this.processes.daemonLeftBy(node, name, code)
-      this.steps.exit ??= { node, name, how: signal ?? message.processes.exitCode(code), daemon }
+      const explanation = this.processes.explainExit(command, code)
+      this.steps.exit ??= { node, name, how: signal ?? message.processes.exitCode(code), explanation }
     })
   }
 
