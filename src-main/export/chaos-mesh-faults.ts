@@ -40,10 +40,15 @@ const translations: Record<string, Translate<any>> = {
   crash: ({ disk }: { disk: string }, scene) =>
     disk === 'empty' ? say.noEmptyDisk : onPods(scene, 'PodChaos', { action: 'pod-failure' }, say.sigterm),
   'power-cut': () => message.powerCut.notExported,
-  restart: ({ disk }: { disk: string }, scene) =>
+  restart: ({ disk, grace }: { disk: string; grace: number | null }, scene) =>
     disk === 'empty'
       ? say.noEmptyDisk
-      : onPods(scene, 'PodChaos', { action: 'pod-kill', gracePeriod: 30 }, say.downtime),
+      : onPods(
+          scene,
+          'PodChaos',
+          { action: 'pod-kill', gracePeriod: Math.ceil((grace ?? 30_000) / 1000) },
+          say.downtime,
+        ),
 
   latency: ({ latency, jitter }: { latency: number; jitter: number }, scene) =>
     onLinks(scene, { action: 'delay', delay: { latency: `${latency}ms`, jitter: `${jitter}ms` } }),
@@ -55,6 +60,7 @@ const translations: Record<string, Translate<any>> = {
     return onLinks(scene, { action: 'partition' }, ...(mode === 'drop' ? [say.retransmitted] : []))
   },
   'http-error': () => message.links.httpError.notExported,
+  'dead-connections': () => message.interventions.dead.notExported,
   loss: ({ share }: { share: number }, scene) =>
     onLinks(scene, { action: 'loss', loss: { loss: percent(share) } }, say.packetsLost),
   duplicate: ({ share }: { share: number }, scene) =>

@@ -8,7 +8,7 @@ import { expand } from '@shared/plan/expand'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan, Target } from '@shared/plan/plan'
 import { isRole } from '@shared/plan/roles'
-import { type Call, isOnProxy, type ScheduledFault } from '@shared/plan/schedule'
+import { type Call, isOnProxy, type TapBody, type ScheduledFault } from '@shared/plan/schedule'
 import { unfold } from '@shared/plan/unfold'
 import { type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
 import type { ProxyTarget } from './proxy-target'
@@ -158,7 +158,11 @@ function reasonAgainst(
   for (const call of [...calls, ...undo]) {
     if (isOnProxy(call)) continue
     if (call.process !== undefined) return message.exporting.oneProcess
-    if (call.method === 'TAP') return message.links.httpError.notInToxiproxy
+    if (call.method === 'TAP')
+      return 'error' in (call.body as TapBody)
+        ? message.links.httpError.notInToxiproxy
+        : message.interventions.dead.notExported
+    if (call.method === 'STOP' && call.body !== null) return message.interventions.grace.notExported
     if (call.method === 'LOAD') return say.changesLoad
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method
     if (call.method !== 'SIGNAL' && call.body !== null) return say.insideNodes

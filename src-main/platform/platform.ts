@@ -81,6 +81,8 @@ export interface Sockets {
   socketsOf(pids: readonly number[], protocol: Protocol): Promise<OpenSocket[]>
   /** Returns whether a process listens on a TCP port. */
   isListening(pid: number, port: number): Promise<boolean>
+  /** Returns whether any process listens on a TCP port. Null if that can't be found out cheaply. */
+  hasListener(port: number): Promise<boolean | null>
   /** Returns the processes that listen on these TCP ports, as far as this user may look at them. */
   listenersOn(ports: readonly number[]): Promise<Pick<OpenSocket, 'pid' | 'port'>[]>
   /**

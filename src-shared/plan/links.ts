@@ -10,7 +10,7 @@ import { has } from './capabilities'
 import { clientToxics } from './faults/proxy-calls'
 import { groupNames } from './loads'
 import type { Plan } from './plan'
-import { type Call, isOnProxy } from './schedule'
+import { type Call, isOnProxy, type TapBody } from './schedule'
 import { dials, serviceOf } from './services'
 
 /** Completes calls on peer links for the plan's system. Other calls stay as they are. */
@@ -18,7 +18,7 @@ export function callsOn(plan: Pick<Plan, 'cluster' | 'loads'>, calls: readonly C
   if (has(plan, 'one-way-connections')) return [...calls]
   const groups = groupNames(plan)
   return calls.flatMap((call) => {
-    if (call.method === 'TAP') return carriesHttp(plan.cluster, call.path) ? [call] : []
+    if (call.method === 'TAP') return fitsTap(plan.cluster, call) ? [call] : []
     const [root = '', proxies = '', proxy = '', kind, toxic] = call.path.split('/')
     const [from = '', to = ''] = proxy.split('-')
     if (!isOnProxy(call) || groups.includes(from)) return [call]
@@ -41,9 +41,10 @@ export function callsOn(plan: Pick<Plan, 'cluster' | 'loads'>, calls: readonly C
   })
 }
 
-/** Whether the proxy with this name exists, and leads to a service that speaks HTTP. */
-function carriesHttp(cluster: Plan['cluster'], proxy: string): boolean {
-  const [from = '', to = ''] = proxy.split('-')
+/** Whether the proxy of a call exists and has a tap. Errors also need a service that speaks HTTP. */
+function fitsTap(cluster: Plan['cluster'], { path, body }: Call): boolean {
+  const [from = '', to = ''] = path.split('-')
+  const needsHttp = 'error' in (body as TapBody)
   const [caller, called] = [serviceOf(cluster, from), serviceOf(cluster, to)]
-  return dials(cluster, from, to) && (!called || (called !== caller && called.speaks === 'http'))
+  return dials(cluster, from, to) && (!called || (called !== caller && (!needsHttp || called.speaks === 'http')))
 }

@@ -92,7 +92,8 @@ const ON_ANY_SYSTEM = 'crash | pause | partition | latency'
 
 function refusalOfFault(fault: string, missing: Capability, own: readonly Capability[]): Refusal {
   if (missing === 'register') return [message.needs.faultOfKeys(fault), 'spike']
-  if (missing === 'http-links' || missing === 'services') return [message.needs.noHttpLink(fault), 'reset']
+  if (missing === 'services') return [message.interventions.dead.needsServices(fault), 'partition']
+  if (missing === 'http-links') return [message.needs.noHttpLink(fault), 'reset']
   if (own.includes('services')) return [message.needs.notOnServices(fault), ON_ANY_SYSTEM]
   if (missing === 'maintenance') return [say.faultOfOtherSystem(fault, 'etcd'), 'cluster.system: etcd']
   if (missing === 'commands') return [say.faultOnlyDescribed(fault), 'add-node']

@@ -5,6 +5,7 @@ import { texts } from '../languages'
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
+import type { HttpError } from './faults/http'
 import type { FaultSpec, PlanPhase } from './plan'
 import { formatDuration } from './units'
 
@@ -19,6 +20,7 @@ export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'L
  *   the engine makes further calls so that they add up (`ActiveToxics`).
  * - `SIGNAL` sends a signal to the node's process; the body is its name.
  * - `STOP` shuts the node down, and `START` starts it. Both do nothing if the node is already in that state.
+ *   With the body `{ graceMs }`, `STOP` kills the node after that time instead of its default.
  *   With the body `{ id, voters }`, `START` replaces the members that the node knows by these voters. With
  *   `{ timeouts }`, it
  *   multiplies the planned election timeout by that number, also for later starts.
@@ -30,7 +32,7 @@ export const callMethods = ['GET', 'POST', 'PATCH', 'DELETE', ...nodeMethods, 'L
  * - `DISCARD` removes from the folder of a killed node what has not reached the disk.
  * - `LOAD` changes the load of the client group in the path; the body is `{ id, change }`. `change` null ends it.
  * - `TAP` makes the tap on the link in the path answer calls with errors; the body is `{ id, error }`. `error` null
- *   ends that.
+ *   ends that. With `{ id, silence: true }`, the tap makes the open connections dead. `silence: false` does nothing.
  */
 export interface Call {
   method: (typeof callMethods)[number]
@@ -43,6 +45,8 @@ export interface Call {
   /** minimum time since the previous call ended */
   gap_ms?: number
 }
+
+export type TapBody = { id: string } & ({ error: HttpError | null } | { silence: boolean })
 
 /**
  * ready: serves requests. caught-up: has applied everything that was committed when it became ready.

@@ -68,6 +68,8 @@ function refusalOfControl({ cluster }: Plan, spec: FaultSpec, calls: readonly Ca
     const { name, control } = serviceOf(cluster, node)!
     if (control !== 'signals' && discards)
       return { key: 'fault', why: message.powerCut.notOurs(name), suggestion: 'crash' }
+    if (control === 'commands' && typeof spec.values['grace'] === 'number')
+      return { key: 'grace', why: message.interventions.grace.notOurs(name), suggestion: null }
     if (control === 'signals' || (control === 'commands' && !pauses && !erases)) continue
     if (erases) return { key: 'disk', why: say.notOurDisk(name), suggestion: 'kept' }
     const path = cluster.services.some(({ calls: called }) => called.includes(name)) ? '' : ', path: client'
@@ -110,6 +112,12 @@ function refusalOfLinks(plan: Plan, { fault, values, target }: FaultSpec): Refus
     return { key: 'target', why: message.links.httpError.notHttp(target.text, known), suggestion: anyOf(known) }
   }
   if (touched === 'clients') return { key: 'target', why: say.noClientPath(target.text), suggestion: anyOf(entries) }
+  if (fault === 'dead-connections' && links.length > 0)
+    return {
+      key: 'target',
+      why: message.interventions.dead.noConnections(target.text, links),
+      suggestion: anyOf(links),
+    }
   if (values['mode'] === 'refuse' && target.kind === 'links')
     return { key: 'target', why: say.answersNotRefused(target.text), suggestion: target.text.replace('->', '<->') }
   const suggestion = entries.includes(target.text) ? 'path: client' : anyOf(links)

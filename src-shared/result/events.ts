@@ -65,6 +65,7 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
         : say.guardByFailures(event.when, roughShare(event.failedShare)),
   }),
   instrument: ({ what }) => lab(what),
+  'connections-closed': () => null, // the summary has their sum
   leak: ({ what }) => lab(what),
   cleanup: (event) => ({
     source: say.sources.cleanup,

@@ -9,6 +9,7 @@ import type { Text } from '../languages/text'
 import type { Call } from '../plan/schedule'
 import type { Deciles } from '../stats/quantiles'
 import type { DrillEntry } from './drill'
+import type { ClosedConnections, Kill } from './interventions'
 import type { AlertChange } from './slo'
 import type { WarmUp } from './warm-up'
 import type { LongWait } from './impact'
@@ -149,7 +150,12 @@ export type RunEvent = { atNs: number } & (
       connectionsOpen?: true
       /** only in the stage `undone`: why no call of a service has met this fault on its links */
       unexercised?: Text
+      /** only in the stage `undone`: graceful stops that ended with SIGKILL, and nodes whose stop was not due in time */
+      kills?: (Kill & { node: string })[]
+      notStopped?: string[]
     }
+  /** the lab has closed these connections since the tap's previous report */
+  | ({ kind: 'connections-closed' } & ClosedConnections)
   /** `atNs` is when the alert changed; the engine detects this up to half a second later */
   | ({ kind: 'alert' } & AlertChange)
   /** a guard triggered; the unit defaults to a ratio */

@@ -10,6 +10,7 @@ import type { ScoredDiagnosis } from './diagnosis'
 import type { Fidelity } from './fidelity'
 import type { DegradedReads, Goodput, PoolAdvice } from './goodput'
 import type { ErrorCount, ImpactRow, LinkResult, LinkSeries } from './impact'
+import type { Interventions } from './interventions'
 import type { LatencyMs } from './latency'
 import type { Violation } from './lanes'
 import type { ProcessLogs } from './logs'
@@ -143,7 +144,7 @@ export type RequestResult = GroupResult & { errors: ErrorCount[] }
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
  * start.
  */
-export interface Report {
+export interface Report extends Interventions {
   faultline: 1
   run: string
   /**

@@ -2,7 +2,7 @@
  * Shows whether the lab changes what it measures:
  * `node test/bench/control.mjs [SYSTEM…] [--pairs 3] [--user NAME] [--keep DIR] [--write]`, after `npm run build`.
  *
- * Each system loses its leader, or a replica, with and without the lab between its nodes and clients. Both runs of a
+ * Each system loses its leader, a replica or the service that it calls, with and without the lab between its nodes and clients. Both runs of a
  * pair have the same plan from `control/` and the same seed, and their order alternates. An invalid run is repeated.
  * --write updates these systems' rows in the handbook. --user starts the runs as another user, since PostgreSQL refuses
  * root. --keep leaves the runs' reports in a folder. Exit: 0 all agree, 99 one doesn't, 98 one could not be measured.
@@ -97,7 +97,7 @@ function perform(system, side, seed) {
   try {
     if (account) chownSync(dir, account.uid, account.gid)
     const out = join(dir, 'out')
-    const args = ['run', here(`control/${system}.yaml`), '--seed', String(seed), '--out', out, '--json']
+    const args = ['run', here(`control/${system}.yaml`), '--seed', String(seed), '--out', out, '--json', '--trust']
     const env = {
       ...process.env,
       ...account?.env,

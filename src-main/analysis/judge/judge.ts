@@ -27,6 +27,7 @@ import { judgeGroups, serviceOf } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
 import { hitsOf } from './in-flight'
 import { judgeIntegrity } from './integrity'
+import { interventionsOf } from './interventions'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
 import {
   countElections,
@@ -141,6 +142,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
       split_brain_ms: totalAndLongest(claims.splitBrain),
     }),
     faults: faultResults,
+    ...interventionsOf(events),
     ...baseline,
     ...(warmUp && { warm_up: warmUp }),
     ...recoveryPhaseOf(plan, run),

@@ -11,6 +11,7 @@ import type { Call } from '@shared/plan/schedule'
 import type { Toxic } from '../processes/toxiproxy-api'
 import type { LinkState } from '../relay/protocol'
 import { type Effect, type Effects, stricter } from '../relay/tap/protocol'
+import { SpentToxics } from './spent-toxics'
 import { isStall, StalledStream } from './stalls'
 
 /** The toxics on a proxy from a moment on, until the next record. */
@@ -28,6 +29,7 @@ export class ActiveToxics {
   private readonly listening = new Map<string, boolean>()
   /** by `streamKey` */
   private readonly stalled = new Map<string, StalledStream>()
+  private readonly spent = new Map<string, SpentToxics>()
 
   constructor(private readonly nowNs: () => number) {}
 
@@ -36,27 +38,34 @@ export class ActiveToxics {
    * too.
    *
    * @returns the calls to make, in order: the given one, and those that update the sum of the delays on its stream.
-   *   Around a stall they differ: see `stalls.ts`
+   *   Around a stall and for a removal they differ: see `stalls.ts` and `spent-toxics.ts`
    */
   take(call: Call): Call[] {
     const { proxy, toxic: name } = placeOf(call.path)
     const stream = (call.method === 'POST' ? (call.body as Toxic) : this.on(proxy).find((one) => one.name === name))
       ?.stream
     const calls = this.change(call)
-    if (stream === undefined) return calls
-    const stalled = this.stalled.get(streamKey(proxy, stream))
-    if (stalled) return stalled.become(this.onStream(proxy, stream))
-    this.noteStall(proxy, stream)
-    return calls
+    if (stream === undefined) return [...this.spent.values()].some((spent) => spent.has(call.path)) ? [] : calls
+    const key = streamKey(proxy, stream)
+    const stalled = this.stalled.get(key)
+    if (!stalled) this.noteStall(proxy, stream)
+    if (!this.spent.has(key)) this.spent.set(key, new SpentToxics())
+    const toxicAt = (path: string): Toxic =>
+      this.history
+        .get(proxy)!
+        .flatMap(({ toxics }) => toxics)
+        .findLast((toxic) => toxic.name === placeOf(path).toxic)!
+    return this.spent.get(key)!.defer(stalled?.become(this.onStream(proxy, stream)) ?? calls, toxicAt)
   }
 
-  /** Returns the calls that remove the toxics of a proxy's stalls that have ended. */
+  /** Returns the calls that remove the toxics of a proxy that have ended. */
   tidy(proxy: string): Call[] {
     return STREAMS.flatMap((stream) => {
-      const stalled = this.stalled.get(streamKey(proxy, stream))
-      if (!stalled || stalled.isStalled) return []
-      this.stalled.delete(streamKey(proxy, stream))
-      return stalled.removal()
+      const key = streamKey(proxy, stream)
+      const stalled = this.stalled.get(key)
+      if (stalled?.isStalled) return []
+      this.stalled.delete(key)
+      return [...(stalled?.removal() ?? []), ...(this.spent.get(key)?.takeRemovals() ?? [])]
     })
   }
 
@@ -135,6 +144,7 @@ export class ActiveToxics {
   /** Returns the calls that bring a new Toxiproxy to the same state. */
   calls(): Call[] {
     this.stalled.clear()
+    this.spent.clear()
     for (const proxy of this.history.keys()) for (const stream of STREAMS) this.noteStall(proxy, stream)
     const closed = [...this.listening].flatMap(([proxy, isListening]) => (isListening ? [] : [proxy]))
     return [

@@ -6,9 +6,10 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Message, Text } from '@shared/languages/text'
+import type { Text } from '@shared/languages/text'
 import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
+import type { Kill } from '@shared/run/interventions'
 import { removeOwnFolder } from '../../janitor/own-folder'
 import type { NodeReport } from '../../node/protocol'
 import type { TraceReport } from '../../node/traces'
@@ -17,9 +18,8 @@ import { CONTROL, controlProbes, controlReading, nodeOfClientTarget } from '../p
 import type { LinkEnd } from '../probes/link'
 import { Prober } from '../probes/prober'
 import type { RunClock } from '../processes/clock'
-import { ask } from '../processes/http'
 import { logTail } from '../processes/logs'
-import { ended } from '../processes/processes'
+import { ended, exited } from '../processes/processes'
 import type { RunningToxiproxy } from '../processes/toxiproxy'
 import { CAN_DROP } from '../relay/gate'
 import type { LinkState } from '../relay/protocol'
@@ -27,6 +27,7 @@ import { Burners } from './burners'
 import { ClientPaths } from './client-paths'
 import { Disks } from './disks'
 import { portsBeside } from './fixed-ports'
+import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SUSPENDED } from './grace'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
 import {
@@ -40,17 +41,16 @@ import {
   type StartChange,
 } from './node-process'
 import { Proxies } from './proxies'
+import { missingCondition } from './readiness'
 import { type OnLinkRecords, Relay } from './relay'
 import type { ClusterContext, ClusterSettings, System } from './system'
 
 const { cluster: say, states } = message.lab
-const { labelled, series } = message.grammar
+const { labelled } = message.grammar
 
 const READY_WITHIN_MS = 30_000
 const CHECK_EVERY_MS = 20
 const STOP_GRACE_MS = 2_000
-/** A node finishes its open requests first, and then exits even if some are left. */
-const STOPPED_WITHIN_MS = 5_000
 
 export class Cluster implements ClusterContext {
   readonly nodes: NodeProcess[] = []
@@ -59,7 +59,12 @@ export class Cluster implements ClusterContext {
   readonly burners: Burners
   readonly disks = new Disks(this)
   readonly system: System
-  readonly relay = new Relay(this, (calls, traffic) => this.listener.linkRecords?.(calls, traffic))
+  readonly relay = new Relay(
+    this,
+    (calls, traffic) => this.listener.linkRecords?.(calls, traffic),
+    (event) => this.listener.event(event),
+  )
+  readonly gracePeriods = new GracePeriods()
   private planned: Mesh | null = null
   private stopping = false
   private proxies: Proxies | null = null
@@ -295,19 +300,26 @@ export class Cluster implements ClusterContext {
 
   /**
    * Stops a node gracefully. A process that is suspended or doesn't exit in time is killed, as `systemctl stop` does.
-   * Resolves when it has exited.
+   * Resolves when it has exited, with the reason if it was killed.
    * @throws FaultlineError `instrument` if it is still there
    */
-  async stopNode(id: string): Promise<void> {
+  async stopNode(id: string, grace = this.graceOf(id)): Promise<Kill | null> {
     const node = this.node(id)
     const { child } = node
-    if (!child) return
+    if (!child) return null
     this.expectedExits.add(id)
     const isPaused = node.state === 'paused'
     if (!isPaused) this.system.shutDown(child)
-    if (await ended(child, isPaused ? 0 : (this.system.endsWithinMs?.(id) ?? STOPPED_WITHIN_MS))) return
+    const commandMs = this.system.endsWithinMs?.(id)
+    const kill = commandMs !== undefined ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
+    if (await ended(child, commandMs ?? 0)) return kill
     this.expectedExits.delete(id)
-    throw new FaultlineError('instrument', say.notStopped(id, STOPPED_WITHIN_MS))
+    throw new FaultlineError('instrument', say.notStopped(id, commandMs ?? kill!.afterMs))
+  }
+
+  /** @param graceMs null = the default for this node */
+  graceOf(id: string, graceMs: number | null = null): GracePeriod {
+    return this.gracePeriods.of(graceMs ?? this.system.graceMs?.(id) ?? MEMBER_GRACE_MS)
   }
 
   /** Returns all ports that this cluster can listen on. */
@@ -453,36 +465,4 @@ export interface ClusterListener {
   traces?: (node: string, report: TraceReport) => void
   /** the cluster can't continue, e.g. because Toxiproxy can't be restarted */
   broken(what: Text): void
-}
-
-/**
- * Returns the first condition that is not met. Null if every node is healthy, all know the leader (if the
- * system has one), and each client path responds.
- */
-async function missingCondition(nodes: readonly NodeProcess[], { system, hasRole }: Cluster): Promise<Message | null> {
-  const unready = nodes.filter((node) => node.state !== 'running')
-  const started = unready.filter(({ lives }) => lives.list.length > 0)
-  const starting = started.length > 0 ? started : unready // the others wait for these
-  if (starting.length > 0)
-    return series(
-      starting.map(({ id, state }) => labelled(id, (state === 'starting' && system.waitsFor?.(id)) || states[state])),
-    )
-  const problem = system.isLeaderless ? null : problemOfLeader(nodes.filter(({ id }) => hasRole(id)))
-  if (problem !== null) return problem
-  const silent = await Promise.all(
-    nodes.map(async (node) => ((await (system.isServing?.(node) ?? answers(node, system))) ? null : node.id)),
-  )
-  const missing = silent.filter((id) => id !== null)
-  return missing.length === 0 ? null : say.noResponse(missing)
-}
-
-/** Whether a node answers over its client path, as it does to a client. */
-const answers = async ({ client }: NodeProcess, { healthPath }: System): Promise<boolean> =>
-  (await ask(client, healthPath, 1_000)).status === 200
-
-function problemOfLeader(nodes: readonly NodeProcess[]): Message | null {
-  const leader = currentLeader(nodes)
-  if (!leader) return say.noLeader
-  const unsure = nodes.filter((node) => node.leader !== leader.id)
-  return unsure.length === 0 ? null : say.leaderUnknown(unsure.map(({ id }) => id))
 }

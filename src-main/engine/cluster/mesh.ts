@@ -33,7 +33,7 @@ export interface Mesh {
   relayed: RelayedPorts
   /** by name: the proxies that a tap is in front of and behind. Those are all that lead to a service */
   tapped: Map<string, RoutePorts>
-  /** of links between services, and of their client paths; empty in a cluster */
+  /** of links between services, and of their client paths; empty in a cluster. Without proxies, a service's own port */
   addresses: LinkAddress[]
   direct: boolean
 }
@@ -86,6 +86,11 @@ export interface MeshShape {
   wiring?: Wiring | undefined
 }
 
+/** Whether each caller can be given the port of the service that it calls, so that no tap is needed. */
+export const canRunDirectly = ({ addresses, fixed }: Wiring): boolean =>
+  addresses.every(({ nodes, port, portName }) => nodes.length === 1 && port === null && portName === undefined) &&
+  Object.values(fixed).every(({ isOutside }) => !isOutside)
+
 /** Returns the number of ports for the nodes, their proxies and the relay. */
 export function portsNeeded(shape: MeshShape): number {
   let count = 0
@@ -136,7 +141,7 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
       ]
   const addresses = (wiring ? [...wiring.addresses, ...paths.map(clientAddress)] : []).map((wanted) => ({
     ...wanted,
-    port: wanted.port ?? take(),
+    port: direct ? nodes.find(({ id }) => id === wanted.nodes[0])!.http : (wanted.port ?? take()),
   }))
   for (const { name, link, port } of addresses) if (link === null) proxyPorts.set(name, port)
   return { nodes, proxies, proxyPorts, relayed, tapped, addresses, direct }

@@ -14,13 +14,14 @@ import type { Call } from '@shared/plan/schedule'
 import { textOf } from '@shared/failure'
 import { ended, exited } from '../processes/processes'
 import { type RunningToxiproxy, startToxiproxy } from '../processes/toxiproxy'
-import { ToxiproxySilent } from '../processes/toxiproxy-api'
+import { type Toxic, ToxiproxySilent } from '../processes/toxiproxy-api'
 import type { Lab } from '../lab'
 import { LINK_STATES, type LinkState } from '../relay/protocol'
 import { type Effects, together } from '../relay/tap/protocol'
 import { ActiveToxics, placeOf } from './active-toxics'
 import type { Proxy } from './mesh'
-import { isRelease } from './stalls'
+import { isRelease } from './spent-toxics'
+import { isStall } from './stalls'
 
 const say = message.lab.toxiproxy
 
@@ -30,9 +31,9 @@ const STOP_GRACE_MS = 2_000
 const MISSES_MAX = 2
 /** With more restarts than this, measurements can't be trusted. */
 const RESTARTS_MAX = 5
-/** After a stall, Toxiproxy needs a moment to notice the connections that have died. Changes wait for that. */
+/** After a release, Toxiproxy needs a moment to notice the connections that have died. Changes on that stream wait for that. */
 const DRAIN_MS = 50
-/** The toxic of a stall that has ended does nothing, so there is no hurry to remove it. */
+/** A toxic that has ended does nothing, so there is no hurry to remove it. */
 const TIDY_AFTER_MS = 1_000
 
 export interface ProxiesListener {
@@ -55,8 +56,10 @@ export class Proxies {
   readonly toxics: ActiveToxics
   /** the last call on each proxy: the next one waits for it */
   private readonly turns = new Map<string, Promise<void>>()
-  /** by proxy: when its last stall ended, and the timer that removes its toxic */
-  private readonly released = new Map<string, { atMs: number; tidying: NodeJS.Timeout }>()
+  /** by proxy: when the last toxic on each stream was released */
+  private readonly released = new Map<string, Record<string, number>>()
+  /** by proxy: the timer that removes the toxics that have ended */
+  private readonly tidying = new Map<string, NodeJS.Timeout>()
   private replaced: RunningToxiproxy | null = null
   private healing: Promise<void> = Promise.resolve()
   private restarts = 0
@@ -108,7 +111,7 @@ export class Proxies {
   async stop(): Promise<boolean> {
     this.stopping = true
     if (this.watch) clearTimeout(this.watch)
-    for (const { tidying } of this.released.values()) clearTimeout(tidying)
+    for (const timer of this.tidying.values()) clearTimeout(timer)
     await this.healing
     const child = this.running?.child
     if (!child) return true
@@ -152,11 +155,13 @@ export class Proxies {
   ): Promise<void> {
     const failures: unknown[] = []
     for (const one of calls) {
-      const drainMs = (this.released.get(proxy)?.atMs ?? -Infinity) + DRAIN_MS - performance.now()
-      if (drainMs > 0 && !isRelease(one)) await delay(drainMs)
+      const drainMs = this.drainMs(proxy, one)
+      if (drainMs > 0) await delay(drainMs)
       try {
         await toxiproxy.api[act](one)
-        if (isRelease(one)) this.tidyLater(proxy)
+        if (!isRelease(one)) continue
+        this.released.set(proxy, { ...this.released.get(proxy), [(one.body as Toxic).stream]: performance.now() })
+        this.tidyLater(proxy)
       } catch (error) {
         if (error instanceof ToxiproxySilent && !this.stopping) {
           await this.replace(toxiproxy, say.hung(error.text))
@@ -169,14 +174,23 @@ export class Proxies {
     if (failures.length > 0) throw failures[0]
   }
 
-  /** Removes the toxic of a stall when its data has drained, which takes a receiver that reads. */
+  /** Returns how long a call has to wait for data that was released. The end of a stall never waits. */
+  private drainMs(proxy: string, call: Call): number {
+    const toxic = call.body as Partial<Toxic> | null
+    if (isRelease(call) && isStall(toxic as Toxic)) return 0
+    const released = Object.entries(this.released.get(proxy) ?? {})
+    const timesMs = released.flatMap(([stream, atMs]) => (stream === (toxic?.stream ?? stream) ? [atMs] : []))
+    return Math.max(...timesMs) + DRAIN_MS - performance.now()
+  }
+
+  /** Removes the toxics that have ended when their data has drained, which takes a receiver that reads. */
   private tidyLater(proxy: string): void {
-    clearTimeout(this.released.get(proxy)?.tidying)
+    clearTimeout(this.tidying.get(proxy))
     const tidy = (): void => {
       if (this.listener.isPaused?.(proxy)) return this.tidyLater(proxy)
       this.inTurn(proxy, () => this.toxics.tidy(proxy), 'undo').catch(() => undefined) // a toxic that stays has no effect
     }
-    if (!this.stopping) this.released.set(proxy, { atMs: performance.now(), tidying: setTimeout(tidy, TIDY_AFTER_MS) })
+    if (!this.stopping) this.tidying.set(proxy, setTimeout(tidy, TIDY_AFTER_MS))
   }
 
   private async startOne(): Promise<void> {

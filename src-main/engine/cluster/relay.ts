@@ -2,13 +2,17 @@
  * The engine's side of the addresses in front of the proxies. Most are in the cluster's own relay process. Fixed ports
  * may be in a process that holds them between runs. This passes orders to the right one, and keeps what the taps count.
  */
+import { message } from '@shared/languages/message'
 import type { HttpError } from '@shared/plan/faults/http'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { RunEvent } from '@shared/run/event'
+import { closingReasons } from '@shared/run/interventions'
 import { holderOf } from '../../janitor/port-holders'
 import { isFree } from '../processes/ports'
 import { portTaken } from '../relay/held-ports'
-import type { LinkState, RelayConfig } from '../relay/protocol'
+import type { LinkState, RelayConfig, RelayReport } from '../relay/protocol'
 import {
+  type DeadCounts,
   type Effects,
   NO_COUNTS,
   NO_EFFECTS,
@@ -31,7 +35,7 @@ export type OnLinkRecords = (calls: LinkCall[], traffic: LinkTraffic[]) => void
 type Tap = Pick<BorrowedPorts, 'order'>
 
 export class Relay {
-  private readonly own: Forwarder<TapReport>
+  private readonly own: Forwarder<RelayReport>
   private readonly borrowed: BorrowedPorts[] = []
   private readonly addresses = new Map<TapAddress, Tap>()
   private leader: string | null = null
@@ -44,6 +48,7 @@ export class Relay {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly onRecords: OnLinkRecords,
+    private readonly onEvent: (event: RunEvent) => void,
   ) {
     this.own = new Forwarder(cluster, 'relay')
   }
@@ -51,6 +56,7 @@ export class Relay {
   /** @throws FaultlineError if another program has a fixed port, or the process does not start */
   async start(system: System): Promise<void> {
     const { mesh, clock, settings } = this.cluster
+    if (mesh.direct) return
     for (const address of mesh.addresses.map((wanted) => tapAddressOf(wanted, mesh, system))) {
       // All addresses of a proxy have to be in the same tap, and the first one is the one that may be fixed.
       const tap = this.routes.get(address.routes[0]!.proxy)?.tap ?? (await this.tapFor(address))
@@ -66,7 +72,9 @@ export class Relay {
     for (const ports of this.borrowed) await ports.borrow(configOf(ports))
     const config: RelayConfig = { relayed: mesh.relayed, tap: configOf(this.own) }
     if (Object.keys(config.relayed).length + config.tap.addresses.length > 0)
-      await this.own.launch(config, (report) => this.read(report))
+      await this.own.launch(config, (report) =>
+        report.type === 'tapped' ? this.read(report) : this.lostPort(report.port),
+      )
   }
 
   /** Returns the address and the route of a proxy; undefined if no tap is in front of it. */
@@ -84,6 +92,15 @@ export class Relay {
     return this.uses.get(proxy) ?? []
   }
 
+  /** Returns the counts of the routes on which a fault has made connections dead, with their names. */
+  deadOf(fault: string): (DeadCounts & { name: string })[] {
+    return [...this.routes].flatMap(([proxy, { address, route }]) => {
+      const counts = this.countsOf(proxy).dead[fault]
+      const name = address.link === null ? proxy : `${callerOf(route)}->${route.node}`
+      return counts && counts.connections > 0 ? [{ name, ...counts }] : []
+    })
+  }
+
   setLink(proxy: string, state: LinkState): Promise<void> {
     return this.own.order({ type: 'link', proxy, state })
   }
@@ -98,6 +115,11 @@ export class Relay {
 
   async setError(proxy: string, fault: string, error: HttpError | null): Promise<void> {
     await this.routes.get(proxy)?.tap.order({ type: 'errors', proxy, fault, error })
+  }
+
+  /** Makes the connections that are open on a route dead. */
+  async silence(proxy: string, fault: string): Promise<void> {
+    await this.routes.get(proxy)?.tap.order({ type: 'dead', proxy, fault })
   }
 
   /** Tells the taps that the process behind a node's port has started or exited. */
@@ -157,14 +179,26 @@ export class Relay {
     await Promise.all(Array.from(taps, (tap) => tap.order(order)))
   }
 
+  private lostPort(port: number): void {
+    this.onEvent({ atNs: this.cluster.clock.nowNs(), kind: 'instrument', what: message.interventions.lostPort(port) })
+  }
+
   private read({ atNs, calls, traffic, counts }: TapReport): void {
     for (const [proxy, now] of Object.entries(counts)) {
       if (now.used > this.countsOf(proxy).used) this.uses.set(proxy, [...this.usesOf(proxy), atNs].slice(-USES_KEPT))
+      for (const reason of closingReasons) {
+        const connections = (now.closedFor[reason] ?? 0) - (this.countsOf(proxy).closedFor[reason] ?? 0)
+        const link = this.routes.get(proxy)?.address.link ?? proxy
+        if (connections > 0) this.onEvent({ atNs, kind: 'connections-closed', link, reason, connections })
+      }
       this.counts.set(proxy, now)
     }
     this.onRecords(calls, traffic)
   }
 }
+
+/** Returns the node or the client group at which a route begins. */
+export const callerOf = ({ proxy, node }: TapRoute): string => proxy.slice(0, -node.length - 1)
 
 function tapAddressOf(address: LinkAddress, mesh: Mesh, system: System): TapAddress {
   const { port, link, speaks, followsLeader, from, nodes, portName } = address

@@ -2,23 +2,16 @@
  * Keeps Toxiproxy from hanging on a stalled stream.
  *
  * The toxics of a stream form a chain of goroutines, and Toxiproxy interrupts them to change the chain (link.go). One
- * that waits to pass data on can't be interrupted. That happens in two ways around a stall:
+ * that waits to pass data on can't be interrupted. A toxic in front of a stall waits for as long as the stall lasts, so
+ * nothing changes on a stream while it is stalled. No data would meet the change anyway.
  *
- * - Removing the stall flushes what it held back. If the receiver has closed the connection meanwhile, the goroutine
- *   that writes to it ends, and the flush waits 5 s for each further chunk, with the proxy's lock held.
- * - A toxic in front of the stall waits for as long as the stall lasts, so changing that toxic never returns.
- *
- * So a stall ends by setting its toxicity to 0, which flushes one chunk only, and the toxic is removed later. And
- * nothing changes on a stream while it is stalled, since no data would meet the change.
+ * A stall ends with a toxicity of 0, as in `spent-toxics.ts`. The next stall on the stream uses the same toxic again.
  */
 import type { Call } from '@shared/plan/schedule'
 import type { Toxic } from '../processes/toxiproxy-api'
 
 export const isStall = ({ type, attributes }: Toxic): boolean => type === 'bandwidth' && attributes['rate'] === 0
 const isOn = (toxic: Toxic): boolean => isStall(toxic) && toxic.toxicity > 0
-
-/** Whether a call ends a stall, so that data which was held back begins to flow. */
-export const isRelease = ({ method, body }: Call): boolean => method === 'PATCH' && (body as Toxic).toxicity === 0
 
 /** One stream of a proxy, from the start of a stall until its toxic has been removed. */
 export class StalledStream {

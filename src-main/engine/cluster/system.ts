@@ -11,6 +11,7 @@ import type { Plan, PlanNode } from '@shared/plan/plan'
 import type { Call } from '@shared/plan/schedule'
 import type { RaftSettings } from '@shared/raft'
 import type { Failpoint } from '@shared/run/failpoint'
+import type { Kill } from '@shared/run/interventions'
 import type { DescribedClient } from '@shared/system/client'
 import type { Monitoring, NodeReport } from '../../node/protocol'
 import type { Lab } from '../lab'
@@ -18,6 +19,7 @@ import type { PingProtocol, Way } from '../probes/round-trips'
 import type { RunClock } from '../processes/clock'
 import type { Running } from '../processes/processes'
 import type { LinkState } from '../relay/protocol'
+import type { GracePeriod } from './grace'
 import type { LinkUse } from './link-use'
 import type { Mesh, Wiring } from './mesh'
 import type { NodeProcess } from './node-process'
@@ -50,6 +52,8 @@ export interface System {
   checkLinks?(use: LinkUse): Promise<void>
   /** Returns how long a node may take to exit, if that is not up to a signal. */
   endsWithinMs?(node: string): number | undefined
+  /** Returns the time from SIGTERM to SIGKILL, unless a fault sets it; absent = that of a member of a cluster. */
+  graceMs?(node: string): number | undefined
   /** how clients use the system; absent = the load generator knows it */
   readonly client?: DescribedClient | undefined
   /** the only node that clients use, such as a load balancer; absent or null = they use all */
@@ -107,8 +111,8 @@ export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
   pids(): number[]
   /** Resolves with whether it was there to get the signal. */
   signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<boolean>
-  /** Stops it gracefully, and kills it if that takes too long. */
-  stop(): Promise<void>
+  /** Stops it gracefully, and kills it if that takes too long. Resolves with the reason if it was killed. */
+  stop(grace: GracePeriod): Promise<Kill | null>
   /** Does nothing if it runs, or if it is up to another process to start it. */
   start(): Promise<void>
 }

@@ -61,6 +61,8 @@ export class ActiveFault {
   private isDeclined = false
   private acknowledgedNs = 0
   private script: Promise<void> = Promise.resolve()
+  /** the `STOP` calls that have not been made yet */
+  private readonly stops = new Set<Call>()
   private observer: FaultObserver
   /** the links to services on which it acts */
   private ways: TappedWay[] = []
@@ -97,6 +99,7 @@ export class ActiveFault {
     this.undo = undo
     this.untilNs = (untilWallMs - this.cluster.clock.startedWallMs) * 1e6
     this.state = 'applying'
+    for (const call of calls) if (call.method === 'STOP') this.stops.add(call)
     this.findWays(calls, drawn)
     this.cluster.lab.faultRecorded(this.spec.id, this.spec.fault, undo, untilWallMs)
     this.requestedNs = this.emit('requested', { calls, undo })
@@ -152,7 +155,7 @@ export class ActiveFault {
   /** Performs the first calls until the undo begins. Resolves with the error of the first one that fails, or null. */
   private async performAtOnce(calls: readonly Call[]): Promise<Text | null> {
     try {
-      for (const call of calls) if (!this.undoing) await this.calls.perform(call, () => this.undoing !== null)
+      for (const call of calls) if (!this.undoing) await this.make(call)
       return null
     } catch (error) {
       this.isDeclined = error instanceof Declined
@@ -169,7 +172,7 @@ export class ActiveFault {
       for (let ms = restMs(); !this.undoing && ms > 0; ms = restMs()) await delay(Math.min(CHECK_EVERY_MS, ms))
       if (this.undoing) return
       try {
-        await this.calls.perform(call, () => this.undoing !== null)
+        await this.make(call)
         doneNs = this.cluster.clock.nowNs()
       } catch (error) {
         if (error instanceof Declined) this.emit('failed', { detail: textOf(error) })
@@ -177,6 +180,11 @@ export class ActiveFault {
         return
       }
     }
+  }
+
+  private make(call: Call): Promise<void> {
+    this.stops.delete(call)
+    return this.calls.perform(call, () => this.undoing !== null)
   }
 
   /** Records that the time of the fault has come. */
@@ -245,6 +253,8 @@ export class ActiveFault {
     const undoneNs = this.emit('undone', {
       ...(this.undo.length === 0 && { detail: message.lab.fault.permanent }),
       ...(unexercised && { unexercised }),
+      ...(this.calls.kills.length > 0 && { kills: this.calls.kills }),
+      ...(this.stops.size > 0 && this.failure === null && { notStopped: Array.from(this.stops, ({ path }) => path) }),
     })
     this.cluster.lab.faultUndone(this.spec.id)
     this.isUndone = true
@@ -316,7 +326,7 @@ export class ActiveFault {
     stage: FaultStage,
     facts: Pick<
       RunEvent & { kind: 'fault' },
-      'calls' | 'undo' | 'detail' | 'size' | 'droppedBytes' | 'connectionsOpen' | 'unexercised'
+      'calls' | 'undo' | 'detail' | 'size' | 'droppedBytes' | 'connectionsOpen' | 'unexercised' | 'kills' | 'notStopped'
     > = {},
   ): number {
     const atNs = this.cluster.clock.nowNs()

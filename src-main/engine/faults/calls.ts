@@ -3,11 +3,12 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import type { HttpError } from '@shared/plan/faults/http'
+import type { StopBody } from '@shared/plan/faults/node-calls'
 import type { AdminBody } from '@shared/plan/faults/operator'
-import { type AwaitedState, type Call, isOnProxy } from '@shared/plan/schedule'
+import { type AwaitedState, type Call, isOnProxy, type TapBody } from '@shared/plan/schedule'
 import { innerOf } from '@shared/run/event'
 import type { Failpoint } from '@shared/run/failpoint'
+import type { Kill } from '@shared/run/interventions'
 import type { LoadChange } from '@shared/run/load-change'
 import type { Cluster } from '../cluster/cluster'
 import type { StartChange } from '../cluster/node-process'
@@ -19,6 +20,9 @@ const CHECK_EVERY_MS = 5
 const EXIT_WITHIN_MS = 2_000
 
 export class CallPerformer {
+  /** the graceful stops that have ended with SIGKILL */
+  readonly kills: (Kill & { node: string })[] = []
+
   constructor(
     private readonly cluster: Cluster,
     private readonly load: LoadOrders,
@@ -31,8 +35,10 @@ export class CallPerformer {
    */
   async perform(call: Call, isCanceled: () => boolean = () => false): Promise<void> {
     const { parts } = this.cluster.system
-    if (call.process !== undefined && parts && this.cluster.node(call.path).state !== 'down')
-      return actOnPart(parts(call.path).get(call.process), call)
+    if (call.process !== undefined && parts && this.cluster.node(call.path).state !== 'down') {
+      const part = parts(call.path).get(call.process)
+      return call.method === 'STOP' ? part && this.stop(call, part) : actOnPart(part, call)
+    }
     switch (call.method) {
       case 'GET':
       case 'POST':
@@ -49,7 +55,7 @@ export class CallPerformer {
         return this.cluster.system.setFailpoint(this.cluster.node(call.path), id, harm)
       }
       case 'STOP':
-        return this.cluster.stopNode(call.path)
+        return this.stop(call)
       case 'AWAIT':
         return awaitNode(this.cluster, call.path, call.body as AwaitedState, isCanceled)
       case 'ADMIN':
@@ -59,8 +65,9 @@ export class CallPerformer {
       case 'DISCARD':
         return this.discard(call.path)
       case 'TAP': {
-        const { id, error } = call.body as { id: string; error: HttpError | null }
-        return this.cluster.relay.setError(call.path, id, error)
+        const body = call.body as TapBody
+        if ('error' in body) return this.cluster.relay.setError(call.path, body.id, body.error)
+        return body.silence ? this.cluster.relay.silence(call.path, body.id) : undefined
       }
       case 'LOAD': {
         const { id, change } = call.body as { id: string; change: LoadChange | null }
@@ -72,6 +79,13 @@ export class CallPerformer {
   /** The same for an undo call, which is harmless if there is nothing to undo. */
   undo(call: Call): Promise<void> {
     return isOnProxy(call) ? this.cluster.links.undo(call) : this.perform(call)
+  }
+
+  /** @param part the process to stop; absent = the whole node */
+  private async stop({ path: node, body }: Call, part?: NodePart): Promise<void> {
+    const grace = this.cluster.graceOf(node, (body as StopBody)?.graceMs)
+    const kill = await (part ? part.stop(grace) : this.cluster.stopNode(node, grace))
+    if (kill) this.kills.push({ node, ...kill })
   }
 
   private burn(node: string, { id, share, cores }: { id: string; share: number; cores: number }): Promise<void> {
@@ -111,7 +125,6 @@ export class CallPerformer {
 /** @throws Declined if there is no such process to kill or to suspend */
 async function actOnPart(part: NodePart | undefined, { method, path, body, process }: Call): Promise<void> {
   if (method === 'START') return part?.start()
-  if (method === 'STOP') return part?.stop()
   const isSent = await part?.signal(body as 'SIGKILL' | 'SIGSTOP' | 'SIGCONT')
   if (!isSent && body !== 'SIGCONT') throw new Declined(message.lab.fault.noProcess(process!, path))
 }

@@ -11,6 +11,7 @@ import {
 } from '../probes/client-path'
 import { healthProbe } from '../probes/health'
 import { carriedProbe, closeProbe, reachProbe, sliceProbe } from '../probes/link'
+import { deadConnections } from './dead-connections'
 import { medianSizeOf, type ObserversOf, sizeOf, type ValuesOf } from './fault'
 import { type OnPath, probed, valuesOf } from './probed'
 
@@ -50,6 +51,8 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
       )
     },
   }),
+
+  'dead-connections': deadConnections,
 
   'slow-close': probed({
     withinMs: ({ delay }) => 3 * (2 * delay + MARGIN_MS),

@@ -8,6 +8,7 @@ import type { FaultSpec } from '@shared/plan/plan'
 import { linkName, type Mesh } from '../cluster/mesh'
 import type { Relay } from '../cluster/relay'
 import type { RouteCounts } from '../relay/tap/protocol'
+import { whyNoneMet } from './dead-connections'
 import { closesAddress, type TappedWay } from './tapped'
 
 const say = message.links.unexercised
@@ -56,7 +57,7 @@ export class LinkExercise implements Exercise {
   private readonly usesBefore: (readonly number[])[]
 
   constructor(
-    private readonly relay: Pick<Relay, 'countsOf' | 'usesOf'>,
+    private readonly relay: Pick<Relay, 'countsOf' | 'usesOf' | 'deadOf'>,
     private readonly spec: Pick<FaultSpec, 'id' | 'fault' | 'values'>,
     private readonly ways: readonly TappedWay[],
     private readonly fromNs: number,
@@ -68,6 +69,7 @@ export class LinkExercise implements Exercise {
   whyNot(untilNs: number): Message | null {
     const names = this.ways.map(({ name }) => name)
     if (this.spec.fault === 'http-error') return this.whyNoError(names)
+    if (this.spec.fault === 'dead-connections') return whyNoneMet(this.relay, this.spec.id, names)
     if (this.spec.fault === 'slow-close') return this.hasGrown(() => ['closes']) ? null : say.noClose(names)
     const wasMet = this.hasGrown(({ stream }) => (stream === 'both' ? ['up', 'down'] : [stream]))
     // The kernel doesn't tell of connections that it refuses or ignores. The use until then has to stand for them.

@@ -8,6 +8,7 @@ import { type Call, isOnProxy } from '@shared/plan/schedule'
 import { isDrop, placeOf } from '../cluster/active-toxics'
 import type { Cluster } from '../cluster/cluster'
 import { linkName } from '../cluster/mesh'
+import { callerOf } from '../cluster/relay'
 import type { Toxic } from '../processes/toxiproxy-api'
 import type { TapAddress, TapRoute } from '../relay/tap/protocol'
 import type { FaultObserver, Observation } from './fault'
@@ -34,7 +35,7 @@ export function tappedWays({ relay }: Pick<Cluster, 'relay'>, calls: readonly Ca
     const toxics = own.flatMap(({ method, body }) => (method === 'POST' ? [body as Toxic] : []))
     const [isUp, isDown] = ['upstream', 'downstream'].map((way) => toxics.some(({ stream }) => stream === way))
     const stream = isUp && isDown ? 'both' : isDown ? 'down' : 'up'
-    const caller = proxy.slice(0, -route.node.length - 1)
+    const caller = callerOf(route)
     const names = {
       up: `${caller}->${route.node}`,
       down: `${route.node}->${caller}`,

@@ -1,4 +1,5 @@
 /** Finds free ports on 127.0.0.1, below the range that the kernel uses for outgoing connections. */
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -30,7 +31,7 @@ export async function freePorts(count: number): Promise<number[]> {
   const found: number[] = []
   for (let step = 0; step < span && found.length < count; step++) {
     const port = first + ((start + step) % span)
-    if (await isFree(port)) found.push(port)
+    if (!(await isMarked(port)) && (await isFree(port))) found.push(port)
   }
   if (found.length < count) {
     throw new FaultlineError(
@@ -52,6 +53,28 @@ function portRange(): { first: number; last: number } {
   const [first = Number.NaN, last = Number.NaN] = configured.split('-').map(Number)
   if (first >= 1 && last >= first && last <= 65_535) return { first, last }
   throw new FaultlineError('usage', message.processes.invalidPortRange(configured), message.processes.portRangeExample)
+}
+
+/**
+ * Keeps other labs from choosing a port while nothing listens on it. The mark is a UDP socket with the same number, which
+ * ends with its process. A TCP socket that doesn't listen would not stop them, because Node sets SO_REUSEADDR.
+ *
+ * @returns a function that removes the mark
+ */
+export function markPort(port: number): () => void {
+  const mark = createSocket('udp4').on('error', () => undefined) // then another socket has the number, and marks it
+  // Connected to itself, it takes no datagram of others, so those are still refused.
+  mark.bind(port, '127.0.0.1', () => mark.connect(port, '127.0.0.1')).unref()
+  return () => void mark.close()
+}
+
+function isMarked(port: number): Promise<boolean> {
+  return new Promise((settle) => {
+    const socket = createSocket('udp4')
+    const close = (isTaken: boolean): unknown => socket.close(() => settle(isTaken))
+    socket.once('error', ({ code }: NodeJS.ErrnoException) => close(code === 'EADDRINUSE'))
+    socket.bind(port, '127.0.0.1', () => close(false))
+  })
 }
 
 export async function isFree(port: number): Promise<boolean> {

@@ -77,7 +77,8 @@ export class ToxiproxyApi {
     try {
       await this.perform(call)
     } catch (error) {
-      const isGone = call.method === 'DELETE' && error instanceof ToxiproxyRefusal && error.status === 404
+      const isRemoval = call.method === 'DELETE' || (call.body as Partial<Toxic> | null)?.toxicity === 0
+      const isGone = isRemoval && error instanceof ToxiproxyRefusal && error.status === 404
       if (!isGone) throw error
     }
   }

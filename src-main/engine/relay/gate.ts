@@ -3,11 +3,15 @@
  *
  * When a drop begins or ends, the next listener opens before the previous one closes (SO_REUSEPORT). So no connection
  * is refused in between, and a SYN that the kernel repeats after the drop opens its connection.
+ *
+ * A port that refuses has no listener, so another program can take it. The gate marks it against other labs, and if it is
+ * taken all the same, tries to get it back.
  */
 import { once } from 'node:events'
 import { createServer, type Server, type Socket } from 'node:net'
 import { setImmediate as turn } from 'node:timers/promises'
 import { platform } from '../../platform'
+import { markPort } from '../processes/ports'
 import { dial } from '../processes/sockets'
 import { type Holder, QUEUE_LENGTH } from './holder'
 
@@ -17,44 +21,81 @@ export type GateState = 'open' | 'refusing' | 'dropping'
 export const CAN_DROP = platform.canHangConnections
 /** The kernel lowers it to its own limit. A burst that the service would queue must not be lost here. */
 const BACKLOG = 4_096
+const RETRY_AFTER_MS = 10
+/** A program that only looks for a free port gives it back sooner. */
+const LOST_AFTER_MS = 250
+
+export interface GateSetting {
+  /** null = the port stays open during a drop */
+  holder: Pick<Holder, 'set'> | null
+  /** another program has kept the port for so long that callers are affected. The gate goes on trying */
+  lostPort(port: number): void
+}
 
 export class Gate {
   private server: Server | null = null
   /** during a drop: the connections that fill the queue */
   private fillers: Socket[] | null = null
+  private wanted: GateState = 'refusing'
   private changed: Promise<unknown> = Promise.resolve()
+  private readonly unmark: () => void
+  private retrying: NodeJS.Timeout | undefined
+  /** since when another program has the port; Infinity = that was reported; null = none has it */
+  private takenSinceMs: number | null = null
 
-  /** @param holder null = the port stays open during a drop */
   constructor(
     private readonly port: number,
-    private readonly holder: Pick<Holder, 'set'> | null,
+    private readonly setting: GateSetting,
     private readonly onConnection: (socket: Socket) => void,
-  ) {}
+  ) {
+    this.unmark = markPort(port)
+  }
 
-  /** Resolves when new connections are treated accordingly. @throws if another program has taken the port */
+  /** Resolves when new connections are treated accordingly, unless another program has the port. */
   set(state: GateState): Promise<void> {
-    const change = this.changed.then(() => (state === 'dropping' && this.holder ? this.drop() : this.serve(state)))
+    this.wanted = state
+    const change = this.changed.then(() => this.become(state))
     this.changed = change.catch(() => undefined) // the caller gets the error
     return change
+  }
+
+  async close(): Promise<void> {
+    await this.set('refusing')
+    this.unmark()
+  }
+
+  private async become(state: GateState): Promise<void> {
+    clearTimeout(this.retrying)
+    try {
+      await (state === 'dropping' && this.setting.holder ? this.drop() : this.serve(state))
+      this.takenSinceMs = null
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
+      this.retrying = setTimeout(() => void this.set(this.wanted), RETRY_AFTER_MS)
+      this.takenSinceMs ??= performance.now()
+      if (performance.now() - this.takenSinceMs < LOST_AFTER_MS) return
+      this.takenSinceMs = Infinity
+      this.setting.lostPort(this.port)
+    }
   }
 
   private async serve(state: GateState): Promise<void> {
     if (state === 'refusing') this.stopAccepting()
     else if (!this.server) {
       const server = createServer({ noDelay: true, allowHalfOpen: true }, this.onConnection)
-      const address = { host: '127.0.0.1', port: this.port, backlog: BACKLOG, reusePort: this.holder !== null }
+      const address = { host: '127.0.0.1', port: this.port, backlog: BACKLOG, reusePort: this.setting.holder !== null }
       await once(server.listen(address), 'listening')
       this.server = server
     }
     if (!this.fillers) return
-    await this.holder!.set(this.port, false)
+    await this.setting.holder!.set(this.port, false)
     for (const socket of this.fillers) socket.destroy()
     this.fillers = null
   }
 
   private async drop(): Promise<void> {
     if (this.fillers) return
-    await this.holder!.set(this.port, true)
+    await this.setting.holder!.set(this.port, true)
     this.stopAccepting()
     this.fillers = Array.from({ length: QUEUE_LENGTH }, () => dial(this.port))
     await turn() // on loopback, the call to connect completes the handshake

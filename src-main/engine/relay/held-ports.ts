@@ -56,7 +56,8 @@ export class HeldPorts {
   ) {
     this.tap = new Tap(holder, {
       report: (report) => this.send(report),
-      lostPort: (port) => listener.failed(portTaken(addresses.find((address) => address.port === port)!)),
+      lostPort: (port) =>
+        listener.failed(portTaken(addresses.find((address) => address.port === port) ?? { port, link: null })),
     })
   }
 

@@ -19,7 +19,7 @@ interface Order {
 export class Holder {
   /** number of orders so far; the thread sleeps on it */
   private readonly orders = new Int32Array(new SharedArrayBuffer(4))
-  private readonly waiting: (() => void)[] = []
+  private readonly waiting: ((code: string | null) => void)[] = []
   private readonly thread: Worker
   /** resolves when the thread takes orders */
   readonly started: Promise<void>
@@ -27,34 +27,48 @@ export class Holder {
   /** @param entry a script that calls `holdPorts` when it runs as a thread */
   constructor(entry: URL) {
     this.thread = new Worker(entry, { workerData: this.orders })
-    this.thread.on('message', () => this.waiting.shift()!())
-    this.started = new Promise((resolve) => this.waiting.push(resolve))
+    this.thread.on('message', (code: string | null) => this.waiting.shift()!(code))
+    this.started = this.answer()
   }
 
-  /** Begins or ceases to listen on a port, which other sockets of this user may share. */
+  /** Begins or ceases to listen on a port, which other sockets of this user may share. @throws as `listen` fails */
   set(port: number, isHeld: boolean): Promise<void> {
     this.thread.postMessage({ port, isHeld } satisfies Order, [])
     Atomics.add(this.orders, 0, 1)
     Atomics.notify(this.orders, 0)
-    return new Promise((resolve) => this.waiting.push(resolve))
+    return this.answer()
   }
 
   async close(): Promise<void> {
     await this.thread.terminate()
+  }
+
+  private answer(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.waiting.push((code) => (code === null ? resolve() : reject(Object.assign(new Error(code), { code }))))
+    })
   }
 }
 
 /** The thread of a `Holder`. */
 export async function holdPorts(): Promise<never> {
   const servers = new Map<number, Server>()
+  /** of the error with which the last order has failed */
+  let code: string | null = null
   for (let done = 0; ; done++) {
-    parentPort!.postMessage(done, [])
+    parentPort!.postMessage(code, [])
+    code = null
     if (servers.size === 0) await turn() // frees the memory of closed servers
     Atomics.wait(workerData as Int32Array, 0, done)
     const { port, isHeld } = receiveMessageOnPort(parentPort!)!.message as Order
     if (isHeld) {
-      servers.set(port, createServer().listen({ host: '127.0.0.1', port, backlog: BACKLOG, reusePort: true }))
-      await once(servers.get(port)!, 'listening')
+      const server = createServer().listen({ host: '127.0.0.1', port, backlog: BACKLOG, reusePort: true })
+      try {
+        await once(server, 'listening')
+        servers.set(port, server)
+      } catch (error) {
+        code = String((error as NodeJS.ErrnoException).code)
+      }
     } else {
       servers.get(port)?.close()
       servers.delete(port)

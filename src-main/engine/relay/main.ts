@@ -2,23 +2,20 @@
 import { isMainThread } from 'node:worker_threads'
 import { CAN_DROP } from './gate'
 import { Holder, holdPorts } from './holder'
-import { forwarderProcess, type LinkOrder, type RelayConfig } from './protocol'
+import { forwarderProcess, type LinkOrder, type RelayConfig, type RelayReport } from './protocol'
 import { RelayedPort } from './relayed-port'
-import type { TapOrder, TapReport } from './tap/protocol'
+import type { TapOrder } from './tap/protocol'
 import { Tap } from './tap/tap'
 
 if (!isMainThread) await holdPorts()
 
-const { config, report, onOrder, ready } = forwarderProcess<RelayConfig, TapReport>()
+const { config, report, onOrder, ready } = forwarderProcess<RelayConfig, RelayReport>()
 const holder = CAN_DROP ? new Holder(new URL(import.meta.url)) : null
-const ports = new Map(Object.entries(config.relayed).map(([proxy, pair]) => [proxy, new RelayedPort(pair, holder)]))
-const tap = new Tap(holder, {
-  report,
-  lostPort(port, error) {
-    process.stderr.write(`Port ${port} could not be opened again: ${String(error)}\n`)
-    process.exit(1)
-  },
-})
+const lostPort = (port: number): void => report({ type: 'lost-port', port })
+const ports = new Map(
+  Object.entries(config.relayed).map(([proxy, pair]) => [proxy, new RelayedPort(pair, { holder, lostPort })]),
+)
+const tap = new Tap(holder, { report, lostPort })
 onOrder<LinkOrder | TapOrder>((order) =>
   order.type === 'link' ? ports.get(order.proxy)!.set(order.state) : tap.carryOut(order),
 )

@@ -1,6 +1,6 @@
 /** The protocol between the engine and the processes that carry connections: relay, link process and router. */
 import { LoopLag } from '../../workload/loop-lag'
-import type { TapConfig } from './tap/protocol'
+import type { TapConfig, TapReport } from './tap/protocol'
 
 /** Environment variable that holds the configuration of such a process, as JSON. */
 export const FORWARDER_CONFIG_ENV = 'FAULTLINE_LINKS'
@@ -34,6 +34,9 @@ export interface RelayConfig {
   /** of services */
   tap: TapConfig
 }
+
+/** `lost-port`: another program has taken the port of a link while it refused connections */
+export type RelayReport = TapReport | { type: 'lost-port'; port: number }
 
 export const STALLS_EVERY_MS = 200
 

@@ -1,8 +1,7 @@
 /** The address of one link or client path of a cluster, in front of its proxy. */
 import type { Socket } from 'node:net'
 import { dial, join } from '../processes/sockets'
-import { Gate } from './gate'
-import type { Holder } from './holder'
+import { Gate, type GateSetting } from './gate'
 import type { LinkState, RelayedPorts } from './protocol'
 
 export class RelayedPort {
@@ -14,12 +13,12 @@ export class RelayedPort {
 
   constructor(
     private readonly ports: RelayedPorts[string],
-    holder: Holder | null,
+    gates: GateSetting,
   ) {
-    this.gate = new Gate(ports.port, holder, (socket) => this.passOn(socket))
+    this.gate = new Gate(ports.port, gates, (socket) => this.passOn(socket))
   }
 
-  /** Resolves when all connections are treated accordingly. @throws if another program has taken the port */
+  /** Resolves when all connections are treated accordingly. */
   async set(state: LinkState): Promise<void> {
     await this.gate.set(state === 'refusing' || state === 'dropping' ? state : 'open')
     if (state === 'dropping') return this.silence()

@@ -265,6 +265,7 @@ export class Experiment {
       ? untilRecovered(this.recovery, { cluster: this.cluster, source, conditions, journal })
       : this.until(planDurationMs(source.plan))
     const phases = Promise.all([walked, end]).then(() => (isOver = true))
+    void phases.then(() => this.shortenGrace())
     await Promise.race([halt.halted, Promise.all([phases, this.checkLinks(), timeline, guards])])
   }
 
@@ -324,6 +325,13 @@ export class Experiment {
     const undone = endTogether(source.faults.map(({ active }) => active))
     if (source.loadStartNs !== null) await this.finishLoad()
     await undone
+  }
+
+  /** A process that is still shutting down is killed only after the load's last answers, which it must not cut off. */
+  private async shortenGrace(): Promise<void> {
+    const { gracePeriods } = this.cluster
+    if (gracePeriods.isAnyRunning) await this.finishLoad().catch(() => undefined) // the step that ends the load gets the error
+    gracePeriods.shorten()
   }
 
   private async performTimeline(conditions: RunConditions): Promise<void> {

@@ -3,6 +3,7 @@
  * searches the tables, which can have thousands of rows, without blocking this process. Without it, /proc/net is read.
  */
 import { readFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { SocketAddress } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { OpenSocket, Protocol, Sockets } from '../platform'
@@ -17,6 +18,14 @@ export const linuxSockets: Sockets = {
   async isListening(pid, port) {
     const inodes = inodesOf(pid)
     return readTables('tcp').some((row) => row.port === port && row.remotePort === 0 && inodes.includes(row.inode))
+  },
+
+  async hasListener(port) {
+    try {
+      return (await listensIn('/proc/net/tcp', port)) || (await listensIn('/proc/net/tcp6', port))
+    } catch {
+      return null
+    }
   },
 
   async listenersOn(ports) {
@@ -93,6 +102,22 @@ function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): Row[] 
     const [[address, port], [remoteAddress, remotePort]] = [endIn(local), endIn(remote)]
     return [{ address, port, remoteAddress, remotePort, inode }]
   })
+}
+
+/** Reads only the start of a table, where the listeners are. */
+async function listensIn(table: string, port: number): Promise<boolean> {
+  const file = await open(table)
+  try {
+    for await (const line of file.readLines()) {
+      const [, local = '', , state] = line.trim().split(/\s+/)
+      if (state === 'st') continue // the heading
+      if (state !== '0A') break
+      if (endIn(local)[1] === port) return true
+    }
+    return false
+  } finally {
+    await file.close()
+  }
 }
 
 function linesOf(table: string): string[] {

@@ -9,6 +9,8 @@ export const macosSockets: Sockets = {
   isListening: async (pid, port) =>
     (await socketsOf([pid], 'tcp')).some((socket) => socket.port === port && socket.remotePort === 0),
 
+  hasListener: async () => null,
+
   async listenersOn(ports) {
     const sockets = ports.length === 0 ? [] : socketsIn(await searchSoon(socketsQuery('tcp', { ports })))
     return sockets.filter(({ state }) => state === 'LISTEN')

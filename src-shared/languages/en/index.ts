@@ -24,6 +24,7 @@ import { histories } from './histories'
 import { impact } from './impact'
 import { input } from './input'
 import { intent } from './intent'
+import { interventions } from './interventions'
 import { janitor } from './janitor'
 import { journals } from './journals'
 import { keyHelp } from './key-help'
@@ -96,6 +97,7 @@ export const texts = {
   impact,
   input,
   intent,
+  interventions,
   janitor,
   journals,
   keyHelp,

@@ -147,7 +147,7 @@ export const services = {
       'To run it in a pipeline, see `faultline new --ci github`. For services that run elsewhere, write their addresses with at.',
     noClient: (name: string) => `${name} has neither client nor requests, so no load can be sent to it.`,
     noFolder: (service: string, folder: string) => `${service} should run in ${folder}, which is not a folder.`,
-    needsProxies: "Services can't run without proxies, because each link has an address of its own.",
+    needsProxies: "Without proxies, a called service can't have replicas or named ports, and no service can use at.",
     portTaken: (service: string, port: number) => `${service} listens on port ${port}, but another program uses it.`,
     useAt: (port: number) =>
       `End that program, or let the service take its port from PORT. If it is the service itself, write at: 127.0.0.1:${port} instead of run.`,

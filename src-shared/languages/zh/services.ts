@@ -127,7 +127,7 @@ export const services: typeof en.services = {
     runInCi: '要在流水线中运行，请参阅 `faultline new --ci github`。对于在别处运行的服务，请用 at 写出它们的地址。',
     noClient: (name) => `${name} 既没有 client 也没有 requests，无法向它发送负载。`,
     noFolder: (service, folder) => `${service} 应在 ${folder} 中运行，但它不是目录。`,
-    needsProxies: '服务不能在没有代理的情况下运行，因为每条链路都有自己的地址。',
+    needsProxies: '不使用代理时，被调用的服务不能有多个副本或具名端口，任何服务都不能使用 at。',
     portTaken: (service, port) => `${service} 要监听端口 ${port}，但该端口已被其他程序占用。`,
     useAt: (port) =>
       `请结束那个程序，或让服务从 PORT 读取端口。如果占用端口的就是这个服务，请把 run 改为 at: 127.0.0.1:${port}。`,

@@ -69,7 +69,9 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
     .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
-  const link = fault.needs.includes('http-links') ? ', target: web->payments' : null
+  const link = fault.needs.some((need) => need === 'http-links' || need === 'services')
+    ? ', target: web->payments'
+    : null
   return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${link ?? target}${required.join('')} }`
 }
 

@@ -1,8 +1,17 @@
-/** Faults of single TCP connections: resets, late closes, small segments, and a limited number of bytes. */
+/** Faults of single TCP connections: resets, silence, late closes, small segments, and a limited number of bytes. */
 import { message } from '../../languages/message'
 import { duration, size } from '../field'
+import type { Call } from '../schedule'
 import { formatSize } from '../units'
-import { pathAndStream, pathFault, streamConflict, toxics } from './proxy-calls'
+import {
+  clientProxies,
+  pathAndStream,
+  pathFault,
+  pathParameter,
+  peerProxy,
+  streamConflict,
+  toxics,
+} from './proxy-calls'
 
 /** Toxiproxy reads up to 32 KiB at a time. */
 const SLICE_BYTES_MAX = 16 * 1024
@@ -28,6 +37,23 @@ export const connectionFaults = {
     conflict: streamConflict,
     calls: (scene) =>
       toxics(scene, { type: 'reset_peer', attributes: { timeout: scene.values.delay } }, scene.values.stream),
+  }),
+
+  'dead-connections': pathFault({
+    help: message.interventions.dead.help,
+    everyday: message.interventions.dead.everyday,
+    caution: message.interventions.dead.caution,
+    needs: ['services'],
+    alsoCalled: ['dead-connection', 'silent-connections', 'stale-connections', 'half-open-connections'],
+    parameters: { path: pathParameter },
+    calls(scene) {
+      const proxies = [...scene.drawn.links.map(peerProxy), ...clientProxies(scene)]
+      const set = (path: string, silence: boolean): Call => ({ method: 'TAP', path, body: { id: scene.id, silence } })
+      return {
+        calls: proxies.map((proxy) => set(proxy, true)),
+        undo: proxies.toReversed().map((proxy) => set(proxy, false)),
+      }
+    },
   }),
 
   'slow-close': pathFault({

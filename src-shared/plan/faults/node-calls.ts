@@ -28,18 +28,32 @@ export function restartInTurn(
     downMs,
     pauseMs,
     wait,
+    graceMs = null,
     start = startNode,
-  }: { downMs: number; pauseMs: number; wait: AwaitedState | null; start?: (node: string) => Call },
+  }: {
+    downMs: number
+    pauseMs: number
+    wait: AwaitedState | null
+    graceMs?: number | null
+    start?: (node: string) => Call
+  },
 ): Call[] {
   return nodes.flatMap((node, index): Call[] => [
-    index === 0 ? stopNode(node) : { ...stopNode(node), gap_ms: pauseMs },
+    index === 0 ? stopWithin(node, graceMs) : { ...stopWithin(node, graceMs), gap_ms: pauseMs },
     { ...start(node), gap_ms: downMs },
     ...(wait === null ? [] : [{ method: 'AWAIT', path: node, body: wait } as const]),
   ])
 }
 
 /** Stops the process gracefully. Harmless if there is none. */
-export const stopNode = (node: string): Call => ({ method: 'STOP', path: node, body: null })
+export const stopNode = (node: string): Call => stopWithin(node, null)
+
+/** null = the node has its default time from SIGTERM to SIGKILL */
+export type StopBody = { graceMs: number } | null
+
+export function stopWithin(node: string, graceMs: number | null): Call {
+  return { method: 'STOP', path: node, body: (graceMs === null ? null : { graceMs }) satisfies StopBody }
+}
 
 export const signalNode = (node: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Call => ({
   method: 'SIGNAL',

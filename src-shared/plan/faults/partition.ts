@@ -16,6 +16,7 @@ export const partitionFaults = {
     cause: 'partition',
     help: message.faultHelp.partition.help,
     everyday: message.faultHelp.partition.everyday,
+    caution: message.interventions.partitionCaution,
     alsoCalled: [
       'cut',
       'isolate',

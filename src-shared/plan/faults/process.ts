@@ -7,7 +7,16 @@ import type { PlanNode } from '../plan'
 import type { Call } from '../schedule'
 import { formatDuration } from '../units'
 import { type Conflict, faultsWith } from './fault'
-import { discardUnsynced, onProcess, restartInTurn, setFailpoint, signalNode, startNode, stopNode } from './node-calls'
+import {
+  discardUnsynced,
+  onProcess,
+  restartInTurn,
+  setFailpoint,
+  signalNode,
+  startNode,
+  stopNode,
+  stopWithin,
+} from './node-calls'
 import { replaceInTurn } from './operator'
 
 const disk = choice<'kept' | 'empty'>({
@@ -31,6 +40,8 @@ const process = optional(
     maxLength: 100,
   }),
 )
+
+const grace = optional(duration({ help: message.interventions.grace.help, min: 0, max: 3_600_000, usual: 's' }))
 
 const restartAfter = (help: Message) => optional(duration({ help, min: 100, max: 3_600_000, usual: 's' }))
 
@@ -143,6 +154,7 @@ export const processFaults = {
     alsoCalled: ['reboot', 'graceful-restart', 'bounce', 'sigterm', 'reboot-instances', 'redeploy'],
     parameters: {
       down: duration({ help: message.faultHelp.restart.down, initial: 1000, min: 0, max: 3_600_000, usual: 's' }),
+      grace,
       disk,
       process,
     },
@@ -153,11 +165,14 @@ export const processFaults = {
     calls(scene) {
       const {
         drawn: { nodes },
-        values: { down, disk: state },
+        values: { down, grace: graceMs, disk: state },
       } = scene
       const [first, ...others] = state === 'empty' ? replaceInTurn(scene) : nodes.map(startNode)
       return onProcess(scene.values.process, {
-        calls: [...nodes.map(stopNode), ...(first ? [{ ...first, gap_ms: down }, ...others] : [])],
+        calls: [
+          ...nodes.map((node) => stopWithin(node, graceMs)),
+          ...(first ? [{ ...first, gap_ms: down }, ...others] : []),
+        ],
         undo: nodes.toReversed().map(startNode),
       })
     },
@@ -216,12 +231,13 @@ export const processFaults = {
         options: ['caught-up', 'ready', 'none'],
         synonyms: { healthy: 'ready', serving: 'ready', no: 'none', nothing: 'none', synced: 'caught-up' },
       }),
+      grace,
     },
     takesOut: () => 'nodes',
     outAtOnce: ({ wait }) => (wait === 'none' ? Infinity : 1),
     revives: true,
-    calls: ({ drawn: { nodes }, values: { down, pause, wait } }) => ({
-      calls: restartInTurn(nodes, { downMs: down, pauseMs: pause, wait: wait === 'none' ? null : wait }),
+    calls: ({ drawn: { nodes }, values: { down, pause, wait, grace: graceMs } }) => ({
+      calls: restartInTurn(nodes, { downMs: down, pauseMs: pause, graceMs, wait: wait === 'none' ? null : wait }),
       undo: nodes.toReversed().map(startNode),
     }),
   }),

@@ -139,7 +139,7 @@ function disableProxies(scene: NetworkScene): FaultCalls {
 }
 
 /** A fault on a node's client path acts on the proxies of all client groups. */
-const clientProxies = ({ drawn, clientGroups }: NetworkScene): string[] =>
+export const clientProxies = ({ drawn, clientGroups }: NetworkScene): string[] =>
   clientGroups.flatMap((group) => drawn.clients.map((node) => clientProxy(group, node)))
 
 /**

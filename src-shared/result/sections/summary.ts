@@ -19,6 +19,7 @@ import {
 import { headlineOf, headlineSigns, headlineTones, keyFigures, nameOf, observedText, reasonOf } from '../outcome'
 import { timelineChart, type TimelineChart } from '../timeline'
 import { impactBlocks } from './impact'
+import { interventionBlocks } from './interventions'
 import { timeouts } from './links'
 
 const say = words.summary
@@ -38,6 +39,7 @@ export function verdict({ report, hypothesis, drill }: ReportModel): Section | n
     },
     !report.valid && warning(say.invalid),
     report.end !== 'COMPLETED' && warning(report.end === 'CANCELED' ? say.canceled : say.errored),
+    ...interventionBlocks(report),
     ...impactBlocks(report),
     timeouts(report),
     hypothesis !== null && { kind: 'text', look: 'quote', text: translated(hypothesis) },

@@ -16,8 +16,8 @@ export const RESOLUTION = { outageMs: 20, errors: 2, lost: 0 }
  * @param history the lines of `history.jsonl`
  */
 export function figuresOf({ faults, lost_writes: lost }, history) {
-  const writes = history
-    .filter(({ op }) => op === 'put')
+  const requests = history
+    .filter(({ op }) => op === 'put' || op === 'call')
     .map(({ outcome, intended_ns: dueNs, end_ns: endNs }) => ({
       dueMs: dueNs / 1e6,
       isError: outcome !== 'ok',
@@ -26,7 +26,7 @@ export function figuresOf({ faults, lost_writes: lost }, history) {
   // A request that is in progress at the kill was due a little earlier.
   const fromMs = (kill) => (kill ? kill.requested_ms - 100 : Infinity)
   const kills = faults.map((kill, at) => {
-    const own = writes.filter(({ dueMs }) => dueMs >= fromMs(kill) && dueMs < fromMs(faults[at + 1]))
+    const own = requests.filter(({ dueMs }) => dueMs >= fromMs(kill) && dueMs < fromMs(faults[at + 1]))
     const down = own.filter(({ dueMs }) => dueMs < kill.undone_ms)
     const lastBadMs = Math.max(kill.requested_ms, ...down.filter(({ isBad }) => isBad).map(({ dueMs }) => dueMs))
     return { outageMs: lastBadMs - kill.requested_ms, errors: own.filter(({ isError }) => isError).length }

@@ -1,22 +1,26 @@
 /** A connection enters and leaves its proxy without losing or reordering a byte, and keeps its half-close. */
-import { createServer } from 'node:net'
+import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { addition, type ToxicKind } from '@shared/plan/faults/proxy-calls'
 import { Proxies } from '../../../src-main/engine/cluster/proxies'
 import { freePorts } from '../../../src-main/engine/processes/ports'
 import { Tap } from '../../../src-main/engine/relay/tap/tap'
 import { newFolder } from '../../folder'
-import { addressOf, caller, served } from '../../unit/relay/tapped'
+import { addressOf, caller, served, waited } from '../../unit/relay/tapped'
 import { until } from '../../until'
 
 const PROXY = 'web-pay1'
 
-/** Starts a tap and a real Toxiproxy in front of a service that echoes. */
-async function link(isAlwaysProxied = false) {
-  const echo = await served(createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket)))
+/** Starts a tap and a real Toxiproxy in front of a service, which echoes by default. */
+async function link({
+  isAlwaysProxied = false,
+  speaks = 'tcp' as 'tcp' | 'http',
+  serve = (socket: Socket): unknown => socket.pipe(socket),
+} = {}) {
+  const service = await served(createServer({ allowHalfOpen: true }, serve))
   const [port, proxy, end, probe, api] = (await freePorts(5)) as [number, number, number, number, number]
-  const address = addressOf(port, [echo.port], 'tcp')
+  const address = addressOf(port, [service.port], speaks)
   address.routes[0]!.ports = { proxy, end, probe }
   const ignore = (): void => undefined
   const tap = new Tap(null, { report: ignore, lostPort: ignore })
@@ -81,8 +85,68 @@ it('a caller that has closed its side still gets a large answer through a delay'
   expect([await ends(), seen.text.length]).toEqual(['end', 5e6])
 })
 
+describe.each(['tcp', 'http'] as const)('on a link that speaks %s', (speaks) => {
+  const STALL: ToxicKind = { type: 'bandwidth', attributes: { rate: 0 } }
+  const LONG: ToxicKind = { type: 'latency', attributes: { latency: 60_000, jitter: 0 } }
+  const REQUEST = 'GET / HTTP/1.1\r\n\r\n'
+
+  /** Starts a link to a service that greets each connection, and keeps what arrives on it. */
+  async function greeted(toxic: ToxicKind) {
+    const got: string[] = []
+    const serve = (socket: Socket): void => {
+      const at = got.push('') - 1
+      socket.on('data', (data) => (got[at] += String(data))).write('220 ready\r\n')
+    }
+    const { port, proxies } = await link({ speaks, serve })
+    await until('the first check of the tap', () => got.length === 1)
+    const { call, undo } = addition(PROXY, 'fault', 'upstream', toxic)
+    await proxies.perform(call)
+    return { port, seen: () => got.slice(1), undo: () => proxies.undo(undo) }
+  }
+
+  it.each([STALL, LONG])('a service gets no connection while $type holds it back', async (toxic) => {
+    const { port, seen, undo } = await greeted(toxic)
+    const [speaking, silent, gone] = [await caller(port), await caller(port), await caller(port)]
+    speaking.socket.write(REQUEST)
+    gone.socket.write('POST / HTTP/1.1\r\n\r\n')
+    await waited(300)
+    gone.socket.end()
+    await waited(50)
+    expect(seen()).toEqual([])
+    await undo()
+    await Promise.all([speaking.reads(/220/), silent.reads(/220/)])
+    await until('both requests', () => seen().filter(Boolean).length === 2)
+    expect(seen().toSorted()).toEqual(['', REQUEST, 'POST / HTTP/1.1\r\n\r\n'])
+  })
+
+  it.each(TOXICS.slice(0, 3))('a service that speaks first is heard through $type', async (toxic) => {
+    const { port, seen } = await greeted(toxic)
+    const { socket, reads } = await caller(port)
+    await reads(/220 ready/)
+    socket.write('HELO\r\n')
+    await until('the reply', () => seen()[0] === 'HELO\r\n')
+  })
+})
+
+it('slicing ends without a hang while callers give up', async () => {
+  const { port, proxies } = await link()
+  const { pid } = proxies.running!.child
+  const slicer: ToxicKind = { type: 'slicer', attributes: { average_size: 10, size_variation: 0, delay: 2_000 } }
+  const { call, undo } = addition(PROXY, 'sliced', 'downstream', slicer)
+  for (let round = 0; round < 10; round++) {
+    await proxies.perform(call)
+    const callers = await Promise.all(Array.from({ length: 40 }, () => caller(port)))
+    for (const { socket } of callers) socket.write('x'.repeat(10_000))
+    await Promise.all(callers.map(({ reads }) => reads(/x/)))
+    callers.forEach(({ socket }, at) => setTimeout(() => socket.resetAndDestroy(), at))
+    await waited(20)
+    await proxies.undo(undo)
+    expect(proxies.running!.child.pid).toBe(pid)
+  }
+})
+
 it('a toxic that another program adds acts on connections, if the tap expects that', async () => {
-  const { port, proxies } = await link(true)
+  const { port, proxies } = await link({ isAlwaysProxied: true })
   await proxies.running!.api.perform(
     addition(PROXY, 'theirs', 'downstream', { type: 'limit_data', attributes: { bytes: 3 } }).call,
   )

@@ -1,5 +1,5 @@
 /**
- * A stall doesn't make Toxiproxy hang. One that hangs or dies is replaced, and the new process gets all proxies and
+ * The end of a toxic doesn't make Toxiproxy hang. One that hangs or dies is replaced, and the new process gets all proxies and
  * toxics of the old one.
  */
 import { createServer, connect, type Server, type Socket } from 'node:net'
@@ -160,6 +160,21 @@ describe('a stall', () => {
     await until('all has arrived', () => got.text.endsWith('after'))
     expect(replaced).toEqual([])
   })
+})
+
+it.each([
+  ['slicer', { average_size: 10, size_variation: 0, delay: 1_000_000 }],
+  ['bandwidth', { rate: 1 }],
+  ['latency', { latency: 60_000, jitter: 0 }],
+])('the toxic %s ends without a hang although its receiver has closed the connection', async (type, attributes) => {
+  const { got, sender } = await receiving()
+  await proxies.undo(remove('base'))
+  await proxies.perform(add('holds', type, attributes))
+  await fill(sender)
+  got.sockets[0]!.resetAndDestroy()
+  await proxies.undo(remove('holds'))
+  await until('it is removed', async () => (await toxicsOf('n1-n2')).length === 0)
+  expect(replaced).toEqual([])
 })
 
 describe('Toxiproxy', () => {

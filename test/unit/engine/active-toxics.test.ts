@@ -15,10 +15,11 @@ const change = (name: string, latency: number): Call => ({
   body: { ...(add(name, latency).body as object) },
 })
 
-/** A call as `POST base 60±5`: method, toxic and delay. */
+/** A call as `POST base 60±5`: method, toxic and delay. `END a` sets a toxicity of 0. */
 const words = (calls: Call[]): string[] =>
   calls.map(({ method, path, body }) => {
-    const toxic = body as { name: string; attributes: { latency: number; jitter: number } } | null
+    const toxic = body as { name: string; toxicity: number; attributes: { latency: number; jitter: number } } | null
+    if (toxic?.toxicity === 0) return `END ${toxic.name}`
     return toxic
       ? `${method} ${toxic.name} ${toxic.attributes.latency}±${toxic.attributes.jitter}`
       : `${method} ${path.split('/').at(-1)}`
@@ -33,21 +34,22 @@ function toxics(...before: Call[]): ActiveToxics {
 describe('delays on one stream', () => {
   it('need no calls besides those of the schedule if there is only one', () => {
     const made = toxics()
-    for (const call of [add('a', 50, 10), change('a', 80), remove('a')]) expect(made.take(call)).toEqual([call])
+    for (const call of [add('a', 50, 10), change('a', 80)]) expect(made.take(call)).toEqual([call])
+    expect(words(made.take(remove('a')))).toEqual(['END a'])
   })
 
   it('are summed in the first toxic, whichever ends first', () => {
     const made = toxics(add('base', 60, 5))
     expect(words(made.take(add('a', 50, 10)))).toEqual(['POST a 50±10', 'PATCH a 0±0', 'PATCH base 110±15'])
     expect(words(made.take(add('b', 40)))).toEqual(['POST b 40±0', 'PATCH b 0±0', 'PATCH base 150±15'])
-    expect(words(made.take(remove('a')))).toEqual(['PATCH base 100±5', 'DELETE a'])
-    expect(words(made.take(remove('b')))).toEqual(['PATCH base 60±5', 'DELETE b'])
+    expect(words(made.take(remove('a')))).toEqual(['PATCH base 100±5', 'END a'])
+    expect(words(made.take(remove('b')))).toEqual(['PATCH base 60±5', 'END b'])
   })
 
   it('move to the next toxic before the one with the sum is removed', () => {
     const made = toxics(add('a', 50), add('b', 40), add('c', 30))
-    expect(words(made.take(remove('a')))).toEqual(['PATCH b 70±0', 'DELETE a'])
-    expect(words(made.take(remove('c')))).toEqual(['PATCH b 40±0', 'DELETE c'])
+    expect(words(made.take(remove('a')))).toEqual(['PATCH b 70±0', 'END a'])
+    expect(words(made.take(remove('c')))).toEqual(['PATCH b 40±0', 'END c'])
   })
 
   it('follow a jitter spike', () => {
@@ -69,6 +71,20 @@ describe('delays on one stream', () => {
       'POST base 100±0',
       'POST b 0±0',
     ])
+  })
+})
+
+describe('a toxic that holds data back', () => {
+  it('is removed later, and only once', () => {
+    const made = toxics(add('a', 50), remove('a'))
+    expect(made.take(remove('a'))).toEqual([])
+    expect([words(made.tidy('n1-n2')), made.tidy('n1-n2')]).toEqual([['DELETE a'], []])
+  })
+
+  it('is removed before the next toxic on its stream is added, which may have its name', () => {
+    const made = toxics(add('a', 50), remove('a'))
+    expect(words(made.take(add('down', 5, 0, 'downstream')))).toEqual(['POST down 5±0'])
+    expect(words(made.take(add('a', 70)))).toEqual(['DELETE a', 'POST a 70±0'])
   })
 })
 

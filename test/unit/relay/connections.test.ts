@@ -1,7 +1,7 @@
 /** A connection through the tap behaves as one without it. */
 import { createHash, randomBytes } from 'node:crypto'
 import { createServer, type Socket } from 'node:net'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../../src-main/engine/processes/ports'
 import { NO_EFFECTS } from '../../../src-main/engine/relay/tap/protocol'
 import { until } from '../../until'
@@ -81,6 +81,33 @@ describe('the address of a link', () => {
     expect(connections).toBe(1 + 5)
   })
 
+  it.runIf(process.platform === 'linux')('opens none after the service has closed an idle connection', async () => {
+    let connections = 0
+    const service = await served(createServer((socket) => socket.end()).on('connection', () => connections++))
+    await (await caller((await tapped([service.port], 'tcp')).port)).ends()
+    await waited(1_200)
+    expect(connections).toBe(1 + 1)
+  })
+
+  it('is not chosen by another lab while it refuses connections', async () => {
+    const { port } = await tapped(await freePorts(1), 'tcp')
+    vi.stubEnv('FAULTLINE_PORTS', `${port}-${port}`)
+    onTestFinished(() => void vi.unstubAllEnvs())
+    await expect(freePorts(1)).rejects.toThrow(String(port))
+  })
+
+  it('reports that another program has taken it, and opens as soon as that has ended', async () => {
+    const [own] = (await freePorts(1)) as [number]
+    const { port, lostPorts } = await tapped([own], 'tcp')
+    const other = await served(greeter('other'), port)
+    await served(greeter('ours'), own)
+    await until('the report', () => lostPorts.length > 0)
+    other.kill()
+    await until('an open port', async () => (await attempt(port)) === 'open')
+    await (await caller(port)).reads(/ours/)
+    expect(lostPorts).toEqual([port])
+  })
+
   it('gives its connections in turn to the replicas that listen and are not cut off', async () => {
     const replicas = [await served(greeter('a')), await served(greeter('b')), await served(greeter('c'))]
     const { port, order, counts } = await tapped(
@@ -120,6 +147,58 @@ describe('a drop', () => {
     expect([await busy.ends(), busy.seen.text, arrived]).toEqual(['end', '', 'charge'])
     idle.socket.write('again')
     await idle.reads(/again/)
+    expect(counts['web-pay1']!.closedFor).toEqual({ drop: 1 })
+  })
+
+  it('hides a new connection from the service until it ends', async () => {
+    let connections = 0
+    const { port, order } = await tapped(
+      [(await served(greeter('a').on('connection', () => connections++))).port],
+      'tcp',
+    )
+    await order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, up: 'dropping' } })
+    const { reads } = await caller(port)
+    await waited(50)
+    expect(connections).toBe(1)
+    await order({ type: 'effects', proxy: 'web-pay1', effects: NO_EFFECTS })
+    await reads(/a/)
+  })
+})
+
+describe('a dead connection', () => {
+  async function dead() {
+    const sockets: Socket[] = []
+    const service = await served(echo().on('connection', (socket) => sockets.push(socket)))
+    const tap = await tapped([service.port], 'tcp')
+    const old = await caller(tap.port)
+    old.socket.write('alive')
+    await old.reads(/alive/)
+    await tap.order({ type: 'dead', proxy: 'web-pay1', fault: 'f' })
+    return { ...tap, service, old, atService: sockets.at(-1)! }
+  }
+
+  it('passes neither data nor its end, while a new one works', async () => {
+    const { port, old, atService, counts } = await dead()
+    atService.write('pushed')
+    old.socket.end('lost')
+    const fresh = await caller(port)
+    fresh.socket.write('new')
+    await fresh.reads(/new/)
+    const expected = { connections: 1, met: 2, closed: 1 }
+    await until('the counts', () => JSON.stringify(counts['web-pay1']!.dead['f']) === JSON.stringify(expected))
+    expect([old.seen, atService.bytesRead, atService.readable]).toEqual([{ text: 'alive', ending: null }, 5, true])
+  })
+
+  it('outlasts a refusal and the exit of its service, and is closed when the run ends', async () => {
+    const { tap, old, service, order, counts } = await dead()
+    await order({ type: 'effects', proxy: 'web-pay1', effects: { ...NO_EFFECTS, isRefusing: true } })
+    await order({ type: 'effects', proxy: 'web-pay1', effects: NO_EFFECTS })
+    service.kill()
+    await order({ type: 'node', node: 'pay1', isStarted: false })
+    await waited(50)
+    expect([old.seen.ending, counts['web-pay1']!.closedFor]).toEqual([null, {}])
+    await tap.close()
+    expect(await old.ends()).toBe('end')
   })
 })
 

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { HttpError } from '@shared/plan/faults/http'
 import { until } from '../../until'
-import { caller, served, tapped, waited } from './tapped'
+import { attempt, caller, served, tapped, waited } from './tapped'
 
 /** Answers with the path and the length of the body. It never answers `/hang`. */
 async function payments(handle?: RequestListener) {
@@ -117,6 +117,68 @@ describe('error answers', () => {
       'answered GET /after 200',
     ])
     expect([arrived, connections()]).toEqual([['/before', '/after'], 1])
+  })
+
+  it('leave no idle connection at the service, which may serve only one at a time', async () => {
+    const { port, server, call, fail, arrived } = await payments()
+    const open = new Set<unknown>()
+    server.on('connection', (socket) => open.add(socket.on('close', () => open.delete(socket))))
+    await waited(50)
+    const early = await caller(port)
+    await until('its connection', () => open.size === 1)
+    await fail({ route: '/charges' })
+    early.socket.write(get('/charges'))
+    await Promise.all([early.reads(/503/), call('/charges')])
+    await until('no connection', () => open.size === 0)
+    await waited(200)
+    expect(open.size).toBe(0)
+    early.socket.write(get('/prices'))
+    await early.reads(/<\/prices 0>/)
+    expect(arrived).toEqual(['/prices'])
+  })
+
+  it('leave no connection open when the service exits', async () => {
+    const { port, fail, service, order } = await payments()
+    await fail({})
+    const { socket, reads, ends } = await caller(port)
+    socket.write(get('/'))
+    await reads(/503/)
+    service.kill()
+    await order({ type: 'node', node: 'pay1', isStarted: false })
+    expect(await ends()).toBe('end')
+  })
+
+  it('leave no connection on which a call reaches the next process of the service', async () => {
+    const { port, fail, server, service, order, arrived, call } = await payments()
+    await fail({})
+    const { socket, reads, ends } = await caller(port)
+    socket.write(get('/'))
+    await reads(/503/)
+    await fail(null)
+    service.kill()
+    await order({ type: 'node', node: 'pay1', isStarted: false })
+    await ends()
+    await served(server, service.port)
+    await order({ type: 'node', node: 'pay1', isStarted: true })
+    await until('its address', async () => (await attempt(port)) === 'open')
+    socket.write(get('/lost'))
+    await waited(50)
+    await call('/again')
+    expect(arrived).toEqual(['/again'])
+  })
+
+  it('are not sent on a dead connection', async () => {
+    const { port, fail, order, recorded } = await payments()
+    const { socket, seen, reads } = await caller(port)
+    socket.write(get('/'))
+    await reads(/200/)
+    await order({ type: 'dead', proxy: 'web-pay1', fault: 'dead' })
+    await fail({})
+    socket.write(get('/lost'))
+    await waited(50)
+    socket.end()
+    expect(await recorded(2)).toEqual(['answered GET / 200', 'given-up GET /lost'])
+    expect(seen.text).not.toContain('503')
   })
 
   it('go to the calls that the seed draws, and the counts are those that caller and service see', async () => {

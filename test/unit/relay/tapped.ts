@@ -42,15 +42,14 @@ export const addressOf = (
 export async function tapped(replicas: number[], speaks: TapAddress['speaks'], host?: string) {
   const [calls, traffic]: [LinkCall[], LinkTraffic[]] = [[], []]
   const counts: Record<string, RouteCounts> = {}
+  const lostPorts: number[] = []
   const tap = new Tap(null, {
     report(report) {
       calls.push(...report.calls)
       traffic.push(...report.traffic)
       Object.assign(counts, report.counts)
     },
-    lostPort: (_, error) => {
-      throw error
-    },
+    lostPort: (port) => lostPorts.push(port),
   })
   const [port] = (await freePorts(1)) as [number]
   onTestFinished(() => tap.close())
@@ -66,7 +65,7 @@ export async function tapped(replicas: number[], speaks: TapAddress['speaks'], h
     )
     return calls.map(({ ending, request, status }) => [ending, request, status].filter(Boolean).join(' '))
   }
-  return { port, calls, traffic, counts, order, recorded }
+  return { tap, port, calls, traffic, counts, lostPorts, order, recorded }
 }
 
 /** A caller's connection that keeps what it reads, and how it ended. */

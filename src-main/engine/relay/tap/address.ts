@@ -1,7 +1,6 @@
 /** The port at which one caller reaches a service. Connections take turns among the replicas that listen. */
 import type { Socket } from 'node:net'
-import { Gate, type GateState } from '../gate'
-import type { Holder } from '../holder'
+import { Gate, type GateSetting, type GateState } from '../gate'
 import type { Passage } from './passage'
 import type { TapAddress } from './protocol'
 import type { Recording, Route } from './route'
@@ -23,23 +22,27 @@ export class Address {
 
   constructor(
     public config: TapAddress,
-    holder: Pick<Holder, 'set'> | null,
+    gates: GateSetting,
     private readonly recording: Recording & { connected(): void },
   ) {
-    this.gate = new Gate(config.port, holder, (socket) => this.accept(socket))
+    this.gate = new Gate(config.port, gates, (socket) => this.accept(socket))
   }
 
-  /** Makes the port follow its replicas. @throws if another program has taken it */
+  /** Makes the port follow its replicas. */
   update(): Promise<void> {
     const states = this.usable().map(stateOf)
     return this.gate.set((['open', 'dropping'] as const).find((state) => states.includes(state)) ?? 'refusing')
+  }
+
+  close(): Promise<void> {
+    return this.gate.close()
   }
 
   /** Leads to another node, if the address follows the leader. */
   async lead(node: string): Promise<void> {
     if (!this.config.followsLeader || node === this.leader) return
     this.leader = node
-    for (const passage of this.toLeader) passage.cut()
+    for (const passage of this.toLeader) if (!passage.isDead) passage.cut('leader')
     await this.update()
   }
 

@@ -16,6 +16,8 @@ const KEY_BYTES = 7
 export type Ending = 'end' | 'reset'
 
 export interface DetourListener {
+  /** the key has passed the proxy, and no data came with it */
+  paired(): void
   /** data has passed the proxy, and was read from this socket */
   arrived(way: Way, chunk: Buffer, source: Socket): void
   /** the proxy has closed the side at which this direction arrives */
@@ -39,7 +41,7 @@ export class ProxyEnd {
       if (first[0] !== MARK) return standIn(socket, first)
       const pair = this.awaited.get(first.toString('hex', 0, KEY_BYTES))
       if (pair) pair(socket, first.subarray(KEY_BYTES))
-      else socket.destroy()
+      else drain(socket)
     }
     socket.on('error', () => undefined).on('data', read)
   }
@@ -66,6 +68,10 @@ export class Detour {
     proxyEnd.awaited.set(this.key, (socket, rest) => this.pair(socket, rest))
   }
 
+  get isPaired(): boolean {
+    return this.entries.down !== null
+  }
+
   /** @param source is paused while the proxy takes no more */
   write(way: Way, chunk: Buffer, source: Socket): void {
     const entry = this.entries[way]
@@ -85,8 +91,7 @@ export class Detour {
   destroy(): void {
     this.isOver = true
     this.proxyEnd.awaited.delete(this.key)
-    this.entries.up.destroy()
-    this.entries.down?.destroy()
+    for (const socket of [this.entries.up, this.entries.down]) if (socket) drain(socket)
   }
 
   private pair(socket: Socket, rest: Buffer): void {
@@ -98,6 +103,7 @@ export class Detour {
       else socket.end()
     this.onPaired?.()
     if (rest.length > 0) this.listener.arrived('up', rest, socket)
+    else this.listener.paired()
   }
 
   private read(way: Way, exit: Socket): void {
@@ -111,6 +117,14 @@ export class Detour {
     exit.on('data', (chunk: Buffer) => this.isOver || this.listener.arrived(way, chunk, exit))
     exit.on('end', () => close('end')).on('error', () => close('reset'))
   }
+}
+
+/**
+ * Ends a connection to the proxy, and reads what is still on its way. If one of Toxiproxy's writes fails while a toxic
+ * is being changed, that toxic waits for ever to pass its data on, and Toxiproxy hangs (`UpdateToxic` in link.go).
+ */
+function drain(socket: Socket): void {
+  socket.end().resume()
 }
 
 /** Writes data, and pauses its source until the receiver has taken it. */

@@ -4,16 +4,29 @@
  * Data passes directly while no toxic is in its direction, and takes a detour through the proxy while one is. The end
  * of a direction follows its last data, beside the proxy: Toxiproxy would turn a half-close into a full one, and a
  * reset into a close.
+ *
+ * The service gets the connection at once only if no fault is in the way. Otherwise it gets it with the first data,
+ * because a server with one worker would wait on an empty connection. A silent caller may be waiting for a greeting, so
+ * its connection reaches the service when an empty detour has passed the proxy.
  */
 import type { Socket } from 'node:net'
+import type { ClosingReason } from '@shared/run/interventions'
 import { Detour, type Ending, pass, type ProxyEnd } from './detour'
-import type { Effects, RouteCounts, Way } from './protocol'
+import { type DeadCounts, type Effects, isDropping, type RouteCounts, type Way } from './protocol'
 import type { Outlet, Watch } from './watch'
 
 /** What a connection needs to know about its route. The values change while it is open. */
 export interface Course {
   readonly effects: Effects
   readonly proxyEnd: ProxyEnd | null
+}
+
+export interface Destination {
+  connect(): Socket
+  /** under a fault, a caller counts as silent if it has sent nothing for this time */
+  silentAfterMs: number
+  /** the watch may answer the first call itself */
+  mayBeAnswered: boolean
 }
 
 export interface PassageListener {
@@ -32,9 +45,13 @@ const AFTER_ANSWER_MS = 100
 
 export class Passage {
   readonly watch: Watch
-  /** where each direction comes from, and where it goes */
-  private readonly sources: Record<Way, Socket>
-  private readonly sinks: Record<Way, Socket>
+  /** null = the service has not got the connection */
+  private service: Socket | null = null
+  /** the connection was closed before the service got it, so no later process may get it either */
+  private isOrphaned = false
+  /** the caller has sent nothing, and its connection is on the way to the service */
+  private isSilent = false
+  private silenceTimer: NodeJS.Timeout | undefined
   private detour: Detour | null = null
   /** bytes that are in the detour */
   private readonly inFlight: Record<Way, number> = { up: 0, down: 0 }
@@ -42,69 +59,121 @@ export class Passage {
   private readonly endings: Record<Way, Ending | null> = { up: null, down: null }
   /** The proxy closes the connection, so the ends of its sockets are not passed on. */
   private isEndingInProxy = false
+  /** nothing reaches the service any more */
+  private isOver = false
   private hasLostData = false
+  /** the counts of the fault that has made it dead; null = it is alive */
+  private dead: DeadCounts | null = null
   private answeredMs = -Infinity
   /** the socket from which the data came that is being delivered to the caller */
   private downSource: Socket
 
   constructor(
     private readonly caller: Socket,
-    private readonly service: Socket,
+    private readonly destination: Destination,
     private readonly course: Course,
     watching: (outlet: Outlet) => Watch,
     private readonly listener: PassageListener,
   ) {
-    this.sources = { up: caller, down: service }
-    this.sinks = { up: service, down: caller }
-    this.downSource = service
+    this.downSource = caller
     this.watch = watching({
-      toService: (chunk) => this.send('up', chunk),
+      toService: (chunk) => this.send('up', chunk, caller),
       toCaller: (chunk) => this.toCaller(chunk, this.downSource),
-      answer: (chunk, isLast) => {
-        this.toCaller(chunk, caller)
-        if (isLast) this.cut()
-      },
+      answer: (chunk, isLast) => this.answer(chunk, isLast),
     })
     this.readCaller()
-    this.readService()
-    for (const socket of [caller, service]) socket.on('close', () => this.tidy())
+    const { silentAfterMs, mayBeAnswered } = destination
+    const isClear = course.effects.up === 'none' && !mayBeAnswered
+    if (isClear || silentAfterMs === 0) this.fallSilent()
+    else this.silenceTimer = setTimeout(() => this.fallSilent(), silentAfterMs)
+  }
+
+  get isDead(): boolean {
+    return this.dead !== null
   }
 
   /** Is called when the effects of its route have changed. */
   follow(): void {
-    const { up, down, isRefusing } = this.course.effects
-    if (up === 'dropping' || down === 'dropping') return
-    if (isRefusing && this.watch.isWaiting) this.listener.counts().up++
-    if (isRefusing || this.hasLostData) this.cut()
-    else this.leaveDetour()
+    const { effects } = this.course
+    if (this.dead || isDropping(effects)) return
+    if (effects.isRefusing && this.watch.isWaiting) this.listener.counts().up++
+    if (effects.isRefusing) return this.cut('fault')
+    if (this.hasLostData) return this.cut('drop')
+    this.openIfSilent()
+    this.leaveDetour()
   }
 
-  /** Closes both ends. */
-  cut(): void {
+  /** The service has exited, so it would have closed this connection if it had got it. */
+  serviceExited(): void {
+    if (this.service) return
+    this.isOrphaned = true
+    this.endSilence()
+    this.end('down', 'end')
+  }
+
+  /** From now on, neither data nor the end of the connection gets through, and no other fault closes it. */
+  die(counts: DeadCounts): void {
+    if (this.dead || this.isOver || !this.caller.readable || !this.caller.writable) return
+    this.dead = counts
+    counts.connections++
+    if (this.watch.isWaiting) counts.met++
+    this.stopPassing()
+    for (const socket of [this.caller, this.service]) socket?.resume()
+  }
+
+  /** Closes both ends. @param reason is counted; absent = a server would close the connection too, or the run ends */
+  cut(reason?: ClosingReason): void {
+    if (reason) this.countClosing(reason)
     this.watch.cut()
-    this.detour?.destroy()
-    this.isEndingInProxy = true
+    this.stopPassing()
     for (const socket of [this.caller, this.service]) close(socket, 'end')
+    this.tidy()
   }
 
   private readCaller(): void {
     const { caller, watch, listener } = this
+    let hasEnded = false
     const ended = (ending: Ending): void => {
+      if (this.dead && !hasEnded) this.dead.closed++
+      hasEnded = true
       watch.callerClosed(ending)
       this.end('up', ending)
     }
     caller.on('data', (chunk: Buffer) => {
+      this.endSilence()
       listener.counts().used++
       listener.carried('up', chunk.length)
       watch.fromCaller(chunk)
     })
     caller.on('end', () => ended('end')).on('error', () => ended('reset'))
+    caller.on('close', () => this.tidy())
   }
 
-  private readService(): void {
-    const { service, listener } = this
+  private fallSilent(): void {
+    this.isSilent = true
+    this.openIfSilent()
+  }
+
+  private endSilence(): void {
+    clearTimeout(this.silenceTimer)
+    this.isSilent = false
+  }
+
+  private openIfSilent(): void {
+    const { effects } = this.course
+    if (!this.isSilent || isDropping(effects)) return
+    if (effects.up !== 'none' && !this.openDetour().isPaired) return
+    this.openService()
+    this.passEnding('up')
+  }
+
+  private openService(): Socket {
+    const { listener } = this
+    const service = (this.service = this.destination.connect())
+    this.endSilence()
     let hasOpened = false
     const ended = (ending: Ending): void => {
+      if (this.service !== service) return
       if (!hasOpened) listener.refused()
       else if (this.caller.readable && performance.now() - this.answeredMs > AFTER_ANSWER_MS) listener.abandoned()
       this.end('down', ending)
@@ -112,24 +181,40 @@ export class Passage {
     service.on('connect', () => (hasOpened = true))
     service.on('data', (chunk: Buffer) => {
       this.answeredMs = performance.now()
-      this.send('down', chunk)
+      this.send('down', chunk, service)
     })
     service.on('end', () => ended('end')).on('error', () => ended('reset'))
+    return service.on('close', () => this.tidy())
   }
 
-  private send(way: Way, chunk: Buffer): void {
+  /** Sends the watch's own answer. A service that has got nothing on this connection would go on waiting, so it is released. */
+  private answer(chunk: Buffer, isLast: boolean): void {
+    if (this.dead) return
+    const { service } = this
+    if (service && !service.bytesWritten && service.bytesRead + this.inFlight.up === 0) {
+      this.service = null
+      service.destroy()
+    }
+    this.toCaller(chunk, this.caller)
+    if (isLast) this.cut()
+  }
+
+  private send(way: Way, chunk: Buffer, source: Socket): void {
+    if (this.dead) this.dead.met++
+    if (this.isOver) return
     const effect = this.course.effects[way]
     if (effect !== 'none') this.listener.counts()[way]++
     if (effect === 'dropping') this.hasLostData = true
-    else if (effect === 'none' && this.inFlight[way] === 0) this.deliver(way, chunk, this.sources[way])
+    else if (this.isOrphaned || (effect === 'none' && this.inFlight[way] === 0)) this.deliver(way, chunk, source)
     else {
       this.inFlight[way] += chunk.length
-      this.openDetour().write(way, chunk, this.sources[way])
+      this.openDetour().write(way, chunk, source)
     }
   }
 
   private deliver(way: Way, chunk: Buffer, source: Socket): void {
-    if (way === 'up') return pass(chunk, source, this.service)
+    if (way === 'up' && this.isOrphaned) return this.cut()
+    if (way === 'up') return pass(chunk, source, this.service ?? this.openService())
     this.downSource = source
     this.watch.toCaller(chunk)
   }
@@ -140,7 +225,7 @@ export class Passage {
   }
 
   private end(way: Way, ending: Ending): void {
-    if (this.isEndingInProxy) return
+    if (this.isEndingInProxy || this.isOver) return
     const effect = this.course.effects[way]
     if (effect === 'dropping') this.hasLostData = true
     else if (effect === 'lingering' && ending === 'end') {
@@ -155,16 +240,22 @@ export class Passage {
 
   private passEnding(way: Way): void {
     const ending = this.endings[way]
-    if (ending === null || this.inFlight[way] > 0) return
+    if (ending === null || this.inFlight[way] > 0 || this.isSilent) return
     this.endings[way] = null
-    const sink = this.sinks[way]
+    const sink = this.sinkOf(way)
+    if (!sink) return this.cut()
     const act = (): unknown => (ending === 'end' ? sink.end() : close(sink, 'reset'))
     if (way === 'up') act()
     else this.watch.serviceClosed(act)
   }
 
+  private sinkOf(way: Way): Socket | null {
+    return way === 'up' ? this.service : this.caller
+  }
+
   private openDetour(): Detour {
     this.detour ??= new Detour(this.course.proxyEnd!, {
+      paired: () => this.openIfSilent(),
       arrived: (way, chunk, source) => {
         this.inFlight[way] -= chunk.length
         if (this.course.effects[way] === 'dropping') this.hasLostData = true
@@ -173,9 +264,14 @@ export class Passage {
         this.leaveDetour()
       },
       closed: (way, ending) => {
+        if (this.isSilent) this.listener.counts().up++ // it has met the fault without any data
+        this.endSilence()
+        this.countClosing(isDropping(this.course.effects) ? 'drop' : 'fault')
         this.isEndingInProxy = true
-        if (way === 'down') this.watch.serviceClosed(() => undefined)
-        close(this.sinks[way], ending)
+        this.isOrphaned ||= this.service === null
+        if (way === 'up') this.inFlight.up = 0
+        else this.watch.serviceClosed(() => undefined)
+        close(this.sinkOf(way), ending)
         this.tidy()
       },
     })
@@ -190,10 +286,25 @@ export class Passage {
     this.detour = null
   }
 
-  private tidy(): void {
-    if (!this.caller.destroyed || !this.service.destroyed) return
-    this.watch.cut()
+  /** Counts a connection that the caller still had open. */
+  private countClosing(reason: ClosingReason): void {
+    if (this.isOver || this.isEndingInProxy || !this.caller.readable || !this.caller.writable) return
+    const { closedFor } = this.listener.counts()
+    closedFor[reason] = (closedFor[reason] ?? 0) + 1
+  }
+
+  private stopPassing(): void {
+    this.isOver = true
+    this.endSilence()
     this.detour?.destroy()
+    this.inFlight.up = this.inFlight.down = 0
+  }
+
+  /** A request that is on its way still reaches the service after the caller has gone. */
+  private tidy(): void {
+    if (!this.caller.destroyed || !(this.service?.destroyed ?? this.inFlight.up === 0)) return
+    this.watch.cut()
+    this.stopPassing()
     this.listener.closed()
   }
 }
@@ -202,8 +313,8 @@ export class Passage {
 const FLUSH_WITHIN_MS = 10_000
 
 /** Closes both directions of a socket, after the data that it still has to write. */
-function close(socket: Socket, ending: Ending): void {
-  if (socket.destroyed) return
+function close(socket: Socket | null, ending: Ending): void {
+  if (!socket || socket.destroyed) return
   const now = (): unknown =>
     ending === 'reset' && socket.readyState !== 'opening' && socket.writable
       ? socket.resetAndDestroy()

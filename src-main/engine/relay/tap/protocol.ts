@@ -1,6 +1,7 @@
 /** The protocol between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
 import type { HttpError } from '@shared/plan/faults/http'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { ClosingReason } from '@shared/run/interventions'
 
 export interface TapConfig {
   /** origin of the run on CLOCK_MONOTONIC, ns, as a decimal string; null = no run, so nothing is recorded */
@@ -62,6 +63,8 @@ export interface Effects extends Record<Way, Effect> {
 
 export const NO_EFFECTS: Effects = { up: 'none', down: 'none', isRefusing: false }
 
+export const isDropping = ({ up, down }: Effects): boolean => up === 'dropping' || down === 'dropping'
+
 export const stricter = (a: Effect, b: Effect): Effect => (EFFECTS.indexOf(a) > EFFECTS.indexOf(b) ? a : b)
 
 /** Returns the effects of two sets of toxics together. */
@@ -75,6 +78,8 @@ export type TapOrder =
   | { type: 'effects'; proxy: string; effects: Effects }
   /** `error` null ends the errors of this fault */
   | { type: 'errors'; proxy: string; fault: string; error: HttpError | null }
+  /** the connections that are open now stay silent for the rest of the run */
+  | { type: 'dead'; proxy: string; fault: string }
   /** the process of a node has exited or started */
   | { type: 'node'; node: string; isStarted: boolean }
   | { type: 'leader'; node: string }
@@ -94,9 +99,31 @@ export interface RouteCounts {
   unread: number
   /** by fault: the calls that it could have answered, and those that it did */
   errors: Record<string, { matched: number; injected: number }>
+  /** by fault */
+  dead: Record<string, DeadCounts>
+  /** connections that the lab has closed while the caller still had them open */
+  closedFor: Partial<Record<ClosingReason, number>>
 }
 
-export const NO_COUNTS: Readonly<RouteCounts> = { used: 0, up: 0, down: 0, closes: 0, unread: 0, errors: {} }
+/** What has happened to the connections that one fault has made dead. */
+export interface DeadCounts {
+  connections: number
+  /** pieces of data that were lost on them, and calls that were waiting when they died */
+  met: number
+  /** those that the caller has closed */
+  closed: number
+}
+
+export const NO_COUNTS: Readonly<RouteCounts> = {
+  used: 0,
+  up: 0,
+  down: 0,
+  closes: 0,
+  unread: 0,
+  errors: {},
+  dead: {},
+  closedFor: {},
+}
 
 /** Sent several times a second, and before an order is confirmed. */
 export interface TapReport {

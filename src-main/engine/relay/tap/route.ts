@@ -4,13 +4,13 @@ import { type HttpError, routeMatcher } from '@shared/plan/faults/http'
 import { seededRandom } from '@shared/stats/random'
 import { listening } from '../../processes/ports'
 import { dial } from '../../processes/sockets'
-import { Gate, type GateState } from '../gate'
-import type { Holder } from '../holder'
+import { Gate, type GateSetting, type GateState } from '../gate'
 import { ProxyEnd } from './detour'
 import { type HttpContext, HttpWatch } from './http-watch'
-import { type Course, Passage, type PassageListener } from './passage'
+import { type Course, type Destination, Passage, type PassageListener } from './passage'
 import {
   type Effects,
+  isDropping,
   NO_COUNTS,
   NO_EFFECTS,
   type RouteCounts,
@@ -33,6 +33,12 @@ interface ActiveError {
   random(): number
 }
 
+/**
+ * An HTTP caller speaks first, so its first data is worth waiting for. The wait has an end because a service that speaks
+ * HTTP may have other ports, and because a real server sees idle connections too.
+ */
+const HTTP_SILENT_AFTER_MS = 100
+
 const ignore = (): void => undefined
 
 export class Route implements Course {
@@ -40,31 +46,33 @@ export class Route implements Course {
   proxyEnd: ProxyEnd | null = null
   counts = noCounts()
   private readonly passages = new Set<Passage>()
+  /** those of the passages that end at the stand-in */
+  private readonly probes = new WeakSet<Passage>()
   /** by fault */
   private readonly errors = new Map<string, ActiveError>()
   private probeGate: Gate | null = null
 
   constructor(
     readonly proxy: string,
-    private readonly holder: Pick<Holder, 'set'> | null,
+    private readonly gates: GateSetting,
   ) {}
 
   /** what the faults alone do to a new connection */
   get state(): GateState {
-    const { up, down, isRefusing } = this.effects
-    if (up === 'dropping' || down === 'dropping') return 'dropping'
-    return isRefusing ? 'refusing' : 'open'
+    if (isDropping(this.effects)) return 'dropping'
+    return this.effects.isRefusing ? 'refusing' : 'open'
   }
 
-  /** Ends all faults, and serves another run or none. Open connections stay. */
+  /** Ends all faults, and serves another run or none. Open connections stay, except dead ones. */
   async configure(ports: RoutePorts | null): Promise<void> {
     this.errors.clear()
+    for (const passage of this.passages) if (passage.isDead) passage.cut()
     await this.setEffects(NO_EFFECTS)
     this.proxyEnd?.server.close()
-    await this.probeGate?.set('refusing')
+    await this.probeGate?.close()
     this.counts = noCounts()
     this.proxyEnd = ports && new ProxyEnd(ports)
-    this.probeGate = ports && new Gate(ports.probe, this.holder, (socket) => this.acceptProbe(socket, ports))
+    this.probeGate = ports && new Gate(ports.probe, this.gates, (socket) => this.acceptProbe(socket, ports))
     if (ports) await Promise.all([listening(this.proxyEnd!.server, ports.end), this.probeGate!.set('open')])
   }
 
@@ -87,21 +95,34 @@ export class Route implements Course {
     this.counts.errors[fault] = { matched: 0, injected: 0 }
   }
 
+  /** Makes the open connections dead. */
+  silence(fault: string): void {
+    const counts = (this.counts.dead[fault] = { connections: 0, met: 0, closed: 0 })
+    for (const passage of this.passages) if (!this.probes.has(passage)) passage.die(counts)
+  }
+
+  serviceExited(): void {
+    for (const passage of this.passages) if (!this.probes.has(passage)) passage.serviceExited()
+  }
+
   accept(caller: Socket, target: Target, speaks: TapAddress['speaks'], recording: Recording): Passage {
     this.counts.used++
     const context: HttpContext = {
       record: recording.call,
-      hasErrors: () => this.errors.size > 0 && this.state === 'open',
+      hasErrors: () => this.errors.size > 0 && this.state === 'open' && !passage.isDead,
       errorFor: (method, path) => this.errorFor(method, path),
       unread: () => this.counts.unread++,
     }
-    return this.open(
+    const isHttp = speaks === 'http'
+    const passage: Passage = this.open(
       caller,
-      target.connect(),
+      {
+        connect: () => target.connect(),
+        silentAfterMs: isHttp ? HTTP_SILENT_AFTER_MS : 0,
+        mayBeAnswered: isHttp && this.errors.size > 0,
+      },
       (outlet) =>
-        speaks === 'http'
-          ? new HttpWatch(outlet, context)
-          : new BytesWatch(outlet, recording.call, speaks === 'routed'),
+        isHttp ? new HttpWatch(outlet, context) : new BytesWatch(outlet, recording.call, speaks === 'routed'),
       {
         counts: () => this.counts,
         carried: recording.carried,
@@ -109,6 +130,7 @@ export class Route implements Course {
         abandoned: () => target.suspect(),
       },
     )
+    return passage
   }
 
   /** Records the calls that still wait. */
@@ -120,22 +142,24 @@ export class Route implements Course {
   private acceptProbe(probe: Socket, { end }: RoutePorts): void {
     const counts = noCounts()
     const context = { record: ignore, hasErrors: () => false, errorFor: () => null, unread: ignore }
-    this.open(probe, dial(end, true), (outlet) => new HttpWatch(outlet, context), {
+    const standIn = { connect: () => dial(end, true), silentAfterMs: HTTP_SILENT_AFTER_MS, mayBeAnswered: false }
+    const passage = this.open(probe, standIn, (outlet) => new HttpWatch(outlet, context), {
       counts: () => counts,
       carried: ignore,
       refused: ignore,
       abandoned: ignore,
     })
+    this.probes.add(passage)
   }
 
   private open(
     caller: Socket,
-    service: Socket,
+    destination: Destination,
     watching: (outlet: Outlet) => Watch,
     listener: Omit<PassageListener, 'closed'>,
   ): Passage {
     const closed = (): void => void this.passages.delete(passage)
-    const passage: Passage = new Passage(caller, service, this, watching, { ...listener, closed })
+    const passage: Passage = new Passage(caller, destination, this, watching, { ...listener, closed })
     this.passages.add(passage)
     return passage
   }

@@ -1,5 +1,6 @@
 /** The tap: owns the addresses of links to services, carries their connections, and reports what passes. */
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { GateSetting } from '../gate'
 import type { Holder } from '../holder'
 import { Address, type Replica } from './address'
 import {
@@ -21,8 +22,7 @@ const PROXIED: Effects = { up: 'toxic', down: 'toxic', isRefusing: false }
 
 export interface TapListener {
   report(report: TapReport): void
-  /** a port could not be opened again, because another program has taken it meanwhile */
-  lostPort(port: number, error: unknown): void
+  lostPort: GateSetting['lostPort']
 }
 
 export class Tap {
@@ -42,12 +42,15 @@ export class Tap {
   /** by proxy: its counts in the last report, as JSON */
   private readonly reported = new Map<string, string>()
   private timer: NodeJS.Timeout | undefined
+  private readonly gates: GateSetting
 
   /** @param holder null = new connections can't be made to hang */
   constructor(
-    private readonly holder: Pick<Holder, 'set'> | null,
+    holder: Pick<Holder, 'set'> | null,
     private readonly listener: TapListener,
-  ) {}
+  ) {
+    this.gates = { holder, lostPort: listener.lostPort }
+  }
 
   /**
    * Serves these addresses from now on, without faults. A connection stays open if its address still leads to the same
@@ -64,7 +67,7 @@ export class Tap {
     this.reported.clear()
     const routes = new Map(addresses.flatMap((address) => address.routes.map(({ proxy, ports }) => [proxy, ports])))
     for (const [proxy, ports] of routes) {
-      const route = this.routes.get(proxy) ?? new Route(proxy, this.holder)
+      const route = this.routes.get(proxy) ?? new Route(proxy, this.gates)
       this.routes.set(proxy, route)
       await route.configure(ports)
       if (ports) await route.setEffects(this.least)
@@ -75,7 +78,10 @@ export class Tap {
     await Promise.all(
       [...addresses, ...unused.map(({ config }) => ({ ...config, routes: [] }))].map((one) => this.serve(one)),
     )
-    for (const { config } of unused) this.addresses.delete(config.port)
+    for (const address of unused) {
+      this.addresses.delete(address.config.port)
+      await address.close()
+    }
     await this.dropUnused()
     if (originNs !== null) this.timer = setInterval(() => this.report(), REPORT_EVERY_MS)
   }
@@ -99,11 +105,15 @@ export class Tap {
         return this.routes.get(order.proxy)?.setEffects(together(this.least, order.effects), updateAll)
       case 'errors':
         return this.routes.get(order.proxy)?.setError(order.fault, order.error)
-      case 'node':
-        for (const { target } of this.replicas().filter(({ node }) => node === order.node))
+      case 'dead':
+        return this.routes.get(order.proxy)?.silence(order.fault)
+      case 'node': {
+        const own = this.replicas().filter(({ node }) => node === order.node)
+        for (const { target } of own)
           if (order.isStarted) target.expect()
           else target.lost()
-        return updateAll()
+        return updateAll().then(() => order.isStarted || own.forEach(({ route }) => route.serviceExited()))
+      }
       case 'leader':
         return Promise.all(addresses.map((address) => address.lead(order.node)))
       case 'finish':
@@ -144,7 +154,7 @@ export class Tap {
   private addressFor(config: TapAddress): Address {
     const address: Address =
       this.addresses.get(config.port) ??
-      new Address(config, this.holder, {
+      new Address(config, this.gates, {
         connected: () => this.count(address, 'connections', 1),
         carried: (way, bytes) => this.count(address, way === 'up' ? 'sentBytes' : 'receivedBytes', bytes),
         call: (call) => {
@@ -165,9 +175,8 @@ export class Tap {
   }
 
   private follow(target: Target): void {
-    for (const [port, address] of this.addresses)
-      if (address.replicas.some((replica) => replica.target === target))
-        address.update().catch((error: unknown) => this.listener.lostPort(port, error))
+    for (const address of this.addresses.values())
+      if (address.replicas.some((replica) => replica.target === target)) void address.update()
   }
 
   private count(

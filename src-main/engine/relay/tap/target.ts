@@ -5,6 +5,7 @@
  * the engine, from a connection that it closes, or at the latest from a connection that it refuses.
  */
 import { connect, type Socket } from 'node:net'
+import { platform } from '../../../platform'
 
 const CONNECT_WITHIN_MS = 2_000
 /** The pause between two attempts is 1 % of the time waited, within these bounds. */
@@ -71,7 +72,21 @@ export class Target {
   suspect(): void {
     if (!this.isFollowed || !this.isListening || this.timer !== undefined) return
     const waitMs = Math.max(PAUSE_MS_MIN, this.checkedMs + CHECK_EVERY_MS - performance.now())
-    this.timer = setTimeout(() => void this.check(), waitMs)
+    this.timer = setTimeout(() => void this.lookUp(), waitMs)
+  }
+
+  /** Asks the kernel first, so that a service that still listens gets no empty connection. */
+  private async lookUp(): Promise<void> {
+    const { timer } = this
+    const isListening = this.isLocal && (await platform.hasListener(this.port))
+    if (this.timer !== timer) return
+    if (!isListening) return this.check()
+    this.timer = undefined
+    this.checkedMs = performance.now()
+  }
+
+  private get isLocal(): boolean {
+    return this.host === 'localhost' || this.host === '::1' || this.host.startsWith('127.')
   }
 
   /** Stops following the service, although connections to it may still close. */
@@ -94,8 +109,7 @@ export class Target {
       this.onChange()
     }
     if (isListening || !this.isFollowed) return
-    const isLocal = this.host === 'localhost' || this.host === '::1' || this.host.startsWith('127.')
-    const pauseMs = isLocal ? Math.max(PAUSE_MS_MIN, (performance.now() - this.downSinceMs) / 100) : Infinity
+    const pauseMs = this.isLocal ? Math.max(PAUSE_MS_MIN, (performance.now() - this.downSinceMs) / 100) : Infinity
     this.timer = setTimeout(() => void this.check(), Math.min(PAUSE_MS_MAX, pauseMs))
   }
 }

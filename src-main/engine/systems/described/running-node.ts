@@ -8,8 +8,10 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import type { Kill } from '@shared/run/interventions'
 import type { Place } from '@shared/system/placeholders'
 import { platform } from '../../../platform'
+import { type GracePeriod, SUSPENDED } from '../../cluster/grace'
 import { Lives, type ProcessState } from '../../cluster/node-process'
 import type { NodePart } from '../../cluster/system'
 import { isAccepting } from '../../processes/ports'
@@ -19,7 +21,6 @@ import type { NodeProcesses } from './node-processes'
 
 const EXIT_EVERY_MS = 5
 const START_EVERY_MS = 50
-const STOPPED_WITHIN_MS = 5_000
 const KILLED_WITHIN_MS = 2_000
 
 export interface NodeSetting {
@@ -132,10 +133,12 @@ export class Part implements NodePart {
     return true
   }
 
-  async stop(): Promise<void> {
-    if (this.state !== 'paused' && (await this.signal('SIGTERM')) && (await this.exitsWithin(STOPPED_WITHIN_MS))) return
-    await this.signal('SIGKILL')
+  async stop(grace: GracePeriod): Promise<Kill | null> {
+    if (this.state !== 'paused') await this.signal('SIGTERM')
+    const kill = this.state === 'paused' ? SUSPENDED : await grace((ms) => this.exitsWithin(ms))
+    if (kill) await this.signal('SIGKILL')
     await this.expectExit()
+    return kill
   }
 
   async start(): Promise<void> {

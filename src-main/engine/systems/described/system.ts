@@ -15,8 +15,9 @@ import { type Configured, type Layout, sceneOf, scenesOf, wholeScene } from '@sh
 import { type Secrets, variablesIn } from '@shared/system/secrets'
 import { STOPPED_WITHIN_MS } from '../../../janitor/user-command'
 import type { NodeReport } from '../../../node/protocol'
+import { SERVICE_GRACE_MS } from '../../cluster/grace'
 import type { LinkUse } from '../../cluster/link-use'
-import type { Wiring } from '../../cluster/mesh'
+import { canRunDirectly, type Wiring } from '../../cluster/mesh'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
 import { hide, withoutSecrets } from '../../processes/logs'
@@ -72,8 +73,6 @@ export class Described implements System {
     private readonly secrets: Secrets,
   ) {
     const { description } = configured
-    if (services.length > 0 && cluster.settings.direct)
-      throw new FaultlineError('usage', message.services.run.needsProxies)
     hide(variablesIn(description), secrets)
     const groups = groupsOf(description)
     this.extraPorts = 2 * Math.max(...groups.map(({ ports }) => ports.length)) - 1
@@ -81,6 +80,8 @@ export class Described implements System {
     this.clientNode = description.client.node
     this.isLeaderless = groups.every(({ status }) => status === null)
     this.wiring = services.length > 0 ? wiringOf(description, services) : undefined
+    if (this.wiring && cluster.settings.direct && !canRunDirectly(this.wiring))
+      throw new FaultlineError('usage', message.services.run.needsProxies)
     this.nodeProcesses = new NodeProcesses(
       cluster.lab,
       groups.flatMap(({ children }) => children),
@@ -192,7 +193,7 @@ export class Described implements System {
   }
 
   async checkLinks(use: LinkUse): Promise<void> {
-    if (!this.wiring) return // the router watches the links of a cluster
+    if (!this.wiring || this.cluster.settings.direct) return // the router watches the links of a cluster
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar
     for (const { what, remedy } of bypasses) this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
@@ -209,6 +210,10 @@ export class Described implements System {
 
   endsWithinMs(node: string): number | undefined {
     return this.outside.has(node) ? STOPPED_WITHIN_MS : undefined
+  }
+
+  graceMs(node: string): number | undefined {
+    return this.isMember(node) ? undefined : SERVICE_GRACE_MS
   }
 
   launch(node: NodeProcess, report: (report: NodeReport) => void): Running {

@@ -1,0 +1,44 @@
+/** Processes that the lab has killed, connections that it has closed, and the fault `dead-connections`. */
+import type * as en from '../en/interventions'
+import { listed } from './grammar'
+import { duration } from './numbers'
+
+export const interventions: typeof en.interventions = {
+  killed: {
+    grace: (fault, nodes, afterMs) =>
+      `${fault} 期间，${listed(nodes)} 收到 SIGTERM 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。`,
+    'run-end': (fault, nodes, afterMs) =>
+      `${fault} 尚未完成，运行就结束了，因此 Faultline 在发出 SIGTERM ${duration(afterMs)} 后用 SIGKILL 杀掉了 ${listed(nodes)}。延长运行时间或缩短 grace 可以避免。`,
+    suspended: (fault, nodes) =>
+      `${fault} 期间，${listed(nodes)} 处于挂起状态，无法正常退出，Faultline 已用 SIGKILL 将其杀掉。`,
+  },
+  skipped: (fault, nodes) => `${fault} 结束时还没有轮到停止 ${listed(nodes)}。`,
+  closed: {
+    drop: (connections, links) =>
+      `drop 结束时，Faultline 关闭了 ${listed(links)} 上 ${connections} 个连接。真实的故障切换之后，调用方未必会收到关闭或重置的信号，也就不知道要重连。要测试这种情况，请使用 dead-connections 故障。`,
+    leader: (connections, links) =>
+      `Leader 切换时，Faultline 像代理那样关闭了 ${listed(links)} 上 ${connections} 个指向原 Leader 的连接。要测试没有这个信号的故障切换，请在切换之前加入 dead-connections 故障。`,
+    fault: (connections, links) => `故障期间，Faultline 关闭或重置了 ${listed(links)} 上的 ${connections} 个连接。`,
+  },
+  partitionCaution:
+    'refuse 开始时和 drop 结束时，Faultline 会关闭已有连接，调用方因此知道需要重连。在服务之间，dead-connections 不会给出这样的信号',
+  lostPort: (port) => `链路拒绝连接期间，端口 ${port} 被其他程序占用，链路未能及时恢复`,
+  grace: {
+    help: '从 SIGTERM 到 SIGKILL 的时间；服务默认为 30s，集群成员默认为 5s',
+    notOurs: (service) => `${service} 不是由 Faultline 启动的，Faultline 不会杀掉它。请把宽限期写进它的 stop 命令。`,
+    notExported: '节点的退出时限由 STOP 命令决定，因此无法设置 grace',
+  },
+  dead: {
+    help: '让已有连接在两个方向上都没有任何响应，新连接则正常',
+    everyday: ['连接假死', '无声的故障切换', '防火墙丢掉了连接'],
+    caution: '故障结束后这些连接仍然没有响应，直到调用方关闭它们。TCP keepalive 仍会得到应答。仅适用于通往服务的链路',
+    needsServices: (fault) => `${fault} 作用于通往服务的连接，而这个计划运行的是集群`,
+    noConnections: (target, known) =>
+      `${target} 没有指明通往服务的连接。请把调用方写在前面；现有链路为 ${listed(known)}`,
+    notExported: '只有 Faultline 能让已有连接假死而新连接正常',
+    fellSilent: (link, connections) => `${link}：${connections} 个已有连接不再响应`,
+    closedSoFar: (link, closed, connections) => `${link}：${connections} 个假死连接中，调用方已关闭 ${closed} 个`,
+    noneOpen: (names) => `故障未被触发：故障开始时 ${listed(names)} 上没有已建立的连接`,
+    noneUsed: (names) => `故障未被触发：故障期间没有数据经过 ${listed(names)} 上的假死连接`,
+  },
+}
