@@ -21,7 +21,7 @@ function ran(
     { metric: 'elections', expected: '== 0', observed: 3, held: false },
     { metric: 'linearizable', expected: 'ok', observed: 'ok', held: true },
   ]
-  const report = { end: 'COMPLETED', verdict, valid: true, invalid: [], expectations } as unknown as Report
+  const report = { end: 'COMPLETED', verdict, valid: true, invalid: [], faults: [], expectations } as unknown as Report
   return { scenario: { ...scenario, ...of }, configuration, report }
 }
 
@@ -61,7 +61,7 @@ describe('verdicts of scenarios', () => {
     const withElections = (observed: number | null, verdict: Report['verdict'] = 'NOT_HELD') => {
       const run = ran('bad', verdict)
       run.report.expectations[0].observed = observed
-      return { ...run, report: { ...run.report, faults: [] } }
+      return run
     }
     const cellOf = (...runs: ScenarioRun[]) => mergedTable('', runs).split('\n')[2].split(' | ')[2]
     expect(cellOf(withElections(9), withElections(12), withElections(2))).toBe('2 to 12 (3 runs)')
