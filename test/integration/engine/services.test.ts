@@ -63,7 +63,8 @@ it('starts dependencies first, sends each request, and tells used links from unu
 it('names a program that the system cannot execute', async () => {
   chmodSync(sandbox.file('app.py', '#!/no/such/python\n'), 0o755)
   const file = describing('\n  web: { run: ./app.py }')
-  const { stdout, stderr } = await sandbox.run('system', 'try', file, '--trust')
+  const { code, stdout, stderr } = await sandbox.run('system', 'try', file, '--trust')
+  expect(code).toBe(3)
   expect(stdout + stderr).toMatch(/Can't start web[^]*app\.py/)
   expect(stdout + stderr).not.toContain('prlimit')
   expect(sandbox.leftovers()).toEqual(NOTHING)

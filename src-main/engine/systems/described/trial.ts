@@ -5,7 +5,7 @@
 import { createServer, type Server } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
-import { asMessage, message } from '@shared/languages/message'
+import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { formatDuration } from '@shared/plan/units'
 import { shellSyntaxIn } from '@shared/system/command'
@@ -43,8 +43,21 @@ export interface TrialOptions extends TrialListener {
   settings: SettingTexts
 }
 
-/** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
+/** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed, or can't be executed */
 export async function trySystem(options: TrialOptions): Promise<boolean> {
+  const unusable: Message[] = []
+  const hasWorked = await tryOnce({
+    ...options,
+    onStep(step) {
+      if (step.remedy && isAbout(step.remedy, 'processes.cannotExecute')) unusable.push(step.remedy)
+      else options.onStep(step)
+    },
+  })
+  if (unusable[0]) throw new FaultlineError('missing', unusable[0])
+  return hasWorked
+}
+
+async function tryOnce(options: TrialOptions): Promise<boolean> {
   const { description, settings } = options
   const [broken] = brokenRules(
     description,
