@@ -3,4 +3,4 @@ import { LATE } from './impact'
 
 /** @param failure of a request that was not good. A client program has no status, and its error begins with `ok` */
 export const isWrongAnswer = ({ status = 0, error }: { status?: number | undefined; error?: unknown }): boolean =>
-  (status >= 200 && status < 300 && error !== undefined && error !== LATE) || /^ok, but /.test(String(error))
+  (status >= 200 && status < 300 && error !== undefined && error !== LATE) || String(error).startsWith('ok, but ')

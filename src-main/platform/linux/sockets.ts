@@ -2,9 +2,9 @@
  * The sockets of Linux. The kernel's tables have the inode of each socket, and /proc/PID/fd those of a process. `ss`
  * searches the tables, which can have thousands of rows, without blocking this process. Without it, /proc/net is read.
  */
-import { readFileSync } from 'node:fs'
-import { open } from 'node:fs/promises'
+import { createReadStream, readFileSync } from 'node:fs'
 import { SocketAddress } from 'node:net'
+import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { OpenSocket, Protocol, Sockets } from '../platform'
 import { askSoon } from '../tools'
@@ -106,9 +106,9 @@ function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): Row[] 
 
 /** Reads only the start of a table, where the listeners are. */
 async function listensIn(table: string, port: number): Promise<boolean> {
-  const file = await open(table)
+  const input = createReadStream(table)
   try {
-    for await (const line of file.readLines()) {
+    for await (const line of createInterface({ input })) {
       const [, local = '', , state] = line.trim().split(/\s+/)
       if (state === 'st') continue // the heading
       if (state !== '0A') break
@@ -116,7 +116,7 @@ async function listensIn(table: string, port: number): Promise<boolean> {
     }
     return false
   } finally {
-    await file.close()
+    input.destroy()
   }
 }
 
