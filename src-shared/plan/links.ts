@@ -9,8 +9,9 @@
 import { has } from './capabilities'
 import { clientToxics } from './faults/proxy-calls'
 import { groupNames } from './loads'
+import type { TapBody } from './faults/http'
 import type { Plan } from './plan'
-import { type Call, isOnProxy, type TapBody } from './schedule'
+import { type Call, isOnProxy } from './schedule'
 import { dials, serviceOf } from './services'
 
 /** Completes calls on peer links for the plan's system. Other calls stay as they are. */

@@ -5,7 +5,6 @@ import { texts } from '../languages'
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
-import type { HttpError } from './faults/http'
 import type { FaultSpec, PlanPhase } from './plan'
 import { formatDuration } from './units'
 
@@ -45,8 +44,6 @@ export interface Call {
   /** minimum time since the previous call ended */
   gap_ms?: number
 }
-
-export type TapBody = { id: string } & ({ error: HttpError | null } | { silence: boolean })
 
 /**
  * ready: serves requests. caught-up: has applied everything that was committed when it became ready.

@@ -8,7 +8,9 @@ import { peerProxy } from './proxy-calls'
 
 const say = message.links.httpError
 
-/** The body of a `TAP` call has it as `error`. */
+/** The body of a `TAP` call. */
+export type TapBody = { id: string } & ({ error: HttpError | null } | { silence: boolean })
+
 export interface HttpError {
   status: number
   /** probability for each call, 0…1 */
