@@ -177,7 +177,7 @@ export const checkups = {
     unconfirmed: (seen: number, of: number) => `Not confirmed: seen in ${seen} of ${plural(of, 'run')}.`,
     works: 'Works',
     unused: (links: string[]) =>
-      `No request used ${listed(links)}. Add a request that does, or check the address with \`faultline system try\`.`,
+      `No request used ${listed(links)}. Add a request that does, or check its address in the description.`,
     likelyNeeds: (yaml: string) =>
       `Some requests failed quickly while a service was broken. If they can’t work without it, say so in the description: ${yaml}`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,

@@ -154,7 +154,7 @@ export const checkups: typeof en.checkups = {
     confirmed: (seen, of) => `已确认：${of} 次运行中出现 ${seen} 次。`,
     unconfirmed: (seen, of) => `未确认：${of} 次运行中出现 ${seen} 次。`,
     works: '正常',
-    unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或用 \`faultline system try\` 检查地址。`,
+    unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或检查描述文件中的地址。`,
     likelyNeeds: (yaml) =>
       `某个服务出故障时，有些请求很快就失败了。如果它们确实离不开这个服务，请在描述文件中写明：${yaml}`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
