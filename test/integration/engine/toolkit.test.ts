@@ -39,7 +39,7 @@ const FAULTS = [
 ]
 
 /** Their examples need spare nodes, or another system. `toolkit-systems.test.ts` runs `scale`. */
-const NEED_OTHER_CLUSTERS = ['http-error', 'dead-connections', 'defragment', 'add-node', 'replace-node', 'scale']
+const NEED_OTHER_CLUSTERS = ['dead-connections', 'http-error', 'defragment', 'add-node', 'replace-node', 'scale']
 
 const planOf = (timeline: string, seconds: number): string => `faultline: 1
 title: Exported
