@@ -9,6 +9,8 @@ import { platform } from '../../platform'
 
 const CONNECT_WITHIN_MS = 500
 const LOWEST = 10_000
+/** `fetch` refuses this port (the Fetch Standard's list of bad ports has no higher one), so no API can be reached there. */
+const BLOCKED = 10_080
 const DEFAULT_EPHEMERAL_START = 32_768
 
 /**
@@ -31,7 +33,7 @@ export async function freePorts(count: number): Promise<number[]> {
   const found: number[] = []
   for (let step = 0; step < span && found.length < count; step++) {
     const port = first + ((start + step) % span)
-    if (!(await isMarked(port)) && (await isFree(port))) found.push(port)
+    if (port !== BLOCKED && !(await isMarked(port)) && (await isFree(port))) found.push(port)
   }
   if (found.length < count) {
     throw new FaultlineError(
