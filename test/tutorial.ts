@@ -12,7 +12,7 @@ const BLOCK = /^```(\w+)\n(.*?)^```$/gms
 /** A file, and a change to it, begin with a comment that has its name. */
 const NAME = /^(?:\/\/|#) (\S+)$/
 
-/** @param page in the handbook, such as `zh/tutorial.md` */
+/** @param page in the handbook, such as `zh/guides/tutorial.md` */
 export const stepsOf = (page: string): Step[] =>
   [...readFileSync(inRoot('resources/handbook', page), 'utf8').matchAll(BLOCK)].flatMap(
     ([, language, text = '']): Step[] => {

@@ -17,7 +17,7 @@ import { figuresOf } from './control/figures.mjs'
 import { differences, rowsOf, tableOf, withRows } from './control/table.mjs'
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
-const PAGE = here('../../resources/handbook/fidelity.md')
+const PAGE = here('../../resources/handbook/evidence/fidelity.md')
 const SYSTEMS = readdirSync(here('control'))
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => basename(name, '.yaml'))

@@ -47,7 +47,7 @@ observe: { every: ${every} }
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
 const KEPT = here('../../node_modules/.cache/faultline-observer.json')
-const PAGE = here('../../resources/handbook/fidelity.md')
+const PAGE = here('../../resources/handbook/evidence/fidelity.md')
 
 const state = await opened()
 const endMs = performance.now() + Number(given.minutes) * 60_000

@@ -1,11 +1,12 @@
 /** A file in the wrong place gets one sentence that says what it is, and what to do. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Wanted, wrongKindOf } from '@shared/file-kinds'
 import { parseTemplate } from '@shared/plan/set'
 import { parseDescription } from '@shared/system/parse'
+import { Handbook } from '../../src-main/cli/handbook'
 import { readInPieces, readPlan, readText } from '../../src-main/cli/plan-file'
 import { parseProxyTarget } from '../../src-main/export/proxy-target'
 import { inRoot } from '../../src-main/setup/places.mjs'
@@ -80,7 +81,7 @@ const own: [name: string, wanted: Wanted | null, text: string][] = [
 function expectSentence(sentence: string | null, start: string): void {
   expect(sentence?.english.slice(0, start.length)).toBe(start)
   const page = /\(see `faultline handbook ([\w-]+)`\)$/.exec(sentence!)?.[1]
-  expect(existsSync(inRoot('resources', 'handbook', `${page}.md`))).toBe(true)
+  expect(new Handbook(inRoot('resources/handbook')).names).toContain(page)
 }
 
 it.each(foreign)('%s is recognized by every reader: %j', (name, text) => {

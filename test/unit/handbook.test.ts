@@ -73,7 +73,7 @@ describe.each([...new Set(pages)])('%s', (page) => {
   })
 })
 
-it.each(['plans.md', 'zh/plans.md'])('%s names every metric', (page) => {
+it.each(['guides/plans.md', 'zh/guides/plans.md'])('%s names every metric', (page) => {
   const text = read(join('resources/handbook', page))
   expect(
     metricNames.filter(
@@ -89,7 +89,7 @@ it('the index lists every page', () => {
 })
 
 it('the Chinese tutorial has the files and commands of the English one', () => {
-  expect(stepsOf('zh/tutorial.md')).toEqual(stepsOf('tutorial.md'))
+  expect(stepsOf('zh/guides/tutorial.md')).toEqual(stepsOf('guides/tutorial.md'))
 })
 
 /** The sources as one line of text, with `…` for every part that a program fills in. */

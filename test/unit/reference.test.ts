@@ -23,12 +23,12 @@ const policies = Object.entries<Fields>(clientFields).map(([policy, fields]) => 
 
 /** A whole file, or the parts of a page between `<!-- begin NAME -->` and `<!-- end -->`. */
 const generated: Record<string, string | Record<string, string>> = {
-  'handbook/verbs.md': { verbs: await verbsPage() },
-  'handbook/plan-keys.md': { keys: keysPage(plan) },
-  'handbook/description-keys.md': { keys: keysPage(description) },
-  'handbook/faults.md': { metrics: liveMetricList('en'), faults: faultsPage('en') },
-  'handbook/zh/faults.md': { metrics: liveMetricList('zh'), faults: faultsPage('zh') },
-  'handbook/clients.md': Object.fromEntries(policies),
+  'handbook/reference/verbs.md': { verbs: await verbsPage() },
+  'handbook/reference/plan-keys.md': { keys: keysPage(plan) },
+  'handbook/reference/description-keys.md': { keys: keysPage(description) },
+  'handbook/reference/faults.md': { metrics: liveMetricList('en'), faults: faultsPage('en') },
+  'handbook/zh/reference/faults.md': { metrics: liveMetricList('zh'), faults: faultsPage('zh') },
+  'handbook/reference/clients.md': Object.fromEntries(policies),
   'schemas/plan.schema.json': schemaOf('Faultline plan', plan),
   'schemas/description.schema.json': schemaOf('Faultline system description', description),
 }

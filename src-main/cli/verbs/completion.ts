@@ -3,10 +3,10 @@ import { faultKinds } from '@shared/plan/faults'
 import { dataFolder } from '../../engine/processes/paths'
 import { shipped } from '../../engine/shipped'
 import { recordedIds } from '../../store/recorded-ids'
+import { Handbook } from '../handbook'
 import { words as someWords } from '../options'
 import type { Named } from '../values'
 import { actionsOf, form, optionsOf, type Verb } from '../verb'
-import { handbookPages } from './handbook'
 
 /** Loads each verb, by its name. */
 type Verbs = Readonly<Record<string, () => Promise<Verb>>>
@@ -61,7 +61,7 @@ const names: Names = {
   run: () => recordedIds(dataFolder().database, 'run'),
   comparison: () => recordedIds(dataFolder().database, 'comparison'),
   fault: () => faultKinds.map(({ kind }) => kind),
-  page: handbookPages,
+  page: () => new Handbook().names,
 }
 
 /**

@@ -1,50 +1,46 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+/** `faultline handbook` lists the pages of the handbook, or prints one. */
 import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { message } from '@shared/languages/message'
 import { nearestWord } from '@shared/plan/nearest'
-import { resourcePath } from '../../engine/processes/paths'
-import { aligned } from '../layout'
+import { Handbook, handbookFolders, type Page } from '../handbook'
+import { described } from '../layout'
 import { optionalWord } from '../options'
+import type { Output } from '../output'
 import { suggesting, usageError } from '../values'
 import { verb } from '../verb'
-
-const INDEX = 'README'
 
 export const handbook = verb({
   example: 'faultline handbook plans | less',
   argument: optionalWord('PAGE', texts.help.verbs.handbook.page, 'page'),
   async run({ argument: wanted, out }) {
-    const pages = handbookPages()
-    if (wanted === undefined) {
-      const all = pages.map((name) => ({ name, title: titleOf(read(name)) }))
-      out.line(aligned(all.map(({ name, title }) => [name, title])).join('\n'))
-      out.document({ pages: all })
-      return
-    }
-    const page = wanted
-      .replace(/^.*[\\/]/, '')
-      .replace(/\.md$/i, '')
-      .toLowerCase()
-    if (!pages.includes(page)) {
-      const near = pages.find((name) => name.startsWith(page)) ?? nearestWord(page, pages)
-      throw usageError(message.commands.handbook.noPage(wanted), suggesting(near, message.commands.handbook.areListed))
-    }
-    const text = read(page)
+    const book = new Handbook()
+    if (wanted === undefined) return list(book, out)
+    const page = find(book, wanted)
+    const { title, text } = book.read(page, language)
     out.line(text.trimEnd())
-    out.document({ name: page, title: titleOf(text), text })
+    out.document({ name: page.name, title, text })
   },
 })
 
-export const handbookPages = (): string[] =>
-  readdirSync(resourcePath('handbook'))
-    .filter((name) => name.endsWith('.md') && name !== `${INDEX}.md`)
-    .map((name) => name.replace(/\.md$/, ''))
-
-/** Returns a page in the language of this process, or in English if it is not translated. */
-function read(page: string): string {
-  const own = resourcePath('handbook', language, `${page}.md`)
-  return readFileSync(existsSync(own) ? own : resourcePath('handbook', `${page}.md`), 'utf8')
+function list(book: Handbook, out: Output): void {
+  const pages = book.pages.map((page) => ({ ...page, title: book.read(page, language).title }))
+  const groups = handbookFolders.map((folder) => {
+    const rows = pages.filter((page) => page.folder === folder).map(({ name, title }) => [name, title] as const)
+    return [texts.commands.handbook.folders[folder], ...described(rows)].join('\n')
+  })
+  out.line(groups.join('\n\n'))
+  out.document({ pages })
 }
 
-const titleOf = (text: string): string => /^# (.*)$/m.exec(text)?.[1] ?? ''
+/** @param wanted a name, or a path as the links between pages have it */
+function find(book: Handbook, wanted: string): Page {
+  const name = wanted
+    .replace(/^.*[\\/]/, '')
+    .replace(/\.md$/i, '')
+    .toLowerCase()
+  const page = book.find(name)
+  if (page !== undefined) return page
+  const near = book.names.find((one) => one.startsWith(name)) ?? nearestWord(name, book.names)
+  throw usageError(message.commands.handbook.noPage(wanted), suggesting(near, message.commands.handbook.areListed))
+}

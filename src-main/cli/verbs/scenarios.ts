@@ -253,7 +253,7 @@ function saveTable<R extends Pick<ReportModel, 'report'>>(
   const conclusive = runs.filter(isConclusive)
   if (conclusive.length < runs.length) note('The handbook keeps its figures where a run was invalid or ended early.\n')
   if (conclusive.length === 0) return
-  const file = resourcePath('handbook', 'scenarios.md')
+  const file = resourcePath('handbook', 'evidence', 'scenarios.md')
   const page = readFileSync(file, 'utf8')
   replaceFile(file, withMarked(page, name, table(marked(page, name), conclusive)))
 }

@@ -159,6 +159,7 @@ export const commands = {
     saveBaseline: '`faultline baseline save plan.yaml --out baseline.json` writes one.',
   },
   handbook: {
+    folders: { guides: 'Guides', reference: 'Reference', evidence: 'Evidence', contributors: 'For contributors' },
     noPage: (page: string) => `The handbook has no page "${page}".`,
     areListed: '`faultline handbook` lists the pages.',
   },

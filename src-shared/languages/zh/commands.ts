@@ -152,6 +152,7 @@ export const commands: typeof en.commands = {
     saveBaseline: '可以用 `faultline baseline save plan.yaml --out baseline.json` 生成。',
   },
   handbook: {
+    folders: { guides: '指南', reference: '参考', evidence: '验证依据', contributors: '参与开发' },
     noPage: (page) => `手册中没有“${page}”这一页。`,
     areListed: '用 `faultline handbook` 查看全部页面。',
   },

@@ -1,4 +1,4 @@
-/** The tables of `resources/handbook/diagnosis.md`, from runs on record. */
+/** The tables of `resources/handbook/evidence/diagnosis.md`, from runs on record. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,7 @@ import { planOf, recorded } from './recorded'
 import { confusion, type Score, score } from './score'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
-const PAGE = join(root, 'resources/handbook/diagnosis.md')
+const PAGE = join(root, 'resources/handbook/evidence/diagnosis.md')
 
 export interface Entry {
   name: string

@@ -1,4 +1,4 @@
-// Runs every scenario and control that is not on record yet, and writes the tables of resources/handbook/diagnosis.md:
+// Runs every scenario and control that is not on record yet, and writes the tables of resources/handbook/evidence/diagnosis.md:
 //   node test/bench/diagnosis/run.mjs DATA [--seed 43] [--hard-seed 45] [--only-recorded] [--part raft|described]
 // DATA is a data folder of its own. It can be ended at any time and goes on where it was.
 import { spawnSync } from 'node:child_process'

@@ -16,7 +16,7 @@ import { best, CRASHES as FIT_CRASHES, candidates, SEED, type Fit } from './fit'
 import { paperTimesMs, settings, type Setting } from './paper'
 
 const STATED_BROADCAST_MS = 15
-const HANDBOOK = new URL('../../../resources/handbook/', import.meta.url)
+const HANDBOOK = new URL('../../../resources/handbook/evidence/', import.meta.url)
 
 export function writePage(): void {
   const fits = candidates(settings.filter(({ isTight }) => !isTight))

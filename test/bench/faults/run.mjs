@@ -16,7 +16,7 @@ const PLANS = ['network.yaml', 'frames.yaml']
 const [WITHIN_SHARE, WITHIN_MS] = [0.05, 2]
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url))
-const [CLI, PAGE] = [here('../../../out/main/cli.js'), here('../../../resources/handbook/faults-measured.md')]
+const [CLI, PAGE] = [here('../../../out/main/cli.js'), here('../../../resources/handbook/evidence/faults-measured.md')]
 
 const data = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
 try {

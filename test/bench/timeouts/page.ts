@@ -19,7 +19,7 @@ import { replaced } from '../elections/page'
 import { paperTimesMs, settings } from '../elections/paper'
 
 const RESOURCES = new URL('../../../resources/', import.meta.url)
-const HANDBOOK = new URL('handbook/', RESOURCES)
+const HANDBOOK = new URL('handbook/evidence/', RESOURCES)
 
 /**
  * @param timeouts, figure16 output folders of `faultline compare --out`; without one, its part of the page stays as it

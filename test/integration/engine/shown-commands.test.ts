@@ -34,7 +34,7 @@ const readersFiles = {
   cache: { image: redis }
 `,
   'requests.txt': 'curl localhost:8080/orders\n',
-  'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/services.md', 'utf8'))![1]!,
+  'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/guides/services.md', 'utf8'))![1]!,
 }
 for (const [name, text] of Object.entries(readersFiles)) writeFileSync(join(sandbox.dir, name), text)
 

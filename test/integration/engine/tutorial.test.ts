@@ -23,7 +23,7 @@ async function expectExit(words: readonly string[], exitCode: number): Promise<v
 
 it('the files and quick commands of the tutorial work, also after its changes', async () => {
   const ran: string[][] = []
-  for (const step of stepsOf('tutorial.md')) {
+  for (const step of stepsOf('guides/tutorial.md')) {
     if (step.kind !== 'command') edit(folder, step)
     else if (QUICK.test(step.words.join(' '))) {
       await expectExit(step.words, step.exitCode)

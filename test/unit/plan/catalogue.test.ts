@@ -8,7 +8,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { planOfShop } from './faults/shop'
 import { systemFor } from './system-for'
 
-const PAGE = new URL('../../../resources/handbook/faults.md', import.meta.url)
+const PAGE = new URL('../../../resources/handbook/reference/faults.md', import.meta.url)
 
 const NODES =
   'cluster: { nodes: [{ id: n1, zone: a }, { id: n2, zone: a }, { id: n3, zone: b }, { id: n4 }, { id: n5 }, { id: n6, spare: true }] }'

@@ -32,7 +32,7 @@ describe('the policies of a client group', () => {
 })
 
 describe('the page of client policies in the handbook', () => {
-  const file = new URL('../../../resources/handbook/clients.md', import.meta.url)
+  const file = new URL('../../../resources/handbook/reference/clients.md', import.meta.url)
 
   it('shows valid plans', () => {
     const examples = [...readFileSync(file, 'utf8').matchAll(/^ {2}client: (\{.*\})/gm)].map(

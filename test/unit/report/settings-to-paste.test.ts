@@ -166,7 +166,7 @@ it('keeps the lines of a text in every format', () => {
 })
 
 it('are the same in the handbook', () => {
-  const page = readFileSync(new URL('../../../resources/handbook/which-timeout.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../resources/handbook/evidence/which-timeout.md', import.meta.url), 'utf8')
   const [, shortest, longest] = /<!-- begin settings -->\nFor (\d+)–(\d+) ms/.exec(page)!.map(Number)
   for (const { text, limits } of settingsFor(50, shortest!, longest!))
     for (const part of [`\`\`\`\n${text}\n\`\`\``, limits]) expect(page).toContain(part)

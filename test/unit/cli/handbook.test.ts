@@ -1,0 +1,32 @@
+/** `faultline handbook NAME` finds a page for every name that was released, or that a text of the product shows. */
+import { expect, it } from 'vitest'
+import { Handbook } from '../../../src-main/cli/handbook'
+import { inRoot } from '../../../src-main/setup/places.mjs'
+import { shownCommands } from '../../shown-commands'
+
+/** Stored results, drafted descriptions and users' notes have these names. Never remove one. */
+const RELEASED = `architecture beyond checkup checkup-results clients clusters command-line compare contributing
+  description-keys diagnosis drills elections etcd faults faults-measured fidelity gate glossary
+  linearizability macos plan-keys plans reports requests scenarios services simulator slos systems
+  telemetry throughput tutorial verbs which-timeout window`.split(/\s+/)
+const RELEASED_IN_CHINESE =
+  `beyond checkup compare drills faults gate plans requests services systems tutorial which-timeout window`.split(/\s+/)
+
+const CHINESE = /\p{Script=Han}/u
+const book = new Handbook(inRoot('resources/handbook'))
+
+it.each(RELEASED)('the released name %s leads to a page, which is Chinese if it was', (name) => {
+  const page = book.find(name)!
+  expect(book.read(page, 'en').title).toMatch(/^[ -~]+$/)
+  expect(book.read(page, 'zh').title).toMatch(RELEASED_IN_CHINESE.includes(name) ? CHINESE : /./)
+})
+
+it('no two pages have the same name', () => {
+  expect(book.names).toEqual([...new Set(book.names)])
+})
+
+it('texts name only pages that exist', () => {
+  const named = shownCommands().filter(({ words: [verb, page = ''] }) => verb === 'handbook' && /^[a-z]/.test(page))
+  expect(named.length).toBeGreaterThanOrEqual(10)
+  expect(named.filter(({ words }) => !book.names.includes(words[1]!))).toEqual([])
+})
