@@ -110,7 +110,7 @@ const ownKinds: readonly FileKind[] = [
     name: wantedNames.history,
     is: ({ top }) => has(top, 'client', 'op') && hasAny(top, 'start_ns', 'outcome'),
     advice: message.reading.advice.check,
-    page: 'clusters',
+    page: 'linearizability',
   },
   {
     name: wantedNames.journal,
@@ -188,7 +188,7 @@ const foreignKinds: readonly FileKind[] = [
         text,
       ) || objects.some((one) => has(one, 'type', 'f', 'process')),
     advice: message.reading.advice.convertHistory,
-    page: 'clusters',
+    page: 'linearizability',
   },
   {
     name: message.reading.kinds.k6Script,

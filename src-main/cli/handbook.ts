@@ -1,7 +1,8 @@
 /** Finds and reads the pages of the handbook. A page has a name, such as `plans`, that is unique among all folders. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Language } from '@shared/languages/language'
+import { nearestWord } from '@shared/plan/nearest'
 import { resourcePath } from '../engine/processes/paths'
 
 /** in the order in which they are listed */
@@ -12,15 +13,25 @@ export interface Page {
   name: string
 }
 
+/** Pages of earlier releases that are now sections of another page. Their names lead to that page. */
+const MERGED_INTO = new Map([
+  ['etcd', 'clusters'],
+  ['telemetry', 'clusters'],
+  ['simulator', 'raft'],
+  ['elections', 'raft'],
+  ['throughput', 'raft'],
+])
+
+/** a row of the index, such as `| [Plans](guides/plans.md) |` */
+const INDEX_ROW = /^\| \[[^\]]+\]\((\w+)\/([\w-]+)\.md\)/gm
+
 export class Handbook {
+  /** in the order of the index, which is the order in which to read them */
   readonly pages: readonly Page[]
 
   constructor(private readonly root = resourcePath('handbook')) {
-    this.pages = handbookFolders.flatMap((folder) =>
-      readdirSync(join(root, folder))
-        .filter((file) => file.endsWith('.md'))
-        .map((file) => ({ folder, name: basename(file, '.md') })),
-    )
+    const rows = readFileSync(join(root, 'README.md'), 'utf8').matchAll(INDEX_ROW)
+    this.pages = [...rows].map(([, folder, name]) => ({ folder: folder as Page['folder'], name: name! }))
   }
 
   get names(): string[] {
@@ -28,7 +39,14 @@ export class Handbook {
   }
 
   find(name: string): Page | undefined {
-    return this.pages.find((page) => page.name === name)
+    const present = MERGED_INTO.get(name) ?? name
+    return this.pages.find((page) => page.name === present)
+  }
+
+  /** Returns the name that was probably meant by one that leads to no page. */
+  nearest(name: string): string | null {
+    const known = [...this.names, ...MERGED_INTO.keys()].sort()
+    return known.find((one) => one.startsWith(name)) ?? nearestWord(name, known)
   }
 
   /** Returns a page in this language, or in English if it is not translated. */

@@ -2,7 +2,6 @@
 import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { message } from '@shared/languages/message'
-import { nearestWord } from '@shared/plan/nearest'
 import { Handbook, handbookFolders, type Page } from '../handbook'
 import { described } from '../layout'
 import { optionalWord } from '../options'
@@ -41,6 +40,6 @@ function find(book: Handbook, wanted: string): Page {
     .toLowerCase()
   const page = book.find(name)
   if (page !== undefined) return page
-  const near = book.names.find((one) => one.startsWith(name)) ?? nearestWord(name, book.names)
+  const near = book.nearest(name)
   throw usageError(message.commands.handbook.noPage(wanted), suggesting(near, message.commands.handbook.areListed))
 }

@@ -249,7 +249,7 @@ export const help = {
       summary: 'check whether a history of operations is linearizable',
       history: 'a file with one operation on each line, or - for standard input',
       budget: 'give up after this time, with the verdict "unknown"',
-      notes: '`faultline handbook clusters` describes the format of a history.',
+      notes: '`faultline handbook linearizability` describes the format of a history.',
     },
     doctor: {
       summary: 'check whether experiments can run here, and how to get what is missing',

@@ -237,7 +237,7 @@ export const help: typeof en.help = {
       summary: '检查操作历史是否线性一致',
       history: '每行一个操作的文件，或用 - 表示标准输入',
       budget: '超过这个时间就放弃，结论为“unknown”',
-      notes: '`faultline handbook clusters` 说明了操作历史的格式。',
+      notes: '`faultline handbook linearizability` 说明了操作历史的格式。',
     },
     doctor: {
       summary: '检查本机能否做实验，以及怎样补齐缺少的组件',

@@ -1,5 +1,5 @@
 /**
- * Writes figures and chart of the handbook's page on elections. The page's sentences are written by hand; what is
+ * Writes figures and chart of the handbook's section on elections. The page's sentences are written by hand; what is
  * computed stands between a pair of markers, and only that is replaced.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -22,7 +22,7 @@ export function writePage(): void {
   const fits = candidates(settings.filter(({ isTight }) => !isTight))
   const { broadcastMs } = best(fits)
   const all = settings.map((setting) => besideThePaper(setting, broadcastMs))
-  const file = new URL('elections.md', HANDBOOK)
+  const file = new URL('raft.md', HANDBOOK)
   let page = readFileSync(file, 'utf8')
   page = replaced(page, 'fit', fitSentence(fits))
   page = replaced(page, 'figures', figuresTable(all))

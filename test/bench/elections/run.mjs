@@ -1,4 +1,4 @@
-// Makes figures and chart of resources/handbook/evidence/elections.md anew: node test/bench/elections/run.mjs
+// Makes figures and chart of resources/handbook/evidence/raft.md anew: node test/bench/elections/run.mjs
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 

@@ -1,5 +1,5 @@
 /**
- * Writes the figures and charts of the handbook's page on timeouts. The page's sentences are written by hand; what is
+ * Writes the figures and charts of the handbook on measured timeouts. The pages' sentences are written by hand; what is
  * measured stands between a pair of markers, and only that is replaced.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -26,15 +26,17 @@ const HANDBOOK = new URL('handbook/evidence/', RESOURCES)
  *   is
  */
 export function writePage(timeouts?: string, ...figure16: string[]): void {
-  const file = new URL('which-timeout.md', HANDBOOK)
-  let page = readFileSync(file, 'utf8')
   if (timeouts) {
     const measured = read(timeouts)
-    page = replaced(page, 'figures', timeoutFigures(measured))
-    page = replaced(page, 'settings', settingsBlocks(measured.comparison).map(settingText).join('\n\n'))
+    writePart('which-timeout.md', 'figures', timeoutFigures(measured))
+    writePart('which-timeout.md', 'settings', settingsBlocks(measured.comparison).map(settingText).join('\n\n'))
   }
-  if (figure16.length > 0) page = replaced(page, 'paper', besideThePaper(figure16.map(read)))
-  writeFileSync(file, page)
+  if (figure16.length > 0) writePart('raft.md', 'paper', besideThePaper(figure16.map(read)))
+}
+
+function writePart(page: string, part: string, content: string): void {
+  const file = new URL(page, HANDBOOK)
+  writeFileSync(file, replaced(readFileSync(file, 'utf8'), part, content))
 }
 
 interface Measured {

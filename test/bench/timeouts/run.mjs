@@ -1,4 +1,4 @@
-// Updates the figures of resources/handbook/evidence/which-timeout.md from the output folders of comparisons:
+// Updates the figures of resources/handbook/evidence/which-timeout.md and raft.md from the output folders of comparisons:
 // node test/bench/timeouts/run.mjs TIMEOUTS FIGURE-16 [FIGURE-16-NARROW]
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'

@@ -1,6 +1,7 @@
 /** `faultline handbook NAME` finds a page for every name that was released, or that a text of the product shows. */
+import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { Handbook } from '../../../src-main/cli/handbook'
+import { Handbook, handbookFolders } from '../../../src-main/cli/handbook'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { shownCommands } from '../../shown-commands'
 
@@ -19,6 +20,28 @@ it.each(RELEASED)('the released name %s leads to a page, which is Chinese if it 
   const page = book.find(name)!
   expect(book.read(page, 'en').title).toMatch(/^[ -~]+$/)
   expect(book.read(page, 'zh').title).toMatch(RELEASED_IN_CHINESE.includes(name) ? CHINESE : /./)
+})
+
+it.each([
+  ['etcd', 'Real etcd'],
+  ['telemetry', 'Traces, logs and Prometheus'],
+  ['simulator', 'The simulator'],
+  ['elections', 'Elections: time without a leader'],
+  ['throughput', 'Throughput compared with etcd'],
+])('the former page %s is found as the section "%s", and is suggested but not listed', (name, title) => {
+  expect(book.read(book.find(name)!, 'en').text).toContain(`\n## ${title}\n`)
+  expect(book.nearest(name.slice(0, 3))).toBe(name)
+  expect(book.names).not.toContain(name)
+})
+
+it('lists every page, and the tutorial first', () => {
+  const files = handbookFolders.flatMap((folder) =>
+    readdirSync(inRoot('resources/handbook', folder)).map((file) => `${folder}/${file}`),
+  )
+  expect(book.pages.map(({ folder, name }) => `${folder}/${name}.md`).sort()).toEqual(
+    files.filter((file) => file.endsWith('.md')).sort(),
+  )
+  expect(book.names[0]).toBe('tutorial')
 })
 
 it('no two pages have the same name', () => {

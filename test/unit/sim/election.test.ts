@@ -15,7 +15,7 @@ const figure16: ElectionOptions = {
 
 const resultOf = (options: ElectionOptions) => electionResult(options, electionTimes(options))
 
-const page = readFileSync(new URL('../../../resources/handbook/evidence/elections.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../resources/handbook/evidence/raft.md', import.meta.url), 'utf8')
 /** Time for a request and its answer with which the simulation matches the paper, as in the handbook. */
 const FITTED_BROADCAST_MS = Number(/^A broadcast time of \*\*([\d.]+) ms\*\*/m.exec(page)?.[1])
 
