@@ -1,8 +1,7 @@
-<!-- The selected fault: its target on a map of the cluster, its time, its parameters, and what it does to round trips. Without one, the list of all faults. -->
+<!-- The selected fault: its target on a map of the system, its time, its parameters, and what it does to round trips. Without one, the list of all faults. -->
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { has } from '@shared/plan/capabilities'
 import { asYaml, setValue, valueAt } from '@shared/plan/edit'
 import { faultKinds } from '@shared/plan/faults'
 import { roundTripIn } from '@shared/plan/preview'
@@ -13,10 +12,9 @@ import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 import ConditionField from './ConditionField.vue'
 import FaultList from './FaultList.vue'
+import FaultTarget from './FaultTarget.vue'
 import PlanField from './PlanField.vue'
 import SearchButton from './SearchButton.vue'
-import ServiceTarget from './ServiceTarget.vue'
-import TargetMap from './TargetMap.vue'
 
 /**
  * Position in the last valid plan; -1 if the text has errors and another number of faults, because the position can be
@@ -32,8 +30,7 @@ const index = computed(() => {
 const entry = computed(() => planner.valid?.plan.timeline[index.value] ?? null)
 const path = computed(() => `timeline[${index.value}]`)
 const fault = computed(() => faultKinds.find(({ kind }) => kind === entry.value?.fault))
-/** null = the plan has a cluster */
-const ofServices = computed(() => (planner.valid && has(planner.valid.plan, 'services') ? planner.valid.plan : null))
+const hasTarget = computed(() => fault.value?.targets === 'nodes' || fault.value?.targets === 'nodes or links')
 const isTimed = computed(() => entry.value?.when === null)
 
 /** the text with what is being typed into a field; null = nothing is */
@@ -73,7 +70,7 @@ function remove(): void {
     </header>
     <p v-if="fault.caution" class="soft small">{{ fault.caution }}.</p>
     <div class="columns flexible wrap gap-4">
-      <ServiceTarget v-if="ofServices && fault.targets !== 'groups'" :entry="path" :fault="fault" :plan="ofServices" />
+      <FaultTarget v-if="planner.valid && hasTarget" :index="index" :fault="fault" :plan="planner.valid.plan" />
       <div class="fields in-column gap-2">
         <PlanField :path="`${path}.id`" :label="t.plans.name" :field="entryFields.id" :also="renamed" />
         <PlanField v-if="isTimed" :path="`${path}.at`" :label="t.plans.at" :field="entryFields.at" :also="room" />
@@ -101,12 +98,6 @@ function remove(): void {
         </PlanField>
         <p v-if="effect" class="effect" role="status">{{ effect }}</p>
       </div>
-      <TargetMap
-        v-if="!ofServices && (fault.targets === 'nodes' || fault.targets === 'nodes or links')"
-        :path="`${path}.target`"
-        :has-links="fault.targets === 'nodes or links'"
-        @choose="(target) => planner.edit((text) => setValue(text, `${path}.target`, target))"
-      />
     </div>
   </form>
   <FaultList v-else-if="planner.isValid" ref="list" />

@@ -1,22 +1,17 @@
-<!-- Chooses the target of a fault on the map of services: a service, a replica, or a link with its direction. -->
+<!-- Chooses a service, a replica, or a link with its direction, on the map of services. The slot takes other choices. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { rolesOf, targetsOf } from '@shared/plan/assist'
-import { removeValue, setValue, valueAt } from '@shared/plan/edit'
 import type { Fault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
-import { entryTarget } from '@shared/plan/sections/entry'
 import { entryServices } from '@shared/plan/services'
 import { USERS } from '@shared/run/call-layers'
 import type { MapMoment } from '@shared/run/service-map'
 import { t } from '../../i18n'
-import { planner } from '../../stores/planner'
 import type { Place } from '../live/placeMenu'
 import ServiceMap from '../live/ServiceMap.vue'
-import PlanField from './PlanField.vue'
 
-/** `entry`: the path of the fault in the timeline */
-const props = defineProps<{ entry: string; fault: Fault; plan: Plan }>()
+const props = defineProps<{ target: string; isOnUsers: boolean; fault: Fault; plan: Plan }>()
+const emit = defineEmits<{ choose: [target: string, isOnUsers: boolean] }>()
 
 const graph = computed(() => {
   const { cluster, workload } = props.plan
@@ -27,17 +22,13 @@ const moment = computed((): MapMoment => ({
   faults: [],
   flows: {},
 }))
-const read = (key: string): string =>
-  valueAt(planner.checkedText, `${props.entry}.${key}`)?.replace(/^["']|["']$/g, '') ?? ''
-const target = computed(() => read('target').replace(/\s*(<?->)\s*/, '$1'))
-const isOnUsers = computed(() => read('path') === 'client')
 /** Errors are answers to calls, so they have only one direction. */
 const isOnCalls = computed(() => props.fault.needs.includes('http-links'))
 
 const serviceOf = (end: string) => graph.value.services.find(({ name, nodes }) => name === end || nodes.includes(end))
 /** The ends of the chosen link, the caller first; null = the target is not a link between services. */
 const link = computed(() => {
-  const [a = '', b = ''] = target.value.split(/<?->/)
+  const [a = '', b = ''] = props.target.split(/<?->/)
   const calls = (from: string, to: string): boolean =>
     serviceOf(from)?.calls.includes(serviceOf(to)?.name ?? '') ?? false
   return calls(a, b) ? { from: a, to: b } : calls(b, a) ? { from: b, to: a } : null
@@ -53,13 +44,7 @@ const directions = computed(() => {
   ]
 })
 
-function choose(next: string, isClientPath = false): void {
-  const path = `${props.entry}.path`
-  planner.edit(
-    (text) => setValue(text, `${props.entry}.target`, next),
-    (text) => (isClientPath ? setValue(text, path, 'client') : removeValue(text, path)),
-  )
-}
+const choose = (target: string, isOnUsers = false): void => emit('choose', target, isOnUsers)
 
 function isOffered(at: Place): boolean {
   if ('node' in at) return true
@@ -68,8 +53,8 @@ function isOffered(at: Place): boolean {
 }
 
 function isChosen(at: Place): boolean {
-  if ('node' in at) return !isOnUsers.value && target.value === at.node
-  if (at.from === USERS) return isOnUsers.value && serviceOf(target.value)?.name === at.to
+  if ('node' in at) return !props.isOnUsers && props.target === at.node
+  if (at.from === USERS) return props.isOnUsers && serviceOf(props.target)?.name === at.to
   return link.value !== null && serviceOf(link.value.from)!.name === at.from && serviceOf(link.value.to)!.name === at.to
 }
 
@@ -87,40 +72,21 @@ function buttonOf(at: Place, name: string): Record<string, unknown> {
 </script>
 
 <template>
-  <div class="target in-column gap-2">
-    <PlanField :path="`${entry}.target`" :label="t.plans.target" :field="entryTarget" :suggestions="targetsOf(plan)" />
-    <div class="flexible" :style="{ height: `${Math.min(300, 104 + 14 * Math.max(0, graph.services.length - 5))}px` }">
-      <ServiceMap :graph="graph" :moment="moment" :button-of="buttonOf" />
-    </div>
-    <div class="choices flexible wrap gap-1">
-      <button
-        v-for="{ name, targets } in directions"
-        :key="name"
-        type="button"
-        class="choice"
-        :title="targets[0]"
-        :aria-pressed="targets.includes(target)"
-        @click="choose(targets[0]!)"
-      >
-        {{ name }}
-      </button>
-      <button
-        v-for="role in directions.length > 0 ? [] : rolesOf(plan)"
-        :key="role"
-        type="button"
-        class="choice"
-        :aria-pressed="target === role"
-        @click="choose(role)"
-      >
-        {{ role }}
-      </button>
-    </div>
+  <div class="flexible" :style="{ height: `${Math.min(300, 104 + 14 * Math.max(0, graph.services.length - 5))}px` }">
+    <ServiceMap :graph="graph" :moment="moment" :button-of="buttonOf" />
+  </div>
+  <div class="choices flexible wrap gap-1">
+    <button
+      v-for="{ name, targets } in directions"
+      :key="name"
+      type="button"
+      class="choice"
+      :title="targets[0]"
+      :aria-pressed="targets.includes(target)"
+      @click="choose(targets[0]!)"
+    >
+      {{ name }}
+    </button>
+    <slot v-if="directions.length === 0" />
   </div>
 </template>
-
-<style scoped>
-.target {
-  flex: 1 1 400px;
-  min-width: 0;
-}
-</style>
