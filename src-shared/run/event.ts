@@ -150,8 +150,9 @@ export type RunEvent = { atNs: number } & (
       connectionsOpen?: true
       /** only in the stage `undone`: why no call of a service has met this fault on its links */
       unexercised?: Text
-      /** only in the stage `undone`: graceful stops that ended with SIGKILL, and nodes whose stop was not due in time */
+      /** only at the end of the undo, whether it succeeded or not: graceful stops that ended with SIGKILL */
       kills?: (Kill & { node: string })[]
+      /** only in the stage `undone`: nodes whose stop was not due in time */
       notStopped?: string[]
     }
   /** the lab has closed these connections since the tap's previous report */

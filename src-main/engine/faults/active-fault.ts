@@ -244,16 +244,17 @@ export class ActiveFault {
         failures.push(textOf(error))
       }
     }
+    const kills = this.calls.kills.length > 0 ? { kills: this.calls.kills } : {}
     if (failures.length > 0) {
       this.state = 'failed'
-      this.emit('failed', { detail: message.lab.fault.undoFailed(message.grammar.separate(failures)) })
+      this.emit('failed', { detail: message.lab.fault.undoFailed(message.grammar.separate(failures)), ...kills })
       return false
     }
     const unexercised = failedBefore ? null : this.exercise?.whyNot(this.cluster.clock.nowNs())
     const undoneNs = this.emit('undone', {
       ...(this.undo.length === 0 && { detail: message.lab.fault.permanent }),
       ...(unexercised && { unexercised }),
-      ...(this.calls.kills.length > 0 && { kills: this.calls.kills }),
+      ...kills,
       ...(this.stops.size > 0 && this.failure === null && { notStopped: Array.from(this.stops, ({ path }) => path) }),
     })
     this.cluster.lab.faultUndone(this.spec.id)
