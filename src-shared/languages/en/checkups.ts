@@ -126,8 +126,13 @@ export const checkups = {
         const count = found[kind as FindingKind]
         return count ? `${name} (${count})` : []
       })
+      const noticed = single + promised + unavoidable
+      const outcome =
+        noticed > 0 && waiting === 0 && survived + noticed === met
+          ? `No promise was broken, but users noticed ${noticed} of ${plural(met, 'fault')}.`
+          : `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`
       return [
-        met > 0 && `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`,
+        met > 0 && outcome,
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,

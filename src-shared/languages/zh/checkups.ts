@@ -114,8 +114,13 @@ export const checkups: typeof en.checkups = {
         const count = found[kind as FindingKind]
         return count ? `${name} ${count} 项` : []
       })
+      const noticed = single + promised + unavoidable
+      const outcome =
+        noticed > 0 && waiting === 0 && survived + noticed === met
+          ? `没有违反任何承诺，但 ${met} 种故障中有 ${noticed} 种被用户察觉。`
+          : `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
       return [
-        met > 0 && `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`,
+        met > 0 && outcome,
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,

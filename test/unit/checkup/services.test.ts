@@ -29,7 +29,7 @@ it('the crash of the only replica is a single point of failure, and tells what w
   const { state, said, page } = await rowOf('gateway-dies', { backMs: 3_200, requests: { view: down }, more })
   expect(state).toBe('single-point')
   expect(said).toMatch(/^gateway has only one replica.* failed for 3\.20 s.* Afterwards, 12 view requests got “404 no/)
-  expect(page).toContain('survived 0 of 1')
+  expect(page).toContain('users noticed 1 of 1 fault')
   expect(page).not.toContain('NO FINDINGS')
 })
 
@@ -37,7 +37,9 @@ it('the outage of a power cut is unavoidable, and no weakness', async () => {
   const draw = (id: string) => (id === 'power-cut' ? { backMs: 3_500 } : undefined)
   const { row, result } = await checkedUp('etcd', draw, { only: ['power-cut'] })
   expect(row('power-cut').state).toBe('unavoidable')
-  expect(markdownOf(describeCheckup(result))).toMatch(/NO FINDINGS.*survived 1 of 2 faults\. 1 caused an unavoidable/s)
+  expect(markdownOf(describeCheckup(result))).toMatch(
+    /NO FINDINGS.*No promise was broken, but users noticed 1 of 2 faults\. 1 caused an unavoidable/s,
+  )
 })
 
 describe('a request that needs the broken service', () => {
