@@ -10,7 +10,7 @@ import { clientToxics } from '@shared/plan/faults/proxy-calls'
 import type { Call } from '@shared/plan/schedule'
 import type { Toxic } from '../processes/toxiproxy-api'
 import type { LinkState } from '../relay/protocol'
-import { type Effect, type Effects, stricter } from '../relay/tap/protocol'
+import { type Effect, type Effects, stricter } from '../relay/tap/messages'
 import { SpentToxics } from './spent-toxics'
 import { isStall, StalledStream } from './stalls'
 

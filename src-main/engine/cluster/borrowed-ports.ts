@@ -6,7 +6,7 @@ import type { Text } from '@shared/languages/text'
 import type { PortHolder } from '../../janitor/port-holders'
 import { dial } from '../processes/sockets'
 import { type HolderOrder, type HolderReport, lineOf, readLines } from '../relay/held-ports'
-import type { TapConfig, TapOrder, TapReport } from '../relay/tap/protocol'
+import type { TapConfig, TapOrder, TapReport } from '../relay/tap/messages'
 
 const say = message.links.fixedPorts
 

@@ -5,7 +5,7 @@
 import type { Path } from '@shared/plan/faults/proxy-calls'
 import { type Link, linksBetween } from '@shared/plan/faults/shapes'
 import type { RelayedPorts } from '../relay/protocol'
-import type { RoutePorts } from '../relay/tap/protocol'
+import type { RoutePorts } from '../relay/tap/messages'
 
 export interface NodePorts {
   id: string

@@ -21,7 +21,7 @@ import {
   type TapOrder,
   type TapReport,
   type TapRoute,
-} from '../relay/tap/protocol'
+} from '../relay/tap/messages'
 import { BorrowedPorts } from './borrowed-ports'
 import { Forwarder } from './forwarder'
 import { type LinkAddress, linkName, type Mesh } from './mesh'
@@ -118,7 +118,7 @@ export class Relay {
   }
 
   /** Makes the connections that are open on a route dead. */
-  async silence(proxy: string, fault: string): Promise<void> {
+  async makeDead(proxy: string, fault: string): Promise<void> {
     await this.routes.get(proxy)?.tap.order({ type: 'dead', proxy, fault })
   }
 

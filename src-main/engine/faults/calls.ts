@@ -68,7 +68,7 @@ export class CallPerformer {
       case 'TAP': {
         const body = call.body as TapBody
         if ('error' in body) return this.cluster.relay.setError(call.path, body.id, body.error)
-        return body.silence ? this.cluster.relay.silence(call.path, body.id) : undefined
+        return body.silence ? this.cluster.relay.makeDead(call.path, body.id) : undefined
       }
       case 'LOAD': {
         const { id, change } = call.body as { id: string; change: LoadChange | null }

@@ -75,11 +75,11 @@ export const connectionObservers: ObserversOf<typeof connectionFaults> = {
   slicing: probed({
     withinMs: () => 5_000,
     takesMs: (values) =>
-      pausesMs(values.path === 'client' && !asksStandIn(values) ? answerBytes(values) : pieceBytes(values), values),
+      pausesMs(values.path === 'client' && !asksResponder(values) ? answerBytes(values) : pieceBytes(values), values),
     onLink: (link, values) =>
       sliceProbe(link, SLICING_EVERY_MS, slicingDeadlineMs(pieceBytes(values), values), pieceBytes(values)),
     onClientPath: (target, port, values) =>
-      asksStandIn(values)
+      asksResponder(values)
         ? requestSlicesProbe(
             target,
             port,
@@ -167,15 +167,15 @@ const pieceBytes = (values: Slicing): number =>
   doubled(values, (bytes) => bytes >= SLICES_MAX * values.averageSize || 2 * bytes > PIECE_BYTES_MAX)
 const slicedAnswerBytes = (values: Slicing): number => doubled(values, (bytes) => bytes >= ANSWER_BYTES_MIN)
 
-/** Whether the slices of requests are measured, by a stand-in that reports their size. */
-const asksStandIn = ({ hasStandIn, stream }: Slicing): boolean => hasStandIn === true && stream !== 'down'
+/** Whether the slices of requests are measured, by a probe responder that reports their size. */
+const asksResponder = ({ hasResponder, stream }: Slicing): boolean => hasResponder === true && stream !== 'down'
 
 /**
  * Whether the size of the slices is measured. A node doesn't report that of its requests.
  */
 const readsSlices = (values: Slicing): boolean =>
   values.path !== 'client' ||
-  asksStandIn(values) ||
+  asksResponder(values) ||
   (values.stream !== 'up' && slicedAnswerBytes(values) <= ANSWER_BYTES_MAX)
 
 /** Returns how many bytes a probe on a client path waits for. */

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Relay } from '../cluster/relay'
-import type { DeadCounts } from '../relay/tap/protocol'
+import type { DeadCounts } from '../relay/tap/messages'
 import type { FaultObserver, Observation } from './fault'
 
 const say = message.interventions.dead

@@ -7,7 +7,7 @@ import type { Message } from '@shared/languages/text'
 import type { FaultSpec } from '@shared/plan/plan'
 import { linkName, type Mesh } from '../cluster/mesh'
 import type { Relay } from '../cluster/relay'
-import type { RouteCounts } from '../relay/tap/protocol'
+import type { RouteCounts } from '../relay/tap/messages'
 import { whyNoneMet } from './dead-connections'
 import { closesAddress, type TappedWay } from './tapped'
 

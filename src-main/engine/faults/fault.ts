@@ -34,7 +34,7 @@ export interface FaultObserver<V = FaultValues> {
    * the engine's own requests and connections that show the effect. They run from the acknowledgement until the fault
    * is gone
    */
-  probes?(scene: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'standIns'>): Probe[]
+  probes?(scene: Pick<Observation<V>, 'cluster' | 'values' | 'drawn' | 'responderPaths'>): Probe[]
   isThere(observation: Observation<V>): Evidence
   isGone(observation: Observation<V>): Evidence
   /**
@@ -58,7 +58,7 @@ export interface Observation<V = FaultValues> {
   values: V
   drawn: DrawnTarget
   /** what is probed in place of the client paths of `drawn`: see `tapped.ts` */
-  standIns?: ProbedPath[]
+  responderPaths?: ProbedPath[]
   /** just before the first call: earlier reports of the nodes show the state without the fault */
   requestedNs: number
   /** when the last call was acknowledged; for `isGone`, the last undo call */
@@ -84,7 +84,7 @@ export interface ProbedPath {
   /** as its readings name it */
   target: string
   port: number
-  /** the node that answers; null = a stand-in does */
+  /** the node that answers; null = a probe responder does */
   node: string | null
   /** a small request that is answered there; absent = HTTP */
   request?: string | undefined
@@ -94,9 +94,9 @@ export interface ProbedPath {
 export const pathsOf = ({
   cluster,
   drawn,
-  standIns,
-}: Pick<Observation, 'cluster' | 'drawn' | 'standIns'>): ProbedPath[] =>
-  standIns ??
+  responderPaths,
+}: Pick<Observation, 'cluster' | 'drawn' | 'responderPaths'>): ProbedPath[] =>
+  responderPaths ??
   drawn.clients.map((node) => ({
     target: clientTarget(node),
     port: cluster.node(node).client,

@@ -26,8 +26,8 @@ const WAITED_MS_MIN = 300
 export interface OnPath {
   path: Path
   stream?: Stream
-  /** a stand-in answers the probes, which can tell more than a node */
-  hasStandIn?: true
+  /** a probe responder answers the probes, which can tell more than a node */
+  hasResponder?: true
 }
 
 interface ProbedFault<V> {
@@ -84,7 +84,7 @@ export const joined = (evidence: readonly Evidence[], join = message.grammar.ser
  * @param takesMs how long a probe takes because of the fault
  */
 export function probesOf<V>(
-  scene: Pick<Observation<V>, 'cluster' | 'drawn' | 'values' | 'standIns'>,
+  scene: Pick<Observation<V>, 'cluster' | 'drawn' | 'values' | 'responderPaths'>,
   { onLink, onClientPath }: Pick<ProbedFault<V>, 'onLink' | 'onClientPath'>,
   takesMs = 0,
 ): Probe[] {

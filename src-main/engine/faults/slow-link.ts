@@ -48,7 +48,7 @@ export const slowLinkObservers: ObserversOf<typeof slowLinkFaults> = {
       const takesMs = crossingsOf(scene.values) * (scene.values.latency + scene.values.jitter)
       const deadlineMs = takesMs + BESIDE_MS_MAX
       // A tap takes a millisecond or two to lead a new connection through its proxy.
-      const isWarm = scene.standIns !== undefined && scene.values.latency < LONG_MS
+      const isWarm = scene.responderPaths !== undefined && scene.values.latency < LONG_MS
       return probesOf(
         scene,
         {
@@ -207,11 +207,11 @@ function sizeInRoundTrips(observation: Observation<Latency>): FaultSize | null {
 
 /**
  * Returns how long a probe takes without the fault, from the control probes on client paths. It is negligible on
- * links, and with a stand-in.
+ * links, and with a probe responder.
  */
 function baselineMsOf(observation: Observation<Latency>, target: string): number {
-  const { cluster, requestedNs, standIns } = observation
-  if (standIns) return 0
+  const { cluster, requestedNs, responderPaths } = observation
+  if (responderPaths) return 0
   const before = cluster.prober
     .readings(CONTROL, requestedNs - PATH_BASELINE_NS, requestedNs)
     .filter((reading) => reading.target === target)
@@ -226,7 +226,7 @@ function inProbes(observation: Observation<Latency>, holds: Condition): Evidence
     const baselineMs = baselineMsOf(observation, target)
     const last = valuesOf(own.filter((reading) => reading.target === target)).slice(-2)
     if (last.length === 2 && last.every((value) => holds(value - baselineMs, configuredMs)))
-      return observation.standIns
+      return observation.responderPaths
         ? message.links.effects.roundTrip(target, last[1]!)
         : change(target, baselineMs.toFixed(1), last[1]!.toFixed(1), 'ms')
     return holds === isDelayed ? waitsOn(target, configuredMs, observation) : null

@@ -1,6 +1,6 @@
 /**
- * Observes network faults on links to services. A user's service answers no probes, so these end at a stand-in. They
- * pass the same tap and proxy as the calls, and the observers treat each link as a client path.
+ * Observes network faults on links to services. A user's service answers no probes, so the tap's responder does.
+ * They pass the same tap and proxy as the calls, and the observers treat each link as a client path.
  */
 import { message } from '@shared/languages/message'
 import type { Stream } from '@shared/plan/faults/proxy-calls'
@@ -10,7 +10,7 @@ import type { Cluster } from '../cluster/cluster'
 import { linkName } from '../cluster/mesh'
 import { callerOf } from '../cluster/relay'
 import type { Toxic } from '../processes/toxiproxy-api'
-import type { TapAddress, TapRoute } from '../relay/tap/protocol'
+import type { TapAddress, TapRoute } from '../relay/tap/messages'
 import type { FaultObserver, Observation } from './fault'
 import { joined } from './probed'
 
@@ -71,9 +71,9 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
     const drawn = { ...scene.drawn, links, clients: [] }
     const tapped = Array.from(streams, ([stream, own]) => ({
       ...scene,
-      values: { ...scene.values, path: 'client', stream, hasStandIn: true },
+      values: { ...scene.values, path: 'client', stream, hasResponder: true },
       drawn: { ...drawn, links: [] },
-      standIns: own.map(({ name, route }) => ({ target: name, port: route.ports!.probe, node: null })),
+      responderPaths: own.map(({ name, route }) => ({ target: name, port: route.ports!.probe, node: null })),
     }))
     return links.length > 0 ? [...tapped, { ...scene, drawn }] : tapped
   }
@@ -84,7 +84,7 @@ export function throughTaps(observer: FaultObserver, ways: readonly TappedWay[])
       readings: (fromNs) =>
         whole
           .readings(fromNs)
-          .filter(({ target }) => part.standIns?.some((one) => one.target === target) ?? !isTapped(target)),
+          .filter(({ target }) => part.responderPaths?.some((one) => one.target === target) ?? !isTapped(target)),
       besideMs(target, fromNs, toNs) {
         const way = ways.find(({ name }) => name === target)
         return way

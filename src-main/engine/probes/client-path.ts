@@ -71,10 +71,10 @@ export function answerSlicesProbe(
   })
 }
 
-/** A stand-in answers a request for this path with the median size of the pieces in which its body arrived. */
+/** A probe responder answers a request for this path with the median size of the pieces in which its body arrived. */
 export const SLICES_PATH = '/slices'
 
-/** Value: median size of a read of a request's body, in bytes. Only a stand-in answers it. */
+/** Value: median size of a read of a request's body, in bytes. Only a probe responder answers it. */
 export function requestSlicesProbe(
   target: string,
   port: number,

@@ -1,6 +1,9 @@
 /** Passes a connection on, so that both of its ends behave as if nothing were between them. */
 import { connect, type Socket } from 'node:net'
 
+/** How a sender has ended its direction: with FIN or with RST. */
+export type Ending = 'end' | 'reset'
+
 /**
  * Passes data between two sockets. If one of them ends, the other one does after its last data. A reset stays a reset.
  *
@@ -47,4 +50,39 @@ export function passOn(socket: Socket, port: number, onOpen?: (onward: Socket) =
 
 export function whenRefused(socket: Socket, call: () => void): void {
   socket.on('error', (error: NodeJS.ErrnoException) => error.code === 'ECONNREFUSED' && call())
+}
+
+/** Writes data, and pauses its source until the receiver has taken it. */
+export function pass(chunk: Buffer, source: Socket, sink: Socket): void {
+  if (!sink.writable || sink.write(chunk) || source.isPaused()) return
+  const resume = (): void => {
+    sink.off('drain', resume).off('close', resume)
+    source.resume()
+  }
+  source.pause()
+  sink.on('drain', resume).on('close', resume)
+}
+
+/**
+ * Ends a connection to a proxy, and reads what is still on its way. If one of Toxiproxy's writes fails while a toxic
+ * is being changed, that toxic waits for ever to pass its data on, and Toxiproxy hangs (`UpdateToxic` in link.go).
+ */
+export function drain(socket: Socket): void {
+  socket.end().resume()
+}
+
+/** A receiver that reads nothing can't keep a closed connection for longer than this. */
+const FLUSH_WITHIN_MS = 10_000
+
+/** Closes both directions of a socket, after the data that it still has to write. */
+export function close(socket: Socket | null, ending: Ending): void {
+  if (!socket || socket.destroyed) return
+  const now = (): unknown =>
+    ending === 'reset' && socket.readyState !== 'opening' && socket.writable
+      ? socket.resetAndDestroy()
+      : socket.destroy()
+  if (socket.writableLength === 0) return void now()
+  socket.setTimeout(FLUSH_WITHIN_MS, now)
+  if (socket.writable) socket.write('', now)
+  else socket.once('finish', now)
 }

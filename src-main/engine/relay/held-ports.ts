@@ -14,7 +14,7 @@ import { LoopLag } from '../../workload/loop-lag'
 import { freePorts, isFree, listening } from '../processes/ports'
 import type { Holder } from './holder'
 import { type ForwarderReport, STALLS_EVERY_MS } from './protocol'
-import type { TapAddress, TapConfig, TapOrder, TapReport } from './tap/protocol'
+import type { TapAddress, TapConfig, TapOrder, TapReport } from './tap/messages'
 import { Tap } from './tap/tap'
 
 const say = message.links.fixedPorts

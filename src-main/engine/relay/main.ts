@@ -4,7 +4,7 @@ import { CAN_DROP } from './gate'
 import { Holder, holdPorts } from './holder'
 import { forwarderProcess, type LinkOrder, type RelayConfig, type RelayReport } from './protocol'
 import { RelayedPort } from './relayed-port'
-import type { TapOrder } from './tap/protocol'
+import type { TapOrder } from './tap/messages'
 import { Tap } from './tap/tap'
 
 if (!isMainThread) await holdPorts()

@@ -1,6 +1,6 @@
 /** The protocol between the engine and the processes that carry connections: relay, link process and router. */
 import { LoopLag } from '../../workload/loop-lag'
-import type { TapConfig, TapReport } from './tap/protocol'
+import type { TapConfig, TapReport } from './tap/messages'
 
 /** Environment variable that holds the configuration of such a process, as JSON. */
 export const FORWARDER_CONFIG_ENV = 'FAULTLINE_LINKS'

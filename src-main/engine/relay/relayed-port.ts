@@ -9,7 +9,7 @@ export class RelayedPort {
   /** the connections that pass data, each with a function that separates its sockets and returns them */
   private readonly passing = new Set<() => Socket[]>()
   /** during a drop: the sockets that stay open until it ends */
-  private silent: Socket[] = []
+  private dropped: Socket[] = []
 
   constructor(
     private readonly ports: RelayedPorts[string],
@@ -21,16 +21,16 @@ export class RelayedPort {
   /** Resolves when all connections are treated accordingly. */
   async set(state: LinkState): Promise<void> {
     await this.gate.set(state === 'refusing' || state === 'dropping' ? state : 'open')
-    if (state === 'dropping') return this.silence()
-    for (const socket of this.silent.splice(0)) socket.destroy() // they have lost data, so they can't continue
+    if (state === 'dropping') return this.drop()
+    for (const socket of this.dropped.splice(0)) socket.destroy() // they have lost data, so they can't continue
   }
 
   /** Neither data nor the end of a connection gets through, so a crash behind the cut goes unnoticed too. */
-  private silence(): void {
+  private drop(): void {
     const cut = [...this.passing].flatMap((separate) => separate())
     this.passing.clear()
     for (const socket of cut) socket.resume()
-    this.silent = [...this.silent, ...cut]
+    this.dropped = [...this.dropped, ...cut]
   }
 
   private passOn(socket: Socket): void {

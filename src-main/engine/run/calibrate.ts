@@ -49,7 +49,7 @@ export async function calibrate(
   }
 }
 
-/** Measures at a stand-in, because a service must not get requests that its users wouldn't send. */
+/** Measures at a probe responder, because a service must not get requests that its users wouldn't send. */
 function tapHop({ mesh, links }: Cluster): Promise<Hop> {
   const [, ports] = [...mesh.tapped].find(([proxy]) => links.toxics.stateOf(proxy) === 'clear') ?? []
   if (!ports) throw new FaultlineError('not-found', say.allDelayed)

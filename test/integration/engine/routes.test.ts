@@ -3,6 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
 import { listening } from '../../../src-main/engine/processes/ports'
 import { dial, passOn } from '../../../src-main/engine/processes/sockets'
+import { ProxyLoops } from '../../../src-main/engine/relay/proxy-loops'
 import { Routes } from '../../../src-main/engine/systems/links/routes'
 import { until } from '../../until'
 
@@ -20,20 +21,22 @@ function serve(onConnection: (socket: Socket) => void): Promise<number> {
 async function network() {
   const seen = { proxied: '', lookUps: [] as { size: number; answer: () => void }[] }
   const own = await serve((socket) => socket.pipe(socket))
-  const proxy = await serve((socket) => {
-    socket.once('readable', () => {
-      const first = String(socket.read())
-      const [line = '', rest = ''] = first.split('\n')
-      if (rest !== '') socket.unshift(rest)
-      const [, , moved = ''] = line.split(' ')
-      const count = (): unknown => socket.on('data', (chunk) => (seen.proxied += chunk))
-      if (moved === '') return void passOn(socket, own, count)
-      routes.arrived(moved, socket)
-      count()
-    })
+  const loops = new ProxyLoops()
+  const end = await serve((socket) => {
+    loops.accept(socket, () => passOn(socket, own))
+    socket.resume()
   })
-  const routes: Routes = new Routes({
+  const proxy = await serve((socket) => {
+    let isInFirstLine = true
+    const note = (chunk: Buffer): void => {
+      seen.proxied += chunk.subarray(isInFirstLine ? chunk.indexOf('\n') + 1 : 0)
+      isInFirstLine = false
+    }
+    passOn(socket, end, () => socket.on('data', note))
+  })
+  const routes = new Routes({
     proxies: { 'n1-n2': proxy },
+    loops,
     dialersOf: (sockets) =>
       new Promise((resolve) =>
         seen.lookUps.push({ size: sockets.length, answer: () => resolve(sockets.map(() => 'n1')) }),

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { exerciseOfNodes, LinkExercise } from '../../../src-main/engine/faults/exercise'
 import type { TappedWay } from '../../../src-main/engine/faults/tapped'
-import { NO_COUNTS, type RouteCounts } from '../../../src-main/engine/relay/tap/protocol'
+import { NO_COUNTS, type RouteCounts } from '../../../src-main/engine/relay/tap/messages'
 
 interface Case {
   fault?: string

@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { createServer, type Socket } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../../src-main/engine/processes/ports'
-import { NO_EFFECTS } from '../../../src-main/engine/relay/tap/protocol'
+import { NO_EFFECTS } from '../../../src-main/engine/relay/tap/messages'
 import { until } from '../../until'
 import { attempt, caller, served, tapped, waited } from './tapped'
 

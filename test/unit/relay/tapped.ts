@@ -4,7 +4,7 @@ import { connect, type Server, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import { freePorts, listening } from '../../../src-main/engine/processes/ports'
-import type { RouteCounts, TapAddress, TapOrder } from '../../../src-main/engine/relay/tap/protocol'
+import type { RouteCounts, TapAddress, TapOrder } from '../../../src-main/engine/relay/tap/messages'
 import { Tap } from '../../../src-main/engine/relay/tap/tap'
 import { until } from '../../until'
 

@@ -1,8 +1,8 @@
 /** The port at which one caller reaches a service. Connections take turns among the replicas that listen. */
 import type { Socket } from 'node:net'
 import { Gate, type GateSetting, type GateState } from '../gate'
-import type { Passage } from './passage'
-import type { TapAddress } from './protocol'
+import type { TappedConnection } from './connection'
+import type { TapAddress } from './messages'
 import type { Recording, Route } from './route'
 import type { Target } from './target'
 
@@ -18,7 +18,7 @@ export class Address {
   private turn = 0
   private leader: string | null = null
   /** the connections to the leader, if the address follows it */
-  private readonly toLeader = new Set<Passage>()
+  private readonly toLeader = new Set<TappedConnection>()
 
   constructor(
     public config: TapAddress,
@@ -42,7 +42,7 @@ export class Address {
   async lead(node: string): Promise<void> {
     if (!this.config.followsLeader || node === this.leader) return
     this.leader = node
-    for (const passage of this.toLeader) if (!passage.isDead) passage.cut('leader')
+    for (const connection of this.toLeader) if (!connection.isDead) connection.cut('leader')
     await this.update()
   }
 
@@ -63,10 +63,10 @@ export class Address {
   }
 
   private passOn(socket: Socket, { route, target }: Replica): void {
-    const passage = route.accept(socket, target, this.config.speaks, this.recording)
+    const connection = route.accept(socket, target, this.config.speaks, this.recording)
     if (!this.config.followsLeader) return
-    this.toLeader.add(passage)
-    socket.on('close', () => this.toLeader.delete(passage))
+    this.toLeader.add(connection)
+    socket.on('close', () => this.toLeader.delete(connection))
   }
 }
 

@@ -1,13 +1,13 @@
 /** The way from one caller to one replica, with one proxy: its connections, its faults, and the port for its probes. */
-import type { Socket } from 'node:net'
+import { createServer, type Server, type Socket } from 'node:net'
 import { type HttpError, routeMatcher } from '@shared/plan/faults/http'
 import { seededRandom } from '@shared/stats/random'
 import { listening } from '../../processes/ports'
 import { dial } from '../../processes/sockets'
 import { Gate, type GateSetting, type GateState } from '../gate'
-import { ProxyEnd } from './detour'
-import { type HttpContext, HttpWatch } from './http-watch'
-import { type Course, type Destination, Passage, type PassageListener } from './passage'
+import { ProxyLoops } from '../proxy-loops'
+import { type HttpContext, CallFilter } from './call-filter'
+import { type RouteState, type Destination, TappedConnection, type ConnectionListener } from './connection'
 import {
   type Effects,
   isDropping,
@@ -17,9 +17,10 @@ import {
   type RoutePorts,
   type TapAddress,
   type Way,
-} from './protocol'
+} from './messages'
+import { answerProbes } from './probe-responder'
 import type { Target } from './target'
-import { BytesWatch, type Outlet, type SeenCall, type Watch } from './watch'
+import { ByteFilter, type FilterOutput, type SeenCall, type Filter } from './filter'
 
 /** Receives what passes an address. */
 export interface Recording {
@@ -41,15 +42,18 @@ const HTTP_SILENT_AFTER_MS = 100
 
 const ignore = (): void => undefined
 
-export class Route implements Course {
+export class Route implements RouteState {
   effects = NO_EFFECTS
-  proxyEnd: ProxyEnd | null = null
+  ports: RoutePorts | null = null
+  readonly loops = new ProxyLoops()
   counts = noCounts()
-  private readonly passages = new Set<Passage>()
-  /** those of the passages that end at the stand-in */
-  private readonly probes = new WeakSet<Passage>()
+  private readonly connections = new Set<TappedConnection>()
+  /** those of the connections that end at the probe responder */
+  private readonly probes = new WeakSet<TappedConnection>()
   /** by fault */
   private readonly errors = new Map<string, ActiveError>()
+  /** where the proxy connects to */
+  private upstream: Server | null = null
   private probeGate: Gate | null = null
 
   constructor(
@@ -66,26 +70,28 @@ export class Route implements Course {
   /** Ends all faults, and serves another run or none. Open connections stay, except dead ones. */
   async configure(ports: RoutePorts | null): Promise<void> {
     this.errors.clear()
-    for (const passage of this.passages) if (passage.isDead) passage.cut()
+    for (const connection of this.connections) if (connection.isDead) connection.cut()
     await this.setEffects(NO_EFFECTS)
-    this.proxyEnd?.server.close()
+    this.upstream?.close()
     await this.probeGate?.close()
     this.counts = noCounts()
-    this.proxyEnd = ports && new ProxyEnd(ports)
+    this.ports = ports
+    this.upstream =
+      ports && createServer({ noDelay: true }, (socket) => this.loops.accept(socket, () => answerProbes(socket)))
     this.probeGate = ports && new Gate(ports.probe, this.gates, (socket) => this.acceptProbe(socket, ports))
-    if (ports) await Promise.all([listening(this.proxyEnd!.server, ports.end), this.probeGate!.set('open')])
+    if (ports) await Promise.all([listening(this.upstream!, ports.end), this.probeGate!.set('open')])
   }
 
   async close(): Promise<void> {
     await this.configure(null)
-    for (const passage of this.passages) passage.cut()
+    for (const connection of this.connections) connection.cut()
   }
 
   /** @param changeAddress changes the port of the link. It comes first, because a caller that is cut off connects again */
   async setEffects(effects: Effects, changeAddress?: () => Promise<unknown>): Promise<void> {
     this.effects = effects
     await Promise.all([changeAddress?.(), this.probeGate?.set(this.state)])
-    for (const passage of this.passages) passage.follow()
+    for (const connection of this.connections) connection.follow()
   }
 
   setError(fault: string, error: HttpError | null): void {
@@ -96,33 +102,33 @@ export class Route implements Course {
   }
 
   /** Makes the open connections dead. */
-  silence(fault: string): void {
+  makeDead(fault: string): void {
     const counts = (this.counts.dead[fault] = { connections: 0, met: 0, closed: 0 })
-    for (const passage of this.passages) if (!this.probes.has(passage)) passage.die(counts)
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.die(counts)
   }
 
   serviceExited(): void {
-    for (const passage of this.passages) if (!this.probes.has(passage)) passage.serviceExited()
+    for (const connection of this.connections) if (!this.probes.has(connection)) connection.serviceExited()
   }
 
-  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'], recording: Recording): Passage {
+  accept(caller: Socket, target: Target, speaks: TapAddress['speaks'], recording: Recording): TappedConnection {
     this.counts.used++
     const context: HttpContext = {
       record: recording.call,
-      hasErrors: () => this.errors.size > 0 && this.state === 'open' && !passage.isDead,
+      hasErrors: () => this.errors.size > 0 && this.state === 'open' && !connection.isDead,
       errorFor: (method, path) => this.errorFor(method, path),
       unread: () => this.counts.unread++,
     }
     const isHttp = speaks === 'http'
-    const passage: Passage = this.open(
+    const connection: TappedConnection = this.open(
       caller,
       {
         connect: () => target.connect(),
         silentAfterMs: isHttp ? HTTP_SILENT_AFTER_MS : 0,
         mayBeAnswered: isHttp && this.errors.size > 0,
       },
-      (outlet) =>
-        isHttp ? new HttpWatch(outlet, context) : new BytesWatch(outlet, recording.call, speaks === 'routed'),
+      (output) =>
+        isHttp ? new CallFilter(output, context) : new ByteFilter(output, recording.call, speaks === 'routed'),
       {
         counts: () => this.counts,
         carried: recording.carried,
@@ -130,38 +136,41 @@ export class Route implements Course {
         abandoned: () => target.suspect(),
       },
     )
-    return passage
+    return connection
   }
 
   /** Records the calls that still wait. */
   finish(): void {
-    for (const { watch } of this.passages) watch.finish()
+    for (const { filter } of this.connections) filter.finish()
   }
 
   /** A probe takes the same way as a call, and costs as much, but leaves no record. */
   private acceptProbe(probe: Socket, { end }: RoutePorts): void {
     const counts = noCounts()
     const context = { record: ignore, hasErrors: () => false, errorFor: () => null, unread: ignore }
-    const standIn = { connect: () => dial(end, true), silentAfterMs: HTTP_SILENT_AFTER_MS, mayBeAnswered: false }
-    const passage = this.open(probe, standIn, (outlet) => new HttpWatch(outlet, context), {
+    const responder = { connect: () => dial(end, true), silentAfterMs: HTTP_SILENT_AFTER_MS, mayBeAnswered: false }
+    const connection = this.open(probe, responder, (output) => new CallFilter(output, context), {
       counts: () => counts,
       carried: ignore,
       refused: ignore,
       abandoned: ignore,
     })
-    this.probes.add(passage)
+    this.probes.add(connection)
   }
 
   private open(
     caller: Socket,
     destination: Destination,
-    watching: (outlet: Outlet) => Watch,
-    listener: Omit<PassageListener, 'closed'>,
-  ): Passage {
-    const closed = (): void => void this.passages.delete(passage)
-    const passage: Passage = new Passage(caller, destination, this, watching, { ...listener, closed })
-    this.passages.add(passage)
-    return passage
+    filterFor: (output: FilterOutput) => Filter,
+    listener: Omit<ConnectionListener, 'closed'>,
+  ): TappedConnection {
+    const closed = (): void => void this.connections.delete(connection)
+    const connection: TappedConnection = new TappedConnection(caller, destination, this, filterFor, {
+      ...listener,
+      closed,
+    })
+    this.connections.add(connection)
+    return connection
   }
 
   /** Of several faults, each draws for the calls that the earlier ones have let pass. */

@@ -12,10 +12,10 @@ import {
   type TapReport,
   type TapRoute,
   together,
-} from './protocol'
+} from './messages'
 import { Route } from './route'
 import { Target } from './target'
-import { monotonicNs } from './watch'
+import { monotonicNs } from './filter'
 
 const REPORT_EVERY_MS = 200
 const PROXIED: Effects = { up: 'toxic', down: 'toxic', isRefusing: false }
@@ -106,7 +106,7 @@ export class Tap {
       case 'errors':
         return this.routes.get(order.proxy)?.setError(order.fault, order.error)
       case 'dead':
-        return this.routes.get(order.proxy)?.silence(order.fault)
+        return this.routes.get(order.proxy)?.makeDead(order.fault)
       case 'node': {
         const own = this.replicas().filter(({ node }) => node === order.node)
         for (const { target } of own)

@@ -8,7 +8,7 @@ import { entryPath } from '../../processes/paths'
 import { CAN_DROP } from '../../relay/gate'
 import { HeldPorts, type HeldPortsListener } from '../../relay/held-ports'
 import { Holder } from '../../relay/holder'
-import type { TapAddress } from '../../relay/tap/protocol'
+import type { TapAddress } from '../../relay/tap/messages'
 
 export interface FixedLink {
   from: string

@@ -31,7 +31,8 @@ export type RouterOrder = { node: string; ports?: string[] } & (
 const LEAKS_EVERY_MS = 1_000
 /** the kinds that were reported */
 const leaks = new Set<string>()
-const { nodes, dial, callers, token, nodesDir, ids, report, onOrder, listenForLinks, begin } = linkProcess<RoutedNode>()
+const { nodes, dial, callers, token, nodesDir, ids, report, onOrder, loops, listenForLinks, begin } =
+  linkProcess<RoutedNode>()
 const finder = new NodeFinder(token, nodesDir)
 /** the node of each process at the last look */
 let nodesByPid = new Map<number, string>()
@@ -53,7 +54,7 @@ const refused = (node: string, service: string): void => void publicPorts.get(no
 const ofCallers = Object.entries(callers).flatMap(([from, ports]) =>
   Object.entries(ports).map(([to, port]) => [`${from}-${to}`, port] as const),
 )
-const routes = new Routes({ proxies: { ...dial, ...Object.fromEntries(ofCallers) }, dialersOf, refused })
+const routes = new Routes({ proxies: { ...dial, ...Object.fromEntries(ofCallers) }, loops, dialersOf, refused })
 
 // A public port that can't be opened ends this process, and with it the run.
 onOrder<RouterOrder | LinkOrder>((order) => {
@@ -69,7 +70,6 @@ await Promise.all(
   nodes.map((node) =>
     listenForLinks(node, (service) => node.ports[service]!.own, {
       refused: (service) => refused(node.id, service),
-      moved: (number, socket) => routes.arrived(number, socket),
     }),
   ),
 )

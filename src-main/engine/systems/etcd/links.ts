@@ -12,8 +12,9 @@ import { createServer as createHttpServer } from 'node:http'
 import type { Socket } from 'node:net'
 import { listening } from '../../processes/ports'
 import { passOn } from '../../processes/sockets'
+import { firstLine } from '../../relay/proxy-loops'
 import { linkProcess } from '../links/link-end'
-import { firstLine, type LinkedNode } from '../links/protocol'
+import type { LinkedNode } from '../links/protocol'
 import { Answers } from '../links/traffic'
 
 /** `peer` is advertised as the member's peer URL. */
@@ -55,7 +56,7 @@ function listenForDials({ id, connect: port, isFounder }: EtcdMember): Promise<n
     const proxy = to && dial[`${id}-${to.id}`]
     if (proxy === undefined || unasked.delete(to!)) return void client.end('HTTP/1.1 502 Bad Gateway\r\n\r\n')
     passOn(client, proxy, (link) => {
-      link.write(firstLine(id))
+      link.write(firstLine(id, 'raft'))
       client.write('HTTP/1.1 200 OK\r\n\r\n')
       if (head.length > 0) link.write(head)
     }).on('data', () => answers.arrived(to!.id, id))

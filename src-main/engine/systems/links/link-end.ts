@@ -6,14 +6,15 @@
  * and the pings of this process use the same proxies and are answered here, so that they measure the link and not the
  * system.
  */
-import { createServer, type Socket } from 'node:net'
+import { createServer } from 'node:net'
 import { FrameType } from '../../../node/peers/frame'
 import { clusterHash } from '../../../node/peers/hello'
 import { PeerListener } from '../../../node/peers/listener'
 import { listening } from '../../processes/ports'
 import { passOn, whenRefused } from '../../processes/sockets'
 import { forwarderProcess } from '../../relay/protocol'
-import { type LinkedNode, type LinksConfig, type LinksReport, MARK } from './protocol'
+import { ProxyLoops } from '../../relay/proxy-loops'
+import type { LinkedNode, LinksConfig, LinksReport } from './protocol'
 import { LinkPings } from './traffic'
 
 /** Reads the configuration of this process. It exits when the engine does. */
@@ -23,6 +24,7 @@ export function linkProcess<N extends LinkedNode>() {
   const hash = clusterHash(config.token)
   const nowNs = (): number => Number(process.hrtime.bigint() - BigInt(config.originNs))
   const pings = new LinkPings(ids, config.dial, hash, nowNs)
+  const loops = new ProxyLoops()
 
   /**
    * Listens where the links to a node end.
@@ -30,16 +32,11 @@ export function linkProcess<N extends LinkedNode>() {
    * @param portOf returns the node's own port for a connection of the system
    * @param on.data called when data from another node has arrived
    * @param on.refused called when the node's own port has refused a connection
-   * @param on.moved receives a connection that continues one which is open already
    */
   function listenForLinks(
     { id, peer }: N,
     portOf: (service: string) => number,
-    on: {
-      data?: (from: string) => void
-      refused?: (service: string) => void
-      moved?: (number: string, socket: Socket) => void
-    },
+    on: { data?: (from: string) => void; refused?: (service: string) => void },
   ): Promise<number> {
     const others = new Set(ids.filter((other) => other !== id))
     const frames = new PeerListener(
@@ -53,28 +50,16 @@ export function linkProcess<N extends LinkedNode>() {
       },
       () => nowNs() / 1e6,
     )
-    const server = createServer({ noDelay: true }, (socket) => {
-      socket.on('error', () => socket.destroy())
-      let first = Buffer.alloc(0)
-      const read = (chunk: Buffer): void => {
-        first = Buffer.concat([first, chunk])
-        const isSystem = first[0] === MARK.charCodeAt(0)
-        const lineEnd = first.indexOf('\n')
-        if (isSystem && lineEnd < 0) return // a fault may cut the line into pieces
-        socket.off('data', read).pause()
-        if (!isSystem) {
-          socket.unshift(first)
+    const server = createServer({ noDelay: true }, (socket) =>
+      loops.accept(socket, ([from, service = '']) => {
+        if (from === undefined) {
           frames.accept(socket)
           return void socket.resume()
         }
-        const [from = '', service = '', moved = ''] = first.toString('latin1', 1, lineEnd).split(' ')
-        if (lineEnd + 1 < first.length) socket.unshift(first.subarray(lineEnd + 1))
-        if (moved !== '') return on.moved?.(moved, socket)
         const onward = passOn(socket, portOf(service), () => on.data && socket.on('data', () => on.data!(from)))
         whenRefused(onward, () => on.refused?.(service))
-      }
-      socket.on('data', read)
-    })
+      }),
+    )
     return listening(server, peer)
   }
 
@@ -84,5 +69,5 @@ export function linkProcess<N extends LinkedNode>() {
     setInterval(() => report({ type: 'links', links: pings.take() }), config.reportEveryMs)
     ready(takeWaitMs)
   }
-  return { ...config, ids, nowNs, report, onOrder, listenForLinks, begin }
+  return { ...config, ids, nowNs, report, onOrder, loops, listenForLinks, begin }
 }

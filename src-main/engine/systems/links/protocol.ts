@@ -38,11 +38,3 @@ export type LinksReport =
   | { type: 'answers'; answeredNs: number[][] }
   /** the state of all links, by sender */
   | { type: 'links'; links: Record<string, LinkSample[]> }
-
-/**
- * The first byte of a connection that carries the system's own traffic. Those of probes and pings begin with a frame.
- */
-export const MARK = '>'
-
-/** Returns the line that begins a connection of the system. @param moved its number, if it is open already */
-export const firstLine = (from: string, service = '', moved = ''): string => `${MARK}${from} ${service} ${moved}\n`

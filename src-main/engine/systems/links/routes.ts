@@ -7,7 +7,7 @@
  */
 import type { Socket } from 'node:net'
 import { dial, join, passOn, whenRefused } from '../../processes/sockets'
-import { firstLine } from './protocol'
+import { firstLine, type ProxyLoops } from '../../relay/proxy-loops'
 
 /** Connections that are younger than this cost no look-up. */
 const DIRECT_MS = 250
@@ -30,6 +30,8 @@ interface Unrouted extends Dialed {
 export interface RoutesContext {
   /** port of each link's proxy, by the name of the link: `n1-n2` */
   proxies: Readonly<Record<string, number>>
+  /** they come back at the end of the links */
+  loops: ProxyLoops
   /** Returns the node that has opened each connection; null for any other program. */
   dialersOf(sockets: readonly Socket[]): Promise<(string | null)[]>
   /** a node's own port has refused a connection */
@@ -40,11 +42,8 @@ export class Routes {
   private readonly unrouted = new Set<Unrouted>()
   /** the names of the links that are not clear */
   private readonly affected = new Set<string>()
-  /** by their number: the connections that are moving, until their first line has passed the proxy */
-  private readonly moving = new Map<string, (end: Socket) => void>()
-  /** by receiver */
+  /** the connections that are moving to their proxy, with their receivers */
   private readonly moves = new Map<Promise<void>, string>()
-  private moved = 0
   private lookUp: Promise<void> = Promise.resolve()
   private nextLookUp: Promise<void> | null = null
   private waitMsMax = 0
@@ -71,13 +70,6 @@ export class Routes {
     const isReceiver = (node: string): boolean => link.endsWith(`-${node}`)
     if ([...this.unrouted].some(({ to }) => isReceiver(to))) await this.routeAll()
     await Promise.all([...this.moves].flatMap(([move, to]) => (isReceiver(to) ? [move] : [])))
-  }
-
-  /** A connection that is moving has arrived behind its proxy. */
-  arrived(number: string, end: Socket): void {
-    const finish = this.moving.get(number)
-    if (finish) finish(end)
-    else end.destroy()
   }
 
   /** Returns the longest time since the last call for which a connection has waited, also one that still does. */
@@ -115,35 +107,32 @@ export class Routes {
     const proxy = from === null ? undefined : this.context.proxies[`${from}-${to}`]
     this.noteWait(connection)
     if (proxy === undefined) connection.direct ??= this.connectDirectly(connection)
-    else if (direct) this.move(connection, direct, from!, proxy)
+    else if (direct) this.move(connection, direct, proxy)
     else passOn(socket, proxy, (onward) => onward.write(firstLine(from!, service)))
   }
 
   /**
-   * Opens a way through the proxy, and switches both sockets to it in one step. Data flows directly until then, so its
+   * Opens a loop through the proxy, and switches both sockets to it in one step. Data flows directly until then, so its
    * order is kept.
    */
-  private move({ socket, to, service }: Dialed, direct: NonNullable<Unrouted['direct']>, from: string, proxy: number) {
-    const number = String(++this.moved)
-    const start = dial(proxy)
-    start.write(firstLine(from, service, number))
+  private move({ socket, to }: Dialed, direct: NonNullable<Unrouted['direct']>, proxy: number): void {
     const move = new Promise<void>((resolve) => {
-      const finish = (end?: Socket): void => {
-        start.off('close', broke)
-        this.moving.delete(number)
-        this.moves.delete(move)
+      const entry = this.context.loops.open(proxy, (exit) => {
+        entry.off('close', broke)
         resolve()
-        if (!end) return void socket.destroy() // as the proxy's other connections
         const isEnding = [socket, direct.onward].some(({ destroyed, writableEnded }) => destroyed || writableEnded)
-        if (isEnding) return [start, end].forEach((unused) => unused.destroy())
+        if (isEnding) return [entry, exit].forEach((unused) => unused.destroy())
         direct.separate()
-        join(socket, start)
-        join(end, direct.onward)
+        join(socket, entry)
+        join(exit, direct.onward)
+      })
+      const broke = (): void => {
+        resolve()
+        socket.destroy() // as the proxy's other connections
       }
-      const broke = (): void => finish()
-      start.on('close', broke)
-      this.moving.set(number, finish)
+      entry.on('close', broke)
     })
     this.moves.set(move, to)
+    void move.then(() => this.moves.delete(move))
   }
 }

@@ -1,15 +1,15 @@
 /** Watches a connection at the caller's end, and records its calls. This file has what works for any protocol. */
 import type { LinkCall } from '@shared/run/calls'
-import type { Ending } from './detour'
+import type { Ending } from '../../processes/sockets'
 
-/** All data of a connection passes its watch. */
-export interface Watch {
+/** All data of a connection passes its filter. */
+export interface Filter {
   /** whether the caller waits for an answer */
   readonly isWaiting: boolean
   fromCaller(chunk: Buffer): void
   toCaller(chunk: Buffer): void
   callerClosed(ending: Ending): void
-  /** @param passOn tells the caller; is called at once, unless the watch is about to answer a call itself */
+  /** @param passOn tells the caller; is called at once, unless the filter is about to answer a call itself */
   serviceClosed(passOn: () => void): void
   /** the connection is gone */
   cut(): void
@@ -17,10 +17,10 @@ export interface Watch {
   finish(): void
 }
 
-export interface Outlet {
+export interface FilterOutput {
   toService(chunk: Buffer): void
   toCaller(chunk: Buffer): void
-  /** Sends the caller an answer that the watch has made up. @param isLast closes the connection after it */
+  /** Sends the caller an answer that the filter has made up. @param isLast closes the connection after it */
   answer(chunk: Buffer, isLast: boolean): void
 }
 
@@ -41,13 +41,13 @@ export const GIVES_UP_AFTER_MS = 10
 const GOODBYE_WITHIN_MS = 50
 
 /** Records a call as given up if the caller closes the connection while its last data has had no answer. */
-export class BytesWatch implements Watch {
+export class ByteFilter implements Filter {
   /** when the first data arrived that has had no answer; null = there is none */
   private askedNs: number | null = null
 
   /** @param isInFirstLine the connection begins with a line that is not the caller's */
   constructor(
-    private readonly outlet: Outlet,
+    private readonly output: FilterOutput,
     private readonly record: (call: SeenCall) => void,
     private isInFirstLine = false,
   ) {}
@@ -60,12 +60,12 @@ export class BytesWatch implements Watch {
     const lineEnd = this.isInFirstLine ? chunk.indexOf('\n') : -1
     if (lineEnd >= 0) this.isInFirstLine = false
     if (!this.isInFirstLine && lineEnd < chunk.length - 1) this.askedNs ??= monotonicNs()
-    this.outlet.toService(chunk)
+    this.output.toService(chunk)
   }
 
   toCaller(chunk: Buffer): void {
     this.askedNs = null
-    this.outlet.toCaller(chunk)
+    this.output.toCaller(chunk)
   }
 
   callerClosed(): void {

@@ -1,13 +1,21 @@
 /**
  * Watches a connection that speaks HTTP/1.x: records each call, and answers some with errors while a fault says so.
- * It changes no other byte. If the connection turns out to carry something else, a `BytesWatch` takes over.
+ * It changes no other byte. If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
 import { STATUS_CODES } from 'node:http'
 import type { HttpError } from '@shared/plan/faults/http'
 import type { CallEnding } from '@shared/run/calls'
 import { type HttpHead, HttpParser } from '../../../workload/http-parser'
-import type { Ending } from './detour'
-import { BytesWatch, GIVES_UP_AFTER_MS, monotonicNs, msSince, type Outlet, type SeenCall, type Watch } from './watch'
+import type { Ending } from '../../processes/sockets'
+import {
+  ByteFilter,
+  GIVES_UP_AFTER_MS,
+  monotonicNs,
+  msSince,
+  type FilterOutput,
+  type SeenCall,
+  type Filter,
+} from './filter'
 
 export interface HttpContext {
   record(call: SeenCall): void
@@ -36,7 +44,7 @@ const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n')
 /** how HTTP/2 without TLS begins (RFC 9113 §3.4) */
 const HTTP2 = 'PRI * HTTP/2'
 
-export class HttpWatch implements Watch {
+export class CallFilter implements Filter {
   /** in the order of their requests, and so of their answers */
   private readonly calls: OpenCall[] = []
   private readonly requests = new HttpParser('requests', {
@@ -56,11 +64,11 @@ export class HttpWatch implements Watch {
   private held: Buffer[] | null = null
   /** passes on the service's close, which waits for an error answer */
   private closeAfterAnswer: (() => void) | null = null
-  private other: BytesWatch | null = null
+  private other: ByteFilter | null = null
   private isUnread = false
 
   constructor(
-    private readonly outlet: Outlet,
+    private readonly output: FilterOutput,
     private readonly context: HttpContext,
   ) {}
 
@@ -91,7 +99,7 @@ export class HttpWatch implements Watch {
     let at = 0
     while (at < chunk.length && !this.other) {
       const end = this.answers.read(chunk, at)
-      this.outlet.toCaller(chunk.subarray(at, end))
+      this.output.toCaller(chunk.subarray(at, end))
       at = end
       if (this.answers.state === 'tunnel' || this.answers.state === 'broken') this.stopReading(false)
       else this.answerWithErrors()
@@ -141,7 +149,7 @@ export class HttpWatch implements Watch {
     this.calls.push(this.current)
     // The body has to come, or the connection could not carry another call.
     if (error && this.calls.length === 1 && /^100-continue$/i.test(head.header('expect') ?? ''))
-      this.outlet.answer(CONTINUE, false)
+      this.output.answer(CONTINUE, false)
   }
 
   private passRequest(piece: Buffer): void {
@@ -151,11 +159,11 @@ export class HttpWatch implements Watch {
     }
     if (this.held && this.requests.state === 'head') return void this.held.push(piece)
     this.release()
-    this.outlet.toService(piece)
+    this.output.toService(piece)
   }
 
   private release(): void {
-    for (const piece of this.held ?? []) this.outlet.toService(piece)
+    for (const piece of this.held ?? []) this.output.toService(piece)
     this.held = null
   }
 
@@ -166,7 +174,7 @@ export class HttpWatch implements Watch {
       const isLast = !call.head.isPersistent || this.closeAfterAnswer !== null
       call.status = call.error!.status
       this.settle(call, 'injected')
-      this.outlet.answer(errorAnswer(call.error!, call.head.method, isLast), isLast)
+      this.output.answer(errorAnswer(call.error!, call.head.method, isLast), isLast)
     }
   }
 
@@ -179,8 +187,8 @@ export class HttpWatch implements Watch {
   private stopReading(showsGiveUps: boolean): void {
     const owesAnswer = this.calls.some(({ error }) => error !== null)
     this.release()
-    this.other = new BytesWatch(this.outlet, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
-    if (owesAnswer) this.outlet.answer(Buffer.alloc(0), true)
+    this.other = new ByteFilter(this.output, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
+    if (owesAnswer) this.output.answer(Buffer.alloc(0), true)
     this.calls.length = 0
   }
 

@@ -1,35 +1,38 @@
 /**
  * One connection from a caller to a service. The tap holds the sockets at both ends.
  *
- * Data passes directly while no toxic is in its direction, and takes a detour through the proxy while one is. The end
+ * Data passes directly while no toxic is in its direction, and through a channel to the proxy while one is. The end
  * of a direction follows its last data, beside the proxy: Toxiproxy would turn a half-close into a full one, and a
  * reset into a close.
  *
  * The service gets the connection at once only if no fault is in the way. Otherwise it gets it with the first data,
  * because a server with one worker would wait on an empty connection. A silent caller may be waiting for a greeting, so
- * its connection reaches the service when an empty detour has passed the proxy.
+ * its connection reaches the service when an empty channel has passed the proxy.
  */
 import type { Socket } from 'node:net'
 import type { ClosingReason } from '@shared/run/interventions'
-import { Detour, type Ending, pass, type ProxyEnd } from './detour'
-import { type DeadCounts, type Effects, isDropping, type RouteCounts, type Way } from './protocol'
-import type { Outlet, Watch } from './watch'
+import { close, type Ending, pass } from '../../processes/sockets'
+import type { ProxyLoops } from '../proxy-loops'
+import type { Filter, FilterOutput } from './filter'
+import { type DeadCounts, type Effects, isDropping, type RouteCounts, type RoutePorts, type Way } from './messages'
+import { ProxyChannel } from './proxy-channel'
 
 /** What a connection needs to know about its route. The values change while it is open. */
-export interface Course {
+export interface RouteState {
   readonly effects: Effects
-  readonly proxyEnd: ProxyEnd | null
+  readonly ports: RoutePorts | null
+  readonly loops: ProxyLoops
 }
 
 export interface Destination {
   connect(): Socket
   /** under a fault, a caller counts as silent if it has sent nothing for this time */
   silentAfterMs: number
-  /** the watch may answer the first call itself */
+  /** the filter may answer the first call itself */
   mayBeAnswered: boolean
 }
 
-export interface PassageListener {
+export interface ConnectionListener {
   /** returns the counts that the connection adds to */
   counts(): RouteCounts
   carried(way: Way, bytes: number): void
@@ -43,17 +46,17 @@ export interface PassageListener {
 /** A close within this time after the service's last data is taken as a part of its answer. */
 const AFTER_ANSWER_MS = 100
 
-export class Passage {
-  readonly watch: Watch
+export class TappedConnection {
+  readonly filter: Filter
   /** null = the service has not got the connection */
   private service: Socket | null = null
   /** the connection was closed before the service got it, so no later process may get it either */
   private isOrphaned = false
   /** the caller has sent nothing, and its connection is on the way to the service */
-  private isSilent = false
+  private isCallerSilent = false
   private silenceTimer: NodeJS.Timeout | undefined
-  private detour: Detour | null = null
-  /** bytes that are in the detour */
+  private channel: ProxyChannel | null = null
+  /** bytes that are in the channel */
   private readonly inFlight: Record<Way, number> = { up: 0, down: 0 }
   /** ends that wait for those bytes */
   private readonly endings: Record<Way, Ending | null> = { up: null, down: null }
@@ -71,19 +74,19 @@ export class Passage {
   constructor(
     private readonly caller: Socket,
     private readonly destination: Destination,
-    private readonly course: Course,
-    watching: (outlet: Outlet) => Watch,
-    private readonly listener: PassageListener,
+    private readonly route: RouteState,
+    filterFor: (output: FilterOutput) => Filter,
+    private readonly listener: ConnectionListener,
   ) {
     this.downSource = caller
-    this.watch = watching({
+    this.filter = filterFor({
       toService: (chunk) => this.send('up', chunk, caller),
       toCaller: (chunk) => this.toCaller(chunk, this.downSource),
       answer: (chunk, isLast) => this.answer(chunk, isLast),
     })
     this.readCaller()
     const { silentAfterMs, mayBeAnswered } = destination
-    const isClear = course.effects.up === 'none' && !mayBeAnswered
+    const isClear = route.effects.up === 'none' && !mayBeAnswered
     if (isClear || silentAfterMs === 0) this.fallSilent()
     else this.silenceTimer = setTimeout(() => this.fallSilent(), silentAfterMs)
   }
@@ -94,13 +97,13 @@ export class Passage {
 
   /** Is called when the effects of its route have changed. */
   follow(): void {
-    const { effects } = this.course
+    const { effects } = this.route
     if (this.dead || isDropping(effects)) return
-    if (effects.isRefusing && this.watch.isWaiting) this.listener.counts().up++
+    if (effects.isRefusing && this.filter.isWaiting) this.listener.counts().up++
     if (effects.isRefusing) return this.cut('fault')
     if (this.hasLostData) return this.cut('drop')
     this.openIfSilent()
-    this.leaveDetour()
+    this.leaveChannel()
   }
 
   /** The service has exited, so it would have closed this connection if it had got it. */
@@ -116,7 +119,7 @@ export class Passage {
     if (this.dead || this.isOver || !this.caller.readable || !this.caller.writable) return
     this.dead = counts
     counts.connections++
-    if (this.watch.isWaiting) counts.met++
+    if (this.filter.isWaiting) counts.met++
     this.stopPassing()
     for (const socket of [this.caller, this.service]) socket?.resume()
   }
@@ -124,45 +127,45 @@ export class Passage {
   /** Closes both ends. @param reason is counted; absent = a server would close the connection too, or the run ends */
   cut(reason?: ClosingReason): void {
     if (reason) this.countClosing(reason)
-    this.watch.cut()
+    this.filter.cut()
     this.stopPassing()
     for (const socket of [this.caller, this.service]) close(socket, 'end')
     this.tidy()
   }
 
   private readCaller(): void {
-    const { caller, watch, listener } = this
+    const { caller, filter, listener } = this
     let hasEnded = false
     const ended = (ending: Ending): void => {
       if (this.dead && !hasEnded) this.dead.closed++
       hasEnded = true
-      watch.callerClosed(ending)
+      filter.callerClosed(ending)
       this.end('up', ending)
     }
     caller.on('data', (chunk: Buffer) => {
       this.endSilence()
       listener.counts().used++
       listener.carried('up', chunk.length)
-      watch.fromCaller(chunk)
+      filter.fromCaller(chunk)
     })
     caller.on('end', () => ended('end')).on('error', () => ended('reset'))
     caller.on('close', () => this.tidy())
   }
 
   private fallSilent(): void {
-    this.isSilent = true
+    this.isCallerSilent = true
     this.openIfSilent()
   }
 
   private endSilence(): void {
     clearTimeout(this.silenceTimer)
-    this.isSilent = false
+    this.isCallerSilent = false
   }
 
   private openIfSilent(): void {
-    const { effects } = this.course
-    if (!this.isSilent || isDropping(effects)) return
-    if (effects.up !== 'none' && !this.openDetour().isPaired) return
+    const { effects } = this.route
+    if (!this.isCallerSilent || isDropping(effects)) return
+    if (effects.up !== 'none' && !this.openChannel().isOpen) return
     this.openService()
     this.passEnding('up')
   }
@@ -187,7 +190,7 @@ export class Passage {
     return service.on('close', () => this.tidy())
   }
 
-  /** Sends the watch's own answer. A service that has got nothing on this connection would go on waiting, so it is released. */
+  /** Sends the filter's own answer. A service that has got nothing on this connection would go on waiting, so it is released. */
   private answer(chunk: Buffer, isLast: boolean): void {
     if (this.dead) return
     const { service } = this
@@ -202,13 +205,13 @@ export class Passage {
   private send(way: Way, chunk: Buffer, source: Socket): void {
     if (this.dead) this.dead.met++
     if (this.isOver) return
-    const effect = this.course.effects[way]
+    const effect = this.route.effects[way]
     if (effect !== 'none') this.listener.counts()[way]++
     if (effect === 'dropping') this.hasLostData = true
     else if (this.isOrphaned || (effect === 'none' && this.inFlight[way] === 0)) this.deliver(way, chunk, source)
     else {
       this.inFlight[way] += chunk.length
-      this.openDetour().write(way, chunk, source)
+      this.openChannel().write(way, chunk, source)
     }
   }
 
@@ -216,7 +219,7 @@ export class Passage {
     if (way === 'up' && this.isOrphaned) return this.cut()
     if (way === 'up') return pass(chunk, source, this.service ?? this.openService())
     this.downSource = source
-    this.watch.toCaller(chunk)
+    this.filter.toCaller(chunk)
   }
 
   private toCaller(chunk: Buffer, source: Socket): void {
@@ -226,12 +229,12 @@ export class Passage {
 
   private end(way: Way, ending: Ending): void {
     if (this.isEndingInProxy || this.isOver) return
-    const effect = this.course.effects[way]
+    const effect = this.route.effects[way]
     if (effect === 'dropping') this.hasLostData = true
     else if (effect === 'lingering' && ending === 'end') {
       this.listener.counts().closes++
       this.isEndingInProxy = true
-      this.openDetour().end(way)
+      this.openChannel().end(way)
     } else {
       this.endings[way] = ending
       this.passEnding(way)
@@ -240,50 +243,50 @@ export class Passage {
 
   private passEnding(way: Way): void {
     const ending = this.endings[way]
-    if (ending === null || this.inFlight[way] > 0 || this.isSilent) return
+    if (ending === null || this.inFlight[way] > 0 || this.isCallerSilent) return
     this.endings[way] = null
     const sink = this.sinkOf(way)
     if (!sink) return this.cut()
     const act = (): unknown => (ending === 'end' ? sink.end() : close(sink, 'reset'))
     if (way === 'up') act()
-    else this.watch.serviceClosed(act)
+    else this.filter.serviceClosed(act)
   }
 
   private sinkOf(way: Way): Socket | null {
     return way === 'up' ? this.service : this.caller
   }
 
-  private openDetour(): Detour {
-    this.detour ??= new Detour(this.course.proxyEnd!, {
-      paired: () => this.openIfSilent(),
+  private openChannel(): ProxyChannel {
+    this.channel ??= new ProxyChannel(this.route.loops, this.route.ports!.proxy, {
+      opened: () => this.openIfSilent(),
       arrived: (way, chunk, source) => {
         this.inFlight[way] -= chunk.length
-        if (this.course.effects[way] === 'dropping') this.hasLostData = true
+        if (this.route.effects[way] === 'dropping') this.hasLostData = true
         else this.deliver(way, chunk, source)
         this.passEnding(way)
-        this.leaveDetour()
+        this.leaveChannel()
       },
       closed: (way, ending) => {
-        if (this.isSilent) this.listener.counts().up++ // it has met the fault without any data
+        if (this.isCallerSilent) this.listener.counts().up++ // it has met the fault without any data
         this.endSilence()
-        this.countClosing(isDropping(this.course.effects) ? 'drop' : 'fault')
+        this.countClosing(isDropping(this.route.effects) ? 'drop' : 'fault')
         this.isEndingInProxy = true
         this.isOrphaned ||= this.service === null
         if (way === 'up') this.inFlight.up = 0
-        else this.watch.serviceClosed(() => undefined)
+        else this.filter.serviceClosed(() => undefined)
         close(this.sinkOf(way), ending)
         this.tidy()
       },
     })
-    return this.detour
+    return this.channel
   }
 
-  /** Closes the detour once it is empty and not needed, so that the connection outlives the proxy. */
-  private leaveDetour(): void {
-    const { up, down } = this.course.effects
+  /** Closes the channel once it is empty and not needed, so that the connection outlives the proxy. */
+  private leaveChannel(): void {
+    const { up, down } = this.route.effects
     if (up !== 'none' || down !== 'none' || this.isEndingInProxy || this.inFlight.up + this.inFlight.down > 0) return
-    this.detour?.destroy()
-    this.detour = null
+    this.channel?.destroy()
+    this.channel = null
   }
 
   /** Counts a connection that the caller still had open. */
@@ -296,31 +299,15 @@ export class Passage {
   private stopPassing(): void {
     this.isOver = true
     this.endSilence()
-    this.detour?.destroy()
+    this.channel?.destroy()
     this.inFlight.up = this.inFlight.down = 0
   }
 
   /** A request that is on its way still reaches the service after the caller has gone. */
   private tidy(): void {
     if (!this.caller.destroyed || !(this.service?.destroyed ?? this.inFlight.up === 0)) return
-    this.watch.cut()
+    this.filter.cut()
     this.stopPassing()
     this.listener.closed()
   }
-}
-
-/** A receiver that reads nothing can't keep a closed connection for longer than this. */
-const FLUSH_WITHIN_MS = 10_000
-
-/** Closes both directions of a socket, after the data that it still has to write. */
-function close(socket: Socket | null, ending: Ending): void {
-  if (!socket || socket.destroyed) return
-  const now = (): unknown =>
-    ending === 'reset' && socket.readyState !== 'opening' && socket.writable
-      ? socket.resetAndDestroy()
-      : socket.destroy()
-  if (socket.writableLength === 0) return void now()
-  socket.setTimeout(FLUSH_WITHIN_MS, now)
-  if (socket.writable) socket.write('', now)
-  else socket.once('finish', now)
 }

@@ -21,9 +21,8 @@ const server = createServer({ keepAliveTimeout: 0, requestTimeout: 0 }, (request
   request.on('end', () => answer(200, { bytes: medianOf(reads)?.median ?? 0 }))
 })
 
-/** @param first what was read from the connection already */
-export function standIn(socket: Socket, first: Buffer): void {
-  socket.pause().unshift(first)
+/** @param socket is paused */
+export function answerProbes(socket: Socket): void {
   server.emit('connection', socket)
   socket.resume()
 }

@@ -1,4 +1,4 @@
-/** The protocol between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
+/** The messages between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
 import type { HttpError } from '@shared/plan/faults/http'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import type { ClosingReason } from '@shared/run/interventions'
@@ -38,9 +38,9 @@ export interface TapRoute {
 export interface RoutePorts {
   /** where the proxy listens */
   proxy: number
-  /** where the proxy connects to. The stand-in answers there too */
+  /** where the proxy connects to. The probe responder answers there too */
   end: number
-  /** like the address of the link, but its connections end at the stand-in and are not recorded */
+  /** like the address of the link, but its connections end at the probe responder and are not recorded */
   probe: number
 }
 
