@@ -181,7 +181,7 @@ export const faultHelp = {
     help: 'resets every connection on a link once data is sent on it',
     everyday: ['connections break', 'dropped connections'],
     caution:
-      'Older connections are closed normally (FIN). With a delay above 2s, Toxiproxy hangs when the fault ends, and the run is INVALID',
+      'Older connections are closed normally (FIN). With a delay above 1.5s, a connection that has not been reset when the fault ends stays open, and its data arrives',
     delay: 'time from the first data on a connection to its reset',
   },
 

@@ -178,7 +178,7 @@ export const faultHelp: typeof en.faultHelp = {
   reset: {
     help: '链路上的连接一有数据就被重置',
     everyday: ['连接断开', '掉连接'],
-    caution: '已有的连接会正常关闭（FIN）。延迟超过 2s 时，故障结束会卡住 Toxiproxy，运行无效',
+    caution: '已有的连接会正常关闭（FIN）。延迟超过 1.5s 时，故障结束时尚未重置的连接会保持打开，其数据照常到达',
     delay: '从连接上出现第一份数据到重置的时间',
   },
 

@@ -13,6 +13,11 @@ import {
   toxics,
 } from './proxy-calls'
 
+/**
+ * While `reset_peer` waits, it can't be removed, and its proxy is locked (reset_peer.go). So a longer delay is made by a
+ * latency in front of it, which ends at once.
+ */
+const RESET_WAIT_MS_MAX = 1_500
 /** Toxiproxy reads up to 32 KiB at a time. */
 const SLICE_BYTES_MAX = 16 * 1024
 /** With fewer bytes per connection, no handshake and no request gets through: the link is effectively cut. */
@@ -34,9 +39,16 @@ export const connectionFaults = {
       ...pathAndStream,
     },
     takesOut: () => 'links', // data sent during the fault does not arrive
+    fullAfterMs: ({ delay }) => (delay > RESET_WAIT_MS_MAX ? delay : 0),
     conflict: streamConflict,
-    calls: (scene) =>
-      toxics(scene, { type: 'reset_peer', attributes: { timeout: scene.values.delay } }, scene.values.stream),
+    calls(scene) {
+      const { delay, stream } = scene.values
+      const resetAfter = (timeout: number) => toxics(scene, { type: 'reset_peer', attributes: { timeout } }, stream)
+      if (delay <= RESET_WAIT_MS_MAX) return resetAfter(delay)
+      const latency = { type: 'latency', attributes: { latency: delay, jitter: 0 } } as const
+      const [wait, reset] = [toxics({ ...scene, id: `${scene.id}.delay` }, latency, stream), resetAfter(0)]
+      return { calls: [...wait.calls, ...reset.calls], undo: [...reset.undo, ...wait.undo] }
+    },
   }),
 
   'dead-connections': pathFault({

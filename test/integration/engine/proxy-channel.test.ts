@@ -2,6 +2,7 @@
 import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { faultOf } from '@shared/plan/faults'
 import { addition, type ToxicKind } from '@shared/plan/faults/proxy-calls'
 import { Proxies } from '../../../src-main/engine/cluster/proxies'
 import { freePorts } from '../../../src-main/engine/processes/ports'
@@ -143,6 +144,24 @@ it('slicing ends without a hang while callers give up', async () => {
     await proxies.undo(undo)
     expect(proxies.running!.child.pid).toBe(pid)
   }
+})
+
+it('a reset with a long delay comes after that delay, and ends without a hang while a connection waits for it', async () => {
+  const { port, proxies } = await link()
+  const { pid } = proxies.running!.child
+  const scene = { id: 'f', drawn: { links: [{ from: 'web', to: 'pay1' }], clients: [] }, clientGroups: [] }
+  const { calls, undo } = faultOf('reset').calls({ ...scene, values: { delay: 3_000, stream: 'both' } })
+  for (const call of calls) await proxies.perform(call)
+  const [early, sinceMs] = [await caller(port), performance.now()]
+  early.socket.write('lost')
+  expect([await early.ends(), early.seen.text]).toEqual(['ECONNRESET', ''])
+  expect(performance.now() - sinceMs).toBeGreaterThan(2_900)
+  const late = await caller(port)
+  late.socket.write('late')
+  await waited(100)
+  for (const call of undo) await proxies.undo(call)
+  await late.reads(/late/)
+  expect(proxies.running!.child.pid).toBe(pid)
 })
 
 it('a toxic that another program adds acts on connections, if the tap expects that', async () => {

@@ -45,6 +45,15 @@ describe('a toxic on a link', () => {
   })
 })
 
+it('a reset with a long delay waits in a latency toxic, which is added first and removed last', () => {
+  const { calls, undo } = onlyOf(readLasting('5s', 'fault: reset, delay: 3s, target: n1->n2'))
+  expect(calls.map(({ body }) => body)).toMatchObject([
+    { name: 'f-1.delay', type: 'latency', attributes: { latency: 3_000 } },
+    { name: 'f-1', type: 'reset_peer', attributes: { timeout: 0 } },
+  ])
+  expect(undo.map(({ path }) => path)).toEqual(['/proxies/n1-n2/toxics/f-1', '/proxies/n1-n2/toxics/f-1.delay'])
+})
+
 describe('a periodic fault', () => {
   it('flapping: cuts at the start of each period, heals for the rest of it, and heals at the end', () => {
     const { calls, undo } = only('fault: flapping, period: 800ms, duty: 25%, mode: stall, target: n1->n2')
