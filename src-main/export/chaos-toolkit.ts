@@ -7,7 +7,7 @@ import type { Text } from '@shared/languages/text'
 import { expand } from '@shared/plan/expand'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan, Target } from '@shared/plan/plan'
-import type { TapBody } from '@shared/plan/faults/http'
+import type { TapBody } from '@shared/plan/faults/call-hook'
 import { isRole } from '@shared/plan/roles'
 import { type Call, isOnProxy, type ScheduledFault } from '@shared/plan/schedule'
 import { unfold } from '@shared/plan/unfold'
@@ -160,9 +160,9 @@ function reasonAgainst(
     if (isOnProxy(call)) continue
     if (call.process !== undefined) return message.exporting.oneProcess
     if (call.method === 'TAP')
-      return 'error' in (call.body as TapBody)
-        ? message.links.httpError.notInToxiproxy
-        : message.interventions.dead.notExported
+      return 'silence' in (call.body as TapBody)
+        ? message.interventions.dead.notExported
+        : message.links.calls.notInToxiproxy
     if (call.method === 'STOP' && call.body !== null) return message.interventions.grace.notExported
     if (call.method === 'LOAD') return say.changesLoad
     const name = call.method === 'SIGNAL' ? String(call.body) : call.method

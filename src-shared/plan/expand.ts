@@ -80,6 +80,7 @@ export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: Ro
   const drawn = has(plan, 'services') ? drawAmongServices(spec, plan, view, random) : drawTarget(spec, view, random)
   const scene = {
     id: spec.id,
+    fault: spec.fault,
     values: spec.values,
     drawn,
     nodes: plan.cluster.nodes,

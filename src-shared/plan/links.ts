@@ -9,7 +9,7 @@
 import { has } from './capabilities'
 import { clientToxics } from './faults/proxy-calls'
 import { groupNames } from './loads'
-import type { TapBody } from './faults/http'
+import type { TapBody } from './faults/call-hook'
 import type { Plan } from './plan'
 import { type Call, isOnProxy } from './schedule'
 import { dials, serviceOf } from './services'
@@ -42,10 +42,10 @@ export function callsOn(plan: Pick<Plan, 'cluster' | 'loads'>, calls: readonly C
   })
 }
 
-/** Whether the proxy of a call exists and has a tap. Errors also need a service that speaks HTTP. */
+/** Whether the proxy of a call exists and has a tap. A fault on single calls also needs a service that speaks HTTP. */
 function fitsTap(cluster: Plan['cluster'], { path, body }: Call): boolean {
   const [from = '', to = ''] = path.split('-')
-  const needsHttp = 'error' in (body as TapBody)
+  const needsHttp = !('silence' in (body as TapBody))
   const [caller, called] = [serviceOf(cluster, from), serviceOf(cluster, to)]
   return dials(cluster, from, to) && (!called || (called !== caller && (!needsHttp || called.speaks === 'http')))
 }

@@ -105,11 +105,11 @@ function refusalOfLinks(plan: Plan, { fault, values, target }: FaultSpec): Refus
   const entries = [...new Set(entryNodes(plan).map((node) => serviceOf(plan.cluster, node)!.name))]
   const links = linkNames(plan.cluster)
   if (touched === 'nodes') return null
-  if (fault === 'http-error') {
+  if (faultOf(fault).hook) {
     const known = links.filter((link) =>
       plan.cluster.services.some(({ name, speaks }) => speaks === 'http' && link.endsWith(`->${name}`)),
     )
-    return { key: 'target', why: message.links.httpError.notHttp(target.text, known), suggestion: anyOf(known) }
+    return { key: 'target', why: message.links.calls.notHttp(fault, target.text, known), suggestion: anyOf(known) }
   }
   if (touched === 'clients') return { key: 'target', why: say.noClientPath(target.text), suggestion: anyOf(entries) }
   if (fault === 'dead-connections' && links.length > 0)

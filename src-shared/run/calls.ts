@@ -5,7 +5,7 @@
 
 /**
  * - `answered`: the answer came from the called service.
- * - `injected`: a fault made up the answer, and the called service got nothing.
+ * - `injected`: a fault made up the answer. Under `http-error`, the called service got nothing.
  * - `given-up`: the caller closed the connection before the answer was complete.
  * - `cut`: the other side closed it before that.
  * - `open`: the call was still waiting when the run ended.

@@ -3,7 +3,7 @@
  * may be in a process that holds them between runs. This passes orders to the right one, and keeps what the taps count.
  */
 import { message } from '@shared/languages/message'
-import type { HttpError } from '@shared/plan/faults/http'
+import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import type { RunEvent } from '@shared/run/event'
 import { closingReasons } from '@shared/run/interventions'
@@ -113,8 +113,9 @@ export class Relay {
     this.effects.set(proxy, json)
   }
 
-  async setError(proxy: string, fault: string, error: HttpError | null): Promise<void> {
-    await this.routes.get(proxy)?.tap.order({ type: 'errors', proxy, fault, error })
+  /** Begins a fault on the single calls of a route. @param hook null ends it */
+  async setHook(proxy: string, fault: string, hook: HookSetting | null): Promise<void> {
+    await this.routes.get(proxy)?.tap.order({ type: 'hook', proxy, fault, hook })
   }
 
   /** Makes the connections that are open on a route dead. */

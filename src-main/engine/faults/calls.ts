@@ -4,7 +4,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { StopBody } from '@shared/plan/faults/node-calls'
-import type { TapBody } from '@shared/plan/faults/http'
+import type { TapBody } from '@shared/plan/faults/call-hook'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import { type AwaitedState, type Call, isOnProxy } from '@shared/plan/schedule'
 import { innerOf } from '@shared/run/event'
@@ -67,7 +67,7 @@ export class CallPerformer {
         return this.discard(call.path)
       case 'TAP': {
         const body = call.body as TapBody
-        if ('error' in body) return this.cluster.relay.setError(call.path, body.id, body.error)
+        if (!('silence' in body)) return this.cluster.relay.setHook(call.path, body.id, body.hook ?? null)
         return body.silence ? this.cluster.relay.makeDead(call.path, body.id) : undefined
       }
       case 'LOAD': {

@@ -4,11 +4,14 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { faultOf } from '@shared/plan/faults'
+import { type CallHook, selectionOf } from '@shared/plan/faults/call-hook'
 import type { FaultSpec } from '@shared/plan/plan'
 import { linkName, type Mesh } from '../cluster/mesh'
 import type { Relay } from '../cluster/relay'
 import type { RouteCounts } from '../relay/tap/messages'
 import { whyNoneMet } from './dead-connections'
+import { hookCounts } from './single-calls'
 import { closesAddress, type TappedWay } from './tapped'
 
 const say = message.links.unexercised
@@ -68,7 +71,8 @@ export class LinkExercise implements Exercise {
 
   whyNot(untilNs: number): Message | null {
     const names = this.ways.map(({ name }) => name)
-    if (this.spec.fault === 'http-error') return this.whyNoError(names)
+    const { hook } = faultOf(this.spec.fault)
+    if (hook) return this.whyNoHit(hook, names)
     if (this.spec.fault === 'dead-connections') return whyNoneMet(this.relay, this.spec.id, names)
     if (this.spec.fault === 'slow-close') return this.hasGrown(() => ['closes']) ? null : say.noClose(names)
     const wasMet = this.hasGrown(({ stream }) => (stream === 'both' ? ['up', 'down'] : [stream]))
@@ -79,17 +83,16 @@ export class LinkExercise implements Exercise {
     return wasMet || wasInUse ? null : say.noData(names)
   }
 
-  private whyNoError(names: string[]): Message | null {
-    const { matched, injected } = errorCounts(
-      this.relay,
-      this.spec.id,
-      this.ways.map(({ route }) => route.proxy),
-    )
-    const route = this.spec.values['route']
-    if (injected > 0) return null
+  private whyNoHit({ before }: CallHook, names: string[]): Message | null {
+    const proxies = this.ways.map(({ route }) => route.proxy)
+    const { offered, matched, hit } = hookCounts(this.relay, this.spec.id, proxies)
+    const { route } = selectionOf(this.spec.values)
+    if (hit > 0) return null
     if (matched > 0) return say.noneDrawn(matched)
+    if (offered > 0) return say.noneMatched(offered)
     if (this.hasGrown(() => ['unread'])) return say.notHttp(names)
-    return typeof route === 'string' ? say.noRoute(names, route) : say.noData(names)
+    if (before === 'answer') return say.noAnswer(names, route)
+    return route === null ? say.noData(names) : say.noRoute(names, route)
   }
 
   private hasGrown(countersOf: (way: TappedWay) => Counter[]): boolean {
@@ -97,17 +100,6 @@ export class LinkExercise implements Exercise {
       countersOf(way).some((counter) => this.relay.countsOf(way.route.proxy)[counter] > this.before[at]![counter]),
     )
   }
-}
-
-/** Returns how many calls a fault could have answered with its error, and how many it did. */
-export function errorCounts(
-  relay: Pick<Relay, 'countsOf'>,
-  fault: string,
-  proxies: readonly string[],
-): RouteCounts['errors'][string] {
-  const all = proxies.flatMap((proxy) => relay.countsOf(proxy).errors[fault] ?? [])
-  const sum = (count: 'matched' | 'injected'): number => all.reduce((total, one) => total + one[count], 0)
-  return { matched: sum('matched'), injected: sum('injected') }
 }
 
 /** Whether a link was used until the fault began, and so often that the caller must have tried it during the fault. */

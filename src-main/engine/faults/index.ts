@@ -3,12 +3,12 @@ import type { faultDefinitions, FaultKind } from '@shared/plan/faults'
 import { clockObservers } from './clock'
 import { connectionObservers } from './connection'
 import type { FaultObserver, ObserversOf } from './fault'
-import { httpObservers } from './http'
 import { messageObservers } from './message'
 import { operatorObservers } from './operator'
 import { partitionObservers } from './partition'
 import { processObservers } from './process'
 import { resourceObservers } from './resource'
+import { singleCallObservers } from './single-calls'
 import { slowLinkObservers } from './slow-link'
 import { storageObservers } from './storage'
 import { trafficObservers } from './traffic'
@@ -18,7 +18,7 @@ const observers: ObserversOf<typeof faultDefinitions> = {
   ...slowLinkObservers,
   ...partitionObservers,
   ...connectionObservers,
-  ...httpObservers,
+  ...singleCallObservers,
   ...messageObservers,
   ...storageObservers,
   ...clockObservers,

@@ -314,7 +314,7 @@ function placeOf({ drawn, spec }: ActiveFault, { cluster }: Plan): LiveFrame['fa
   const { nodes, clients, groups } = drawn
   const fault = faultOf(spec.fault)
   // Only calls can be refused or answered with errors, and a service as the target of errors is the one that is called.
-  const isAnswering = fault.needs.includes('http-links')
+  const isAnswering = fault.hook !== null
   const isOnCalls = isAnswering || spec.values['mode'] === 'refuse'
   const links = drawn.links
     .filter((link) => (isOnCalls ? dials(cluster, link.from, link.to) : carriesData(cluster, link)))

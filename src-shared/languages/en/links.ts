@@ -1,23 +1,25 @@
-/** Links between services: the fault `http-error`, faults that no call has met, and fixed ports. */
+/** Links between services: faults on single calls, faults that no call has met, and fixed ports. */
 import { listed, plural } from './grammar'
 
 export const links = {
+  calls: {
+    share: 'probability for each call',
+    route: 'only calls of this path, such as /charges or GET /orders/*; default: all',
+    notRoute: (written: string) =>
+      `"${written}" is not a valid route: write a path without a query, optionally after a method`,
+    notHttp: (fault: string, target: string, known: readonly string[]) =>
+      `${fault} acts on HTTP calls, and ${target} carries or receives none. The HTTP links are ${listed(known)}`,
+    notInToxiproxy: 'Toxiproxy passes bytes, and cannot act on a single HTTP call',
+  },
   httpError: {
     help: 'answers calls between services with an HTTP error',
     everyday: ['a dependency returns errors', 'too many requests', 'service unavailable'],
     caution: 'The called service never gets these calls. Only for HTTP/1.x without TLS',
     status: 'status of the answer, such as 500, 503 or 429',
-    share: 'probability for each call',
-    route: 'only calls of this path, such as /charges or GET /orders/*; default: all',
     retryAfter: 'value of the header Retry-After, in whole seconds; default: no such header',
-    notRoute: (written: string) =>
-      `"${written}" is not a valid route: write a path without a query, optionally after a method`,
     wholeSeconds: 'Retry-After counts whole seconds',
-    notHttp: (target: string, known: readonly string[]) =>
-      `http-error answers HTTP calls, and ${target} carries or receives none. The HTTP links are ${listed(known)}`,
     notExported:
       'Chaos Mesh can only replace the status of all answers, after the service has done the work. Use the fault injection of a service mesh',
-    notInToxiproxy: 'Toxiproxy passes bytes, and cannot answer an HTTP call',
   },
   effects: {
     answered: (link: string, injected: number, matched: number, status: number) =>
@@ -34,7 +36,10 @@ export const links = {
     noRoute: (names: readonly string[], route: string) =>
       `Not exercised: no call on ${listed(names)} matched the route ${route} while the fault was in force`,
     noneDrawn: (calls: number) =>
-      `Not exercised: the draw gave none of ${plural(calls, 'call')} the error. Raise the share, or make the fault longer`,
+      `Not exercised: the draw chose none of ${plural(calls, 'call')}. Raise the share, or make the fault longer`,
+    noneMatched: (calls: number) => `Not exercised: none of ${plural(calls, 'call')} met the conditions of the fault`,
+    noAnswer: (names: readonly string[], route: string | null) =>
+      `Not exercised: no call${route === null ? '' : ` of the route ${route}`} on ${listed(names)} was answered in time while the fault was in force`,
     notHttp: (names: readonly string[]) =>
       `Not exercised: ${listed(names)} carried TLS, HTTP/2 or another protocol, in which Faultline cannot answer a call`,
   },

@@ -1,22 +1,24 @@
-/** Links between services: the fault `http-error`, faults that no call has met, and fixed ports. */
+/** Links between services: faults on single calls, faults that no call has met, and fixed ports. */
 import type * as en from '../en/links'
 import { listed } from './grammar'
 
 export const links: typeof en.links = {
+  calls: {
+    share: '每次调用受影响的概率',
+    route: '只影响这个路径的调用，如 /charges 或 GET /orders/*；默认影响全部调用',
+    notRoute: (written) => `“${written}”不是有效的路由：请写不带查询参数的路径，前面可以加请求方法`,
+    notHttp: (fault, target, known) =>
+      `${fault} 只作用于 HTTP 调用，而 ${target} 没有这类调用。HTTP 链路有 ${listed(known)}`,
+    notInToxiproxy: 'Toxiproxy 只转发字节，无法作用于单个 HTTP 调用',
+  },
   httpError: {
     help: '用 HTTP 错误响应服务之间的调用',
     everyday: ['依赖返回错误', '请求过多', '服务不可用'],
     caution: '被调用的服务不会收到这些调用。仅适用于未加密的 HTTP/1.x',
     status: '响应的状态码，如 500、503 或 429',
-    share: '每次调用返回错误的概率',
-    route: '只影响这个路径的调用，如 /charges 或 GET /orders/*；默认影响全部调用',
     retryAfter: 'Retry-After 响应头的值，须为整秒；默认不带这个响应头',
-    notRoute: (written) => `“${written}”不是有效的路由：请写不带查询参数的路径，前面可以加请求方法`,
     wholeSeconds: 'Retry-After 只能是整秒',
-    notHttp: (target, known) =>
-      `http-error 只作用于 HTTP 调用，而 ${target} 没有这类调用。HTTP 链路有 ${listed(known)}`,
     notExported: 'Chaos Mesh 只能在服务处理完请求之后替换全部响应的状态码。请改用服务网格的故障注入',
-    notInToxiproxy: 'Toxiproxy 只转发字节，无法响应 HTTP 调用',
   },
   effects: {
     answered: (link, injected, matched, status) => `${link}：${matched} 次调用中有 ${injected} 次返回 ${status}`,
@@ -29,7 +31,10 @@ export const links: typeof en.links = {
       `故障未被触发：故障期间没有调用经过 ${listed(names)}。请检查负载是否用到这条链路，以及当时熔断器是否已打开、连接池是否在等待`,
     noClose: (names) => `故障未被触发：故障期间 ${listed(names)} 上没有连接关闭`,
     noRoute: (names, route) => `故障未被触发：故障期间 ${listed(names)} 上没有调用匹配路由 ${route}`,
-    noneDrawn: (calls) => `故障未被触发：${calls} 次调用都没有抽中错误。请提高 share 或延长故障`,
+    noneDrawn: (calls) => `故障未被触发：${calls} 次调用都没有被抽中。请提高 share 或延长故障`,
+    noneMatched: (calls) => `故障未被触发：${calls} 次调用都不符合故障的条件`,
+    noAnswer: (names, route) =>
+      `故障未被触发：故障期间 ${listed(names)} 上没有${route === null ? '' : `路由 ${route} 的`}调用及时得到响应`,
     notHttp: (names) => `故障未被触发：${listed(names)} 传输的是 TLS、HTTP/2 或其他协议，Faultline 无法代为响应`,
   },
   fixedPorts: {

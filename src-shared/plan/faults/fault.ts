@@ -8,6 +8,7 @@ import type { Capability } from '../capabilities'
 import type { Field } from '../field'
 import type { FaultValues, PlanNode } from '../plan'
 import type { Call, DrawnTarget } from '../schedule'
+import type { CallHook } from './call-hook'
 import type { Shape } from './shapes'
 
 export const faultFamilies = ['process', 'network', 'storage', 'clock', 'resource', 'traffic', 'operator'] as const
@@ -43,6 +44,8 @@ interface OptionalParts<V> {
   caution: Message | null
   /** the cause that a diagnosis should name; null = it has no rule for this fault */
   cause: Cause | null
+  /** what a fault on single calls does to a call; null = it is another kind of fault */
+  hook: CallHook<V> | null
   /** what the system or the workload must have */
   needs: readonly Capability[]
   /** Operators also use it to restore service. While service fails, it belongs to the incident and is no new fault. */
@@ -83,6 +86,8 @@ export interface FaultCalls {
 export interface Scene<V = FaultValues> {
   /** id of the fault's entry in the timeline */
   id: string
+  /** its name in plans, such as `latency` */
+  fault: string
   values: V
   /** node names as in the view that the target was drawn from: symbolic names result in symbolic calls */
   drawn: DrawnTarget
@@ -114,6 +119,7 @@ const defaults: OptionalParts<unknown> = {
   takesOut: () => 'nothing',
   caution: null,
   cause: null,
+  hook: null,
   needs: [],
   isRemedy: false,
   revives: false,

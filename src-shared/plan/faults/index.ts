@@ -3,12 +3,12 @@ import { editDistance, nearestWord } from '../nearest'
 import { clockFaults } from './clock'
 import { connectionFaults } from './connection'
 import type { FaultDefinition } from './fault'
-import { httpFaults } from './http'
 import { messageFaults } from './message'
 import { operatorFaults } from './operator'
 import { partitionFaults } from './partition'
 import { processFaults } from './process'
 import { resourceFaults } from './resource'
+import { singleCallFaults } from './single-calls'
 import { slowLinkFaults } from './slow-link'
 import { storageFaults } from './storage'
 import { trafficFaults } from './traffic'
@@ -22,7 +22,7 @@ export const faultDefinitions = {
   ...slowLinkFaults,
   ...partitionFaults,
   ...connectionFaults,
-  ...httpFaults,
+  ...singleCallFaults,
   ...messageFaults,
   ...storageFaults,
   ...clockFaults,

@@ -6,6 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest'
 import { catalogue } from '@shared/plan/faults/catalogue'
+import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import { parsePlan } from '@shared/plan/parse'
 import type { UpLine } from '../../../src-main/engine/run/up'
 import { chaosToolkitExperiment } from '../../../src-main/export/chaos-toolkit'
@@ -39,7 +40,14 @@ const FAULTS = [
 ]
 
 /** Their examples need spare nodes, or another system. `toolkit-systems.test.ts` runs `scale`. */
-const NEED_OTHER_CLUSTERS = ['dead-connections', 'http-error', 'defragment', 'add-node', 'replace-node', 'scale']
+const NEED_OTHER_CLUSTERS = [
+  'dead-connections',
+  ...Object.keys(singleCallFaults),
+  'defragment',
+  'add-node',
+  'replace-node',
+  'scale',
+]
 
 const planOf = (timeline: string, seconds: number): string => `faultline: 1
 title: Exported

@@ -28,7 +28,7 @@ function whyNot({ fault = 'latency', way, counts, usedS = [], replicas = 1 }: Ca
 
 const BUSY = [19.3, 19.5, 19.7, 19.9]
 const refusal = { fault: 'partition', way: { turnsAway: true } }
-const errors = (matched: number, injected: number) => ({ errors: { f: { matched, injected } } })
+const errors = (matched: number, hit: number, offered = matched) => ({ hooks: { f: { offered, matched, hit } } })
 
 it.each<[string, Case]>([
   ['data has met it', { counts: { up: 1 } }],
@@ -46,6 +46,7 @@ it.each<[string, Case, RegExp]>([
   ['the calls went to another replica', { ...refusal, usedS: BUSY, replicas: 2 }, /no call used/],
   ['no connection closed', { fault: 'slow-close', counts: { up: 5 } }, /was closed/],
   ['no call was drawn', { fault: 'http-error', counts: errors(3, 0) }, /none of 3 calls/],
+  ['its hook left all calls alone', { fault: 'http-error', counts: errors(0, 0, 5) }, /none of 5 calls met/],
   ['the link carries TLS', { fault: 'http-error', counts: { ...errors(0, 0), unread: 4 } }, /TLS, HTTP\/2/],
 ])('a fault was not exercised if %s', (_, one, why) => expect(whyNot(one)).toMatch(why))
 

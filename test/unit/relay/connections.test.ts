@@ -202,6 +202,47 @@ describe('a dead connection', () => {
   })
 })
 
+describe.each(['tcp', 'http'] as const)('a half-closed %s connection dies too', (speaks) => {
+  const ANSWER = 'HTTP/1.1 204 No Content\r\n\r\n'
+
+  /** Lets a caller send a request and close its side. Then the connection dies, and the service sends more and closes. */
+  async function halfClosed(isAnswered: boolean) {
+    let atService: Socket | undefined
+    const server = createServer({ allowHalfOpen: true }, (socket) =>
+      socket.on('end', () => socket.bytesRead > 0 && (atService = socket)).resume(),
+    )
+    const { port, order, counts } = await tapped([(await served(server)).port], speaks)
+    const { socket, seen, reads } = await caller(port)
+    // Its close has to count as prompt, however busy the machine is.
+    const clock = vi.spyOn(process.hrtime, 'bigint').mockReturnValue(process.hrtime.bigint())
+    onTestFinished(() => clock.mockRestore())
+    socket.end('GET / HTTP/1.1\r\n\r\n')
+    await until('the end of the request', () => atService !== undefined)
+    clock.mockRestore()
+    if (isAnswered) {
+      atService!.write(ANSWER)
+      await reads(/204/)
+    }
+    await order({ type: 'dead', proxy: 'web-pay1', fault: 'f' })
+    const counted = counts['web-pay1']!.dead['f']
+    atService!.end(ANSWER)
+    await waited(50)
+    return { seen, counted }
+  }
+
+  it('and counts if its caller waits for an answer', async () =>
+    expect(await halfClosed(false)).toEqual({
+      seen: { text: '', ending: null },
+      counted: { connections: 1, met: 1, closed: 1 },
+    }))
+
+  it('but does not count if its caller has its answer', async () =>
+    expect(await halfClosed(true)).toEqual({
+      seen: { text: ANSWER, ending: null },
+      counted: { connections: 0, met: 0, closed: 0 },
+    }))
+})
+
 describe('a caller that speaks another protocol than HTTP', () => {
   async function silentService() {
     const sockets: Socket[] = []

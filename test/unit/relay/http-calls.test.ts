@@ -4,9 +4,22 @@ import { connect as connectHttp2, createServer as createHttp2Server } from 'node
 import { createServer as createTcpServer } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import type { HttpError } from '@shared/plan/faults/http'
+import { seededRandom } from '@shared/stats/random'
+import type { TapOrder } from '../../../src-main/engine/relay/tap/messages'
 import { until } from '../../until'
 import { attempt, caller, served, tapped, waited } from './tapped'
+
+/** Returns the order that begins the fault `http-error`, or ends it. */
+const httpError = (values: object | null, seed = 1): TapOrder => ({
+  type: 'hook',
+  proxy: 'web-pay1',
+  fault: 'down',
+  hook: values && {
+    fault: 'http-error',
+    values: { status: 503, share: 1, route: null, retryAfter: null, ...values },
+    seed,
+  },
+})
 
 /** Answers with the path and the length of the body. It never answers `/hang`. */
 async function payments(handle?: RequestListener) {
@@ -21,13 +34,7 @@ async function payments(handle?: RequestListener) {
   )
   const service = await served(server)
   const tap = await tapped([service.port], 'http')
-  const fail = (error: Partial<HttpError> | null) =>
-    tap.order({
-      type: 'errors',
-      proxy: 'web-pay1',
-      fault: 'down',
-      error: error && { status: 503, share: 1, route: null, retryAfterS: null, seed: 1, ...error },
-    })
+  const fail = (values: object | null, seed?: number) => tap.order(httpError(values, seed))
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   onTestFinished(() => agent.destroy())
   const call = (path: string, method = 'GET', body?: Buffer) =>
@@ -104,7 +111,7 @@ describe('error answers', () => {
   it('never reach the service, and leave the connection open, even after a large body', async () => {
     const { call, fail, arrived, recorded, connections } = await payments()
     await call('/before')
-    await fail({ status: 429, retryAfterS: 2 })
+    await fail({ status: 429, retryAfter: 2_000 })
     const refused = await call('/charges', 'POST', Buffer.alloc(20e6))
     await call('/charges', 'HEAD')
     await fail(null)
@@ -184,19 +191,21 @@ describe('error answers', () => {
   it('go to the calls that the seed draws, and the counts are those that caller and service see', async () => {
     const statuses = async (seed: number) => {
       const { call, fail, arrived, counts, order } = await payments()
-      await fail({ share: 0.3, seed })
+      await fail({ share: 0.3 }, seed)
       const all: number[] = []
       while (all.length < 200) all.push((await call('/')).statusCode!)
       await order({ type: 'finish' })
       const injected = all.filter((status) => status === 503).length
-      expect([counts['web-pay1']!.errors, arrived.length]).toEqual([
-        { down: { matched: 200, injected } },
+      expect([counts['web-pay1']!.hooks, arrived.length]).toEqual([
+        { down: { offered: 200, matched: 200, hit: injected } },
         200 - injected,
       ])
       expect(Math.abs(injected - 60)).toBeLessThan(20)
       return all
     }
     const first = await statuses(1)
+    const random = seededRandom(1, 'http-error/down/web-pay1') // as in the runs of earlier releases
+    expect(first).toEqual(first.map(() => (random() < 0.3 ? 503 : 200)))
     expect(await statuses(1)).toEqual(first)
     expect(await statuses(2)).not.toEqual(first)
   })
@@ -237,7 +246,7 @@ describe('error answers', () => {
     await call('/') // the service has accepted both connections by now
     await fail({})
     socket.write('PUT /big HTTP/1.1\r\nHost: pay\r\nContent-Length: 6\r\n\r\nabc')
-    await until('the head', () => counts['web-pay1']!.errors['down']?.injected === 1)
+    await until('the head', () => counts['web-pay1']!.hooks['down']?.hit === 1)
     server.closeAllConnections()
     await waited(20)
     socket.write('def')
@@ -247,14 +256,13 @@ describe('error answers', () => {
   it('leave HTTP/2 alone, and count it as unread', async () => {
     const server = createHttp2Server((_, response) => response.end('fine'))
     const { port, order, counts, calls } = await tapped([(await served(server)).port], 'http')
-    const error = { status: 503, share: 1, route: null, retryAfterS: null, seed: 1 }
-    await order({ type: 'errors', proxy: 'web-pay1', fault: 'down', error })
+    await order(httpError({}))
     const session = connectHttp2(`http://127.0.0.1:${port}`)
     expect(await text(session.request({ ':path': '/' }))).toBe('fine')
     session.destroy()
     await order({ type: 'finish' })
     expect(counts['web-pay1']).toMatchObject({
-      errors: { down: { matched: 0 } },
+      hooks: { down: { matched: 0 } },
       unread: expect.toSatisfy((n) => n > 0),
     })
     expect(calls).toEqual([])

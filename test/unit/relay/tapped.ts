@@ -38,19 +38,28 @@ export const addressOf = (
   })),
 })
 
-/** Starts a tap with one address in front of these ports. */
-export async function tapped(replicas: number[], speaks: TapAddress['speaks'], host?: string) {
+/** Starts a tap with one address in front of these ports. @param faults on single calls; absent = the catalogue's */
+export async function tapped(
+  replicas: number[],
+  speaks: TapAddress['speaks'],
+  host?: string,
+  faults?: ConstructorParameters<typeof Tap>[2],
+) {
   const [calls, traffic]: [LinkCall[], LinkTraffic[]] = [[], []]
   const counts: Record<string, RouteCounts> = {}
   const lostPorts: number[] = []
-  const tap = new Tap(null, {
-    report(report) {
-      calls.push(...report.calls)
-      traffic.push(...report.traffic)
-      Object.assign(counts, report.counts)
+  const tap = new Tap(
+    null,
+    {
+      report(report) {
+        calls.push(...report.calls)
+        traffic.push(...report.traffic)
+        Object.assign(counts, report.counts)
+      },
+      lostPort: (port) => lostPorts.push(port),
     },
-    lostPort: (port) => lostPorts.push(port),
-  })
+    faults,
+  )
   const [port] = (await freePorts(1)) as [number]
   onTestFinished(() => tap.close())
   await tap.configure({

@@ -1,92 +1,91 @@
 /**
- * Watches a connection that speaks HTTP/1.x: records each call, and answers some with errors while a fault says so.
- * It changes no other byte. If the connection turns out to carry something else, a `ByteFilter` takes over.
+ * Follows the calls on a connection whose protocol the tap can read. It records each call, and offers it to the faults
+ * before its request is passed on and before its answer is. It changes no byte of a call that no fault hits.
+ *
+ * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
-import { STATUS_CODES } from 'node:http'
-import type { HttpError } from '@shared/plan/faults/http'
+import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
 import type { CallEnding } from '@shared/run/calls'
-import { type HttpHead, HttpParser } from '../../../workload/http-parser'
 import type { Ending } from '../../processes/sockets'
-import {
-  ByteFilter,
-  GIVES_UP_AFTER_MS,
-  monotonicNs,
-  msSince,
-  type FilterOutput,
-  type SeenCall,
-  type Filter,
-} from './filter'
+import { ByteFilter, type Filter, type FilterOutput, isHalfClose, monotonicNs, msSince, type SeenCall } from './filter'
+import type { Answer, MessageReader, Protocol, Request } from './protocols/protocol'
 
-export interface HttpContext {
+export interface CallContext {
   record(call: SeenCall): void
-  /** whether a fault may answer calls now */
-  hasErrors(): boolean
-  /** Returns the error that answers this call, or null if it goes to the service. */
-  errorFor(method: string, path: string): HttpError | null
-  /** data from the caller was not HTTP/1.x */
+  /** whether a fault may hit a call at this point now */
+  mayHit(before: CallHook['before']): boolean
+  /** Returns what a fault does to this call; null = it passes. */
+  offer(before: CallHook['before'], call: OfferedCall): CallAction | null
+  /** data from the caller was not of the protocol */
   unread(): void
 }
 
 interface OpenCall {
   atNs: number
-  head: HttpHead
-  path: string
+  request: Request
   /** the whole request has arrived */
   isSent: boolean
-  error: HttpError | null
+  /** what a fault does in place of the answer */
+  action: CallAction | null
+  /** the answer of the service that a fault has taken away */
+  lostAnswer: Answer | null
+  /** of the answer that the caller gets */
   status: number | null
   isRecorded: boolean
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
 const OPEN_CALLS_MAX = 10_000
-const CONTINUE = Buffer.from('HTTP/1.1 100 Continue\r\n\r\n')
-/** how HTTP/2 without TLS begins (RFC 9113 §3.4) */
-const HTTP2 = 'PRI * HTTP/2'
 
 export class CallFilter implements Filter {
   /** in the order of their requests, and so of their answers */
   private readonly calls: OpenCall[] = []
-  private readonly requests = new HttpParser('requests', {
-    head: (head) => this.asked(head),
-    end: () => (this.current!.isSent = true),
-  })
-  private readonly answers = new HttpParser('answers', {
-    method: () => this.calls[0]?.head.method,
-    head: ({ isInterim, status }) => !isInterim && this.calls[0]?.error === null && (this.calls[0].status = status),
-    end: ({ isInterim }) => !isInterim && this.calls[0]?.error === null && this.settle(this.calls.shift()!, 'answered'),
-  })
+  private readonly requests: MessageValve
+  private readonly answers: MessageValve
   /** the call whose request is being read, once its head is complete */
   private current: OpenCall | null = null
   private beganNs = 0
   private lastSentNs = 0
-  /** the start of a request that may get an error, so that the service must not see it yet; null = none can */
-  private held: Buffer[] | null = null
-  /** passes on the service's close, which waits for an error answer */
-  private closeAfterAnswer: (() => void) | null = null
+  /** a fault keeps everything from the caller */
+  private isSilenced = false
+  /** passes on the service's close, which a fault is holding back */
+  private heldClose: (() => void) | null = null
   private other: ByteFilter | null = null
   private isUnread = false
 
   constructor(
+    private readonly protocol: Protocol,
     private readonly output: FilterOutput,
-    private readonly context: HttpContext,
-  ) {}
+    private readonly context: CallContext,
+  ) {
+    const { requests, answers } = protocol.open({
+      requestBegan: (request) => this.requestBegan(request),
+      requestEnded: () => (this.current!.isSent = true),
+      answerBegan: (answer) => this.answerBegan(answer),
+      answerEnded: () => this.calls[0]?.action === null && this.settle(this.calls.shift()!, 'answered'),
+      awaited: () => this.calls[0]?.request,
+    })
+    this.requests = new MessageValve(requests, output.toService)
+    this.answers = new MessageValve(answers, output.toCaller)
+  }
 
   get isWaiting(): boolean {
     return this.other ? this.other.isWaiting : this.calls.some(({ isRecorded }) => !isRecorded)
   }
 
   fromCaller(chunk: Buffer): void {
+    const { reader } = this.requests
     this.lastSentNs = monotonicNs()
     let at = 0
     while (at < chunk.length && !this.other) {
-      if (this.requests.state === 'idle') this.beginRequest()
-      const end = this.requests.read(chunk, at)
-      if (this.requests.state === 'broken' || this.calls.length > OPEN_CALLS_MAX) {
+      if (reader.state === 'idle') this.beginRequest()
+      const end = reader.read(chunk, at)
+      if (reader.state === 'broken' || this.calls.length > OPEN_CALLS_MAX) {
         this.isUnread = true
-        this.stopReading(chunk.toString('latin1', at, at + HTTP2.length) !== HTTP2)
+        this.stopReading(!this.protocol.isMultiplexed(chunk.subarray(at)))
       } else {
-        this.passRequest(chunk.subarray(at, end))
+        this.requests.pass(chunk.subarray(at, end))
+        this.actInTurn()
         at = end
       }
     }
@@ -96,31 +95,36 @@ export class CallFilter implements Filter {
   }
 
   toCaller(chunk: Buffer): void {
+    const { reader } = this.answers
     let at = 0
-    while (at < chunk.length && !this.other) {
-      const end = this.answers.read(chunk, at)
-      this.output.toCaller(chunk.subarray(at, end))
+    while (at < chunk.length && !this.other && !this.isSilenced) {
+      if (reader.state === 'idle') this.answers.begin(this.context.mayHit('answer'))
+      const end = reader.read(chunk, at)
+      this.answers.pass(chunk.subarray(at, end))
       at = end
-      if (this.answers.state === 'tunnel' || this.answers.state === 'broken') this.stopReading(false)
-      else this.answerWithErrors()
+      this.actInTurn()
+      if ((reader.state === 'tunnel' || reader.state === 'broken') && !this.isSilenced) this.stopReading(false)
     }
-    if (at < chunk.length) this.other!.toCaller(chunk.subarray(at))
+    if (at < chunk.length && !this.isSilenced) this.other!.toCaller(chunk.subarray(at))
   }
 
   callerClosed(ending: Ending): void {
-    if (this.other) return this.other.callerClosed()
-    this.release()
-    const isHalfClose = ending === 'end' && this.current?.isSent && msSince(this.lastSentNs) < GIVES_UP_AFTER_MS
-    if (!isHalfClose) for (const call of this.calls) this.settle(call, 'given-up')
-    this.passClose()
+    if (this.other) return this.other.callerClosed(ending)
+    this.requests.release()
+    const isStillWaiting = this.current?.isSent && isHalfClose(ending, this.lastSentNs)
+    if (!isStillWaiting) for (const call of this.calls) this.settle(call, 'given-up')
+    this.heldClose?.()
+    this.heldClose = null
   }
 
   serviceClosed(passOn: () => void): void {
     if (this.other) return this.other.serviceClosed(passOn)
-    this.answers.close()
+    this.answers.reader.close()
+    this.answers.release()
+    if (this.calls[0]?.lostAnswer) this.actInTurn()
     const [first] = this.calls
-    // The service takes a connection for idle while the tap reads a request in its place.
-    if (first?.error && !first.isSent && !first.isRecorded) this.closeAfterAnswer = passOn
+    // The service may close this connection as idle, because it has answered, or the tap has withheld the request.
+    if (first?.action && !first.isRecorded && (this.isSilenced || !first.isSent)) this.heldClose = passOn
     else {
       this.cut()
       passOn()
@@ -139,54 +143,65 @@ export class CallFilter implements Filter {
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
-    this.held = this.context.hasErrors() ? [] : null
+    this.requests.begin(this.context.mayHit('request'))
   }
 
-  private asked(head: HttpHead): void {
-    const path = pathOf(head.target)
-    const error = this.held ? this.context.errorFor(head.method, path) : null
-    this.current = { atNs: this.beganNs, head, path, isSent: false, error, status: null, isRecorded: false }
+  private requestBegan(request: Request): void {
+    const action = this.requests.isHolding ? this.context.offer('request', { name: request.name, status: null }) : null
+    const atNs = this.beganNs
+    this.current = { atNs, request, isSent: false, action, lostAnswer: null, status: null, isRecorded: false }
     this.calls.push(this.current)
-    // The body has to come, or the connection could not carry another call.
-    if (error && this.calls.length === 1 && /^100-continue$/i.test(head.header('expect') ?? ''))
-      this.output.answer(CONTINUE, false)
+    if (!action) return
+    this.requests.discard()
+    // The rest of the request has to come, or the connection could not carry another call.
+    if (request.goAhead && this.calls.length === 1) this.output.answer(request.goAhead, false)
   }
 
-  private passRequest(piece: Buffer): void {
-    if (this.current?.error) {
-      this.held = null
-      return this.answerWithErrors()
-    }
-    if (this.held && this.requests.state === 'head') return void this.held.push(piece)
-    this.release()
-    this.output.toService(piece)
+  private answerBegan(answer: Answer): void {
+    const [call] = this.calls
+    if (!call || call.action) return
+    const { status } = answer
+    // A fault can't take an answer from a caller that has given up.
+    if (this.answers.isHolding && !call.isRecorded)
+      call.action = this.context.offer('answer', { name: call.request.name, status })
+    if (call.action) {
+      call.lostAnswer = answer
+      this.answers.discard()
+    } else call.status = status
   }
 
-  private release(): void {
-    for (const piece of this.held ?? []) this.output.toService(piece)
-    this.held = null
-  }
-
-  /** Sends the error answers whose turn has come. */
-  private answerWithErrors(): void {
-    while (this.calls[0]?.error && this.calls[0].isSent && this.answers.state === 'idle') {
-      const call = this.calls.shift()!
-      const isLast = !call.head.isPersistent || this.closeAfterAnswer !== null
-      call.status = call.error!.status
-      this.settle(call, 'injected')
-      this.output.answer(errorAnswer(call.error!, call.head.method, isLast), isLast)
+  /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is complete. */
+  private actInTurn(): void {
+    for (let call = this.calls[0]; call?.action && !this.isSilenced; call = this.calls[0]) {
+      const { state } = this.answers.reader
+      const isDue = call.lostAnswer ? state !== 'body' : call.isSent && state === 'idle'
+      if (!isDue) return
+      this.act(call, call.action)
     }
   }
 
-  private passClose(): void {
-    this.closeAfterAnswer?.()
-    this.closeAfterAnswer = null
+  private act(call: OpenCall, action: CallAction): void {
+    switch (action.kind) {
+      case 'error': {
+        const isEnding = call.lostAnswer?.isLast || this.answers.reader.state !== 'idle' || this.heldClose !== null
+        const isLast = call.request.isLast || isEnding
+        call.status = action.status
+        this.settle(this.calls.shift()!, 'injected')
+        return this.output.answer(this.protocol.errorAnswer(call.request, action, isLast), isLast)
+      }
+      case 'reset':
+        this.cut()
+        return this.output.reset()
+      case 'silence':
+        this.isSilenced = true
+    }
   }
 
   /** @param showsGiveUps false where data without an answer is normal: HTTP/2, WebSocket */
   private stopReading(showsGiveUps: boolean): void {
-    const owesAnswer = this.calls.some(({ error }) => error !== null)
-    this.release()
+    const owesAnswer = this.calls.some(({ action }) => action !== null)
+    this.requests.release()
+    this.answers.release()
     this.other = new ByteFilter(this.output, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
     if (owesAnswer) this.output.answer(Buffer.alloc(0), true)
     this.calls.length = 0
@@ -195,24 +210,49 @@ export class CallFilter implements Filter {
   private settle(call: OpenCall, ending: CallEnding): void {
     if (call.isRecorded) return
     call.isRecorded = true
-    const { atNs, head, path, status } = call
-    const request = `${head.method} ${path}`
-    this.context.record({ atNs, tookMs: msSince(atNs), ending, request, ...(status !== null && { status }) })
+    const { atNs, request, status } = call
+    const tookMs = msSince(atNs)
+    this.context.record({ atNs, tookMs, ending, request: request.name, ...(status !== null && { status }) })
   }
 }
 
-/** Returns the path of a request's target, without the host and the query, which may hold credentials. */
-const pathOf = (target: string): string => target.replace(/^https?:\/\/[^/?#]*|[?#;].*$/gi, '') || '/'
+/** Passes on the messages of one direction. If a fault may hit a message, its head waits for the fault's decision. */
+class MessageValve {
+  /** the pieces of the head; null = they pass at once */
+  private held: Buffer[] | null = null
+  private isDiscarding = false
 
-function errorAnswer({ status, retryAfterS }: HttpError, method: string, isLast: boolean): Buffer {
-  const reason = STATUS_CODES[status] ?? 'Error'
-  const body = `${JSON.stringify({ error: `${reason} (injected by Faultline)` })}\n`
-  const head = [
-    `HTTP/1.1 ${status} ${reason}`,
-    'Content-Type: application/json',
-    `Content-Length: ${body.length}`,
-    ...(retryAfterS === null ? [] : [`Retry-After: ${retryAfterS}`]),
-    `Connection: ${isLast ? 'close' : 'keep-alive'}`,
-  ]
-  return Buffer.from(`${head.join('\r\n')}\r\n\r\n${method === 'HEAD' ? '' : body}`)
+  constructor(
+    readonly reader: MessageReader,
+    private readonly send: (piece: Buffer) => void,
+  ) {}
+
+  /** Whether the receiver has got nothing of this message, so that a fault can take it. */
+  get isHolding(): boolean {
+    return this.held !== null
+  }
+
+  begin(mayBeHit: boolean): void {
+    this.held = mayBeHit ? [] : null
+    this.isDiscarding = false
+  }
+
+  /** @param piece has just been read */
+  pass(piece: Buffer): void {
+    if (this.isDiscarding) return
+    if (this.held && this.reader.state === 'head') return void this.held.push(piece)
+    this.release()
+    this.send(piece)
+  }
+
+  release(): void {
+    if (this.held) for (const piece of this.held) this.send(piece)
+    this.held = null
+  }
+
+  /** Drops the message, with the pieces that are still to come. */
+  discard(): void {
+    this.held = null
+    this.isDiscarding = true
+  }
 }

@@ -83,6 +83,7 @@ export class TappedConnection {
       toService: (chunk) => this.send('up', chunk, caller),
       toCaller: (chunk) => this.toCaller(chunk, this.downSource),
       answer: (chunk, isLast) => this.answer(chunk, isLast),
+      reset: () => this.dead || this.cut('fault', 'reset'),
     })
     this.readCaller()
     const { silentAfterMs, mayBeAnswered } = destination
@@ -114,23 +115,38 @@ export class TappedConnection {
     this.end('down', 'end')
   }
 
-  /** From now on, neither data nor the end of the connection gets through, and no other fault closes it. */
+  /**
+   * From now on, neither data nor the end of the connection gets through, and no other fault closes it. A connection
+   * that one side has closed dies too, but is counted only if the caller still waits for an answer.
+   */
   die(counts: DeadCounts): void {
-    if (this.dead || this.isOver || !this.caller.readable || !this.caller.writable) return
-    this.dead = counts
-    counts.connections++
-    if (this.filter.isWaiting) counts.met++
+    if (this.dead || this.isOver) return
+    const { isWaiting } = this.filter
+    this.dead = this.isOpenForCaller || isWaiting ? counts : { ...counts }
+    this.dead.connections++
+    if (isWaiting) this.dead.met++
+    if (!this.caller.readable) this.dead.closed++
     this.stopPassing()
     for (const socket of [this.caller, this.service]) socket?.resume()
   }
 
-  /** Closes both ends. @param reason is counted; absent = a server would close the connection too, or the run ends */
-  cut(reason?: ClosingReason): void {
+  /**
+   * Closes both ends.
+   *
+   * @param reason is counted; absent = a server would close the connection too, or the run ends
+   * @param ending what the caller sees
+   */
+  cut(reason?: ClosingReason, ending: Ending = 'end'): void {
     if (reason) this.countClosing(reason)
     this.filter.cut()
     this.stopPassing()
-    for (const socket of [this.caller, this.service]) close(socket, 'end')
+    close(this.caller, ending)
+    close(this.service, 'end')
     this.tidy()
+  }
+
+  private get isOpenForCaller(): boolean {
+    return this.caller.readable && this.caller.writable
   }
 
   private readCaller(): void {
@@ -291,7 +307,7 @@ export class TappedConnection {
 
   /** Counts a connection that the caller still had open. */
   private countClosing(reason: ClosingReason): void {
-    if (this.isOver || this.isEndingInProxy || !this.caller.readable || !this.caller.writable) return
+    if (this.isOver || this.isEndingInProxy || !this.isOpenForCaller) return
     const { closedFor } = this.listener.counts()
     closedFor[reason] = (closedFor[reason] ?? 0) + 1
   }

@@ -9,7 +9,7 @@ export interface Filter {
   fromCaller(chunk: Buffer): void
   toCaller(chunk: Buffer): void
   callerClosed(ending: Ending): void
-  /** @param passOn tells the caller; is called at once, unless the filter is about to answer a call itself */
+  /** @param passOn tells the caller; is called at once, unless a fault on a call holds the close back */
   serviceClosed(passOn: () => void): void
   /** the connection is gone */
   cut(): void
@@ -22,6 +22,8 @@ export interface FilterOutput {
   toCaller(chunk: Buffer): void
   /** Sends the caller an answer that the filter has made up. @param isLast closes the connection after it */
   answer(chunk: Buffer, isLast: boolean): void
+  /** Resets the caller's connection. */
+  reset(): void
 }
 
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */
@@ -32,11 +34,12 @@ export const monotonicNs = (): number => Number(process.hrtime.bigint())
 /** Returns the ms since a moment, to the microsecond. */
 export const msSince = (atNs: number): number => Math.round((monotonicNs() - atNs) / 1e3) / 1e3
 
-/**
- * A caller that closes its side this soon after sending has not given up: it half-closes the connection, and still
- * reads the answer.
- */
-export const GIVES_UP_AFTER_MS = 10
+const HALF_CLOSE_WITHIN_MS = 10
+
+/** Whether a caller has closed its side so soon after sending that it has not given up, and still reads the answer. */
+export const isHalfClose = (ending: Ending, lastSentNs: number): boolean =>
+  ending === 'end' && msSince(lastSentNs) < HALF_CLOSE_WITHIN_MS
+
 /** Other protocols end with a goodbye that gets no answer, as PostgreSQL's does. A busy caller closes some time later. */
 const GOODBYE_WITHIN_MS = 50
 
@@ -68,8 +71,8 @@ export class ByteFilter implements Filter {
     this.output.toCaller(chunk)
   }
 
-  callerClosed(): void {
-    if (this.askedNs === null) return
+  callerClosed(ending: Ending): void {
+    if (this.askedNs === null || isHalfClose(ending, this.askedNs)) return
     const tookMs = msSince(this.askedNs)
     if (tookMs >= GOODBYE_WITHIN_MS) this.record({ atNs: this.askedNs, tookMs, ending: 'given-up' })
     this.askedNs = null

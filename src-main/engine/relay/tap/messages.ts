@@ -1,5 +1,5 @@
 /** The messages between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
-import type { HttpError } from '@shared/plan/faults/http'
+import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import type { ClosingReason } from '@shared/run/interventions'
 
@@ -76,8 +76,8 @@ export const together = (a: Effects, b: Effects): Effects => ({
 
 export type TapOrder =
   | { type: 'effects'; proxy: string; effects: Effects }
-  /** `error` null ends the errors of this fault */
-  | { type: 'errors'; proxy: string; fault: string; error: HttpError | null }
+  /** begins a fault on single calls; `hook` null ends it */
+  | { type: 'hook'; proxy: string; fault: string; hook: HookSetting | null }
   /** the connections that are open now stay silent for the rest of the run */
   | { type: 'dead'; proxy: string; fault: string }
   /** the process of a node has exited or started */
@@ -95,14 +95,23 @@ export interface RouteCounts {
   down: number
   /** ends of connections that met the effect `lingering` */
   closes: number
-  /** pieces of data from the caller that were not HTTP/1.x, on a link that should speak it */
+  /** pieces of data from the caller that were not of the protocol that the link should speak */
   unread: number
-  /** by fault: the calls that it could have answered, and those that it did */
-  errors: Record<string, { matched: number; injected: number }>
-  /** by fault */
+  /** both by fault */
+  hooks: Record<string, HookCounts>
   dead: Record<string, DeadCounts>
   /** connections that the lab has closed while the caller still had them open */
   closedFor: Partial<Record<ClosingReason, number>>
+}
+
+/** What one fault on single calls has done. Each count is a part of the one before it. */
+export interface HookCounts {
+  /** calls of its route that its hook has seen */
+  offered: number
+  /** those for which the hook had an action */
+  matched: number
+  /** those that were drawn, so that the action was carried out */
+  hit: number
 }
 
 /** What has happened to the connections that one fault has made dead. */
@@ -110,7 +119,7 @@ export interface DeadCounts {
   connections: number
   /** pieces of data that were lost on them, and calls that were waiting when they died */
   met: number
-  /** those that the caller has closed */
+  /** those that the caller has closed, or half-closed */
   closed: number
 }
 
@@ -120,7 +129,7 @@ export const NO_COUNTS: Readonly<RouteCounts> = {
   down: 0,
   closes: 0,
   unread: 0,
-  errors: {},
+  hooks: {},
   dead: {},
   closedFor: {},
 }

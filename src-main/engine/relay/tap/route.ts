@@ -1,13 +1,14 @@
 /** The way from one caller to one replica, with one proxy: its connections, its faults, and the port for its probes. */
 import { createServer, type Server, type Socket } from 'node:net'
-import { type HttpError, routeMatcher } from '@shared/plan/faults/http'
-import { seededRandom } from '@shared/stats/random'
+import type { CallHook, HookSetting } from '@shared/plan/faults/call-hook'
 import { listening } from '../../processes/ports'
 import { dial } from '../../processes/sockets'
 import { Gate, type GateSetting, type GateState } from '../gate'
 import { ProxyLoops } from '../proxy-loops'
-import { type HttpContext, CallFilter } from './call-filter'
-import { type RouteState, type Destination, TappedConnection, type ConnectionListener } from './connection'
+import { type CallContext, CallFilter } from './call-filter'
+import { type ConnectionListener, type Destination, type RouteState, TappedConnection } from './connection'
+import { ByteFilter, type Filter, type FilterOutput, type SeenCall } from './filter'
+import { ActiveHooks } from './hooks'
 import {
   type Effects,
   isDropping,
@@ -19,26 +20,15 @@ import {
   type Way,
 } from './messages'
 import { answerProbes } from './probe-responder'
+import { protocols } from './protocols'
+import { http1 } from './protocols/http1'
 import type { Target } from './target'
-import { ByteFilter, type FilterOutput, type SeenCall, type Filter } from './filter'
 
 /** Receives what passes an address. */
 export interface Recording {
   call(call: SeenCall): void
   carried(way: Way, bytes: number): void
 }
-
-interface ActiveError {
-  error: HttpError
-  matches(method: string, path: string): boolean
-  random(): number
-}
-
-/**
- * An HTTP caller speaks first, so its first data is worth waiting for. The wait has an end because a service that speaks
- * HTTP may have other ports, and because a real server sees idle connections too.
- */
-const HTTP_SILENT_AFTER_MS = 100
 
 const ignore = (): void => undefined
 
@@ -50,8 +40,7 @@ export class Route implements RouteState {
   private readonly connections = new Set<TappedConnection>()
   /** those of the connections that end at the probe responder */
   private readonly probes = new WeakSet<TappedConnection>()
-  /** by fault */
-  private readonly errors = new Map<string, ActiveError>()
+  private readonly hooks: ActiveHooks
   /** where the proxy connects to */
   private upstream: Server | null = null
   private probeGate: Gate | null = null
@@ -59,7 +48,9 @@ export class Route implements RouteState {
   constructor(
     readonly proxy: string,
     private readonly gates: GateSetting,
-  ) {}
+  ) {
+    this.hooks = new ActiveHooks(proxy)
+  }
 
   /** what the faults alone do to a new connection */
   get state(): GateState {
@@ -69,7 +60,7 @@ export class Route implements RouteState {
 
   /** Ends all faults, and serves another run or none. Open connections stay, except dead ones. */
   async configure(ports: RoutePorts | null): Promise<void> {
-    this.errors.clear()
+    this.hooks.clear()
     for (const connection of this.connections) if (connection.isDead) connection.cut()
     await this.setEffects(NO_EFFECTS)
     this.upstream?.close()
@@ -94,11 +85,12 @@ export class Route implements RouteState {
     for (const connection of this.connections) connection.follow()
   }
 
-  setError(fault: string, error: HttpError | null): void {
-    if (error === null) return void this.errors.delete(fault)
-    const random = seededRandom(error.seed, `http-error/${fault}/${this.proxy}`)
-    this.errors.set(fault, { error, matches: routeMatcher(error.route), random })
-    this.counts.errors[fault] = { matched: 0, injected: 0 }
+  addHook(fault: string, hook: CallHook, setting: HookSetting): void {
+    this.counts.hooks[fault] = this.hooks.add(fault, hook, setting)
+  }
+
+  removeHook(fault: string): void {
+    this.hooks.remove(fault)
   }
 
   /** Makes the open connections dead. */
@@ -113,22 +105,24 @@ export class Route implements RouteState {
 
   accept(caller: Socket, target: Target, speaks: TapAddress['speaks'], recording: Recording): TappedConnection {
     this.counts.used++
-    const context: HttpContext = {
+    const context: CallContext = {
       record: recording.call,
-      hasErrors: () => this.errors.size > 0 && this.state === 'open' && !connection.isDead,
-      errorFor: (method, path) => this.errorFor(method, path),
+      mayHit: (before) => this.hooks.has(before) && this.state === 'open' && !connection.isDead,
+      offer: (before, call) => this.hooks.offer(before, call),
       unread: () => this.counts.unread++,
     }
-    const isHttp = speaks === 'http'
+    const protocol = protocols[speaks]
     const connection: TappedConnection = this.open(
       caller,
       {
         connect: () => target.connect(),
-        silentAfterMs: isHttp ? HTTP_SILENT_AFTER_MS : 0,
-        mayBeAnswered: isHttp && this.errors.size > 0,
+        silentAfterMs: protocol?.silentAfterMs ?? 0,
+        mayBeAnswered: protocol !== undefined && this.hooks.has('request'),
       },
       (output) =>
-        isHttp ? new CallFilter(output, context) : new ByteFilter(output, recording.call, speaks === 'routed'),
+        protocol
+          ? new CallFilter(protocol, output, context)
+          : new ByteFilter(output, recording.call, speaks === 'routed'),
       {
         counts: () => this.counts,
         carried: recording.carried,
@@ -147,9 +141,9 @@ export class Route implements RouteState {
   /** A probe takes the same way as a call, and costs as much, but leaves no record. */
   private acceptProbe(probe: Socket, { end }: RoutePorts): void {
     const counts = noCounts()
-    const context = { record: ignore, hasErrors: () => false, errorFor: () => null, unread: ignore }
-    const responder = { connect: () => dial(end, true), silentAfterMs: HTTP_SILENT_AFTER_MS, mayBeAnswered: false }
-    const connection = this.open(probe, responder, (output) => new CallFilter(output, context), {
+    const context = { record: ignore, mayHit: () => false, offer: () => null, unread: ignore }
+    const responder = { connect: () => dial(end, true), silentAfterMs: http1.silentAfterMs, mayBeAnswered: false }
+    const connection = this.open(probe, responder, (output) => new CallFilter(http1, output, context), {
       counts: () => counts,
       carried: ignore,
       refused: ignore,
@@ -171,19 +165,6 @@ export class Route implements RouteState {
     })
     this.connections.add(connection)
     return connection
-  }
-
-  /** Of several faults, each draws for the calls that the earlier ones have let pass. */
-  private errorFor(method: string, path: string): HttpError | null {
-    for (const [fault, { error, matches, random }] of this.errors) {
-      if (!matches(method, path)) continue
-      const counts = this.counts.errors[fault]!
-      counts.matched++
-      if (random() >= error.share) continue
-      counts.injected++
-      return error
-    }
-    return null
   }
 }
 

@@ -1,8 +1,11 @@
 /** The tap: owns the addresses of links to services, carries their connections, and reports what passes. */
+import type { FaultDefinition } from '@shared/plan/faults/fault'
+import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { LinkCall, LinkTraffic } from '@shared/run/calls'
 import type { GateSetting } from '../gate'
 import type { Holder } from '../holder'
 import { Address, type Replica } from './address'
+import { monotonicNs } from './filter'
 import {
   type Effects,
   NO_EFFECTS,
@@ -15,7 +18,6 @@ import {
 } from './messages'
 import { Route } from './route'
 import { Target } from './target'
-import { monotonicNs } from './filter'
 
 const REPORT_EVERY_MS = 200
 const PROXIED: Effects = { up: 'toxic', down: 'toxic', isRefusing: false }
@@ -44,10 +46,14 @@ export class Tap {
   private timer: NodeJS.Timeout | undefined
   private readonly gates: GateSetting
 
-  /** @param holder null = new connections can't be made to hang */
+  /**
+   * @param holder null = new connections can't be made to hang
+   * @param faults the faults on single calls that orders can name
+   */
   constructor(
     holder: Pick<Holder, 'set'> | null,
     private readonly listener: TapListener,
+    private readonly faults: Record<string, Pick<FaultDefinition, 'hook'>> = singleCallFaults,
   ) {
     this.gates = { holder, lostPort: listener.lostPort }
   }
@@ -103,8 +109,11 @@ export class Tap {
     switch (order.type) {
       case 'effects':
         return this.routes.get(order.proxy)?.setEffects(together(this.least, order.effects), updateAll)
-      case 'errors':
-        return this.routes.get(order.proxy)?.setError(order.fault, order.error)
+      case 'hook': {
+        const { proxy, fault, hook } = order
+        const route = this.routes.get(proxy)
+        return hook ? route?.addHook(fault, this.faults[hook.fault]!.hook!, hook) : route?.removeHook(fault)
+      }
       case 'dead':
         return this.routes.get(order.proxy)?.makeDead(order.fault)
       case 'node': {

@@ -1,7 +1,7 @@
 /** The fault `http-error` in plans: its calls, its routes, and where it is refused. */
 import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
-import { routeMatcher } from '@shared/plan/faults/http'
+import { routeMatcher } from '@shared/plan/faults/route'
 import { parsePlan } from '@shared/plan/parse'
 import { planOfShop } from './shop'
 
@@ -13,12 +13,13 @@ const errors = ({ problems }: ReturnType<typeof parsePlan>): string[] =>
 describe('the dry run of http-error', () => {
   it('sets the error on the link to each replica, and clears it in reverse order', () => {
     const { calls, undo } = scheduled('target: web->payments, status: 429, share: 25%, route: /charges, retryAfter: 2s')
-    const error = { status: 429, share: 0.25, route: '/charges', retryAfterS: 2, seed: 7 }
+    const values = { status: 429, share: 0.25, route: '/charges', retryAfter: 2_000 }
+    const hook = { fault: 'http-error', values, seed: 7 }
     expect(calls).toEqual(
-      ['web-payments1', 'web-payments2'].map((path) => ({ method: 'TAP', path, body: { id: 'e', error } })),
+      ['web-payments1', 'web-payments2'].map((path) => ({ method: 'TAP', path, body: { id: 'e', hook } })),
     )
     expect(undo).toEqual(
-      ['web-payments2', 'web-payments1'].map((path) => ({ method: 'TAP', path, body: { id: 'e', error: null } })),
+      ['web-payments2', 'web-payments1'].map((path) => ({ method: 'TAP', path, body: { id: 'e', hook: null } })),
     )
   })
 
@@ -35,7 +36,7 @@ describe('the dry run of http-error', () => {
 describe('http-error is refused', () => {
   it.each(['web->db', 'db', 'payments->web', 'web'])('on %s, with the links that would do', (target) => {
     expect(errors(planOfShop(entry(`target: ${target}`)))).toEqual([
-      expect.stringMatching(/answers HTTP calls.*web->payments and payments->bank/),
+      expect.stringMatching(/http-error acts on HTTP calls.*web->payments and payments->bank/),
     ])
   })
 
@@ -64,6 +65,5 @@ it.each([
   ['/订单', ['GET /%E8%AE%A2%E5%8D%95'], []],
   ['/', ['GET /'], ['GET /a']],
 ])('the route %s matches %j, but not %j', (route, matched, others) => {
-  const matches = (call: string): boolean => routeMatcher(route)(...(call.split(' ') as [string, string]))
-  expect([...matched, ...others].filter(matches)).toEqual(matched)
+  expect([...matched, ...others].filter(routeMatcher(route))).toEqual(matched)
 })

@@ -1,0 +1,55 @@
+/** The observer of all faults on single calls. It needs no probes, because the tap counts the service's own calls. */
+import { message } from '@shared/languages/message'
+import { type CallHook, selectionOf } from '@shared/plan/faults/call-hook'
+import { singleCallFaults } from '@shared/plan/faults/single-calls'
+import type { Relay } from '../cluster/relay'
+import type { HookCounts } from '../relay/tap/messages'
+import type { FaultObserver, Observation, ObserversOf } from './fault'
+
+/** 97.5 % quantile of the normal distribution */
+const Z = 1.96
+
+export const singleCallObservers = Object.fromEntries(
+  Object.entries(singleCallFaults).map(([kind, { hook }]) => [kind, hookObserver(hook!)]),
+) as Record<keyof typeof singleCallFaults, FaultObserver> satisfies ObserversOf<typeof singleCallFaults>
+
+/** Returns the counts of a fault on these proxies together. */
+export function hookCounts(relay: Pick<Relay, 'countsOf'>, fault: string, proxies: readonly string[]): HookCounts {
+  const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[fault] ?? [])
+  const sum = (count: keyof HookCounts): number => all.reduce((total, one) => total + one[count], 0)
+  return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit') }
+}
+
+function hookObserver(hook: CallHook): FaultObserver {
+  return {
+    withinMs: () => 1_000,
+    isThere(observation) {
+      const evidence = linksOf(observation).flatMap(({ name, matched, hit }) =>
+        hit === 0 ? [] : [hook.evidence(name, hit, matched, observation.values)],
+      )
+      return evidence.length === 0 ? null : message.grammar.series(evidence)
+    },
+    /** The tap has confirmed the undo, and nothing else uses the hook. */
+    isGone: (observation) => message.links.effects.noMoreErrors(linksOf(observation).map(({ name }) => name)),
+    /** A share below the configured one is chance, so it never counts as weaker. */
+    size(observation) {
+      const { id, cluster, values } = observation
+      const proxies = linksOf(observation).map(({ proxy }) => proxy)
+      const { matched: n, hit } = hookCounts(cluster.relay, id, proxies)
+      if (n === 0) return null
+      const share = hit / n
+      const spread = n < 2 ? null : 100 * Z * Math.sqrt((share * (1 - share)) / n)
+      return { what: hook.sizeName, asked: 100 * selectionOf(values).share, seen: 100 * share, spread, n, unit: '%' }
+    },
+  }
+}
+
+/** Returns the links of the target on which the fault is set, with their counts. */
+function linksOf({ id, cluster, drawn }: Pick<Observation, 'id' | 'cluster' | 'drawn'>) {
+  return drawn.links.flatMap(({ from, to }) => {
+    const name = `${from}->${to}`
+    const proxy = cluster.proxyOf(name)
+    const counts = cluster.relay.countsOf(proxy).hooks[id]
+    return counts ? [{ name, proxy, ...counts }] : []
+  })
+}
