@@ -69,7 +69,7 @@ export const liveFrame = z.object({
       pid: z.number().nullable(),
     }),
   ),
-  /** empty for a cluster */
+  /** those that have names */
   services: z.array(
     z.object({
       name: z.string(),

@@ -4,6 +4,7 @@
  */
 import { filmWords, texts, words } from '../languages'
 import { translated } from '../languages/translated'
+import { has } from '../plan/capabilities'
 import { faultKinds } from '../plan/faults'
 import { failedShareOf } from '../run/response'
 import type { FaultFamily } from '../plan/faults/fault'
@@ -115,7 +116,7 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
 /** The plan of a run has the outline of its services, so today's description is not read. */
 function servicesOf({ links, nodes }: Timeline, planText: string): FilmServices | null {
   const plan = links && nodes.length > 0 ? outlineOf(planText, () => null)?.plan : null
-  if (!links || !plan?.cluster.services.length) return null
+  if (!links || !plan || !has(plan, 'services')) return null
   const { services } = plan.cluster
   return {
     graph: { services, entries: entryServices(services, requestsSent(plan)) },

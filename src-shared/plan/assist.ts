@@ -11,7 +11,7 @@ import { faultKinds } from './faults'
 import { helpOfKey } from './key-help'
 import { wholeOutlineOf } from './parse'
 import type { Plan } from './plan'
-import { linkNames } from './services'
+import { linkNames, namedServices } from './services'
 import { joinPath, type Source, type ValueHelp } from './source'
 
 export interface Completion {
@@ -128,7 +128,7 @@ export const rolesOf = (plan: Plan | null): string[] =>
 /** Returns the simple targets of a system: its services and their links, its roles, and its nodes. */
 export function targetsOf(plan: Plan | null): string[] {
   const { services = [], nodes = [] } = plan?.cluster ?? {}
-  const names = [...services.map(({ name }) => name), ...linkNames({ services }), ...rolesOf(plan)]
+  const names = [...namedServices({ services }).map(({ name }) => name), ...linkNames({ services }), ...rolesOf(plan)]
   return [...new Set([...names, ...nodes.map(({ id }) => id)])]
 }
 

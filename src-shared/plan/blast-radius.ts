@@ -4,6 +4,7 @@
  */
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
+import { has } from './capabilities'
 import { faultOf } from './faults'
 import { cutLinks, linksBetween } from './faults/shapes'
 import { countedOf, type DrawnFault, largestMinority, membersOf, nodesOut, votersOf } from './outage'
@@ -72,9 +73,7 @@ export function excess(worst: WorstMoment, plan: Plan): Message {
 }
 
 const isQuorumLost = (worst: WorstMoment, plan: Plan): boolean =>
-  plan.cluster.isLed || plan.cluster.services.length === 0
-    ? worst.out > largestMinority(votersOf(plan.cluster.nodes).length)
-    : false
+  has(plan, 'peers') && worst.out > largestMinority(votersOf(plan.cluster.nodes).length)
 const kindOf = ({ cluster: { system, nodes } }: Plan): 'nodes' | 'voters' =>
   system === 'described' || votersOf(nodes).length === nodes.length ? 'nodes' : 'voters'
 /** It isn't known whether a described system needs a quorum. */
@@ -87,8 +86,8 @@ const lossOf = ({ cluster: { system } }: Plan): Message =>
  */
 export function worstMoments(plan: Plan, faults: readonly FaultSpec[] = unfold(plan, plan.seed)): WorstMoment[] {
   const { nodes } = plan.cluster
-  // Services can have more nodes than can be tried in all combinations.
-  if (plan.cluster.services.length > 0 && plan.blastRadius.nodes >= countedOf(plan.cluster).length) return []
+  // With no quorum and no limit, the number decides nothing. Services can have too many nodes to try all combinations.
+  if (!has(plan, 'quorum') && plan.blastRadius.nodes >= countedOf(plan.cluster).length) return []
   const worstOf = worstCases(
     { ids: membersOf(nodes), voters: votersOf(nodes), counted: countedOf(plan.cluster) },
     faults,

@@ -2,10 +2,14 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
+import type { PlanService } from './plan'
+import { namedServices } from './services'
 import type { Workload } from './workload'
 
 export type Capability =
-  /** The nodes are members of one cluster, of which a majority has to stay. */
+  /** The nodes of a service connect to each other. */
+  | 'peers'
+  /** The whole system is one cluster, so it serves only while a majority of its nodes does. */
   | 'quorum'
   /** One node leads. */
   | 'leader'
@@ -35,7 +39,7 @@ export type Capability =
   | 'link-addresses'
   /** A file gives the commands of the nodes, so that a node may have several processes and its own settings. */
   | 'commands'
-  /** The nodes are replicas of services that call each other. */
+  /** The services have names. The tap records what reaches each of them, and people see services, not nodes. */
   | 'services'
   /** A service calls another one over HTTP, so that single calls are seen. */
   | 'http-links'
@@ -48,13 +52,12 @@ export type Capability =
 export interface Capable {
   cluster: {
     system: keyof typeof OF_SYSTEMS
-    services: readonly { name: string; speaks: 'http' | 'tcp'; calls: readonly string[]; isLed: boolean }[]
-    isLed: boolean
+    services: readonly PlanService[]
   }
   workload?: Workload
 }
 
-const OF_RAFT = ['quorum', 'raft', 'node-reports', 'operators'] as const
+const OF_RAFT = ['raft', 'node-reports', 'operators'] as const
 const OF_SYSTEMS = {
   faultline: [
     ...OF_RAFT,
@@ -68,13 +71,15 @@ const OF_SYSTEMS = {
     'link-addresses',
   ],
   etcd: [...OF_RAFT, 'maintenance'],
-  described: ['quorum', 'commands'],
+  described: ['commands'],
 } satisfies Record<string, Capability[]>
-const OF_SERVICES: readonly Capability[] = ['services', 'commands', 'link-addresses']
 
-export function capabilitiesOf({ cluster: { system, services, isLed }, workload }: Capable): Capability[] {
-  const all = [...(services.length > 0 ? OF_SERVICES : OF_SYSTEMS[system])]
-  if (services.length > 0 ? services.some((service) => service.isLed) : isLed) all.push('leader')
+export function capabilitiesOf({ cluster: { system, services }, workload }: Capable): Capability[] {
+  const all: Capability[] = [...OF_SYSTEMS[system]]
+  if (namedServices({ services }).length > 0) all.push('services', 'link-addresses')
+  else all.push('quorum')
+  if (services.some(({ hasPeers }) => hasPeers)) all.push('peers')
+  if (services.some(({ isLed }) => isLed)) all.push('leader')
   if (httpLinks({ services }).length > 0) all.push('http-links')
   if (workload) all.push(workload.checks.length > 0 ? 'register' : 'named-requests')
   return all
@@ -89,7 +94,13 @@ export const httpLinks = ({ services }: Pick<Capable['cluster'], 'services'>): s
   )
 
 /** Those of Faultline's own nodes with the register, which a plan has unless it names a system. */
-export const USUAL_CAPABILITIES: readonly Capability[] = [...OF_SYSTEMS.faultline, 'leader', 'register']
+export const USUAL_CAPABILITIES: readonly Capability[] = [
+  ...OF_SYSTEMS.faultline,
+  'quorum',
+  'peers',
+  'leader',
+  'register',
+]
 
 export const has = (plan: Capable, capability: Capability): boolean => capabilitiesOf(plan).includes(capability)
 

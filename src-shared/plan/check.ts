@@ -175,8 +175,8 @@ function checkClient(plan: Plan, source: Source): void {
 function checkRecoveryPhase(plan: Plan, source: Source): void {
   if (source.isBroken('phases') || source.isBroken('cluster.raft')) return
   if (plan.timeline.length === 0 && !plan.monkey && !source.isBroken('timeline')) return
-  // A plan on services needs the time only to measure recovery.
-  if (plan.cluster.services.length > 0 && !plan.expect.some(({ metric }) => metric.startsWith('recovery'))) return
+  // Where no quorum has to form again, the time is needed only to measure recovery.
+  if (!has(plan, 'quorum') && !plan.expect.some(({ metric }) => metric.startsWith('recovery'))) return
   const holdMs = holdMsOf(plan)
   const neededMs = holdMs + RECOVERY_MARGIN_MS
   if (plan.phases.recoveryMs >= neededMs) return

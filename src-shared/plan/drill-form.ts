@@ -11,6 +11,7 @@ import type { CatalogueFault } from './faults/catalogue'
 import { withFittingTarget, withSystem } from './fitting'
 import { votersOf } from './outage'
 import { outlineOf } from './parse'
+import { independentNodes } from './services'
 
 /** An entry of a timeline: its values by key, as in a plan. An empty value is left out. */
 const entry = z.record(z.string(), z.string())
@@ -165,11 +166,11 @@ export function newSteps(form: DrillForm, action: DrillAction): Entry[] {
   const ids = plan?.cluster.nodes.map(({ id }) => id) ?? []
   const { on, lasts, faults } = drillActions[action]
   const hit = plan?.timeline[0]
-  const services = plan?.cluster.services ?? []
+  const hasReplicas = plan !== undefined && independentNodes(plan.cluster).length > 0
   const isLink = hit === undefined || /->/.test(hit.target.text) || ['none', 'groups'].includes(hit.target.kind)
   // What isolates a replica depends on its callers, so it needs a name.
   const named = ids.find((id) => hit?.target.text.includes(id.replace(/\d+$/, ''))) ?? ids[0] ?? ''
-  const node = isLink || (action === 'isolate' && services.length > 0) ? named : `same as ${hit.id}`
+  const node = isLink || (action === 'isolate' && hasReplicas) ? named : `same as ${hit.id}`
   const steps = [...form.steps]
   for (const { fault, target, values } of faults(on === 'node' && action !== 'transfer' ? node : '', plan))
     steps.push({ id: unusedId(steps, 'remedy'), at: REMEDY_AT, for: lasts ? '' : '10s', fault, target, ...values })

@@ -12,7 +12,7 @@ import { parsePlan } from './parse'
 import { phaseTimes } from './phases'
 import type { DrillSection, Plan, TimelineEntry } from './plan'
 import type { ManualFault } from './playground'
-import { entryNodes, serviceOf } from './services'
+import { hasClientPath, serviceOf } from './services'
 import { formatDuration } from './units'
 
 /** The service is healthy for at least this long, so that the trainee knows what normal looks like. */
@@ -183,10 +183,11 @@ function isolation(node: string, plan?: Plan): ManualFault[] {
   const service = plan && serviceOf(plan.cluster, node)
   if (!service) return [fromClients, fromPeers]
   const callers = plan.cluster.services.filter(({ calls }) => calls.includes(service.name))
+  const isEntry = hasClientPath(plan, node)
   return [
-    ...(entryNodes(plan).includes(node) ? [fromClients] : []),
+    ...(isEntry ? [fromClients] : []),
     ...callers.map(({ name }) => ({ fault: 'partition', target: `${name}->${node}`, values: { mode: 'refuse' } })),
-    ...(service.isLed || callers.length + Number(entryNodes(plan).includes(node)) === 0 ? [fromPeers] : []),
+    ...(service.hasPeers || (callers.length === 0 && !isEntry) ? [fromPeers] : []),
   ]
 }
 

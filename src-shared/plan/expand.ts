@@ -3,7 +3,7 @@ import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import type { Failpoint } from '../run/failpoint'
 import { seededRandom } from '../stats/random'
-import { capabilitiesOf, has } from './capabilities'
+import { capabilitiesOf } from './capabilities'
 import { drawTarget, symbolicView, targetStream } from './draw'
 import { faultOf } from './faults'
 import { clientProxy } from './faults/proxy-calls'
@@ -23,7 +23,7 @@ import {
   type ScheduledFault,
 } from './schedule'
 import { peerLinks } from './base-network'
-import { carriesData, dials, entryNodes, serviceOf } from './services'
+import { carriesData, dials, entryNodes, hasClientPath, independentNodes, serviceOf } from './services'
 import { unfold } from './unfold'
 import { earliestEndMs } from './until-recovered'
 
@@ -77,7 +77,7 @@ export function inOrder(plan: Plan, seed: number): (Prepared & { spec: FaultSpec
  */
 export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: RoleView): Prepared {
   const random = seededRandom(seed, targetStream(spec.id))
-  const drawn = has(plan, 'services') ? drawAmongServices(spec, plan, view, random) : drawTarget(spec, view, random)
+  const drawn = drawExisting(spec, plan, view, random)
   const scene = {
     id: spec.id,
     fault: spec.fault,
@@ -93,17 +93,18 @@ export function prepareFault(spec: FaultSpec, plan: Plan, seed: number, view: Ro
   return { drawn, calls: callsOn(plan, calls), undo: callsOn(plan, undo) }
 }
 
-/** Leaves out the links and client paths that don't exist. The links of replicas that start later count too. */
-function drawAmongServices(spec: FaultSpec, plan: Plan, view: RoleView, random: () => number): DrawnTarget {
-  const later = plan.cluster.nodes.filter(({ spare }) => spare).map(({ id }) => id)
+/**
+ * Draws a target, and leaves out the links and client paths that don't exist. The links of replicas that start later
+ * count too, unless these first have to join a cluster.
+ */
+function drawExisting(spec: FaultSpec, plan: Plan, view: RoleView, random: () => number): DrawnTarget {
+  const independent = independentNodes(plan.cluster)
+  const later = plan.cluster.nodes.flatMap(({ id, spare }) => (spare && independent.includes(id) ? id : []))
   const drawn = drawTarget(spec, { ...view, support: [...new Set([...(view.support ?? []), ...later])] }, random)
-  const entries = entryNodes(plan)
-  const isEntry = (node: string): boolean =>
-    serviceOf(plan.cluster, node)?.nodes.some((id) => entries.includes(id)) ?? true
   return {
     ...drawn,
     links: drawn.links.filter((link) => carriesData(plan.cluster, link)),
-    clients: drawn.clients.filter(isEntry),
+    clients: drawn.clients.filter((node) => hasClientPath(plan, node)),
   }
 }
 

@@ -5,7 +5,7 @@ import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, va
 import { faultKinds } from './faults'
 import { outlineOf, parsePlan } from './parse'
 import { type Plan, SYSTEMS } from './plan'
-import { linkNames, SERVICES_RATE_PER_S } from './services'
+import { linkNames, namedServices, SERVICES_RATE_PER_S } from './services'
 
 type Edit = (text: string) => EditResult
 const without =
@@ -81,11 +81,10 @@ export function withFittingTarget(text: string, entry: string, systems: Systems 
   return text
 }
 
-/** Among services, dependencies come first, because they are what people want to break. */
+/** Dependencies come first, because they are what people want to break. */
 function usualTargets({ cluster }: Plan, hasLinks: boolean): string[] {
-  if (cluster.services.length === 0) return ['leader', 'any']
-  const names = cluster.services.map(({ name }) => name).toReversed()
-  return [...(hasLinks ? linkNames(cluster).toReversed() : []), ...names]
+  const names = namedServices(cluster).map(({ name }) => name)
+  return [...(hasLinks ? linkNames(cluster).toReversed() : []), ...names.toReversed(), 'leader', 'any']
 }
 
 const errorPaths = (text: string, systems: Systems): string[] =>

@@ -8,6 +8,7 @@ import { liveMetrics, metrics, startEventNeeds } from './metrics'
 import { nearestWord } from './nearest'
 import type { Plan, Target } from './plan'
 import { settled } from './same'
+import { linkNames, serviceOf } from './services'
 import type { EntryPaths, Source } from './source'
 import { MONKEY } from './unfold'
 
@@ -36,7 +37,8 @@ export function checkNeeds(plan: Plan, entryPaths: EntryPaths, source: Source, n
     const missing = lacking(own, faultOf(fault).needs)
     if (missing !== null) source.error(path, ...refusalOfFault(fault, missing, own))
   }
-  if (!own.includes('link-addresses') && !source.hasErrors()) checkRefusals(plan, own, entryPaths, source)
+  if (own.includes('peers') && !own.includes('one-way-connections') && !source.hasErrors())
+    checkRefusals(plan, own, entryPaths, source)
 }
 
 function checkMetrics({ expect, guards }: Plan, own: readonly Capability[], source: Source, name: string): void {
@@ -58,8 +60,7 @@ function checkMetrics({ expect, guards }: Plan, own: readonly Capability[], sour
 /** Calls are counted on links that exist and carry HTTP. */
 function checkLinks(plan: Plan, own: readonly Capability[], source: Source): void {
   if (!own.includes('http-links')) return
-  const { services } = plan.cluster
-  const links = services.flatMap(({ name, calls }) => calls.map((called) => `${name}->${called}`))
+  const links = linkNames(plan.cluster)
   const counted = httpLinks(plan.cluster)
   plan.expect.forEach(({ metric, link }, index) => {
     if (!metrics[metric].narrowedBy.includes('link') || (link !== null && counted.includes(link))) return
@@ -102,14 +103,14 @@ function refusalOfFault(fault: string, missing: Capability, own: readonly Capabi
     : [say.needsOwnNodes(fault), ON_ANY_SYSTEM]
 }
 
-/** Where links share an address, a connection carries both directions, so one direction can't be refused. */
+/** A connection between peers carries both directions, so one direction can't be refused. */
 function checkRefusals(plan: Plan, own: readonly Capability[], entryPaths: EntryPaths, source: Source): void {
   const reported = new Set<string>()
   for (const { spec, drawn, calls } of inOrder(plan, plan.seed)) {
     const refuses = calls.some(
       ({ method, body }) => method === 'PATCH' && (body as { enabled?: boolean }).enabled === false,
     )
-    const { links } = drawn
+    const links = drawn.links.filter(({ from, to }) => serviceOf(plan.cluster, from) === serviceOf(plan.cluster, to))
     const isOneWay = links.some(({ from, to }) => !links.some((other) => other.from === to && other.to === from))
     if (!refuses || !isOneWay || reported.has(spec.entry)) continue
     reported.add(spec.entry)

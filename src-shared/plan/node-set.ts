@@ -10,6 +10,7 @@ import type { Reading } from './field'
 import { nearestNode, nearestWord } from './nearest'
 import { learnersOf, membersOf, votersOf } from './outage'
 import type { PlanNode, PlanService, Target, TargetPart } from './plan'
+import { independentNodes } from './services'
 
 /** Words that have a meaning in expressions, so no node can have them as its id. */
 export const setWords = [
@@ -143,7 +144,7 @@ function combined(
 class Parser {
   problem: Wrong | null = null
   private readonly tokens: string[]
-  /** what `all` selects */
+  /** what `all` selects: the members of a cluster, and the running replicas of other services */
   private readonly all: string[]
   private at = 0
 
@@ -152,7 +153,11 @@ class Parser {
     private readonly nodes: readonly PlanNode[],
     private readonly services: readonly PlanService[],
   ) {
-    this.all = services.length > 0 ? nodes.filter(({ spare }) => !spare).map(({ id }) => id) : membersOf(nodes)
+    const independent = independentNodes({ services })
+    this.all = [
+      ...membersOf(nodes),
+      ...nodes.flatMap(({ id, spare }) => (!spare && independent.includes(id) ? id : [])),
+    ]
     this.tokens = text.match(/[A-Za-z_]\w*|\d+|\S/g) ?? []
   }
 

@@ -2,6 +2,7 @@
 import { faultOf } from './faults'
 import type { FaultSpec, Plan, PlanNode } from './plan'
 import type { DrawnTarget } from './schedule'
+import { independentNodes } from './services'
 
 /** A fault with the nodes and links that were selected for it. */
 export interface DrawnFault {
@@ -22,13 +23,13 @@ export const learnersOf = (nodes: readonly PlanNode[]): string[] =>
   nodes.filter((node) => node.learner && !node.spare && !node.support).map((node) => node.id)
 
 /**
- * Returns the ids of the nodes that the blast radius counts: the voters, and the support nodes. The services around a
- * cluster are no part of it.
+ * Returns the ids of the nodes that the blast radius counts: the voters, and the support nodes of their own service.
+ * The services around a cluster are no part of it.
  */
-export const countedOf = ({ nodes, services }: Plan['cluster'], voters = votersOf(nodes)): string[] => [
-  ...voters,
-  ...(services.length > 0 ? [] : supportOf(nodes)),
-]
+export function countedOf(cluster: Plan['cluster'], voters = votersOf(cluster.nodes)): string[] {
+  const around = independentNodes(cluster)
+  return [...voters, ...supportOf(cluster.nodes).filter((id) => !around.includes(id))]
+}
 
 /** Returns the ids of the nodes with a task of their own, such as a load balancer. */
 export const supportOf = (nodes: readonly PlanNode[]): string[] =>

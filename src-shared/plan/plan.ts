@@ -187,8 +187,9 @@ export type SystemName = (typeof SYSTEMS)[number]
 /** `described`: a system that a file describes */
 export type PlanSystem = SystemName | 'described'
 
-/** A service of a system of services. */
+/** Nodes that are started in the same way, and that others reach under one name. */
 export interface PlanService {
+  /** `UNNAMED` for a cluster that is the whole system */
   name: string
   /** ids of its replicas */
   nodes: string[]
@@ -197,6 +198,8 @@ export interface PlanService {
   calls: string[]
   /** how faults stop and start it: with signals to processes of the lab, with commands of the user, or not at all */
   control: 'signals' | 'commands' | 'none'
+  /** its nodes connect to each other, as the members of a cluster do */
+  hasPeers: boolean
   /** one of its nodes leads */
   isLed: boolean
 }
@@ -227,10 +230,8 @@ export interface Plan {
     described: { reference: string; settings: Record<string, string> } | null
     etcd: EtcdSettings
     nodes: PlanNode[]
-    /** empty for a cluster */
+    /** at least one; each node belongs to exactly one of them */
     services: PlanService[]
-    /** of a cluster: false if its description names no leader */
-    isLed: boolean
     raft: RaftSettings
     network: { latencyMs: number; jitterMs: number }
   }

@@ -39,7 +39,7 @@ cluster: { ${cluster.join(', ')} }
   const ofServices = plan !== null && has(plan, 'services')
   const radius = `blastRadius: { ${isKnown ? `nodes: ${nodes}, ` : ''}allowQuorumLoss: true }\n`
   const rate = (isKnown ? formatRate : upToText)(ofServices ? SERVICES_RATE_PER_S : 100)
-  return `${head}${ofServices && !has(plan, 'leader') ? '' : radius}load: { rate: ${rate} }
+  return `${head}${plan && !has(plan, 'peers') ? '' : radius}load: { rate: ${rate} }
 phases: { warmup: ${isKnown ? '0s' : 'until steady'}, baseline: 1s, faults: 1h, recovery: 10s }
 slos:
   - { name: availability, objective: 99%, good: { outcome: ok, within: 500ms${ofServices ? '' : ', check: value'} } }

@@ -7,7 +7,6 @@ import { candidatesOf } from '../system/processes'
 import { brokenRules } from '../system/rules'
 import { valuesOf } from '../system/settings'
 import { faultOf } from './faults'
-import type { Link } from './faults/shapes'
 import { inOrder } from './expand'
 import { anyOf } from './nearest'
 import type { FaultSpec, Plan } from './plan'
@@ -34,11 +33,10 @@ export function checkServices(
   if (description && !source.isBroken('cluster')) checkParts(plan, description, source)
   if (source.hasErrors()) return // the timeline can't be expanded reliably
   const reported = new Set<string>()
-  for (const { spec, drawn, calls, undo } of inOrder(plan, plan.seed)) {
+  for (const { spec, calls, undo } of inOrder(plan, plan.seed)) {
     const refusal =
       refusalOfControl(plan, spec, [...calls, ...undo]) ??
       refusalOfScale(spec, description) ??
-      refusalOfOneWay(plan, spec, drawn.links) ??
       (calls.length === 0 ? refusalOfLinks(plan, spec) : null)
     if (!refusal || reported.has(spec.entry)) continue
     const path = entryPaths.get(spec.entry) ?? MONKEY
@@ -88,15 +86,6 @@ function refusalOfScale({ fault, target }: FaultSpec, description: Description |
   if (!service || (!service.part && service.port === null && service.calls.every(({ port }) => port === null)))
     return null
   return { key: 'target', why: say.cannotScale(service.name), suggestion: null }
-}
-
-/** A connection between members of a cluster carries both directions, so one of them can't be refused. */
-function refusalOfOneWay({ cluster }: Plan, { values }: FaultSpec, links: readonly Link[]): Refusal | null {
-  const isOneWay = ({ from, to }: Link): boolean =>
-    serviceOf(cluster, from) === serviceOf(cluster, to) &&
-    !links.some((other) => other.from === to && other.to === from)
-  if (values['mode'] !== 'refuse' || !links.some(isOneWay)) return null
-  return { key: 'mode', why: message.planChecks.system.oneWayRefusal, suggestion: 'drop' }
 }
 
 /** Says why a fault on the network has nothing to act on. */

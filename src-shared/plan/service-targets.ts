@@ -1,4 +1,4 @@
-/** Parses targets in a system of services: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
+/** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
 import { message } from '../languages/message'
 import { linksBetween } from './faults/shapes'
 import type { Reading } from './field'
@@ -14,12 +14,17 @@ const say = message.services.plan
 const LINK = /^\s*(\S+?)\s*(<->|->|<-)\s*(\S+)\s*$/
 const ROLES = /\b(?:leader|followers?|minority|majority|voters|learners)\b/
 
-/** Returns null for a target that means the same as in a cluster: a role, or a link between two members. */
+/**
+ * Returns null for a target that needs no names of services: a role, or a link between two members.
+ *
+ * @param services those that have names
+ */
 export function parseServiceTarget(
   text: string,
   nodes: readonly PlanNode[],
   services: readonly PlanService[],
 ): Reading<Target> | null {
+  if (services.length === 0) return null
   const names = [...new Set(services.flatMap(({ name, nodes: ids }) => [name, ...ids]))]
   if (ROLES.test(text) && !services.some(({ isLed }) => isLed))
     return { ok: false, message: say.noLeader(text), suggestion: anyOf(services.map(({ name }) => name)) }
@@ -44,7 +49,7 @@ function parseLink(
 ): Reading<Target> | null {
   const cluster = { services }
   const ids = nodes.map(({ id }) => id)
-  const isMember = (end: string): boolean => isRole(end) || (ids.includes(end) && serviceOf(cluster, end)!.isLed)
+  const isMember = (end: string): boolean => isRole(end) || (ids.includes(end) && serviceOf(cluster, end)!.hasPeers)
   if (ends.every((end) => end === '*' || isMember(end))) return null
   const nodesOf = (end: string): string[] | null => {
     if (end === '*') return ids

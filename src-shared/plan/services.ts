@@ -1,7 +1,17 @@
-/** The nodes and links of a system of services. Only a service that calls another one has a link to it. */
+/**
+ * The services of a system and their links. A node has links to its peers, and to the nodes of the services that it
+ * calls.
+ */
 import { type Link, linksBetween } from './faults/shapes'
-import type { Plan, PlanService } from './plan'
+import type { PlanService } from './plan'
 import { isRole } from './roles'
+import type { Workload } from './workload'
+
+/**
+ * The name of the only service of a system whose file has no `services`: our own nodes, etcd, or a described cluster.
+ * People know it by its nodes, so no target, text or result names it.
+ */
+export const UNNAMED = ''
 
 export const REPLICAS_MAX = 9
 /** The load that new plans begin with: light, since a request can cause many calls, but enough for the fastest alert. */
@@ -10,6 +20,15 @@ export const SERVICES_RATE_PER_S = 60
 interface Cluster {
   services: readonly PlanService[]
 }
+
+interface System {
+  cluster: Cluster
+  workload: Workload
+}
+
+/** Returns the services that people can name. */
+export const namedServices = <S extends { name: string }>({ services }: { services: readonly S[] }): S[] =>
+  services.filter(({ name }) => name !== UNNAMED)
 
 /** Returns `web` for a single replica, otherwise `web1`, `web2` … */
 export const replicaIds = (service: string, count: number): string[] =>
@@ -28,9 +47,13 @@ export const callLinks = ({ services }: Cluster): Link[] =>
     ),
   )
 
-/** Returns the links between the members of the service that is a cluster. */
+/** Returns the links between peers. */
 export const memberLinks = ({ services }: Cluster): Link[] =>
-  services.flatMap(({ nodes, isLed }) => (isLed ? linksBetween(nodes, nodes) : []))
+  services.flatMap(({ nodes, hasPeers }) => (hasPeers ? linksBetween(nodes, nodes) : []))
+
+/** Returns the nodes of the services whose replicas know nothing of each other. */
+export const independentNodes = ({ services }: Cluster): string[] =>
+  services.flatMap(({ nodes, hasPeers }) => (hasPeers ? [] : nodes))
 
 /**
  * Whether one node opens connections to another, so that there is a proxy for them. Names that a dry run can't assign
@@ -38,7 +61,7 @@ export const memberLinks = ({ services }: Cluster): Link[] =>
  */
 export function dials(cluster: Cluster, from: string, to: string): boolean {
   const [caller, called] = [serviceOf(cluster, from), serviceOf(cluster, to)]
-  return !caller || !called || caller.calls.includes(called.name) || (caller === called && caller.isLed)
+  return !caller || !called || caller.calls.includes(called.name) || (caller === called && caller.hasPeers)
 }
 
 /** Whether data passes from one node to another: calls, or answers. */
@@ -52,15 +75,23 @@ export function allLinks(cluster: Cluster): Link[] {
 }
 
 /** Returns the names of the links between services, such as `web->db`. */
-export const linkNames = ({ services }: Cluster): string[] =>
+export const linkNames = ({ services }: { services: readonly Pick<PlanService, 'name' | 'calls'>[] }): string[] =>
   services.flatMap(({ name, calls }) => calls.map((called) => `${name}->${called}`))
 
-/** Returns the nodes that have client paths: all of a cluster, or those of the services that requests go to. */
-export function entryNodes({ cluster, workload }: Pick<Plan, 'cluster' | 'workload'>): string[] {
-  if (cluster.services.length === 0) return cluster.nodes.map(({ id }) => id)
-  return cluster.services.flatMap(({ name, nodes }) => (workload.requests.some(({ to }) => to === name) ? nodes : []))
+/** Returns the nodes that have client paths: those of the services that requests go to. */
+export function entryNodes({ cluster: { services }, workload }: System): string[] {
+  const entries = entryServices(services, workload.requests)
+  return services.flatMap(({ name, nodes }) => (entries.includes(name) ? nodes : []))
+}
+
+/** Whether requests go to a node, or to a role. Names that a dry run can't assign to a service may get them. */
+export function hasClientPath({ cluster, workload }: System, node: string): boolean {
+  const service = serviceOf(cluster, node)
+  return !service || entryServices([service], workload.requests).length > 0
 }
 
 /** Returns the names of the services that users' requests go to. */
-export const entryServices = (services: readonly PlanService[], requests: readonly { to: string | null }[]): string[] =>
-  services.flatMap(({ name }) => (requests.some(({ to }) => to === name) ? [name] : []))
+export const entryServices = (
+  services: readonly { name: string }[],
+  requests: readonly { to: string | null }[],
+): string[] => services.flatMap(({ name }) => (requests.some(({ to }) => (to ?? UNNAMED) === name) ? [name] : []))

@@ -9,6 +9,7 @@ import type { PlanNode, PlanService, Target } from './plan'
 import { isRole, placeOf } from './roles'
 import { type NamedTargets, SAME_AS, sameTarget } from './same'
 import { parseServiceTarget } from './service-targets'
+import { namedServices } from './services'
 
 const roleTargets = ['leader', 'follower', 'any', 'all', 'minority', 'majority'] as const
 type RoleTarget = (typeof roleTargets)[number]
@@ -36,8 +37,8 @@ export function parseTarget(
 ): Reading<Target> {
   if (text === CURRENT_LEADER) return parseTarget('leader', nodes, named, services)
   if (SAME_AS.test(text)) return sameTarget(text, named, (written) => parseTarget(written, nodes, new Map(), services))
-  const ofServices = services.length > 0 ? parseServiceTarget(text, nodes, services) : null
-  if (ofServices) return ofServices
+  const byName = parseServiceTarget(text, nodes, namedServices({ services }))
+  if (byName) return byName
   const ids = nodes.map(({ id }) => id)
   const link = /^\s*([^\s<>-]+)\s*(<->|->)\s*([^\s<>-]+)\s*$/.exec(text)
   if (link)

@@ -38,9 +38,8 @@ export interface MetricRow {
   places: { place: string; span: number }[]
 }
 
-/** Returns the nodes from left to right. The replicas of a service are neighbours. */
-export const nodeColumns = ({ nodes, services }: Layout): string[] =>
-  services.length > 0 ? services.flatMap((service) => service.nodes) : nodes.map(({ id }) => id)
+/** Returns the nodes from left to right. A plan lists the replicas of a service one after the other. */
+export const nodeColumns = ({ nodes }: Layout): string[] => nodes.map(({ id }) => id)
 
 /** Returns the metrics that these readings have. */
 export function metricRows(readings: readonly NodeReading[], layout: Layout): MetricRow[] {

@@ -10,6 +10,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { formatDuration } from '@shared/plan/units'
@@ -157,7 +158,7 @@ export class CheckupDesign implements Design<Checkup> {
         fresh_reads: this.expects(checked, 'linearizable'),
         within_ms: basis.plan.slos[0]?.good.withinMs ?? withinMs,
         outage_ms: outageMs,
-        ...(basis.plan.cluster.services.length > 0 && { waits_ms: waitsMs }),
+        ...(has(basis.plan, 'services') && { waits_ms: waitsMs }),
       },
       reaction_ms: reactionMs,
       fault_ms: basis.faultMs,

@@ -66,8 +66,7 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
         setValue(text, path, value),
   )
   const voters = votersOf(basis.plan.cluster.nodes).length
-  const isLimited = has(basis.plan, 'quorum') || has(basis.plan, 'leader')
-  const isWhole = isLimited && (experiment.demand.kind !== 'failover' || voters < 3)
+  const isWhole = has(basis.plan, 'peers') && (experiment.demand.kind !== 'failover' || voters < 3)
   const faults = [
     ...(isWhole ? [`blastRadius: { nodes: ${voters}, allowQuorumLoss: true }`] : []),
     'timeline:',

@@ -105,7 +105,7 @@ export function analyseFaults(plan: Plan, run: TimedRun, good: Good, alerts: rea
           suspected_ms: round(firstIn(events, window, (event) => event.kind === 'suspected')?.atMs),
           detected_ms: round(firstIn(events, window, (event) => event.kind === 'campaign')?.atMs),
         }),
-        ...((has(plan, 'quorum') || has(plan, 'leader')) && { elected_ms: round(elected?.atMs) }),
+        ...(has(plan, 'peers') && { elected_ms: round(elected?.atMs) }),
         ...(has(plan, 'quorum') && { committed_ms: round(firstCommitMs(requests, elected, window)) }),
         restored_ms: round(recovery?.restoredMs),
         recovered_ms: round(recovery?.recoveredMs),

@@ -69,7 +69,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
   const requests = requestsIn(run.requests, measured)
   const spans = nodeSpans(plan, events, shown.toMs)
   // The records of a cluster know better than its description, which may have changed since.
-  const isLed = hasLeaders(events) && (has(plan, 'quorum') || has(plan, 'leader'))
+  const isLed = hasLeaders(events) && has(plan, 'peers')
   const hasAcks = isLed && has(plan, 'raft')
   const leaderless = hasAcks
     ? effectiveLeaderless(run.acks, shortestTimeouts(plan, events), shown)

@@ -6,6 +6,7 @@
 import { message } from '@shared/languages/message'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
+import { independentNodes } from '@shared/plan/services'
 import { Elections } from '@shared/run/elections'
 import type { Role } from '@shared/run/event'
 import type { NodeState, Span } from '@shared/run/report'
@@ -34,7 +35,7 @@ export function hasLeaders(events: readonly TimedEvent[]): boolean {
 
 /** Returns the spans of every node of the plan, from the first event to `endMs`, in order and without gaps. */
 export function nodeSpans(plan: Plan, events: readonly TimedEvent[], endMs: number): NodeSpan[] {
-  const others = plan.cluster.services.flatMap(({ nodes, isLed }) => (isLed ? [] : nodes))
+  const others = independentNodes(plan.cluster)
   const isLed = hasLeaders(events)
   return plan.cluster.nodes.flatMap(({ id }) =>
     spansOf(id, isLed && !others.includes(id) ? 'follower' : 'running', events, endMs),

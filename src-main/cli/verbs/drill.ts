@@ -10,7 +10,7 @@ import { capabilitiesOf, type Capability, USUAL_CAPABILITIES } from '@shared/pla
 import { actionsFor, type DrillAction, drillActions } from '@shared/plan/drill'
 import { nearestWord } from '@shared/plan/nearest'
 import { parsePlan } from '@shared/plan/parse'
-import { linkNames } from '@shared/plan/services'
+import { linkNames, namedServices } from '@shared/plan/services'
 import { alertOf } from '@shared/result/alert-text'
 import { duration, moment, share } from '@shared/result/numbers'
 import { liveP99Text } from '@shared/result/times'
@@ -204,7 +204,7 @@ async function play(
   print: (line: string) => void,
 ) {
   const plan = parsePlan(planText).plan!
-  const [capabilities, { services }] = [capabilitiesOf(plan), plan.cluster]
+  const [capabilities, services] = [capabilitiesOf(plan), namedServices(plan.cluster)]
   const ids = services.flatMap((one) => one.nodes)
   print(
     [

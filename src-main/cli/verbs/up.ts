@@ -45,11 +45,8 @@ export const up = verb({
       throw usageError(say.otherSystem(plan.cluster.system), say.omitSystem)
     if (options.nodes !== undefined && has(plan, 'services')) throw usageError(message.services.run.noNodesOption)
     await trustSystemOf(plan, options.trust)
-    const system = await locateSystem(plan.cluster)
-    const nodes =
-      options.nodes === undefined
-        ? plan.cluster.nodes
-        : [...numberedNodes(options.nodes), ...plan.cluster.nodes.filter(({ support }) => support)]
+    const cluster = options.nodes === undefined ? plan.cluster : withNodes(plan.cluster, options.nodes)
+    const system = await locateSystem(cluster)
     const data = dataFolder()
     await sweepAll(data.root)
     const session = new UpSession(
@@ -57,11 +54,9 @@ export const up = verb({
       plan,
       {
         system: system.create,
-        nodes,
+        nodes: cluster.nodes,
         raft: plan.cluster.raft,
-        baseToxics: options.direct
-          ? []
-          : baseToxics({ ...plan, cluster: { ...plan.cluster, nodes }, timeline: [], monkey: null }),
+        baseToxics: options.direct ? [] : baseToxics({ ...plan, cluster, timeline: [], monkey: null }),
         groups: groupNames(plan),
         direct: options.direct,
         reportEveryMs: plan.observe.everyMs,
@@ -97,4 +92,10 @@ function defaultPlan(system = 'faultline'): Plan {
   const { plan, problems } = usual.plan ? usual : parsePlan(`${start}load: { mix: { put: 100 } }\n`, Infinity, systems)
   if (!plan) throw usageError(message.grammar.labelled(`--system ${system}`, problems[0]!.message))
   return plan
+}
+
+/** Returns a cluster with this many members. It keeps its support nodes. */
+function withNodes(cluster: Plan['cluster'], count: number): Plan['cluster'] {
+  const nodes = [...numberedNodes(count), ...cluster.nodes.filter(({ support }) => support)]
+  return { ...cluster, nodes, services: [{ ...cluster.services[0]!, nodes: nodes.map(({ id }) => id) }] }
 }

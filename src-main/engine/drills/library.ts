@@ -14,6 +14,7 @@ import { actionsFor, drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeInciden
 import { totalRatePerS } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
+import { namedServices } from '@shared/plan/services'
 import type { Slo } from '@shared/plan/plan'
 import { type DrillReference, drillReference } from '@shared/run/drill'
 import { jsonOf } from '@shared/text'
@@ -138,7 +139,7 @@ function drillOf(written: string, id: string, folder = homedir()): Drill {
       brief,
       system: plan.cluster.system,
       nodes: plan.cluster.nodes.length,
-      services: plan.cluster.services.length,
+      services: namedServices(plan.cluster).length,
       actions: actionsFor(capabilitiesOf(plan)),
       requestsPerS: totalRatePerS(plan),
       objective: slo ? objectiveText(slo) : null,

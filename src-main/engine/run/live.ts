@@ -7,7 +7,7 @@ import { faultOf } from '@shared/plan/faults'
 import { configuredText, shortText } from '@shared/plan/faults/configured'
 import type { PhaseTimes } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
-import { carriesData, dials, serviceOf } from '@shared/plan/services'
+import { carriesData, dials, independentNodes, namedServices } from '@shared/plan/services'
 import { Elections } from '@shared/run/elections'
 import { innerOf, type InnerSample, type Phase, type RunEvent } from '@shared/run/event'
 import { objectiveOf } from '@shared/run/slo'
@@ -118,7 +118,7 @@ export class LiveView {
         ...(has(source.plan, 'node-reports') ? this.logOf(innerOf(node.sample)) : { commit: null, lag: null }),
         pid: node.pid,
       })),
-      services: source.plan.cluster.services,
+      services: namedServices(source.plan.cluster),
       links: linksOf(source),
       ...source.load.services.now(),
       load: {
@@ -183,7 +183,7 @@ export class LiveView {
     const { servedMs } = source.load
     const unservedMs = servedMs === null ? null : nowMs - servedMs
     const objective = objectiveOf(source.plan)
-    if (has(source.plan, 'services'))
+    if (!has(source.plan, 'quorum'))
       return this.held.update(
         nowMs,
         stateOfServices({ ...troublesOf(source, nowMs - this.leaderAtMs), availability, objective }),
@@ -267,7 +267,7 @@ function troublesOf({ nodes, plan: { cluster } }: LiveSource, leaderlessMs: numb
 
 /** Whether a node can lead. */
 const isMember = (node: string, { isLed, plan }: LiveSource): boolean =>
-  isLed && (serviceOf(plan.cluster, node)?.isLed ?? true)
+  isLed && !independentNodes(plan.cluster).includes(node)
 
 /**
  * An operator can't see that a process is paused. The node of a cluster stops reporting, so it seems to be down. Of a
@@ -275,7 +275,7 @@ const isMember = (node: string, { isLed, plan }: LiveSource): boolean =>
  */
 function stateShown(node: NodeProcess, source: LiveSource): LiveFrame['nodes'][number]['state'] {
   if (!source.isDrill || node.state !== 'paused') return nodeState(node, source.nodes)
-  return serviceOf(source.plan.cluster, node.id)?.isLed === false ? 'running' : 'down'
+  return independentNodes(source.plan.cluster).includes(node.id) ? 'running' : 'down'
 }
 
 function isCutFromClients({ faults }: LiveSource, node: string): boolean {

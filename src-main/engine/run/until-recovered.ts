@@ -115,8 +115,6 @@ export class RecoveryWatch {
 
 /** Returns the sets of nodes of which one should lead. */
 function ledGroups(plan: Plan, nodes: readonly NodeState[]): (readonly NodeState[])[] {
-  if (!has(plan, 'leader')) return []
-  if (!has(plan, 'services')) return [nodes]
   const led = plan.cluster.services.filter(({ isLed }) => isLed)
   return led.map((service) => nodes.filter(({ id }) => service.nodes.includes(id)))
 }

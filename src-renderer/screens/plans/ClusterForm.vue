@@ -1,6 +1,7 @@
 <!-- The cluster of a plan: the system that its nodes run, and the settings that this system has. -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { has } from '@shared/plan/capabilities'
 import { valueAt } from '@shared/plan/edit'
 import { withSystem } from '@shared/plan/fitting'
 import { SYSTEMS } from '@shared/plan/plan'
@@ -32,7 +33,7 @@ const settings = computed(() => {
 const problem = computed(() => planner.problems.find(({ path }) => path === 'cluster.system'))
 const isNodeList = computed(() => /^\s*(\[|-)/.test(valueAt(planner.checkedText, 'cluster.nodes') ?? ''))
 
-const hasNodes = computed(() => !planner.outline?.plan?.cluster.services.length)
+const hasNodes = computed(() => !planner.outline?.plan || !has(planner.outline.plan, 'services'))
 
 /** Also changes or removes what only the former system has. Undo brings it back. */
 async function choose(next: string): Promise<void> {

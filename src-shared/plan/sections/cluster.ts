@@ -6,6 +6,7 @@ import { message } from '../../languages/message'
 import { type RaftSettings, SNAPSHOT_DEFAULTS } from '../../raft'
 import { descriptionFor, isFileReference, readSettings, type Systems } from '../../system/in-plan'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '../../system/shipped'
+import { has } from '../capabilities'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
 import { choice, duration, flag, integer, text } from '../field'
 import type { PlanMap } from '../map'
@@ -14,9 +15,8 @@ import { type Plan, type SystemName, SYSTEMS } from '../plan'
 import { writtenText } from '../source'
 import { formatDuration } from '../units'
 import { workloadOf } from '../workload'
-import { readNodes, withReplicas } from './nodes'
 import { readRaft } from './raft'
-import { readOutline, servicesOf } from './services'
+import { readNamedServices, readOutline, readUnnamedService } from './services'
 
 const fields = {
   system: {
@@ -64,19 +64,17 @@ export function readCluster(plan: PlanMap, systems: Systems): Pick<Plan, 'cluste
   const raft = readRaft(cluster)
   const description = descriptionFor({ cluster: { described } }, systems)
   const outline = described ? readOutline(plan, description) : { services: [], requests: [] }
-  const ofServices = outline.services.length > 0 ? servicesOf(outline, described!.settings, plan) : null
-  if (ofServices && cluster.has('nodes'))
-    plan.source.error('cluster.nodes', message.services.plan.nodesOfServices, null, cluster.keyNode('nodes'))
-  const nodes = ofServices?.nodes ?? readNodes(cluster, description)
-  const services = ofServices?.services ?? []
+  const { nodes, services } =
+    outline.services.length > 0
+      ? readNamedServices(plan, cluster, outline, described!.settings)
+      : readUnnamedService(plan, cluster, system, description)
   return {
     cluster: {
       system,
       described,
       etcd,
-      nodes: described && !ofServices ? withReplicas(nodes, plan) : nodes,
+      nodes,
       services,
-      isLed: ofServices ? services.some(({ isLed }) => isLed) : description?.status !== null,
       raft: system === 'etcd' ? etcdRaft(raft, cluster) : raft,
       network,
     },
@@ -85,14 +83,13 @@ export function readCluster(plan: PlanMap, systems: Systems): Pick<Plan, 'cluste
 }
 
 /**
- * Reads `blastRadius`. The default is the largest minority, or all voters with `allowQuorumLoss`. Services without a
- * cluster have no quorum to lose.
+ * Reads `blastRadius`. The default is the largest minority, or all voters with `allowQuorumLoss`. Nodes without
+ * peers have no quorum to lose.
  */
 export function readBlastRadius(plan: PlanMap, cluster: Plan['cluster']): Plan['blastRadius'] {
   const voters = votersOf(cluster.nodes).length
   const radius = plan.map('blastRadius', { known: ['nodes', 'allowQuorumLoss'] })
-  const allowQuorumLoss =
-    radius.readOr('allowQuorumLoss', fields.allowQuorumLoss) || (cluster.services.length > 0 && !cluster.isLed)
+  const allowQuorumLoss = radius.readOr('allowQuorumLoss', fields.allowQuorumLoss) || !has({ cluster }, 'peers')
   const initial = allowQuorumLoss ? voters : largestMinority(voters)
   const max = plan.source.isBroken('cluster.nodes') ? Infinity : voters
   const field = { ...integer({ help: message.planFields.cluster.blastRadius, min: 0, max }), initial }

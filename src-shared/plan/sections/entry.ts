@@ -88,7 +88,8 @@ export function readFault(
     (map.source.isBroken('cluster.nodes') ? null : fault.misfit(values, nodes, parts.capabilities))
   if (conflict) map.source.error(map.at(conflict.parameter), conflict.message, conflict.suggestion)
   const spec = { fault: fault.kind, values, target }
-  const isAllLinks = parts.services.length > 0 && target.text === 'all' && fault.touches(values) === 'links'
+  // No link leads out of the set of all services, so it stands for the links within.
+  const isAllLinks = target.kind === 'set' && target.text === 'all' && fault.touches(values) === 'links'
   if (isAllLinks) return { ...spec, target: { text: 'all', kind: 'links', links: allLinks(parts) } }
   checkTarget(map, fault, spec, parts)
   return spec
@@ -108,8 +109,9 @@ function faultOfItem(plan: PlanMap, item: Item): Fault | null {
   return null
 }
 
-function readTarget(map: PlanMap, fault: Fault | null, { nodes, services, groups, named }: Parts): Target | null {
-  if (fault?.kind === 'scale' && services.length > 0) return readScaled(map, services)
+function readTarget(map: PlanMap, fault: Fault | null, parts: Parts): Target | null {
+  const { capabilities, nodes, services, groups, named } = parts
+  if (fault?.kind === 'scale' && capabilities.includes('services')) return readScaled(map, services)
   if (fault?.targets === 'none' && !map.has('target')) return NO_TARGET
   if (fault?.targets === 'groups' && !map.has('target')) return groupTarget('all', groups)
   const written = map.read('target', entryTarget)
@@ -137,7 +139,7 @@ function readTarget(map: PlanMap, fault: Fault | null, { nodes, services, groups
 
 /** Returns all replicas of a service, also those that don't run yet. */
 function readScaled(map: PlanMap, services: readonly PlanService[]): Target | null {
-  const options = services.filter(({ control, isLed }) => control === 'signals' && !isLed).map(({ name }) => name)
+  const options = services.filter(({ control, hasPeers }) => control === 'signals' && !hasPeers).map(({ name }) => name)
   const name = map.read('target', choice({ help: message.services.plan.scaled, options }))
   const others = services.find((service) => service.name === name)?.nodes
   return others ? { text: name!, kind: 'set', isByRole: false, parts: [{ take: null, leading: [], others }] } : null
@@ -148,7 +150,7 @@ function checkTarget(
   map: PlanMap,
   fault: Fault,
   { target: written, values }: Pick<FaultSpec, 'values' | 'target'>,
-  { nodes, services }: Parts,
+  { capabilities, nodes, services }: Parts,
 ): void {
   const target = settled(written)
   if (target.kind === 'groups' || target.kind === 'none') return
@@ -166,7 +168,7 @@ function checkTarget(
     return
   }
   if (touched !== 'links') return
-  if (services.length > 0 && !services.some(({ isLed }) => isLed)) {
+  if (!capabilities.includes('peers')) {
     if (!['around', 'in', 'out'].includes(shape))
       map.source.error(map.at('shape'), message.services.plan.noShape(shape), 'around')
     return

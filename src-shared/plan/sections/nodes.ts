@@ -4,11 +4,11 @@ import { message } from '../../languages/message'
 import type { Description } from '../../system/description'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
 import { described, duration, integer } from '../field'
-import { openMap, type PlanMap, valuesIn } from '../map'
+import { openMap, type PlanMap } from '../map'
 import { nearestWord } from '../nearest'
 import { votersOf } from '../outage'
 import type { PlanNode, ZoneLink } from '../plan'
-import { joinPath, writtenText } from '../source'
+import { joinPath } from '../source'
 import { reservedNames } from '../targets'
 import { nodeFields } from './fields'
 
@@ -69,16 +69,8 @@ export function readNodes(cluster: PlanMap, system?: Pick<Description, 'nodes' |
   return votersOf(listed).length > 0 ? listed : numberedNodes(nodesField.initial)
 }
 
-/** Adds the replicas that the fault `scale` starts. They are spare nodes until then. */
-export function withReplicas(nodes: readonly PlanNode[], plan: PlanMap): PlanNode[] {
-  const timeline = plan.node('timeline')
-  const entries = isSeq(timeline) ? timeline.items.map((item) => valuesIn(plan.source, plan.source.resolve(item))) : []
-  const most = Math.max(
-    0,
-    ...entries.flatMap((entry) =>
-      writtenText(entry.get('fault') ?? null) === 'scale' ? [Number(writtenText(entry.get('to') ?? null)) || 0] : [],
-    ),
-  )
+/** Adds the replicas that the fault `scale` starts, up to `most`. They are spare nodes until then. */
+export function withReplicas(nodes: readonly PlanNode[], most: number): PlanNode[] {
   const replicas = nodes.filter(({ support }) => !support)
   const count = Math.min(most - replicas.length, NODES_MAX - nodes.length)
   const ids = numberedNodes(2 * NODES_MAX).filter(({ id }) => !nodes.some((node) => node.id === id))

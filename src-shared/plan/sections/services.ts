@@ -1,6 +1,7 @@
 /**
- * Derives the services of a plan and their nodes from its description. The plan of a stored run has an outline of the
- * description in `cluster.outline`, so that it means the same when the description is gone.
+ * Derives the services of a plan and their nodes. A system without `services` gets a single one here, so that other code
+ * needn't ask. The plan of a stored run has an outline of the description in `cluster.outline`, so that it means the
+ * same when the description is gone.
  */
 import { isSeq, parseDocument } from 'yaml'
 import { z } from 'zod'
@@ -8,10 +9,10 @@ import { message } from '../../languages/message'
 import { type Description, namedRequestsOf } from '../../system/description'
 import type { SettingTexts } from '../../system/settings'
 import { type PlanMap, valuesIn } from '../map'
-import type { PlanNode, PlanService } from '../plan'
-import { replicaIds, REPLICAS_MAX } from '../services'
+import type { Plan, PlanNode, PlanService, PlanSystem } from '../plan'
+import { replicaIds, REPLICAS_MAX, UNNAMED } from '../services'
 import { writtenText } from '../source'
-import { nodeCalled } from './nodes'
+import { nodeCalled, readNodes, withReplicas } from './nodes'
 
 const say = message.services.plan
 
@@ -79,15 +80,44 @@ export function readOutline(plan: PlanMap, description: Description | null): Out
   return read?.data ?? { services: [], requests: [] }
 }
 
+type Services = Pick<Plan['cluster'], 'services' | 'nodes'>
+
 /**
- * Returns the services with their nodes. The replicas that the fault `scale` starts are spare nodes until then. If one
- * service is a cluster, only its nodes are members, and all others are support nodes.
+ * Returns a cluster as one service. The plan chooses its nodes.
+ *
+ * @param description null = the system has none, or it isn't at hand
  */
-export function servicesOf(
+export function readUnnamedService(
+  plan: PlanMap,
+  cluster: PlanMap,
+  system: PlanSystem,
+  description: Description | null,
+): Services {
+  const written = readNodes(cluster, description)
+  const nodes = system === 'described' ? withReplicas(written, scaledServices(plan).get(UNNAMED) ?? 0) : written
+  const service: PlanService = {
+    name: UNNAMED,
+    nodes: nodes.map(({ id }) => id),
+    speaks: 'tcp',
+    calls: [],
+    control: 'signals',
+    hasPeers: true,
+    isLed: description?.status !== null,
+  }
+  return { services: [service], nodes }
+}
+
+/**
+ * Returns the services of an outline with their nodes. The replicas that the fault `scale` starts are spare nodes until
+ * then. If one service is a cluster, only its nodes are members, and all others are support nodes.
+ */
+export function readNamedServices(
+  plan: PlanMap,
+  cluster: PlanMap,
   { services: all }: Outline,
   settings: SettingTexts,
-  plan: PlanMap,
-): { services: PlanService[]; nodes: PlanNode[] } {
+): Services {
+  if (cluster.has('nodes')) plan.source.error('cluster.nodes', say.nodesOfServices, null, cluster.keyNode('nodes'))
   const hasCluster = all.some(({ isLed }) => isLed)
   const scaled = scaledServices(plan)
   const nodes: PlanNode[] = []
@@ -100,7 +130,7 @@ export function servicesOf(
     const ids = replicaIds(service.name, Math.max(running, Math.min(most, REPLICAS_MAX)))
     const isSupport = hasCluster && !service.isLed
     nodes.push(...ids.map((id, index) => ({ ...nodeCalled(id, isSupport), spare: index >= running })))
-    return { ...service, nodes: ids }
+    return { ...service, nodes: ids, hasPeers: service.isLed }
   })
   const twice = nodes.find(({ id }, index) => nodes.findIndex((other) => other.id === id) < index)
   if (twice) plan.source.error('cluster.system', say.nodeTwice(twice.id))
@@ -113,7 +143,7 @@ function scaledServices(plan: PlanMap): Map<string, number> {
   const most = new Map<string, number>()
   for (const item of isSeq(timeline) ? timeline.items : []) {
     const entry = valuesIn(plan.source, plan.source.resolve(item))
-    const [fault, service = '', to] = ['fault', 'target', 'to'].map(
+    const [fault, service = UNNAMED, to] = ['fault', 'target', 'to'].map(
       (key) => writtenText(entry.get(key) ?? null) ?? undefined,
     )
     if (fault === 'scale') most.set(service, Math.max(most.get(service) ?? 0, Math.floor(Number(to)) || 0))

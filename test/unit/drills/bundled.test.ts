@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { drillActions } from '@shared/plan/drill'
 import { totalRatePerS } from '@shared/plan/loads'
+import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import type { DrillReference } from '@shared/run/drill'
 import { systemsFrom } from '../../../src-main/engine/plans'
@@ -30,7 +31,7 @@ it('are twelve or more on four levels, on both systems, and a third of them need
   expect(drills.length).toBeGreaterThanOrEqual(12)
   expect(new Set(drills.map(({ drill }) => drill.level))).toEqual(new Set([1, 2, 3, 4]))
   expect(drills.filter(({ plan }) => plan.cluster.system === 'etcd').length).toBeGreaterThanOrEqual(2)
-  expect(drills.filter(({ plan }) => plan.cluster.services.length > 0).length).toBeGreaterThanOrEqual(2)
+  expect(drills.filter(({ plan }) => has(plan, 'services')).length).toBeGreaterThanOrEqual(2)
   const calmRatio = 1 - needAction.length / drills.length
   expect(calmRatio).toBeGreaterThanOrEqual(0.25)
   expect(calmRatio).toBeLessThanOrEqual(0.4)
@@ -45,7 +46,7 @@ describe.each(drills)('$id', ({ plan, drill }) => {
 
   it('runs on a laptop, and lasts no longer than five minutes', () => {
     expect(totalRatePerS(plan)).toBeLessThanOrEqual(100)
-    expect(plan.phases.faultsMs).toBeGreaterThanOrEqual(plan.cluster.services.length > 0 ? 120_000 : 240_000)
+    expect(plan.phases.faultsMs).toBeGreaterThanOrEqual(has(plan, 'services') ? 120_000 : 240_000)
     expect(plan.phases.faultsMs).toBeLessThanOrEqual(300_000)
   })
 

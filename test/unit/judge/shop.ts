@@ -44,7 +44,7 @@ export interface Shop {
 
 export const service = (name: string, calls: string[] = [], speaks: 'http' | 'tcp' = 'http'): PlanService => ({
   ...{ name, nodes: [name], speaks, calls },
-  ...{ control: 'signals', isLed: false },
+  ...{ control: 'signals', hasPeers: false, isLed: false },
 })
 
 const SERVICES = [service('web', ['payments', 'cache']), service('payments'), service('cache', [], 'tcp')]

@@ -10,7 +10,7 @@ import { systemFor } from './system-for'
 import { validPlan } from './valid-plan'
 
 const service = (name: string, more: Partial<PlanService> = {}): PlanService => ({
-  ...{ name, nodes: [name], speaks: 'tcp', calls: [], control: 'signals', isLed: false },
+  ...{ name, nodes: [name], speaks: 'tcp', calls: [], control: 'signals', hasPeers: false, isLed: false },
   ...more,
 })
 const named = workloadOf([
@@ -18,7 +18,7 @@ const named = workloadOf([
   { name: 'search', isRead: true, to: 'web' },
 ])
 const ofServices = (...services: PlanService[]) =>
-  capabilitiesOf({ cluster: { system: 'described', isLed: true, services }, workload: named })
+  capabilitiesOf({ cluster: { system: 'described', services }, workload: named })
 
 it('services have no quorum, no leader and no consistency checks', () => {
   const own = ofServices(service('web', { speaks: 'http', calls: ['db'] }), service('db'))

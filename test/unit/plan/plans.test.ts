@@ -58,8 +58,17 @@ describe('the included plans', () => {
       cluster: {
         system: 'faultline',
         described: null,
-        services: [],
-        isLed: true,
+        services: [
+          {
+            name: '',
+            nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
+            speaks: 'tcp',
+            calls: [],
+            control: 'signals',
+            hasPeers: true,
+            isLed: true,
+          },
+        ],
         etcd: { flags: [] },
         nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({
           id,

@@ -5,6 +5,7 @@ import { averageRoundTripMs } from '@shared/plan/base-network'
 import { ROUND_TRIPS_MIN } from '@shared/plan/round-trips'
 import { faultKinds } from '@shared/plan/faults'
 import { votersOf } from '@shared/plan/outage'
+import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
 import { systemsFrom } from '../../../src-main/engine/plans'
@@ -38,7 +39,7 @@ describe('the bundled scenarios', () => {
 
     it('its better election timeout lasts ten average round trips, also with the delays of its faults', () => {
       const { timeline, cluster, zones } = scenario.plans.good.plan
-      if (cluster.services.length > 0) return // nobody is elected
+      if (!has({ cluster }, 'quorum')) return // nobody is elected
       if (cluster.nodes.some(({ learner }) => learner)) return // the delays are on the way to the learners, which don't vote
       const addedMs = Math.max(
         0,

@@ -1,7 +1,6 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
-import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
-import { callLinks, entryNodes, memberLinks } from '@shared/plan/services'
+import { callLinks, entryNodes, memberLinks, namedServices } from '@shared/plan/services'
 import type { TruthRow } from '@shared/run/diagnosis'
 import { endsOf } from '@shared/run/impact'
 
@@ -11,8 +10,9 @@ const CLIENT = 'client'
 export function placesOf({ nodes, links }: Pick<TruthRow, 'nodes' | 'links'>, plan: Plan): string[] {
   const ends = links.map((link) => endsOf(link).filter((end) => end !== CLIENT))
   const all = [...new Set(ends.flat())]
+  const services = namedServices(plan.cluster)
   const named = (ids: readonly string[]): string[] => [
-    ...new Set(ids.map((id) => plan.cluster.services.find((one) => isWhole(one.nodes, id, ids))?.name ?? id)),
+    ...new Set(ids.map((id) => services.find((one) => isWhole(one.nodes, id, ids))?.name ?? id)),
   ]
   if (nodes.length > 0) return named(nodes)
   const isBetweenServices = links.some((link) =>
@@ -22,7 +22,7 @@ export function placesOf({ nodes, links }: Pick<TruthRow, 'nodes' | 'links'>, pl
     const shared = all.filter((node) => ends.every((pair) => pair.includes(node)))
     return named(shared.length === 1 ? shared : all).toSorted()
   }
-  const nameOf = (id: string): string => plan.cluster.services.find((one) => isWhole(one.nodes, id, all))?.name ?? id
+  const nameOf = (id: string): string => services.find((one) => isWhole(one.nodes, id, all))?.name ?? id
   const pairs = [...new Set(ends.map((pair) => pair.map(nameOf).join('->')))]
   const shared = named(all).filter((name) => pairs.every((pair) => endsOf(pair).includes(name)))
   return pairs.length > 1 && shared.length === 1 ? shared : pairs.toSorted()
@@ -34,22 +34,24 @@ const isWhole = (replicas: readonly string[], id: string, among: readonly string
 /**
  * Returns how much of the places the trainee has named, 0…1. Naming others too counts against it.
  *
- * Among services, a place stands for the connections that lead into it. So a service with one caller is as right as
+ * In a service with a name, a place stands for the connections that lead into it. So a service with one caller is as right as
  * the link to it, and a service is half right for one of its two replicas.
  */
 export function placeShare(said: readonly string[], actual: readonly string[], plan: Plan): number {
   if (actual.length === 0) return 1
-  const partsOf = (places: readonly string[]): string[] =>
-    has(plan, 'services') ? [...new Set(places.flatMap((place) => connectionsInto(place, plan)))] : [...places]
+  const partsOf = (places: readonly string[]): string[] => [
+    ...new Set(places.flatMap((place) => connectionsInto(place, plan))),
+  ]
   const [named, hit] = [partsOf(said), partsOf(actual)]
   return named.filter((part) => hit.includes(part)).length / Math.max(hit.length, named.length)
 }
 
 function connectionsInto(place: string, plan: Plan): string[] {
-  const { cluster } = plan
+  const cluster = { services: namedServices(plan.cluster) }
   const nodesOf = (end: string): string[] => cluster.services.find(({ name }) => name === end)?.nodes ?? [end]
   const [called, caller] = place.split('->').toReversed().map(nodesOf)
-  const all = [...entryNodes(plan).map((to) => ({ from: CLIENT, to })), ...callLinks(cluster), ...memberLinks(cluster)]
+  const entries = entryNodes({ ...plan, cluster })
+  const all = [...entries.map((to) => ({ from: CLIENT, to })), ...callLinks(cluster), ...memberLinks(cluster)]
   const found = all.filter(({ from, to }) => called!.includes(to) && (caller?.includes(from) ?? true))
   return found.length === 0 ? [place] : found.map(({ from, to }) => `${from}->${to}`)
 }

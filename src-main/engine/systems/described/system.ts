@@ -42,7 +42,7 @@ const LOOK_WITHIN_MS = 300
 /** A service that already runs may need a moment to notice that its links are open. */
 const FOUND_WITHIN_MS = 2_000
 
-/** @param services those of the plan; empty for a cluster */
+/** @param services those of the plan */
 export const describedSystem =
   (configured: Configured, services: readonly PlanService[], secrets: Secrets): SystemFactory =>
   (cluster) =>
@@ -79,7 +79,7 @@ export class Described implements System {
     this.readyWithinMs = Math.max(...groups.map(({ readyWithinMs }) => readyWithinMs))
     this.clientNode = description.client.node
     this.isLeaderless = groups.every(({ status }) => status === null)
-    this.wiring = services.length > 0 ? wiringOf(description, services) : undefined
+    this.wiring = description.services.length > 0 ? wiringOf(description, services) : undefined
     if (this.wiring && cluster.settings.direct && !canRunDirectly(this.wiring))
       throw new FaultlineError('usage', message.services.run.needsProxies)
     this.nodeProcesses = new NodeProcesses(
@@ -154,7 +154,7 @@ export class Described implements System {
 
   /** Whether a node belongs to a cluster. */
   private isMember(node: string): boolean {
-    return this.services.find(({ nodes }) => nodes.includes(node))?.isLed ?? true
+    return this.services.find(({ nodes }) => nodes.includes(node))?.hasPeers ?? true
   }
 
   hasRole(node: string): boolean {

@@ -17,8 +17,8 @@ const say = texts.training.writer
 const fault = computed(() => catalogue().find((one) => one.fault === entry.value['fault']))
 const targets = computed(() => {
   if (!writer.plan || fault.value?.targets === 'groups') return ['all']
-  const { nodes, services, isLed } = writer.plan.cluster
-  const roles = services.length > 0 ? services.map(({ name }) => name) : isLed ? ['leader', 'follower', 'any'] : ['any']
+  const { nodes, services } = writer.plan.cluster
+  const roles = services.flatMap(({ name, isLed }) => name || (isLed ? ['leader', 'follower', 'any'] : 'any'))
   const links = fault.value?.targets === 'nodes or links' ? linkNames(writer.plan.cluster) : []
   const others = writer.form.faults.filter((other) => other !== entry.value).map(({ id }) => `same as ${id}`)
   return [...new Set([...roles, ...nodes.map(({ id }) => id), ...links, ...others])]
