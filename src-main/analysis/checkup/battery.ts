@@ -1,9 +1,9 @@
-/** The experiments of a check-up. They follow from the capabilities, the nodes and the services of a system. */
+/** The experiments of a check-up. They follow from the services of a system, and from their nodes and links. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { has, httpLinks } from '@shared/plan/capabilities'
-import type { Plan, PlanService } from '@shared/plan/plan'
-import { linkNames } from '@shared/plan/services'
+import { httpLinks } from '@shared/plan/capabilities'
+import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
+import { entryServices, linkNames, UNNAMED } from '@shared/plan/services'
 import { endsOf } from '@shared/run/impact'
 
 const say = message.checkups.experiments
@@ -21,11 +21,14 @@ export type Demand =
   /** nothing, because nothing is left that could serve */
   | { kind: 'return' }
 
+/** The keys of an entry in a timeline. */
+type Entry = { fault: string; target: string } & Partial<Record<string, string>>
+
 export interface Experiment {
   id: string
   name: Message
-  /** the keys of its entry in a timeline; null = there is no fault */
-  entry: ({ fault: string; target: string } & Partial<Record<string, string>>) | null
+  /** null = there is no fault */
+  entry: Entry | null
   demand: Demand
   /** how long the fault lasts; absent = that follows from the demand */
   lengthMs?: number
@@ -49,7 +52,7 @@ const CUT = { fault: 'partition', mode: 'drop' }
 /** Returns the experiments in their order. The first has no fault. */
 export const batteryOf = (plan: Plan): Experiment[] => [
   CONTROL,
-  ...(has(plan, 'services') ? plan.cluster.services.flatMap((one) => ofService(one, plan)) : ofCluster(plan)),
+  ...plan.cluster.services.flatMap((service) => experimentsOn(service, plan)),
 ]
 
 /** Returns the experiment that shows how long the system needs to replace a dead node; undefined = it has no spare. */
@@ -58,97 +61,123 @@ export const probeOf = (battery: readonly Experiment[]): Experiment | undefined 
   return crashes.find(({ entry }) => entry!.target === 'leader') ?? crashes[0]
 }
 
-function ofCluster(plan: Plan): Experiment[] {
-  const members = plan.cluster.nodes.filter(({ support, spare }) => !support && !spare).map(({ id }) => id)
-  const support = plan.cluster.nodes.filter((node) => node.support).map(({ id }) => id)
-  const powerCut = experiment('power-cut', say.powerCut, { fault: 'power-cut', target: 'all' }, RETURN)
+/** A service is broken as a whole for those that call it, and then node by node. */
+function experimentsOn(service: PlanService, plan: Plan): Experiment[] {
+  const { name, calls, hasPeers } = service
+  const inbound = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
+  const isEntry = entryServices([service], plan.workload.requests).length > 0
+  // Only a run can tell whether requests depend on a worker, because no link leads to it.
+  const isWorker = inbound.length === 0 && calls.length > 0
+  const ofNodes = isEntry || isWorker ? {} : { links: [...inbound, ...calls.map((called) => `${name}->${called}`)] }
+  const nodes = plan.cluster.nodes.filter(({ id, spare }) => service.nodes.includes(id) && !spare)
+  const asCalled = inbound.length > 0 ? asDependency(service, nodes, inbound, plan) : []
+  const onNodes = hasPeers ? onPeers(service, nodes, inbound) : onReplicas(service, nodes, inbound)
+  return [
+    ...asCalled.map((one) => ({ ...one, ...(one.entry!.fault === 'crash' ? ofNodes : { links: inbound }) })),
+    ...onNodes.map((one) => ({ ...one, ...ofNodes })),
+  ]
+}
+
+/** @param inbound the links that lead to the service */
+function asDependency({ name, control }: PlanService, nodes: PlanNode[], inbound: string[], plan: Plan): Experiment[] {
+  const target = inbound.length === 1 ? inbound[0]! : `*->${name}`
+  const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link))
+  const entries = {
+    down: control === 'signals' ? { fault: 'crash', target: name } : { fault: 'partition', target, mode: 'refuse' },
+    silent: { ...CUT, target },
+    slow: { fault: 'latency', target, latency: `${SLOW_CALL_MS}ms` },
+    failing: speaksHttp ? { fault: 'http-error', target, status: '503' } : { fault: 'reset', target },
+  }
+  return (Object.keys(entries) as (keyof typeof entries)[]).map((what) => {
+    const text =
+      what === 'slow'
+        ? say.ofDependency.delayed(name, SLOW_CALL_MS)
+        : say.ofDependency[what === 'failing' && !speaksHttp ? 'resetting' : what](name)
+    const demand = { kind: 'dependency', service: name, isCut: what === 'down' || what === 'silent' } as const
+    const isAlone = what === 'down' && control === 'signals' && nodes.length === 1
+    return { ...experiment(`${name}-${what}`, text, entries[what], demand), ...(isAlone && { onlyReplica: name }) }
+  })
+}
+
+/** Each replica dies. The only replica of a dependency has done so already. */
+function onReplicas({ name, control }: PlanService, nodes: PlanNode[], inbound: string[]): Experiment[] {
+  // The user's own stop command runs only in a plan that the user has written for it.
+  if (control !== 'signals') return []
+  const dies = (target: string, demand: Demand): Experiment =>
+    experiment(`${target}-dies`, say.dies(target), { fault: 'crash', target }, demand)
+  if (nodes.length > 1) return nodes.map(({ id }) => dies(id, FAILOVER))
+  return inbound.length > 0 ? [] : [{ ...dies(name, RETURN), onlyReplica: name }]
+}
+
+/** The members of a cluster fail role by role, and then all of them. */
+function onPeers(service: PlanService, nodes: PlanNode[], inbound: string[]): Experiment[] {
+  const support = nodes.filter((node) => node.support).map(({ id }) => id)
+  const members = nodes.filter((node) => !node.support).map(({ id }) => id)
+  const names = namesIn(service)
+  const withoutAny: Demand = inbound.length > 0 ? { kind: 'dependency', service: service.name, isCut: true } : RETURN
+  const powerCut = { ...names.ofAll('power-cut', 'powerCut'), demand: withoutAny }
   const alone = (id: string): Experiment => ({
     ...experiment(`crash-${id}`, say.dies(id), { fault: 'crash', target: id }, RETURN),
     ...((support.includes(id) ? support : members).length === 1 && { onlyReplica: id }),
   })
   if (members.length === 1) return [...[...members, ...support].map(alone), powerCut]
-  const roles = has(plan, 'leader')
+  const ofRole = (role: Role, target: string, other: string | null): Experiment[] =>
+    mishapsOf(target, other).map(([what, entry]) => ({ ...names.ofRole(what, role, entry), demand: FAILOVER }))
+  const roles = service.isLed
     ? [...ofRole('leader', 'leader', 'follower#1'), ...ofRole('follower', 'follower#1', 'follower#2')]
     : ofRole('node', members[0]!, support.length > 0 ? null : members[1]!)
-  const rolling = { fault: 'rolling-restart', target: 'all' }
-  return [
-    ...roles,
-    ...support.map(alone),
-    experiment('rolling-restart', say.rollingRestart, rolling, { kind: 'rolling' }),
-    powerCut,
-  ]
+  const rolling = { ...names.ofAll('rolling-restart', 'rollingRestart'), demand: { kind: 'rolling' } as const }
+  return [...roles, ...support.map(alone), rolling, powerCut]
 }
 
+type Role = 'leader' | 'follower' | 'node'
+type Mishap = 'crash' | 'freeze' | 'isolate' | 'deaf' | 'mute' | 'partial' | 'slow'
+
 /** @param other the node that it loses in a partial partition; null = the nodes don't talk to each other */
-function ofRole(role: 'leader' | 'follower' | 'node', target: string, other: string | null): Experiment[] {
-  const entries = {
+function mishapsOf(target: string, other: string | null): [Mishap, Entry][] {
+  const entries: Partial<Record<Mishap, Entry>> = {
     crash: { fault: 'crash', target },
     freeze: { fault: 'pause', target },
     isolate: { ...CUT, target },
     deaf: { ...CUT, target, shape: 'in' },
     mute: { ...CUT, target, shape: 'out' },
-    partial: other === null ? null : { ...CUT, target: `${target}<->${other}` },
+    ...(other !== null && { partial: { ...CUT, target: `${target}<->${other}` } }),
     slow: { fault: 'latency', target: `${target}<->*`, latency: `${SLOW_LINK_MS}ms` },
   }
-  return (Object.keys(entries) as (keyof typeof entries)[]).flatMap((what) =>
-    entries[what] === null
-      ? []
-      : experiment(
-          `${what}-${role}`,
-          what === 'slow' ? say.ofRole.delayed(role, SLOW_LINK_MS) : say.ofRole[what](role),
-          entries[what],
-          FAILOVER,
-        ),
-  )
+  return Object.entries(entries) as [Mishap, Entry][]
 }
 
-/** Only a run can tell whether requests depend on a worker, because no link leads to it. */
-function ofService(service: PlanService, plan: Plan): Experiment[] {
-  const { name, calls } = service
-  const links = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
-  const isEntry = plan.workload.requests.some(({ to }) => to === name)
-  const isWorker = links.length === 0 && calls.length > 0
-  const ofProcess = isEntry || isWorker ? undefined : [...links, ...calls.map((called) => `${name}->${called}`)]
-  return faultsOf(service, plan).map((one) => {
-    const own = one.entry!.fault === 'crash' ? ofProcess : links
-    return { ...one, ...(own && { links: own }) }
-  })
+/** Says how the experiments on a cluster are called: its name, if it has one, is in their ids, texts and targets. */
+interface Names {
+  ofRole(what: Mishap, role: Role, entry: Entry): Omit<Experiment, 'demand'>
+  ofAll(fault: string, text: 'rollingRestart' | 'powerCut'): Omit<Experiment, 'demand'>
 }
 
-function faultsOf({ name, nodes, control, isLed }: PlanService, plan: Plan): Experiment[] {
-  const running = nodes.filter((id) => !plan.cluster.nodes.find((node) => node.id === id)!.spare)
-  const callers = plan.cluster.services.filter(({ calls }) => calls.includes(name))
-  // The user's own stop command runs only in a plan that the user has written for it.
-  const replicas = control !== 'signals' || running.length === 1 ? [] : isLed ? ['leader', 'follower'] : running
-  const deaths = replicas.map((target) => {
-    const [id, what] = isLed ? [`${name}-${target}`, say.roleDies(name, target)] : [target, say.dies(target)]
-    return experiment(`${id}-dies`, what, { fault: 'crash', target }, FAILOVER)
-  })
-  const crash = { fault: 'crash', target: name }
-  const alone = control === 'signals' && running.length === 1 && { onlyReplica: name }
-  if (callers.length === 0)
-    return alone ? [{ ...experiment(`${name}-dies`, say.dies(name), crash, RETURN), ...alone }] : deaths
-  const target = `${callers.length === 1 ? callers[0]!.name : '*'}->${name}`
-  const speaksHttp = httpLinks(plan.cluster).some((link) => endsOf(link)[1] === name)
-  const entries = {
-    down: control === 'signals' ? crash : { fault: 'partition', target, mode: 'refuse' },
-    silent: { ...CUT, target },
-    slow: { fault: 'latency', target, latency: `${SLOW_CALL_MS}ms` },
-    failing: speaksHttp ? { fault: 'http-error', target, status: '503' } : { fault: 'reset', target },
+function namesIn({ name }: PlanService): Names {
+  if (name === UNNAMED)
+    return {
+      ofRole: (what, role, entry) => ({
+        id: `${what}-${role}`,
+        name: what === 'slow' ? say.ofRole.delayed(role, SLOW_LINK_MS) : say.ofRole[what](role),
+        entry,
+      }),
+      ofAll: (fault, text) => ({ id: fault, name: say[text], entry: { fault, target: 'all' } }),
+    }
+  const { inService } = say
+  return {
+    ofRole: (what, role, entry) =>
+      what === 'crash'
+        ? { id: `${name}-${role}-dies`, name: say.roleDies(name, role), entry: { ...entry, target: role } }
+        : {
+            id: `${name}-${what}-${role}`,
+            name: what === 'slow' ? inService.delayed(name, role, SLOW_LINK_MS) : inService[what](name, role),
+            entry,
+          },
+    ofAll: (fault, text) => ({ id: `${name}-${fault}`, name: inService[text](name), entry: { fault, target: name } }),
   }
-  const asDependency = (Object.keys(entries) as (keyof typeof entries)[]).map((what) => {
-    const text =
-      what === 'slow'
-        ? say.ofDependency.delayed(name, SLOW_CALL_MS)
-        : say.ofDependency[what === 'failing' && !speaksHttp ? 'resetting' : what](name)
-    const isCut = what === 'down' || what === 'silent'
-    const demand = { kind: 'dependency', service: name, isCut } as const
-    return { ...experiment(`${name}-${what}`, text, entries[what], demand), ...(what === 'down' && alone) }
-  })
-  return [...asDependency, ...deaths]
 }
 
-const experiment = (id: string, name: Message, entry: Experiment['entry'], demand: Demand): Experiment => ({
+const experiment = (id: string, name: Message, entry: Entry, demand: Demand): Experiment => ({
   id,
   name,
   entry,

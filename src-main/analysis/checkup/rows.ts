@@ -82,7 +82,7 @@ function withoutFinding({ experiment, basis, runs, skipped }: Attempt): [RowStat
 function stateOf(run: StudyRun, { demand, entry }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
   if (demand.kind !== 'return') return 'promised'
-  return entry!.target === 'all' ? 'unavoidable' : 'single-point'
+  return entry!.fault === 'power-cut' ? 'unavoidable' : 'single-point'
 }
 
 /** Only the plan of a stored run needs the outline of its description. */

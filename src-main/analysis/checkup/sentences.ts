@@ -1,6 +1,7 @@
 /** Says what users would notice in an experiment. Every figure in it is one of a single run. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { realEndSentences } from '@shared/result/real-ends'
 import type { FindingKind } from '@shared/run/checkup'
 import type { ExpectationResult, Report } from '@shared/run/report'
@@ -100,13 +101,19 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica }: Experimen
     return isOneOutage ? say.back(restoredMs - fault.onset_ms!) : say.gaps(longestOutageMs(report))
   })()
   const isGone = demand.kind === 'return' ? wasNoticed(run) : affected(report).some(([, bad]) => bad > 0.5)
-  const isUnproven = fault.fault === 'power-cut' && report.expectations.some(({ metric }) => metric === 'lost_writes')
   return message.grammar.sentences([
     ...(onlyReplica !== undefined && isGone ? [say.singlePoint(onlyReplica)] : []),
     sentence,
     ...refusedAfterwards(report, basis),
-    ...(fault.dropped_bytes === 0 ? [message.powerCut.plainCrash(1)] : isUnproven ? [say.noLossSeen] : []),
+    ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
   ])
+}
+
+/** Says what a power cut without a finding doesn't show. */
+function limitsOfPowerCut({ faults: [fault], expectations }: Report, { plan }: Context): Message[] {
+  if (fault!.dropped_bytes === 0) return [message.powerCut.plainCrash(1)]
+  if (!has(plan, 'register')) return [say.lossNotChecked]
+  return expectations.some(({ metric }) => metric === 'lost_writes') ? [say.noLossSeen] : []
 }
 
 /**

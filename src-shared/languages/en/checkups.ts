@@ -64,6 +64,17 @@ export const checkups = {
     },
     dies: (node: string) => `${node} crashes`,
     roleDies: (service: string, role: string) => `${role === 'leader' ? 'The' : 'A'} ${role} of ${service} crashes`,
+    inService: {
+      freeze: (service: string, role: Role) => `${the[role]} of ${service} freezes`,
+      isolate: (service: string, role: Role) => `${the[role]} of ${service} is isolated`,
+      deaf: (service: string, role: Role) => `${the[role]} of ${service} can send, but not receive`,
+      mute: (service: string, role: Role) => `${the[role]} of ${service} can receive, but not send`,
+      partial: (service: string, role: Role) => `${the[role]} of ${service} loses one follower`,
+      delayed: (service: string, role: Role, ms: number) =>
+        `${the[role]} of ${service} has ${duration(ms)} of delay on its links`,
+      rollingRestart: (service: string) => `Rolling restart of ${service}`,
+      powerCut: (service: string) => `All nodes of ${service} lose power`,
+    },
     rollingRestart: 'Rolling restart',
     powerCut: 'All nodes lose power',
   },
@@ -100,6 +111,7 @@ export const checkups = {
     during: (affected: [name: string, ratio: number][], unaffected: string[]) =>
       `${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} of the ${name} requests`))} failed or were late during the fault${others(unaffected)}.`,
     noLossSeen: 'No write was lost, which doesn’t prove that none can be.',
+    lossNotChecked: 'Whether writes were lost was not checked.',
   },
 
   rows: {

@@ -56,6 +56,16 @@ export const checkups: typeof en.checkups = {
     },
     dies: (node) => `${node} 崩溃`,
     roleDies: (service, role) => `${service} 的${role === 'leader' ? the.leader : the.follower}崩溃`,
+    inService: {
+      freeze: (service, role) => `${service} 的${the[role]}卡住`,
+      isolate: (service, role) => `${service} 的${the[role]}被隔离`,
+      deaf: (service, role) => `${service} 的${the[role]}能发不能收`,
+      mute: (service, role) => `${service} 的${the[role]}能收不能发`,
+      partial: (service, role) => `${service} 的${the[role]}与某个从节点断开`,
+      delayed: (service, role, ms) => `${service} 的${the[role]}的链路延迟 ${duration(ms)}`,
+      rollingRestart: (service) => `${service} 滚动重启`,
+      powerCut: (service) => `${service} 的所有节点断电`,
+    },
     rollingRestart: '滚动重启',
     powerCut: '所有节点断电',
   },
@@ -88,6 +98,7 @@ export const checkups: typeof en.checkups = {
     during: (affected, unaffected) =>
       `故障期间，${listed(affected.map(([name, ratio]) => `${roughShare(ratio)} 的 ${name} 请求`))}失败或过慢${others(unaffected)}。`,
     noLossSeen: '没有写入丢失，但这不能证明不会丢失。',
+    lossNotChecked: '没有检查写入是否丢失。',
   },
 
   rows: {
