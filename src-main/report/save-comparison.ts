@@ -1,7 +1,7 @@
 /** Writes the files of a comparison: `comparison.json`, `trials.csv` for other statistics programs, and the report. */
 import { describeComparison } from '@shared/result/comparison'
 import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
-import type { ComparisonOutcome, Trial } from '@shared/run/comparison'
+import type { ComparisonOutcome, ElectionTrial } from '@shared/run/comparison'
 import type { Measured } from '@shared/run/run-comparison'
 import { writeFiles } from '../output/write'
 import { htmlOf } from './html'
@@ -44,7 +44,7 @@ function runsCsv(configurations: readonly Measured[]): string {
 }
 
 /** Times are in ms and empty if a trial took longer than the limit. */
-export function trialsCsv(trials: readonly Trial[], names: readonly string[]): string {
+export function trialsCsv(trials: readonly ElectionTrial[], names: readonly string[]): string {
   const rows = trials.map(({ configuration, block, order, leaderlessMs, firstCommitMs }) =>
     [
       quoted(names[configuration]!),

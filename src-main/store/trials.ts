@@ -1,7 +1,7 @@
 /** Stores the trials of a study. Each is in the file when `add` returns, so a study that was cut off can continue. */
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Calm, Trial } from '@shared/run/comparison'
+import type { Calm, ElectionTrial } from '@shared/run/comparison'
 import type Database from 'better-sqlite3'
 import { toColumn } from './json'
 
@@ -13,7 +13,7 @@ const ID = '(SELECT id FROM study WHERE study = @study)'
 export function trialStore(database: Database.Database, attempt: <T>(activity: Message, step: () => T) => T) {
   const change = (activity: Message, sql: string, values: object): void =>
     attempt(activity, () => void database.prepare(sql).run(values))
-  const trialsOf = database.prepare<{ study: string }, Omit<Trial, 'order'> & { disturbed: string | null }>(
+  const trialsOf = database.prepare<{ study: string }, Omit<ElectionTrial, 'order'> & { disturbed: string | null }>(
     `SELECT configuration, block, leaderless_ms AS leaderlessMs, first_commit_ms AS firstCommitMs, disturbed
       FROM study_trial WHERE study_id = ${ID} ORDER BY id`,
   )
@@ -22,7 +22,7 @@ export function trialStore(database: Database.Database, attempt: <T>(activity: M
   )
 
   return {
-    add: (study: string, trial: Omit<Trial, 'order'>): void =>
+    add: (study: string, trial: Omit<ElectionTrial, 'order'>): void =>
       change(
         doing.storingTrial,
         `INSERT INTO study_trial (study_id, configuration, block, leaderless_ms, first_commit_ms)
@@ -44,7 +44,7 @@ export function trialStore(database: Database.Database, attempt: <T>(activity: M
         { ...calm, study },
       ),
     /** Returns the trials that count, and how many were disturbed. */
-    load: (study: string): { trials: Trial[]; disturbed: number; calm: Calm[] } =>
+    load: (study: string): { trials: ElectionTrial[]; disturbed: number; calm: Calm[] } =>
       attempt(doing.readingStudies, () => {
         const found = trialsOf.all({ study }).map((trial, i) => ({ ...trial, order: i + 1 }))
         const trials = found.filter(({ disturbed }) => disturbed === null).map(({ disturbed: _, ...trial }) => trial)

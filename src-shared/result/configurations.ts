@@ -4,7 +4,7 @@ import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { ROUND_TRIPS_MIN } from '../plan/round-trips'
-import type { Comparison, ConfigurationResult, PairResult, Trial } from '../run/comparison'
+import type { Comparison, ConfigurationResult, PairResult, ElectionTrial } from '../run/comparison'
 import { NOISE } from '../run/noise'
 import { fewestValues } from '../stats/ranks'
 import {
@@ -238,7 +238,7 @@ function seenFrom(name: string, pair: PairResult): PairResult {
 }
 
 /** @param trials those that count, for the charts */
-export function describeConfigurations(comparison: Comparison, trials: readonly Trial[]): Document {
+export function describeConfigurations(comparison: Comparison, trials: readonly ElectionTrial[]): Document {
   const { title, started, seed, system } = comparison
   const { sections, questions } = say
   const curves = curvesOf(comparison, trials)

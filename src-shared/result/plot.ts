@@ -3,7 +3,7 @@
  * only scale and colour them.
  */
 import { configurationWords as say, grammar } from '../languages'
-import type { Comparison, Trial } from '../run/comparison'
+import type { Comparison, ElectionTrial } from '../run/comparison'
 import { ascending, finite, quantile } from '../stats/quantiles'
 import { logScale } from './chart'
 import { duration, PERCENT, share } from './numbers'
@@ -47,7 +47,7 @@ export interface Curve {
   isDashed?: true
 }
 
-export function curvesOf({ configurations }: Comparison, trials: readonly Trial[]): Curve[] {
+export function curvesOf({ configurations }: Comparison, trials: readonly ElectionTrial[]): Curve[] {
   return configurations.flatMap(({ name }, index) => {
     const own = trials.filter(({ configuration }) => configuration === index)
     return own.length === 0

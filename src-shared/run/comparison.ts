@@ -6,7 +6,7 @@ import type { Answer, StudyHeader, StudyKind, StudyProgress } from './study'
 /**
  * One crash of the leader of an idle, healthy cluster. Times are in ms since the crash; null = not within the limit.
  */
-export interface Trial {
+export interface ElectionTrial {
   /** index of the configuration; the control has the index after the last one */
   configuration: number
   /** block of the trial, from 1: each block has one trial of every configuration */
@@ -124,7 +124,7 @@ export type ComparisonResult = Comparison | FigureResult | BreakingPoint
 export interface ComparisonOutcome {
   result: ComparisonResult
   /** those that count; none if it consists of runs */
-  trials: readonly Trial[]
+  trials: readonly ElectionTrial[]
 }
 
 /** The state of a comparison in progress, with its result so far. */

@@ -69,16 +69,16 @@ export interface Examined {
 }
 
 /** A plan with the runs that count for it so far. */
-interface Trial {
+interface VariantRuns {
   variant: string
   text: string
   runs: StudyRun[]
 }
 
 /** Where a row stands. */
-type Standing = Trial & Attempt
+type Standing = VariantRuns & Attempt
 
-interface Tried extends Trial {
+interface Tried extends VariantRuns {
   of: Standing
   count: Count
   settings: Record<string, string>
@@ -218,7 +218,7 @@ export class CheckupDesign implements Design<Checkup> {
     return [{ ...standing, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
   }
 
-  private longRunOf({ experiment, basis }: Standing, soFar: StudyRuns): Trial {
+  private longRunOf({ experiment, basis }: Standing, soFar: StudyRuns): VariantRuns {
     const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
     return {
       variant,

@@ -13,7 +13,7 @@ import { addition, peerProxy } from '@shared/plan/faults/proxy-calls'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
 import type { RunEvent } from '@shared/run/event'
-import type { Trial } from '@shared/run/comparison'
+import type { ElectionTrial } from '@shared/run/comparison'
 import { NOISE } from '@shared/run/noise'
 import type { ServiceApi } from '../../workload/api'
 import { etcdApi } from '../../workload/etcd-api'
@@ -41,7 +41,7 @@ const ANSWER_WITHIN_MS = 1_000
 /** The disks need writes to be slow. */
 const WRITE_EVERY_MS = 50
 
-type Times = Pick<Trial, 'leaderlessMs' | 'firstCommitMs'>
+type Times = Pick<ElectionTrial, 'leaderlessMs' | 'firstCommitMs'>
 export type RoleEvent = Extract<RunEvent, { kind: 'role' }>
 
 export class TrialCluster {

@@ -43,7 +43,7 @@ const END_STEP_MS = 100
 export type LoadReport = Pick<Batch, 'operations' | 'atNs' | 'oldestMs' | 'late'>
 
 /** A time at one rate. */
-interface Trial {
+interface RateTrial {
   /** of the rates that may be lowered, 0…1 */
   share: number
   fromMs: number
@@ -56,8 +56,8 @@ interface Trial {
 export class WarmUpWatch {
   /** why the warm-up goes on */
   awaited: Message = say.answers
-  private trial: Trial = { share: 1, fromMs: 0, toMs: null, answers: [] }
-  private previous: Trial | null = null
+  private trial: RateTrial = { share: 1, fromMs: 0, toMs: null, answers: [] }
+  private previous: RateTrial | null = null
   /** the last failure of the full rate, and how long the system took to serve that trial; 0 if it served nothing */
   private failure: { overload: Overload; tookMs: number } | null = null
   /** the last lower share that was steady */
@@ -162,7 +162,7 @@ export class WarmUpWatch {
   }
 
   /** Whether the request that was bad at the full rate has had more good answers in a row than chance explains. */
-  private isBetterThanAtFullRate(trial: Trial): boolean {
+  private isBetterThanAtFullRate(trial: RateTrial): boolean {
     if (trial.share === 1) return true
     const { overload } = this.failure!
     const needed = Math.max(1, Math.ceil(Math.log(BETTER_BY_CHANCE) / Math.log(1 - badShareOf(overload))))
@@ -218,24 +218,24 @@ export class WarmUpWatch {
   }
 
   /** Returns the worst request at the end of a trial, if that is bad. */
-  private badIn(trial: Trial): Trouble | null {
+  private badIn(trial: RateTrial): Trouble | null {
     const [worst] = this.troublesOf(trial)
     return worst && badShareOf(worst) > this.tolerated(BAD_SHARE_MIN) ? worst : null
   }
 
-  private troublesOf(trial: Trial): Trouble[] {
+  private troublesOf(trial: RateTrial): Trouble[] {
     const lastMs = trial.answers.at(-1)?.request.dueMs ?? 0
     return troublesIn(this.lastOf(trial, lastMs, STRETCH_MS_MAX), this.plan, this.rateOf(trial))
   }
 
   /** Returns the answers of a stretch of time, and earlier ones if those are too few. */
-  private lastOf(trial: Trial, toMs: number, lengthMs: number): Answer[] {
+  private lastOf(trial: RateTrial, toMs: number, lengthMs: number): Answer[] {
     const due = trial.answers.filter(({ request }) => request.dueMs <= toMs)
     const inStretch = due.filter(({ request }) => request.dueMs >= toMs - lengthMs).length
     return due.slice(-Math.max(inStretch, this.requestsMin(trial)))
   }
 
-  private requestsMin(trial: Trial): number {
+  private requestsMin(trial: RateTrial): number {
     return Math.min(REQUESTS_MIN, Math.ceil(REQUESTS_OF_S * this.rateOf(trial)))
   }
 
@@ -249,7 +249,7 @@ export class WarmUpWatch {
     return Math.ceil(this.rateOf(this.trial) / KEPT_PER_S)
   }
 
-  private rateOf({ share }: Trial): number {
+  private rateOf({ share }: RateTrial): number {
     return totalPerS(this.ratesAt(share))
   }
 

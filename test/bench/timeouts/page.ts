@@ -9,7 +9,7 @@ import { describeConfigurations, settingsBlocks } from '@shared/result/configura
 import { type Block, blocksOf, plain } from '@shared/result/document'
 import { duration, utcTime } from '@shared/result/numbers'
 import { plotSvg } from '@shared/result/plot-svg'
-import type { Comparison, Trial } from '@shared/run/comparison'
+import type { Comparison, ElectionTrial } from '@shared/run/comparison'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { medianInterval } from '@shared/stats/ranks'
 import { markdownTable } from '../../../src-main/report/markdown'
@@ -41,7 +41,7 @@ function writePart(page: string, part: string, content: string): void {
 
 interface Measured {
   comparison: Comparison
-  trials: Trial[]
+  trials: ElectionTrial[]
 }
 
 function read(dir: string): Measured {
@@ -49,7 +49,7 @@ function read(dir: string): Measured {
   const names = comparison.configurations.map(({ name }) => name)
   const rows = readFileSync(join(dir, 'trials.csv'), 'utf8').trim().split('\n').slice(1)
   const time = (text = ''): number | null => (text === '' ? null : Number(text))
-  const trials = rows.map((row): Trial => {
+  const trials = rows.map((row): ElectionTrial => {
     const [name = '', block, order, leaderless, commit] = row.split(',')
     return {
       configuration: names.indexOf(name),

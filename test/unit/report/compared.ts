@@ -1,6 +1,6 @@
 /** Comparisons of invented trials, for tests of their statistics and reports. */
 import { parsePlan } from '@shared/plan/parse'
-import type { Comparison, Trial } from '@shared/run/comparison'
+import type { Comparison, ElectionTrial } from '@shared/run/comparison'
 import { seededRandom } from '@shared/stats/random'
 import { comparisonOf } from '../../../src-main/analysis/comparison/compare'
 
@@ -19,7 +19,7 @@ export const header: Parameters<typeof comparisonOf>[0] = {
 
 export interface Compared {
   comparison: Comparison
-  records: Trial[]
+  records: ElectionTrial[]
 }
 
 /**
@@ -38,7 +38,7 @@ export function comparedTimes(
     `faultline: 1\ntitle: T\n${cluster}\ncompare: { vary: { cluster.raft.electionTimeout: [${timeouts.join(', ')}] }, difference: ${difference} }\n`,
   ).comparison!
   const records = [...samples, samples[0]!].flatMap((times, configuration) =>
-    times.map((ms, i): Trial => ({ configuration, block: i + 1, order: 0, leaderlessMs: ms, firstCommitMs: ms + 2 })),
+    times.map((ms, i): ElectionTrial => ({ configuration, block: i + 1, order: 0, leaderlessMs: ms, firstCommitMs: ms + 2 })),
   )
   const calm = elections.map((count, configuration) => ({ configuration, elections: count, seconds: 60 }))
   return { comparison: comparisonOf(header, plan, { trials: records, calm }), records }
