@@ -1,9 +1,13 @@
 /** Writes a first plan for a described system, which its user then adapts. */
 import { texts } from '../languages'
 import { type Description, namedRequestsOf } from '../system/description'
+import { has } from './capabilities'
 import { asYaml } from './edit'
+import { votersOf } from './outage'
+import { outlineOf } from './parse'
+import type { PlanService } from './plan'
 import { upToText } from './sections/open-rate'
-import { outlineOfSystem, type Outline } from './sections/services'
+import { entryServices } from './services'
 
 const say = texts.services.firstPlan
 
@@ -13,7 +17,7 @@ const PAUSE_S = 8
 /** Hardly anybody has this timeout. With a delay that equals it, chance would decide. */
 const SLOW_MS = 1_700
 
-interface Trial {
+interface FirstFault {
   id: string
   /** the keys of its entry, without `id`, `at` and `for` */
   fault: string
@@ -29,18 +33,23 @@ export function firstPlan(
   title: string,
   unused: readonly string[] = [],
 ): string {
-  const { services, requests } = outlineOfSystem(description)
+  const system = `cluster: { system: ${asYaml(reference)} }`
+  const plan = outlineOf(`faultline: 1\n${system}`, () => ({ description }))!.plan!
+  const { services, nodes } = plan.cluster
+  const [entry] = entryServices(services, plan.workload.requests)
   const inUse = services.map((one) => ({
     ...one,
     calls: one.calls.filter((to) => !unused.includes(`${one.name}->${to}`)),
   }))
-  const trials = services.length > 0 ? trialsOfServices({ services: inUse, requests }) : trialsOfCluster(description)
+  const faults = inUse.some(({ calls }) => calls.length > 0)
+    ? faultsOfDependencies(inUse)
+    : faultsOfEntry(services.find(({ name }) => name === entry) ?? services[0]!)
   const named = namedRequestsOf(description).filter(({ isSetup }) => !isSetup)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
-  const lastS = (trials.length - 1) * (FAULT_S + PAUSE_S) + FAULT_S
-  const isAlone = services.length === 0 && description.nodes.length - description.support.length < 3
-  const expectations = ({ id }: Trial): string[] => [
+  const lastS = (faults.length - 1) * (FAULT_S + PAUSE_S) + FAULT_S
+  const isAlone = has(plan, 'peers') && votersOf(nodes).length < 3
+  const expectations = ({ id }: FirstFault): string[] => [
     ...(named.length > 0 ? named.map(({ name }) => ` op: ${name},`) : ['']).map(
       (op) => `  - { metric: availability,${op} fault: ${id}, during: fault, is: ">= 99%" }`,
     ),
@@ -50,7 +59,7 @@ export function firstPlan(
     'faultline: 1',
     `title: ${asYaml(title)}`,
     `hypothesis: ${JSON.stringify(say.hypothesis(description.name))}`,
-    `cluster: { system: ${asYaml(reference)} }`,
+    system,
     ...(isAlone ? ['blastRadius: { allowQuorumLoss: true }'] : []),
     `load: { rate: ${upToText(Math.min(200, 20 * Math.max(2, named.length)))}${mix} }`,
     `phases: { warmup: until steady, baseline: 3s, faults: ${lastS}s, recovery: ${PAUSE_S}s }`,
@@ -58,29 +67,21 @@ export function firstPlan(
     '  - { name: availability, objective: 99%, good: { within: 500ms } }',
     ...(unused.length > 0 ? [`# ${say.unusedLinks(unused)}`] : []),
     `timeline: # ${say.timeline}`,
-    ...trials.map(
+    ...faults.map(
       ({ id, fault }, index) => `  - { id: ${id}, at: ${index * (FAULT_S + PAUSE_S)}s, for: ${FAULT_S}s, ${fault} }`,
     ),
     `expect: # ${say.expect}`,
-    ...trials.flatMap(expectations),
+    ...faults.flatMap(expectations),
     '',
   ].join('\n')
 }
 
 /**
  * Each dependency is slow once, and gone once. To keep the plan short, only one of them also hangs and answers with
- * errors: the last one that speaks HTTP, if any does. Without dependencies, the service of the requests is the target.
+ * errors: the last one that speaks HTTP, if any does.
  */
-function trialsOfServices({ services, requests }: Outline): Trial[] {
+function faultsOfDependencies(services: readonly PlanService[]): FirstFault[] {
   const called = services.filter(({ name }) => services.some(({ calls }) => calls.includes(name)))
-  if (called.length === 0) {
-    const { name, control } = services.find((one) => requests.some(({ to }) => to === one.name)) ?? services[0]!
-    const slow = { id: `${name}-slow`, fault: `fault: latency, latency: 100ms, path: client, target: ${name}` }
-    return [
-      slow,
-      ...(control === 'signals' ? [{ id: `${name}-down`, fault: `fault: crash, target: 1 of ${name}` }] : []),
-    ]
-  }
   const closer = called.findLast(({ speaks }) => speaks === 'http') ?? called.at(-1)!
   return called.flatMap(({ name, control, isLed, speaks }) => {
     const callers = services.filter(({ calls }) => calls.includes(name))
@@ -100,6 +101,11 @@ function trialsOfServices({ services, requests }: Outline): Trial[] {
   })
 }
 
-const trialsOfCluster = ({ status }: Description): Trial[] => [
-  { id: 'crash-1', fault: `fault: crash, target: ${status ? 'leader' : 'any'}` },
-]
+/** Without dependencies, the service that gets the requests is the target. */
+function faultsOfEntry({ name, control, hasPeers, isLed }: PlanService): FirstFault[] {
+  if (hasPeers) return [{ id: 'crash-1', fault: `fault: crash, target: ${isLed ? 'leader' : 'any'}` }]
+  return [
+    { id: `${name}-slow`, fault: `fault: latency, latency: 100ms, path: client, target: ${name}` },
+    ...(control === 'signals' ? [{ id: `${name}-down`, fault: `fault: crash, target: 1 of ${name}` }] : []),
+  ]
+}
