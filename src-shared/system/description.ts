@@ -2,6 +2,7 @@
  * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
+import { UNNAMED } from '../plan/services'
 import type { NamedClient, NamedRequest, Trust } from './named/request'
 import type { ClientProgram } from './program'
 import type { Promises, Remedy } from './promises'
@@ -46,7 +47,7 @@ export interface Description {
   /** for a check-up */
   promises: Promises
   remedies: Remedy[]
-  /** empty for a cluster. Otherwise each has the description of its own nodes, and this one starts nothing */
+  /** as written; see `servicesOf`. If there are any, each describes its own nodes, and this description starts nothing */
   services: Service[]
 }
 
@@ -157,9 +158,22 @@ export interface ClientRequests {
   elsewhere: Pattern | null
 }
 
-/** Returns the descriptions that say how nodes start: those of the services, or that of the cluster. */
+/** Returns the services that a description starts. A file without `services` describes the nodes of its only one. */
+export function servicesOf(description: Description): Service[] {
+  if (description.services.length > 0) return description.services
+  const fixed = { at: null, commands: null, port: null, cwd: null, part: null, replicasFrom: null }
+  return [{ ...fixed, name: UNNAMED, replicas: description.nodes.length, speaks: 'tcp', calls: [], description }]
+}
+
+/**
+ * Whether a service is a program of the user: it runs in the user's folder, listens on `PORT`, and can name other
+ * services. The others are servers that run in the folders of their nodes.
+ */
+export const isApplication = (service: Service | undefined): boolean => service !== undefined && service.cwd !== null
+
+/** Returns the descriptions that say how nodes start. */
 export const groupsOf = (description: Description): Description[] =>
-  description.services.length === 0 ? [description] : description.services.map((service) => service.description)
+  servicesOf(description).map((service) => service.description)
 
 export const namedRequestsOf = ({ client }: Description): NamedRequest[] =>
   client.kind === 'named' ? client.requests : []

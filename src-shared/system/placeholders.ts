@@ -30,7 +30,7 @@ export interface Scene {
   home: string
   places: readonly Place[]
   settings: SettingTexts
-  /** the service that the nodes belong to; absent in a cluster */
+  /** the service that the nodes belong to; absent where the client is the only place */
   service?: Service
   /** Returns the value of a name that the description of the nodes doesn't define, such as another service. */
   given?(name: string, node: string): string | undefined

@@ -1,10 +1,7 @@
-/**
- * Places a description: says what the placeholders stand for in each group of nodes. A cluster is one such group, and
- * so is each service.
- */
-import type { Plan } from '../plan/plan'
+/** Places a description: says what the placeholders stand for in each of its services. */
+import type { PlanService } from '../plan/plan'
 import { addressText } from './addresses'
-import type { Description, Service } from './description'
+import { type Description, isApplication, type Service, servicesOf } from './description'
 import { settingsOfPart } from './parts'
 import { fill, type Place, type Scene } from './placeholders'
 import type { Secrets } from './secrets'
@@ -19,15 +16,12 @@ export interface Configured {
   settings: SettingTexts
 }
 
-/** The nodes of a plan, and the services that they belong to. */
-export interface Shape {
-  nodes: readonly { id: string }[]
-  services: readonly Pick<Plan['cluster']['services'][number], 'name' | 'nodes'>[]
-}
+/** The nodes that a plan gives to its services. */
+export type Shape = readonly Pick<PlanService, 'name' | 'nodes'>[]
 
 /** Where the nodes of a running system are. */
 export interface Layout {
-  placeOf(node: string, group: Description, service: Service | undefined): Place
+  placeOf(node: string, group: Description, service: Service): Place
   /** Returns the port with this `addressName`. */
   portOf(address: string): number
   secrets: Secrets
@@ -41,49 +35,38 @@ export interface Layout {
 export const addressName = (from: string, to: string, port?: string): string =>
   port === undefined ? `${from}->${to}` : `${from}->${to}:${port}`
 
-/** Returns the nodes that a description has without a plan. */
-export const shapeOf = ({ nodes, services }: Description): Shape => ({
-  nodes: nodes.map((id) => ({ id })),
-  services: services.map(({ name, description }) => ({ name, nodes: description.nodes })),
-})
-
 export const sceneOf = (scenes: readonly Scene[], node: string): Scene =>
   scenes.find(({ places }) => places.some(({ id }) => id === node))!
 
-/** Returns the scene of the texts that belong to no service, such as the command of the client. */
-export function wholeScene(configured: Configured, [first]: readonly Scene[]): Scene {
-  if (configured.description.services.length === 0) return first!
-  return { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: first!.secrets }
+/** Returns the scene of the texts at the top of a description, such as the command of the client. */
+export function wholeScene(configured: Configured, scenes: readonly Scene[]): Scene {
+  const own = scenes.find(({ description }) => description === configured.description)
+  return own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: scenes[0]!.secrets }
 }
 
-/** @param layout absent = nothing runs yet: ports are 0, and addresses of services and secrets stay placeholders */
-export function scenesOf(configured: Configured, { nodes, services }: Shape, layout?: Layout): Scene[] {
+/**
+ * @param shape a service that it doesn't list has the nodes of its description
+ * @param layout absent = nothing runs yet: ports are 0, and addresses of services and secrets stay placeholders
+ */
+export function scenesOf(configured: Configured, shape: Shape = [], layout?: Layout): Scene[] {
   const { description: whole, home, settings } = configured
-  const placesOf = (ids: readonly string[], group: Description, service?: Service): Place[] =>
-    ids.map((id) => layout?.placeOf(id, group, service) ?? unplaced(id, group))
-  const secrets = layout?.secrets
-  if (whole.services.length === 0) {
-    const ids = nodes.map(({ id }) => id)
-    return [{ description: whole, home, settings, places: placesOf(ids, whole), secrets }]
-  }
-  const scenes = whole.services.map((service): Scene => {
+  const scenes = servicesOf(whole).map((service): Scene => {
     const { name, description, part } = service
-    const places = placesOf(services.find((one) => one.name === name)?.nodes ?? description.nodes, description, service)
-    if (part) {
-      const own = settingsOfPart(service, whole, settings).settings
-      return { description, home: part.home, settings: own, places, service, secrets }
-    }
+    const ids = shape.find((one) => one.name === name)?.nodes ?? description.nodes
+    const places = ids.map((id) => layout?.placeOf(id, description, service) ?? unplaced(id, description))
+    const scene = { description, home, settings, places, service, secrets: layout?.secrets }
+    if (part) return { ...scene, home: part.home, settings: settingsOfPart(service, whole, settings).settings }
     const given = (word: string, node: string): string | undefined => {
       const isPort = word === MAIN_PORT || word === 'PORT'
       const [head, form = ''] = isPort ? [name, 'port'] : word.split('.')
-      const called = scenes.find((scene) => scene.service!.name === head)
+      const called = scenes.find((other) => other.service!.name === head)
       if (!called) return undefined
       if (!layout) return `\${${word}}`
       const own = places.find(({ id }) => id === node)!
       if (head !== name) return offered(form, called, node, layout)
       return offered(form, { ...called, places: [own] }, node, { portOf: () => own.ports[MAIN_PORT]!.own })
     }
-    return { description, home, settings, places, service, given, secrets }
+    return isApplication(service) ? { ...scene, given } : scene
   })
   return scenes
 }

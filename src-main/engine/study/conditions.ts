@@ -45,7 +45,7 @@ export async function conditionsOf(
 ): Promise<{ conditions: Conditions['conditions']; watched: Programs[] }> {
   const toxiproxy = await locateToxiproxy()
   const files = plans.flatMap(({ cluster }, i) =>
-    cluster.described ? filesOf(descriptionFor(cluster.described), cluster) : [systems[i]!.program!],
+    cluster.described ? filesOf(descriptionFor(cluster.described), cluster.services) : [systems[i]!.program!],
   )
   const programs = await Programs.read(distinct(files), signal)
   const described = plans.flatMap(({ cluster }) =>

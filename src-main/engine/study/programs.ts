@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
-import { clientProgramOf, textFor } from '@shared/system/description'
+import { clientProgramOf, isApplication, textFor } from '@shared/system/description'
 import { commandOf, isComplete } from '@shared/system/command'
 import { fill, type Scene } from '@shared/system/placeholders'
 import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/scenes'
@@ -25,21 +25,19 @@ const BYTES_MAX = 500e6
 const HOME = '\0'
 
 /** Returns the paths of a described system's programs, of the files that it names, and of the source files there. */
-export function filesOf(configured: Configured, shape: Shape): string[] {
+export function filesOf(configured: Configured, shape?: Shape): string[] {
   const { home } = configured
   const scenes = scenesOf({ ...configured, home: HOME }, shape)
   const words = [...new Set([...scenes, wholeScene({ ...configured, home: HOME }, scenes)])].flatMap(wordsIn)
-  const ofServices = scenesOf(configured, shape).flatMap((scene) => (scene.service?.cwd ? folderOf(scene) : []))
+  const applications = scenesOf(configured, shape).filter(({ service }) => isApplication(service))
   const paths = words.map((word) => normalize(word.replace(HOME, () => home))).filter((path) => isAbsolute(path))
-  const relative = scenesOf(configured, shape).flatMap((scene) =>
-    scene.service ? wordsIn(scene).map((word) => resolve(folderOf(scene), word)) : [],
-  )
+  const relative = applications.flatMap((scene) => wordsIn(scene).map((word) => resolve(folderOf(scene), word)))
   const named = [...findPrograms(configured, shape).values(), ...paths, ...relative.filter(isCode)].filter(
     (path) => !OF_KERNEL.test(path) && statOf(path)?.isFile(),
   )
   const folders = [
     home,
-    ...ofServices,
+    ...applications.map(folderOf),
     ...named.filter((path) => SOURCE.test(path)).map((path) => dirname(path)),
     ...words.filter((word) => word.startsWith(HOME)).map((word) => join(home, word.slice(HOME.length))),
   ]

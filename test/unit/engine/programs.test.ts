@@ -2,7 +2,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { shapeOf } from '@shared/system/scenes'
 import { filesOf, Programs } from '../../../src-main/engine/study/programs'
 import { descriptionFor } from '../../../src-main/engine/systems/described/located'
 import { newFolder } from '../../folder'
@@ -44,7 +43,7 @@ it.each([
   const options = descriptionFor({ reference: join(root, 'my lab/shop.yaml'), settings: {} })
   // Without Node.js itself, which takes long to read.
   const read = (): Promise<Programs> =>
-    Programs.read(filesOf(options, { nodes: [{ id: 'n1' }], services: [] }).filter((file) => file.startsWith(root)))
+    Programs.read(filesOf(options, [{ name: '', nodes: ['n1'] }]).filter((file) => file.startsWith(root)))
   const before = await read()
   write(edited, 'before')
   expect([(await read()).hash, await before.changed()]).toEqual([before.hash, null])
@@ -69,7 +68,7 @@ requests:
   )
   for (const path of [script!, log!]) writeFileSync(path, 'before')
   const options = descriptionFor({ reference: file!, settings: {} })
-  const programs = await Programs.read(filesOf(options, shapeOf(options.description)))
+  const programs = await Programs.read(filesOf(options))
   writeFileSync(log!, 'written by a run')
   expect(await programs.changed()).toBeNull()
   rmSync(script!)

@@ -7,7 +7,7 @@ import { firstPlan } from '@shared/plan/first-plan'
 import { parsePlan } from '@shared/plan/parse'
 import { playgroundPlan } from '@shared/plan/playground'
 import type { Description } from '@shared/system/description'
-import { scenesOf, shapeOf } from '@shared/system/scenes'
+import { scenesOf } from '@shared/system/scenes'
 import { Secrets } from '@shared/system/secrets'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { parseSystem, portable, systemsFrom } from '../../../src-main/engine/plans'
@@ -41,7 +41,7 @@ const ON_SENTINEL = `
 /** Returns the first command of `web`, where each port is the length of its address's name. */
 function commandOfWeb(services: string) {
   const description = described(services)
-  const [scene] = scenesOf({ description, home: '/', settings: { webs: '2', wait: '1s' } }, shapeOf(description), {
+  const [scene] = scenesOf({ description, home: '/', settings: { webs: '2', wait: '1s' } }, [], {
     placeOf: (id) => ({ id, dir: '/own', ports: { port: { own: 4000, public: 4000 } } }),
     portOf: (address) => address.length,
     secrets: new Secrets({ KEY: 'hunter22' }),

@@ -11,11 +11,12 @@ import {
   clientProgramOf,
   type Description,
   groupsOf,
+  isApplication,
   textFor,
 } from '@shared/system/description'
 import { commandOf, programOf, splitCommand } from '@shared/system/command'
 import { fill, type Place, type Scene, textOf } from '@shared/system/placeholders'
-import { type Configured, scenesOf, type Shape, shapeOf, wholeScene } from '@shared/system/scenes'
+import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/scenes'
 import { TOKEN_ENV } from '../../../janitor/identity'
 import { NODE_ENV } from '../../../janitor/node-finder'
 import { HOMEBREW } from '../../../setup/environment.mjs'
@@ -60,7 +61,7 @@ export function commandFrom(name: string, text: string, scene: Scene, node: stri
     return value === null ? [] : [[variable, value] as const]
   })
   const found = locate(word, scene)
-  const isUsers = service !== undefined && service.part === null
+  const isUsers = isApplication(service)
   const env = {
     ...found.env,
     ...pathOfPrograms(scene),
@@ -112,10 +113,7 @@ export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map
  * @returns their paths, by their names in the description
  * @throws FaultlineError `missing` that says how to get the first one that is not installed
  */
-export function findPrograms(
-  configured: Configured,
-  shape: Shape = shapeOf(configured.description),
-): Map<string, string> {
+export function findPrograms(configured: Configured, shape?: Shape): Map<string, string> {
   const scenes = scenesOf(configured, shape)
   const client = clientProgramOf(configured.description)
   const ofClient = client ? programsIn(wholeScene(configured, scenes), [client.command]) : []
@@ -169,8 +167,8 @@ export function locate(word: string, scene: Scene): { program: string; env: Reco
   throw new FaultlineError(
     'missing',
     word.includes('/')
-      ? message.systems.notAtPath(service?.name ?? description.name, word, resolve(home, word))
-      : message.systems.notInPath(service?.name ?? description.name, word),
+      ? message.systems.notAtPath(service?.name || description.name, word, resolve(home, word))
+      : message.systems.notInPath(service?.name || description.name, word),
     get ? message.grammar.verbatim(get) : message.systems.install,
   )
 }

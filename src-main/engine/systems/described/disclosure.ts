@@ -9,11 +9,12 @@ import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { UNNAMED } from '@shared/plan/services'
 import { addressText } from '@shared/system/addresses'
 import { type Ask, type ByNode, clientProgramOf, type Description, forAll, textFor } from '@shared/system/description'
 import { commandOf, splitCommand } from '@shared/system/command'
 import { fill, type Scene } from '@shared/system/placeholders'
-import { type Configured, scenesOf, shapeOf, wholeScene } from '@shared/system/scenes'
+import { type Configured, scenesOf, wholeScene } from '@shared/system/scenes'
 import { visible, visibleLines } from '@shared/visible'
 import { locate } from './commands'
 
@@ -22,25 +23,20 @@ const FURTHER = '…'
 
 /** @param nodes those of the plan, in addition to the description's own */
 export function disclosureOf(given: Configured, nodes: readonly string[] = []): Disclosure {
-  const { description } = given
-  if (description.services.length === 0)
-    return withItems(sectionsOf(sceneOf(given, [...new Set([...nodes, ...description.nodes])])))
-  const scenes = scenesOf(given, shapeOf(description)).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
-  const all = [...scenes.flatMap(sectionsOfService), ...sectionsOf(wholeScene(given, scenes))]
+  const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
+  const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
+  const whole = wholeScene(given, scenes)
+  const all = [...scenes.filter((scene) => scene !== whole).flatMap(sectionsOfService), ...sectionsOf(whole)]
   const names = [...new Set(all.map(({ section }) => section))]
-  return withItems(
-    names.map((section) => ({
-      section,
-      items: distinct(all.flatMap((one) => (one.section === section ? one.items : []))),
-    })),
-  )
+  return names.flatMap((section) => {
+    const items = distinct(all.flatMap((one) => (one.section === section ? one.items : [])))
+    return items.length > 0 ? { section, items } : []
+  })
 }
 
 const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
-
-const withItems = (sections: Disclosure): Disclosure => sections.filter(({ items }) => items.length > 0)
 
 /** A part ships with Faultline, so its name, its settings and its programs are enough. */
 function sectionsOfService(scene: Scene): Disclosure {
@@ -80,7 +76,7 @@ function sectionsOf(scene: Scene): Disclosure {
     ...byNode(description.run, commandIn),
     ...(client ? byNode({ client: forAll(client.command) }, commandIn) : []),
   ]
-  const named = description.services.length > 0 ? [] : Object.keys(description.programs) // each service lists them
+  const named = Object.keys(description.run).length > 0 ? Object.keys(description.programs) : [] // a script can start them
   const programs = new Set([...commands.map(({ value }) => value.program), ...named])
   const values = Object.fromEntries(Object.keys(description.values).map((name) => [name, forAll(`\${${name}}`)]))
   const oneLine = ({ name, value }: { name: string; value: string }): DisclosedItem => ({ name, text: visible(value) })

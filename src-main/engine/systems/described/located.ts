@@ -43,8 +43,8 @@ export async function locateDescribed({
   if (description.client.kind === 'none')
     throw new FaultlineError('usage', message.services.run.noClient(description.name))
   await provideEtcd(description)
-  const replacements = replacementsIn(findPrograms(options, { nodes, services }), description)
-  await expectVersions(scenesOf(options, { nodes, services }))
+  const replacements = replacementsIn(findPrograms(options, services), description)
+  await expectVersions(scenesOf(options, services))
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
     create: describedSystem(options, services, Secrets.of(description, process.env)),

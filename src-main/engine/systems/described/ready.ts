@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { addressText } from '@shared/system/addresses'
+import { isApplication } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
 import { isAccepting, isAcceptingAt } from '../../processes/ports'
 import { answerText, ask, askedText } from './ask'
@@ -18,7 +19,7 @@ export async function unmetCheck(scene: Scene, id: string): Promise<Message | nu
   const place = scene.places.find((one) => one.id === id)!
   if (place.at && !(await isAcceptingAt(place.at))) return message.services.run.nothingAt(addressText(place.at))
   if (checks.length === 0 && !place.at) {
-    const given = scene.service ? [place.ports[scene.description.client.port]!.own] : givenPorts(scene, id)
+    const given = isApplication(scene.service) ? [place.ports[scene.description.client.port]!.own] : givenPorts(scene, id)
     const ports = ownPorts(place).filter((port) => given.includes(port))
     const accepting = await Promise.all(ports.map(isAccepting))
     return ports.length === 0 || accepting.includes(true) ? null : message.systems.node.notListening(ports.join(', '))

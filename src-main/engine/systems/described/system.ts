@@ -110,7 +110,7 @@ export class Described implements System {
   async open(): Promise<void> {
     const { mesh, settings } = this.cluster
     const layout = this.layout()
-    this.scenes = scenesOf(this.configured, { nodes: mesh.nodes, services: this.services }, layout)
+    this.scenes = scenesOf(this.configured, this.services, layout)
     this.clients = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.services)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
@@ -146,7 +146,7 @@ export class Described implements System {
           const own = name === group.client.port ? http : free.pop()!
           return [name, { own, public: mesh.direct || !this.isMember(id) ? own : free.pop()! }]
         })
-        const at = service?.at && { at: service.at }
+        const at = service.at && { at: service.at }
         return { id, dir: nodeFolder(lab, group, id), ports: Object.fromEntries(ports), ...at }
       },
     }

@@ -48,7 +48,7 @@ export async function tryServices(
   secrets: Secrets,
 ): Promise<boolean> {
   const plan = planFor(options)
-  findPrograms(options, plan.cluster)
+  findPrograms(options, plan.cluster.services)
   const lab = new Lab(options.data)
   const endLogs = followLogs(
     lab,
