@@ -41,7 +41,9 @@ export const sceneOf = (scenes: readonly Scene[], node: string): Scene =>
 /** Returns the scene of the texts at the top of a description, such as the command of the client. */
 export function wholeScene(configured: Configured, scenes: readonly Scene[]): Scene {
   const own = scenes.find(({ description }) => description === configured.description)
-  return own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: scenes[0]!.secrets }
+  return (
+    own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: scenes[0]!.secrets }
+  )
 }
 
 /**

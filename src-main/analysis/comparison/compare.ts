@@ -6,7 +6,14 @@ import { type TrialComparison, sameConfiguration } from '@shared/plan/comparison
 import { votersOf } from '@shared/plan/outage'
 import { settingsToPaste } from '@shared/result/settings-to-paste'
 import { answerOf } from '@shared/result/configurations'
-import type { Calm, Comparison, ConfigurationResult, PairResult, ElectionTrial, TrialTimes } from '@shared/run/comparison'
+import type {
+  Calm,
+  Comparison,
+  ConfigurationResult,
+  PairResult,
+  ElectionTrial,
+  TrialTimes,
+} from '@shared/run/comparison'
 import type { Answer } from '@shared/run/study'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { differenceOf, equivalenceP, fewestValues, holm, medianInterval, valuesNeeded } from '@shared/stats/ranks'

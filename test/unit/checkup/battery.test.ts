@@ -1,4 +1,6 @@
 /** Which experiments a system gets, and what a description can say about them. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { isSelected } from '@shared/run/checkup'
@@ -7,6 +9,7 @@ import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { batteryOf } from '../../../src-main/analysis/checkup/battery'
 import { planOf } from '../../../src-main/analysis/checkup/plans'
 import { parseSystem, systemsFrom } from '../../../src-main/engine/plans'
+import { newFolder } from '../../folder'
 import { checkedUp, examined } from './drawn'
 
 const idsOf = async (system: string, set: string[] = []) =>
@@ -114,4 +117,43 @@ requests: { order: POST /orders }
     ['remedies: [{ prevents: outage }]', /at least one setting/],
     ['remedies: [{ prevents: outage, settings: { timeout: "1s; rm" } }]', /1s; rm/],
   ])('has an error in %s', (more, message) => expect(problemsOf(more)).toEqual([expect.stringMatching(message)]))
+})
+
+describe('a cluster inside a system', () => {
+  const file = join(newFolder(), 'shop.yaml')
+  writeFileSync(
+    file,
+    `system: 1
+name: Shop
+services:
+  web: { run: "node web.js \${cache}" }
+  cache: { use: valkey-sentinel }
+requests: { order: POST /orders }
+`,
+  )
+
+  it('gets every fault that it gets alone, after those of a dependency', async () => {
+    const [alone, inside] = await Promise.all(['valkey-sentinel', file].map((system) => examined(system)))
+    const expected = batteryOf(alone!.plan)
+      .slice(1)
+      .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies')}`)
+    expect(batteryOf(inside!.plan).map(({ id }) => id)).toEqual([
+      'no-fault',
+      'web-dies',
+      ...['down', 'silent', 'slow', 'failing'].map((what) => `cache-${what}`),
+      ...expected,
+    ])
+  })
+
+  it('has a valid plan for each, and only its own nodes are restarted or lose power', async () => {
+    const { result, row } = await checkedUp(file, undefined, { stopAfter: 0 })
+    expect(result.rows.filter(({ plan }) => plan === null).map(({ id, sentence }) => `${id}: ${sentence}`)).toEqual([])
+    expect(['cache-rolling-restart', 'cache-power-cut'].map((id) => row(id).target)).toEqual(['cache', 'cache'])
+    expect(`${row('cache-isolate-leader').name}`).toBe('The leader of cache is isolated')
+  })
+
+  it('says that a power cut without a finding has not checked the data', async () => {
+    const { row } = await checkedUp(file, undefined, { only: ['power-cut'] })
+    expect(`${row('cache-power-cut').sentence}`).toMatch(/Whether writes were lost was not checked\.$/)
+  })
 })

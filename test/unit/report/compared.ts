@@ -38,7 +38,13 @@ export function comparedTimes(
     `faultline: 1\ntitle: T\n${cluster}\ncompare: { vary: { cluster.raft.electionTimeout: [${timeouts.join(', ')}] }, difference: ${difference} }\n`,
   ).comparison!
   const records = [...samples, samples[0]!].flatMap((times, configuration) =>
-    times.map((ms, i): ElectionTrial => ({ configuration, block: i + 1, order: 0, leaderlessMs: ms, firstCommitMs: ms + 2 })),
+    times.map((ms, i): ElectionTrial => ({
+      configuration,
+      block: i + 1,
+      order: 0,
+      leaderlessMs: ms,
+      firstCommitMs: ms + 2,
+    })),
   )
   const calm = elections.map((count, configuration) => ({ configuration, elections: count, seconds: 60 }))
   return { comparison: comparisonOf(header, plan, { trials: records, calm }), records }

@@ -19,7 +19,9 @@ export async function unmetCheck(scene: Scene, id: string): Promise<Message | nu
   const place = scene.places.find((one) => one.id === id)!
   if (place.at && !(await isAcceptingAt(place.at))) return message.services.run.nothingAt(addressText(place.at))
   if (checks.length === 0 && !place.at) {
-    const given = isApplication(scene.service) ? [place.ports[scene.description.client.port]!.own] : givenPorts(scene, id)
+    const given = isApplication(scene.service)
+      ? [place.ports[scene.description.client.port]!.own]
+      : givenPorts(scene, id)
     const ports = ownPorts(place).filter((port) => given.includes(port))
     const accepting = await Promise.all(ports.map(isAccepting))
     return ports.length === 0 || accepting.includes(true) ? null : message.systems.node.notListening(ports.join(', '))
