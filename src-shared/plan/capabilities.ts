@@ -2,8 +2,6 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
-import type { PlanService } from './plan'
-import { namedServices } from './services'
 import type { Workload } from './workload'
 
 export type Capability =
@@ -52,7 +50,13 @@ export type Capability =
 export interface Capable {
   cluster: {
     system: keyof typeof OF_SYSTEMS
-    services: readonly PlanService[]
+    services: readonly {
+      name: string
+      speaks: 'http' | 'tcp'
+      calls: readonly string[]
+      hasPeers: boolean
+      isLed: boolean
+    }[]
   }
   workload?: Workload
 }
@@ -76,7 +80,7 @@ const OF_SYSTEMS = {
 
 export function capabilitiesOf({ cluster: { system, services }, workload }: Capable): Capability[] {
   const all: Capability[] = [...OF_SYSTEMS[system]]
-  if (namedServices({ services }).length > 0) all.push('services', 'link-addresses')
+  if (services.some(({ name }) => name !== '')) all.push('services', 'link-addresses')
   else all.push('quorum')
   if (services.some(({ hasPeers }) => hasPeers)) all.push('peers')
   if (services.some(({ isLed }) => isLed)) all.push('leader')
