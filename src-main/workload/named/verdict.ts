@@ -1,5 +1,6 @@
 /** Decides whether the answer to a named request is good, and says in a few words why it isn't. */
 import { STATUS_CODES } from 'node:http'
+import { wrongAnswerError } from '@shared/run/wrong-answer'
 import { type FieldPath, type KeptFrom, type NamedRequest, pathText } from '@shared/system/named/request'
 import { literally, namesIn } from '@shared/system/placeholders'
 import type { Secrets } from '@shared/system/secrets'
@@ -80,15 +81,15 @@ export class Judge {
     const found = this.keptFrom(answer, values) // first, because it hides the credentials even of a wrong answer
     const kept = this.wrongContent(answer, values) ?? found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
-    const start = `${ofProgram ? 'ok' : status}, but`
-    const error = this.limited(`${start} ${answer.problem ?? kept}`, `${start} the content is wrong`)
+    const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
+    const error = this.limited(errorOf(answer.problem ?? kept), errorOf('the content is wrong'))
     return { outcome: isWithoutEffect(status) ? 'fail' : open, isTimedOut: false, error }
   }
 
   private errorOfStatus(status: number, answer: Answer, values: Values): string {
     const location = status >= 300 && status < 400 ? answer.header('location') : undefined
     if (location) return `${status} redirect to ${this.quoted(location.split(/[?#]/)[0]!, values)}`
-    if (status < 400) return `${status}, but ${this.request.ok.map(statusText).join(' or ')} was expected`
+    if (status < 400) return wrongAnswerError(status, `${this.request.ok.map(statusText).join(' or ')} was expected`)
     const said = this.quoted(messageIn(answer), values).replace(new RegExp(`^${status}\\b[ :-]*`), '')
     return `${status} ${said || (STATUS_CODES[status] ?? '')}`.trim()
   }
