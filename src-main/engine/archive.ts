@@ -6,6 +6,7 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { asMessage, message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
+import { verdictsIn } from '@shared/plan/data-checks'
 import { faultKinds } from '@shared/plan/faults/index'
 import { parsePlan } from '@shared/plan/parse'
 import { megabytes } from '@shared/result/numbers'
@@ -292,7 +293,8 @@ export class Archive {
       throw new FaultlineError('missing', what, message.archive.runs.openWith(header.version))
     }
     const model = await this.judge({ database: this.data.database, run }, plan, { signal })
-    delete model.report.linearizable?.seconds // depends on this computer, not on the recorded run
+    // The time of a check depends on this computer, not on the recorded run.
+    for (const [, result] of verdictsIn(model.report)) delete result.seconds
     const reported = this.reported(run) // another process may have judged the run meanwhile
     if (reported) return reported
     this.store.saveModel(run, model)

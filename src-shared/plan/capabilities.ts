@@ -41,7 +41,7 @@ export type Capability =
   | 'services'
   /** A service calls another one over HTTP, so that single calls are seen. */
   | 'http-links'
-  /** The workload reads and writes keys, which allows the checks for lost writes and linearizability. */
+  /** The workload reads and writes keys. */
   | 'register'
   /** The workload consists of requests that a description names. */
   | 'named-requests'
@@ -85,7 +85,7 @@ export function capabilitiesOf({ cluster: { system, services }, workload }: Capa
   if (services.some(({ hasPeers }) => hasPeers)) all.push('peers')
   if (services.some(({ isLed }) => isLed)) all.push('leader')
   if (httpLinks({ services }).length > 0) all.push('http-links')
-  if (workload) all.push(workload.checks.length > 0 ? 'register' : 'named-requests')
+  if (workload) all.push(workload.kind)
   return all
 }
 

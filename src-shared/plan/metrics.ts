@@ -5,6 +5,7 @@
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
 import type { Capability } from './capabilities'
+import { byCheck, CHECK_VERDICTS, type CheckName, checks } from './data-checks'
 
 export type MetricUnit = 'ratio' | 'duration' | 'count' | 'factor' | 'rate' | 'word'
 
@@ -30,6 +31,12 @@ const percentile = (help: Message): MetricMeaning => ({
   narrowedBy: ['fault', 'phase', 'op', 'group'],
   isDiluted: true,
 })
+
+function metricOfCheck(name: CheckName): MetricMeaning {
+  const { needs, finds } = checks[name]
+  const meaning = { help: message.dataChecks[name].help, needs, narrowedBy: [], isProof: true } as const
+  return finds === 'count' ? { unit: 'count', ...meaning } : { unit: 'word', ...meaning, words: CHECK_VERDICTS }
+}
 
 const all = {
   availability: {
@@ -137,21 +144,7 @@ const all = {
     needs: ['named-requests'],
     narrowedBy: ['fault', 'phase', 'op', 'group'],
   },
-  lost_writes: {
-    unit: 'count',
-    help: message.metricHelp.judged.lostWrites,
-    needs: ['register'],
-    narrowedBy: [],
-    isProof: true,
-  },
-  linearizable: {
-    unit: 'word',
-    help: message.metricHelp.judged.linearizable,
-    needs: ['register'],
-    narrowedBy: [],
-    isProof: true,
-    words: ['ok', 'violated', 'unknown'],
-  },
+  ...byCheck(metricOfCheck),
   slo: { unit: 'word', help: message.metricHelp.judged.slo, narrowedBy: [], words: ['met', 'missed'] },
 } satisfies Record<string, MetricMeaning>
 export type Metric = keyof typeof all

@@ -1,8 +1,9 @@
-/** A workload names the requests of the load, and the checks that apply to their history. */
+/** A workload names the requests of the load. */
 
 export interface Workload {
+  /** the capability that it gives a plan, which decides the checks and metrics that apply */
+  kind: 'register' | 'named-requests'
   requests: WorkloadRequest[]
-  checks: Check[]
 }
 
 export interface WorkloadRequest {
@@ -14,17 +15,15 @@ export interface WorkloadRequest {
   isSetup?: true | undefined
 }
 
-export type Check = 'lost-writes' | 'linearizable'
-
 /** Reads and writes of keys. */
 export const REGISTER: Workload = {
+  kind: 'register',
   requests: ['put', 'get', 'delete', 'cas', 'append'].map((name) => ({ name, isRead: name === 'get', to: null })),
-  checks: ['lost-writes', 'linearizable'],
 }
 
 /** Returns the workload of a description's named requests, or the register if it has none. */
 export const workloadOf = (named: readonly WorkloadRequest[]): Workload =>
-  named.length === 0 ? REGISTER : { requests: [...named], checks: [] }
+  named.length === 0 ? REGISTER : { kind: 'named-requests', requests: [...named] }
 
 /**
  * Returns the names of the requests that `op` of an expectation selects. A request that is called `read` or `write`

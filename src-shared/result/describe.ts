@@ -7,9 +7,10 @@ import { translated } from '../languages/translated'
 import { had, ranElsewhere, type ReportModel, type ShownCapability } from '../run/report'
 import { code, type Document, partsOf, type Section } from './document'
 import { deletedRecords, judgedAgain } from './sections/afterwards'
-import { data, diagnosis } from './sections/causes'
+import { diagnosis } from './sections/causes'
 import { events, leadership } from './sections/cluster'
 import { course } from './sections/course'
+import { data } from './sections/data'
 import { damage, debrief, story } from './sections/debrief'
 import { faultDetails, faults } from './sections/faults'
 import { requests } from './sections/impact'
@@ -45,7 +46,7 @@ const parts: readonly (readonly [id: string, question: string | null, sections: 
       service,
       intervals,
       needing('leader', leadership),
-      needing('register', data),
+      data,
     ],
   ],
   ['why', words.questions.why, [needing('services', serviceFacts), course, diagnosis]],

@@ -3,12 +3,13 @@
  * difference.
  * One run of each is no statistical proof, and the document says so.
  */
-import { words } from '../languages'
+import { texts, words } from '../languages'
 import { message } from '../languages/message'
 import type { Message, Text as Phrase } from '../languages/text'
 import { translated } from '../languages/translated'
+import { byCheck, type CheckName, checks } from '../plan/data-checks'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
-import { had, leaderlessOf, type Report, type ReportModel, type ShownCapability } from '../run/report'
+import { had, leaderlessOf, type Report, type ReportModel, wasChecked } from '../run/report'
 import { failedShareOf, type Percentile, type ResponseMs } from '../run/response'
 import {
   type Cell,
@@ -25,6 +26,7 @@ import {
 import { count, NONE } from './numbers'
 import { headlineOf } from './outcome'
 import { figuresOf, recoveryValue } from './runs'
+import { checkValue, SHOWN_CHECKS } from './sections/data'
 import { timelineSection } from './sections/summary'
 import { letterOf, sharedTimeline } from './shared-timeline'
 
@@ -57,11 +59,11 @@ interface Compared<Name> {
 type Value = number | Phrase | null
 /** Only scripts get these: a failed request counts at its time limit there, which is no measured time. */
 const LATENCIES = { latency_p50_ms: 'p50', latency_p99_ms: 'p99' } as const
-type MetricName = keyof typeof say.metrics
+type MetricName = keyof typeof say.metrics | CheckName
 
 interface Metric {
-  /** runs of named requests without it don't list the metric */
-  needs?: ShownCapability
+  /** whether a run has the metric; absent = every run has it */
+  applies?(report: Report): boolean
   value(report: Report): Value
   text(value: number): Phrase
   /** whether the change is large enough for the summary; words that differ always are */
@@ -78,23 +80,20 @@ const responseTime = (of: keyof ResponseMs, percentile: Percentile): Metric => (
   isNotable: isNotableTime,
 })
 
-/** in the order in which a summary names them */
-const metrics: Record<MetricName, Metric> = {
-  verdict: { value: headlineOf, text: String, isNotable: () => true },
-  linearizable: {
-    needs: 'register',
-    value: ({ linearizable }) => (linearizable ? message.results.data.verdicts[linearizable.verdict] : null),
-    text: String,
-    isNotable: () => true,
-  },
-  lost_writes: {
-    needs: 'register',
-    value: ({ lost_writes }) => lost_writes ?? null,
-    text: count,
-    isNotable: (a, b) => a !== b,
-  },
+/** Runs of the register always list the metrics of a leader. */
+const mayHaveLeader = (report: Report): boolean => had(report, 'leader') || !had(report, 'named-requests')
+
+const checkMetrics = byCheck((name): Metric => ({
+  applies: (report) => wasChecked(report, name),
+  value: (report) => checkValue(report, name),
+  text: count,
+  isNotable: (a, b) => a !== b,
+}))
+
+/** in the order in which a summary names them, which is after the checks */
+const figures: Record<Exclude<MetricName, 'verdict' | CheckName>, Metric> = {
   elections: {
-    needs: 'leader',
+    applies: mayHaveLeader,
     value: ({ elections }) => elections ?? null,
     text: count,
     isNotable: (a, b) => Math.abs(a - b) >= 2,
@@ -110,7 +109,7 @@ const metrics: Record<MetricName, Metric> = {
     isNotable: isNotableTime,
   },
   leaderless_longest_ms: {
-    needs: 'leader',
+    applies: mayHaveLeader,
     value: (report) => leaderlessOf(report)?.longest ?? null,
     text: formats.duration,
     isNotable: isNotableTime,
@@ -125,7 +124,14 @@ const metrics: Record<MetricName, Metric> = {
   requests: { value: ({ requests }) => requests.total, text: count, isNotable: () => false },
 }
 
-const metricNames = Object.keys(metrics) as MetricName[]
+const metrics: Record<MetricName, Metric> = {
+  verdict: { value: headlineOf, text: String, isNotable: () => true },
+  ...checkMetrics,
+  ...figures,
+}
+const metricNames = ['verdict', ...SHOWN_CHECKS, ...Object.keys(figures)] as MetricName[]
+
+const isCheck = (name: MetricName): name is CheckName => name in checks
 
 function textOfValue(name: MetricName, value: Value): Phrase {
   if (name === 'verdict') return message.results.headlines[value as keyof typeof words.headlines]
@@ -155,11 +161,8 @@ export function compareRuns(runs: readonly ReportModel[]): RunComparison {
 
 const shownMetrics = (reports: readonly Report[]): Compared<MetricName>[] =>
   metricNames
-    .filter((metric) => reports.some((report) => applies(metrics[metric], report)))
+    .filter((metric) => reports.some((report) => metrics[metric].applies?.(report) ?? true))
     .map((metric) => ({ metric, ...named(reports.map((report) => metrics[metric].value(report))) }))
-
-const applies = ({ needs }: Metric, report: Report): boolean =>
-  needs === undefined || had(report, needs) || !had(report, 'named-requests')
 
 const named = <T>(values: T[]): { a: T; b: T; values: T[] } => ({ a: values[0]!, b: values[1]!, values })
 
@@ -178,7 +181,8 @@ function whatChanged(compared: readonly Compared<MetricName>[]): Message {
     if (metric === 'verdict' || values.includes(null) || areEqual(values)) return [] // the table begins with the verdict
     const [least, most] = [Math.min(...values.map(Number)), Math.max(...values.map(Number))]
     if (values.every((value) => typeof value === 'number') && !metrics[metric].isNotable(least, most)) return []
-    return [tell.changes[metric](rangeText(metric, values))]
+    const change = isCheck(metric) ? message.dataChecks[metric].change : tell.changes[metric]
+    return [change(rangeText(metric, values))]
   })
   return changes.length === 0 ? tell.noChange : grammar.clauses(changes.slice(0, NAMED_MAX))
 }
@@ -227,7 +231,7 @@ export function describeSideBySide(runs: readonly ReportModel[]): Document {
   const compared = shownMetrics(runs.map(({ report }) => report))
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [
-    say.metrics[metric],
+    isCheck(metric) ? texts.dataChecks[metric].title : say.metrics[metric],
     ...values.map((value) => translated(textOfValue(metric, value))),
     differenceText(metric, values),
   ])

@@ -1,6 +1,7 @@
 /** The results of a run: the public `report.json`, and the model that window, HTML and JSON reports are made from. */
 import type { Text } from '../languages/text'
 import type { Capability } from '../plan/capabilities'
+import { type CheckName, type CheckResults, checks } from '../plan/data-checks'
 import type { FaultFamily } from '../plan/faults/fault'
 import type { BadRequests } from './bad-requests'
 import type { Debrief, DrillFigures } from './drill'
@@ -20,7 +21,6 @@ import type { WarmUp } from './warm-up'
 
 export type RunEnd = 'COMPLETED' | 'CANCELED' | 'ERRORED'
 export type Verdict = 'HELD' | 'NOT_HELD' | 'INCONCLUSIVE'
-export type LinearizableVerdict = 'ok' | 'violated' | 'unknown'
 
 /** `Host.system` of a run that was judged from an imported history. */
 export const ELSEWHERE = 'a cluster elsewhere'
@@ -144,7 +144,7 @@ export type RequestResult = GroupResult & { errors: ErrorCount[] }
  * The content of `report.json` and the output of `run --json`. Ratios are 0…1. Times of faults are in ms since load
  * start.
  */
-export interface Report extends Interventions {
+export interface Report extends Interventions, CheckResults {
   faultline: 1
   run: string
   /**
@@ -211,21 +211,11 @@ export interface Report extends Interventions {
   ended_early?: { recovery_ms: number; limit_ms: number }
   /** only if the plan sets `phases.hold`: how long service had to work to count as restored */
   hold_ms?: number
-  /** absent if the system doesn't report it, like `lost_writes` if the keys could not be read back */
+  /** absent if the system doesn't report it */
   leaderless_ms?: { total: number; longest: number }
   /** absent, like `elections`, if no node of the system leads */
   leaderless_nominal_ms?: { total: number; longest: number }
   elections?: number
-  lost_writes?: number
-  /** absent for named requests, like `lost_writes` */
-  linearizable?: {
-    verdict: LinearizableVerdict
-    operations: number
-    keys?: number
-    keys_by_index?: number
-    seconds?: number
-    reason?: Text
-  }
   fidelity: Fidelity
   /** absent if load never started, and in runs of earlier versions */
   calibration?: Calibration
@@ -254,6 +244,11 @@ export type ShownCapability = keyof typeof SHOWN_BY
 /** Whether the system or the workload of a result had a capability. It also answers for results of earlier versions. */
 export const had = (report: Partial<Report>, capability: ShownCapability): boolean =>
   report[SHOWN_BY[capability]] !== undefined
+
+/** Whether a check applied to a run, even if it has no result. */
+export const wasChecked = (report: Report, name: CheckName): boolean =>
+  report[name] !== undefined ||
+  checks[name].needs.every((need) => need in SHOWN_BY && had(report, need as ShownCapability))
 
 /**
  * Returns the time without a leader, as everything shows it: the time without a quorum's acknowledgement, or else

@@ -1,5 +1,6 @@
 /** Compares the plan's expectations with the measured values. `evidence.ts` derives the verdict from the results. */
 import { isMet } from '@shared/plan/condition'
+import { byCheck, type CheckName, type CheckResults } from '@shared/plan/data-checks'
 import { metrics } from '@shared/plan/metrics'
 import type { Expectation, Metric, Plan } from '@shared/plan/plan'
 import { requestsMeantBy } from '@shared/plan/workload'
@@ -13,7 +14,6 @@ import { type FaultFinding, inForce } from './faults'
 import { attemptsPerOperation, effortOf } from './goodput'
 import { requestsOf } from './groups'
 import { type Hit, requestsCountedIn } from './in-flight'
-import type { Integrity } from './integrity'
 import { clip, type Interval, lengthMs, merged, roundToUs, totalAndLongest } from './intervals'
 import { countElections, hasLeaders } from './leadership'
 import { perRequest } from './links/links'
@@ -30,8 +30,7 @@ export interface Findings {
   faults: FaultFinding[]
   /** time without an effective leader, within the measured time */
   leaderless: Interval[]
-  /** null = the workload has no checks */
-  integrity: Integrity | null
+  checks: CheckResults
   links: readonly SeenLink[]
   hits: readonly Hit[]
 }
@@ -47,9 +46,7 @@ export function judgeExpectations(expectations: readonly Expectation[], findings
         Object.entries({ slo, fault, during, phase, op, group, link }).filter(([, value]) => value !== null),
       ),
       expected: expectation.is,
-      // Shown even where "unknown" decides nothing.
-      observed:
-        observation.value ?? (metric === 'linearizable' ? (findings.integrity?.linearizable.verdict ?? null) : null),
+      observed: observation.value,
       ...(held === true && isAboutUnexercised(expectation, findings) ? { held: null, unexercised: true } : { held }),
       ...observation.coverage,
     })
@@ -68,6 +65,7 @@ function isAboutUnexercised({ fault, phase }: Expectation, findings: Findings): 
  * fault's end counts as 0, unless the condition asks for an earlier one, as `< 0s` and `<= -500ms` do.
  */
 function isHeld({ value, atLeast }: Observation, expectation: Expectation): boolean | null {
+  if (value === 'unknown') return null // the verdict of a check is shown, but decides nothing
   const { relation, value: limit } = expectation
   const isSigned = Number(limit) < 0 || (limit === 0 && relation === '<')
   const counted = (one: number | string) => (typeof one === 'number' && !isSigned ? Math.max(0, one) : one)
@@ -136,12 +134,7 @@ function observe(expectation: Expectation, findings: Findings): Observation {
         scope,
       ),
     wrong_answers: ({ requests }) => exactly(requests.length === 0 ? null : requests.filter(isWrongAnswer).length),
-    // The whole history counts, warm-up included: an acknowledged write must never be lost.
-    lost_writes: () => exactly(findings.run.requests.length === 0 ? null : (findings.integrity?.lostWrites ?? null)),
-    linearizable: () => {
-      const verdict = findings.integrity?.linearizable.verdict ?? 'unknown'
-      return exactly(verdict === 'unknown' ? null : verdict)
-    },
+    ...byCheck((name) => () => resultOfCheck(name, findings)),
     slo: () => metOrMissed(findings.slos.find(({ name }) => name === expectation.slo)?.met ?? null),
   }
   const needsNoScope = !metrics[expectation.metric].narrowedBy.includes('phase')
@@ -152,6 +145,13 @@ function observe(expectation: Expectation, findings: Findings): Observation {
   return scope === null && !needsNoScope
     ? NO_VALUE
     : measure[expectation.metric](scope ?? { intervals: [], requests: [] })
+}
+
+/** A count of 0 says nothing about a run without requests. */
+function resultOfCheck(name: CheckName, { checks, run }: Findings): Observation {
+  const result = checks[name] ?? null
+  if (typeof result === 'number') return run.requests.length === 0 ? NO_VALUE : exactly(result)
+  return exactly(result && result.verdict)
 }
 
 /** These metrics relate requests to the time in which they were due, so those in flight when a fault begins stay out. */

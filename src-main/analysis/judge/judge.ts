@@ -2,9 +2,8 @@
  * Turns the records of a run into its result.
  *
  * The judge reads records only, never the live cluster, so a stored run can be judged again at any time. Its only
- * effect is reading the clock that limits the linearizability search.
+ * effect is reading the clock that limits the search of a check.
  */
-import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { holdMsOf } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
@@ -16,6 +15,7 @@ import { debriefOf } from './drill/debrief'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
+import { judgeChecks } from './checks'
 import { diagnosisOf } from './diagnosis-truth'
 import { unusedLinks, withExercise } from './exercise'
 import { type Findings, judgeExpectations } from './expectations'
@@ -26,7 +26,6 @@ import { degradedReads, goodput } from './goodput'
 import { judgeGroups, serviceOf } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
 import { hitsOf } from './in-flight'
-import { judgeIntegrity } from './integrity'
 import { interventionsOf } from './interventions'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
 import {
@@ -38,7 +37,6 @@ import {
   nominalLeaderless,
   shortestTimeouts,
 } from './leadership'
-import type { LinearizabilityResult } from './linearizability/check'
 import { judgeLinks, linkSeries } from './links/links'
 import { seenLinks } from './links/seen'
 import { logsOfResult, logsOfWholeRun } from './logs'
@@ -51,7 +49,7 @@ import { planAsRun, type TimedEvent, type TimedRun, timedRun, warmUpOf } from '.
 import { buildTimeline } from './timeline'
 
 export interface JudgeOptions {
-  /** time limit of the linearizability search; 60 s by default */
+  /** time limit of a check's search; 60 s by default */
   budgetMs?: number
   /** monotonic ms */
   now?: () => number
@@ -87,7 +85,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
   const analysed = withExercise(applied, plan, run, links)
   const faults = faultRecords(plan, run, analysed)
   const { budgetMs = BUDGET_MS, now = () => performance.now() } = options
-  const integrity = has(plan, 'register') ? judgeIntegrity(run, plan, { budgetMs, now }) : null
+  const { results: checks, violation } = judgeChecks(plan, run, { budgetMs, now })
   const faultResults = analysed.map(({ result }) => result)
   const findings: Findings = {
     plan,
@@ -96,7 +94,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     slos: judgeSlos(plan, requests, measured),
     faults: analysed,
     leaderless: clip(leaderless, measured),
-    integrity,
+    checks,
     links,
     hits,
   }
@@ -151,8 +149,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
       leaderless_nominal_ms: totalAndLongest(nominalLeaderless(spans, measured)),
       elections: countElections(events, measured),
     }),
-    ...(integrity?.lostWrites != null && { lost_writes: integrity.lostWrites }),
-    ...(integrity && { linearizable: summarise(integrity.linearizable) }),
+    ...checks,
     fidelity: fidelity.figures,
     ...calibrationOf(events),
     cpu: processUse(run),
@@ -162,7 +159,6 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     ...(has(plan, 'quorum') && poolAdvice(run)),
   }
   report.summary = summaryOf(report)
-  const violation = integrity?.linearizable.violation
   const diagnosis = diagnosisOf(run, plan, good, { results: report.faults, records: faults }, alerts)
   const drill = debriefOf(run, plan, good, report, diagnosis)
   const timeline = buildTimeline({
@@ -205,13 +201,6 @@ function withOnsetsOf(faults: readonly FaultFinding[], onsets: readonly number[]
 }
 
 const isoOf = (wallMs: number): string => new Date(wallMs).toISOString()
-
-function summarise({ violation, ...result }: LinearizabilityResult): NonNullable<Report['linearizable']> {
-  if (violation === undefined) return result
-  const { operations, until_ns } = violation.prefix
-  const reason = message.judging.history.violated(operations, violation.key, until_ns / 1e6)
-  return { ...result, reason }
-}
 
 function recoveryPhaseOf(plan: Plan, { events, phases }: TimedRun): Pick<Report, 'ended_early' | 'hold_ms'> {
   const { recoveryMs, holdMs } = plan.phases

@@ -4,6 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
+import { capabilitiesOf } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
 import { planDurationMs } from '@shared/plan/phases'
 import type { OperationRecord } from '@shared/run/operation'
@@ -18,7 +19,7 @@ import { Lab } from '../lab'
 import { RunClock } from '../processes/clock'
 import type { DataFolder } from '../processes/paths'
 import { Generator, workloadOf } from '../run/generator'
-import { readBack } from '../run/read-back'
+import { KeysToRead, readBack } from '../run/read-back'
 import { descriptionFor } from '../systems/described/located'
 
 /**
@@ -100,13 +101,10 @@ export async function sendLoad(
     await Promise.race([over, delay(config.durationMs, undefined, { ref: false }), halted, broken])
     const notSent = await running.finish(plan)
     const now = (): number => clock.nowNs() - startNs
-    const reads = await readBack(
-      config,
-      [...new Set(operations.flatMap(({ op, key }) => (op === 'get' ? [] : (key ?? []))))],
-      now,
-      null,
-      () => undefined,
-    )
+    // Nodes elsewhere report nothing to the lab.
+    const keys = new KeysToRead(capabilitiesOf(plan).filter((capability) => capability !== 'node-reports'))
+    keys.add(operations)
+    const reads = await readBack(config, keys.all(), now, null, () => undefined)
     return {
       operations: [...operations, ...reads].toSorted((a, b) => a.start_ns - b.start_ns),
       startedWallMs,

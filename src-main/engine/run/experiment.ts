@@ -3,6 +3,7 @@ import { textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { baseToxics } from '@shared/plan/base-network'
+import { capabilitiesOf } from '@shared/plan/capabilities'
 import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/drops'
 import { liveMetrics } from '@shared/plan/metrics'
 import { groupNames, longestSettlingMs } from '@shared/plan/loads'
@@ -33,7 +34,7 @@ import type { Journal } from './journal'
 import type { LiveSource } from './live'
 import { Alerts } from './live-alerts'
 import { ProcessMonitor } from './process-monitor'
-import { needsReadBack, readBack } from './read-back'
+import { KeysToRead, readBack } from './read-back'
 import type { Recorder } from './recorder'
 import type { Undo } from './steps'
 import { performFault, type PlannedFault, type TimelineContext } from './timeline'
@@ -87,7 +88,7 @@ export class Experiment {
   private readonly linkUse = new LinkUse()
   private readonly leaders = new Leaders()
   private readonly clientLoad: ClientLoad
-  private readonly writtenKeys = new Set<string>()
+  readonly keysToRead: KeysToRead
   private timerLagsMs: number[] = []
   /** requests for which no copy of the client program was free */
   private heldBack = 0
@@ -105,6 +106,7 @@ export class Experiment {
   constructor(private readonly context: ExperimentContext) {
     const { plan, clock, fail, journal, lab, recorder, source, system } = context
     this.clientLoad = new ClientLoad(plan.loads)
+    this.keysToRead = new KeysToRead(capabilitiesOf(plan))
     this.warmUp = plan.phases.steadyWithinMs === undefined ? null : new OpenWarmUp(plan)
     if (!this.warmUp) this.follow(plan)
     this.tracing =
@@ -187,8 +189,7 @@ export class Experiment {
         recorder.add('operations', operations)
         this.context.observer?.operations(operations)
         this.heldBack += operations.filter(({ error }) => error === HELD_BACK.program).length
-        if (needsReadBack(plan))
-          for (const { op, key } of operations) if (key !== undefined && op !== 'get') this.writtenKeys.add(key)
+        this.keysToRead.add(operations)
         this.settledRequests += operations.length
         this.warmUp?.add(batch)
         this.alerts?.add(batch, source.loadStartNs!)
@@ -306,11 +307,11 @@ export class Experiment {
     return this.loadFinished
   }
 
-  /** Reads the written keys back, if the system's answers don't show which writes were lost. */
+  /** Reads the keys that the checks ask for, and adds the reads to the history. */
   async readBack(): Promise<void> {
     const reads = await readBack(
       this.config!,
-      [...this.writtenKeys],
+      this.keysToRead.all(),
       () => this.sinceLoadMs() * 1e6,
       this.cluster.leader()?.id ?? null,
       this.context.fail,

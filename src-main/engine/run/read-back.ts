@@ -1,11 +1,11 @@
 /**
- * Reads every written key back after the load, for systems whose answers don't tell the order of writes. The reads are
- * recorded as operations of a client of their own, so the judge finds writes that are gone.
+ * Reads the keys that the checks of the data ask for, after the load. The reads are recorded as operations of a client
+ * of their own, so the checks find them in the history.
  */
 import type { Message } from '@shared/languages/text'
-import { has } from '@shared/plan/capabilities'
+import type { Capability } from '@shared/plan/capabilities'
 import type { RetrySettings } from '@shared/plan/client'
-import type { Plan } from '@shared/plan/plan'
+import { type Check, checks, checksFor } from '@shared/plan/data-checks'
 import { type OperationRecord, READ_BACK } from '@shared/run/operation'
 import { createClient } from '../../workload/client'
 import { ClientPrograms } from '../../workload/client-programs'
@@ -16,6 +16,36 @@ const AT_ONCE = 8
 const WITHIN_MS = 20_000
 /** The cluster may still be recovering. */
 const RETRY: RetrySettings = { times: 5, backoff: 'fixed', waitMs: 100, maxWaitMs: 100, jitter: 'none', budget: null }
+
+/** Collects the keys to read, while the load runs. */
+export class KeysToRead {
+  private readonly wanted: NonNullable<Check['readBack']>[]
+  private readonly keys = new Set<string>()
+
+  constructor(capabilities: readonly Capability[]) {
+    this.wanted = checksFor(capabilities)
+      .flatMap((name) => checks[name].readBack ?? [])
+      .filter(({ unless }) => unless === undefined || !capabilities.includes(unless))
+  }
+
+  /** whether any check reads keys in this run */
+  get isNeeded(): boolean {
+    return this.wanted.length > 0
+  }
+
+  add(operations: readonly OperationRecord[]): void {
+    for (const { keyOf } of this.wanted) {
+      for (const operation of operations) {
+        const key = keyOf(operation)
+        if (key !== undefined) this.keys.add(key)
+      }
+    }
+  }
+
+  all(): string[] {
+    return [...this.keys]
+  }
+}
 
 /**
  * Reads the keys as the clients of the first group would.
@@ -33,8 +63,7 @@ export async function readBack(
   onBroken: (what: Message) => void,
 ): Promise<OperationRecord[]> {
   const { described, groups } = config
-  if (described?.kind === 'named') return []
-  if (described?.kind === 'requests' && described.read === null) return []
+  if (keys.length === 0 || (described?.kind === 'requests' && described.read === null)) return []
   const { nodes, load } = groups[0]!
   const { connectTimeoutMs, readTimeoutMs } = load.client
   const programs = described?.kind === 'program' ? new ClientPrograms({ ...described, copies: 1 }, onBroken) : undefined
@@ -84,6 +113,3 @@ export async function readBack(
   client.close()
   return reads
 }
-
-/** Without log indexes in the answers, only reading every key back shows a lost write. */
-export const needsReadBack = (plan: Plan): boolean => has(plan, 'register') && !has(plan, 'node-reports')

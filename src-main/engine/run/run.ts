@@ -40,7 +40,6 @@ import { hostWith } from './host'
 import { Journal, type JournalListener } from './journal'
 import type { LiveSource } from './live'
 import { BIN_MS, LoadWindow } from './live-load'
-import { needsReadBack } from './read-back'
 import { Recorder } from './recorder'
 import {
   type CleanupItem,
@@ -198,7 +197,7 @@ export class Run {
         },
         { do: () => experiment.performPhases() },
         { shows: say.steps.awaitResponses, do: () => experiment.finishLoad() },
-        ...(needsReadBack(plan) ? [{ shows: say.steps.readBack, do: () => experiment.readBack() }] : []),
+        ...(experiment.keysToRead.isNeeded ? [{ shows: say.steps.readBack, do: () => experiment.readBack() }] : []),
       ]
       journal.phase('preflight')
       await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) => fail(textOf(error)))

@@ -5,6 +5,7 @@ import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
 import { course } from './course'
+import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
 import { descriptions } from './descriptions'
@@ -78,6 +79,7 @@ export const texts = {
   commands,
   configurations,
   course,
+  dataChecks,
   database,
   debriefs,
   descriptions,

@@ -18,8 +18,6 @@ export const metricHelp = {
     amplification: 'requests sent to nodes per operation, including retries',
     calls: 'calls on a link between services for each request of a user; op selects the requests to divide by',
     wrongAnswers: 'answers that claim success, such as a status of 200, but are not what their request expects',
-    lostWrites: 'acknowledged writes that were lost',
-    linearizable: 'whether the history is linearizable: ok, violated or unknown',
     slo: 'whether an objective was met or missed',
     latencyP50: 'median response time; a failed request counts as timed out',
     latencyP90: '90th percentile; a failed request counts as timed out',

@@ -150,8 +150,6 @@ export const results = {
     metric: 'Metric',
     metrics: {
       verdict: 'Verdict',
-      linearizable: 'Linearizable',
-      lost_writes: 'Lost acknowledged writes',
       elections: 'Elections',
       availability: 'Availability',
       recovery_ms: 'Longest recovery',
@@ -167,8 +165,6 @@ export const results = {
     /** `values` such as "3 → 5" or "3 to 9" */
     changes: {
       verdict: (values: string) => values,
-      linearizable: (values: string) => `linearizable ${values}`,
-      lost_writes: (values: string) => `${values} lost writes`,
       elections: (values: string) => `${values} elections`,
       availability: (values: string) => `availability ${values}`,
       recovery_ms: (values: string) => `longest recovery ${values}`,
@@ -227,7 +223,6 @@ export const results = {
     actions: {
       clean: 'Run “faultline clean”: the clean-up after this run was incomplete.',
       invalid: 'Remove the cause, then run the plan again with the same seed.',
-      violated: 'Open “Data consistency” first: clients read wrong values.',
       missed: 'Read what happened under “Why?” in the report. After a change, run the plan again with the same seed.',
       errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
@@ -503,18 +498,10 @@ export const results = {
 
   data: {
     title: 'Data consistency',
-    summary: (verdict: string, lost: string) => `linearizable: ${verdict}, lost writes: ${lost}`,
-    linearizable: 'Linearizable',
     verdicts: { ok: 'yes', violated: 'no', unknown: 'unknown' },
     operations: 'Operations',
-    lostWrites: 'Lost acknowledged writes',
     keys: 'Keys',
     time: 'Time of the check',
-    means: {
-      ok: 'All answers fit one order in which each operation takes effect between its start and its end.',
-      violated: 'No such order exists: a client read or overwrote a value that was not there.',
-      unknown: 'The check has no verdict.',
-    },
     violation: 'Violation',
     caption: (operations: string, key: string, until: string, few: number) =>
       `No order explains the first ${operations === '1' ? 'operation' : `${operations} operations`} on key ${key}, up to ${until}. ${few === 1 ? 'This operation alone shows' : `These ${few} operations alone show`} the violation. The numbers give the longest order that fits; none of the other operations can come next.`,

@@ -6,6 +6,7 @@ import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
 import { course } from './course'
+import { dataChecks } from './data-checks'
 import { database } from './database'
 import { debriefs } from './debriefs'
 import { descriptions } from './descriptions'
@@ -77,6 +78,7 @@ export const texts: typeof en.texts = {
   commands,
   configurations,
   course,
+  dataChecks,
   database,
   debriefs,
   descriptions,

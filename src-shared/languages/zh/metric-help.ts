@@ -19,8 +19,6 @@ export const metricHelp: typeof en.metricHelp = {
     amplification: '每次操作发给节点的请求数，含重试',
     calls: '每个用户请求在一条服务间链路上引起的调用次数；op 指定作为分母的请求',
     wrongAnswers: '声称成功（例如状态码 200）但不符合请求预期的响应数',
-    lostWrites: '已确认却丢失的写入',
-    linearizable: '操作历史是否线性一致：ok、violated 或 unknown',
     slo: 'SLO 是否达标：met 或 missed',
     latencyP50: 'P50 响应时间，失败的请求按超时计',
     latencyP90: 'P90 响应时间，失败的请求按超时计',

@@ -149,8 +149,6 @@ export const results: typeof en.results = {
     metric: '指标',
     metrics: {
       verdict: '结论',
-      linearizable: '线性一致',
-      lost_writes: '已确认却丢失的写入',
       elections: '选举次数',
       availability: '可用率',
       recovery_ms: '最长恢复时间',
@@ -165,8 +163,6 @@ export const results: typeof en.results = {
     },
     changes: {
       verdict: (values) => values,
-      linearizable: (values) => `线性一致 ${values}`,
-      lost_writes: (values) => `丢失写入 ${values}`,
       elections: (values) => `选举 ${values} 次`,
       availability: (values) => `可用率 ${values}`,
       recovery_ms: (values) => `最长恢复时间 ${values}`,
@@ -223,7 +219,6 @@ export const results: typeof en.results = {
     actions: {
       clean: '运行后的清理没有做完，请执行“faultline clean”。',
       invalid: '排除干扰后，用同一个种子重跑计划。',
-      violated: '先看“数据一致性”：客户端读到了错误的值。',
       missed: '先看报告中“为什么？”里的经过。改完之后，用同一个种子重跑计划。',
       errored: '请先解决上面的错误，否则下一次运行多半也会这样结束。',
       unfinished: '把计划完整地再跑一遍。',
@@ -475,18 +470,10 @@ export const results: typeof en.results = {
 
   data: {
     title: '数据一致性',
-    summary: (verdict, lost) => `线性一致：${verdict}，丢失写入：${lost}`,
-    linearizable: '线性一致',
     verdicts: { ok: '是', violated: '否', unknown: '未知' },
     operations: '操作数',
-    lostWrites: '已确认却丢失的写入',
     keys: '键数',
     time: '检查耗时',
-    means: {
-      ok: '所有响应都能排成一个顺序，使每个操作都在它的开始和结束之间生效。',
-      violated: '排不出这样的顺序：有客户端读到或覆盖了当时并不存在的值。',
-      unknown: '检查没有得出结论。',
-    },
     violation: '违反之处',
     caption: (operations, key, until, few) =>
       `键 ${key} 上的前 ${operations} 个操作（截至 ${until}）排不出任何合法顺序，${few === 1 ? '仅凭下面这一个操作' : `仅凭下面这 ${few} 个操作`}就能看出问题。数字是能排出的最长顺序，其余操作都无法接在后面。`,

@@ -1,13 +1,11 @@
-/** Why it happened: the diagnosis of each incident, and the correctness of the data. */
+/** Why it happened: the diagnosis of each incident. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { Evidence, Finding, Incident, TruthRow } from '../../run/diagnosis'
-import { layOut, type Violation } from '../../run/lanes'
 import { had, type ReportModel, type Timeline } from '../../run/report'
 import {
   type Block,
   type Cell,
-  code,
   columnsOf,
   type Details,
   facts,
@@ -22,7 +20,7 @@ import {
   type Text,
   toned,
 } from '../document'
-import { count, duration, moment, PERCENT, seconds } from '../numbers'
+import { duration, moment, PERCENT } from '../numbers'
 
 type Advice = (finding: Finding) => string[]
 
@@ -196,85 +194,4 @@ function compared(truth: readonly TruthRow[]): Table {
     rows,
     say.compared,
   )
-}
-
-export function data({ report, violation, timeline }: ReportModel): Section | null {
-  if (report.linearizable === undefined) return null
-  const say = words.data
-  const { verdict, operations, keys, seconds: durationS, reason } = report.linearizable
-  const lost =
-    operations > 0
-      ? report.lost_writes === undefined
-        ? words.outcome.notReported
-        : count(report.lost_writes)
-      : words.outcome.notMeasured
-  return section(
-    'data',
-    say.title,
-    [
-      facts([
-        [say.linearizable, say.verdicts[verdict]],
-        [say.lostWrites, lost],
-        [say.operations, count(operations)],
-        keys !== undefined && [say.keys, count(keys)],
-        durationS !== undefined && operations > 0 && [say.time, duration(durationS * 1_000)],
-      ]),
-      note(
-        texts.grammar.sentences([
-          say.means[verdict],
-          ...(reason ? [words.outcome.asSentences([translated(reason)])] : []),
-        ]),
-      ),
-      ...(violation === undefined ? [] : violationBlocks(violation, timeline)),
-    ],
-    { summary: say.summary(say.verdicts[verdict], lost) },
-  )
-}
-
-/** Shows the operations on lanes, then lists them in the longest order that fits. */
-function violationBlocks(violation: Violation, { faults }: Timeline): Block[] {
-  const say = words.data
-  const exactly = (ns: number): string => seconds(ns / 1e6, 4)
-  const bars = layOut(violation).lanes.flatMap((lane) =>
-    lane.bars.map(({ position, label }) => ({
-      ...violation.operations[position]!,
-      client: lane.client,
-      label,
-      position,
-    })),
-  )
-  const placeOf = (position: number): number => violation.longest_order.indexOf(position)
-  const rank = (position: number): number => (placeOf(position) < 0 ? Infinity : placeOf(position))
-  const rows = bars
-    .toSorted((a, b) =>
-      rank(a.position) === rank(b.position) ? a.position - b.position : rank(a.position) - rank(b.position),
-    )
-    .map((bar): Cell[] => {
-      const place = placeOf(bar.position)
-      const missing: Cell = bar.end_ns === null ? say.maybeNever : { kind: 'tone', tone: 'bad', text: say.noPlace }
-      return [
-        place < 0 ? missing : String(place + 1),
-        bar.client,
-        code(translated(bar.label)),
-        exactly(bar.start_ns),
-        bar.end_ns === null ? say.noAnswer : exactly(bar.end_ns),
-      ]
-    })
-  return [
-    paragraph(
-      say.caption(
-        count(violation.prefix.operations),
-        violation.key,
-        exactly(violation.prefix.until_ns),
-        violation.operations.length,
-      ),
-    ),
-    { kind: 'operations', violation, faults },
-    table(
-      'violation',
-      columnsOf(say.columns, { order: null, client: null, operation: null, from: null, to: null }),
-      rows,
-      say.violation,
-    ),
-  ]
 }

@@ -1,6 +1,7 @@
 /** The first part of a result: verdict, expectations, key figures and timeline. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
+import { verdictsIn } from '../../plan/data-checks'
 import { guardOf } from '../../run/repeat'
 import type { ExpectationResult, Report, ReportModel } from '../../run/report'
 import {
@@ -86,7 +87,8 @@ function nextAction(report: Report): string {
   const { actions } = say
   if (report.cleanup.done < report.cleanup.of) return actions.clean
   if (!report.valid) return actions.invalid
-  if (report.linearizable?.verdict === 'violated') return actions.violated
+  const [violated] = verdictsIn(report).find(([, { verdict }]) => verdict === 'violated') ?? []
+  if (violated) return texts.dataChecks[violated].next
   if (report.expectations.some(({ held }) => held === false)) return actions.missed
   if (report.end === 'ERRORED') return actions.errored
   if (report.end !== 'COMPLETED') return actions.unfinished

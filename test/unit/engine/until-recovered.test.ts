@@ -144,7 +144,7 @@ describe('the phase ends', () => {
 
 it('waits for a rare named request that fails while the load as a whole looks normal', () => {
   const requests = ['view', 'order'].map((name) => ({ name, isRead: name === 'view', to: null }))
-  const plan: Plan = { ...PLAN, workload: { requests, checks: [] } }
+  const plan: Plan = { ...PLAN, workload: { kind: 'named-requests', requests } }
   const ordersFailingUntil = (untilMs: number) =>
     load(
       (_, ms) => (ms % 500 !== 0 ? { op: 'view' } : { op: 'order', ...(isIn(ms, [FAULT_MS, untilMs]) && REFUSED) }),

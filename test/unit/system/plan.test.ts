@@ -1,7 +1,8 @@
 /** Plans on described systems: what is read without the description's file, and what such a system can't do. */
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { findUnreadWrites, judgeIntegrity } from '../../../src-main/analysis/judge/integrity'
+import { judgeChecks } from '../../../src-main/analysis/judge/checks'
+import { findUnreadWrites } from '../../../src-main/analysis/judge/checks/lost-writes'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import type { Attempt } from '../../../src-main/workload/attempt'
 import { describedApi } from '../../../src-main/workload/described-api'
@@ -185,10 +186,10 @@ it('does not say that no write was lost while a written key could not be read ba
       ['a', [operation('put', 'a', '1', 0), readBack('a', '1')]],
       ['b', [operation('put', 'b', '2', 0), ...ofB]],
     ])
-    return judgeIntegrity({ operations, events: [], closing: { end: 'COMPLETED' } } as never, plan!, {
+    return judgeChecks(plan!, { operations, events: [], closing: { end: 'COMPLETED' } } as never, {
       budgetMs: 1_000,
       now: () => 0,
-    }).lostWrites
+    }).results.lost_writes
   }
-  expect([lostWrites(readBack('b', '2')), lostWrites(readBack('b', null)), lostWrites()]).toEqual([0, 1, null])
+  expect([lostWrites(readBack('b', '2')), lostWrites(readBack('b', null)), lostWrites()]).toEqual([0, 1, undefined])
 })

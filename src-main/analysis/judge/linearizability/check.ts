@@ -7,16 +7,16 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import type { CheckVerdict } from '@shared/plan/data-checks'
 import { type HistoryError, readHistory, sortByStart } from '@shared/run/history'
 import type { Violation } from '@shared/run/lanes'
 import { groupedByKey, type Operation, type OperationsByKey } from '@shared/run/operation'
-import type { LinearizableVerdict } from '@shared/run/report'
 import { step, type Value } from './register'
 import { type SearchLimits, searchOrder } from './search'
 import { prefixUntil, shrinkViolation } from './shrink'
 
 export interface LinearizabilityResult {
-  verdict: LinearizableVerdict
+  verdict: CheckVerdict
   operations: number
   keys: number
   /** number of keys that the order of the log explains; they needed no search */
@@ -125,7 +125,7 @@ export class LinearizabilityCheck {
   }
 
   private result(
-    verdict: LinearizableVerdict,
+    verdict: CheckVerdict,
     more: Pick<LinearizabilityResult, 'violation' | 'reason'> = {},
   ): LinearizabilityResult {
     return {

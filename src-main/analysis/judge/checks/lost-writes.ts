@@ -1,8 +1,9 @@
 /**
- * Finds acknowledged writes that are provably lost.
+ * The check `lost_writes`: counts acknowledged writes that are provably lost. If answers have no log index, the keys
+ * that were read back after the load show them (see `findUnreadWrites`).
  *
- * An answer contains its log index (`index`) and the value before it (`prior`), so the order of one key's acknowledged
- * writes is known. An acknowledged write W at index i is lost when
+ * Otherwise an answer contains its log index (`index`) and the value before it (`prior`), so the order of one key's
+ * acknowledged writes is known. An acknowledged write W at index i is lost when
  *
  *   - another acknowledged write, of any key, has the same index. A log holds one entry per index, so the others are
  *     lost.
@@ -14,10 +15,71 @@
  * A write that was not acknowledged (unknown, or even failed) may explain what an answer shows. Then W doesn't count as
  * lost. This finds fewer violations than the linearizability search, but every write it reports is lost.
  */
-import type { RegisterRecord } from '@shared/run/operation'
+import { has } from '@shared/plan/capabilities'
+import { READ_BACK, type RegisterRecord } from '@shared/run/operation'
 import { firstIndex } from '@shared/stats/search'
-import { step, type Value } from './linearizability/register'
-import type { TimedEvent } from './timed-run'
+import { hasLeaders } from '../leadership'
+import { step, type Value } from '../linearizability/register'
+import { prefixUntil } from '../linearizability/shrink'
+import type { TimedEvent } from '../timed-run'
+import type { Checker } from './checker'
+
+export const lostWrites: Checker<number> = (history) =>
+  has(history.plan, 'node-reports') && hasLeaders(history.run.events) ? byLogIndexes(history) : byReadBack(history)
+
+const byLogIndexes: Checker<number> = ({ run, completeUntilNs }) => {
+  const lost = new LostWrites(logCuts(run.events))
+  return {
+    add: (_key, operations) =>
+      lost.add(completeUntilNs === Infinity ? operations : prefixUntil(operations, completeUntilNs)),
+    finish: () => ({ result: lost.find().size }),
+  }
+}
+
+const byReadBack: Checker<number> = () => {
+  /** null = no key was read back */
+  let lost: number | null = null
+  let hasUnreadKey = false
+  return {
+    add(_key, operations) {
+      const gone = findUnreadWrites(operations)
+      if (gone !== null) lost = (lost ?? 0) + gone.length
+      else hasUnreadKey ||= operations.some(({ op, outcome }) => op === 'put' && outcome === 'ok')
+    },
+    // A key that could not be read back may be the one that was lost.
+    finish: () => ({ result: lost === 0 && hasUnreadKey ? null : lost }),
+  }
+}
+
+/**
+ * Finds acknowledged writes that are gone when every key is read back after the load, for systems whose answers have no
+ * log index.
+ *
+ * A key's last value V is known. An acknowledged write that began after the write of V had ended should have replaced
+ * V, so it was lost. A write without an answer may have taken effect at any time, so nothing is known about the writes
+ * before it.
+ *
+ * @returns null if no key was read back
+ */
+export function findUnreadWrites(operations: readonly RegisterRecord[]): RegisterRecord[] | null {
+  const last = new Map(
+    operations.flatMap(({ client, key, result }) => (client === READ_BACK ? [[key, result ?? null] as const] : [])),
+  )
+  if (last.size === 0) return null
+  const writtenNs = new Map<string, number>()
+  for (const { op, key, value, outcome, settled_ns } of operations) {
+    if (op === 'put' && last.get(key) === value) writtenNs.set(key, outcome === 'ok' ? settled_ns : Infinity)
+  }
+  return operations.filter(({ op, key, outcome, start_ns }) => {
+    const value = last.get(key)
+    return (
+      op === 'put' &&
+      outcome === 'ok' &&
+      value !== undefined &&
+      start_ns > (value === null ? -Infinity : (writtenNs.get(key) ?? -Infinity))
+    )
+  })
+}
 
 type Write = RegisterRecord & { index: number }
 
