@@ -110,8 +110,8 @@ export class Alarm {
   }
 }
 
-/** The course of one exchange: its moments and time limits. It ends once. */
-export class Course {
+/** An attempt in progress: its moments and time limits. It ends once. */
+export class PendingAttempt {
   isOver = false
   private sentNs: number | null = null
   private readonly alarm: Alarm

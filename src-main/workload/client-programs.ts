@@ -18,7 +18,7 @@ import {
 } from '@shared/system/program'
 import { Secrets } from '@shared/system/secrets'
 import { HELD_BACK } from './api'
-import { type Attempt, type AttemptLimits, Course } from './attempt'
+import { type Attempt, type AttemptLimits, PendingAttempt } from './attempt'
 import { ConnectionPool } from './pool'
 import { WORKLOAD_CONFIG_ENV } from './protocol'
 
@@ -68,12 +68,12 @@ export class ClientPrograms {
     }
     const copy = this.copies.reduce((least, one) => (one.load < least.load ? one : least))
     return new Promise((resolve) => {
-      const course = new Course(limits, now, resolve, begunNs)
-      const withinMs = Math.max(0, Math.ceil((course.sending() - now()) / 1e6))
-      signal?.addEventListener('abort', () => course.lose('aborted'), { once: true })
+      const pending = new PendingAttempt(limits, now, resolve, begunNs)
+      const withinMs = Math.max(0, Math.ceil((pending.sending() - now()) / 1e6))
+      signal?.addEventListener('abort', () => pending.lose('aborted'), { once: true })
       copy.ask({ ...call, withinMs }, (ofProgram, line) => {
         this.places.release() // a late answer, too, makes room for the next request
-        course.end({ kind: 'answer', status: 0, body: call.input === undefined ? '' : line, ofProgram })
+        pending.end({ kind: 'answer', status: 0, body: call.input === undefined ? '' : line, ofProgram })
       })
     })
   }

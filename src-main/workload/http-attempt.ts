@@ -15,7 +15,7 @@ import {
   type Attempt,
   type AttemptLimits,
   codeOf,
-  Course,
+  PendingAttempt,
   type Exchange,
 } from './attempt'
 import { type HttpHead, type HttpListener, HttpParser } from './http-parser'
@@ -104,7 +104,7 @@ export class HttpConnections {
 interface Current {
   exchange: Exchange
   head: string
-  course: Course
+  pending: PendingAttempt
   /** whether the whole request was passed to the socket */
   isWritten: boolean
   pieces: Buffer[]
@@ -154,13 +154,22 @@ class Connection implements HttpListener {
       else this.drop(CUT)
       resolve(made)
     }
-    const course = new Course(limits, this.owner.now, onEnd, begunNs, this.alarm)
-    const current: Current = { exchange, head, course, isWritten: false, pieces: [], bytes: 0, answer: null, unread: 0 }
+    const pending = new PendingAttempt(limits, this.owner.now, onEnd, begunNs, this.alarm)
+    const current: Current = {
+      exchange,
+      head,
+      pending,
+      isWritten: false,
+      pieces: [],
+      bytes: 0,
+      answer: null,
+      unread: 0,
+    }
     this.current = current
-    if (exchange.signal?.aborted) return course.lose('ABORT_ERR')
-    exchange.signal?.addEventListener('abort', () => course.lose('ABORT_ERR'), { once: true })
+    if (exchange.signal?.aborted) return pending.lose('ABORT_ERR')
+    exchange.signal?.addEventListener('abort', () => pending.lose('ABORT_ERR'), { once: true })
     if (this.state === 'open') this.send(current)
-    else course.connecting()
+    else pending.connecting()
   }
 
   /** Closes the connection. An answer that has arrived in full still counts. */
@@ -172,7 +181,7 @@ class Connection implements HttpListener {
     }
     const { current } = this
     if (current === null) this.alarm.stop()
-    else if (current.answer === null) current.course.lose(error)
+    else if (current.answer === null) current.pending.lose(error)
     else if (current.unread === 0) this.finish(current)
   }
 
@@ -184,7 +193,7 @@ class Connection implements HttpListener {
     while (at < length && this.current?.answer === null) at = parser.read(RECEIVED, at, length)
     // Nobody has asked for the rest, and it would be taken for the next answer.
     if (at < length || parser.problem !== null) this.drop(parser.problem ?? CUT)
-    if (current === null || current.course.isOver) return true
+    if (current === null || current.pending.isOver) return true
     if (current.unread > 0) {
       if (!isReading) void this.readSlowly(current)
       return false
@@ -208,7 +217,7 @@ class Connection implements HttpListener {
       current.bytes += to - from
     }
     if (this.owner.pace.isLimited('down')) current.unread += to - from
-    if (current.bytes > ANSWER_CHARS_MAX) current.course.lose('answer too long')
+    if (current.bytes > ANSWER_CHARS_MAX) current.pending.lose('answer too long')
   }
 
   end(head: HttpHead): void {
@@ -227,14 +236,14 @@ class Connection implements HttpListener {
       leave()
       lingering.onEnd(last)
     }
-    current.course = new Course(NO_LIMITS, this.owner.now, onEnd, made.begunNs, this.alarm)
+    current.pending = new PendingAttempt(NO_LIMITS, this.owner.now, onEnd, made.begunNs, this.alarm)
     lingering.signal.addEventListener('abort', leave)
     return true
   }
 
   private send(current: Current): void {
     const { body } = current.exchange
-    current.course.sending()
+    current.pending.sending()
     if (body !== null && this.owner.pace.isLimited('up')) return void this.sendSlowly(current, Buffer.from(body))
     this.socket.write(body === null ? current.head : current.head + body)
     current.isWritten = true
@@ -253,20 +262,20 @@ class Connection implements HttpListener {
 
   /** The socket is paused meanwhile. */
   private async readSlowly(current: Current): Promise<void> {
-    const { course } = current
+    const { pending } = current
     while (current.unread > 0) {
       const bytes = current.unread
-      await this.owner.pace.transfer('down', bytes, () => course.isOver)
+      await this.owner.pace.transfer('down', bytes, () => pending.isOver)
       current.unread -= bytes
     }
     if (current.answer !== null) this.finish(current)
     if (this.state === 'open') this.socket.resume()
   }
 
-  private finish({ course, exchange, pieces, answer }: Current): void {
+  private finish({ pending, exchange, pieces, answer }: Current): void {
     const bytes = pieces.length > 1 ? Buffer.concat(pieces) : (pieces[0] ?? NO_BYTES)
     const { status } = answer!
-    course.end(
+    pending.end(
       exchange.keptBytes === undefined
         ? { kind: 'answer', status, body: bytes.toString() }
         : { kind: 'answer', status, body: '', raw: { head: answer!, bytes } },

@@ -9,7 +9,7 @@ import {
   type Attempt,
   type AttemptLimits,
   codeOf,
-  Course,
+  PendingAttempt,
   type TextExchange,
 } from './attempt'
 
@@ -53,27 +53,27 @@ export function attemptText(
     let text = ''
     const open = connections.take(to)
     const socket = open ?? connect({ ...to, noDelay: true })
-    const course = new Course(limits, now, (ended) => {
+    const pending = new PendingAttempt(limits, now, (ended) => {
       if (ended.kind === 'answer') connections.keep(to, socket)
       else socket.destroy()
       resolve(ended)
     })
     const write = (): void => {
-      course.sending()
+      pending.sending()
       socket.write(send)
     }
 
     socket.setEncoding('utf8')
     socket.on('data', (part: string) => {
       text += part
-      if (isWhole(text)) course.end({ kind: 'answer', status: 0, body: text })
-      else if (text.length > ANSWER_CHARS_MAX) course.lose('answer too long')
+      if (isWhole(text)) pending.end({ kind: 'answer', status: 0, body: text })
+      else if (text.length > ANSWER_CHARS_MAX) pending.lose('answer too long')
     })
-    socket.on('error', (error) => course.lose(codeOf(error)))
-    socket.on('close', () => course.lose('closed'))
+    socket.on('error', (error) => pending.lose(codeOf(error)))
+    socket.on('close', () => pending.lose('closed'))
     if (open) write()
     else {
-      course.connecting()
+      pending.connecting()
       socket.once('connect', write)
     }
   })

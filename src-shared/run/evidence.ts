@@ -11,7 +11,7 @@ import { type Metric, metrics } from '../plan/metrics'
 import type { ExpectationResult, FaultResult, Report, RunEnd, Tally, Verdict } from './report'
 
 /** How a run went, apart from its values. */
-export interface Course extends Pick<Report, 'end' | 'valid' | 'bad_baseline'> {
+export interface RunEvidence extends Pick<Report, 'end' | 'valid' | 'bad_baseline'> {
   faults: readonly Pick<FaultResult, 'not_shown'>[]
 }
 
@@ -27,9 +27,9 @@ export interface Standing {
 }
 
 /** Whether a run can support a good answer. */
-export const isUsable = (run: Course): boolean => run.valid && wentAsPlanned(run)
+export const isUsable = (run: RunEvidence): boolean => run.valid && wentAsPlanned(run)
 
-const wentAsPlanned = ({ end, faults, bad_baseline }: Omit<Course, 'valid'>): boolean =>
+const wentAsPlanned = ({ end, faults, bad_baseline }: Omit<RunEvidence, 'valid'>): boolean =>
   end === 'COMPLETED' && bad_baseline !== true && faults.every(({ not_shown }) => not_shown === undefined)
 
 /** Whether something else on the computer disturbed a run, or the run failed. Its times and ratios then say nothing. */
@@ -47,7 +47,7 @@ export const hasViolation = (expectations: readonly Checked[]): boolean =>
  * Returns the verdict in the report of a run. The report states validity beside it, and an invalid run is shown as
  * INVALID whatever its verdict is. `countedVerdict` combines the two.
  */
-export function verdictOfRun(run: Omit<Course, 'valid'>, expectations: readonly Checked[]): Verdict {
+export function verdictOfRun(run: Omit<RunEvidence, 'valid'>, expectations: readonly Checked[]): Verdict {
   if (expectations.some(({ held }) => held === false)) return 'NOT_HELD'
   const isMet = expectations.length > 0 && expectations.every(({ held }) => held === true)
   return isMet && wentAsPlanned(run) ? 'HELD' : 'INCONCLUSIVE'
@@ -60,7 +60,7 @@ export function countedVerdict(run: Standing): Verdict {
 }
 
 /** Returns whether a run shows that an expectation is met (true) or missed (false); null = it shows neither. */
-export function countedAnswer(run: Course, expectation: Checked): boolean | null {
+export function countedAnswer(run: RunEvidence, expectation: Checked): boolean | null {
   if (expectation.held === false) return isProof(expectation) || !isDisturbed(run) ? false : null
   return isUsable(run) ? expectation.held : null
 }
