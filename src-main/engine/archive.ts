@@ -12,7 +12,6 @@ import { parsePlan } from '@shared/plan/parse'
 import { megabytes } from '@shared/result/numbers'
 import { summaryOf } from '@shared/result/outcome'
 import { type RepeatModel, type RepeatTrack, trackOf } from '@shared/result/repeat'
-import { repeatOfOne } from '@shared/result/repeat-comparison'
 import { repeatOf } from '@shared/result/repeat-summary'
 import { judgementBeside } from '@shared/result/sections/afterwards'
 import { type Found, toldApart } from '@shared/result/telling-apart'
@@ -266,21 +265,6 @@ export class Archive {
     if (reports.length === 0)
       throw new FaultlineError('not-found', message.archive.runs.firstInProgress(id), message.archive.runs.wait)
     return { result: repeatOf({ ...record, repeat: id, failure }, reports), planText: record.planText, tracks }
-  }
-
-  /**
-   * Returns two repeats, or a repeat and a run, to compare them; null = none of these is a repeat.
-   * @throws FaultlineError for more than two
-   */
-  async repeatPair(ids: readonly string[]): Promise<[RepeatModel, RepeatModel] | null> {
-    if (!ids.some((id) => this.store.studies.load(id)?.kind === 'repeat')) return null
-    const [a, b, ...others] = ids
-    if (a === undefined || b === undefined || others.length > 0)
-      throw new FaultlineError('usage', message.repeats.comparison.pairsOnly)
-    return [
-      (await this.repeat(a)) ?? repeatOfOne(await this.model(a)),
-      (await this.repeat(b)) ?? repeatOfOne(await this.model(b)),
-    ]
   }
 
   private async firstResult(run: string, signal?: AbortSignal): Promise<ReportModel> {

@@ -11,15 +11,13 @@ import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { describeCheckupChanges } from '@shared/result/checkup-changes'
-import { describeRepeatComparison } from '@shared/result/repeat-comparison'
 import { PARTS } from '@shared/system/shipped'
 import { otherMeasuringPids } from '../janitor/measuring'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from './archive'
-import { checkupPair, examineSystem, listCheckups, previewOf, storedCheckup } from './checkup/checkups'
+import { examineSystem, listCheckups, previewOf, storedCheckup } from './checkup/checkups'
 import { Comparisons } from './comparison/comparisons'
 import { examine, MEASURED } from './doctor'
 import { bundledDrillNamed, DrillLibrary } from './drills/library'
@@ -32,6 +30,7 @@ import { recordedRuns, scenarioEntries } from './scenarios/entries'
 import { scenarios } from './scenarios/scenario'
 import { shipped } from './shipped'
 import { spaceOf } from './space'
+import { compareStudies } from './stored-studies'
 import { SystemLibrary } from './systems/described/library'
 import { shippedSystems, systemEntryOf, trustVersion } from './systems/described/located'
 
@@ -141,10 +140,8 @@ function boot(): void {
       return model
     },
     'repeats:compare': async ({ runs }) => {
-      const checkups = checkupPair(archive.store, runs)
-      if (checkups) return { title: checkups[0].title, document: describeCheckupChanges(...checkups) }
-      const pair = await archive.repeatPair(runs)
-      return pair && { title: pair[0].result.title, document: describeRepeatComparison(...pair) }
+      const compared = await compareStudies(archive, runs)
+      return compared && { title: compared.title, document: compared.document }
     },
     'run:result': ({ run }) => archive.model(run),
     'run:logs': ({ run }) => archive.logs(run),

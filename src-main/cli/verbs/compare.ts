@@ -6,20 +6,18 @@ import { valuesIn, withComparison, withSituations } from '@shared/plan/compare-e
 import { fewestTrials, limitsOf, TRIALS_MAX } from '@shared/plan/comparison'
 import { valueAt } from '@shared/plan/edit'
 import { COMPARED_MAX } from '@shared/result/chart'
-import { compareCheckups, describeCheckupChanges } from '@shared/result/checkup-changes'
 import { describeComparison } from '@shared/result/comparison'
 import { settingsBlocks } from '@shared/result/configurations'
 import { blocksOf } from '@shared/result/document'
 import { documentFormatNames } from '@shared/result/formats'
 import { duration } from '@shared/result/numbers'
-import { compareRepeats, describeRepeatComparison } from '@shared/result/repeat-comparison'
 import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
 import type { ComparisonResult } from '@shared/run/comparison'
 import type { ReportModel } from '@shared/run/report'
 import type { Systems } from '@shared/system/in-plan'
 import { Archive } from '../../engine/archive'
-import { checkupPair } from '../../engine/checkup/checkups'
 import { comparisonStudy, outcomeOf } from '../../engine/comparison/comparisons'
+import { compareStudies, type Described } from '../../engine/stored-studies'
 import { requireOutput, writeNew } from '../../output/write'
 import { renderDocument } from '../../report/formats'
 import { htmlOf } from '../../report/html'
@@ -80,31 +78,17 @@ export const compare = verb({
   run: (call) => (call.argument.length > 1 ? compareStored(call) : comparePlan(call)),
 })
 
-async function compared(archive: Archive, ids: readonly string[]) {
-  const checkups = checkupPair(archive.store, ids)
-  if (checkups)
-    return {
-      title: checkups[0].title,
-      comparison: compareCheckups(...checkups),
-      document: describeCheckupChanges(...checkups),
-    }
-  const pair = await archive.repeatPair(ids)
-  if (pair)
-    return {
-      title: pair[0].result.title,
-      comparison: compareRepeats(...pair),
-      document: describeRepeatComparison(...pair),
-    }
+async function comparedRuns(archive: Archive, ids: readonly string[]): Promise<Described> {
   for (const run of ids) await archive.judgeAgain(run, JUDGING_MS_MAX)
   const runs: ReportModel[] = []
   for (const run of ids) runs.push(await archive.model(run))
-  return { title: runs[0]!.report.plan.title, comparison: compareRuns(runs), document: describeSideBySide(runs) }
+  return { title: runs[0]!.report.plan.title, result: compareRuns(runs), document: describeSideBySide(runs) }
 }
 
 async function compareStored({ argument: ids, options, out }: Request): Promise<number> {
   const exportTo = await exporter(options, documentFormatNames, renderDocument)
   using archive = await Archive.open()
-  const { title, comparison, document } = await compared(archive, ids)
+  const { title, result, document } = (await compareStudies(archive, ids)) ?? (await comparedRuns(archive, ids))
   out.line(
     [
       document.title,
@@ -113,11 +97,11 @@ async function compareStored({ argument: ids, options, out }: Request): Promise<
     ].join('\n'),
   )
   if (options.out !== undefined) {
-    const files = { 'comparison.json': `${JSON.stringify(comparison, null, 2)}\n`, 'comparison.html': htmlOf(document) }
+    const files = { 'comparison.json': `${JSON.stringify(result, null, 2)}\n`, 'comparison.html': htmlOf(document) }
     for (const [name, text] of Object.entries(files)) out.line(writeNew(join(options.out, name), text))
   }
   for (const file of await exportTo(document, title, ids.join('-'), options.out ?? resolve('.'))) out.line(file)
-  out.document(comparison)
+  out.document(result)
   return EXIT.held
 }
 

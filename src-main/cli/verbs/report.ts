@@ -1,15 +1,13 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { texts } from '@shared/languages'
-import { describeComparison } from '@shared/result/comparison'
-import { documentFormatNames, repeatFormatNames, reportFormatNames } from '@shared/result/formats'
+import { reportFormatNames } from '@shared/result/formats'
 import type { ReportModel } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
-import { storedCheckup } from '../../engine/checkup/checkups'
-import { storedComparison } from '../../engine/comparison/comparisons'
+import { type StoredStudy, storedStudy } from '../../engine/stored-studies'
 import { textOrNothing } from '../../output/read'
 import { areWritable } from '../../output/write'
-import { render, renderCheckup, renderDocument, renderRepeat } from '../../report/formats'
+import { render } from '../../report/formats'
 import { isCopyName, saveReport } from '../../report/save'
 import { exporter, exportOptions, type ExportValues, formatList } from '../export'
 import { oneWord, withDefault } from '../options'
@@ -39,20 +37,16 @@ export const report = verb({
 })
 
 async function exported(archive: Archive, id: string, values: ExportValues, dir: string): Promise<string[]> {
-  const repeat = await archive.repeat(id)
-  if (repeat) return (await exporter(values, repeatFormatNames, renderRepeat))(repeat, repeat.result.title, id, dir)
-  const checkup = storedCheckup(archive.store, id)
-  if (checkup) return (await exporter(values, repeatFormatNames, renderCheckup))(checkup, checkup.title, id, dir)
-  const comparison = storedComparison(archive.store, id)
-  if (!comparison) {
-    const save = await exporter(values, reportFormatNames, render)
-    await archive.judgeAgain(id, JUDGING_MS_MAX)
-    const model = await archive.model(id)
-    const files = await save(model, model.report.plan.title, id, dir)
-    return [...files, ...withFixedNames(model, files, dir)]
+  const study = await storedStudy(archive, id)
+  if (study) {
+    const save = await exporter(values, study.formats, (one: StoredStudy, format, print) => one.render(format, print))
+    return save(study, study.title, id, dir)
   }
-  const save = await exporter(values, documentFormatNames, renderDocument)
-  return save(describeComparison(comparison), comparison.result.title, id, dir)
+  const save = await exporter(values, reportFormatNames, render)
+  await archive.judgeAgain(id, JUDGING_MS_MAX)
+  const model = await archive.model(id)
+  const files = await save(model, model.report.plan.title, id, dir)
+  return [...files, ...withFixedNames(model, files, dir)]
 }
 
 /**

@@ -1,10 +1,6 @@
 import { texts } from '@shared/languages'
-import { describeCheckup } from '@shared/result/checkup'
-import { describeComparison } from '@shared/result/comparison'
-import { describeRepeat } from '@shared/result/repeat'
 import { Archive } from '../../engine/archive'
-import { storedCheckup } from '../../engine/checkup/checkups'
-import { storedComparison } from '../../engine/comparison/comparisons'
+import { storedStudy } from '../../engine/stored-studies'
 import { flag, oneWord } from '../options'
 import { summaryOf, summaryOfDocument } from '../summary'
 import { verb } from '../verb'
@@ -18,22 +14,10 @@ export const show = verb({
   options: { 'judge-again': flag(texts.help.verbs.show.judgeAgain(JUDGING_MS_MAX / 1000)) },
   async run({ argument: id, options, out }) {
     using archive = await Archive.open()
-    const checkup = storedCheckup(archive.store, id)
-    if (checkup) {
-      out.line(summaryOfDocument(describeCheckup(checkup)))
-      out.document(checkup)
-      return
-    }
-    const comparison = storedComparison(archive.store, id)
-    if (comparison) {
-      out.line(summaryOfDocument(describeComparison(comparison)))
-      out.document(comparison.result)
-      return
-    }
-    const repeat = await archive.repeat(id)
-    if (repeat) {
-      out.line(summaryOfDocument(describeRepeat(repeat)))
-      out.document(repeat.result)
+    const study = await storedStudy(archive, id)
+    if (study) {
+      out.line(summaryOfDocument(study.document))
+      out.document(study.result)
       return
     }
     const isJudged = await archive.judgeAgain(id, options['judge-again'] ? undefined : JUDGING_MS_MAX)

@@ -137,17 +137,6 @@ export function storedCheckup(store: Store, id: string): Checkup | null {
   return record.result as Checkup
 }
 
-/**
- * Returns two check-ups to compare them; null = none of these ids is that of a check-up.
- * @throws FaultlineError unless both are
- */
-export function checkupPair(store: Store, ids: readonly string[]): [Checkup, Checkup] | null {
-  const found = ids.flatMap((id) => storedCheckup(store, id) ?? [])
-  if (found.length === 0) return null
-  if (found.length !== 2 || ids.length !== 2) throw new FaultlineError('usage', message.checkups.changes.pairsOnly)
-  return found as [Checkup, Checkup]
-}
-
 /** newest first */
 export const listCheckups = (store: Store): CheckupEntry[] =>
   store.studies.list('checkup').map(({ study, title, started, end, result }) => ({
