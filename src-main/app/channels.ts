@@ -13,6 +13,7 @@ import type { ReportFormat } from '@shared/result/formats'
 import { describeTeam } from '@shared/result/team'
 import type { ReportModel } from '@shared/run/report'
 import { newestDay, teamOf } from '@shared/run/team'
+import { noDescriptions } from '@shared/system/in-plan'
 import { logError } from '../engine/processes/error-log'
 import { dataFolder } from '../engine/processes/paths'
 import { replaceFile } from '../output/write'
@@ -148,6 +149,6 @@ export function shellHandlers(
   async function compareRuns(runs: readonly string[]): Promise<{ title: string; document: Document }> {
     const compared: ReportModel[] = []
     for (const run of runs) compared.push(await ask('run:result', { run }))
-    return { title: compared[0]!.report.plan.title, document: describeSideBySide(compared) }
+    return { title: compared[0]!.report.plan.title, document: describeSideBySide(compared, noDescriptions) }
   }
 }

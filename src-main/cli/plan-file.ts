@@ -37,13 +37,13 @@ export const planOptions = {
  * @throws FaultlineError for an unreadable file, or a path that a plan doesn't have
  */
 export function readPlanText(file: string, sets: readonly string[]): string {
-  return withValues(readText(file === '-' ? file : fileNamed(file)), sets)
+  return withValues(readText(file === '-' ? file : fileNamed(file)), sets, systemsOf(file))
 }
 
 /** @throws FaultlineError for a path that a plan doesn't have */
-export function withValues(text: string, sets: readonly string[]): string {
+export function withValues(text: string, sets: readonly string[], systems: Systems): string {
   if (sets.length === 0) return text
-  const changed = setValues(text, sets)
+  const changed = setValues(text, sets, systems)
   if ('text' in changed) return changed.text
   throw usageError(
     say.cannotSet(changed.refused),
@@ -89,9 +89,9 @@ function readPortable(
 ): { text: string; parsed: ParsedPlan } {
   const systems = systemsOf(file)
   const written = edit(readPlanText(file, sets), systems)
-  const parsed = parseTemplate(written, undefined, systems)
+  const parsed = parseTemplate(written, systems)
   const text = parsed.plan ? portable(written, folderOf(file)) : written
-  return { text, parsed: text === written ? parsed : parseTemplate(text, undefined, systems) }
+  return { text, parsed: text === written ? parsed : parseTemplate(text, systems) }
 }
 
 /** Reads a plan and the configurations that it compares. @throws as `readPlan`, also if it compares nothing */

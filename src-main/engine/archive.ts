@@ -19,6 +19,7 @@ import type { ProcessLogs } from '@shared/run/logs'
 import { withRepeats } from '@shared/run/repeat-entries'
 import { type Report, type ReportModel, type RunLabels, type RunSummary, withoutNegativeTime } from '@shared/run/report'
 import type { StudyHeader } from '@shared/run/study'
+import { noDescriptions } from '@shared/system/in-plan'
 import { withKnownTimes, withRecordedTimes } from '../analysis/judge/earlier-times'
 import { judgeInWorker, rulesOfToday } from '../analysis/judge/judge-in-worker'
 import { logsOfWholeRun } from '../analysis/judge/logs'
@@ -239,7 +240,7 @@ export class Archive {
     if (!stored) return null
     const model = completed(stored)
     if (model.report.response_ms !== undefined) return model
-    const { plan } = parsePlan(this.planText(run))
+    const { plan } = parsePlan(this.planText(run), noDescriptions)
     if (!plan || !this.store.hasRecords(run)) return withKnownTimes(model, plan)
     const timed = withRecordedTimes(model, plan, this.store.openRecords(run).operations)
     this.store.saveModel(run, timed)
@@ -271,7 +272,7 @@ export class Archive {
     const { header, closing } = this.store.loadHeader(run)
     if (!closing && isLive(header))
       throw new FaultlineError('not-found', message.archive.runs.inProgress(run), message.archive.runs.wait)
-    const { plan, problems } = parsePlan(header.planText)
+    const { plan, problems } = parsePlan(header.planText, noDescriptions)
     if (!plan) {
       const what = message.archive.runs.planRefused(run, problems[0]!.line, problems[0]!.message)
       throw new FaultlineError('missing', what, message.archive.runs.openWith(header.version))
@@ -303,7 +304,7 @@ export class Archive {
     if (!stored || !this.store.hasRecords(run)) return true
     const rules = this.rules()
     if (stored.rules === rules || this.store.loadJudgedAgain(run)?.rules === rules) return true
-    const { plan } = parsePlan(this.store.loadHeader(run).header.planText)
+    const { plan } = parsePlan(this.store.loadHeader(run).header.planText, noDescriptions)
     if (!plan) return true // the reported result is all that this version can show
     const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs)
     try {

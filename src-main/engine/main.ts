@@ -76,7 +76,7 @@ async function boot(): Promise<void> {
   /** Returns what every run of a plan needs. @throws FaultlineError for a plan with errors */
   const read = (written: string) => {
     const planText = portable(written, homedir())
-    const { plan, problems } = parsePlan(planText, Infinity, systemsFrom(homedir()))
+    const { plan, problems } = parsePlan(planText, systemsFrom(homedir()))
     if (!plan)
       throw new FaultlineError('usage', message.archive.window.planHasErrors(problems.length, problems[0]!.message))
     return { plan, planText, store: archive.store, data: archive.data, onFrame }

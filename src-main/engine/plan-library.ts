@@ -130,7 +130,7 @@ export class PlanLibrary {
     const outside = this.isOpened(id) ? file : null
     const name = basename(file).replace(/\.ya?ml$/, '')
     try {
-      const { plan, problems } = parsePlan(readTextFile(file), Infinity, systemsFrom(dirname(file)))
+      const { plan, problems } = parsePlan(readTextFile(file), systemsFrom(dirname(file)))
       const errors = problems.filter(({ severity }) => severity === 'error').length
       return {
         id,

@@ -109,7 +109,7 @@ export function remembered<T>(read: (file: string, text: string) => T): (file: s
 
 /** @throws FileProblem for a missing or unreadable file, and for a plan with errors */
 export const readPlanFile = remembered((file, text): PlanFile => {
-  const { plan, variants, problems } = parsePlan(text, Infinity, systemsFrom(dirname(file)))
+  const { plan, variants, problems } = parsePlan(text, systemsFrom(dirname(file)))
   if (plan) return { file, text, plan, variants }
   const [first, ...more] = problems.map((one) => message.archive.file.atLine(one.line, one.message))
   throw new FileProblem(file, more.length === 0 ? first! : message.archive.file.andMore(first!, more.length))
@@ -136,7 +136,7 @@ export const variantPath = (planFile: string, variant: string): string => join(d
 export function variantTextAt(path: string): string | null {
   const planFile = join(dirname(path), 'plan.yaml')
   if (existsSync(path) || extname(path) !== '.yaml' || !existsSync(planFile)) return null
-  const { variants } = parsePlan(readTextFile(planFile), Infinity, systemsFrom(dirname(path)))
+  const { variants } = parsePlan(readTextFile(planFile), systemsFrom(dirname(path)))
   return variants.find(({ name }) => name === basename(path, '.yaml'))?.text ?? null
 }
 
@@ -207,7 +207,7 @@ export const systemPath = (reference: string, folder: string): string =>
 export function portable(text: string, folder: string): string {
   const whole = withReferences(text, (reference) => systemPath(reference, folder))
   const systems = systemsFrom(folder)
-  const { plan } = parsePlan(whole, Infinity, systems)
+  const { plan } = parsePlan(whole, systems)
   const written = valueAt(whole, 'cluster.nodes')
   const description = plan && descriptionFor(plan, systems)
   if (!plan || !description) return whole

@@ -5,6 +5,7 @@ import { votersOf } from '@shared/plan/outage'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { median, quantile } from '@shared/stats/quantiles'
+import { noDescriptions } from '@shared/system/in-plan'
 import { electionTimes } from './election'
 
 /**
@@ -52,7 +53,7 @@ export function forecastTimes(plan: Pick<Plan, 'cluster' | 'zones'>, crashes = 3
  * system that can't be simulated.
  */
 export function forecastOf(text: string): { medianMs: number; p95Ms: number } | null {
-  const { plan } = parsePlan(text)
+  const { plan } = parsePlan(text, noDescriptions)
   if (plan === null || !has(plan, 'raft') || votersOf(plan.cluster.nodes).length < 3) return null
   const times = forecastTimes(plan)
   return { medianMs: quantile(times, 0.5)!, p95Ms: quantile(times, 0.95)! }

@@ -4,13 +4,21 @@ import { z } from 'zod'
 import type { RequestOf } from '@shared/api/contract'
 import type { Measuring } from '@shared/api/drills'
 import { message } from '@shared/languages/message'
-import { drillForm, drillFormOf, drillText, newDrillForm, withDrillSystem } from '@shared/plan/drill-form'
+import {
+  type DrillForm,
+  drillForm,
+  drillFormOf,
+  drillText,
+  newDrillForm,
+  withDrillSystem,
+} from '@shared/plan/drill-form'
 import { valueAt } from '@shared/plan/edit'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
 import type { DrillReference } from '@shared/run/drill'
 import { isFileReference } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import { t } from '../i18n'
+import { descriptions } from './descriptions'
 import { drills } from './drills'
 import { call } from './engine'
 import { library } from './library'
@@ -32,6 +40,7 @@ const stored = z.object({
 type Draft = z.infer<typeof stored>
 
 const emptyDraft = (): Draft => ({ form: newDrillForm(), file: null })
+const planOfForm = (form: DrillForm): string => drillText(form, descriptions.value)
 
 export const writer = createStore('drillWriter', () => {
   const draft = ref(stored.safeParse(jsonOf(localStorage.getItem(KEY) ?? '')).data ?? emptyDraft())
@@ -40,7 +49,7 @@ export const writer = createStore('drillWriter', () => {
   const replaced = shallowRef<Draft | null>(null)
 
   /** the plan as of the last check, so that typing causes no work */
-  const text = ref(drillText(form.value))
+  const text = ref(planOfForm(form.value))
   let timer: ReturnType<typeof setTimeout> | undefined
   watch(
     draft,
@@ -51,20 +60,18 @@ export const writer = createStore('drillWriter', () => {
     },
     { deep: true },
   )
-  const check = (): void => void (text.value = drillText(form.value))
+  const check = (): void => void (text.value = planOfForm(form.value))
 
-  /** Reading the list of systems makes a result follow their descriptions, which arrive later. */
-  const withSystems = <T>(read: () => T) => computed(() => (void systems.shipped, read()))
-  const parsed = withSystems(() => parsePlan(text.value))
+  const parsed = computed(() => parsePlan(text.value, descriptions.value))
   /** what can be read of the plan, also with errors */
-  const plan = withSystems(() => outlineOf(form.value.rest)?.plan ?? null)
+  const plan = computed(() => outlineOf(form.value.rest, descriptions.value)?.plan ?? null)
   const errors = computed(() => parsed.value.problems.filter(({ severity }) => severity === 'error'))
   /** Empty fields are marked only once the trainer has tried to use the drill. */
   const isDemanding = ref(false)
   const isSaved = computed(() => draft.value.file?.text === text.value)
 
   function begin(next: Draft): void {
-    replaced.value = drillText(form.value) === drillText(newDrillForm()) || isSaved.value ? null : draft.value
+    replaced.value = planOfForm(form.value) === planOfForm(newDrillForm()) || isSaved.value ? null : draft.value
     draft.value = next
     isDemanding.value = false
     check()
@@ -77,14 +84,14 @@ export const writer = createStore('drillWriter', () => {
     if (!found) return
     const system = (valueAt(found.text, 'cluster.system') ?? '').replace(/^["']|["']$/g, '')
     if (isFileReference(system)) await systems.read(system)
-    const next = drillFormOf(found.text)
+    const next = drillFormOf(found.text, descriptions.value)
     if (!next) {
       const { planErrors, openInPlanner } = message.debriefs.errors
       notice.failure = { code: 'usage', message: planErrors, remedy: openInPlanner }
       return
     }
     const own = 'plan' in source ? valueOf(await call('library:read', { id: source.plan })) : null
-    begin({ form: next, file: own?.text === drillText(next) ? own : null })
+    begin({ form: next, file: own?.text === planOfForm(next) ? own : null })
   }
 
   function undoStart(): void {
@@ -94,7 +101,7 @@ export const writer = createStore('drillWriter', () => {
 
   async function chooseSystem(system: string): Promise<void> {
     if (isFileReference(system)) await systems.read(system)
-    draft.value.form = withDrillSystem(form.value, system)
+    draft.value.form = withDrillSystem(form.value, system, descriptions.value)
   }
 
   /** Returns whether the drill can be used. If not, all its errors are shown. */

@@ -2,24 +2,24 @@
 import type { Extension } from '@codemirror/state'
 import { completionsAt, helpAt } from '@shared/plan/assist'
 import { parsePlan } from '@shared/plan/parse'
-import { handedIn } from '@shared/system/in-plan'
 import { t } from '../i18n'
+import { descriptions } from './descriptions'
 import { yamlEditor } from './yamlEditor'
 
 export const planEditor = (): Extension =>
   yamlEditor({
     label: t.plans.editor,
     problemsOf: (text) => readPlanText(text).problems,
-    isOutdated: () => latest.systems !== handedIn(),
-    completionsAt,
-    helpAt,
+    isOutdated: () => latest.systems !== descriptions.value,
+    completionsAt: (text, offset) => completionsAt(text, offset, descriptions.value),
+    helpAt: (text, offset) => helpAt(text, offset, descriptions.value),
   })
 
-let latest = { text: '', systems: handedIn(), read: parsePlan('') }
+let latest = { text: '', systems: descriptions.value, read: parsePlan('', descriptions.value) }
 
 /** Parses a text once: planner and editor check it one after the other. */
 export function readPlanText(text: string): ReturnType<typeof parsePlan> {
-  const systems = handedIn()
-  if (latest.text !== text || latest.systems !== systems) latest = { text, systems, read: parsePlan(text) }
+  const systems = descriptions.value
+  if (latest.text !== text || latest.systems !== systems) latest = { text, systems, read: parsePlan(text, systems) }
   return latest.read
 }

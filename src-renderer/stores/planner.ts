@@ -16,6 +16,7 @@ import type { Plan, Problem } from '@shared/plan/plan'
 import { type PlanPreview, previewOf } from '@shared/plan/preview'
 import { type NewFault, newFault, retargetSameAs } from '@shared/plan/timeline-edit'
 import { t } from '../i18n'
+import { descriptions } from './descriptions'
 import { allDrafts, type Draft, forgetDraft, storeDraft } from './drafts'
 import { call } from './engine'
 import { valueOf } from './notice'
@@ -60,7 +61,7 @@ export const planner = createStore('planner', () => {
   /** the text as of the last check; forms read this one, so that typing causes no work for them */
   const checkedText = ref('')
   /** what can be read of it, also with errors: its values and their fields */
-  const outline = computed(() => outlineOf(checkedText.value))
+  const outline = computed(() => outlineOf(checkedText.value, descriptions.value))
   const isOpen = computed(() => state.value !== null)
   const isChanged = computed(() => isOpen.value && (file.value === null || text.value !== savedText.value))
   const canUndo = computed(() => state.value !== null && undoDepth(state.value) > 0)
@@ -263,7 +264,7 @@ export const planner = createStore('planner', () => {
 
   /** Adds a fault to the timeline and selects it. @returns its id; null = the text can't be changed now */
   function addFault(fault: NewFault): string | null {
-    const { id, edits } = newFault(text.value, fault)
+    const { id, edits } = newFault(text.value, fault, descriptions.value)
     if (!edit(...edits)) return null
     selected.value = id
     return id

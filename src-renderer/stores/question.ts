@@ -3,6 +3,7 @@ import { computed, ref, shallowRef } from 'vue'
 import { withSituations } from '@shared/plan/compare-edit'
 import { parsePlan } from '@shared/plan/parse'
 import { missingSituations } from '@shared/plan/timeout-costs'
+import { descriptions } from './descriptions'
 import { navigation } from './navigation'
 import { askedPlan, formOf, planValues, type QuestionForm } from './questionForm'
 import { createStore } from './store'
@@ -20,7 +21,7 @@ export const question = createStore('question', () => {
   const values = computed(() => planValues(plan.value?.text ?? ''))
   /** the plan with the question; null = the form is not complete */
   const text = computed(() => plan.value && askedPlan(plan.value.text, form.value, values.value))
-  const parsed = computed(() => (text.value === null ? null : parsePlan(text.value)))
+  const parsed = computed(() => (text.value === null ? null : parsePlan(text.value, descriptions.value)))
   const missing = computed(() => {
     const comparison = parsed.value?.comparison
     return comparison?.kind === 'figures' ? missingSituations(comparison.configurations) : []
@@ -42,7 +43,7 @@ export const question = createStore('question', () => {
 
   /** Changes only this copy of the plan, never its file. */
   function addMissing(): void {
-    const completed = withSituations(text.value!)
+    const completed = withSituations(text.value!, descriptions.value)
     plan.value = { ...plan.value!, text: completed.text }
     added.value = [...added.value, ...completed.added]
   }

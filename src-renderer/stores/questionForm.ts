@@ -7,6 +7,7 @@ import type { Field } from '@shared/plan/field'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
 import { multipleOf, scaleOf } from '@shared/plan/scale'
 import { understood } from '@shared/plan/typed'
+import { descriptions } from './descriptions'
 
 export interface QuestionForm {
   kind: 'figures' | 'search'
@@ -36,7 +37,7 @@ const NAMES = /\.(id|name|fault|phase|until)$/
 
 /** Returns what the reader of plans looks for in this one, so that the settings of its system are included. */
 export function planValues(text: string): PlanValue[] {
-  return [...(outlineOf(text)?.source.values ?? [])]
+  return [...(outlineOf(text, descriptions.value)?.source.values ?? [])]
     .filter(([at]) => OFFERED.test(at) && !NAMES.test(at))
     .map(([at, { kind, help, initial, format }]) => ({
       path: at.replace(
@@ -52,7 +53,7 @@ export function planValues(text: string): PlanValue[] {
 
 /** Returns the form with what the plan's own `compare` asks, if it runs the plan. */
 export function formOf(text: string): QuestionForm {
-  const { comparison: found } = parsePlan(text)
+  const { comparison: found } = parsePlan(text, descriptions.value)
   const comparison = found?.kind === 'trials' ? undefined : found
   const { vary, by = 'availability' } = comparison
     ? (parse(text, { merge: true }).compare as Record<string, unknown>)
@@ -76,7 +77,12 @@ export function formOf(text: string): QuestionForm {
 export function askedPlan(text: string, form: QuestionForm, values: readonly PlanValue[]): string | null {
   const meant = (path: string, typed: string): string => {
     const at = values.find((one) => one.path === path)?.at
-    return (at !== undefined && /^[\d.]+$|\d\s*[-–]\s*\d/.test(typed) && understood(text, at, typed)?.value) || typed
+    return (
+      (at !== undefined &&
+        /^[\d.]+$|\d\s*[-–]\s*\d/.test(typed) &&
+        understood(text, at, typed, descriptions.value)?.value) ||
+      typed
+    )
   }
   const trials = form.trials[form.kind]
   const own = formOf(text)
@@ -105,7 +111,7 @@ export function rangeAround(text: string, path: string, field: Field<unknown>, v
       const end = scale ? multipleOf(scale, value || 100 * scale.step, factor) : value
       return field.format(Math.min(field.max ?? Infinity, Math.max(field.min ?? 0, end)))
     })
-  const isValid = (end: string): boolean => understood(text, path, end) !== null
+  const isValid = (end: string): boolean => understood(text, path, end, descriptions.value) !== null
   const own = field.format(value)
   return [ends([0.25, 0.5]).find(isValid) ?? own, ends([4, 2]).find(isValid) ?? own]
 }

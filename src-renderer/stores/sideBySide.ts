@@ -4,6 +4,7 @@ import type { Failure } from '@shared/api/contract'
 import { describeSideBySide } from '@shared/result/side-by-side'
 import type { Document } from '@shared/result/document'
 import type { DocumentFormat } from '@shared/result/formats'
+import { descriptions } from './descriptions'
 import { call } from './engine'
 import { navigation, type Screen } from './navigation'
 import { saveFile } from './notice'
@@ -39,7 +40,11 @@ export const sideBySide = createStore('sideBySide', () => {
     if (own !== newest) return // others were opened meanwhile
     const failed = results.find((result) => !result.ok)
     if (failed) failure.value = failed.error
-    else document.value = describeSideBySide(results.flatMap((result) => (result.ok ? [result.value] : [])))
+    else
+      document.value = describeSideBySide(
+        results.flatMap((result) => (result.ok ? [result.value] : [])),
+        descriptions.value,
+      )
   }
 
   return { document, failure, origin, open, save }

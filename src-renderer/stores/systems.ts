@@ -2,7 +2,8 @@
 import { shallowRef } from 'vue'
 import type { Result } from '@shared/api/contract'
 import type { SystemEntry } from '@shared/api/systems'
-import { handIn, isFileReference, withReferences } from '@shared/system/in-plan'
+import { isFileReference, withReferences } from '@shared/system/in-plan'
+import { descriptions } from './descriptions'
 import { call } from './engine'
 import { planner } from './planner'
 import { createStore } from './store'
@@ -49,7 +50,7 @@ export const systems = createStore('systems', () => {
 
   /** Plans are checked with these descriptions from now on. */
   function useDescriptions(): void {
-    handIn((reference) => entryOf(reference)?.found ?? null)
+    descriptions.value = (reference) => entryOf(reference)?.found ?? null
     planner.checkAgain()
   }
 

@@ -18,6 +18,7 @@ import type { BadRequests } from '../run/bad-requests'
 import type { CallGraph } from '../run/call-layers'
 import type { ProcessLine } from '../run/logs'
 import type { FaultRecord, NodeState, ReportModel, Span, Timeline } from '../run/report'
+import { noDescriptions } from '../system/in-plan'
 
 export interface FilmFault {
   id: string
@@ -115,7 +116,7 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
 
 /** The plan of a run has the outline of its services, so today's description is not read. */
 function servicesOf({ links, nodes }: Timeline, planText: string): FilmServices | null {
-  const plan = links && nodes.length > 0 ? outlineOf(planText, () => null)?.plan : null
+  const plan = links && nodes.length > 0 ? outlineOf(planText, noDescriptions)?.plan : null
   if (!links || !plan || !has(plan, 'services')) return null
   const { services } = plan.cluster
   return {

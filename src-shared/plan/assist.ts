@@ -5,6 +5,7 @@
 import { type Document, isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../languages/message'
 import type { Text } from '../languages/text'
+import type { Systems } from '../system/in-plan'
 import { capabilitiesOf, has, httpLinks, lacking, USUAL_CAPABILITIES } from './capabilities'
 import { subjectsWith } from './condition-form'
 import { faultKinds } from './faults'
@@ -43,8 +44,8 @@ export interface Assisted<T extends ReadText> {
   helpOf(path: string, source: Source): Text | null
 }
 
-export const completionsAt = (text: string, offset: number): Completions | null =>
-  completionsIn({ read: wholeOutlineOf, valuesAt, helpOf: helpOfKey }, text, offset)
+export const completionsAt = (text: string, offset: number, systems: Systems): Completions | null =>
+  completionsIn({ read: (now) => wholeOutlineOf(now, systems), valuesAt, helpOf: helpOfKey }, text, offset)
 
 export function completionsIn<T extends ReadText>(
   format: Assisted<T>,
@@ -152,8 +153,8 @@ export interface Help {
 }
 
 /** Returns the help for the key or the value at this position; null = there is none. */
-export function helpAt(text: string, offset: number): Help | null {
-  const outline = wholeOutlineOf(text)
+export function helpAt(text: string, offset: number, systems: Systems): Help | null {
+  const outline = wholeOutlineOf(text, systems)
   const path = outline && pathAt(outline.document, offset)
   if (!outline || path === null) return null
   const word = wordAt(text, offset)

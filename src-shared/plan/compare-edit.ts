@@ -66,10 +66,10 @@ const S = 1_000
  *
  * @returns the plan, and the entries that were added as they are written. One that fits nowhere is left out.
  */
-export function withSituations(text: string, systems?: Systems): { text: string; added: string[] } {
+export function withSituations(text: string, systems: Systems): { text: string; added: string[] } {
   const added: string[] = []
   const read = (now: string) => {
-    const { plan, comparison } = parsePlan(now, Infinity, systems)
+    const { plan, comparison } = parsePlan(now, systems)
     if (!plan || comparison?.kind !== 'figures') return null
     const { configurations } = comparison
     return { plan, timeouts: timeoutsOf(configurations)!, missing: missingSituations(configurations) }
@@ -80,7 +80,7 @@ export function withSituations(text: string, systems?: Systems): { text: string;
     const missing = now?.missing.find((one) => one.situation === situation)
     if (!now || !missing) continue
     for (const { list, item } of additionsFor(missing, now.plan, now.timeouts)) {
-      const edits: ((now: string) => EditResult)[] = [(before) => addItem(before, list, item), withRoom]
+      const edits: ((now: string) => EditResult)[] = [(before) => addItem(before, list, item), withRoom(systems)]
       const next = applyEdits(text, edits)
       if (next === text || !read(next)) continue
       text = next

@@ -3,6 +3,7 @@
  * `timeline[0].for`.
  */
 import { parseDocument, stringify } from 'yaml'
+import type { Systems } from '../system/in-plan'
 import { outlineOf, parsePlan } from './parse'
 
 export interface PlanDifference {
@@ -24,18 +25,20 @@ type Steps = readonly (string | number)[]
  * Returns the values that are not the same in all plans, in the order of the plans. A default that only some of them
  * spell out is no difference.
  */
-export function planDifferences(texts: readonly string[]): PlanDifference[] {
+export function planDifferences(texts: readonly string[], systems: Systems): PlanDifference[] {
   const plans = texts.map(valuesOf)
   const [first, ...others] = plans
-  const before = meaningOf(first)
+  const before = meaningOf(first, systems)
   const found = new Map<string, Steps>()
   for (const other of others) {
     const differing = pathsThatDiffer(first, other, []).filter((steps) => !found.has(pathOf(steps)))
     const matters = (steps: Steps, i: number): boolean =>
-      i >= CHECKED_MAX || before === null || meaningOf(withValue(first, steps, valueAt(other, steps))) !== before
+      i >= CHECKED_MAX ||
+      before === null ||
+      meaningOf(withValue(first, steps, valueAt(other, steps)), systems) !== before
     for (const steps of differing.filter(matters)) found.set(pathOf(steps), steps)
   }
-  const defaults = found.size === 0 ? null : outlineOf(texts[0]!)?.source.values
+  const defaults = found.size === 0 ? null : outlineOf(texts[0]!, systems)?.source.values
   return [...found].map(([path, steps]) => {
     const help = path.includes('[') ? undefined : defaults?.get(path) // a default of an item applies only if there is such an item
     return {
@@ -81,8 +84,8 @@ const isMap = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the plan with all its defaults as text, to compare it; null = this version does not accept it. */
-function meaningOf(values: unknown): string | null {
-  const { plan } = parsePlan(stringify(values))
+function meaningOf(values: unknown, systems: Systems): string | null {
+  const { plan } = parsePlan(stringify(values), systems)
   return plan === null ? null : JSON.stringify(plan)
 }
 

@@ -5,6 +5,7 @@
 import { isScalar, parse, parseDocument, stringify } from 'yaml'
 import { z } from 'zod'
 import { translated } from '../languages/translated'
+import { noDescriptions, type Systems } from '../system/in-plan'
 import { type DrillAction, drillActions, drillPlan } from './drill'
 import { applyEdits, asYaml, removeValue, setValue, valueAt } from './edit'
 import type { CatalogueFault } from './faults/catalogue'
@@ -45,11 +46,11 @@ const OBJECTIVE = '\n  - { name: availability, objective: 99%, good: { outcome: 
 /** The reference remedy comes when a quick trainee would have found the cause. */
 const REMEDY_AT = '30s'
 
-export const newDrillForm = (): DrillForm => drillFormOf(NEW_DRILL)!
+export const newDrillForm = (): DrillForm => drillFormOf(NEW_DRILL, noDescriptions)!
 
 /** Returns the form for a plan, whose faults last as they would in a drill; null for a plan with errors. */
-export function drillFormOf(text: string): DrillForm | null {
-  const prepared = drillPlan(text, 1)
+export function drillFormOf(text: string, systems: Systems): DrillForm | null {
+  const prepared = drillPlan(text, systems, 1)
   if (!prepared) return null
   const { drill, slos } = prepared.plan
   const written = parse(prepared.text, { merge: true }) as {
@@ -93,7 +94,7 @@ const entryOf = (written: Written): Entry =>
   )
 
 /** Returns the plan of a form. Its problems have the paths `timeline[…]`, `drill.…` and `phases.faults`. */
-export function drillText(form: DrillForm): string {
+export function drillText(form: DrillForm, systems: Systems): string {
   const sentence = (key: 'service' | 'brief' | 'cause' | 'remedy' | 'lesson', isRequired = false): string[] =>
     isRequired || form[key].trim() !== '' ? [`${key}: ${quoted(form[key])}`] : []
   const messages = form.messages.map(
@@ -111,12 +112,12 @@ export function drillText(form: DrillForm): string {
     ...listOf('steps', form.steps.map(itemOf)),
     ...sentence('lesson'),
   ]
-  return `${planText(form)}drill:\n${section.map((line) => `  ${line}\n`).join('')}`
+  return `${planText(form, systems)}drill:\n${section.map((line) => `  ${line}\n`).join('')}`
 }
 
 /** Returns the plan without its section `drill`. As in every drill, the faults may be as bad as they get. */
-function planText({ rest, limit, service, faults }: DrillForm): string {
-  const voters = votersOf(outlineOf(rest)?.plan?.cluster.nodes ?? []).length
+function planText({ rest, limit, service, faults }: DrillForm, systems: Systems): string {
+  const voters = votersOf(outlineOf(rest, systems)?.plan?.cluster.nodes ?? []).length
   const head = applyEdits(rest, [
     (now) => setValue(now, 'title', quoted(service.trim().slice(0, 60) || 'Drill')),
     (now) => setValue(now, 'phases.baseline', '60s'),
@@ -141,8 +142,8 @@ const pairsOf = (values: Entry): string[] =>
 const itemOf = (values: Entry): string => `{ ${pairsOf(values).join(', ')} }`
 
 /** Returns the form with another system. Faults get targets that exist there, or are removed. */
-export function withDrillSystem(form: DrillForm, system: string): DrillForm {
-  const text = withSystem(planText(form), system)
+export function withDrillSystem(form: DrillForm, system: string, systems: Systems): DrillForm {
+  const text = withSystem(planText(form, systems), system, systems)
   const { timeline } = parse(text) as { timeline?: Written[] | null }
   const rest = applyEdits(text, [(now) => removeValue(now, 'timeline')])
   return { ...form, rest, faults: (timeline ?? []).map(entryOf), steps: [] }
@@ -152,17 +153,18 @@ export function withDrillSystem(form: DrillForm, system: string): DrillForm {
 export function newFaultEntry(
   form: DrillForm,
   { example }: CatalogueFault,
+  systems: Systems,
   id = unusedId(form.faults, 'fault'),
 ): Entry {
   const added: Entry = { ...entryOf(parse(example) as Written), id, at: '0s', for: '' }
   if (!('target' in added)) return added
-  const fitted = withFittingTarget(planText({ ...form, faults: [added] }), 'timeline[0]')
+  const fitted = withFittingTarget(planText({ ...form, faults: [added] }, systems), 'timeline[0]', systems)
   return entryOf((parse(fitted) as { timeline: Written[] }).timeline[0]!)
 }
 
 /** Returns the entries that perform a trainee's action in the reference run, where possible on the first fault's node. */
-export function newSteps(form: DrillForm, action: DrillAction): Entry[] {
-  const plan = outlineOf(planText(form))?.plan ?? undefined
+export function newSteps(form: DrillForm, action: DrillAction, systems: Systems): Entry[] {
+  const plan = outlineOf(planText(form, systems), systems)?.plan ?? undefined
   const ids = plan?.cluster.nodes.map(({ id }) => id) ?? []
   const { on, lasts, faults } = drillActions[action]
   const hit = plan?.timeline[0]

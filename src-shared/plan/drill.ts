@@ -4,6 +4,7 @@
  * recorded, measured and can be repeated.
  */
 import { seededRandom } from '../stats/random'
+import { noDescriptions, type Systems } from '../system/in-plan'
 import { type Capability, has, lacking } from './capabilities'
 import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue } from './edit'
 import { faultOf } from './faults'
@@ -34,10 +35,11 @@ const CLOSING_MS = 180_000
  */
 export function drillPlan(
   text: string,
+  systems: Systems,
   seed: number,
   healthyMs = healthyMsOf(seed),
 ): { text: string; plan: Plan } | null {
-  const written = parsePlan(text).plan
+  const written = parsePlan(text, systems).plan
   if (!written) return null
   const phases = {
     warmup: 1_000,
@@ -69,7 +71,7 @@ export function drillPlan(
         common,
       )
   for (const candidate of [lasting, common]) {
-    const { plan } = parsePlan(candidate)
+    const { plan } = parsePlan(candidate, systems)
     if (plan) return { text: candidate, plan }
   }
   return null
@@ -77,7 +79,7 @@ export function drillPlan(
 
 /** A recorded drill was cut when its incident ended. This gives the next trainee the usual time again. */
 export function withWholeIncident(text: string): string {
-  const faultsMs = parsePlan(text).plan?.phases.faultsMs ?? INCIDENT_MS
+  const faultsMs = parsePlan(text, noDescriptions).plan?.phases.faultsMs ?? INCIDENT_MS
   return faultsMs >= INCIDENT_MS ? text : edited(text, setValue(text, 'phases.faults', formatDuration(INCIDENT_MS)))
 }
 

@@ -1,4 +1,5 @@
 /** Makes a plan from an interval of a run: the faults of that time, each as an entry of its own. */
+import { noDescriptions } from '../system/in-plan'
 import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue } from './edit'
 import { changedParameters } from './faults/configured'
 import { parsePlan } from './parse'
@@ -16,7 +17,7 @@ const SHORTEST_MS = 1_000
  * @param fromMs since load start
  */
 export function planOfInterval(text: string, fromMs: number, toMs: number): string {
-  const { plan } = parsePlan(text)
+  const { plan } = parsePlan(text, noDescriptions)
   if (!plan) return text
   const faults = unfold(plan, plan.seed)
     .map((spec) => ({ spec, ...faultTimes(spec, plan) }))

@@ -1,5 +1,5 @@
 /** Keeps a plan valid when a person gives it another system, or adds a fault without choosing a target. */
-import { handedIn, type Systems } from '../system/in-plan'
+import type { Systems } from '../system/in-plan'
 import { has } from './capabilities'
 import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from './edit'
 import { faultKinds } from './faults'
@@ -22,8 +22,8 @@ const STEPS_MAX = 200
  * Returns the plan with another system. Faults get targets that exist there, and what the system lacks is removed. A
  * plan that already has errors only loses the settings of its former system.
  */
-export function withSystem(text: string, system: string, systems: Systems = handedIn()): string {
-  const before = parsePlan(text, Infinity, systems).plan
+export function withSystem(text: string, system: string, systems: Systems): string {
+  const before = parsePlan(text, systems).plan
   const isKnown = (name: string): boolean => SYSTEMS.some((known) => known === name)
   const former = (valueAt(text, 'cluster.system') ?? 'faultline').replace(/^["']|["']$/g, '')
   const outdated = [
@@ -71,7 +71,7 @@ function withoutMisfits(text: string, systems: Systems): string {
 }
 
 /** Returns the plan with the first target that an entry of the timeline accepts; unchanged if there is none. */
-export function withFittingTarget(text: string, entry: string, systems: Systems = handedIn()): string {
+export function withFittingTarget(text: string, entry: string, systems: Systems): string {
   const plan = outlineOf(text, systems)?.plan
   const targets = faultKinds.find(({ kind }) => kind === valueAt(text, `${entry}.fault`))?.targets
   for (const target of plan ? usualTargets(plan, targets === 'nodes or links') : []) {
@@ -88,4 +88,4 @@ function usualTargets({ cluster }: Plan, hasLinks: boolean): string[] {
 }
 
 const errorPaths = (text: string, systems: Systems): string[] =>
-  parsePlan(text, Infinity, systems).problems.flatMap(({ severity, path }) => (severity === 'error' ? [path] : []))
+  parsePlan(text, systems).problems.flatMap(({ severity, path }) => (severity === 'error' ? [path] : []))

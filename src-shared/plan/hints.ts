@@ -20,7 +20,7 @@ import { MONKEY, unfold } from './unfold'
 const NAMES_MAX = 4
 
 /** Returns none for a plan with errors. */
-export function hintsOf(text: string, systems?: Systems): Problem[] {
+export function hintsOf(text: string, systems: Systems): Problem[] {
   const outline = outlineOf(text.replace(/^\uFEFF/, ''), systems)
   if (!outline?.plan || outline.source.hasErrors()) return []
   const { plan, document, source } = outline

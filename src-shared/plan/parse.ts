@@ -5,7 +5,7 @@
 import { type Document, isSeq, LineCounter, Scalar, type YAMLMap, YAMLSeq } from 'yaml'
 import { wrongKindOf } from '../file-kinds'
 import { message } from '../languages/message'
-import { descriptionFor, handedIn, type Systems } from '../system/in-plan'
+import { descriptionFor, type Systems } from '../system/in-plan'
 import { capabilitiesOf } from './capabilities'
 import { checkPlan } from './check'
 import {
@@ -109,11 +109,10 @@ export interface PlanVariant {
 }
 
 /**
+ * @param systems finds the description that the plan names. Its nodes, requests and capabilities depend on it
  * @param capacityPerS highest total request rate that this machine sustains; a plan that exceeds it gets a warning
- * @param systems finds the description that the plan names; without one, the system's settings are read as they are
- *   written
  */
-export function parsePlan(text: string, capacityPerS = Infinity, systems: Systems = handedIn()): ParsedPlan {
+export function parsePlan(text: string, systems: Systems, capacityPerS = Infinity): ParsedPlan {
   const given = { capacityPerS, systems }
   const planText = text.replace(/^\uFEFF/, '') // a byte order mark would shift the columns of the first line
   const wrongKind = wrongKindOf(planText, 'plan')
@@ -180,7 +179,7 @@ export function parsePlan(text: string, capacityPerS = Infinity, systems: System
  */
 export function outlineOf(
   text: string,
-  systems: Systems = handedIn(),
+  systems: Systems,
 ): { document: Document; source: Source; root: PlanMap | null; plan: Plan | null } | null {
   if (refusalOfSize(text)) return null
   const document = readYaml(text)
@@ -191,7 +190,7 @@ export function outlineOf(
 }
 
 /** As `outlineOf`, but it also looks for the keys of `variants` and `compare`, which are not values of a run. */
-export function wholeOutlineOf(text: string, systems?: Systems): ReturnType<typeof outlineOf> {
+export function wholeOutlineOf(text: string, systems: Systems): ReturnType<typeof outlineOf> {
   const outline = outlineOf(text, systems)
   const { root, plan } = outline ?? {}
   if (root && plan) readCompare(root, plan, readVariants(root), () => ({ result: null, problems: [] }))

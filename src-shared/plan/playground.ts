@@ -4,7 +4,7 @@
  */
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
-import { handedIn, type Systems } from '../system/in-plan'
+import type { Systems } from '../system/in-plan'
 import { has } from './capabilities'
 import { addItem, applyEdit, applyEdits, asYaml, setValue } from './edit'
 import { parsePlan } from './parse'
@@ -20,10 +20,7 @@ import { formatDuration, formatRate } from './units'
 export const PLAYGROUND_TITLE = 'Playground'
 
 /** @param system as in a plan. A system that a file describes has its own number of nodes. */
-export function playgroundPlan(
-  { nodes, system }: { nodes: number; system: string },
-  systems: Systems = handedIn(),
-): string {
+export function playgroundPlan({ nodes, system }: { nodes: number; system: string }, systems: Systems): string {
   const isKnown = SYSTEMS.some((name) => name === system)
   const cluster = [
     ...(system === 'faultline' ? [] : [`system: ${asYaml(system)}`]),
@@ -35,7 +32,7 @@ title: ${PLAYGROUND_TITLE}
 seed: 42
 cluster: { ${cluster.join(', ')} }
 `
-  const { plan } = parsePlan(head, Infinity, systems)
+  const { plan } = parsePlan(head, systems)
   const ofServices = plan !== null && has(plan, 'services')
   const radius = `blastRadius: { ${isKnown ? `nodes: ${nodes}, ` : ''}allowQuorumLoss: true }\n`
   const rate = (isKnown ? formatRate : upToText)(ofServices ? SERVICES_RATE_PER_S : 100)
@@ -94,8 +91,9 @@ export function withFault(
   id: string,
   atMs: number,
   forMs: number | 'end' | null,
+  systems: Systems,
 ): { text: string; plan: Plan; entry: TimelineEntry } | { refused: Message } {
-  const { plan, problems } = parsePlan(text)
+  const { plan, problems } = parsePlan(text, systems)
   if (!plan) return { refused: problems[0]?.message ?? message.planSyntax.edit.invalidPlan }
   const phase = phaseTimes(plan).findLast(({ fromMs }) => fromMs <= atMs) ?? phaseTimes(plan)[0]!
   const parts = [
@@ -112,7 +110,7 @@ export function withFault(
   const added = addItem(text, 'timeline', `{ ${parts.join(', ')} }${note === undefined ? '' : ` # ${note}`}`)
   if ('refused' in added) return added
   const next = applyEdit(text, added.edit)
-  const parsed = parsePlan(next)
+  const parsed = parsePlan(next, systems)
   const entry = parsed.plan?.timeline.find((one) => one.id === id)
   return parsed.plan && entry
     ? { text: next, plan: parsed.plan, entry }
@@ -127,8 +125,8 @@ export function withFault(
  * Shortens the phases of a run that a person ended: the phase at that time ends then, and recovery is as short as a
  * plan allows.
  */
-export function endedAt(text: string, atMs: number): string {
-  const { plan } = parsePlan(text)
+export function endedAt(text: string, atMs: number, systems: Systems): string {
+  const { plan } = parsePlan(text, systems)
   if (!plan) return text
   const shortest: Record<PlanPhase, number> = {
     warmup: 0,

@@ -1,6 +1,7 @@
 /**
  * What a plan will do: its faults as bars on the time axis, and the facts that a person should know before starting it.
  */
+import type { Systems } from '../system/in-plan'
 import { type RuleSight, sightOf } from './alert-rules'
 import { worstMoments } from './blast-radius'
 import { expand, inOrder } from './expand'
@@ -70,8 +71,8 @@ export function faultBars(plan: Plan): FaultBar[] {
 }
 
 /** Returns what a fault of a plan's text adds to round trips; null = nothing, or the text has errors. */
-export function roundTripIn(text: string, entry: string): ReturnType<typeof addedRoundTrip> {
-  const { plan } = parsePlan(text)
+export function roundTripIn(text: string, entry: string, systems: Systems): ReturnType<typeof addedRoundTrip> {
+  const { plan } = parsePlan(text, systems)
   const found = plan && inOrder(plan, plan.seed).find(({ spec }) => spec.entry === entry)
   return found ? addedRoundTrip(found.spec, found.drawn) : null
 }

@@ -26,20 +26,20 @@ export interface Refusal {
  * @param settings as on the command line: `cluster.nodes=3`, `timeline[0].for=5s`,
  *   `variants.bad["cluster.raft.preVote"]=false`
  */
-export function setValues(text: string, settings: readonly string[]): { text: string } | Refusal {
+export function setValues(text: string, settings: readonly string[], systems: Systems): { text: string } | Refusal {
   if (wrongKindOf(text, 'plan') !== null) return { text } // reading it says what it is
   let now = masked(text)
   for (const setting of settings) {
     const [, path = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
     if (path === '') return { refused: message.planSyntax.set.incomplete(setting), suggestion: '--set cluster.nodes=3' }
-    const changed = withValue(now, path.trim(), asYaml(value.trim()))
+    const changed = withValue(now, path.trim(), asYaml(value.trim()), systems)
     if (typeof changed !== 'string')
       return {
         refused: message.grammar.labelled(`--set ${setting}`, changed.refused),
-        suggestion: nearestPath(path, now),
+        suggestion: nearestPath(path, now, systems),
       }
-    if (isUnknown(path, changed))
-      return { refused: message.planSyntax.set.unknownPath(setting, path), suggestion: nearestPath(path, now) }
+    if (isUnknown(path, changed, systems))
+      return { refused: message.planSyntax.set.unknownPath(setting, path), suggestion: nearestPath(path, now, systems) }
     now = changed
   }
   return { text: unmasked(now) }
@@ -49,8 +49,8 @@ export function setValues(text: string, settings: readonly string[]): { text: st
  * Changes only the characters of the value. Where anchors share values, only this place changes, which needs the text
  * to be written anew.
  */
-function withValue(text: string, path: string, value: string): string | { refused: Message } {
-  const outline = outlineOf(text)
+function withValue(text: string, path: string, value: string, systems: Systems): string | { refused: Message } {
+  const outline = outlineOf(text, systems)
   if (!outline || outline.source.aliases.length === 0) {
     const result = setValue(text, path, value)
     return 'refused' in result ? result : applyEdit(text, result.edit)
@@ -71,8 +71,8 @@ function withValue(text: string, path: string, value: string): string | { refuse
 }
 
 /** As `parsePlan`, but names placeholders as the cause of what is wrong with them. */
-export function parseTemplate(text: string, capacityPerS?: number, systems?: Systems): ParsedPlan {
-  const parsed = parsePlan(text, capacityPerS, systems)
+export function parseTemplate(text: string, systems: Systems, capacityPerS?: number): ParsedPlan {
+  const parsed = parsePlan(text, systems, capacityPerS)
   const places = parsed.plan ? [] : [...text.matchAll(PLACEHOLDER)]
   if (places.length === 0 || wrongKindOf(text, 'plan') !== null) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
@@ -84,7 +84,7 @@ export function parseTemplate(text: string, capacityPerS?: number, systems?: Sys
       message.planSyntax.set.fillIn,
     )
   })
-  const others = parsePlan(masked(text), capacityPerS, systems).problems.filter(({ line, column }) =>
+  const others = parsePlan(masked(text), systems, capacityPerS).problems.filter(({ line, column }) =>
     problems.every((one) => one.line !== line || one.column !== column),
   )
   return { ...parsed, problems: inOrder([...problems, ...others]) }
@@ -100,9 +100,9 @@ const masked = (text: string): string => text.replace(PLACEHOLDER, '\uE000\uE001
 const unmasked = (text: string): string => text.replace(/\uE000\uE001(\w+)\uE002/g, '${$1}')
 
 /** Whether the plan has an unknown key on the way to this value. */
-function isUnknown(path: string, text: string): boolean {
+function isUnknown(path: string, text: string, systems: Systems): boolean {
   const steps = pathSteps(path)
-  const source = outlineOf(text)?.source
+  const source = outlineOf(text, systems)?.source
   if (!source) return false
   let at = ''
   for (const step of steps) {
@@ -114,8 +114,8 @@ function isUnknown(path: string, text: string): boolean {
 }
 
 /** Returns the known path that was probably meant: with the same end, or the most similar one. */
-function nearestPath(path: string, text: string): string | null {
-  const source = outlineOf(text)?.source
+function nearestPath(path: string, text: string, systems: Systems): string | null {
+  const source = outlineOf(text, systems)?.source
   if (!source) return null
   const known = pathsIn(source)
   const end = path.split('.').at(-1)!

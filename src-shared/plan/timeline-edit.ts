@@ -2,6 +2,7 @@
  * Adds and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end
  * after it.
  */
+import type { Systems } from '../system/in-plan'
 import { has } from './capabilities'
 import { addItem, type EditResult, setValue, valueAt } from './edit'
 import type { CatalogueFault } from './faults/catalogue'
@@ -34,8 +35,9 @@ export interface NewFault {
 export function newFault(
   text: string,
   { fault: { fault, example }, atMs, target }: NewFault,
+  systems: Systems,
 ): { id: string; edits: Edit[] } {
-  const plan = outlineOf(text)?.plan ?? null
+  const plan = outlineOf(text, systems)?.plan ?? null
   let number = 1
   while (text.includes(`${fault}-${number}`)) number++
   const id = `${fault}-${number}`
@@ -45,8 +47,10 @@ export function newFault(
     id,
     edits: [
       (now) => addItem(now, 'timeline', target ? item.replace('target: leader', `target: ${target}`) : item),
-      withRoom,
-      ...(plan && needsOtherTarget(plan, target ?? null, fault, item) ? [retargeted] : []),
+      withRoom(systems),
+      ...(plan && needsOtherTarget(plan, target ?? null, fault, item)
+        ? [(now: string) => retargeted(now, systems)]
+        : []),
     ],
   }
 }
@@ -58,10 +62,10 @@ function needsOtherTarget(plan: Plan, chosen: string | null, fault: string, item
 }
 
 /** Gives the last entry a target that exists. */
-const retargeted: Edit = (text) => {
+function retargeted(text: string, systems: Systems): EditResult {
   let index = 0
   while (valueAt(text, `timeline[${index + 1}]`) !== null) index++
-  return { edit: { from: 0, to: text.length, insert: withFittingTarget(text, `timeline[${index}]`) } }
+  return { edit: { from: 0, to: text.length, insert: withFittingTarget(text, `timeline[${index}]`, systems) } }
 }
 
 const startOfFaults = (plan: Plan): number => phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs
@@ -77,6 +81,7 @@ export function movedFault(
   fromMs: number,
   toMs: number,
   phase: { fromMs: number; toMs: number },
+  systems: Systems,
 ): Edit[] {
   const lengthMs = (bar.isOpenEnded ? phase.toMs : fromMs + bar.toMs - bar.fromMs) - fromMs
   return [
@@ -86,7 +91,7 @@ export function movedFault(
     ...(toMs - fromMs === lengthMs || !bar.canResize
       ? []
       : [(now: string) => setValue(now, `${bar.path}.for`, formatDuration(toMs - fromMs))]),
-    withRoom,
+    withRoom(systems),
   ]
 }
 
@@ -101,20 +106,22 @@ export function retargetSameAs(text: string, id: string, target: string): Edit[]
   return edits
 }
 
-/** Lengthens each phase up to the end of its last fault, in whole seconds. */
-export function withRoom(text: string): EditResult {
-  const plan = outlineOf(text)?.plan
-  const short =
-    plan &&
-    phaseTimes(plan).flatMap(({ phase, fromMs, toMs }) => {
-      const neededMs = Math.max(0, ...plan.timeline.filter((entry) => entry.phase === phase).map(endMs))
-      return neededMs > toMs - fromMs ? [{ phase, neededMs: Math.ceil(neededMs / S) * S }] : []
-    })[0]
-  if (!short) return { edit: { from: 0, to: 0, insert: '' } }
-  const length = formatDuration(short.neededMs)
-  const isOpen = short.phase === 'recovery' && plan.phases.untilRecovered
-  return setValue(text, `phases.${short.phase}`, isOpen ? openText('recovery', length) : length)
-}
+/** Returns the edit that lengthens each phase up to the end of its last fault, in whole seconds. */
+export const withRoom =
+  (systems: Systems): Edit =>
+  (text) => {
+    const plan = outlineOf(text, systems)?.plan
+    const short =
+      plan &&
+      phaseTimes(plan).flatMap(({ phase, fromMs, toMs }) => {
+        const neededMs = Math.max(0, ...plan.timeline.filter((entry) => entry.phase === phase).map(endMs))
+        return neededMs > toMs - fromMs ? [{ phase, neededMs: Math.ceil(neededMs / S) * S }] : []
+      })[0]
+    if (!short) return { edit: { from: 0, to: 0, insert: '' } }
+    const length = formatDuration(short.neededMs)
+    const isOpen = short.phase === 'recovery' && plan.phases.untilRecovered
+    return setValue(text, `phases.${short.phase}`, isOpen ? openText('recovery', length) : length)
+  }
 
 /** Returns the latest end of an entry with its repetitions, in ms since the start of its phase. */
 function endMs({ atMs, forMs, repeat }: TimelineEntry): number {

@@ -2,6 +2,7 @@
  * Understands what somebody types into a field of a form, where it can mean only one thing: `200` as 200ms, `99` as
  * 99%.
  */
+import type { Systems } from '../system/in-plan'
 import { applyEdit, asYaml, type EditResult, setValue, valueAt } from './edit'
 import { fixesOf } from './fix'
 import { parsePlan } from './parse'
@@ -14,12 +15,12 @@ const CORRECTIONS_MAX = 3
  * Sets a value as it was typed. As long as it isn't valid, but has a single correction with the same numbers, this is
  * set instead.
  */
-export function setTyped(text: string, path: string, typed: string): EditResult {
+export function setTyped(text: string, path: string, typed: string, systems: Systems): EditResult {
   const set = setValue(text, path, rangeIn(typed) ?? asYaml(typed))
   if ('refused' in set) return set
   let next = applyEdit(text, set.edit)
   for (let turn = 0; turn < CORRECTIONS_MAX; turn++) {
-    const problem = parsePlan(next).problems.find(
+    const problem = parsePlan(next, systems).problems.find(
       (one) => one.severity === 'error' && (one.path === path || one.path.startsWith(`${path}[`)),
     )
     const [fix, ...others] = problem ? fixesOf(next, problem) : []
@@ -32,11 +33,16 @@ export function setTyped(text: string, path: string, typed: string): EditResult 
 /**
  * Returns what a typed text will be stored as, and the plan with it; null = it is not valid, or has no single reading.
  */
-export function understood(text: string, path: string, typed: string): { value: string; text: string } | null {
-  const set = setTyped(text, path, typed)
+export function understood(
+  text: string,
+  path: string,
+  typed: string,
+  systems: Systems,
+): { value: string; text: string } | null {
+  const set = setTyped(text, path, typed, systems)
   if ('refused' in set) return null
   const next = applyEdit(text, set.edit)
-  const isWrong = parsePlan(next).problems.some(
+  const isWrong = parsePlan(next, systems).problems.some(
     (one) => one.severity === 'error' && (one.path === path || one.path.startsWith(`${path}[`)),
   )
   return isWrong ? null : { value: valueAt(next, path)!.replace(/^"([^"\\]*)"$/, '$1'), text: next }

@@ -14,6 +14,7 @@ import type { ReportModel, RunFigures } from '../run/report'
 import { pairedDifferenceOf, samplesOf } from '../stats/pairs'
 import { finite, median } from '../stats/quantiles'
 import { fewestValues, holm } from '../stats/ranks'
+import { noDescriptions } from '../system/in-plan'
 import { comparedFact, differencesTable, whatDiffers } from './side-by-side'
 import { pText } from './configurations'
 import { type Cell, type Document, note, section, table, warning } from './document'
@@ -90,7 +91,7 @@ export function repeatOfOne(model: ReportModel): RepeatModel {
 }
 
 export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison {
-  const differences = planDifferences([a.planText, b.planText])
+  const differences = planDifferences([a.planText, b.planText], noDescriptions)
   const measured = (Object.keys(figures) as (keyof typeof figures)[])
     .map((metric) => ({ metric, samples: samplesOf(valuesOf(b.result, metric), valuesOf(a.result, metric)) }))
     .filter(({ samples }) => samples.a.length > 0 && samples.b.length > 0)

@@ -11,6 +11,7 @@ import { byCheck, type CheckName, checks } from '../plan/data-checks'
 import { planDifferences, type PlanDifference, shortNames } from '../plan/difference'
 import { had, leaderlessOf, type Report, type ReportModel, wasChecked } from '../run/report'
 import { failedShareOf, type Percentile, type ResponseMs } from '../run/response'
+import type { Systems } from '../system/in-plan'
 import {
   type Cell,
   code,
@@ -139,9 +140,12 @@ function textOfValue(name: MetricName, value: Value): Phrase {
 }
 
 /** @param runs 2 to COMPARED_MAX */
-export function compareRuns(runs: readonly ReportModel[]): RunComparison {
+export function compareRuns(runs: readonly ReportModel[], systems: Systems): RunComparison {
   const reports = runs.map(({ report }) => report)
-  const differences = planDifferences(runs.map(({ planText }) => planText))
+  const differences = planDifferences(
+    runs.map(({ planText }) => planText),
+    systems,
+  )
   const metricsOfAll = shownMetrics(reports)
   const latencies = (Object.keys(LATENCIES) as (keyof typeof LATENCIES)[]).map((metric) => ({
     metric,
@@ -226,8 +230,8 @@ function warningsOf(runs: readonly ReportModel[], differences: readonly PlanDiff
   ]
 }
 
-export function describeSideBySide(runs: readonly ReportModel[]): Document {
-  const { summary, differences, warnings } = compareRuns(runs)
+export function describeSideBySide(runs: readonly ReportModel[], systems: Systems): Document {
+  const { summary, differences, warnings } = compareRuns(runs, systems)
   const compared = shownMetrics(runs.map(({ report }) => report))
   const letters = runs.map((_, i) => letterOf(i))
   const rows = compared.map(({ metric, values }): Cell[] => [

@@ -2,6 +2,7 @@
 import { type PlanDifference, planDifferences, shortNames } from '../plan/difference'
 import { PLAYGROUND_TITLE } from '../plan/playground'
 import type { RunSummary } from '../run/report'
+import { noDescriptions } from '../system/in-plan'
 
 /** Older plans with the same title are not compared, and a list has room for a few short values. */
 const PLANS_MAX = 8
@@ -47,7 +48,10 @@ function differencesIn(
       ? known.differences
       : hashes.length < 2
         ? []
-        : planDifferences(hashes.map((hash) => planText(newestOf.get(hash)!)))
+        : planDifferences(
+            hashes.map((hash) => planText(newestOf.get(hash)!)),
+            noDescriptions,
+          )
   found.set(title, { plans, differences })
   const shown = differences
     .filter(({ values }) => values.every((value) => (value ?? '').length <= CHARACTERS_MAX))

@@ -16,14 +16,11 @@ export type Systems = (reference: string) => FoundSystem | null
 export type FoundSystem =
   { description: Description; warnings?: Message[] } | { problem: Message; suggestion: string | null }
 
-let inWindow: Systems = () => null
-
 /**
- * How descriptions are found if the caller of the parser doesn't say it. In the window, every field, completion and
- * check parses the plan, so the window hands in the descriptions once, and again whenever it has read another one.
+ * Finds no description. It is for the plan that a run has stored, which has its nodes, services and requests in its
+ * text: today's description may be another one.
  */
-export const handedIn = (): Systems => inWindow
-export const handIn = (systems: Systems): void => void (inWindow = systems)
+export const noDescriptions: Systems = () => null
 
 /** A word with a slash or a point names a file. */
 export const isFileReference = (reference: string): boolean => /[\\/.]/.test(reference)

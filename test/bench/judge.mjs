@@ -138,7 +138,7 @@ async function judge(data, folder, minutes) {
   const startMs = performance.now()
   const { report } = await judgeInWorker(
     { database: join(data, 'faultline.db'), run: 'long' },
-    parsePlan(planOf(Number(minutes))).plan,
+    parsePlan(planOf(Number(minutes)), () => null).plan,
   )
   const wallS = (performance.now() - startMs) / 1_000
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()

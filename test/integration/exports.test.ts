@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import type { Systems } from '@shared/system/in-plan'
+import { noDescriptions, type Systems } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { chaosMeshWorkflow } from '../../src-main/export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../src-main/export/chaos-toolkit'
@@ -35,14 +35,17 @@ const systems: Systems = (name) => ({
 
 const ODD = 'a\rb: 1\u2028c: 2\u0085d: 3\u2029\u001b[0m\u007f\u009f \ufffe 数据 😀'
 /** Its ids are the same in Kubernetes, or those of other templates. */
-const oddPlan = parsePlan(`faultline: 1
+const oddPlan = parsePlan(
+  `faultline: 1
 title: Odd
 cluster: { nodes: 3 }
 timeline:
 ${['a_1', 'A-1', 'a-1-2', 'a-1-fault', 'timeline', 'find-leader-1', '"1e3"', '"no"']
   .map((id, index) => `  - { id: ${id}, at: ${index}s, for: 500ms, fault: latency, latency: 5ms, target: follower }`)
   .join('\n')}
-`).plan!
+`,
+  noDescriptions,
+).plan!
 oddPlan.title = ODD
 
 /** Exports all plans that ship and have a counterpart, and returns the paths. */
@@ -58,7 +61,7 @@ function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] 
       .map((name) => join(scenarios, name, 'plan.yaml')),
   ]
   return planFiles.flatMap((planFile) => {
-    const { plan } = parsePlan(readFileSync(planFile, 'utf8'), Infinity, systems)
+    const { plan } = parsePlan(readFileSync(planFile, 'utf8'), systems)
     const { faults, files } = exportPlan(plan!)
     if (faults === 0) return []
     const dir = mkdtempSync(join(place, 'plan-'))

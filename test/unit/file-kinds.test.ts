@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Wanted, wrongKindOf } from '@shared/file-kinds'
 import { parseTemplate } from '@shared/plan/set'
+import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { Handbook } from '../../src-main/cli/handbook'
 import { readInPieces, readPlan, readText } from '../../src-main/cli/plan-file'
@@ -126,7 +127,7 @@ describe('the sentence is all that is said about', () => {
   }
 
   it.each([
-    ['a plan', parseTemplate],
+    ['a plan', (text: string) => parseTemplate(text, noDescriptions)],
     ['a description', parseDescription],
     ['a target', parseProxyTarget],
   ])('%s', (_, parse) => {

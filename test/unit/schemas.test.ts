@@ -7,6 +7,7 @@ import { faultKinds } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import type { Field } from '@shared/plan/field'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { descriptionShape, planShape } from '../reference/formats'
@@ -75,7 +76,7 @@ describe('the schema of plans', () => {
     'monkey: { gap: 2s, faults: [{ fault: crash, target: any, for: 1s }] }',
     'variants: { same:, other: { cluster.nodes: 3 } }',
   ])('accepts what Faultline accepts: %j', (rest) => {
-    expect(parsePlan(plan(rest)).problems.filter(({ severity }) => severity === 'error')).toEqual([])
+    expect(parsePlan(plan(rest), noDescriptions).problems.filter(({ severity }) => severity === 'error')).toEqual([])
     expect(errorsOf(plan(rest))).toEqual([])
   })
 
@@ -95,7 +96,7 @@ describe('the schema of plans', () => {
     ['too many nodes', 'cluster: { nodes: 10 }', '<= 9'],
     ['an unknown system', 'cluster: { system: etdc }', '/cluster/system'],
   ])('rejects %s, as Faultline does', (_, rest, error) => {
-    expect(parsePlan(plan(rest)).plan).toBeNull()
+    expect(parsePlan(plan(rest), noDescriptions).plan).toBeNull()
     expect(errorsOf(plan(rest)).join('\n')).toContain(error)
   })
 })

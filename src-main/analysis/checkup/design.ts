@@ -273,7 +273,7 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   private parse(text: string): ReturnType<typeof parsePlan> {
-    const parsed = this.parsed.get(text) ?? parsePlan(text, Infinity, this.examined.systems)
+    const parsed = this.parsed.get(text) ?? parsePlan(text, this.examined.systems)
     this.parsed.set(text, parsed)
     return parsed
   }

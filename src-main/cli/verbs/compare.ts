@@ -14,7 +14,7 @@ import { duration } from '@shared/result/numbers'
 import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
 import type { ComparisonResult } from '@shared/run/comparison'
 import type { ReportModel } from '@shared/run/report'
-import type { Systems } from '@shared/system/in-plan'
+import { noDescriptions, type Systems } from '@shared/system/in-plan'
 import { Archive } from '../../engine/archive'
 import { comparisonStudy, outcomeOf } from '../../engine/comparison/comparisons'
 import { compareStudies, type Described } from '../../engine/stored-studies'
@@ -82,7 +82,11 @@ async function comparedRuns(archive: Archive, ids: readonly string[]): Promise<D
   for (const run of ids) await archive.judgeAgain(run, JUDGING_MS_MAX)
   const runs: ReportModel[] = []
   for (const run of ids) runs.push(await archive.model(run))
-  return { title: runs[0]!.report.plan.title, result: compareRuns(runs), document: describeSideBySide(runs) }
+  return {
+    title: runs[0]!.report.plan.title,
+    result: compareRuns(runs, noDescriptions),
+    document: describeSideBySide(runs, noDescriptions),
+  }
 }
 
 async function compareStored({ argument: ids, options, out }: Request): Promise<number> {

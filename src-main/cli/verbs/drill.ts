@@ -16,9 +16,10 @@ import { duration, moment, share } from '@shared/result/numbers'
 import { liveP99Text } from '@shared/result/times'
 import { causesFor, type DrillMove, type Hypothesis, HINT_POINTS, type Lookout } from '@shared/run/drill'
 import { Archive } from '../../engine/archive'
-import { bundledDrills, type Drill, drillIn, drillOfRun } from '../../engine/drills/library'
+import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
 import type { DrillSession } from '../../engine/drills/session'
+import { systemsFrom } from '../../engine/plans'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { aligned, described } from '../layout'
@@ -66,7 +67,7 @@ export const drill = verb({
     const seed = options.seed ?? null
     using archive = await Archive.open()
     const allowConcurrent = options['allow-concurrent']
-    const chosen = findDrill(name, archive, (text) => withValues(text, options.set))
+    const chosen = findDrill(name, archive, (text, systems) => withValues(text, options.set, systems))
     using _turn = await takeTurn('faultline drill', options)
     if (options.measure) {
       out.line(say.measuring(chosen.brief.id, seed ?? 1, duration(2 * chosen.brief.durationMs)))
@@ -96,12 +97,12 @@ export const drill = verb({
 export function findDrill(
   name: string,
   archive: Pick<Archive, 'planOf'> & { store: Pick<Archive['store'], 'hasRun'> },
-  change: (text: string) => string,
+  change: PlanChange,
 ): Drill {
   if (existsSync(name)) return drillIn(name, change)
   if (archive.store.hasRun(name)) {
     const { text, drill } = archive.planOf(name)
-    const changed = change(text)
+    const changed = change(text, systemsFrom('.'))
     return drillOfRun({ text: changed, drill: changed === text ? drill : null })
   }
   const { found } = bundledDrills()
@@ -203,7 +204,7 @@ async function play(
   { brief: { service, brief, system, nodes, requestsPerS, objective }, text: planText }: Drill,
   print: (line: string) => void,
 ) {
-  const plan = parsePlan(planText).plan!
+  const plan = parsePlan(planText, systemsFrom('.')).plan!
   const [capabilities, services] = [capabilitiesOf(plan), namedServices(plan.cluster)]
   const ids = services.flatMap((one) => one.nodes)
   print(

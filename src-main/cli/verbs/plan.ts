@@ -56,9 +56,9 @@ async function check({ argument: file, options, out }: Request): Promise<number>
  * a second.
  */
 async function checkedPlan(text: string, systems: Systems): Promise<ParsedPlan> {
-  const checked = parseTemplate(text, undefined, systems)
+  const checked = parseTemplate(text, systems)
   if (!checked.plan || peakRatePerS(checked.plan) <= SMALL_LOAD_PER_S) return checked
-  return parseTemplate(text, await capacityPerS(checked.plan.cluster.nodes.length), systems)
+  return parseTemplate(text, systems, await capacityPerS(checked.plan.cluster.nodes.length))
 }
 
 function sightText({ slo, rule, severity, sees_outage_ms, blind }: RuleSight): string {

@@ -88,8 +88,8 @@ export const up = verb({
 function defaultPlan(system = 'faultline'): Plan {
   const start = `faultline: 1\ntitle: up\ncluster: { system: ${JSON.stringify(system)} }\n`
   const systems = systemsFrom(process.cwd())
-  const usual = parsePlan(start, Infinity, systems)
-  const { plan, problems } = usual.plan ? usual : parsePlan(`${start}load: { mix: { put: 100 } }\n`, Infinity, systems)
+  const usual = parsePlan(start, systems)
+  const { plan, problems } = usual.plan ? usual : parsePlan(`${start}load: { mix: { put: 100 } }\n`, systems)
   if (!plan) throw usageError(message.grammar.labelled(`--system ${system}`, problems[0]!.message))
   return plan
 }

@@ -40,14 +40,15 @@ export async function examineSystem(chosen: CheckupSubject, folder: string, data
   const system = isFileReference(chosen.system) ? systemPath(chosen.system, folder) : chosen.system
   const subject = { ...chosen, system }
   const description = SYSTEMS.some((name) => name === system) ? null : descriptionOf(system, folder)
+  const systems = systemsFrom(folder)
   const set = setValues(
     basePlan(system, description),
     subject.set.map((one) => asPlanValue(one, description)),
+    systems,
   )
   if ('refused' in set) throw mistake(message.input.cannotSet(set.refused), set.suggestion)
-  const systems = systemsFrom(folder)
   const text = portable(set.text, folder)
-  const { plan, problems } = parsePlan(text, Infinity, systems)
+  const { plan, problems } = parsePlan(text, systems)
   const error = problems.find(({ severity }) => severity === 'error')
   if (!plan) throw mistake(message.configurations.errors.inSettings(error!.message), error!.suggestion)
   const ids = batteryOf(plan).map(({ id }) => id)

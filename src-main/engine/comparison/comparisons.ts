@@ -155,7 +155,7 @@ export class Comparisons {
 const trialsOf = ({ kind, seeds }: StudyRecord): number => seeds.length - (kind === 'search' ? SPARE_ROUNDS : 0)
 
 function read(text: string): { plan: Plan; comparison: PlanComparison; warnings: Text[] } {
-  const { plan, comparison, problems } = parsePlan(text, Infinity, systemsFrom(homedir()))
+  const { plan, comparison, problems } = parsePlan(text, systemsFrom(homedir()))
   const error = problems.find(({ severity }) => severity === 'error')
   if (!plan) {
     const remedy = error?.suggestion ? errors.didYouMean(error.suggestion) : null

@@ -6,6 +6,7 @@ import type { Plan, SystemName } from '@shared/plan/plan'
 import type { Comparison } from '@shared/run/comparison'
 import type { StudyRecord } from '@shared/run/study'
 import { median } from '@shared/stats/quantiles'
+import { noDescriptions } from '@shared/system/in-plan'
 
 /** How long needless elections are counted, and for how many clusters at the same time. */
 export const CALM_MS = 20_000
@@ -53,7 +54,7 @@ const read = new Map<string, TrialComparison | null>()
 
 function planned({ study, planText, seeds }: StudyRecord): TrialComparison | null {
   if (!read.has(study)) {
-    const { comparison } = parsePlan(planText)
+    const { comparison } = parsePlan(planText, noDescriptions)
     read.set(study, comparison?.kind === 'trials' ? comparison : null)
   }
   const known = read.get(study) ?? null

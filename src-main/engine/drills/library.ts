@@ -17,6 +17,7 @@ import { planDurationMs } from '@shared/plan/phases'
 import { namedServices } from '@shared/plan/services'
 import type { Slo } from '@shared/plan/plan'
 import { type DrillReference, drillReference } from '@shared/run/drill'
+import type { Systems } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import type { Archive } from '../archive'
 import { fileErrorText, portable, readFolder, readTextFile, remembered, sha256Of, systemsFrom } from '../plans'
@@ -73,20 +74,23 @@ export function drillOfRun({ text, drill }: ReturnType<Archive['planOf']>): Dril
   return bundledDrills().found.find(({ brief }) => brief.id === drill) ?? drillOf(withWholeIncident(text), drill)
 }
 
+export type PlanChange = (text: string, systems: Systems) => string
+
 /**
  * Reads a drill from a sealed file or a plan file.
  *
  * @param change is applied to a plan file, but not to a sealed one
  * @throws FaultlineError when it is neither
  */
-export function drillIn(path: string, change: (text: string) => string = (text) => text): Drill {
+export function drillIn(path: string, change: PlanChange = (text) => text): Drill {
   let text: string
   try {
     text = readTextFile(path)
   } catch (error) {
     throw new FaultlineError('usage', message.debriefs.errors.unreadable(basename(path), fileErrorText(error)))
   }
-  return drillOfText(unsealed(text) === null ? change(text) : text, dirname(resolve(path)))
+  const folder = dirname(resolve(path))
+  return drillOfText(unsealed(text) === null ? change(text, systemsFrom(folder)) : text, folder)
 }
 
 /** @param text of a sealed file or a plan. @throws FaultlineError when it is neither */
@@ -118,9 +122,10 @@ const idOf = (text: string): string => `plan-${sha256Of(text).slice(0, 12)}`
 /** @param folder to which the path of a description is relative */
 function drillOf(written: string, id: string, folder = homedir()): Drill {
   const text = portable(written, folder)
-  const prepared = drillPlan(text, 1, HEALTHY_MS_MAX)
+  const systems = systemsFrom(folder)
+  const prepared = drillPlan(text, systems, 1, HEALTHY_MS_MAX)
   if (!prepared) {
-    const problem = parsePlan(text, Infinity, systemsFrom(folder)).problems.find(({ severity }) => severity === 'error')
+    const problem = parsePlan(text, systems).problems.find(({ severity }) => severity === 'error')
     throw new FaultlineError(
       'usage',
       message.debriefs.errors.notPlayable(problem?.line ?? 1, problem?.message ?? ''),

@@ -14,6 +14,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { type Debrief, type DrillReference, drillReference } from '@shared/run/drill'
 import type { Archive } from '../archive'
 import { replaceFile } from '../../output/write'
+import { systemsFrom } from '../plans'
 import { resourcePath } from '../processes/paths'
 import { CONCURRENT, type Run } from '../run/run'
 import type { Drill } from './library'
@@ -131,7 +132,7 @@ export async function measureReference(
     return model.drill
   }
   const unattended = await play('unattended')
-  const { plan } = parsePlan(drill.text)
+  const { plan } = parsePlan(drill.text, systemsFrom('.'))
   const hasRemedy = (plan?.drill?.steps.length ?? 0) > 0
   const byTheBook = hasRemedy ? await play('by-the-book') : null
   const onsetMs = unattended.onsetMs ?? 0

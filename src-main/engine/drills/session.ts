@@ -16,6 +16,7 @@ import { nodesText } from '@shared/result/node-graphs'
 import type { DrillMove, DrillReference, Lookout } from '@shared/run/drill'
 import type { NodeReading } from '@shared/run/node-readings'
 import { objectiveOf } from '@shared/run/slo'
+import { systemsFrom } from '../plans'
 import { readableLog } from '../processes/logs'
 import { Run, type RunRequest } from '../run/run'
 import { Dashboard } from './dashboard'
@@ -71,7 +72,7 @@ export class DrillSession {
 
   /** @throws FaultlineError for a plan with errors */
   constructor(private readonly request: DrillRequest) {
-    const prepared = drillPlan(request.text, request.seed, request.healthyMs ?? testHealthyMs())
+    const prepared = drillPlan(request.text, systemsFrom('.'), request.seed, request.healthyMs ?? testHealthyMs())
     if (!prepared)
       throw new FaultlineError('usage', message.debriefs.errors.planErrors, message.debriefs.errors.openInPlanner)
     this.section = drillSectionOf(prepared.plan)

@@ -11,6 +11,7 @@ import { isMost, isProof } from '@shared/run/evidence'
 import type { Baseline } from '@shared/run/gate'
 import type { Repeat } from '@shared/run/repeat'
 import type { Host } from '@shared/run/report'
+import { noDescriptions } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import { hostWith } from '../run/host'
 import { locateSystem } from '../systems'
@@ -119,7 +120,7 @@ export async function baselineFor(
   if (found.host.cores !== here.cores) refused(say.fields.cores, String(found.host.cores), String(here.cores))
   if (found.host.system !== here.system)
     refused(say.fields.system, found.host.system ?? say.absent, here.system ?? say.absent)
-  for (const { path, values } of planDifferences([found.planText, text]))
+  for (const { path, values } of planDifferences([found.planText, text], noDescriptions))
     if (MEASURED.test(path)) refused(`\`${path}\``, values[0] ?? say.absent, values[1] ?? say.absent)
   if (found.host.cpu !== here.cpu) onNote(say.otherProcessor(found.host.cpu, here.cpu))
   return found

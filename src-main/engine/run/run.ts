@@ -17,6 +17,7 @@ import type { DrillEntry } from '@shared/run/drill'
 import type { LogRecord } from '@shared/run/logs'
 import type { Report, ReportModel } from '@shared/run/report'
 import { reasonOf } from '@shared/result/outcome'
+import { noDescriptions } from '@shared/system/in-plan'
 import { VERSION } from '@shared/version'
 import { JudgeThread } from '../../analysis/judge/judge-in-worker'
 import { type Measuring, reserveMeasuring } from '../../janitor/measuring'
@@ -25,7 +26,7 @@ import type { Store } from '../../store/store'
 import type { Disks } from '../cluster/disks'
 import { cutsPower, expectPowerCuts } from '../faults/power-cut'
 import { Lab } from '../lab'
-import { sha256Of } from '../plans'
+import { parseSystem, sha256Of } from '../plans'
 import { RunClock } from '../processes/clock'
 import { logError } from '../processes/error-log'
 import { logRecordsOf } from '../processes/log-records'
@@ -91,6 +92,8 @@ export class Run {
   private readonly journal: Journal
   private ended: LiveFrame['ended'] = null
   private begun: { measuring: Measuring; lab: Lab; system: LocatedSystem } | null = null
+  /** finds the description as it was when the run began */
+  private systems = noDescriptions
   private experiment: Experiment | null = null
   /** faults that a person injected, by id */
   private readonly manual = new Map<string, { fault: ManualFault; planned: PlannedFault }>()
@@ -130,6 +133,8 @@ export class Run {
     const system = await locateSystem(this.request.plan.cluster)
     await expectPowerCuts(this.request.plan, [this.request.data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
+    const description = system.description === undefined ? null : parseSystem(system.description).description
+    if (description) this.systems = () => ({ description })
     const measuring =
       this.request.measuring ??
       reserveMeasuring({
@@ -257,7 +262,7 @@ export class Run {
     this.expectRunning(fault)
     const { refusal } = this.experiment!.cluster.disks
     if (fault.fault === 'power-cut' && refusal) throw new FaultlineError('missing', refusal)
-    const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd) // a timer can end a moment early
+    const added = withFault(this.planText(nowMs), fault, id, Math.max(earliestMs, nowMs), this.openEnd, this.systems) // a timer can end a moment early
     if ('refused' in added)
       throw new FaultlineError('usage', message.grammar.labelled(`${fault.fault} ${fault.target}`, added.refused))
     this.manual.set(id, { fault, planned: this.experiment!.inject(added.entry)! })
@@ -349,6 +354,7 @@ export class Run {
             id,
             this.inPlan(fromMs),
             this.inPlan(toMs) <= nowMs ? toMs - fromMs : this.openEnd,
+            this.systems,
           )
           return 'refused' in added ? null : added.text
         }
@@ -364,8 +370,8 @@ export class Run {
     if (this.manual.size === 0 && !isOpenEnded) return plan
     const endMs = Math.max(0, this.inPlan(this.experiment?.nowMs ?? 0))
     const followed = this.planText(endMs, !isDrill) // a trainee's actions are not repeated
-    const text = isOpenEnded ? endedAt(followed, endMs) : followed
-    const parsed = parsePlan(text)
+    const text = isOpenEnded ? endedAt(followed, endMs, this.systems) : followed
+    const parsed = parsePlan(text, this.systems)
     if (!parsed.plan) return plan
     store.revisePlan(this.id, text, sha256Of(text))
     return parsed.plan

@@ -65,7 +65,7 @@ export function recordedRuns(runs: readonly RunSummary[], archive: Pick<Archive,
       const { figures } = run
       if (figures && !plan.timeline.every(({ fault }) => figures.faults.includes(fault))) return false // saves reading most of the plans
       if (!meanings.has(run.sha256)) {
-        const recorded = parsePlan(archive.planText(run.run), Infinity, systemsFrom('.')).plan
+        const recorded = parsePlan(archive.planText(run.run), systemsFrom('.')).plan
         meanings.set(run.sha256, recorded && meaningOf(recorded))
       }
       return meanings.get(run.sha256) === meaning

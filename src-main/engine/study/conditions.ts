@@ -7,6 +7,7 @@ import { problemsWithSeed } from '@shared/plan/check'
 import { planDifferences } from '@shared/plan/difference'
 import type { Plan } from '@shared/plan/plan'
 import type { StudyRecord } from '@shared/run/study'
+import { noDescriptions } from '@shared/system/in-plan'
 import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
@@ -74,7 +75,9 @@ export function differencesOf(stopped: Conditions, wanted: Conditions): Text[] {
   return [
     ...(stopped.planText === wanted.planText
       ? []
-      : [say.planDiffers(planDifferences([stopped.planText, wanted.planText]).map(({ path }) => path))]),
+      : [
+          say.planDiffers(planDifferences([stopped.planText, wanted.planText], noDescriptions).map(({ path }) => path)),
+        ]),
     ...(stopped.seeds[0] === wanted.seeds[0] ? [] : [say.differences.seed]),
     ...(stopped.seeds.length === wanted.seeds.length ? [] : [say.differences.count]),
     ...changed.map((name) => names[name] ?? name),

@@ -13,13 +13,14 @@ import { REPEATS_MAX } from '@shared/run/repeat'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { comparison } from '../../stores/comparison'
+import { descriptions } from '../../stores/descriptions'
 import { live } from '../../stores/live'
 import { question } from '../../stores/question'
 import FieldSelect from './FieldSelect.vue'
 
 const { form, values } = storeToRefs(question)
 const numbers = computed(() => values.value.filter(({ isNumber }) => isNumber))
-const plan = computed(() => outlineOf(question.plan?.text ?? '')?.plan)
+const plan = computed(() => outlineOf(question.plan?.text ?? '', descriptions.value)?.plan)
 const figures = computed(() => {
   const capabilities = plan.value ? capabilitiesOf(plan.value) : []
   return metricNames.filter((name) => metrics[name].unit !== 'word' && !lacking(capabilities, metrics[name].needs))

@@ -13,6 +13,7 @@ import { clock, duration, moment, NONE } from '@shared/result/numbers'
 import DetailsDialog from '../../document/DetailsDialog.vue'
 import { t } from '../../i18n'
 import RepeatButton from '../../parts/RepeatButton.vue'
+import { descriptions } from '../../stores/descriptions'
 import { call } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { planner } from '../../stores/planner'
@@ -21,7 +22,10 @@ import { reason, start } from './start'
 
 const emit = defineEmits<{ problem: [problem: Problem] }>()
 
-const problems = computed(() => [...planner.problems, ...(planner.isValid ? hintsOf(planner.checkedText) : [])])
+const problems = computed(() => [
+  ...planner.problems,
+  ...(planner.isValid ? hintsOf(planner.checkedText, descriptions.value) : []),
+])
 const preview = computed(() => planner.valid?.preview ?? null)
 /** Services have no quorum, so their outages are not counted. */
 const hasOutage = computed(() => planner.valid !== null && (has(planner.valid.plan, 'quorum') || preview.value?.worst))

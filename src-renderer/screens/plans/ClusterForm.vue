@@ -10,6 +10,7 @@ import { isFileReference } from '@shared/system/in-plan'
 import { fieldName, t } from '../../i18n'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import { systems } from '../../stores/systems'
 import PlanField from './PlanField.vue'
@@ -38,7 +39,7 @@ const hasNodes = computed(() => !planner.outline?.plan || !has(planner.outline.p
 /** Also changes or removes what only the former system has. Undo brings it back. */
 async function choose(next: string): Promise<void> {
   if (isFileReference(next)) await systems.read(next)
-  planner.change(withSystem(planner.text, next))
+  planner.change(withSystem(planner.text, next, descriptions.value))
 }
 const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kind ?? ''
 </script>

@@ -16,6 +16,7 @@ import { type EditResult, valueAt } from '@shared/plan/edit'
 import { setMetric } from '@shared/plan/scope'
 import { setTyped, understood } from '@shared/plan/typed'
 import { t } from '../../i18n'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import ExpectationScope from './ExpectationScope.vue'
 import ProblemText from './ProblemText.vue'
@@ -47,7 +48,7 @@ const meant = computed(() => {
   const found =
     parts.value === written.value.value
       ? null
-      : understood(planner.checkedText, props.path, textOf(parts, props.subject))
+      : understood(planner.checkedText, props.path, textOf(parts, props.subject), descriptions.value)
   const { value } = found ? partsOf(found.value, parts.metric) : parts
   return value === parts.value ? null : value
 })
@@ -63,7 +64,8 @@ function choose(): void {
 
 function store(...first: ((text: string) => EditResult)[]): void {
   const typed = textOf(parts, props.subject)
-  if (!planner.edit(...first, (text) => setTyped(text, props.path, typed))) Object.assign(parts, written.value)
+  if (!planner.edit(...first, (text) => setTyped(text, props.path, typed, descriptions.value)))
+    Object.assign(parts, written.value)
 }
 </script>
 

@@ -9,6 +9,7 @@ import { entryFields } from '@shared/plan/sections/timeline'
 import { retargetSameAs, withRoom } from '@shared/plan/timeline-edit'
 import { duration } from '@shared/result/numbers'
 import { t } from '../../i18n'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import ConditionField from './ConditionField.vue'
 import FaultList from './FaultList.vue'
@@ -40,12 +41,12 @@ watch(
   () => (typing.value = null),
 )
 const effect = computed(() => {
-  const added = entry.value && roundTripIn(typing.value ?? planner.checkedText, entry.value.id)
+  const added = entry.value && roundTripIn(typing.value ?? planner.checkedText, entry.value.id, descriptions.value)
   return added && t.plans.roundTrip[added.between](duration(added.addedMs))
 })
 
 /** A later end can need a longer phase. */
-const room = () => [withRoom]
+const room = () => [withRoom(descriptions.value)]
 
 /** Expectations and other faults that name this one follow its new name. */
 const renamed = (id: string) => [

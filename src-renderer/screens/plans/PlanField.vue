@@ -6,6 +6,7 @@ import { asYaml, type EditResult, removeValue, valueAt } from '@shared/plan/edit
 import { setTyped, understood } from '@shared/plan/typed'
 import type { ValueHelp } from '@shared/plan/source'
 import { t } from '../../i18n'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import ProblemText from './ProblemText.vue'
 
@@ -36,7 +37,7 @@ const problem = computed(() => planner.problems.find(({ path }) => path === prop
 const meant = computed(() =>
   options.value || typed.value.trim() === '' || typed.value === written.value
     ? null
-    : understood(planner.checkedText, props.path, typed.value.trim()),
+    : understood(planner.checkedText, props.path, typed.value.trim(), descriptions.value),
 )
 watch(meant, (now) => emit('typing', now?.text ?? null))
 const id = computed(() => `field-${props.path.replace(/[^\w]/g, '-')}`)
@@ -47,7 +48,10 @@ function store(): void {
   const edits =
     value === ''
       ? [(text: string) => removeValue(text, props.path)]
-      : [(text: string) => setTyped(text, props.path, value), ...(props.also?.(asYaml(value)) ?? [])]
+      : [
+          (text: string) => setTyped(text, props.path, value, descriptions.value),
+          ...(props.also?.(asYaml(value)) ?? []),
+        ]
   if (!planner.edit(...edits)) typed.value = written.value
 }
 </script>

@@ -9,6 +9,7 @@ import { movedFault } from '@shared/plan/timeline-edit'
 import { moment } from '@shared/result/numbers'
 import TimeStack from '../../charts/TimeStack.vue'
 import { t } from '../../i18n'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import DropLane from './DropLane.vue'
 import PlanLane from './PlanLane.vue'
@@ -36,7 +37,7 @@ const announced = ref('')
 function place(bar: FaultBar, fromMs: number, toMs: number): void {
   const phase = preview.value?.phases.find((one) => one.phase === bar.phase)
   if (!phase || bar.path === null) return
-  if (planner.edit(...movedFault(bar, fromMs, toMs, phase)))
+  if (planner.edit(...movedFault(bar, fromMs, toMs, phase, descriptions.value)))
     announced.value = t.plans.moved(bar.id, moment(fromMs), moment(toMs))
 }
 

@@ -1,7 +1,6 @@
 <!-- Runs a recorded plan again with other timeouts, load or seed. -->
 <script setup lang="ts">
 import { computed, onBeforeMount } from 'vue'
-import { outlineOf } from '@shared/plan/parse'
 import { fieldName, t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
@@ -29,7 +28,7 @@ onBeforeMount(() => {
   notice.failure = null
   discard = planner.openInDialog(props.title, props.text)
 })
-const fields = computed(() => outlineOf(planner.checkedText)?.source.values)
+const fields = computed(() => planner.outline?.source.values)
 const blocked = computed(() => (planner.isValid ? reason.value : (planner.errors[0]?.message ?? null)))
 
 async function run(): Promise<void> {

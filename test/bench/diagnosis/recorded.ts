@@ -8,7 +8,7 @@ import { judge } from '../../../src-main/analysis/judge/judge'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { openStore } from '../../../src-main/store/store'
 
-export const planOf = (text: string) => parsePlan(text, Infinity, systemsFrom('.')).plan!
+export const planOf = (text: string) => parsePlan(text, systemsFrom('.')).plan!
 
 export interface Recorded {
   text: string

@@ -12,6 +12,7 @@ import { plotSvg } from '@shared/result/plot-svg'
 import type { Comparison, ElectionTrial } from '@shared/run/comparison'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { medianInterval } from '@shared/stats/ranks'
+import { noDescriptions } from '@shared/system/in-plan'
 import { markdownTable } from '../../../src-main/report/markdown'
 import { forecastTimes } from '../../../src-main/sim/forecast'
 import { chart } from '../elections/chart'
@@ -98,7 +99,8 @@ const standalone = (svg: string): string =>
 function besideThePaper(measurements: readonly Measured[]): string {
   const planned = ['raft-figure-16', 'raft-figure-16-narrow'].flatMap(
     (name) =>
-      parsePlan(readFileSync(new URL(`comparisons/${name}.yaml`, RESOURCES), 'utf8')).comparison!.configurations,
+      parsePlan(readFileSync(new URL(`comparisons/${name}.yaml`, RESOURCES), 'utf8'), noDescriptions).comparison!
+        .configurations,
   )
   const limitMs = measurements[0]!.comparison.limit_ms
   const panels = settings.map((setting) => {

@@ -8,6 +8,7 @@ import { brotliDecompressSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Report, RunSummary } from '@shared/run/report'
+import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { optionsOf } from '../../../src-main/cli/verb'
@@ -83,7 +84,7 @@ describe.each(releases)('release %s', (name) => {
     const store = openStore(join(sandbox.data, 'faultline.db'))
     const records = store.loadRecords(release.run)
     store.close()
-    expect(times).toEqual(judge(records, parsePlan(records.header.planText).plan!).report.response_ms)
+    expect(times).toEqual(judge(records, parsePlan(records.header.planText, noDescriptions).plan!).report.response_ms)
     expect(times!.failed.requests).toBe(requests.fail + requests.unknown)
     const { runs } = (await documentOf({ line: 'runs', exit: 0 })) as { runs: RunSummary[] }
     expect(runs.find(({ run }) => run === release.run)!.figures!.response!.p99_ms).toBe(times!.all.p99)
@@ -113,7 +114,7 @@ describe.each(releases)('release %s', (name) => {
     store.close()
     expect(
       missingIn(
-        JSON.parse(JSON.stringify(judge(records, parsePlan(records.header.planText).plan!).report)),
+        JSON.parse(JSON.stringify(judge(records, parsePlan(records.header.planText, noDescriptions).plan!).report)),
         release.commands.find(({ line }) => line === 'show RUN')!.fields,
       ),
     ).toEqual([])
@@ -123,7 +124,7 @@ describe.each(releases)('release %s', (name) => {
     .split(/^---\n/m)
     .map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
   it.each(plans)('its plan or description %s is valid', (path, text) => {
-    const parsed = path.startsWith('resources/systems/') ? parseDescription(text) : parsePlan(text)
+    const parsed = path.startsWith('resources/systems/') ? parseDescription(text) : parsePlan(text, noDescriptions)
     expect('plan' in parsed ? parsed.plan : parsed.description, JSON.stringify(parsed.problems)).not.toBeNull()
   })
 })

@@ -5,6 +5,7 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { parsePlan } from '@shared/plan/parse'
 import type { Agenda, StudyHeader } from '@shared/run/study'
+import { noDescriptions } from '@shared/system/in-plan'
 import { dataFolder, type DataFolder } from '../../../src-main/engine/processes/paths'
 import { CurrentStudy } from '../../../src-main/engine/study/current'
 import { Study } from '../../../src-main/engine/study/study'
@@ -35,7 +36,13 @@ class MadeUp extends Study<Result> {
 
   /** @param onStep is called as each step begins */
   constructor(private readonly onStep: (step: Step, study: MadeUp) => void = () => undefined) {
-    super('figures', [parsePlan(PLAN).plan!], { title: 'Made up', planText: PLAN, seeds: SEEDS, store, data })
+    super('figures', [parsePlan(PLAN, noDescriptions).plan!], {
+      title: 'Made up',
+      planText: PLAN,
+      seeds: SEEDS,
+      store,
+      data,
+    })
   }
 
   protected override agenda(): Agenda {

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vit
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import type { UpLine } from '../../../src-main/engine/run/up'
 import { chaosToolkitExperiment } from '../../../src-main/export/chaos-toolkit'
 import { readJournal } from '../../../src-main/export/journal'
@@ -58,7 +59,7 @@ timeline: [${timeline}]
 `
 const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
 const exported = (planText: string, line: UpLine | null) => {
-  const { plan, problems } = parsePlan(planText)
+  const { plan, problems } = parsePlan(planText, noDescriptions)
   const target = parseProxyTarget(newProxyTarget(line && { ...line, toxiproxy: line.toxiproxy! })).value!
   const short = plan && { ...plan, phases: { ...plan.phases, recoveryMs: 0 } } // the tests wait for health instead
   return { problems, ...(short && chaosToolkitExperiment(short, 1, target, script, null)) }

@@ -21,7 +21,7 @@ it.each(['faultline', 'etcd', ...SHIPPED_SYSTEMS])(
     const { result } = await checkedUp(name, undefined, { stopAfter: 0 })
     for (const { id, plan, sentence } of result.rows) {
       expect(plan, `${id}: ${sentence}`).not.toBeNull()
-      const problems = parsePlan(plan!, Infinity, systemsFrom('.')).problems
+      const problems = parsePlan(plan!, systemsFrom('.')).problems
       // These two are true, and intended: drops test no connect timeout, and clients give up early.
       const messages = problems
         .map(({ message }) => `${id}: ${message}`)
@@ -50,7 +50,7 @@ it('each dependency is down, silent, slow and failing, and each replica dies', a
 
 it('a request may fail while a service is broken that it needs, but it may not hang', async () => {
   const { row } = await checkedUp('shop', undefined, { only: ['payments-down'] })
-  const { plan } = parsePlan(row('payments-down').plan!, Infinity, systemsFrom('.'))
+  const { plan } = parsePlan(row('payments-down').plan!, systemsFrom('.'))
   const requestsOf = (metric: string) => plan!.expect.filter((one) => one.metric === metric).map(({ op }) => op)
   expect(requestsOf('unavailability.longest')).toEqual(['view', 'browse'])
   expect(requestsOf('response.p90')).toEqual(['order', 'view', 'browse'])
@@ -71,7 +71,7 @@ it.each([
     batteryOf(plan).find((one) => one.id === id)!,
     basis,
   )
-  expect(parsePlan(written, Infinity, systems).plan!.expect.flatMap(({ link }) => link ?? [])).toEqual(links)
+  expect(parsePlan(written, systems).plan!.expect.flatMap(({ link }) => link ?? [])).toEqual(links)
 })
 
 it.each([

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { drillPlan } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { findDrill, moveOf } from '../../../src-main/cli/verbs/drill'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
@@ -52,10 +53,10 @@ describe('a recorded run', () => {
   })
 
   it('of a drill is the same drill, with time for a whole incident', () => {
-    const cut = drillPlan(text, 3)!.text.replace(/faults: [^,]+/, 'faults: 5s')
+    const cut = drillPlan(text, noDescriptions, 3)!.text.replace(/faults: [^,]+/, 'faults: 5s')
     const again = findDrill('RUN', archiveWith({ text: cut, drill: 'plan-0123456789ab' }), asWritten)
     expect(again.brief.id).toBe('plan-0123456789ab')
-    expect(parsePlan(again.text).plan!.phases.faultsMs).toBe(240_000)
+    expect(parsePlan(again.text, noDescriptions).plan!.phases.faultsMs).toBe(240_000)
   })
 
   it('is missing: the message names what there is', () => {

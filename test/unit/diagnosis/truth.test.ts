@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Finding, Incident } from '@shared/run/diagnosis'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { timedRun } from '../../../src-main/analysis/judge/timed-run'
 import { compare, truthOf } from '../../../src-main/analysis/judge/diagnosis-truth'
 import { operatorView } from '../../../src-main/analysis/judge/operator-view'
@@ -46,6 +47,7 @@ describe('the input of the diagnosis', () => {
     })
     const { plan } = parsePlan(
       `faultline: 1\ntitle: ${secret}\nseed: 1\ntimeline:\n  - { id: ${secret}, at: 1s, for: 2s, fault: crash, target: n2 }\n`,
+      noDescriptions,
     )
     const told = JSON.stringify(operatorView(timedRun(run, plan!), plan!, goodOf(plan!)))
     expect(told).not.toContain(secret)

@@ -18,7 +18,7 @@ const references = JSON.parse(readFileSync(`${folder}references.json`, 'utf8')) 
 const drills = readdirSync(folder)
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => {
-    const { plan, problems } = parsePlan(readFileSync(folder + name, 'utf8'), Infinity, systemsFrom(folder))
+    const { plan, problems } = parsePlan(readFileSync(folder + name, 'utf8'), systemsFrom(folder))
     expect(mistakesIn(problems), name).toEqual([])
     return { id: name.replace('.yaml', ''), plan: plan!, drill: plan!.drill! }
   })

@@ -1,14 +1,18 @@
 /** When the incident of a drill is over. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { Incident } from '../../../src-main/engine/drills/session'
 
-const { plan } = parsePlan(`faultline: 1
+const { plan } = parsePlan(
+  `faultline: 1
 title: T
 phases: { warmup: 0s, baseline: 10s, faults: 3m, recovery: 1m }
 timeline: [{ id: crash, at: 0s, fault: crash, target: leader }]
 slos: [{ name: a, objective: 99%, good: { outcome: ok } }]
-`)
+`,
+  noDescriptions,
+)
 
 /** Returns when and why the incident is over. @param goodAt ratio of good requests at a time in s */
 function play(goodAt: (second: number) => number, declaredFromS = Infinity): [number, string] {

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { drillPlan, drillSectionOf, type DrillAction, drillActions, onsetMsOf } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
 import { withFault } from '@shared/plan/playground'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const OWN = `faultline: 1
 title: The leader crashes twice
@@ -18,20 +19,20 @@ guards: [{ when: "availability < 20% for 20s", then: stop }]
 
 describe('a plan as a drill', () => {
   it('does not tell what happens', () => {
-    const { text, plan } = drillPlan(OWN, 7)!
+    const { text, plan } = drillPlan(OWN, noDescriptions, 7)!
     expect(plan.title).toBe('Drill: Key-value store')
     expect(text).not.toMatch(/crashes|Writes come back|expect|guards/)
   })
 
   it('is healthy for one to two minutes, which the seed determines', () => {
-    const onsets = [1, 2, 3, 4, 5].map((seed) => onsetMsOf(drillPlan(OWN, seed)!.plan)!)
+    const onsets = [1, 2, 3, 4, 5].map((seed) => onsetMsOf(drillPlan(OWN, noDescriptions, seed)!.plan)!)
     expect(new Set(onsets).size).toBe(5)
     for (const onset of onsets) expect(onset).toSatisfy((ms: number) => ms >= 63_000 && ms < 123_000) // 1 s of warm-up, and the fault comes 2 s into its phase
-    expect(onsetMsOf(drillPlan(OWN, 3)!.plan)).toBe(onsets[2])
+    expect(onsetMsOf(drillPlan(OWN, noDescriptions, 3)!.plan)).toBe(onsets[2])
   })
 
   it('keeps its faults until somebody acts, even if they cost the majority', () => {
-    const { plan } = drillPlan(OWN, 1)!
+    const { plan } = drillPlan(OWN, noDescriptions, 1)!
     expect(plan.timeline.map(({ id, forMs }) => [id, forMs])).toEqual([
       ['crash-1', null],
       ['flap', 2_000],
@@ -42,34 +43,42 @@ describe('a plan as a drill', () => {
 
   it('follows its author if it was written as a drill', () => {
     const written = `${OWN}drill: { service: Orders, brief: Orders are stored here. }\n`
-    const { plan } = drillPlan(written, 1)!
+    const { plan } = drillPlan(written, noDescriptions, 1)!
     expect(plan).toMatchObject({ title: 'Drill: Orders', phases: { faultsMs: 30_000 } })
     expect(plan.timeline[0]!.forMs).toBe(3_000)
     expect(drillSectionOf(plan)).toMatchObject({ service: 'Orders', level: 1, hints: [] })
   })
 
   it('from a recorded drill has none of the trainee’s actions', () => {
-    const { text } = drillPlan(OWN, 1)!
-    const played = withFault(text, drillActions.restart.faults('n2')[0]!, 'action-restart-1', 90_000, 'end')
+    const { text } = drillPlan(OWN, noDescriptions, 1)!
+    const played = withFault(
+      text,
+      drillActions.restart.faults('n2')[0]!,
+      'action-restart-1',
+      90_000,
+      'end',
+      noDescriptions,
+    )
     expect(played).toHaveProperty('text')
-    const again = drillPlan((played as { text: string }).text, 2)!
+    const again = drillPlan((played as { text: string }).text, noDescriptions, 2)!
     expect(again.plan.timeline.map(({ id }) => id)).toEqual(['crash-1', 'flap'])
   })
 
   it('is not possible with errors', () => {
-    expect(drillPlan('faultline: 1\n', 1)).toBeNull()
+    expect(drillPlan('faultline: 1\n', noDescriptions, 1)).toBeNull()
   })
 })
 
 it.each(Object.keys(drillActions) as DrillAction[])('the action %s consists of faults that fit any plan', (action) => {
   const { text } = drillPlan(
     OWN.replace('nodes: 5', 'nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4, spare: true }]'),
+    noDescriptions,
     1,
   )!
   const node = drillActions[action].on !== 'node' ? '' : action === 'add' ? 'n4' : 'n2'
   for (const fault of drillActions[action].faults(node)) {
-    const added = withFault(text, fault, 'action-1', 70_000, 'end')
+    const added = withFault(text, fault, 'action-1', 70_000, 'end', noDescriptions)
     expect(added).toHaveProperty('entry')
-    expect(parsePlan((added as { text: string }).text).plan).not.toBeNull()
+    expect(parsePlan((added as { text: string }).text, noDescriptions).plan).not.toBeNull()
   }
 })

@@ -11,6 +11,7 @@ import { servicesText } from '@shared/result/live-services'
 import type { LinkCall } from '@shared/run/calls'
 import { causesFor, lookoutsFor } from '@shared/run/drill'
 import type { OperationRecord } from '@shared/run/operation'
+import { noDescriptions } from '@shared/system/in-plan'
 import { placeShare, placesOf } from '../../../src-main/analysis/judge/drill/places'
 import { moveOf } from '../../../src-main/cli/verbs/drill'
 import { freshNode } from '../../../src-main/engine/cluster/node-process'
@@ -25,7 +26,7 @@ load: { rate: 20/s }
 timeline: [{ id: slow, at: 0s, fault: latency, latency: 2s, target: orders->payments }]
 slos: [{ name: availability, objective: 99%, good: { within: 500ms } }]
 `)
-const prepared = drillPlan(text, 1)!
+const prepared = drillPlan(text, noDescriptions, 1)!
 const { plan } = prepared
 const capabilities = capabilitiesOf(plan)
 
@@ -41,7 +42,7 @@ it.each(plan.cluster.nodes.map(({ id }) => id))('%s can be isolated', (node) => 
   const faults = drillActions.isolate.faults(node, plan)
   expect(faults.length).toBeGreaterThan(0)
   faults.reduce((now, fault, i) => {
-    const added = withFault(now, fault, `action-${i}`, 5_000, 'end')
+    const added = withFault(now, fault, `action-${i}`, 5_000, 'end', noDescriptions)
     if ('refused' in added) throw new Error(String(added.refused))
     return added.text
   }, prepared.text)
@@ -159,6 +160,6 @@ describe('a live frame', () => {
 it('the drills that ship on the shop can be prepared without its description at hand', () => {
   for (const name of ['17-tea-shop', '18-checkout']) {
     const drill = drillOfText(readFileSync(`resources/drills/${name}.yaml`, 'utf8'))
-    expect(drillPlan(drill.text, 1)!.plan.drill!.steps, name).toHaveLength(1)
+    expect(drillPlan(drill.text, noDescriptions, 1)!.plan.drill!.steps, name).toHaveLength(1)
   }
 })

@@ -9,6 +9,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { runText } from '@shared/result/runs'
 import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
 import type { ReportModel } from '@shared/run/report'
+import { noDescriptions } from '@shared/system/in-plan'
 import { judge as judgeRecords } from '../../../src-main/analysis/judge/judge'
 import { Archive } from '../../../src-main/engine/archive'
 import { dataFolder, type DataFolder } from '../../../src-main/engine/processes/paths'
@@ -123,7 +124,9 @@ describe('an old run', () => {
     expect(archive.list()).toEqual(listed)
     archive.close()
     const opened = await openedAgain('old')
-    expect(compareRuns([opened, model]).warnings).toContainEqual(expect.stringContaining('judged by earlier rules'))
+    expect(compareRuns([opened, model], noDescriptions).warnings).toContainEqual(
+      expect.stringContaining('judged by earlier rules'),
+    )
     const text = textFormats.md(opened)
     expect(text).toContain('Judged again by today’s rules: NOT HELD (was HELD).')
     expect(text).toContain('| recovery of crash-1 \\<= 2s | 310 ms ✓ met | 3.21 s ✕ not met |')
@@ -251,7 +254,7 @@ describe('a run whose records were deleted', () => {
     const [kept, old] = [await archive.model('kept'), await archive.model('old')]
     expect(textFormats.md(old)).toContain('The records of this run were deleted on ')
     expect(textFormats.md(kept)).not.toContain('records of this run were deleted')
-    expect(describeSideBySide([old, kept]).title).toBeTruthy()
+    expect(describeSideBySide([old, kept], noDescriptions).title).toBeTruthy()
     expect(archive.store.loadRecords('kept').operations).toHaveLength(100 * operations.length)
     archive.close()
     vi.unstubAllEnvs()

@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Baseline } from '@shared/run/gate'
+import { noDescriptions } from '@shared/system/in-plan'
 import { baselineFor } from '../../../src-main/engine/repeat/baseline'
 import { hostWith } from '../../../src-main/engine/run/host'
 import { VERSION } from '@shared/version'
@@ -20,7 +21,7 @@ const find = (
   baseline: Baseline,
   text = TEXT,
   onNote: (note: string) => void = () => undefined,
-): Promise<Baseline | null> => baselineFor({ plan: parsePlan(text).plan!, text }, [baseline], onNote)
+): Promise<Baseline | null> => baselineFor({ plan: parsePlan(text, noDescriptions).plan!, text }, [baseline], onNote)
 
 it('a change of the cluster or of a limit is what a gate judges', async () => {
   expect(await find(saved)).toBe(saved)

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { openFilesNeeded } from '../../../src-main/engine/doctor'
 
 it('the estimated number of open files covers what Toxiproxy needed while all nodes were paused', () => {
@@ -9,7 +10,7 @@ it('the estimated number of open files covers what Toxiproxy needed while all no
 })
 
 it('the check uses the defaults of a plan', () => {
-  const { plan } = parsePlan('faultline: 1\ntitle: T\n')
+  const { plan } = parsePlan('faultline: 1\ntitle: T\n', noDescriptions)
   const { connectTimeoutMs, readTimeoutMs } = plan!.loads[0]!.client
   expect([plan!.cluster.nodes.length, plan!.loads[0]!.ratePerS, connectTimeoutMs + readTimeoutMs]).toEqual([
     5, 200, 4_000,

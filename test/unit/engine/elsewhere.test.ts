@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/phases'
+import { noDescriptions } from '@shared/system/in-plan'
 import { asItRan } from '../../../src-main/engine/elsewhere/judge'
 
 const planText = `faultline: 1
@@ -14,7 +15,7 @@ timeline:
   - { id: cut-2, at: 2s, for: 1s, fault: partition, mode: drop, target: leader }
 expect: [{ metric: linearizable, is: "ok" }]
 `
-const plan = parsePlan(planText).plan!
+const plan = parsePlan(planText, noDescriptions).plan!
 const began = (id: string, atMs: number) => ({
   id,
   requestedMs: 1_000_000 + atMs,
@@ -39,7 +40,7 @@ it('is as planned if no fault was late, or none began', () => {
 it('the phase of the faults lasts until the last one has ended', () => {
   const { plan: moved, planText: text } = ran(began('cut-1', 4_500), { ...began('cut-2', 9_000), endedMs: 1_010_000 })
   expect(phaseTimes(moved).map(({ fromMs }) => fromMs)).toEqual([0, 1_000, 4_000, 10_000])
-  expect(parsePlan(text).plan!.phases).toEqual(moved.phases)
+  expect(parsePlan(text, noDescriptions).plan!.phases).toEqual(moved.phases)
 })
 
 it('the baseline ends before a fault that came early', () => {

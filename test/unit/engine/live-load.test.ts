@@ -3,10 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { sentenceOf } from '@shared/result/events'
 import type { OperationRecord } from '@shared/run/operation'
+import { noDescriptions } from '@shared/system/in-plan'
 import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/engine/run/live-load'
 
 const planWith = (slos: string) =>
-  parsePlan(`faultline: 1\ntitle: T\nload: { rate: 60/s, client: { readTimeout: 2s } }\nslos: ${slos}\n`).plan!
+  parsePlan(
+    `faultline: 1\ntitle: T\nload: { rate: 60/s, client: { readTimeout: 2s } }\nslos: ${slos}\n`,
+    noDescriptions,
+  ).plan!
 const SERVED = '[{ name: served, objective: 99%, good: { outcome: ok, within: 500ms } }]'
 const none: Backlog = { inFlight: 0, overdue: 0, late: 0, oldestMs: null, waiting: 0 }
 const settled = (ms: number, outcome: OperationRecord['outcome'] = 'ok') =>

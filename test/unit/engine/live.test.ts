@@ -3,12 +3,13 @@ import { liveFrame } from '@shared/api/live'
 import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/phases'
 import type { NodeSample, Role } from '@shared/run/event'
+import { noDescriptions } from '@shared/system/in-plan'
 import { freshNode, type NodeProcess } from '../../../src-main/engine/cluster/node-process'
 import { type LiveSource, LiveView } from '../../../src-main/engine/run/live'
 import type { ActiveFault } from '../../../src-main/engine/faults/active-fault'
 import { LoadWindow } from '../../../src-main/engine/run/live-load'
 
-const { plan } = parsePlan('faultline: 1\ntitle: live\ncluster: { nodes: 3 }\n')
+const { plan } = parsePlan('faultline: 1\ntitle: live\ncluster: { nodes: 3 }\n', noDescriptions)
 const MS = 1e6
 
 let source: LiveSource
@@ -117,6 +118,7 @@ describe('a live frame', () => {
   it('is NOT SERVING while all answers are late for the objective', () => {
     const slo = parsePlan(
       'faultline: 1\ntitle: live\ncluster: { nodes: 3 }\nslos: [{ name: served, objective: 99%, good: { outcome: ok, within: 500ms } }]\n',
+      noDescriptions,
     ).plan!
     Object.assign(source, { plan: slo, load: new LoadWindow(slo) })
     is('n1', 'leader', 1, 0)

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { freshNode, raftWith } from '../../../src-main/engine/cluster/node-process'
 import type { ClusterContext } from '../../../src-main/engine/cluster/system'
 import { nodeConfig, nodeRaft } from '../../../src-main/engine/systems/faultline/system'
 
 const raftOf = (cluster: string, id: string) =>
-  nodeRaft(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}`).plan!.cluster, id)
+  nodeRaft(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}`, noDescriptions).plan!.cluster, id)
 
 describe('the Raft settings of a node', () => {
   it('have no priorities if all voters have the same one, whatever the learners have', () => {
@@ -24,8 +25,10 @@ describe('the Raft settings of a node', () => {
   })
 
   it('reach the process with the election timeout that an operator has set', () => {
-    const { nodes, raft } = parsePlan('faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms] } }')
-      .plan!.cluster
+    const { nodes, raft } = parsePlan(
+      'faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms] } }',
+      noDescriptions,
+    ).plan!.cluster
     const node = { ...freshNode('n1', { http: 1, peer: 2, client: 3 }, true), timeouts: 3 }
     const settings = { nodes, raft, reportEveryMs: 200 }
     const cluster = {
@@ -41,6 +44,7 @@ describe('the Raft settings of a node', () => {
   it('have a multiple of the election timeout, also of an adaptive one, and the planned heartbeat', () => {
     const { raft } = parsePlan(
       'faultline: 1\ntitle: T\ncluster: { raft: { electionTimeout: [200ms, 300ms], timers: { adaptive: { floor: 100ms, ceiling: 2s } } } }',
+      noDescriptions,
     ).plan!.cluster
     expect(raftWith(raft, 3)).toMatchObject({
       heartbeatMs: raft.heartbeatMs,

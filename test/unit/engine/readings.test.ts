@@ -2,12 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { liveMetricNames } from '@shared/plan/metrics'
 import { parsePlan } from '@shared/plan/parse'
 import type { NodeSample } from '@shared/run/event'
+import { noDescriptions } from '@shared/system/in-plan'
 import { freshNode, type NodeProcess, remember } from '../../../src-main/engine/cluster/node-process'
 import { Leaders, type Moment, readings } from '../../../src-main/engine/run/conditions'
 import { LoadWindow } from '../../../src-main/engine/run/live-load'
 
 const { plan } = parsePlan(
   'faultline: 1\ntitle: T\nslos: [{ name: served, objective: 99%, good: { outcome: ok, within: 80ms } }]\n',
+  noDescriptions,
 )
 const MS = 1e6
 const NOW_NS = 10_000 * MS

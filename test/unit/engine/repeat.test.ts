@@ -1,6 +1,7 @@
 /** Which seeds a repeat uses, and when it continues another one. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { type Conditions, differencesOf, seedsFor } from '../../../src-main/engine/study/conditions'
 
 const planText = 'faultline: 1\ntitle: T\nload: { rate: 50/s }\n'
@@ -27,6 +28,6 @@ it.each<[string, Partial<Conditions>, string[]]>([
 })
 
 it('uses one seed after another, without those whose faults would clash', () => {
-  const { plan } = parsePlan('faultline: 1\ntitle: T\n')
+  const { plan } = parsePlan('faultline: 1\ntitle: T\n', noDescriptions)
   expect(seedsFor([plan!], 42, 3)).toEqual({ seeds: [42, 43, 44], leftOut: [] })
 })

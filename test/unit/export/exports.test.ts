@@ -5,6 +5,7 @@ import { parse, parseAllDocuments } from 'yaml'
 import { expand } from '@shared/plan/expand'
 import type { Plan } from '@shared/plan/plan'
 import { parseTemplate } from '@shared/plan/set'
+import { noDescriptions } from '@shared/system/in-plan'
 import { chaosMeshWorkflow } from '../../../src-main/export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../../src-main/export/chaos-toolkit'
 import { noteLines } from '../../../src-main/export/exported'
@@ -12,7 +13,7 @@ import { newProxyTarget, parseProxyTarget } from '../../../src-main/export/proxy
 import { newKubernetesTarget, parseKubernetesTarget } from '../../../src-main/export/target'
 
 const planOf = (text: string): Plan => {
-  const { plan, problems } = parseTemplate(text)
+  const { plan, problems } = parseTemplate(text, noDescriptions)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   return plan!
 }
@@ -277,7 +278,7 @@ it('exports every plan that ships, or says why a fault is missing', () => {
       .filter((name) => /^\d/.test(name))
       .map((name) => `resources/scenarios/${name}/plan.yaml`),
   ]) {
-    const { plan } = parseTemplate(readFileSync(file, 'utf8'))
+    const { plan } = parseTemplate(readFileSync(file, 'utf8'), noDescriptions)
     for (const { faults, notes } of plan ? [workflowOf(plan), experimentOf(plan)] : []) {
       const missing = new Set(notes.filter(({ isLost }) => isLost).map(({ what }) => what))
       expect(faults + expand(plan!, 1).schedule.filter(({ id }) => missing.has(id)).length, file).toBe(

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { completionsAt, helpAt } from '@shared/plan/assist'
+import { noDescriptions } from '@shared/system/in-plan'
 
 /** `|` marks the cursor. */
 function labelsAt(marked: string): string[] {
   const offset = marked.indexOf('|')
-  return completionsAt(marked.replace('|', ''), offset)?.options.map(({ label }) => label) ?? []
+  return completionsAt(marked.replace('|', ''), offset, noDescriptions)?.options.map(({ label }) => label) ?? []
 }
 
 const PLAN = `faultline: 1
@@ -47,7 +48,8 @@ describe('completion', () => {
   })
 
   it('never throws, wherever the cursor is and however little is written', () => {
-    for (let end = 0; end <= PLAN.length; end++) for (const text of [PLAN, PLAN.slice(0, end)]) completionsAt(text, end)
+    for (let end = 0; end <= PLAN.length; end++)
+      for (const text of [PLAN, PLAN.slice(0, end)]) completionsAt(text, end, noDescriptions)
   })
 })
 
@@ -56,13 +58,13 @@ it.each([
   ['partition', 'cuts links'],
   ['cluster', 'Raft settings'],
 ])('help for %s', (word, wanted) => {
-  expect(helpAt(PLAN, PLAN.indexOf(word) + 2)?.text).toContain(wanted)
+  expect(helpAt(PLAN, PLAN.indexOf(word) + 2, noDescriptions)?.text).toContain(wanted)
 })
 
 it('the keys of a comparison and of inner maps have help', () => {
   const text =
     'faultline: 1\ntitle: T\nload: [{ client: { hedge: { after: 1s } } }]\ncompare: { by: recovery, trials: 5 }\n'
-  const helpFor = (key: string) => String(helpAt(text, text.indexOf(key) + 1)?.text)
+  const helpFor = (key: string) => String(helpAt(text, text.indexOf(key) + 1, noDescriptions)?.text)
   expect(helpFor('hedge')).toBe('sends a slow read to a second node too')
   expect(helpFor('trials')).toBe('runs of each configuration')
 })

@@ -5,6 +5,7 @@ import { faultKinds } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { configuredParameters, configuredText, shortText } from '@shared/plan/faults/configured'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { planOfShop } from './faults/shop'
 import { systemFor } from './system-for'
 
@@ -18,7 +19,7 @@ describe('the catalogue of faults', () => {
   it.each(catalogue().map(({ fault, example }) => [fault, example]))('%s has a valid example: %s', (fault, example) => {
     const head = HEAD.replace('nodes:', `system: ${systemFor(fault)}, nodes:`)
     const { problems } =
-      systemFor(fault) === null ? planOfShop(example) : parsePlan(`${head}timeline:\n  - ${example}\n`)
+      systemFor(fault) === null ? planOfShop(example) : parsePlan(`${head}timeline:\n  - ${example}\n`, noDescriptions)
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   })
 
@@ -53,6 +54,7 @@ describe('the page of faults in the handbook', () => {
       const entry = `{ id: f, at: 1s, for: 1s, fault: ${target.includes('->') ? 'latency, latency: 5ms' : 'pause'}, target: "${target}" }`
       const { problems } = parsePlan(
         `${HEAD.replace('{ id: n4 }', '{ id: n4, learner: true }').replace('nodes: 5', 'nodes: 4')}timeline:\n  - ${earlier}\n  - ${entry}\n`,
+        noDescriptions,
       )
       expect(
         problems.filter(({ severity }) => severity === 'error'),

@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const HEAD = 'faultline: 1\ntitle: T\nexpect: [{ metric: lost_writes, is: "== 0" }]\n'
-const parse = (client: string) => parsePlan(`${HEAD}load: { client: ${client} }`)
+const parse = (client: string) => parsePlan(`${HEAD}load: { client: ${client} }`, noDescriptions)
 const clientOf = (text: string) => parse(text).plan?.loads[0]?.client
 
 describe('the policies of a client group', () => {

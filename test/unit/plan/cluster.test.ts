@@ -10,10 +10,12 @@ import { parsePlan } from '@shared/plan/parse'
 import { longestElectionTimeoutMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { seededRandom } from '@shared/stats/random'
+import { noDescriptions } from '@shared/system/in-plan'
 
 function read(cluster: string, rest = ''): Plan {
   const { plan, problems } = parsePlan(
     `faultline: 1\ntitle: T\ncluster: ${cluster}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n${rest}`,
+    noDescriptions,
   )
   expect(problems).toEqual([])
   return plan!
@@ -56,7 +58,10 @@ describe('timers', () => {
     expect(longestElectionTimeoutMs(raftOf('electionTimeout: [1s, 1900ms], timers: { adaptive: {} }'))).toBe(1900)
     const text =
       'faultline: 1\ntitle: T\ncluster: { raft: { requestTimeout: 5s, timers: { adaptive: { ceiling: 3s } } } }\nphases: { recovery: 8s }\n'
-    const { problems } = parsePlan(`${text}timeline: [{ id: f, at: 1s, for: 1s, fault: crash, target: leader }]`)
+    const { problems } = parsePlan(
+      `${text}timeline: [{ id: f, at: 1s, for: 1s, fault: crash, target: leader }]`,
+      noDescriptions,
+    )
     expect(problems).toContainEqual(
       expect.objectContaining({ severity: 'error', path: 'phases.recovery', suggestion: '11s' }),
     )

@@ -2,10 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const read = (text: string) => {
   const { comparison, problems } = parsePlan(
     `faultline: 1\ntitle: Timeouts\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`,
+    noDescriptions,
   )
   expect(problems).toEqual([])
   return comparison
@@ -44,9 +46,10 @@ it('combines several paths to a grid', () => {
 
 it('names equal configurations apart, and warns about them however they are written', () => {
   const warningsOf = (text: string) =>
-    parsePlan(`faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`).problems.map(
-      ({ line, severity, message }) => `${line} ${severity}: ${message}`,
-    )
+    parsePlan(
+      `faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "<= 9" }]\n${text}`,
+      noDescriptions,
+    ).problems.map(({ line, severity, message }) => `${line} ${severity}: ${message}`)
   const because = 'so any difference between them is chance'
   expect(warningsOf('compare: { vary: { cluster.raft.heartbeat: [20ms, 20ms] } }')).toEqual([
     `4 warning: "heartbeat 20ms (2)" has the same cluster settings as "heartbeat 20ms", ${because}`,
@@ -101,7 +104,7 @@ it('takes the variants of a plan without `vary`', () => {
 
 it('is valid in the comparisons that ship, without expectations', () => {
   const shipped = (name: string) =>
-    parsePlan(readFileSync(new URL(`../../../resources/comparisons/${name}`, import.meta.url), 'utf8'))
+    parsePlan(readFileSync(new URL(`../../../resources/comparisons/${name}`, import.meta.url), 'utf8'), noDescriptions)
   expect(shipped('timeouts.yaml')).toMatchObject({ problems: [], comparison: { trials: 30 } })
   const systems = shipped('etcd.yaml')
   expect(systems.problems).toEqual([])

@@ -8,6 +8,7 @@ import type { FaultBase, FaultSpec, Plan, PlanNode } from '@shared/plan/plan'
 import type { DrawnTarget, RoleView } from '@shared/plan/schedule'
 import { parseTarget } from '@shared/plan/targets'
 import { seededRandom } from '@shared/stats/random'
+import { noDescriptions } from '@shared/system/in-plan'
 import { defaultValues } from './default-values'
 
 const idsOf = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${index + 1}`)
@@ -117,8 +118,8 @@ describe('a dry run with the roles filled in', () => {
     fc.assert(
       fc.property(anyCluster, anySpec, anySeed, ({ ids, leader, down }, { text, ...rest }, seed) => {
         const plan: Plan = {
-          ...parsePlan('faultline: 1\ntitle: T').plan!,
-          cluster: { ...parsePlan('faultline: 1\ntitle: T').plan!.cluster, nodes: nodesOf(ids) },
+          ...parsePlan('faultline: 1\ntitle: T', noDescriptions).plan!,
+          cluster: { ...parsePlan('faultline: 1\ntitle: T', noDescriptions).plan!.cluster, nodes: nodesOf(ids) },
         }
         const spec = specOf(text, ids, rest)
         const dry = prepareFault(spec, plan, seed, symbolicView(ids))
@@ -147,7 +148,7 @@ describe('a dry run with the roles filled in', () => {
 
   it('differs from the run before the roles are filled in', () => {
     const ids = idsOf(5)
-    const plan = parsePlan('faultline: 1\ntitle: T').plan!
+    const plan = parsePlan('faultline: 1\ntitle: T', noDescriptions).plan!
     const spec = specOf('leader', ids)
     expect(prepareFault(spec, plan, 1, symbolicView(ids)).calls).not.toEqual(
       prepareFault(spec, plan, 1, viewOf(ids, 'n1')).calls,

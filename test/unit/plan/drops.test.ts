@@ -2,15 +2,19 @@
 import { expect, it } from 'vitest'
 import { pathsThatHang } from '@shared/plan/drops'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const parsed = (system: string, fault: string) =>
-  parsePlan(`faultline: 1
+  parsePlan(
+    `faultline: 1
 title: drops
 cluster: { system: ${system}, nodes: 3 }
 timeline:
   - { id: f, at: 1s, for: 4s, target: n1, ${fault} }
 expect: [{ metric: availability, is: ">= 90%" }]
-`)
+`,
+    noDescriptions,
+  )
 
 it.each([
   ['faultline', 'fault: partition, mode: drop', ['peer']],

@@ -8,6 +8,7 @@ import type { Field } from '@shared/plan/field'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import type { RoleView } from '@shared/plan/schedule'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemFor } from './system-for'
 
 const IDS = ['n1', 'n2', 'n3', 'n4', 'n5']
@@ -55,13 +56,16 @@ function anyValue(field: Field<unknown>): fc.Arbitrary<string | null> {
 }
 
 function planWith(entry: string, system: string | null = 'faultline'): Plan | null {
-  return parsePlan(`faultline: 1
+  return parsePlan(
+    `faultline: 1
 title: T
 cluster: { system: ${system}, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4 }, { id: n5 }, { id: n6, spare: true }] }
 blastRadius: { nodes: 5, allowQuorumLoss: true }
 timeline:
   - ${entry}
-`).plan
+`,
+    noDescriptions,
+  ).plan
 }
 
 /** Returns the targets that the fault accepts. */

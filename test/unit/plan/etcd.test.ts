@@ -6,6 +6,7 @@ import { expand } from '@shared/plan/expand'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const planOf = (cluster: string, fault = '') => `faultline: 1
 title: T
@@ -14,12 +15,20 @@ timeline: [${fault === '' ? '' : `{ id: f-1, at: 1s, for: 3s, ${fault} }`}]
 expect: [{ metric: linearizable, is: "ok" }]
 `
 const problemsOf = (text: string) =>
-  parsePlan(text).problems.map(({ severity, path, message, suggestion }) => ({ severity, path, message, suggestion }))
+  parsePlan(text, noDescriptions).problems.map(({ severity, path, message, suggestion }) => ({
+    severity,
+    path,
+    message,
+    suggestion,
+  }))
 const textOf = ({ method, path, body }: Call): string =>
   `${method} ${path}${body === null ? '' : ` ${(body as { name: string; stream: string }).name} ${(body as { stream: string }).stream}`}`
 
 describe('the calls for a peer link', () => {
-  const [cut] = expand(parsePlan(planOf('', 'fault: partition, mode: drop, target: "n1->n2"')).plan!, 1).schedule
+  const [cut] = expand(
+    parsePlan(planOf('', 'fault: partition, mode: drop, target: "n1->n2"'), noDescriptions).plan!,
+    1,
+  ).schedule
 
   it('also act on the connection that the receiver opened, in the direction of the answers', () => {
     expect(cut!.calls.map(textOf)).toEqual([
@@ -29,10 +38,12 @@ describe('the calls for a peer link', () => {
     expect(cut!.undo.map(textOf)).toEqual(['DELETE /proxies/n1-n2/toxics/f-1', 'DELETE /proxies/n2-n1/toxics/f-1-down'])
   })
   it('are the same for a standing delay, and client paths stay as they are', () => {
-    const delayed = baseToxics(parsePlan(planOf(', network: { latency: 20ms }')).plan!)
+    const delayed = baseToxics(parsePlan(planOf(', network: { latency: 20ms }'), noDescriptions).plan!)
     expect(delayed).toHaveLength(12)
-    const client = expand(parsePlan(planOf('', 'fault: partition, mode: drop, path: client, target: n1')).plan!, 1)
-      .schedule[0]!
+    const client = expand(
+      parsePlan(planOf('', 'fault: partition, mode: drop, path: client, target: n1'), noDescriptions).plan!,
+      1,
+    ).schedule[0]!
     expect(client.calls.map(textOf)).toEqual([
       'POST /proxies/client-n1/toxics f-1-up upstream',
       'POST /proxies/client-n1/toxics f-1-down downstream',
@@ -51,7 +62,7 @@ describe('a fault that etcd does not support', () => {
     expect(problemsOf(text)).toContainEqual(
       expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion }),
     )
-    expect(parsePlan(text.replace('system: etcd, ', '')).plan).not.toBeNull()
+    expect(parsePlan(text.replace('system: etcd, ', ''), noDescriptions).plan).not.toBeNull()
   })
   it.each(catalogue().map(({ fault, example }) => [fault, example]))(
     'is not offered in a menu: %s',
@@ -62,7 +73,7 @@ blastRadius: { nodes: 5, allowQuorumLoss: true }
 cluster: { system: etcd, nodes: [{ id: n1 }, { id: n2 }, { id: n3 }, { id: n4 }, { id: n5 }, { id: n6, spare: true }] }
 timeline: [${example}]
 `
-      const refusals = parsePlan(text).problems.filter(({ message }) =>
+      const refusals = parsePlan(text, noDescriptions).problems.filter(({ message }) =>
         String(message).includes("acts inside Faultline's own nodes"),
       )
       expect(refusals).toHaveLength(faultOf(fault).needs.includes('failpoints') ? 1 : 0)
@@ -73,19 +84,25 @@ timeline: [${example}]
     expect(refused).toEqual([
       expect.objectContaining({ severity: 'error', path: 'timeline[0].mode', suggestion: 'drop' }),
     ])
-    expect(parsePlan(planOf('', 'fault: partition, mode: refuse, target: n1')).plan).not.toBeNull()
+    expect(parsePlan(planOf('', 'fault: partition, mode: refuse, target: n1'), noDescriptions).plan).not.toBeNull()
   })
 })
 
 describe('the Raft settings', () => {
   it('are those that etcd will really have, and a difference is a warning', () => {
-    const { plan, problems } = parsePlan(planOf(', raft: { heartbeat: 50ms, electionTimeout: [200ms, 300ms] }'))
+    const { plan, problems } = parsePlan(
+      planOf(', raft: { heartbeat: 50ms, electionTimeout: [200ms, 300ms] }'),
+      noDescriptions,
+    )
     expect(plan!.cluster.raft).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [200, 400] })
     expect(problems.map(({ severity, path }) => [severity, path])).toEqual([
       ['warning', 'cluster.raft.heartbeat'],
       ['warning', 'cluster.raft.electionTimeout'],
     ])
-    expect(parsePlan(planOf('')).plan!.cluster.raft).toMatchObject({ heartbeatMs: 30, electionTimeoutMs: [150, 300] })
+    expect(parsePlan(planOf(''), noDescriptions).plan!.cluster.raft).toMatchObject({
+      heartbeatMs: 30,
+      electionTimeoutMs: [150, 300],
+    })
   })
   it.each([
     ['checkQuorum: false', 'checkQuorum'],
@@ -100,16 +117,16 @@ describe('the Raft settings', () => {
 
 it('an operation of etcd is an error on another system', () => {
   const text = planOf('', 'fault: defragment, target: leader')
-  expect(parsePlan(text).plan).not.toBeNull()
+  expect(parsePlan(text, noDescriptions).plan).not.toBeNull()
   expect(problemsOf(text.replace('system: etcd, ', ''))).toEqual([
     expect.objectContaining({ severity: 'error', path: 'timeline[0].fault', suggestion: 'cluster.system: etcd' }),
   ])
 })
 
 it("etcd's flags are taken as written, except those that the engine sets", () => {
-  expect(parsePlan(planOf(', etcd: { flags: ["--snapshot-count=1000"] }')).plan!.cluster.etcd.flags).toEqual([
-    '--snapshot-count=1000',
-  ])
+  expect(
+    parsePlan(planOf(', etcd: { flags: ["--snapshot-count=1000"] }'), noDescriptions).plan!.cluster.etcd.flags,
+  ).toEqual(['--snapshot-count=1000'])
   const flags = problemsOf(planOf(', etcd: { flags: ["--election-timeout=500", "quota"] }'))
   expect(flags.map(({ path, suggestion }) => [path, suggestion])).toEqual([
     ['cluster.etcd.flags[0]', 'cluster.raft.electionTimeout'],

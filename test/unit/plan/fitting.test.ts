@@ -1,5 +1,5 @@
 /** The planner's help with a system of services: another system, new faults, completion and the playground. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { completionsAt } from '@shared/plan/assist'
 import { capabilitiesOf, lacking } from '@shared/plan/capabilities'
 import { applyEdits } from '@shared/plan/edit'
@@ -10,14 +10,12 @@ import { NEW_PLAN } from '@shared/plan/new-plan'
 import { parsePlan } from '@shared/plan/parse'
 import { playgroundPlan } from '@shared/plan/playground'
 import { newFault } from '@shared/plan/timeline-edit'
-import { handIn } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
 
-beforeAll(() => handIn(systemsFrom('.')))
-afterAll(() => handIn(() => null))
+const systems = systemsFrom('.')
 
 const errorsOf = (text: string): string[] =>
-  parsePlan(text).problems.flatMap(({ severity, message }) => (severity === 'error' ? [String(message)] : []))
+  parsePlan(text, systems).problems.flatMap(({ severity, message }) => (severity === 'error' ? [String(message)] : []))
 
 const SHOP = `faultline: 1
 title: Shop
@@ -29,9 +27,9 @@ timeline:
 
 describe('another system', () => {
   it('gives a cluster’s plan targets, a load and expectations that fit the shop, and keeps its comments', () => {
-    const text = withSystem(NEW_PLAN, 'shop')
+    const text = withSystem(NEW_PLAN, 'shop', systems)
     expect(errorsOf(text)).toEqual([])
-    expect(parsePlan(text).plan).toMatchObject({
+    expect(parsePlan(text, systems).plan).toMatchObject({
       timeline: [{ fault: 'crash', target: { text: 'cache' } }],
       loads: [{ ratePerS: 60 }],
       expect: [{ metric: 'recovery' }],
@@ -44,28 +42,30 @@ describe('another system', () => {
       'metric: recovery',
       'metric: recovery, fault: crash-1',
     )
-    expect(parsePlan(withSystem(text, 'shop')).plan).toMatchObject({
+    expect(parsePlan(withSystem(text, 'shop', systems), systems).plan).toMatchObject({
       timeline: [],
       expect: [{ metric: 'availability' }],
     })
   })
 
   it('leads back to a cluster', () => {
-    expect(parsePlan(withSystem(SHOP, 'faultline')).plan).toMatchObject({ timeline: [{ target: { text: 'leader' } }] })
+    expect(parsePlan(withSystem(SHOP, 'faultline', systems), systems).plan).toMatchObject({
+      timeline: [{ target: { text: 'leader' } }],
+    })
   })
 
   it('removes no fault if its description can’t be read', () => {
-    expect(withSystem(SHOP, './missing.yaml')).toContain('target: orders->payments')
+    expect(withSystem(SHOP, './missing.yaml', systems)).toContain('target: orders->payments')
   })
 })
 
 it('each fault that the shop can have is added with a target that exists', () => {
   const text = SHOP.slice(0, SHOP.indexOf('timeline'))
-  const own = capabilitiesOf(parsePlan(text).plan!)
+  const own = capabilitiesOf(parsePlan(text, systems).plan!)
   const wrong = catalogue()
     .filter(({ fault }) => lacking(own, faultOf(fault).needs) === null)
     .flatMap((fault) =>
-      errorsOf(applyEdits(text, newFault(text, { fault }).edits)).map((error) => `${fault.fault}: ${error}`),
+      errorsOf(applyEdits(text, newFault(text, { fault }, systems).edits)).map((error) => `${fault.fault}: ${error}`),
     )
   expect(wrong).toEqual([])
 })
@@ -73,7 +73,7 @@ it('each fault that the shop can have is added with a target that exists', () =>
 it('completion offers what the shop has, and nothing of a cluster', () => {
   const offered = (rest: string): string[] => {
     const [before, after] = (SHOP + rest).split('|') as [string, string]
-    return completionsAt(before + after, before.length)!.options.map(({ label }) => label)
+    return completionsAt(before + after, before.length, systems)!.options.map(({ label }) => label)
   }
   const targets = offered('  - { fault: crash, target: | }')
   expect(targets).toEqual(expect.arrayContaining(['payments', 'orders->payments']))
@@ -87,7 +87,7 @@ it('completion offers what the shop has, and nothing of a cluster', () => {
 })
 
 it('a playground on services has a light load, and no word of a quorum', () => {
-  const text = playgroundPlan({ nodes: 3, system: 'shop' })
-  expect(parsePlan(text).plan!.loads[0]!.ratePerS).toBe(60)
+  const text = playgroundPlan({ nodes: 3, system: 'shop' }, systems)
+  expect(parsePlan(text, systems).plan!.loads[0]!.ratePerS).toBe(60)
   expect(text).not.toMatch(/quorum/i)
 })

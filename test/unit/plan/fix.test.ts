@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { applyEdit } from '@shared/plan/edit'
 import { fixOf } from '@shared/plan/fix'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const folder = new URL('bad/', import.meta.url).pathname
 const plans = readdirSync(folder).flatMap((name) => {
@@ -16,11 +17,11 @@ it('each fix removes its problem', () => {
   const failed: string[] = []
   let fixes = 0
   for (const [name, plan] of plans) {
-    for (const problem of parsePlan(plan).problems) {
+    for (const problem of parsePlan(plan, noDescriptions).problems) {
       const fix = fixOf(plan, problem)
       if (!fix) continue
       fixes++
-      const left = parsePlan(applyEdit(plan, fix)).problems
+      const left = parsePlan(applyEdit(plan, fix), noDescriptions).problems
       const isLeft = left.some(({ path, message }) => path === problem.path && message === problem.message)
       if (isLeft || left.some(({ message }) => message.english.startsWith('this is not valid YAML')))
         failed.push(`${name}: ${problem.path}: ${problem.message} → ${problem.suggestion}`)

@@ -11,6 +11,7 @@ import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { unfold } from '@shared/plan/unfold'
 import { problemsWithSeed } from '@shared/plan/check'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemFor } from './system-for'
 
 const folder = new URL('../../../resources/', import.meta.url)
@@ -49,7 +50,7 @@ const plans = [...files.map((name) => readFileSync(new URL(name, folder), 'utf8'
 
 /** Uses no matchers: vitest's are too slow for thousands of texts. */
 function expectAnswer(text: string): void {
-  const { plan, variants, problems } = parsePlan(text)
+  const { plan, variants, problems } = parsePlan(text, noDescriptions)
   const rows = text.split(/\r\n|\n/)
   for (const { line, column, message } of problems) {
     const isInside = line >= 1 && line <= rows.length && column >= 1 && column <= rows[line - 1]!.length + 2
@@ -58,7 +59,7 @@ function expectAnswer(text: string): void {
   if ((plan === null) !== problems.some((problem) => problem.severity === 'error'))
     expect.fail(`a plan despite errors, or no plan without an error, for\n${text}`)
   for (const variant of variants) {
-    if (JSON.stringify(parsePlan(variant.text).plan) !== JSON.stringify(variant.plan))
+    if (JSON.stringify(parsePlan(variant.text, noDescriptions).plan) !== JSON.stringify(variant.plan))
       expect.fail(`variant ${variant.name} has another plan than its text\n${variant.text}\nof\n${text}`)
   }
   if (!plan) return
@@ -159,7 +160,7 @@ describe('parsePlan', () => {
 
   it('accepts the plans that the mutations start from', () => {
     for (const text of plans)
-      expect(parsePlan(text).problems.filter(({ severity }) => severity === 'error')).toEqual([])
+      expect(parsePlan(text, noDescriptions).problems.filter(({ severity }) => severity === 'error')).toEqual([])
   })
 
   it('returns for any text', () => {
@@ -246,26 +247,30 @@ describe('parsePlan', () => {
       'unknown key',
     ],
   ])('refuses %s', (_name, text, message) => {
-    const { plan, problems } = parsePlan(text)
+    const { plan, problems } = parsePlan(text, noDescriptions)
     expect(plan).toBeNull()
     expect(problems.length).toBeLessThanOrEqual(100)
     expect(problems.map((problem) => problem.message).join('\n')).toContain(message)
   })
 
   it('an alias has the value of its anchor', () => {
-    const { plan } = parsePlan('faultline: 1\ntitle: T\nload: { client: { connectTimeout: &t 4s, readTimeout: *t } }')
+    const { plan } = parsePlan(
+      'faultline: 1\ntitle: T\nload: { client: { connectTimeout: &t 4s, readTimeout: *t } }',
+      noDescriptions,
+    )
     expect(plan!.loads[0]!.client).toEqual({ connectTimeoutMs: 4000, readTimeoutMs: 4000, pool: null })
   })
 
   it('an empty section is the same as a missing one', () => {
-    const bare = parsePlan('faultline: 1\ntitle: T\n').plan
+    const bare = parsePlan('faultline: 1\ntitle: T\n', noDescriptions).plan
     expect(
-      parsePlan('faultline: 1\ntitle: T\ncluster:\nload: # {}\ntimeline:\n  # - { id: a }\nexpect: ~\n').plan,
+      parsePlan('faultline: 1\ntitle: T\ncluster:\nload: # {}\ntimeline:\n  # - { id: a }\nexpect: ~\n', noDescriptions)
+        .plan,
     ).toEqual(bare)
   })
 
   it('reads lines that end in CR LF', () => {
-    const { problems } = parsePlan('faultline: 1\r\ntitle: T\r\nload:\r\n  rate: 5\r\n')
+    const { problems } = parsePlan('faultline: 1\r\ntitle: T\r\nload:\r\n  rate: 5\r\n', noDescriptions)
     expect(problems).toMatchObject([{ line: 4, column: 9, path: 'load.rate', suggestion: '5/s' }])
   })
 })

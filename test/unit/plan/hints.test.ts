@@ -10,6 +10,7 @@ import { emptyPlan, NEW_PLAN } from '@shared/plan/new-plan'
 import { parsePlan } from '@shared/plan/parse'
 import type { Problem } from '@shared/plan/plan'
 import { retargetSameAs } from '@shared/plan/timeline-edit'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { validPlan } from './valid-plan'
 
@@ -20,7 +21,10 @@ const AVAILABLE = '{ metric: availability, is: ">= 90%" }'
 
 const planWith = (timeline: string[], expected: string[], hypothesis = 'It keeps serving.'): string =>
   `faultline: 1\ntitle: Hints\nhypothesis: "${hypothesis}"\ntimeline: [${timeline.join(', ')}]\nexpect: [${expected.join(', ')}]\n`
-const problemsOf = (text: string): Problem[] => [...parsePlan(text).problems, ...hintsOf(text)]
+const problemsOf = (text: string): Problem[] => [
+  ...parsePlan(text, noDescriptions).problems,
+  ...hintsOf(text, noDescriptions),
+]
 const said = (text: string): string[] => problemsOf(text).map(({ message, suggestion }) => `${message} → ${suggestion}`)
 const fixed = (text: string, choice = 0): string => applyEdit(text, fixesOf(text, problemsOf(text)[0]!)[choice]!.edit)
 
@@ -134,7 +138,7 @@ it('no plan that ships gets one of these warnings', () => {
           readFileSync(resolve(folder, file), 'utf8'),
           systemsFrom(dirname(resolve(folder, file))),
         ]
-        const ofHypothesis = parsePlan(text, Infinity, systems).problems.filter(({ path }) => path === 'hypothesis')
+        const ofHypothesis = parsePlan(text, systems).problems.filter(({ path }) => path === 'hypothesis')
         return [...ofHypothesis, ...hintsOf(text, systems)].map(({ message }) => `${name}/${file}: ${message}`)
       })
   })

@@ -6,6 +6,7 @@ import { expand } from '@shared/plan/expand'
 import { faultOf } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const folder = new URL('../../../resources/plans/', import.meta.url)
 const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8')
@@ -31,7 +32,7 @@ describe('the included plans', () => {
   })
 
   it.each(names)('%s has no problems, and each of its faults is undone, except changes by an operator', (name) => {
-    const { plan, problems } = parsePlan(read(name))
+    const { plan, problems } = parsePlan(read(name), noDescriptions)
     expect(problems).toEqual([])
     const schedule = expand(plan!, plan!.seed)
     expect(schedule.schedule.length > 0).toBe(name !== 'steady.yaml')
@@ -44,12 +45,12 @@ describe('the included plans', () => {
   })
 
   it('leader-crash lasts 60 s and quick less than 20 s', () => {
-    expect(planDurationMs(parsePlan(read('leader-crash.yaml')).plan!)).toBe(60_000)
-    expect(planDurationMs(parsePlan(read('quick.yaml')).plan!)).toBe(19_000)
+    expect(planDurationMs(parsePlan(read('leader-crash.yaml'), noDescriptions).plan!)).toBe(60_000)
+    expect(planDurationMs(parsePlan(read('quick.yaml'), noDescriptions).plan!)).toBe(19_000)
   })
 
   it('leader-crash is read with all defaults', () => {
-    expect(parsePlan(read('leader-crash.yaml')).plan).toEqual({
+    expect(parsePlan(read('leader-crash.yaml'), noDescriptions).plan).toEqual({
       faultline: 1,
       title: 'Leader crash under load',
       workload: REGISTER,
@@ -195,8 +196,8 @@ describe('the included plans', () => {
   })
 
   it('leader-crash has the default settings', () => {
-    const sample = parsePlan(read('leader-crash.yaml')).plan!
-    const bare = parsePlan('faultline: 1\ntitle: Bare\n').plan!
+    const sample = parsePlan(read('leader-crash.yaml'), noDescriptions).plan!
+    const bare = parsePlan('faultline: 1\ntitle: Bare\n', noDescriptions).plan!
     const {
       title: _title,
       hypothesis: _hypothesis,

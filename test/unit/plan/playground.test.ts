@@ -2,13 +2,14 @@ import { expect, it } from 'vitest'
 import { drawTarget } from '@shared/plan/draw'
 import { parsePlan } from '@shared/plan/parse'
 import { byRole, endedAt, playgroundPlan, withFault } from '@shared/plan/playground'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const crash = { fault: 'crash', target: 'leader', values: {} }
 const cut = { fault: 'partition', target: 'n1<->n2', values: { mode: 'drop' } }
 
 function added(text: string, ...more: [Parameters<typeof withFault>[1], string, number, number | null][]): string {
   return more.reduce((now, [fault, id, atMs, forMs]) => {
-    const result = withFault(now, fault, id, atMs, forMs)
+    const result = withFault(now, fault, id, atMs, forMs, noDescriptions)
     if ('refused' in result) throw new Error(result.refused)
     return result.text
   }, text)
@@ -17,13 +18,14 @@ function added(text: string, ...more: [Parameters<typeof withFault>[1], string, 
 it('faults injected by hand become a plan with the same faults at the same times', () => {
   const text = endedAt(
     added(
-      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      playgroundPlan({ nodes: 3, system: 'faultline' }, noDescriptions),
       [crash, 'crash-1', 8_000, 4_000],
       [cut, 'partition-1', 15_500, null],
     ),
     20_040,
+    noDescriptions,
   )
-  const { plan, problems } = parsePlan(text)
+  const { plan, problems } = parsePlan(text, noDescriptions)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   expect(plan!.timeline.map(({ id, atMs, forMs, target }) => [id, atMs, forMs, target.text])).toEqual([
     ['crash-1', 7_000, 4_000, 'leader'],
@@ -35,20 +37,22 @@ it('faults injected by hand become a plan with the same faults at the same times
 it('a fault that does not fit is refused with the reason of the plan check', () => {
   expect(
     withFault(
-      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      playgroundPlan({ nodes: 3, system: 'faultline' }, noDescriptions),
       { fault: 'crash', target: 'n9', values: {} },
       'crash-1',
       5_000,
       null,
+      noDescriptions,
     ),
   ).toMatchObject({ refused: expect.stringContaining('n9') })
   expect(
     withFault(
-      playgroundPlan({ nodes: 3, system: 'faultline' }),
+      playgroundPlan({ nodes: 3, system: 'faultline' }, noDescriptions),
       { fault: 'partition', target: 'n1', values: {} },
       'cut-1',
       5_000,
       null,
+      noDescriptions,
     ),
   ).toMatchObject({ refused: expect.stringContaining('mode') })
 })
@@ -74,7 +78,14 @@ it.each([
       { fault, target, values: values as Record<string, string> },
       { ids: ['n1', 'n2', 'n3'], leader: 'n3', followers: ['n1', 'n2'], down: ['n1'] },
     )
-    const added = withFault(playgroundPlan({ nodes: 3, system: 'faultline' }), recorded, 'f-1', 5_000, 1_000)
+    const added = withFault(
+      playgroundPlan({ nodes: 3, system: 'faultline' }, noDescriptions),
+      recorded,
+      'f-1',
+      5_000,
+      1_000,
+      noDescriptions,
+    )
     if ('refused' in added) throw new Error(added.refused)
     expect(added.text).toContain(` } # ${note}\n`)
     expect(added.entry.target.text).toBe(role)

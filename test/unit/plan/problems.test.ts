@@ -7,6 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Problem } from '@shared/plan/plan'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const folder = new URL('bad/', import.meta.url).pathname
 const ANNOTATION = /^#.*\^ (error|warning): .*\n/gm
@@ -23,7 +24,7 @@ it.each(readdirSync(folder))('reports each mistake in %s at its place, with a su
 
 function annotated(plan: string): string {
   const missing = Object.entries(REQUIRED).filter(([key]) => !new RegExp(`^${key}:`, 'm').test(plan))
-  const { problems } = parsePlan(plan + missing.map(([key, value]) => `${key}: ${value}\n`).join(''))
+  const { problems } = parsePlan(plan + missing.map(([key, value]) => `${key}: ${value}\n`).join(''), noDescriptions)
   return plan
     .split('\n')
     .flatMap((line, index) => [line, ...problems.filter((problem) => problem.line === index + 1).map(annotation)])
@@ -36,7 +37,7 @@ function annotation({ severity, column, message, suggestion }: Problem): string 
 }
 
 it('reports only the version if it is unknown', () => {
-  expect(parsePlan('faultline: 2\nnovelty: true')).toEqual({
+  expect(parsePlan('faultline: 2\nnovelty: true', noDescriptions)).toEqual({
     plan: null,
     variants: [],
     problems: [
@@ -55,7 +56,7 @@ it('reports only the version if it is unknown', () => {
 it.each(['', '# nothing\n', 'null', '[]', 'hello', '---\nseed: 1\n---\nseed: 2\n'])(
   'refuses a text that is not a plan (%j)',
   (text) => {
-    expect(parsePlan(text)).toMatchObject({
+    expect(parsePlan(text, noDescriptions)).toMatchObject({
       plan: null,
       problems: [{ severity: 'error', line: expect.any(Number), column: expect.any(Number) }],
     })
@@ -64,19 +65,22 @@ it.each(['', '# nothing\n', 'null', '[]', 'hello', '---\nseed: 1\n---\nseed: 2\n
 
 it('requires faultline and title', () => {
   expect(
-    parsePlan('seed: 1')
+    parsePlan('seed: 1', noDescriptions)
       .problems.filter(({ severity }) => severity === 'error')
       .map(({ path }) => path),
   ).toEqual(['faultline', 'title'])
 })
 
 it('reports several mistakes once each, in the order of the text', () => {
-  const { problems } = parsePlan(`faultline: 1
+  const { problems } = parsePlan(
+    `faultline: 1
 title: T
 load: { rate: 5 }
 timeline:
   - { id: a, at: 1, fault: crsh, target: n9 }
-guards: [{ when: "x", then: go }]`)
+guards: [{ when: "x", then: go }]`,
+    noDescriptions,
+  )
   expect(problems.map(({ line, path }) => [line, path])).toEqual([
     [3, 'load.rate'],
     [5, 'timeline[0].at'],
@@ -88,10 +92,13 @@ guards: [{ when: "x", then: go }]`)
 })
 
 it('accepts a negative recovery from the heal, because service can be back before it', () => {
-  const { plan } = parsePlan(`faultline: 1
+  const { plan } = parsePlan(
+    `faultline: 1
 title: T
 timeline: [{ id: a, at: 1s, for: 1s, fault: crash, target: n1 }]
-expect: [{ metric: recovery.from_heal, fault: a, is: "< -500ms" }]`)
+expect: [{ metric: recovery.from_heal, fault: a, is: "< -500ms" }]`,
+    noDescriptions,
+  )
   expect(plan!.expect[0]).toMatchObject({ relation: '<', value: -500 })
 })
 
@@ -107,7 +114,7 @@ describe('a load above the capacity of the machine', () => {
     ['load: { rate: 300/s }\n' + spike('2000/s').replace('{', '^{'), 'timeline[0]', '2000/s'],
   ])('has a warning at its position: %s', (marked, path, message) => {
     const before = (HEAD + marked).split('^')[0]!.split('\n')
-    const { plan, problems } = parsePlan((HEAD + marked).replace('^', ''), CAPACITY_PER_S)
+    const { plan, problems } = parsePlan((HEAD + marked).replace('^', ''), noDescriptions, CAPACITY_PER_S)
     expect(plan).not.toBeNull()
     expect(problems).toMatchObject([
       { severity: 'warning', path, line: before.length, column: before.at(-1)!.length + 1 },
@@ -115,7 +122,9 @@ describe('a load above the capacity of the machine', () => {
     expect(problems[0]!.message).toContain(message)
   })
   it('has no warning without a measured capacity, or if it equals the capacity', () => {
-    expect(parsePlan(`${HEAD}load: { rate: 3000/s }`).problems).toEqual([])
-    expect(parsePlan(`${HEAD}load: { rate: 1000/s }\n${spike('1x')}`, CAPACITY_PER_S).problems).toEqual([])
+    expect(parsePlan(`${HEAD}load: { rate: 3000/s }`, noDescriptions).problems).toEqual([])
+    expect(parsePlan(`${HEAD}load: { rate: 1000/s }\n${spike('1x')}`, noDescriptions, CAPACITY_PER_S).problems).toEqual(
+      [],
+    )
   })
 })

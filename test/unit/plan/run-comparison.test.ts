@@ -6,6 +6,7 @@ import { parsePlan } from '@shared/plan/parse'
 import type { FigureComparison, Search } from '@shared/plan/run-comparison'
 import { setValues } from '@shared/plan/set'
 import { missingSituations } from '@shared/plan/timeout-costs'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { askedPlan, formOf, planValues } from '../../../src-renderer/stores/questionForm'
 import { comparisonIn, PLAN } from '../report/drawn-study'
@@ -26,8 +27,10 @@ it('varies any value, also of a fault by its id, and gives each configuration a 
     { metric: 'response.p90', fault: 'slow', op: 'write' },
     { metric: 'availability' },
   ])
-  expect(parsePlan(text).plan).toEqual({ ...plan, measures: undefined })
-  expect(setValues(PLAN, ['timeline.frozen.for=1s'])).toEqual({ text: PLAN.replace('4s, for: 2s', '4s, for: 1s') })
+  expect(parsePlan(text, noDescriptions).plan).toEqual({ ...plan, measures: undefined })
+  expect(setValues(PLAN, ['timeline.frozen.for=1s'], noDescriptions)).toEqual({
+    text: PLAN.replace('4s, for: 2s', '4s, for: 1s'),
+  })
 })
 
 it.each([
@@ -46,7 +49,7 @@ it.each([
   ['{ find: load.rate, between: [5/s, 9/s], by: availability }', 'by has no effect together with find'],
   ['{ vary: { cluster.nodes: [3, 5] }, between: [1, 2] }', 'between needs find'],
 ])('explains in its line what is wrong with %s', (compare, why) => {
-  const { plan, problems } = parsePlan(`${PLAN}compare: ${compare}\n`)
+  const { plan, problems } = parsePlan(`${PLAN}compare: ${compare}\n`, noDescriptions)
   expect(plan).toBeNull()
   expect(problems.map(({ line, message }) => `${line}: ${message}`)).toEqual([expect.stringMatching(`^9: .*${why}`)])
 })
@@ -80,8 +83,10 @@ it.each<[string, string, string[]]>([
 ])('knows what a comparison with %s lacks, warns of it, and can add it', (_, text, missing) => {
   const lacking = (plan: string) => missingSituations(comparisonIn<FigureComparison>(plan).configurations)
   expect(lacking(text).map(({ situation }) => situation)).toEqual(missing)
-  expect(parsePlan(text).problems.filter(({ path }) => path === 'compare.by')).toHaveLength(missing.length)
-  const completed = withSituations(text)
+  expect(parsePlan(text, noDescriptions).problems.filter(({ path }) => path === 'compare.by')).toHaveLength(
+    missing.length,
+  )
+  const completed = withSituations(text, noDescriptions)
   expect([lacking(completed.text), completed.added.length]).toEqual([[], missing.length])
 })
 
@@ -93,10 +98,10 @@ timeline: [{ id: frozen, at: 1s, for: 3s, fault: pause, target: payments }]
 compare: { vary: { cluster.settings.payTimeout: [200ms, 1s] }, by: { metric: calls, link: orders->payments } }
 `
   const systems = systemsFrom('.')
-  expect(parsePlan(text, Infinity, systems).problems).toMatchObject([{ severity: 'warning', path: 'compare.by' }])
+  expect(parsePlan(text, systems).problems).toMatchObject([{ severity: 'warning', path: 'compare.by' }])
   const completed = withSituations(text, systems)
   expect(completed.added).toEqual([expect.stringContaining('fault: latency, latency: 150ms, target: payments')])
-  const { comparison, problems } = parsePlan(completed.text, Infinity, systems)
+  const { comparison, problems } = parsePlan(completed.text, systems)
   expect(problems).toEqual([])
   expect(comparison!.configurations[1]!.plan).toMatchObject({
     cluster: { described: { settings: { payTimeout: '1s' } } },
@@ -120,7 +125,7 @@ it('the form of the window understands numbers without units, and keeps what a p
   const { configurations } = asked(PLAN, { varied: [{ path: 'timeline.slow.latency', values: '20, 1s' }] })
   expect(configurations.map(({ name }) => name)).toEqual(['slow.latency 20ms', 'slow.latency 1s'])
   for (const text of ['read-timeout', 'etcd-delay'].map(shipped)) {
-    expect(parsePlan(text).problems).toEqual([])
+    expect(parsePlan(text, noDescriptions).problems).toEqual([])
     const plans = ({ configurations: all }: FigureComparison | Search) => all.map(({ plan }) => plan)
     expect(plans(asked(text))).toEqual(plans(comparisonIn(text)))
   }

@@ -5,12 +5,13 @@ import { completionsAt } from '@shared/plan/assist'
 import { expand, prepareFault, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
+import { noDescriptions } from '@shared/system/in-plan'
 import { validPlan } from './valid-plan'
 
 const text = (timeline: string, more = ''): string =>
   `faultline: 1\ntitle: t\n${more}expect: [{ metric: elections, is: ">= 0" }]\ntimeline:\n${timeline}`
 const errorsOf = (timeline: string): string[] =>
-  parsePlan(text(timeline))
+  parsePlan(text(timeline), noDescriptions)
     .problems.filter(({ severity }) => severity === 'error')
     .map(({ message, suggestion }) => (suggestion === null ? message : `${message} → ${suggestion}`))
 
@@ -98,6 +99,6 @@ describe('plan check', () => {
 it('is proposed by the editor, for the faults before', () => {
   const plan = text(ISOLATE_THEN_FREEZE)
   const at = plan.indexOf('same as cut-1')
-  const labels = completionsAt(plan, at)!.options.map(({ label }) => label)
+  const labels = completionsAt(plan, at, noDescriptions)!.options.map(({ label }) => label)
   expect(labels.filter((label) => label.startsWith('same'))).toEqual(['same as cut-1'])
 })

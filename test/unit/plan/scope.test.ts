@@ -5,6 +5,7 @@ import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { exampleOf, subjectsWith, textOf } from '@shared/plan/condition-form'
 import { parsePlan } from '@shared/plan/parse'
 import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/scope'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const plan = (expectation: string): string => `faultline: 1
 title: T
@@ -16,7 +17,7 @@ expect:
   - ${expectation}
 `
 const errorsOf = (text: string): string[] =>
-  parsePlan(text)
+  parsePlan(text, noDescriptions)
     .problems.filter(({ severity }) => severity === 'error')
     .map(({ message }) => message)
 

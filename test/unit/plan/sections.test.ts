@@ -2,9 +2,10 @@
 import { describe, expect, it } from 'vitest'
 import { sightOf } from '@shared/plan/alert-rules'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const HEAD = 'faultline: 1\ntitle: T\nexpect: [{ metric: elections, is: "== 0" }]\n'
-const read = (text: string) => parsePlan(HEAD + text)
+const read = (text: string) => parsePlan(HEAD + text, noDescriptions)
 const sight = (text: string) => sightOf(read(text).plan!)
 
 describe('alerts of a plan', () => {

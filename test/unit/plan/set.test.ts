@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { parseTemplate, setValues } from '@shared/plan/set'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const PLAN = `faultline: 1
 title: Set   # kept
@@ -15,7 +16,7 @@ x-note: { mine: 1 }
 `
 
 function set(text: string, ...settings: string[]): string {
-  const result = setValues(text, settings)
+  const result = setValues(text, settings, noDescriptions)
   if ('refused' in result) throw new Error(`${result.refused} → ${result.suggestion}`)
   return result.text
 }
@@ -64,18 +65,21 @@ describe('--set', () => {
     ['timeline[0].tarket=any', 'timeline[0].target'],
     ['cluster.nodes', '--set cluster.nodes=3'],
   ])('%s is refused with the nearest right path', (setting, suggestion) => {
-    expect(setValues(PLAN, [setting])).toMatchObject({ suggestion })
+    expect(setValues(PLAN, [setting], noDescriptions)).toMatchObject({ suggestion })
   })
 
   it('refuses an item that a list does not have', () => {
-    expect(setValues(PLAN, ['timeline[7].at=3s'])).toMatchObject({
+    expect(setValues(PLAN, ['timeline[7].at=3s'], noDescriptions)).toMatchObject({
       refused: expect.stringContaining('timeline[7].at does not exist'),
     })
   })
 })
 
 it('a placeholder that nobody filled in is the only error that it causes', () => {
-  const { problems } = parseTemplate(PLAN.replace('nodes: 5', 'nodes: ${NODES}').replace('crash,', 'crush,'))
+  const { problems } = parseTemplate(
+    PLAN.replace('nodes: 5', 'nodes: ${NODES}').replace('crash,', 'crush,'),
+    noDescriptions,
+  )
   expect(problems.map(({ line, column, message }) => [line, column, message])).toEqual([
     [3, 19, "${NODES} is a placeholder, and Faultline doesn't fill in variables"],
     [5, 44, expect.stringContaining('crush')],

@@ -6,18 +6,22 @@ import { emptyPlan } from '@shared/plan/new-plan'
 import { parsePlan } from '@shared/plan/parse'
 import { previewOf, roundTripIn } from '@shared/plan/preview'
 import { movedFault, type NewFault, newFault } from '@shared/plan/timeline-edit'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const add = (text: string, fault: string, how: Omit<NewFault, 'fault'> = {}): string =>
-  applyEdits(text, newFault(text, { fault: catalogue().find((one) => one.fault === fault)!, ...how }).edits)
+  applyEdits(
+    text,
+    newFault(text, { fault: catalogue().find((one) => one.fault === fault)!, ...how }, noDescriptions).edits,
+  )
 
 const errorsOf = (text: string): string[] =>
-  parsePlan(text)
+  parsePlan(text, noDescriptions)
     .problems.filter(({ severity }) => severity === 'error')
     .map(({ message }) => message)
 
 /** Moves the last fault of a plan, as a drag of its bar does. */
 function move(text: string, fromMs: number, toMs: number): string {
-  const { bars, phases } = previewOf(parsePlan(text).plan!)
+  const { bars, phases } = previewOf(parsePlan(text, noDescriptions).plan!)
   const bar = bars.at(-1)!
   return applyEdits(
     text,
@@ -26,6 +30,7 @@ function move(text: string, fromMs: number, toMs: number): string {
       fromMs,
       toMs,
       phases.find(({ phase }) => phase === bar.phase)!,
+      noDescriptions,
     ),
   )
 }
@@ -38,11 +43,13 @@ it('the empty plan of the window has no errors, and any fault can be added to it
 
 it('a fault is added after the last one, and its phase gets longer if there is no room', () => {
   const text = add(add(add(emptyPlan(), 'latency'), 'crash', { target: 'follower' }), 'crash')
-  expect(parsePlan(text).plan!.timeline.map(({ id, atMs, target }) => [id, atMs, target.text])).toEqual([
-    ['latency-1', 2_000, 'leader'],
-    ['crash-1', 9_000, 'follower'],
-    ['crash-2', 16_000, 'leader'],
-  ])
+  expect(parsePlan(text, noDescriptions).plan!.timeline.map(({ id, atMs, target }) => [id, atMs, target.text])).toEqual(
+    [
+      ['latency-1', 2_000, 'leader'],
+      ['crash-1', 9_000, 'follower'],
+      ['crash-2', 16_000, 'leader'],
+    ],
+  )
   expect(valueAt(text, 'phases.faults')).toBe('21s')
 })
 
@@ -75,5 +82,5 @@ it.each([
   ['latency: 200ms, target: leader, path: client, stream: up', 200, 'clients'],
 ])('%s adds %i ms to a round trip between %s', (values, addedMs, between) => {
   const text = add(emptyPlan(), 'latency').replace('target: leader, latency: 100ms', values)
-  expect(roundTripIn(text, 'latency-1')).toEqual({ addedMs, between })
+  expect(roundTripIn(text, 'latency-1', noDescriptions)).toEqual({ addedMs, between })
 })

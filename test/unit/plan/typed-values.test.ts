@@ -16,6 +16,7 @@ import { fixesOf } from '@shared/plan/fix'
 import { choicesOf } from '@shared/plan/nearest'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
 import { readYaml } from '@shared/plan/yaml'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemFor } from './system-for'
 
 const SETTINGS = readFileSync(new URL('every-setting.yaml', import.meta.url), 'utf8')
@@ -69,13 +70,12 @@ function readAs(field: Field<number>, typed: string): Reading {
   return field.read(node)
 }
 
-const fields = [...outlineOf(PLAN)!.source.values].filter(([, { kind }]) => Object.hasOwn(UNITS, kind)) as [
-  string,
-  Field<number>,
-][]
+const fields = [...outlineOf(PLAN, noDescriptions)!.source.values].filter(([, { kind }]) =>
+  Object.hasOwn(UNITS, kind),
+) as [string, Field<number>][]
 
 it('knows every kind of value', () => {
-  expect(parsePlan(PLAN).problems.filter(({ severity }) => severity === 'error')).toEqual([])
+  expect(parsePlan(PLAN, noDescriptions).problems.filter(({ severity }) => severity === 'error')).toEqual([])
   expect(fields.length).toBeGreaterThan(120)
 })
 
@@ -123,14 +123,16 @@ it.each(['1,000', '0.3'])('each correction of %s can be applied in the text of a
     const set = setValue(SETTINGS, path, typed)
     if (path.startsWith('timeline') || 'refused' in set) continue
     const text = applyEdit(SETTINGS, set.edit)
-    const problem = parsePlan(text).problems.find((one) => one.path === path && one.severity === 'error')
+    const problem = parsePlan(text, noDescriptions).problems.find(
+      (one) => one.path === path && one.severity === 'error',
+    )
     const reading = readAs(field, typed)
     if (reading.ok || !problem) continue
     const fixes = fixesOf(text, problem)
     if (fixes.length !== choicesOf(reading.suggestion).length)
       wrong.push(`${path}: ${problem.message} → ${problem.suggestion}`)
     for (const { edit } of fixes) {
-      const left = parsePlan(applyEdit(text, edit)).problems.find(
+      const left = parsePlan(applyEdit(text, edit), noDescriptions).problems.find(
         (one) => (one.path === path && one.message === problem.message) || one.path === '',
       )
       if (left) wrong.push(`${path}: ${problem.message} → ${left.message}`)

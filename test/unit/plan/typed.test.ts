@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { applyEdit, valueAt } from '@shared/plan/edit'
 import { parsePlan } from '@shared/plan/parse'
 import { setTyped } from '@shared/plan/typed'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const PLAN = `faultline: 1
 title: T
@@ -17,7 +18,7 @@ expect:
 `
 
 function typedInto(path: string, typed: string): string | null {
-  const set = setTyped(PLAN, path, typed)
+  const set = setTyped(PLAN, path, typed, noDescriptions)
   return 'refused' in set ? set.refused : valueAt(applyEdit(PLAN, set.edit), path)
 }
 
@@ -38,9 +39,10 @@ it.each([
   ['expect[1].is', '3', '"<= 3s"'],
 ])('%s takes %s as %s', (path, typed, understood) => {
   expect(typedInto(path, typed)).toBe(understood)
-  const set = setTyped(PLAN, path, typed)
+  const set = setTyped(PLAN, path, typed, noDescriptions)
   expect(
-    'edit' in set && parsePlan(applyEdit(PLAN, set.edit)).problems.filter((problem) => problem.path === path),
+    'edit' in set &&
+      parsePlan(applyEdit(PLAN, set.edit), noDescriptions).problems.filter((problem) => problem.path === path),
   ).toEqual([])
 })
 

@@ -9,6 +9,7 @@ import { expectedDurationMs, holdMsOf, planDurationMs } from '@shared/plan/phase
 import { withRoom } from '@shared/plan/timeline-edit'
 import { understood } from '@shared/plan/typed'
 import { calmMsOf, steadyMsOf } from '@shared/plan/until-recovered'
+import { noDescriptions } from '@shared/system/in-plan'
 import { validPlan } from './valid-plan'
 
 const CRASH = '{ id: crash, at: 0s, fault: crash, target: leader }'
@@ -26,7 +27,7 @@ expect: [${expects}]
 ${more}`
 
 const problemsOf = (text: string) =>
-  parsePlan(text).problems.map(({ severity, path, message, suggestion }) => ({
+  parsePlan(text, noDescriptions).problems.map(({ severity, path, message, suggestion }) => ({
     severity,
     path,
     message: String(message),
@@ -75,12 +76,14 @@ describe('the syntax', () => {
 
   it('is completed in the editor, understood in the form, and kept when the planner makes room', () => {
     const text = textOf('un')
-    expect(completionsAt(text, text.indexOf(': un') + 4)!.options.map(({ label }) => label)).toContain(
+    expect(completionsAt(text, text.indexOf(': un') + 4, noDescriptions)!.options.map(({ label }) => label)).toContain(
       'until recovered',
     )
-    expect(understood(textOf('8s'), 'phases.recovery', 'until recovered or 20')?.value).toBe('until recovered or 20s')
+    expect(understood(textOf('8s'), 'phases.recovery', 'until recovered or 20', noDescriptions)?.value).toBe(
+      'until recovered or 20s',
+    )
     const late = textOf('until recovered', { fault: CRASH.replace('at: 0s', 'phase: recovery, at: 39s, for: 1s') })
-    expect(applyEdits(late, [withRoom])).toContain('recovery: until recovered or 40s')
+    expect(applyEdits(late, [withRoom(noDescriptions)])).toContain('recovery: until recovered or 40s')
   })
 })
 
@@ -92,7 +95,7 @@ it('the limit is the most that a run takes; estimates and the dry run know that 
 })
 
 it('a drill has fixed phases and the usual hold', () => {
-  const { phases } = drillPlan(textOf('until recovered\n  hold: 1s'), 1)!.plan
+  const { phases } = drillPlan(textOf('until recovered\n  hold: 1s'), noDescriptions, 1)!.plan
   expect(Object.keys(phases)).toEqual(['warmupMs', 'baselineMs', 'faultsMs', 'recoveryMs'])
 })
 

@@ -5,13 +5,14 @@ import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import { longestDurationMs, planDurationMs } from '@shared/plan/phases'
 import { withFixedRates } from '@shared/plan/until-steady'
+import { noDescriptions } from '@shared/system/in-plan'
 import { validPlan } from './valid-plan'
 
 const textOf = (warmup: string, more = '') =>
   `faultline: 1\ntitle: a\nphases: { warmup: ${warmup}, baseline: 2s, faults: 3s, recovery: 7s }\n${more}`
 
 const problemsOf = (text: string) =>
-  parsePlan(text)
+  parsePlan(text, noDescriptions)
     .problems.filter(({ severity }) => severity === 'error')
     .map(({ path, message, suggestion }) => ({ path, message: String(message), suggestion }))
 
@@ -44,7 +45,7 @@ it('has the times of a system that is steady at once, and says how much later th
   expect([planDurationMs(plan), longestDurationMs(plan)]).toEqual([13_000, 72_000])
   expect(expand(plan, 1)).toMatchObject({ warm_up_delay_ms_max: 59_000, schedule: [{ at_ms: 3_000 }] })
   expect(expand(validPlan(textOf('1s')), 1)).not.toHaveProperty('warm_up_delay_ms_max')
-  expect(drillPlan(textOf('until steady'), 1)!.plan.phases).not.toHaveProperty('steadyWithinMs')
+  expect(drillPlan(textOf('until steady'), noDescriptions, 1)!.plan.phases).not.toHaveProperty('steadyWithinMs')
 })
 
 it('only a rate after "up to" may be lowered, and not in runs that are compared', () => {

@@ -1,6 +1,7 @@
 /** Plans with variants. Mistakes in them are in `bad/variants.yaml`. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const PLAN = `# A plan with two configurations.
 faultline: 1
@@ -21,7 +22,7 @@ variants:
 
 describe('a plan with variants', () => {
   it('is read as it is written, and once with the values of each variant', () => {
-    const { plan, variants, problems } = parsePlan(PLAN)
+    const { plan, variants, problems } = parsePlan(PLAN, noDescriptions)
     expect(problems).toEqual([])
     expect(plan).toMatchObject({
       title: 'Elections',
@@ -43,18 +44,21 @@ describe('a plan with variants', () => {
   })
 
   it('has a complete plan with comments as the text of each variant', () => {
-    for (const { plan, text } of parsePlan(PLAN).variants) {
-      expect(parsePlan(text)).toEqual({ plan, variants: [], problems: [] })
+    for (const { plan, text } of parsePlan(PLAN, noDescriptions).variants) {
+      expect(parsePlan(text, noDescriptions)).toEqual({ plan, variants: [], problems: [] })
       expect(text).toContain('# as in production')
     }
   })
 })
 
 it.each(['99999999999999999999', '1e999'])('variants keep the id %s, which is a large number', (id) => {
-  const { variants } = parsePlan(`faultline: 1
+  const { variants } = parsePlan(
+    `faultline: 1
 title: Large id
 timeline: [{ id: ${id}, at: 1s, for: 1s, fault: crash, target: n1 }]
 variants: { long: { phases.faults: 20s }, own: { "timeline[0]": { id: ${id}, at: 2s, for: 1s, fault: pause, target: n1 } } }
-`)
-  expect(variants.map(({ text }) => parsePlan(text).plan?.timeline[0]?.id)).toEqual([id, id])
+`,
+    noDescriptions,
+  )
+  expect(variants.map(({ text }) => parsePlan(text, noDescriptions).plan?.timeline[0]?.id)).toEqual([id, id])
 })

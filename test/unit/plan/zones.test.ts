@@ -2,11 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { baseToxics, baseDelay } from '@shared/plan/base-network'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const NODES =
   'cluster: { nodes: [{ id: n1, zone: paris }, { id: n2, zone: paris }, { id: n3, zone: rome }, { id: n4, zone: oslo, learner: true }, { id: n5 }] }\n'
 const parse = (zones: string, rest = '') =>
-  parsePlan(`faultline: 1\ntitle: T\nexpect: [{ metric: lost_writes, is: "== 0" }]\n${NODES}${zones}${rest}`)
+  parsePlan(
+    `faultline: 1\ntitle: T\nexpect: [{ metric: lost_writes, is: "== 0" }]\n${NODES}${zones}${rest}`,
+    noDescriptions,
+  )
 
 function planOf(zones: string): Plan {
   const { plan, problems } = parse(zones)

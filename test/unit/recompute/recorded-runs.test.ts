@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parsePlan } from '@shared/plan/parse'
 import { describe, expect, it } from 'vitest'
+import { noDescriptions } from '@shared/system/in-plan'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { openStore } from '../../../src-main/store/store'
 import { compare } from '../../recompute/compare.mjs'
@@ -67,7 +68,7 @@ function judgeAgain(name: string) {
     const run = summary!.run
     store.writeHistory(run, join(directory, `${name}.jsonl`))
     const records = store.openRecords(run)
-    const { plan } = parsePlan(records.header.planText)
+    const { plan } = parsePlan(records.header.planText, noDescriptions)
     return { path, run, report: judge(records, plan!).report }
   } finally {
     store.close()
@@ -98,7 +99,7 @@ describe('further metrics agree with their recomputation', () => {
       store.writeHistory(id, join(directory, `${name}.jsonl`))
       const fault = /id: ([\w-]+)/.exec(/^timeline:[^]*/m.exec(records.header.planText)![0])![1]!
       const text = records.header.planText.replace(/^expect:\n(?: .*\n?)*/m, expectations(fault))
-      const { plan } = parsePlan(text)
+      const { plan } = parsePlan(text, noDescriptions)
       const run = readRun(path, id, readFileSync(join(directory, `${name}.jsonl`), 'utf8'))
       const { differences, uncovered, unreported } = compare(
         judge(records, plan!).report,

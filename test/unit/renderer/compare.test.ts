@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { heatmapPlot } from '@shared/result/plot'
+import { noDescriptions } from '@shared/system/in-plan'
 import {
   addColumn,
   addRow,
@@ -27,7 +28,7 @@ const table = (): Setup => ({
 })
 
 function configurationsOf(setup: Setup) {
-  const { comparison, problems } = parsePlan(comparisonPlan(setup, 'Title'))
+  const { comparison, problems } = parsePlan(comparisonPlan(setup, 'Title'), noDescriptions)
   expect(problems).toEqual([])
   return comparison!.configurations
 }
@@ -107,5 +108,7 @@ it('reads times as people type them', () => {
 })
 
 it('passes on the stall of the form', () => {
-  expect(parsePlan(comparisonPlan({ ...table(), stallMs: 100 }, 'Title')).comparison).toMatchObject({ stallMs: 100 })
+  expect(parsePlan(comparisonPlan({ ...table(), stallMs: 100 }, 'Title'), noDescriptions).comparison).toMatchObject({
+    stallMs: 100,
+  })
 })

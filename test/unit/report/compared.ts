@@ -2,6 +2,7 @@
 import { parsePlan } from '@shared/plan/parse'
 import type { Comparison, ElectionTrial } from '@shared/run/comparison'
 import { seededRandom } from '@shared/stats/random'
+import { noDescriptions } from '@shared/system/in-plan'
 import { comparisonOf } from '../../../src-main/analysis/comparison/compare'
 
 export const header: Parameters<typeof comparisonOf>[0] = {
@@ -36,6 +37,7 @@ export function comparedTimes(
   const timeouts = samples.map((_, i) => `[${100 * (i + 1)}ms, ${200 * (i + 1)}ms]`)
   const plan = parsePlan(
     `faultline: 1\ntitle: T\n${cluster}\ncompare: { vary: { cluster.raft.electionTimeout: [${timeouts.join(', ')}] }, difference: ${difference} }\n`,
+    noDescriptions,
   ).comparison!
   const records = [...samples, samples[0]!].flatMap((times, configuration) =>
     times.map((ms, i): ElectionTrial => ({

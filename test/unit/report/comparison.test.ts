@@ -6,6 +6,7 @@ import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
 import { blocksOf } from '@shared/result/document'
 import { chartsIn } from '@shared/result/shared-timeline'
 import type { Report, ReportModel } from '@shared/run/report'
+import { noDescriptions } from '@shared/system/in-plan'
 import { legend } from '../../../src-main/report/timeline-svg'
 import { model } from './model'
 
@@ -20,7 +21,8 @@ variants:
   slow: { "cluster.raft.electionTimeout": [150ms, 300ms] }
   far: { "timeline[0].for": 2s, load.rate: 200/s }
 `
-const variant = (name: string): string => parsePlan(PLAN).variants.find((one) => one.name === name)!.text
+const variant = (name: string): string =>
+  parsePlan(PLAN, noDescriptions).variants.find((one) => one.name === name)!.text
 
 const run = (planText: string, report: Partial<Report> = {}): ReportModel => ({
   ...model,
@@ -29,10 +31,10 @@ const run = (planText: string, report: Partial<Report> = {}): ReportModel => ({
 })
 
 it('finds the values that a variant sets, with their paths', () => {
-  expect(planDifferences([PLAN, variant('slow')])).toEqual([
+  expect(planDifferences([PLAN, variant('slow')], noDescriptions)).toEqual([
     { path: 'cluster.raft.electionTimeout', values: ['[50ms, 100ms]', '[150ms, 300ms]'], initial: '[150ms, 300ms]' },
   ])
-  expect(planDifferences([PLAN, variant('far')])).toEqual([
+  expect(planDifferences([PLAN, variant('far')], noDescriptions)).toEqual([
     { path: 'load.rate', values: ['100/s', '200/s'], initial: '200/s' },
     { path: 'timeline[0].for', values: ['1s', '2s'], initial: null },
   ])
@@ -40,8 +42,8 @@ it('finds the values that a variant sets, with their paths', () => {
 
 it('names a value even if the other plan lacks its whole section', () => {
   const bare = PLAN.replace(/, raft: \{[^}]*\}/, '')
-  expect(parsePlan(bare).plan).not.toBeNull()
-  expect(planDifferences([bare, PLAN])).toEqual([
+  expect(parsePlan(bare, noDescriptions).plan).not.toBeNull()
+  expect(planDifferences([bare, PLAN], noDescriptions)).toEqual([
     { path: 'cluster.raft.heartbeat', values: [null, '16ms'], initial: '50ms' },
     { path: 'cluster.raft.electionTimeout', values: [null, '[50ms, 100ms]'], initial: '[150ms, 300ms]' },
   ])
@@ -52,9 +54,9 @@ it('ignores defaults that only one plan spells out, and other ways to write a va
     'warmup: 1s',
     'warmup: 1000ms',
   )
-  expect(parsePlan(spelledOut).plan).not.toBeNull()
-  expect(planDifferences([PLAN, spelledOut])).toEqual([])
-  expect(planDifferences([PLAN, spelledOut.replace('preVote: true', 'preVote: false')])).toMatchObject([
+  expect(parsePlan(spelledOut, noDescriptions).plan).not.toBeNull()
+  expect(planDifferences([PLAN, spelledOut], noDescriptions)).toEqual([])
+  expect(planDifferences([PLAN, spelledOut.replace('preVote: true', 'preVote: false')], noDescriptions)).toMatchObject([
     { path: 'cluster.raft.preVote', values: [null, 'false'], initial: 'true' },
   ])
 })
@@ -62,10 +64,10 @@ it('ignores defaults that only one plan spells out, and other ways to write a va
 it('begins with what differs and what changed most', () => {
   const a = run(PLAN, { elections: 103, availability: { requests: 0.519, slices: 0.5 } })
   const b = run(variant('slow'), { elections: 0, availability: { requests: 1, slices: 1 } })
-  expect(describeSideBySide([a, b]).title).toBe(
+  expect(describeSideBySide([a, b], noDescriptions).title).toBe(
     'Only electionTimeout differs: 103 → 0 elections, availability 51.90 % → 100 %',
   )
-  expect(compareRuns([a, a]).summary).toBe('Same plan and seed: no clear change of the key metrics')
+  expect(compareRuns([a, a], noDescriptions).summary).toBe('Same plan and seed: no clear change of the key metrics')
 })
 
 it('tells failing fast from hanging, which have the same latency', () => {
@@ -73,10 +75,12 @@ it('tells failing fast from hanging, which have the same latency', () => {
   const [hanging, fast] = [3_001, 2.6].map((p50) =>
     run(PLAN, { response_ms: { ...times, failed: { ...times.failed, p50 } } }),
   )
-  const { rows } = blocksOf(describeSideBySide([hanging!, fast!])).find((block) => block.kind === 'table')!
+  const { rows } = blocksOf(describeSideBySide([hanging!, fast!], noDescriptions)).find(
+    (block) => block.kind === 'table',
+  )!
   expect(rows).toContainEqual(['Median of failures', '3.00 s', '2.6 ms', '−3.00 s'])
   expect(rows).toContainEqual(['Failed requests', '0.69 %', '0.69 %', 'none'])
-  const { summary, metrics } = compareRuns([hanging!, fast!])
+  const { summary, metrics } = compareRuns([hanging!, fast!], noDescriptions)
   expect(summary).toContain('median of failures 3.00 s → 2.6 ms')
   expect(metrics).toContainEqual(expect.objectContaining({ metric: 'latency_p99_ms', a: 31.8, b: 31.8 }))
 })
@@ -89,7 +93,7 @@ it('warns about other reasons for a difference', () => {
     valid: false,
     invalid: ['It stalled.'],
   })
-  expect(compareRuns([run(PLAN), b]).warnings).toEqual([
+  expect(compareRuns([run(PLAN), b], noDescriptions).warnings).toEqual([
     expect.stringMatching(/^B is invalid/),
     expect.stringMatching(/^The load differs: load.rate/),
     expect.stringMatching(/^Different CPU: .* and .*64 cores/),
@@ -100,7 +104,7 @@ it('warns about other reasons for a difference', () => {
 
 it('draws both runs on one axis that covers the longer one', () => {
   const longer = { ...model, timeline: { ...model.timeline, toMs: 90_000 } }
-  const block = blocksOf(describeSideBySide([model, longer])).find(({ kind }) => kind === 'timeline')
+  const block = blocksOf(describeSideBySide([model, longer], noDescriptions)).find(({ kind }) => kind === 'timeline')
   if (block?.kind !== 'timeline') throw new Error('no timeline')
   expect([block.chart.timeline.fromMs, block.chart.timeline.toMs]).toEqual([0, 90_000])
   expect(new Set(block.chart.lanes.map(({ id }) => id)).size).toBe(block.chart.lanes.length)
@@ -114,16 +118,16 @@ it('draws both runs on one axis that covers the longer one', () => {
 
 it('names the default where a plan has no value, and the difference of each metric', () => {
   const bare = PLAN.replace(/, raft: \{[^}]*\}/, '')
-  const tables = blocksOf(describeSideBySide([run(bare, { elections: 1 }), run(PLAN, { elections: 4 })])).filter(
-    (block) => block.kind === 'table',
-  )
+  const tables = blocksOf(
+    describeSideBySide([run(bare, { elections: 1 }), run(PLAN, { elections: 4 })], noDescriptions),
+  ).filter((block) => block.kind === 'table')
   expect(tables[0]!.rows).toContainEqual(['Elections', '1', '4', '+3'])
   expect(tables[1]!.rows).toContainEqual([{ kind: 'code', text: 'cluster.raft.heartbeat' }, '50ms (default)', '16ms'])
 })
 
 it('compares up to six runs on one axis', () => {
   const runs = [PLAN, variant('slow'), variant('far')].map((text, i) => run(text, { elections: 3 * i, run: `r${i}` }))
-  const { summary, differences } = compareRuns(runs)
+  const { summary, differences } = compareRuns(runs, noDescriptions)
   expect(summary).toBe('Only electionTimeout, rate and for differ: 0 to 6 elections')
   expect(differences[1]).toEqual({
     path: 'load.rate',
@@ -132,7 +136,7 @@ it('compares up to six runs on one axis', () => {
     values: ['100/s', '100/s', '200/s'],
     default: '200/s',
   })
-  const blocks = blocksOf(describeSideBySide(runs))
+  const blocks = blocksOf(describeSideBySide(runs, noDescriptions))
   expect(blocks.find((block) => block.kind === 'table')!.rows).toContainEqual(['Elections', '0', '3', '6', '6'])
   const { chart } = blocks.find((block) => block.kind === 'timeline')!
   expect(chart.charts.map(({ series }) => series.map(({ name }) => name).join(''))).toEqual([

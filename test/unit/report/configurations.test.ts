@@ -5,6 +5,7 @@ import { describeConfigurations } from '@shared/result/configurations'
 import { blocksOf } from '@shared/result/document'
 import { plotSvg } from '@shared/result/plot-svg'
 import { differenceOf } from '@shared/stats/ranks'
+import { noDescriptions } from '@shared/system/in-plan'
 import { comparisonOf } from '../../../src-main/analysis/comparison/compare'
 import { renderDocument } from '../../../src-main/report/formats'
 import { electionTimes } from '../../../src-main/sim/election'
@@ -13,6 +14,7 @@ import { compared, comparedTimes, header } from './compared'
 describe('a comparison', () => {
   const plan = parsePlan(
     'faultline: 1\ntitle: T\ncompare: { vary: { cluster.raft.heartbeat: [20ms, 30ms] } }\n',
+    noDescriptions,
   ).comparison!
 
   it('recommends the fastest configuration, with settings for other systems', () => {
@@ -79,6 +81,7 @@ describe('a comparison', () => {
   it('says that equal configurations can’t differ, also if they are written in another way', () => {
     const equal = parsePlan(
       'faultline: 1\ntitle: T\ncompare: { vary: { cluster.raft.electionTimeout: [[1s, 2s], [1000ms, 2000ms]] } }\n',
+      noDescriptions,
     ).comparison!
     const { recommendation, configurations } = comparisonOf(header, equal, {
       trials: compared([

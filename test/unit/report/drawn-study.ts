@@ -5,6 +5,7 @@ import type { Expectation, Plan } from '@shared/plan/plan'
 import type { FigureComparison, Search } from '@shared/plan/run-comparison'
 import type { Report } from '@shared/run/report'
 import type { Design, StudyHeader, StudyRun } from '@shared/run/study'
+import { noDescriptions } from '@shared/system/in-plan'
 import { SPARE_ROUNDS } from '../../../src-main/analysis/comparison/breaking-point'
 import { model } from './model'
 
@@ -19,7 +20,7 @@ expect: [{ metric: availability, is: ">= 90%" }]
 `
 
 export function comparisonIn<C extends FigureComparison | Search>(text: string): C {
-  const { comparison, problems } = parsePlan(text)
+  const { comparison, problems } = parsePlan(text, noDescriptions)
   if (!comparison) throw new Error(JSON.stringify(problems))
   return comparison as C
 }

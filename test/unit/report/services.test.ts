@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { compareRuns } from '@shared/result/side-by-side'
 import { formatOperation, readHistory, readNamedHistory } from '@shared/run/history'
 import type { AnyOperation } from '@shared/run/operation'
+import { noDescriptions } from '@shared/system/in-plan'
 import { summaryOf } from '../../../src-main/cli/summary'
 import { textFormats } from '../../../src-main/report/formats'
 import { expectation } from '../judge/run'
@@ -59,7 +60,7 @@ it.each(['md', 'csv', 'junit', 'json', 'html'] as const)('%s has no word of clus
 })
 
 it('runs side by side have no metrics of clusters or registers', () => {
-  const names = compareRuns([slow, judgeShop()]).metrics.map(({ metric }) => metric)
+  const names = compareRuns([slow, judgeShop()], noDescriptions).metrics.map(({ metric }) => metric)
   expect(names.filter((name) => /leader|election|lineariz|lost/.test(name))).toEqual([])
 })
 

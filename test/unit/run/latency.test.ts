@@ -2,9 +2,11 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { latencyOf } from '@shared/run/latency'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const planWith = (load: string) =>
-  parsePlan(`faultline: 1\ntitle: T\nload: ${load}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n`).plan!
+  parsePlan(`faultline: 1\ntitle: T\nload: ${load}\nexpect: [{ metric: lost_writes, is: "== 0" }]\n`, noDescriptions)
+    .plan!
 const after = (ms: number, outcome: 'ok' | 'fail' | 'unknown', client = 'c1') => ({
   client,
   outcome,

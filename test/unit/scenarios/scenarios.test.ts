@@ -8,6 +8,7 @@ import { votersOf } from '@shared/plan/outage'
 import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
+import { noDescriptions } from '@shared/system/in-plan'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { configurations, scenarios } from '../../../src-main/engine/scenarios/scenario'
 import { recoveryPlans } from '../../../src-main/engine/scenarios/table'
@@ -30,7 +31,7 @@ describe('the bundled scenarios', () => {
       'its variant %s has no problems, expects the metrics that differ, and is short enough',
       (configuration) => {
         const { plan, text } = scenario.plans[configuration]
-        const parsed = parsePlan(text, Infinity, systemsFrom(folder))
+        const parsed = parsePlan(text, systemsFrom(folder))
         expect({ ...parsed, problems: mistakesIn(parsed.problems) }).toEqual({ plan, variants: [], problems: [] })
         expect(planDurationMs(plan)).toBeLessThan(DURATION_MS_MAX)
         expect(plan.expect.map(({ metric }) => metric)).toEqual(expect.arrayContaining(scenario.tells.metrics))
@@ -61,7 +62,7 @@ describe('the bundled scenarios', () => {
   it.each(Object.values(recoveryPlans))(
     'come with %s, which injects each fault several times, to compare recovery times',
     (name) => {
-      const { plan, problems } = parsePlan(readFileSync(`${folder}recovery-table/${name}`, 'utf8'))
+      const { plan, problems } = parsePlan(readFileSync(`${folder}recovery-table/${name}`, 'utf8'), noDescriptions)
       expect(problems).toEqual([])
       expect(planDurationMs(plan!)).toBeLessThan(DURATION_MS_MAX)
       for (const { repeat } of plan!.timeline) expect(repeat?.count).toBeGreaterThanOrEqual(3)

@@ -2,10 +2,11 @@
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { median } from '@shared/stats/quantiles'
+import { noDescriptions } from '@shared/system/in-plan'
 import { forecastTimes } from '../../../src-main/sim/forecast'
 
 const medianWith = (cluster: string): number =>
-  median(forecastTimes(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}\n`).plan!))!
+  median(forecastTimes(parsePlan(`faultline: 1\ntitle: T\ncluster: ${cluster}\n`, noDescriptions).plan!))!
 
 it('longer timeouts and longer delays take longer, and equal plans agree', () => {
   const usual = medianWith('{ nodes: 5 }')
@@ -21,6 +22,7 @@ it('longer timeouts and longer delays take longer, and equal plans agree', () =>
 it('ends early if messages take longer than the election timeout', () => {
   const { plan } = parsePlan(
     'faultline: 1\ntitle: T\ncluster: { network: { latency: 500ms }, raft: { heartbeat: 20ms, electionTimeout: [50ms, 100ms] } }\n',
+    noDescriptions,
   )
   expect(forecastTimes(plan!).length).toBeLessThan(150) // of 300 crashes
 })

@@ -9,6 +9,7 @@ import { setValues } from '@shared/plan/set'
 import { requestsOf } from '@shared/system/client'
 import { commandOf } from '@shared/system/command'
 import type { ClientRequests } from '@shared/system/description'
+import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import type { Scene } from '@shared/system/placeholders'
 import { likeDefault } from '@shared/system/settings'
@@ -41,7 +42,7 @@ function planWith(description: string, settings = '', more = '', sets: string[] 
   writeFileSync(join(folder, 'echo.yaml'), description)
   const cluster = `cluster: { system: ${join(folder, 'echo.yaml')}, settings: { ${settings} } }`
   const text = `faultline: 1\ntitle: t\n${cluster}\nload: { mix: { put: 1 } }\nexpect: [{ metric: availability, is: ">= 5%" }]`
-  return parsePlan((setValues(`${text}\n${more}`, sets) as { text: string }).text, Infinity, systemsFrom(folder))
+  return parsePlan((setValues(`${text}\n${more}`, sets, noDescriptions) as { text: string }).text, systemsFrom(folder))
 }
 
 describe('a setting', () => {

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { noDescriptions } from '@shared/system/in-plan'
 import { portable, systemsFrom } from '../../../src-main/engine/plans'
 import { fixesOf } from '@shared/plan/fix'
 import { applyEdit } from '@shared/plan/edit'
@@ -23,8 +24,7 @@ writeFileSync(join(folder, 'broken.yaml'), DESCRIPTION.replace('ports', 'prots')
 writeFileSync(join(folder, 'flat.yaml'), DESCRIPTION.replace(/^status.*\n/m, '').replace(/, read: .*/, ' }'))
 
 const START = 'faultline: 1\ntitle: t\nexpect: [{ metric: availability, is: ">= 50%" }]\n'
-const check = (cluster: string, rest = '') =>
-  parsePlan(`${START}cluster: ${cluster}\n${rest}`, Infinity, systemsFrom(folder))
+const check = (cluster: string, rest = '') => parsePlan(`${START}cluster: ${cluster}\n${rest}`, systemsFrom(folder))
 const errorsOf = (cluster: string, rest = ''): string[] =>
   check(cluster, rest).problems.map(
     ({ line, column, message, suggestion }) => `${line}:${column} ${message} (${suggestion})`,
@@ -61,7 +61,7 @@ it('reads different ways to write a value as the same, and fills in the defaults
 
 it('corrects a number without a unit by one click if it can mean one thing', () => {
   const text = `${START}cluster:\n  system: ./ours.yaml\n  settings:\n    timeout: 1\n`
-  const [problem] = parsePlan(text, Infinity, systemsFrom(folder)).problems
+  const [problem] = parsePlan(text, systemsFrom(folder)).problems
   const [fix] = fixesOf(text, problem!)
   expect(applyEdit(text, fix!.edit)).toContain('timeout: 1s\n')
 })
@@ -108,7 +108,9 @@ it('makes a text that means the same elsewhere, and changes nothing else in it',
     `cluster: { system: "${folder}/ours.yaml", nodes: [{ id: n1 }, { id: n2 }, { id: lb }] } # here`,
   )
   expect(moved).toContain(`a: { cluster.system: "${folder}/ours.yaml" }, b: { cluster.system: etcd }`)
-  expect(parsePlan(moved).plan!.cluster.nodes).toEqual(check('{ system: ./ours.yaml }').plan!.cluster.nodes)
+  expect(parsePlan(moved, noDescriptions).plan!.cluster.nodes).toEqual(
+    check('{ system: ./ours.yaml }').plan!.cluster.nodes,
+  )
 })
 
 it('warns of a write that never sends the value, which would make every write look lost', () => {

@@ -67,7 +67,7 @@ name: Shop
 services: { web: { run: node web.mjs } }
 requests: { login: { http: POST /login, keep: token, setup: true }, view: "GET /\${token}", order: POST / }`)
   const planOf = (text: string) =>
-    parsePlan(`faultline: 1\ntitle: t\ncluster: { system: ./shop.yaml }\n${text}`, Infinity, () => ({
+    parsePlan(`faultline: 1\ntitle: t\ncluster: { system: ./shop.yaml }\n${text}`, () => ({
       description: description!,
     }))
 

@@ -1,6 +1,7 @@
 /** Plans on described systems: what is read without the description's file, and what such a system can't do. */
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { noDescriptions } from '@shared/system/in-plan'
 import { judgeChecks } from '../../../src-main/analysis/judge/checks'
 import { findUnreadWrites } from '../../../src-main/analysis/judge/checks/lost-writes'
 import { inRoot } from '../../../src-main/setup/places.mjs'
@@ -19,7 +20,7 @@ expect: [{ metric: lost_writes, is: "== 0" }]
 ${rest}`
 
 const errorsOf = (text: string): string[] =>
-  parsePlan(text)
+  parsePlan(text, noDescriptions)
     .problems.filter(({ severity }) => severity === 'error')
     .map(({ path, message, suggestion }) => `${path}: ${message} (${suggestion})`)
 
@@ -31,6 +32,7 @@ it('the names of the systems that ship are those of their files', () => {
 it.each(['./ours.yaml', 'http-service'])('keeps the reference %s and the settings as written', (reference) => {
   const { plan, problems } = parsePlan(
     planWith(`{ system: ${reference}, nodes: 3, settings: { timeout: 500ms, size: 3 } }`, 'load: { keys: 10000 }'),
+    noDescriptions,
   )
   expect(problems).toEqual([])
   expect(plan!.cluster).toMatchObject({
@@ -40,7 +42,10 @@ it.each(['./ours.yaml', 'http-service'])('keeps the reference %s and the setting
 })
 
 it('warns if later writes of the same keys would hide lost ones', () => {
-  const { problems } = parsePlan(planWith('{ system: http-service, nodes: 3 }', 'load: { rate: 100/s, keys: 50 }'))
+  const { problems } = parsePlan(
+    planWith('{ system: http-service, nodes: 3 }', 'load: { rate: 100/s, keys: 50 }'),
+    noDescriptions,
+  )
   expect(problems.map(({ severity, path, suggestion }) => [severity, path, suggestion])).toEqual([
     ['warning', 'load.keys', '3000'],
   ])
@@ -180,7 +185,7 @@ it('knows nothing about lost writes if no key was read back', () => {
 })
 
 it('does not say that no write was lost while a written key could not be read back', () => {
-  const { plan } = parsePlan(planWith('{ system: ./ours.yaml }'))
+  const { plan } = parsePlan(planWith('{ system: ./ours.yaml }'), noDescriptions)
   const lostWrites = (...ofB: OperationRecord[]) => {
     const operations = new Map([
       ['a', [operation('put', 'a', '1', 0), readBack('a', '1')]],

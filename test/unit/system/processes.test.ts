@@ -9,7 +9,7 @@ function check(system: string, ...faults: string[]) {
   const path = system === 'etcd' ? system : inRoot('resources', 'systems', `${system}.yaml`)
   const timeline = faults.map((fault, index) => `{ id: f${index}, at: 1s, for: 2s, ${fault} }`).join(', ')
   const text = `faultline: 1\ntitle: t\ncluster: { system: ${path} }\ntimeline: [${timeline}]\nexpect: [{ metric: availability, is: ">= 5%" }]`
-  const { plan, problems } = parsePlan(text, Infinity, systemsFrom('.'))
+  const { plan, problems } = parsePlan(text, systemsFrom('.'))
   return { plan, errors: problems.filter(({ severity }) => severity === 'error') }
 }
 

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { expand, prepareFault } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
+import { noDescriptions } from '@shared/system/in-plan'
 import { mistakesIn } from '../plan/mistakes'
 
 const planWith = (entry: string, more = ''): string => `faultline: 1
@@ -15,13 +16,13 @@ expect: [{ metric: availability, is: ">= 90%" }]
 ${more}`
 
 function planOf(entry: string, more?: string): Plan {
-  const { plan, problems } = parsePlan(planWith(entry, more))
+  const { plan, problems } = parsePlan(planWith(entry, more), noDescriptions)
   expect(mistakesIn(problems)).toEqual([])
   return plan!
 }
 
 const errorOf = (entry: string): string | undefined =>
-  parsePlan(planWith(entry)).problems.find(({ severity }) => severity === 'error')?.message
+  parsePlan(planWith(entry), noDescriptions).problems.find(({ severity }) => severity === 'error')?.message
 
 it('no general target hits the load balancer, whatever the seed', () => {
   const plan = planOf('fault: crash, target: any')
@@ -70,7 +71,10 @@ it.each([
 })
 
 it("names the fault that adds nodes to Faultline's own cluster", () => {
-  const { problems } = parsePlan(planWith('fault: scale, to: 6').replace(/cluster: .*/, 'cluster: { nodes: 3 }'))
+  const { problems } = parsePlan(
+    planWith('fault: scale, to: 6').replace(/cluster: .*/, 'cluster: { nodes: 3 }'),
+    noDescriptions,
+  )
   expect(problems[0]).toMatchObject({
     message: 'scale is for a system that a file describes, and the cluster runs another one',
     suggestion: 'add-node',

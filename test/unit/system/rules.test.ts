@@ -20,7 +20,7 @@ const shipped = (name: string): string => readFileSync(inRoot('resources', 'syst
 function check(description: string, cluster: string, rest = '') {
   const found = { description: parseDescription(description).description! }
   const plan = `faultline: 1\ntitle: t\ncluster: { system: ./ours.yaml, ${cluster} }\n${rest}`
-  const { plan: parsed, problems } = parsePlan(plan, Infinity, () => found)
+  const { plan: parsed, problems } = parsePlan(plan, () => found)
   return { plan: parsed, errors: problems.filter(({ severity }) => severity === 'error').map(({ message }) => message) }
 }
 

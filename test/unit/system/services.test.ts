@@ -7,6 +7,7 @@ import { firstPlan } from '@shared/plan/first-plan'
 import { parsePlan } from '@shared/plan/parse'
 import { playgroundPlan } from '@shared/plan/playground'
 import type { Description } from '@shared/system/description'
+import { noDescriptions } from '@shared/system/in-plan'
 import { scenesOf } from '@shared/system/scenes'
 import { Secrets } from '@shared/system/secrets'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
@@ -141,7 +142,7 @@ const planText = (entry: string, more = ''): string =>
 
 function planOn(services: string, text: string) {
   const description = described(services)
-  return parsePlan(text, Infinity, () => ({ description }))
+  return parsePlan(text, () => ({ description }))
 }
 
 describe('a plan', () => {
@@ -197,11 +198,15 @@ describe('a plan', () => {
     writeFileSync(join(folder, 'shop.yaml'), textOf(SHOP))
     const variants = 'variants: { many: { cluster.settings.webs: 3 } }\n'
     const text = portable(planText('fault: crash, target: web', variants), folder)
-    const [before, after] = [parsePlan(text, Infinity, systemsFrom(folder)), parsePlan(text)]
+    const [before, after] = [parsePlan(text, systemsFrom(folder)), parsePlan(text, noDescriptions)]
     expect(after.problems).toEqual([])
     const { services, nodes } = before.plan!.cluster
     expect(after.plan).toMatchObject({ cluster: { services, nodes }, workload: before.plan!.workload })
-    expect(parsePlan(after.variants[0]!.text).plan!.cluster.services[0]!.nodes).toEqual(['web1', 'web2', 'web3'])
+    expect(parsePlan(after.variants[0]!.text, noDescriptions).plan!.cluster.services[0]!.nodes).toEqual([
+      'web1',
+      'web2',
+      'web3',
+    ])
     expect(portable(text, folder)).toBe(text)
   })
 
@@ -215,7 +220,7 @@ describe('a plan', () => {
     'can be written for a description (%#)',
     (services) => {
       expect(planOn(services, firstPlan(described(services), './shop.yaml', 'First')).problems).toEqual([])
-      expect(planOn(services, playgroundPlan({ nodes: 3, system: './shop.yaml' })).plan).not.toBeNull()
+      expect(planOn(services, playgroundPlan({ nodes: 3, system: './shop.yaml' }, noDescriptions)).plan).not.toBeNull()
     },
   )
 
@@ -230,6 +235,6 @@ describe('a plan', () => {
   it.each(SHIPPED_SYSTEMS)('can be written for %s', (name) => {
     const systems = systemsFrom('.')
     const { description } = systems(name) as { description: Description }
-    expect(parsePlan(firstPlan(description, name, 'First'), Infinity, systems).problems).toEqual([])
+    expect(parsePlan(firstPlan(description, name, 'First'), systems).problems).toEqual([])
   })
 })

@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import type { Cluster } from '../../../src-main/engine/cluster/cluster'
 import { writePrometheus } from '../../../src-main/engine/telemetry/prometheus'
 import { Metrics } from '../../../src-main/node/metrics'
@@ -35,8 +36,8 @@ const CLUSTER = {
 } as unknown as Cluster
 
 const dir = newFolder()
-writePrometheus(dir, parsePlan(PLAN).plan!, CLUSTER)
-writePrometheus(join(dir, 'etcd'), parsePlan(`${PLAN}cluster: { system: etcd }\n`).plan!, CLUSTER)
+writePrometheus(dir, parsePlan(PLAN, noDescriptions).plan!, CLUSTER)
+writePrometheus(join(dir, 'etcd'), parsePlan(`${PLAN}cluster: { system: etcd }\n`, noDescriptions).plan!, CLUSTER)
 
 interface Rule {
   record?: string

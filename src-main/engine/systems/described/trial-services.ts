@@ -69,7 +69,7 @@ function planFor({ description, settings }: Configured): Plan {
     description.settings[name]!.kind === 'choice' ? `${name}: ${JSON.stringify(text)}` : `${name}: ${text}`,
   )
   const text = `faultline: 1\ntitle: trial\ncluster: { system: ./trial.yaml, settings: { ${chosen.join(', ')} } }\n`
-  const { plan, problems } = parsePlan(text, Infinity, () => ({ description }))
+  const { plan, problems } = parsePlan(text, () => ({ description }))
   if (plan) return plan
   throw new FaultlineError(
     'usage',

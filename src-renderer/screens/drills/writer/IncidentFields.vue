@@ -13,6 +13,7 @@ import MenuBox from '../../../parts/MenuBox.vue'
 import MissingProgram from '../../../parts/MissingProgram.vue'
 import PanelBox from '../../../parts/PanelBox.vue'
 import SystemSelect from '../../../parts/SystemSelect.vue'
+import { descriptions } from '../../../stores/descriptions'
 import { writer } from '../../../stores/drillWriter'
 import EntryFields from './EntryFields.vue'
 import FormField from './FormField.vue'
@@ -32,14 +33,14 @@ const families = computed(() => Map.groupBy(offered.value, ({ family }) => famil
 function addFault(event: Event): void {
   const select = event.target as HTMLSelectElement
   const chosen = offered.value.find(({ fault }) => fault === select.value)
-  if (chosen) writer.form.faults.push(newFaultEntry(writer.form, chosen))
+  if (chosen) writer.form.faults.push(newFaultEntry(writer.form, chosen, descriptions.value))
   select.value = ''
 }
 
 const actions = computed(() =>
   actionsFor(capabilities.value).map((action) => ({
     text: drillWords.actions[action],
-    run: () => void writer.form.steps.push(...newSteps(writer.form, action)),
+    run: () => void writer.form.steps.push(...newSteps(writer.form, action, descriptions.value)),
   })),
 )
 </script>

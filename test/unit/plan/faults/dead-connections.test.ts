@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { planOfShop } from './shop'
 
 const entry = (rest: string): string => `{ id: f, at: 1s, for: 2s, fault: ${rest} }`
@@ -24,7 +25,7 @@ it('dead-connections is refused against the direction of the calls, and on a clu
     expect.stringContaining('Name the caller first'),
   ])
   const cluster = `faultline: 1\ntitle: T\ntimeline:\n  - ${entry('dead-connections, target: n1')}\n`
-  expect(errors(parsePlan(cluster))).toEqual([expect.stringContaining('this plan runs a cluster')])
+  expect(errors(parsePlan(cluster, noDescriptions))).toEqual([expect.stringContaining('this plan runs a cluster')])
 })
 
 it.each(['restart', 'rolling-restart'])('%s passes its grace to each stop', (fault) => {

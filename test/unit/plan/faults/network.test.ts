@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { expand, prepareFault, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { ScheduledFault } from '@shared/plan/schedule'
+import { noDescriptions } from '@shared/system/in-plan'
 import { onlyOf, readLasting } from './entry'
 
 const read = (entry: string) => readLasting('2s', entry)
@@ -100,12 +101,15 @@ describe('a periodic fault', () => {
   })
 
   it('has a schedule of limited length, however long it lasts', () => {
-    const { plan } = parsePlan(`faultline: 1
+    const { plan } = parsePlan(
+      `faultline: 1
 title: T
 cluster: { nodes: 3 }
 phases: { faults: 1h }
 timeline: [{ id: f-1, at: 0s, for: 1h, fault: flapping, period: 200ms, target: n1->n2 }]
-`)
+`,
+      noDescriptions,
+    )
     expect(expand(plan!, 1).schedule[0]!.calls).toHaveLength(1_000)
   })
 })

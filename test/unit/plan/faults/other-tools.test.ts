@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { faultKinds, faultMeantBy } from '@shared/plan/faults'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 
 const tools: Record<string, Record<string, string>> = {
   'Chaos Mesh': {
@@ -101,8 +102,10 @@ describe('a fault name of another tool is understood', () => {
 
 it('a partition is suggested for parameters with which nothing gets through', () => {
   const suggested = (fault: string): string | null | undefined =>
-    parsePlan(`faultline: 1\ntitle: T\ntimeline:\n  - { id: a, at: 1s, for: 1s, target: leader, ${fault} }\n`)
-      .problems[0]?.suggestion
+    parsePlan(
+      `faultline: 1\ntitle: T\ntimeline:\n  - { id: a, at: 1s, for: 1s, target: leader, ${fault} }\n`,
+      noDescriptions,
+    ).problems[0]?.suggestion
   expect(suggested('fault: loss, share: 100%')).toBe('fault: partition, mode: drop')
   expect(suggested('fault: bandwidth, rate: 0KB/s')).toBe('fault: partition, mode: stall')
 })

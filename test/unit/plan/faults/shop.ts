@@ -20,5 +20,5 @@ export function planOfShop(entry: string): ReturnType<typeof parsePlan> {
   const folder = newFolder()
   writeFileSync(join(folder, 'shop.yaml'), SHOP)
   const text = `faultline: 1\ntitle: T\nseed: 7\ncluster: { system: ./shop.yaml }\ntimeline:\n  - ${entry}\n`
-  return parsePlan(text, Infinity, systemsFrom(folder))
+  return parsePlan(text, systemsFrom(folder))
 }

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
 import { routeMatcher } from '@shared/plan/faults/route'
 import { parsePlan } from '@shared/plan/parse'
+import { noDescriptions } from '@shared/system/in-plan'
 import { planOfShop } from './shop'
 
 const entry = (rest: string): string => `{ id: e, at: 1s, for: 2s, fault: http-error, ${rest} }`
@@ -42,7 +43,7 @@ describe('http-error is refused', () => {
 
   it('on a cluster', () => {
     const text = `faultline: 1\ntitle: T\ntimeline:\n  - ${entry('target: n1->n2')}\n`
-    expect(errors(parsePlan(text))).toEqual([expect.stringContaining('HTTP')])
+    expect(errors(parsePlan(text, noDescriptions))).toEqual([expect.stringContaining('HTTP')])
   })
 
   it.each([

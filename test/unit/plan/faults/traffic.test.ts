@@ -4,15 +4,19 @@ import { expand, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
 import { loadChange } from '@shared/run/load-change'
+import { noDescriptions } from '@shared/system/in-plan'
 
 function read(entry: string) {
-  return parsePlan(`faultline: 1
+  return parsePlan(
+    `faultline: 1
 title: T
 cluster: { nodes: 3 }
 load: [{ name: web, rate: 50/s }, { name: batch, rate: 10/s }]
 timeline: [{ id: f, at: 2s, for: 5s, ${entry} }]
 expect: [{ metric: lost_writes, is: "== 0" }]
-`)
+`,
+    noDescriptions,
+  )
 }
 
 function only(entry: string): { target: string; calls: Call[]; undo: Call[] } {
