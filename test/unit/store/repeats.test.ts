@@ -5,6 +5,7 @@ import { Archive } from '../../../src-main/engine/archive'
 import { observedIn } from '../../../src-main/engine/elsewhere/observed'
 import { dataFolder, type DataFolder } from '../../../src-main/engine/processes/paths'
 import { sha256Of } from '../../../src-main/engine/plans'
+import { compareStudies, storedStudy } from '../../../src-main/engine/stored-studies'
 import { openStore } from '../../../src-main/store/store'
 import { changed } from '../report/model'
 import { closing, header } from './records'
@@ -120,4 +121,25 @@ it('counts a write that a disturbed run lost, in the list and in the result of a
   const tally = { held: 1, not_held: 2, of: 3 }
   expect(archive.entries()[0]!.repeat).toMatchObject(tally)
   expect((await archive.repeat('all'))!.result).toMatchObject(tally)
+})
+
+it('finds a study by its id, and compares it by the rules of its kind', async () => {
+  recordRepeat()
+  using archive = await Archive.open(data)
+  const common = { title: 'Other', planText: '', conditions: {}, seeds: [1], startedWallMs: 0 }
+  archive.store.studies.create({ ...common, study: 'search', kind: 'search' })
+  archive.store.studies.create({ ...common, study: 'checkup', kind: 'checkup' })
+  archive.store.studies.close('checkup', 'COMPLETED', 1, { title: 'Other' })
+
+  expect(await storedStudy(archive, 'all')).toMatchObject({ title: 'Crash', result: { repeat: 'all' } })
+  expect(await storedStudy(archive, 'alone')).toBeNull()
+  await expect(storedStudy(archive, 'search')).rejects.toMatchObject({ code: 'not-found' }) // it has no result
+
+  expect(await compareStudies(archive, ['alone', 'all'])).toHaveProperty('document')
+  expect(await compareStudies(archive, ['alone', 'a'])).toBeNull()
+  for (const ids of [
+    ['all', 'alone', 'a'],
+    ['all', 'checkup'],
+  ])
+    await expect(compareStudies(archive, ids)).rejects.toMatchObject({ code: 'usage' })
 })
