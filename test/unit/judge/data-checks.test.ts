@@ -1,10 +1,17 @@
-import { expect, it } from 'vitest'
+/** The checks of the data as parts: what follows from their list, what they read back, and how they are applied. */
+import { describe, expect, it } from 'vitest'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { checkNames, checks, checksFor } from '@shared/plan/data-checks'
 import { metrics } from '@shared/plan/metrics'
+import { parsePlan } from '@shared/plan/parse'
 import { isProof } from '@shared/run/evidence'
-import type { OperationRecord } from '@shared/run/operation'
+import { groupedByKey, type Operation, type OperationRecord, type RegisterRecord } from '@shared/run/operation'
+import type { RunEnd } from '@shared/run/report'
+import { noDescriptions } from '@shared/system/in-plan'
+import { judgeChecks } from '../../../src-main/analysis/judge/checks'
+import type { TimedRun } from '../../../src-main/analysis/judge/timed-run'
 import { KeysToRead } from '../../../src-main/engine/run/read-back'
+import { get, put, recorded } from './operations'
 
 const operations = [
   { op: 'put', key: 'a' },
@@ -34,4 +41,41 @@ it('reads nothing back if the answers have log indexes, or if no check applies',
     keys.add(operations)
     expect([keys.isNeeded, keys.all()]).toEqual([false, []])
   }
+})
+
+describe('a history without log indexes', () => {
+  const { plan } = parsePlan('faultline: 1\ntitle: Store\ncluster: { system: http-service }\n', noDescriptions)
+
+  /** @param end ERRORED = the operations that were in flight at its end are missing */
+  function judged(history: readonly Operation[], end: RunEnd = 'COMPLETED') {
+    const records = history.map((operation) => recorded(operation) as RegisterRecord)
+    const run = {
+      operations: groupedByKey(records),
+      requests: records.map(({ settled_ns }) => ({ settledMs: settled_ns / 1e6 })),
+      events: [],
+      closing: { end },
+    } as unknown as TimedRun
+    return judgeChecks(plan!, run, { budgetMs: 1_000, now: () => 0 })
+  }
+  const readBack = (value: string): Operation => get(40, 50, value, { client: 'read-back' })
+
+  it('passes both checks if the last write is read back', () => {
+    const { results, violation } = judged([put(0, 10, 'a'), put(20, 30, 'b'), readBack('b')])
+    expect(results).toMatchObject({ lost_writes: 0, linearizable: { verdict: 'ok' } })
+    expect(violation).toBeUndefined()
+  })
+
+  it('fails both if an earlier one is', () => {
+    const { results, violation } = judged([put(0, 10, 'a'), put(20, 30, 'b'), readBack('a')])
+    expect(results).toMatchObject({ lost_writes: 1, linearizable: { verdict: 'violated' } })
+    expect(violation).toMatchObject({ key: 'k' })
+  })
+
+  it('proves nothing if it was cut off, because the write of a value may be missing', () => {
+    const history = [put(0, 10, 'a'), get(20, 30, 'b')]
+    expect(judged(history).results.linearizable).toMatchObject({ verdict: 'violated' })
+    const { results } = judged(history, 'ERRORED')
+    expect(results.linearizable).toMatchObject({ verdict: 'unknown' })
+    expect(results).not.toHaveProperty('lost_writes')
+  })
 })
