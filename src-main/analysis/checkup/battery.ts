@@ -113,29 +113,29 @@ function onReplicas({ name, control }: PlanService, nodes: PlanNode[], inbound: 
 function onPeers(service: PlanService, nodes: PlanNode[], inbound: string[]): Experiment[] {
   const support = nodes.filter((node) => node.support).map(({ id }) => id)
   const members = nodes.filter((node) => !node.support).map(({ id }) => id)
-  const names = namesIn(service)
+  const naming = namingOf(service)
   const withoutAny: Demand = inbound.length > 0 ? { kind: 'dependency', service: service.name, isCut: true } : RETURN
-  const powerCut = { ...names.ofAll('power-cut', 'powerCut'), demand: withoutAny }
+  const powerCut = { ...naming.ofAll('power-cut', 'powerCut'), demand: withoutAny }
   const alone = (id: string): Experiment => ({
     ...experiment(`crash-${id}`, say.dies(id), { fault: 'crash', target: id }, RETURN),
     ...((support.includes(id) ? support : members).length === 1 && { onlyReplica: id }),
   })
   if (members.length === 1) return [...[...members, ...support].map(alone), powerCut]
   const ofRole = (role: Role, target: string, other: string | null): Experiment[] =>
-    mishapsOf(target, other).map(([what, entry]) => ({ ...names.ofRole(what, role, entry), demand: FAILOVER }))
+    faultsOn(target, other).map(([what, entry]) => ({ ...naming.ofRole(what, role, entry), demand: FAILOVER }))
   const roles = service.isLed
     ? [...ofRole('leader', 'leader', 'follower#1'), ...ofRole('follower', 'follower#1', 'follower#2')]
     : ofRole('node', members[0]!, support.length > 0 ? null : members[1]!)
-  const rolling = { ...names.ofAll('rolling-restart', 'rollingRestart'), demand: { kind: 'rolling' } as const }
+  const rolling = { ...naming.ofAll('rolling-restart', 'rollingRestart'), demand: { kind: 'rolling' } as const }
   return [...roles, ...support.map(alone), rolling, powerCut]
 }
 
 type Role = 'leader' | 'follower' | 'node'
-type Mishap = 'crash' | 'freeze' | 'isolate' | 'deaf' | 'mute' | 'partial' | 'slow'
+type RoleFault = 'crash' | 'freeze' | 'isolate' | 'deaf' | 'mute' | 'partial' | 'slow'
 
 /** @param other the node that it loses in a partial partition; null = the nodes don't talk to each other */
-function mishapsOf(target: string, other: string | null): [Mishap, Entry][] {
-  const entries: Partial<Record<Mishap, Entry>> = {
+function faultsOn(target: string, other: string | null): [RoleFault, Entry][] {
+  const entries: Partial<Record<RoleFault, Entry>> = {
     crash: { fault: 'crash', target },
     freeze: { fault: 'pause', target },
     isolate: { ...CUT, target },
@@ -144,16 +144,16 @@ function mishapsOf(target: string, other: string | null): [Mishap, Entry][] {
     ...(other !== null && { partial: { ...CUT, target: `${target}<->${other}` } }),
     slow: { fault: 'latency', target: `${target}<->*`, latency: `${SLOW_LINK_MS}ms` },
   }
-  return Object.entries(entries) as [Mishap, Entry][]
+  return Object.entries(entries) as [RoleFault, Entry][]
 }
 
 /** Says how the experiments on a cluster are called: its name, if it has one, is in their ids, texts and targets. */
-interface Names {
-  ofRole(what: Mishap, role: Role, entry: Entry): Omit<Experiment, 'demand'>
+interface Naming {
+  ofRole(what: RoleFault, role: Role, entry: Entry): Omit<Experiment, 'demand'>
   ofAll(fault: string, text: 'rollingRestart' | 'powerCut'): Omit<Experiment, 'demand'>
 }
 
-function namesIn({ name }: PlanService): Names {
+function namingOf({ name }: PlanService): Naming {
   if (name === UNNAMED)
     return {
       ofRole: (what, role, entry) => ({
