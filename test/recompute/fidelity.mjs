@@ -5,7 +5,8 @@
  *   of them or those due
  *   within 250 ms
  * - every request is sent
- * - engine, generator and the processes that carry connections stall for at most 250 ms
+ * - engine, generator and the processes that carry connections stall for at most 250 ms; a warm-up that ended
+ *   steady is excepted
  * - the wall clock and the monotonic clock drift apart by at most 500 ms within a second
  * - the engine reported no problem of its own
  *
@@ -19,7 +20,9 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
   for (const other of others) merged.add(other)
   const lagMs = (percentile) => (merged ? merged.getValueAtPercentile(percentile) / 1000 : null)
   const lateShare = Math.min(0.5, Math.max(0.01, 250 / (toMs - fromMs)))
-  const underLoad = (name) => labSamples.filter(({ process, atMs }) => process === name && atMs >= 0 && atMs <= toMs)
+  const stallsFromMs = plan.warmUp?.end === 'steady' ? fromMs : 0
+  const underLoad = (name) =>
+    labSamples.filter(({ process, atMs }) => process === name && atMs >= stallsFromMs && atMs <= toMs)
   const stallMs = (name) =>
     underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax))
   const [engineMs, generatorMs] = [stallMs('engine'), stallMs('generator')]

@@ -12,39 +12,48 @@ export function durationMs(text) {
 /** "99%" → 0.99 */
 export const ratio = (text) => Number(text.replace('%', '')) / 100
 
-const ratePerS = (text) => Number(/^([\d.]+)\/s$/.exec(text)?.[1] ?? fail(text))
+/** "40/s" and "up to 40/s" → 40 */
+const ratePerS = (text) => Number(/^(?:up to )?([\d.]+)\/s$/.exec(text)?.[1] ?? fail(text))
 
 function fail(text) {
   throw new Error(`not understood: ${text}`)
 }
 
-/** "until recovered" lasts at most 30 s, "until recovered or 20s" at most 20 s. */
-const limitOf = (text) => (text === 'until recovered' ? '30s' : text.replace('until recovered or ', ''))
+const DEFAULT_LIMITS = { 'until steady': '60s', 'until recovered': '30s' }
+
+/** Returns the longest that a phase lasts: "5s" → 5000, "until recovered or 20s" → 20000. */
+const limitMsOf = (text) => durationMs(DEFAULT_LIMITS[text] ?? text.replace(/^until \w+ or /, ''))
 
 /** Returns how long service has to work to count as restored. */
 export const holdOf = (plan) => Math.max(plan.holdMs ?? 5000, 3 * plan.electionTimeoutMs[1])
 
-export function planOf(text) {
+/**
+ * @param warmUp what the run recorded of a warm-up `until steady`. The later phases begin at its end, and the clients
+ *   keep its rates
+ */
+export function planOf(text, warmUp) {
   const plan = parse(text)
   const { warmup, baseline, faults, recovery, hold } = plan.phases
-  const lengths = { warmup, baseline, faults, recovery: limitOf(recovery) }
   const phases = {}
   let atMs = 0
-  for (const [name, length] of Object.entries(lengths)) {
-    phases[name] = { fromMs: atMs, toMs: atMs + durationMs(length) }
+  for (const [name, length] of Object.entries({ warmup, baseline, faults, recovery })) {
+    const lengthMs = name === 'warmup' && warmUp ? warmUp.ms : limitMsOf(length)
+    phases[name] = { fromMs: atMs, toMs: atMs + lengthMs }
     atMs = phases[name].toMs
   }
   const groups = Array.isArray(plan.load) ? plan.load : [plan.load]
   return {
     title: plan.title,
     phases,
+    /** undefined = the warm-up was fixed */
+    warmUp: warmUp && { ...warmUp, limit_ms: limitMsOf(warmup) },
     /** null = the default */
     holdMs: hold === undefined ? null : durationMs(hold),
     groups: groups.map(({ name = 'client' }) => name),
     /** of each group, for an answer */
     timeLimitsMs: groups.map(({ client }) => durationMs(client?.readTimeout ?? '3s')),
     /** λ: requests per second of all client groups together */
-    ratePerS: groups.reduce((sum, { rate }) => sum + ratePerS(rate), 0),
+    ratePerS: groups.reduce((sum, { name = 'client', rate }) => sum + (warmUp?.rates[name] ?? ratePerS(rate)), 0),
     electionTimeoutMs: (plan.cluster.raft?.electionTimeout ?? ['150ms', '300ms']).map(durationMs),
     slos: (plan.slos ?? []).map(({ name, objective, good, alerts = plan.alerts ?? USUAL_ALERTS }) => ({
       name,

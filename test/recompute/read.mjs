@@ -25,8 +25,10 @@ export function readRun(path, run, historyText) {
           ...JSON.parse(body),
         }),
       )
+    const events = bodies('event', 'kind')
+    const plan = planOf(row.plan_text, events.find(({ kind }) => kind === 'warmed-up')?.warmUp)
     return {
-      plan: planOf(row.plan_text),
+      plan,
       planSha256: createHash('sha256').update(row.plan_text).digest('hex'),
       seed: row.seed, // from the plan or the command line
       cores: JSON.parse(row.host).cores,
@@ -35,7 +37,7 @@ export function readRun(path, run, historyText) {
       isStoppedEarly: row.end !== 'COMPLETED',
       labReasons: JSON.parse(row.invalid),
       notSent: row.not_sent,
-      events: bodies('event', 'kind'),
+      events,
       nodeSamples: bodies('node_sample', 'node'),
       labSamples: bodies('lab_sample', 'process'),
       acks: rows('SELECT node, term, at_ns FROM quorum_ack WHERE run_id = ? ORDER BY at_ns, id').map(
@@ -45,7 +47,7 @@ export function readRun(path, run, historyText) {
         }),
       ),
       sendLags: rows('SELECT second, send_lag_histogram AS lag FROM load_interval WHERE run_id = ?'),
-      operations: operationsOf(historyText, rows(BESIDE_HISTORY), planOf(row.plan_text)),
+      operations: operationsOf(historyText, rows(BESIDE_HISTORY), plan),
     }
   } finally {
     database.close()

@@ -47,6 +47,7 @@ export function recompute(run) {
       ...moments,
       ...(moments.onset_ms !== null && moments.restored_ms === null && { restored_not_before_ms: earliestMs }),
     })),
+    warm_up: run.plan.warmUp, // the engine's decision, copied from the records; only its limit is from the plan
     ended_early: run.events.some(({ kind }) => kind === 'recovered')
       ? { recovery_ms: Math.max(0, window.toMs - recovery.fromMs), limit_ms: recovery.toMs - recovery.fromMs }
       : undefined,
