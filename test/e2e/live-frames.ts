@@ -1,8 +1,34 @@
 /** Live frames without a cluster, for tests of the layout: any number of nodes, with several faults at a time. */
 import { LIVE_VERSION, type LiveFrame } from '@shared/api/live'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
+import { LIVE_IPC } from '../../src-main/app/bridge-channels'
+import type { Lab } from './lab'
 
 type Fault = LiveFrame['faults'][number]
+
+/**
+ * Sends a frame to the page like the shell, and repeats it until the next one, or until the page is loaded again.
+ * After 4 s without a frame, the page would report the run as lost, and that notice changes the layout.
+ */
+export function sendFrames({ app }: Lab, frame: LiveFrame): Promise<void> {
+  return app.evaluate(
+    ({ BrowserWindow }, [channel, first]) => {
+      const contents = BrowserWindow.getAllWindows()[0]!.webContents
+      const shell = globalThis as { stopFrames?: () => void }
+      shell.stopFrames?.()
+      contents.send(channel, first)
+      if (first.ended) return
+      const timer = setInterval(() => contents.send(channel, { ...first, bins: [], log: [] }), 500)
+      const stop = (): void => {
+        clearInterval(timer)
+        contents.off('did-start-loading', stop).off('destroyed', stop)
+      }
+      contents.on('did-start-loading', stop).on('destroyed', stop)
+      shell.stopFrames = stop
+    },
+    [LIVE_IPC, frame] as const,
+  )
+}
 
 /**
  * A quorum lost to cuts, with five faults at the same time.

@@ -6,14 +6,12 @@ import { expectAccessible } from './axe'
 import { cutOff, resize } from './layout'
 import { expect, isShooting, type Lab, SHOTS, testInSharedWindow as test } from './lab'
 import { MAP_NODES_MAX } from '@shared/run/map-geometry'
-import { outageFrame } from './live-frames'
+import { outageFrame, sendFrames } from './live-frames'
 
-/** Sends a live frame to the page, like the shell. */
-async function show({ app, page }: Lab, frame: LiveFrame): Promise<void> {
-  await app.evaluate(
-    ({ BrowserWindow }, sent) => BrowserWindow.getAllWindows()[0]!.webContents.send('faultline:live', sent),
-    frame,
-  )
+/** Sends a live frame, and waits until the page shows it. */
+async function show(lab: Lab, frame: LiveFrame): Promise<void> {
+  const { page } = lab
+  await sendFrames(lab, frame)
   await expect(page.locator('.strip')).toHaveAttribute('data-state', frame.state)
   await expect(page.locator('[data-node]')).toHaveCount(frame.nodes.length)
 }

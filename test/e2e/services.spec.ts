@@ -14,7 +14,7 @@ import {
   testInSharedWindow as test,
 } from './lab'
 import { cutOff, expectToFit, resize } from './layout'
-import { servicesFrame } from './live-frames'
+import { sendFrames, servicesFrame } from './live-frames'
 
 process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS'] = '3000'
 
@@ -104,12 +104,9 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
 })
 
 test('twelve services with a cluster among them fit on the map', async ({ lab }) => {
-  const { app, page } = lab
+  const { page } = lab
   await page.keyboard.press('Control+3')
-  await app.evaluate(
-    ({ BrowserWindow }, sent) => BrowserWindow.getAllWindows()[0]!.webContents.send('faultline:live', sent),
-    servicesFrame(),
-  )
+  await sendFrames(lab, servicesFrame())
   await expect(page.locator('[data-map-node].leader')).toHaveAttribute('data-map-node', 'db2')
   await expect(page.locator('[data-link="catalog->db"]')).toHaveAttribute('data-state', 'cut')
   await expect.poll(() => cutOff(page, ['[data-service]'])).toEqual([])
