@@ -13,8 +13,6 @@ import {
   test,
 } from './lab'
 
-test.skip(process.platform !== 'linux', 'counts processes in /proc')
-
 test('Stop ends a run and undoes everything; a killed engine is named and replaced; closing the window asks, and then cancels the run', async ({
   lab: { app, shell, page, data },
 }) => {

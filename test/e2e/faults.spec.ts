@@ -9,8 +9,6 @@ import type { Report } from '@shared/run/report'
 import { expectAccessible } from './axe'
 import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 
-test.skip(process.platform !== 'linux', 'counts processes in /proc')
-
 /** Takes a screenshot in both themes, and checks accessibility. */
 const shots =
   (page: Page) =>

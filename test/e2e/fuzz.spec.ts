@@ -53,7 +53,7 @@ test('random edits of text and timeline lose nothing, and survive a restart', as
     if (hasErrors || random() < 0.4) await page.keyboard.press('Control+Z')
   }
 
-  await editor.press('Control+End')
+  await editor.press('ControlOrMeta+End')
   await page.keyboard.insertText('\n# the last line')
   await expect.poll(() => textOf(page)).toContain('# the last line')
   const after = await textOf(page)

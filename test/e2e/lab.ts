@@ -3,13 +3,13 @@
  * and its processes.
  */
 import type { ChildProcess } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { _electron, test as base, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test'
 import type { ReportModel } from '@shared/run/report'
+import { pidsWithVariable, platform } from '../../src-main/platform'
 import { openStore } from '../../src-main/store/store'
 import '../own-ports'
 import { resize } from './layout'
@@ -192,29 +192,15 @@ export async function closeWindow(app: ElectronApplication, shell: ChildProcess)
 
 /** Returns every process with this data folder in its environment, as "pid command". */
 export function processesOf(data: string): string[] {
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .flatMap((pid) => {
-      const environment = procFile(pid, 'environ')
-      if (!environment.split('\0').includes(`FAULTLINE_DATA=${data}`)) return []
-      return [`${pid} ${procFile(pid, 'cmdline').replaceAll('\0', ' ').trim()}`]
-    })
+  return pidsWithVariable('FAULTLINE_DATA', data).flatMap((pid) => {
+    const command = platform.commandOf(pid)
+    return command === null ? [] : [`${pid} ${command}`]
+  })
 }
 
 /** Returns those that belong to the cluster: nodes, generator, Toxiproxy and janitor. */
 export function clusterProcessesOf(data: string): string[] {
   return processesOf(data).filter((line) => /toxiproxy|(node|workload|janitor)\.js\b/.test(line))
-}
-
-/** Returns an empty text if the process has ended meanwhile. */
-function procFile(pid: string, name: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${name}`, 'utf8')
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && ['ENOENT', 'ESRCH', 'EACCES'].includes(String(error.code)))
-      return ''
-    throw error
-  }
 }
 
 /** Starts the sample run, and waits until the cluster serves under load. */

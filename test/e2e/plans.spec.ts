@@ -149,7 +149,7 @@ test('a plan is built, run and stopped, and its report saved, with the keyboard 
   await tabTo(page, page.getByRole('tab', { name: 'Cluster' }))
   await press('ArrowRight')
   await tabTo(page, page.getByLabel('Rate', { exact: true }))
-  await press('Control+A')
+  await press('ControlOrMeta+A')
   await type('300/s')
   await press('Enter')
   await expect
@@ -262,7 +262,7 @@ test('an error in the text keeps the last valid timeline, blocks the run, and is
   await page.keyboard.press('Control+2')
   await page.getByRole('button', { name: 'Leader crash, quick', exact: true }).click()
   const editor = page.getByRole('textbox', { name: 'Plan as YAML' })
-  await editor.press('Control+End')
+  await editor.press('ControlOrMeta+End')
   await page.keyboard.type('guard: []')
   const run = page.getByRole('button', { name: 'Run', exact: true })
   await expect(run).toBeDisabled()

@@ -12,6 +12,7 @@ const dropFor = (seconds: number): string =>
     'fault: partition, mode: drop, target: n1',
   )
 
+// Only on Linux can a fault let new connections hang.
 describe.skipIf(process.platform !== 'linux')('while a partition drops everything', () => {
   it('the engine is killed: no process and no port is left', async () => {
     const mid = await midRun(sandbox, dropFor(20))

@@ -24,6 +24,7 @@ const planWith = (timeline: string, faults: string): string =>
       `phases: { warmup: 0s, baseline: 1s, faults: ${faults}, recovery: 1s }\n`,
   )
 
+// Only Linux can mark a process so that its descendants inherit the mark.
 describe.runIf(process.platform === 'linux')(
   'a daemon without the environment, folder and output of its service',
   () => {

@@ -66,7 +66,8 @@ describe('a reader that goes away', () => {
   })
 })
 
-describe('output that can not be written', () => {
+// Only Linux has /dev/full.
+describe.runIf(process.platform === 'linux')('output that can not be written', () => {
   it('is an error, since the answer is lost', () => {
     const { status, stderr } = spawnSync(
       '/bin/sh',

@@ -7,6 +7,7 @@ import { freePorts, isAccepting } from '../../../src-main/engine/processes/ports
 import type { UpLine } from '../../../src-main/engine/run/up'
 import { programsOf } from '../../../src-main/engine/systems/described/located'
 import type { TrialStep } from '../../../src-main/engine/systems/described/trial'
+import { platform } from '../../../src-main/platform'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { until } from '../../until'
 import { emptySandbox, kill } from './command-line'
@@ -154,15 +155,17 @@ it.skipIf(!isInstalled('postgresql'))(
     const file = describing('\n  web: { run: node service.mjs, env: { DB: "${db.url}" } }\n  db: { use: postgresql }')
     const { going, line } = await sandbox.up('--system', file, '--trust')
     const folder = realpathSync(join(line.data, 'db'))
-    const memory = readFileSync(join(folder, 'data', 'postmaster.pid'), 'utf8')
-      .split('\n')[6]!
-      .trim()
-      .split(/\s+/)
+    const pidFile = readFileSync(join(folder, 'data', 'postmaster.pid'), 'utf8').split('\n')
+    const [postmaster, memoryId] = [Number(pidFile[0]), pidFile[6]!.trim().split(/\s+/)[1]!]
+    const table = platform.table()
+    const memoryUsers = table.pids.filter((pid) => pid === postmaster || table.stateOf(pid)?.parent === postmaster)
+    expect(memoryUsers.length).toBeGreaterThan(1)
     kill(going.pid, 'SIGKILL')
     await until('the janitor is done', () => sandbox.labFolders().length === 0 && sandbox.processes().length === 0)
     expect(existsSync(folder)).toBe(false)
     expect(await isAccepting(Number(new URL(line.nodes[1]!.http).port))).toBe(false)
-    expect(readFileSync('/proc/sysvipc/shm', 'utf8')).not.toMatch(new RegExp(`${memory[0]}\\s+${memory[1]}\\s`))
+    expect([...platform.statesOf(memoryUsers).keys()]).toEqual([])
+    expect(platform.unusedSharedMemory().map(({ id }) => id)).not.toContain(memoryId)
   },
 )
 

@@ -73,7 +73,10 @@ describe('paths', () => {
 /** A user id without an account: it has no name, no home and no folders. */
 const NOBODY = 54_321
 
-describe.runIf(process.getuid?.() === 0)('a user without home, cache and runtime folder', () => {
+/** It takes root, and Linux's `setpriv`. */
+const canChangeUser = process.platform === 'linux' && process.getuid?.() === 0
+
+describe.runIf(canChangeUser)('a user without home, cache and runtime folder', () => {
   afterAll(() => rmSync(`/tmp/faultline-${NOBODY}`, { recursive: true, force: true })) // the runtime folder of this user
 
   const asNobody = (words: string[], env: Record<string, string> = {}): Promise<Ended> => {

@@ -16,6 +16,7 @@ expect:
   - { metric: linearizable, is: "ok" }
 `
 
+// Only on Linux can a fault let new connections hang.
 describe.skipIf(process.platform !== 'linux')('a client path that drops everything', () => {
   const run = runPlanOnce(PLAN)
   /** The different outcomes of the requests that began and ended between two events. */

@@ -84,6 +84,7 @@ describe('on ext4', () => {
   })
 })
 
+// On other systems, every power cut is refused for another reason.
 it.runIf(process.platform === 'linux')('on another file system, the run is refused before it starts', async () => {
   const data = mkdtempSync('/dev/shm/faultline-test-')
   onTestFinished(() => rmSync(data, { recursive: true, force: true }))

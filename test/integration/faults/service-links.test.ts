@@ -121,6 +121,7 @@ describe('a fault on a link between services', () => {
     expect(received.get('c')!.length).toBeLessThan(count('c'))
   })
 
+  // Only on Linux can a fault let new connections hang.
   it.skipIf(process.platform !== 'linux')('lets no new connection open under a drop', () => {
     expect(run.event('lost-calls', 'acknowledged').connectionsOpen).toBeUndefined()
     const sent = run.operations.filter(

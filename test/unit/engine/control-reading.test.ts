@@ -19,5 +19,5 @@ it('a control reading has the path to the node and the CPU time of its process',
     cpuMs: null,
   })
   const { cpuMs } = controlReading({ target: 'n1', ...answered }, () => process.pid)
-  if (process.platform === 'linux') expect(cpuMs).toBeGreaterThan(0)
+  expect(cpuMs).toBeGreaterThan(0)
 })

@@ -132,6 +132,7 @@ it('an append that the kernel is writing just now stays, instead of becoming zer
   expect(lossOf(file)).toEqual({ sizeBytes: 5_000, zeroed: [] })
 })
 
+// On other systems, every power cut is refused for another reason.
 it.runIf(process.platform === 'linux')('another file system is refused', async () => {
   expect(String(await powerCutRefusal('/dev/shm'))).toMatch(/only be simulated on ext4, and \/dev\/shm is on another/)
 })

@@ -162,6 +162,7 @@ describe('recovery of a log', () => {
   })
 })
 
+// Only on Linux is the log opened with O_DSYNC.
 it.runIf(process.platform === 'linux')(
   'each write of the log syncs the device, and no temporary file stays',
   async () => {

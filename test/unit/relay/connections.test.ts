@@ -81,6 +81,7 @@ describe('the address of a link', () => {
     expect(connections).toBe(1 + 5)
   })
 
+  // Only Linux tells cheaply whether a port has a listener. Elsewhere, a connection has to find that out.
   it.runIf(process.platform === 'linux')('opens none after the service has closed an idle connection', async () => {
     let connections = 0
     const service = await served(createServer((socket) => socket.end()).on('connection', () => connections++))

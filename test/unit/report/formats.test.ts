@@ -260,6 +260,11 @@ describe('files', () => {
   })
 
   it('fail in a folder that can’t be created', () => {
+    expect(() => saveReport(model, 'json', '/dev/null/out')).toThrow('Could not write to /dev/null/out')
+  })
+
+  // Only Linux has a folder at hand in which mkdir reports ENOENT.
+  it.runIf(process.platform === 'linux')('fail where a recursive mkdir would never return', () => {
     expect(() => saveReport(model, 'json', '/proc/none/out')).toThrow('Could not write to /proc/none/out')
   })
 

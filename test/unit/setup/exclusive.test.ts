@@ -77,6 +77,7 @@ it('is released after an error', async () => {
   expect(existsSync(lockFile)).toBe(false)
 })
 
+// Only on Linux does a lock record when its owner started.
 it.runIf(process.platform === 'linux')('takes a pid that was given to another process for a dead owner', () => {
   writeFileSync(lockFile, JSON.stringify({ id: 'x', pid: process.pid, startTime: '1' }))
   expect(isAlive({ id: 'x', pid: process.pid, startTime: '1' })).toBe(false)

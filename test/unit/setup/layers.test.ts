@@ -1,12 +1,12 @@
 // Checks that `npm run lint` reports each kind of violation, in a source tree that contains one of each.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 
-const tree = newFolder()
+const tree = realpathSync(newFolder()) // on macOS, the temporary folder is behind a link
 const plant = (files: Record<string, string>): void => {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(tree, path)), { recursive: true })

@@ -41,6 +41,7 @@ async function start(
   return { child, line: data.toString().trim() }
 }
 
+// These need `setsid` and the marks of processes, which only Linux has.
 describe.runIf(process.platform === 'linux')('the processes of a node', () => {
   /** Runs a script that prints the pid of a daemon, and exits. */
   async function daemonOf([program, ...args]: readonly string[], env: Record<string, string> = {}): Promise<number> {
@@ -75,7 +76,7 @@ describe.runIf(process.platform === 'linux')('the processes of a node', () => {
   })
 })
 
-describe.runIf(process.platform === 'linux')('traffic without a proxy', () => {
+describe('traffic without a proxy', () => {
   const listen = (code: string): Promise<{ child: ChildProcess; line: string }> =>
     start('n1', process.execPath, ['-e', code], {})
   const place = (id: string, own: number) => ({ id, ports: { data: { own, public: 1 } } })

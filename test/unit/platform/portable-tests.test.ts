@@ -1,0 +1,16 @@
+/** The suite also runs on macOS, which has no /proc. Tests ask `src-main/platform` about processes instead. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { inRoot } from '../../../src-main/setup/places.mjs'
+
+/** These name /proc only in tests that other systems skip, and say why. */
+const LINUX_ONLY = ['e2e/sandbox.spec.ts', 'unit/node/wal.test.ts', 'unit/report/formats.test.ts']
+/** The stand-ins for macOS run on Linux, and benchmarks are not part of the suite. */
+const OUTSIDE_THE_SUITE = /^(as-macos|bench)\//
+
+it('only tests that are about Linux have a path in /proc', () => {
+  const withPath = readdirSync(inRoot('test'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(ts|mjs|cjs)$/.test(file) && !OUTSIDE_THE_SUITE.test(file))
+    .filter((file) => /['"`]\/proc\b/.test(readFileSync(inRoot('test', file), 'utf8')))
+  expect(withPath.sort()).toEqual(LINUX_ONLY)
+})
