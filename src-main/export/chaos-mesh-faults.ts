@@ -1,27 +1,12 @@
 /** Translates faults into objects of Chaos Mesh. To add one, add its entry to `translations`. */
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
-import type { FaultSpec, FaultValues } from '@shared/plan/plan'
-import type { Pods } from './pods'
-import type { KubernetesTarget } from './target'
+import { isText, type Text } from '@shared/languages/text'
+import type { FaultValues } from '@shared/plan/plan'
+import { errorAnswers } from './chaos-mesh-http'
+import { onLinks } from './chaos-mesh-network'
+import { type ChaosObject, combined, onlyNotes, type Scene, type Translation } from './chaos-mesh-objects'
 
 const say = message.exporting.chaosMesh
-
-export interface ChaosObject {
-  kind: 'PodChaos' | 'NetworkChaos' | 'IOChaos' | 'TimeChaos' | 'StressChaos'
-  spec: Record<string, unknown>
-  /** how its effect differs from that of the fault */
-  changed: Text[]
-}
-
-/** A text says why there is no such object. */
-export type Translation = ChaosObject | Text
-
-interface Scene {
-  spec: FaultSpec
-  pods: Pods
-  target: KubernetesTarget
-}
 
 type Translate<V> = (values: V, scene: Scene) => Translation
 
@@ -29,16 +14,21 @@ type Translate<V> = (values: V, scene: Scene) => Translation
 const QUEUE = { limit: 20_971_520, buffer: 10_000 }
 const [ENOSPC, EIO] = [28, 5]
 
-export function translate(spec: FaultSpec, pods: Pods, target: KubernetesTarget): Translation {
-  if (spec.values['process']) return message.exporting.oneProcess
-  const found = translations[spec.fault] as Translate<FaultValues> | undefined
-  return found ? found(spec.values, { spec, pods, target }) : say.noSuchFault
+export function translate(scene: Scene): Translation {
+  const { fault, values } = scene.spec
+  if (values['process']) return message.exporting.oneProcess
+  const found = (translations[fault] as Translate<FaultValues> | undefined)?.(values, scene) ?? say.noSuchFault
+  return isText(found) || found.objects.length > 0 ? found : say.noSelector
 }
 
 /* eslint-disable-next-line @typescript-eslint/no-explicit-any -- each entry has the values of its own fault */
 const translations: Record<string, Translate<any>> = {
-  crash: ({ disk }: { disk: string }, scene) =>
-    disk === 'empty' ? say.noEmptyDisk : onPods(scene, 'PodChaos', { action: 'pod-failure' }, say.sigterm),
+  crash({ disk }: { disk: string }, scene) {
+    if (disk === 'empty') return say.noEmptyDisk
+    const hit = scene.pods.ofTarget(scene.drawn.nodes)
+    const changed = hit.map(({ service }) => (service.hasPeers ? say.sigterm : say.sigtermOfReplica))
+    return onPods(scene, 'PodChaos', { action: 'pod-failure' }, ...changed)
+  },
   'power-cut': () => message.powerCut.notExported,
   restart: ({ disk, grace }: { disk: string; grace: number | null }, scene) =>
     disk === 'empty'
@@ -54,12 +44,11 @@ const translations: Record<string, Translate<any>> = {
     onLinks(scene, { action: 'delay', delay: { latency: `${latency}ms`, jitter: `${jitter}ms` } }),
   bandwidth: ({ rate }: { rate: number }, scene) =>
     onLinks(scene, { action: 'bandwidth', bandwidth: { rate: `${rate / 1000}kbps`, ...QUEUE } }, say.sharedLimit),
-  partition({ mode, shape }: { mode: string; shape: string }, scene) {
-    if (shape !== 'around') return say.noShape(shape)
+  partition({ mode }: { mode: string }, scene) {
     if (mode === 'refuse') return onLinks(scene, { action: 'partition', partitionBehavior: 'reject' }, say.newVersion)
     return onLinks(scene, { action: 'partition' }, ...(mode === 'drop' ? [say.retransmitted] : []))
   },
-  'http-error': () => message.links.httpError.notExported,
+  'http-error': errorAnswers,
   'dead-connections': () => message.interventions.dead.notExported,
   loss: ({ share }: { share: number }, scene) =>
     onLinks(scene, { action: 'loss', loss: { loss: percent(share) } }, say.packetsLost),
@@ -85,20 +74,24 @@ const translations: Record<string, Translate<any>> = {
 
 const percent = (share: number): string => String(Number((share * 100).toFixed(3)))
 
+/** Returns one object for each service that the target has nodes in. */
 function onPods(
-  { spec, pods, target: { container } }: Scene,
+  { drawn, pods }: Scene,
   kind: ChaosObject['kind'],
   what: Record<string, unknown>,
   ...changed: Text[]
 ): Translation {
-  const selected = pods.of(spec.target)
-  return selected
-    ? { kind, spec: { ...selected, ...(container === null ? {} : { containerNames: [container] }), ...what }, changed }
-    : say.noSelector
+  const parts = pods.ofTarget(drawn.nodes).map(({ service: { container }, selected, changed }): Translation => {
+    if (isText(selected)) return selected
+    const spec = { ...selected, ...(container === null ? {} : { containerNames: [container] }), ...what }
+    return { objects: [{ kind, spec }], changed }
+  })
+  return combined([onlyNotes(changed), ...parts])
 }
 
+/** Only Faultline's own nodes have faults of the disk, so there is a single service. */
 function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: Text[]): Translation {
-  const { data } = scene.target
+  const { data } = scene.pods.services[0]!
   return data === null
     ? say.noData
     : onPods(
@@ -108,27 +101,4 @@ function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: Text[])
         ...changed,
         say.onlyAmd64,
       )
-}
-
-function onLinks({ spec, pods }: Scene, what: Record<string, unknown>, ...changed: Text[]): Translation {
-  if (spec.values.path === 'client') {
-    const selected = pods.of(spec.target)
-    return selected
-      ? {
-          kind: 'NetworkChaos',
-          spec: { ...selected, ...what, direction: 'to' },
-          changed: [...changed, say.allTraffic],
-        }
-      : say.noSelector
-  }
-  const links = pods.linksOf(spec.target)
-  if (!links) return say.noSelector
-  const { target, ...source } = links
-  // Only a partition keeps both sides of a pod that is also among the targets.
-  const isOneWay = what['action'] !== 'partition' && pods.isAmongTargets(links)
-  return {
-    kind: 'NetworkChaos',
-    spec: { ...source, ...(target && { target }), ...what },
-    changed: [...changed, ...(isOneWay ? [say.oneWay] : [])],
-  }
 }

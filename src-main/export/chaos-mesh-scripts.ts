@@ -7,7 +7,7 @@ import type { PlanNode } from '@shared/plan/plan'
 import { placeOf } from '@shared/plan/roles'
 import { yamlOf } from './exported'
 import { type Draw, DRAWN } from './pods'
-import { type KubernetesTarget, LEADER_LABEL } from './target'
+import { type DeployedCluster, type KubernetesTarget, LEADER_LABEL } from './target'
 
 /**
  * Chaos Mesh can't select a leader, so this script labels its pod. Each fault runs it again, because the leader
@@ -18,7 +18,7 @@ import { type KubernetesTarget, LEADER_LABEL } from './target'
  */
 export function finderScript(
   command: string,
-  { namespace, labels, pods }: KubernetesTarget,
+  { namespace, labels, pods }: DeployedCluster,
   nodes: readonly PlanNode[],
   draw: Draw | null,
 ): string {
@@ -44,7 +44,12 @@ export function finderScript(
 }
 
 /** The pod of a task always has the service account `default`: Chaos Mesh has no setting for it. */
-export function rightsOf(workflow: string, { namespace, pods }: KubernetesTarget, nodes: readonly PlanNode[]): string {
+export function rightsOf(
+  workflow: string,
+  target: KubernetesTarget,
+  { namespace, pods }: DeployedCluster,
+  nodes: readonly PlanNode[],
+): string {
   const apiGroup = 'rbac.authorization.k8s.io'
   const head = (kind: string) => ({
     apiVersion: `${apiGroup}/v1`,
@@ -62,7 +67,7 @@ export function rightsOf(workflow: string, { namespace, pods }: KubernetesTarget
   const binding = {
     ...head('RoleBinding'),
     roleRef: { apiGroup, kind: 'Role', name: role.metadata.name },
-    subjects: [{ kind: 'ServiceAccount', name: 'default', namespace }],
+    subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: target.namespace }],
   }
   return `# Lets the Workflow label the leader's pod. run.sh grants these rights, and takes them back at its end.
 # Meanwhile, each pod of the namespace with the service account "default" may change the pods below.
@@ -70,13 +75,20 @@ ${yamlOf(role)}---
 ${yamlOf(binding)}`
 }
 
-/** @param timeout how long to wait for the Workflow's end, such as `180s` */
+const USUAL_KINDS = ['PodChaos', 'NetworkChaos', 'IOChaos', 'TimeChaos', 'StressChaos']
+
+/**
+ * @param kinds of the Workflow's faults
+ * @param timeout how long to wait for the Workflow's end, such as `180s`
+ */
 export function runScript(
   workflow: string,
   { namespace }: KubernetesTarget,
+  kinds: readonly string[],
   hasRights: boolean,
   timeout: string,
 ): string {
+  const resources = [...new Set([...USUAL_KINDS, ...kinds])].join(',').toLowerCase()
   return `#!/bin/sh
 # Runs workflow.yaml to its end, and saves journal.json beside it. Ctrl-C undoes all faults.
 set -eu
@@ -124,7 +136,7 @@ wait "$waiting"
 waiting=
 
 # Chaos Mesh undoes a fault after its step has ended.
-kubectl -n "$namespace" wait podchaos,networkchaos,iochaos,timechaos,stresschaos \\
+kubectl -n "$namespace" wait ${resources} \\
   -l "chaos-mesh.org/workflow=$workflow" --for=delete --timeout=60s || echo "A fault may still be active." >&2
 `
 }

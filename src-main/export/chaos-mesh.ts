@@ -6,12 +6,14 @@ import { planDurationMs, faultTimes } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { unfold } from '@shared/plan/unfold'
 import { formatDuration } from '@shared/plan/units'
-import { type ChaosObject, translate } from './chaos-mesh-faults'
+import { translate } from './chaos-mesh-faults'
+import type { ChaosObject } from './chaos-mesh-objects'
 import { finderScript, rightsOf, runScript } from './chaos-mesh-scripts'
 import { activeMs, type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
-import { ENTRY, FIND_LEADER, nameOf, type TemplateNames, templateNames } from './names'
-import { type Draw, Pods } from './pods'
-import { EXAMPLE_IMAGE, type KubernetesTarget, LEADER_LABEL } from './target'
+import { ENTRY, FIND_LEADER, nameOf, partName, type TemplateNames, templateNames } from './names'
+import type { Draw } from './pods'
+import { FaultPods } from './service-pods'
+import { type DeployedCluster, EXAMPLE_IMAGE, isCluster, type KubernetesTarget, LEADER_LABEL } from './target'
 
 const say = message.exporting.chaosMesh
 
@@ -30,20 +32,23 @@ const FAULT_MIN_MS = 2_000
 export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTarget, observed: Observed): Exported {
   const notes: Note[] = []
   const branches: Template[][] = []
+  const cluster = target.services.find(isCluster)
   const allNames = templateNames(unfold(plan, seed).map(({ id }) => id))
   for (const { spec, drawn } of inOrder(plan, seed)) {
     const names = allNames.get(spec.id)!
     const draw = { nodes: drawn.nodes, label: `faultline/${names.branch}` }
-    const pods = new Pods(target, plan.cluster.nodes, draw)
-    const found = spec.when ? message.exporting.conditional(spec.when.text) : translate(spec, pods, target)
+    const pods = new FaultPods(target, plan.cluster.nodes, spec.target, draw)
+    const found = spec.when ? message.exporting.conditional(spec.when.text) : translate({ plan, spec, drawn, pods })
     if (isText(found)) notes.push({ what: spec.id, isLost: true, why: message.grammar.labelled(spec.fault, found) })
     else {
       for (const why of [...found.changed, ...roundings(spec, plan)]) notes.push({ what: spec.id, isLost: false, why })
-      branches.push(branchOf(spec, found, { plan, target, names, draw }))
+      branches.push(branchOf(spec, found.objects, { plan, cluster, names, draw }))
     }
   }
-  const hasFinder = branches.flat().some(({ templateType }) => templateType === 'Task')
-  notes.push(...unusedSections(plan, 'Chaos Mesh'), ...(hasFinder ? finderNotes(target, branches.length) : []))
+  const types = branches.flat().map(({ templateType }) => templateType)
+  const kinds = types.filter((type) => type.endsWith('Chaos'))
+  const hasFinder = cluster !== undefined && types.includes('Task')
+  notes.push(...unusedSections(plan, 'Chaos Mesh'), ...(hasFinder ? finderNotes(cluster, branches.length) : []))
   const withinMs = planDurationMs(plan) + SLACK_MS
   const name = nameOf(plan.title)
   const workflow = {
@@ -68,8 +73,8 @@ export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTa
     notes,
     files: {
       'workflow.yaml': `${headOf(plan, notes)}${USAGE}${yamlOf(workflow)}`,
-      ...(hasFinder && { 'rights.yaml': rightsOf(name, target, plan.cluster.nodes) }),
-      'run.sh': runScript(name, target, hasFinder, inSeconds(withinMs + SLACK_MS)),
+      ...(hasFinder && { 'rights.yaml': rightsOf(name, target, cluster, plan.cluster.nodes) }),
+      'run.sh': runScript(name, target, kinds, hasFinder, inSeconds(withinMs + SLACK_MS)),
     },
   }
 }
@@ -88,7 +93,7 @@ function roundings(spec: FaultSpec, plan: Plan): Text[] {
   return planned === exported || spec.fault === 'restart' ? [] : [say.rounded(exported!, planned!)]
 }
 
-function finderNotes({ leader }: KubernetesTarget, faults: number): Note[] {
+function finderNotes({ leader }: DeployedCluster, faults: number): Note[] {
   const whys = [
     ...('image' in leader && leader.image === EXAMPLE_IMAGE ? [say.exampleImage] : []),
     ...(faults > 1 ? [say.waitsForFinder] : []),
@@ -98,7 +103,7 @@ function finderNotes({ leader }: KubernetesTarget, faults: number): Note[] {
 
 interface Branch {
   plan: Plan
-  target: KubernetesTarget
+  cluster: DeployedCluster | undefined
   names: TemplateNames
   draw: Draw
 }
@@ -106,33 +111,41 @@ interface Branch {
 /** Waits until the fault is due, labels the pods if the fault needs roles, and injects it only if that succeeded. */
 function branchOf(
   spec: FaultSpec,
-  { kind, spec: chaos }: ChaosObject,
-  { plan, target, names, draw }: Branch,
+  objects: readonly ChaosObject[],
+  { plan, cluster, names, draw }: Branch,
 ): Template[] {
   const { atMs, untilMs } = faultTimes(spec, plan)
   const wait: Template[] = atMs === 0 ? [] : [{ name: names.wait, templateType: 'Suspend', deadline: inSeconds(atMs) }]
-  const fault: Template = {
-    name: names.fault,
-    templateType: kind,
-    deadline: inSeconds(lastsMs(spec, plan)),
-    [kind === 'IOChaos' ? 'ioChaos' : `${kind[0]!.toLowerCase()}${kind.slice(1)}`]: chaos,
-  }
-  const selectsBy = (label: string): boolean => JSON.stringify(chaos).includes(`"${label}"`)
-  const { leader } = target
+  const fault = faultTemplates(objects, names, inSeconds(lastsMs(spec, plan)))
+  const selectsBy = (label: string): boolean => JSON.stringify(objects).includes(`"${label}"`)
   const finder: Template[] = []
-  if ('command' in leader && [LEADER_LABEL.key, draw.label].some(selectsBy)) {
-    const script = finderScript(leader.command, target, plan.cluster.nodes, selectsBy(draw.label) ? draw : null)
+  if (cluster && 'command' in cluster.leader && [LEADER_LABEL.key, draw.label].some(selectsBy)) {
+    const { leader } = cluster
+    const script = finderScript(leader.command, cluster, plan.cluster.nodes, selectsBy(draw.label) ? draw : null)
     // The task has no deadline of its own, which would also end the fault below it.
     finder.push({
       name: names.finder,
       templateType: 'Task',
       task: { container: { name: FIND_LEADER, image: leader.image, command: ['sh', '-c', script] } },
-      conditionalBranches: [{ target: fault.name, expression: 'exitCode == 0' }],
+      conditionalBranches: [{ target: names.fault, expression: 'exitCode == 0' }],
     })
   }
-  const children = [...wait, finder[0] ?? fault].map(({ name }) => name)
+  const children = [...wait, finder[0] ?? fault[0]!].map(({ name }) => name)
   const deadline = inSeconds(untilMs + SLACK_MS)
-  return [{ name: names.branch, templateType: 'Serial', deadline, children }, ...wait, ...finder, fault]
+  return [{ name: names.branch, templateType: 'Serial', deadline, children }, ...wait, ...finder, ...fault]
+}
+
+/** A fault on several services or links has an object for each, and they run in parallel. */
+function faultTemplates(objects: readonly ChaosObject[], names: TemplateNames, deadline: string): Template[] {
+  const templateOf = ({ kind, spec }: ChaosObject, name: string): Template => ({
+    name,
+    templateType: kind,
+    deadline,
+    [`${kind.replace(/Chaos$/, '').toLowerCase()}Chaos`]: spec,
+  })
+  if (objects.length === 1) return [templateOf(objects[0]!, names.fault)]
+  const parts = objects.map((object, index) => templateOf(object, partName(names, index)))
+  return [{ name: names.fault, templateType: 'Parallel', children: parts.map(({ name }) => name) }, ...parts]
 }
 
 /** What the plan claims, and what was observed on the computer that exported it. */

@@ -4,6 +4,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { expand } from '@shared/plan/expand'
 import { votersOf } from '@shared/plan/outage'
 import type { Plan, Target } from '@shared/plan/plan'
@@ -79,7 +80,7 @@ export function chaosToolkitExperiment(
     tags: ['faultline'],
     runtime: { rollbacks: { strategy: 'always' } }, // by default, Ctrl-C would leave the faults in place
     'steady-state-hypothesis': {
-      title: 'There is a leader, and Toxiproxy answers',
+      title: has(plan, 'peers') ? 'There is a leader, and Toxiproxy answers' : 'Toxiproxy answers',
       probes: [{ type: 'probe', name: 'steady', tolerance: 0, provider: provider(['steady']) }],
     },
     method: inOrder.map(({ atMs, name, words }, index) => ({

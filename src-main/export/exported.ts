@@ -5,6 +5,7 @@
 import { Document, Scalar, visit } from 'yaml'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { faultDurationMs } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 
@@ -34,7 +35,8 @@ export function activeMs(spec: FaultSpec, plan: Plan): number {
 }
 
 /** Lists the sections of a plan that inject nothing. */
-export function unusedSections({ guards, expect, loads, phases }: Plan, engine: string): Note[] {
+export function unusedSections(plan: Plan, engine: string): Note[] {
+  const { guards, expect, loads, phases } = plan
   const why = message.exporting.unused(engine)
   return [
     ...(loads.length > 0 ? [{ what: 'load', isLost: true, why }] : []),
@@ -43,8 +45,20 @@ export function unusedSections({ guards, expect, loads, phases }: Plan, engine: 
     ...(phases.steadyWithinMs === undefined
       ? []
       : [{ what: 'phases.warmup', isLost: false, why: message.warming.exported(engine, phases.warmupMs) }]),
+    ...unappliedSettings(plan, engine),
   ]
 }
+
+function unappliedSettings(plan: Plan, engine: string): Note[] {
+  const settings = Object.entries(plan.cluster.described?.settings ?? {}).map(([name, value]) => `${name}: ${value}`)
+  if (!has(plan, 'services') || settings.length === 0) return []
+  return [{ what: 'cluster.settings', isLost: false, why: message.exporting.settingsNotApplied(engine, settings) }]
+}
+
+/** Leaves out texts that say the same as an earlier one. */
+export const distinct = (texts: readonly Text[]): Text[] => [
+  ...new Map(texts.map((one) => [String(one), one])).values(),
+]
 
 /** What is lost comes first. */
 export const noteLines = (notes: readonly Note[]): Text[] =>

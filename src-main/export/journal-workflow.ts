@@ -8,6 +8,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { jsonOf } from '@shared/text'
+import { distinct } from './exported'
 import { type Evidence, type FaultMoment, lastLine, listAt, textAt, valueAt } from './journal-entries'
 import { type Span, spanOf, spanText, timeOf } from './journal-times'
 import { FIND_LEADER, nameOf, templateNames } from './names'
@@ -34,6 +35,7 @@ interface ChaosEvent {
 
 /** Kubernetes cuts a name to this length before it adds random letters. */
 const GENERATED_FROM_MAX = 58
+const WEAKEST_FIRST: readonly Evidence['kind'][] = ['failed', 'scheduled', 'applied']
 
 /** @throws FaultlineError if the journal has no nodes of the plan's Workflow, or those of several runs of it */
 export function momentsOfWorkflow(items: readonly unknown[], wanted: Wanted): FaultMoment[] {
@@ -43,7 +45,7 @@ export function momentsOfWorkflow(items: readonly unknown[], wanted: Wanted): Fa
   )
   return [...templateNames(wanted.ids)].flatMap(([id, { fault }]): FaultMoment[] => {
     const own = nodes.filter((node) => templateOf(node) === fault)
-    if (own.length > 0) return own.map((node) => momentOf(id, node, eventsOf(node, items), finderOf(node, nodes)))
+    if (own.length > 0) return own.map((node) => faultMoment(id, node, nodes, items))
     const finder = nodes.find((node) => leadsTo(node, fault))
     if (finder === undefined) return []
     const text = finderFailure(finder) ?? say.evidence.finderUnfinished
@@ -127,6 +129,29 @@ function finderFailure(finder: unknown): Text | null {
   if (typeof code !== 'number' || code === 0) return null
   const said = lastLine(textAt(result, 'stdout'))
   return said === '' ? say.evidence.finderLacksRights(code) : say.evidence.finderFailed(code, said)
+}
+
+/** A fault on several services or links is a Parallel with a step for each. It has acted only if all of them have. */
+function faultMoment(id: string, node: unknown, nodes: readonly unknown[], items: readonly unknown[]): FaultMoment {
+  const ofStep = (step: unknown): FaultMoment => momentOf(id, step, eventsOf(step, items), finderOf(node, nodes))
+  const planned = listAt(node, 'spec', 'children').map(String)
+  if (planned.length === 0) return ofStep(node)
+  const requestedMs = startOf(node)
+  const parts = planned.map((template): FaultMoment => {
+    const step = nodes.find((other) => parentOf(other) === nameIn(node) && templateOf(other) === template)
+    const evidence: Evidence = { kind: 'failed', text: say.evidence.noStep(lastLine(template)) }
+    return step ? ofStep(step) : { id, requestedMs, effectiveMs: requestedMs, endedMs: null, evidence }
+  })
+  const kind = WEAKEST_FIRST.find((one) => parts.some(({ evidence }) => evidence.kind === one))!
+  const texts = parts.flatMap(({ evidence }) => (evidence.kind === kind ? evidence.text : []))
+  const endsMs = parts.flatMap(({ endedMs }) => endedMs ?? [])
+  return {
+    id,
+    requestedMs,
+    effectiveMs: Math.max(...parts.map(({ effectiveMs }) => effectiveMs)),
+    endedMs: endsMs.length === parts.length ? Math.max(...endsMs) : null,
+    evidence: { kind, text: message.grammar.separate(distinct(texts)) },
+  }
 }
 
 function momentOf(id: string, node: unknown, events: readonly ChaosEvent[], finder: unknown): FaultMoment {

@@ -32,6 +32,9 @@ export function templateNames(ids: readonly string[]): Map<string, TemplateNames
   )
 }
 
+/** Names one of several objects of a fault. No other name has two dashes in a row. */
+export const partName = ({ branch }: TemplateNames, index: number): string => `${branch}--${index + 1}`
+
 /** A name as Kubernetes accepts it (DNS-1123). */
 export const nameOf = (text: string): string =>
   text

@@ -1,9 +1,9 @@
-/** Finds the pods that stand for the nodes and links of a plan's targets, as selectors of Chaos Mesh. */
+/** Finds the pods that stand for the members of a cluster and the links among them, as selectors of Chaos Mesh. */
 import { isDeepStrictEqual } from 'node:util'
 import { membersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode, Target } from '@shared/plan/plan'
 import { isRole, placeOf } from '@shared/plan/roles'
-import { type KubernetesTarget, LEADER_LABEL } from './target'
+import { type DeployedCluster, LEADER_LABEL } from './target'
 
 /** The part of a Chaos Mesh object that says on which pods it acts. */
 export interface PodSelector {
@@ -19,8 +19,7 @@ export interface PodSelector {
 
 export interface LinkSelector extends PodSelector {
   direction: 'to' | 'both'
-  /** null = all traffic of the pods */
-  target: PodSelector | null
+  target: PodSelector
 }
 
 /** What a run would draw for one fault. */
@@ -33,10 +32,27 @@ export interface Draw {
 
 export const DRAWN = 'drawn'
 
-/** The pods of one fault. */
-export class Pods {
+export const byLabels = (namespace: string, labelSelectors: Record<string, string>): PodSelector => ({
+  mode: 'all',
+  selector: { namespaces: [namespace], labelSelectors },
+})
+
+export const byNames = (namespace: string, pods: string[]): PodSelector => ({
+  mode: 'all',
+  selector: { pods: { [namespace]: pods } },
+})
+
+/** Lets Chaos Mesh draw some of the pods. */
+export const someOf = (pods: PodSelector, count: number): PodSelector => ({
+  ...pods,
+  mode: 'fixed',
+  value: String(count),
+})
+
+/** The members that one fault acts on. */
+export class MemberPods {
   constructor(
-    private readonly target: KubernetesTarget,
+    private readonly target: DeployedCluster,
     private readonly nodes: readonly PlanNode[],
     private readonly draw: Draw,
   ) {}
@@ -61,6 +77,17 @@ export class Pods {
     }
   }
 
+  /** @param names ids, or roles such as `follower#2` */
+  ofNodes(names: readonly string[]): PodSelector | null {
+    if (!names.some(isRole)) return this.named(names)
+    if (!names.every(isRole)) return null
+    const voters = votersOf(this.nodes).length
+    if (names.includes('leader')) return names.length === voters ? this.all : names.length === 1 ? this.leader : null
+    if (names.length === voters - 1) return this.followers
+    const isLabelled = 'command' in this.target.leader && isDeepStrictEqual(names, this.draw.nodes)
+    return isLabelled ? this.drawnFollowers : someOf(this.followers, names.length)
+  }
+
   /** The links between a target and the nodes outside it, or those that it names. */
   linksOf(target: Target): LinkSelector | null {
     if (target.kind === 'link') {
@@ -76,8 +103,7 @@ export class Pods {
       const { selector } = this.all
       const others = [{ key: this.draw.label, operator: 'NotIn' as const, values: [DRAWN] }]
       return {
-        mode: 'all',
-        selector: { ...selector, labelSelectors: { ...this.target.labels, [this.draw.label]: DRAWN } },
+        ...this.drawnFollowers,
         direction: 'both',
         target: { mode: 'all', selector: { ...selector, expressionSelectors: others } },
       }
@@ -91,7 +117,11 @@ export class Pods {
   }
 
   private get all(): PodSelector {
-    return { mode: 'all', selector: { namespaces: [this.target.namespace], labelSelectors: this.target.labels } }
+    return byLabels(this.target.namespace, this.target.labels)
+  }
+
+  private get drawnFollowers(): PodSelector {
+    return byLabels(this.target.namespace, { ...this.target.labels, [this.draw.label]: DRAWN })
   }
 
   private get leaderLabels(): Record<string, string> {
@@ -116,7 +146,10 @@ export class Pods {
   }
 
   private named(ids: readonly string[]): PodSelector {
-    return { mode: 'all', selector: { pods: { [this.target.namespace]: ids.map((id) => this.target.pods[id]!) } } }
+    return byNames(
+      this.target.namespace,
+      ids.map((id) => this.target.pods[id]!),
+    )
   }
 
   private ofPart({ take, leading, others }: Extract<Target, { kind: 'set' }>['parts'][number]): PodSelector | null {
@@ -134,7 +167,7 @@ export class Pods {
         : others.length === 0
           ? this.leader
           : null
-    return found && take !== null ? { ...found, mode: 'fixed', value: String(take) } : found
+    return found && take !== null ? someOf(found, take) : found
   }
 
   /** The pods that a target's links lead to. A pod that Chaos Mesh draws has no complement, so all pods stand for it. */
@@ -155,6 +188,7 @@ export class Pods {
 
   /** Several links fit into one object if they connect each node of one group with each of another. */
   private betweenGroups(links: readonly { from: string; to: string }[]): LinkSelector | null {
+    if (links.length === 0) return null
     const has = (from: string, to: string): boolean => links.some((link) => link.from === from && link.to === to)
     const start = links[0]!.from
     const sinks = this.nodes.map(({ id }) => id).filter((id) => has(start, id))

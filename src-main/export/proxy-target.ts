@@ -1,11 +1,17 @@
 /**
- * The `target.yaml` of an export to the Chaos Toolkit: a cluster whose links pass Toxiproxy, as those of `faultline up`
+ * The `target.yaml` of an export to the Chaos Toolkit: a system whose links pass Toxiproxy, as those of `faultline up`
  * do.
  */
 import { message } from '@shared/languages/message'
+import { peerLinks } from '@shared/plan/base-network'
+import { has } from '@shared/plan/capabilities'
+import { clientProxy, peerProxy } from '@shared/plan/faults/proxy-calls'
 import { text } from '@shared/plan/field'
 import { type Opened, readFormat } from '@shared/plan/format'
+import { groupNames } from '@shared/plan/loads'
+import type { Plan } from '@shared/plan/plan'
 import { nodeMethods } from '@shared/plan/schedule'
+import { dials, entryNodes } from '@shared/plan/services'
 import { targetFormat } from './target'
 
 const say = message.exporting.target
@@ -56,11 +62,12 @@ export interface UpLine {
 /**
  * The first `target.yaml`.
  *
- * @param up the cluster; null = an example to fill in
- * @param hasStatus whether the nodes report their role and pid, as only our own do
+ * @param up the running system; null = an example to fill in
  */
-export function newProxyTarget(up: UpLine | null, hasStatus = true): string {
-  if (up !== null && !hasStatus) return throughAdmin(up)
+export function newProxyTarget(plan: Plan, up: UpLine | null): string {
+  // Only our own nodes report their role and pid.
+  if (up !== null && !has(plan, 'redirects')) return throughAdmin(up)
+  if (has(plan, 'services')) return inCompose(plan)
   const { toxiproxy, nodes, admin, token } = up ?? {
     toxiproxy: 'http://127.0.0.1:8474',
     nodes: [{ id: 'n1', http: 'http://127.0.0.1:2001' }],
@@ -93,4 +100,22 @@ commands:
   leader: >-
     ${curl} ${admin}/leader | cut -d '"' -f 4
 ${calls.join('')}`
+}
+
+/** An example for services, with the names that their proxies must have. */
+function inCompose(plan: Plan): string {
+  const links = peerLinks(plan).filter(({ from, to }) => dials(plan.cluster, from, to))
+  const clients = groupNames(plan).flatMap((group) => entryNodes(plan).map((node) => clientProxy(group, node)))
+  const leader = "  leader: exit 1                       # write a command that prints the leader's node\n"
+  return `# Where the exported faults act. Replace the values by yours, and export again.
+# Each link that a fault acts on has to pass a proxy that is named CALLER-CALLED:
+${[...links.map(peerProxy), ...clients].map((proxy) => `#   ${proxy}\n`).join('')}target: 1
+toxiproxy: http://127.0.0.1:8474
+commands:                              # $NODE is the service, or its replica
+${has(plan, 'leader') ? leader : ''}  SIGKILL: docker compose kill $NODE
+  SIGSTOP: docker compose pause $NODE
+  SIGCONT: docker compose unpause $NODE
+  STOP: docker compose stop $NODE
+  START: docker compose start $NODE
+`
 }

@@ -10,7 +10,16 @@ import { faultKinds } from '../plan/faults'
 import { type Metric, metrics } from '../plan/metrics'
 import { PLAYGROUND_TITLE } from '../plan/playground'
 import { hasViolation } from '../run/evidence'
-import type { ExpectationResult, FaultResult, Report, RunEnd, RunSummary, Verdict } from '../run/report'
+import {
+  type ExpectationResult,
+  type FaultResult,
+  had,
+  ranElsewhere,
+  type Report,
+  type RunEnd,
+  type RunSummary,
+  type Verdict,
+} from '../run/report'
 import { type Figure, type Tone, toneSigns } from './document'
 import { faultName } from './fault-name'
 import { count, duration, factor, rate } from './numbers'
@@ -73,13 +82,22 @@ export const summaryOf = (report: Report): Message =>
 /** Returns the reason for the verdict, and the objectives that were missed although no expectation says so. */
 export function reasonOf(report: Report): Message {
   if (report.valid)
-    return message.grammar.sentences([decisionOf(report), ...missedObjectives(report), ...loweredLoad(report.warm_up)])
+    return message.grammar.sentences([
+      decisionOf(report),
+      ...missedObjectives(report),
+      ...loweredLoad(report.warm_up),
+      ...unseenServices(report),
+    ])
   const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
   return message.grammar.sentences([
     tell.asSentences(report.invalid),
     ...(violations.length > 0 ? [tell.despiteDisturbance(violations)] : []),
   ])
 }
+
+/** In the lab, the tap shows whether calls have met a fault. Elsewhere, only the users' requests are known. */
+const unseenServices = (report: Report): Message[] =>
+  had(report, 'services') && ranElsewhere(report) ? [message.journals.servicesUnseen] : []
 
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */
 export function missedObjectives({ slos = [], expectations }: Report): Message[] {

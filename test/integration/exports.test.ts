@@ -17,6 +17,7 @@ import type { Exported } from '../../src-main/export/exported'
 import { newProxyTarget, parseProxyTarget } from '../../src-main/export/proxy-target'
 import { newKubernetesTarget, parseKubernetesTarget } from '../../src-main/export/target'
 import { inRoot } from '../../src-main/setup/places.mjs'
+import { MIXED_TARGET, planOnServices } from '../exports/services'
 import { newFolder } from '../folder'
 import { prepared, toolkitPrograms } from './chaos-toolkit'
 
@@ -47,6 +48,18 @@ ${['a_1', 'A-1', 'a-1-2', 'a-1-fault', 'timeline', 'find-leader-1', '"1e3"', '"n
   noDescriptions,
 ).plan!
 oddPlan.title = ODD
+
+const ON_SERVICES = [
+  'http-error, status: 429, retryAfter: 2s, route: "POST /orders/:id", target: web->api',
+  'latency, latency: 80ms, target: api',
+  'latency, latency: 80ms, target: web, path: client',
+  'bandwidth, rate: 10KB/s, target: api<->pay',
+  'partition, mode: refuse, target: api<->pay',
+  'partition, mode: drop, target: leader',
+  'crash, target: web1',
+  'restart, target: api',
+  'cpu, share: 50%, target: web',
+]
 
 /** Exports all plans that ship and have a counterpart, and returns the paths. */
 function exported(file: string, exportPlan: (plan: Plan) => Exported): string[] {
@@ -93,14 +106,25 @@ it('Chaos Mesh accepts each exported workflow', (context) => {
     .replace('{ app: etcd }', '{ on: yes, y: 1_000, version: 1.10, mode: 0755, size: 1e3, day: 2026-03-04 }')
   const { files } = chaosMeshWorkflow(oddPlan, 1, parseKubernetesTarget(target, oddPlan).value!, ODD)
   writeFileSync(odd, files['workflow.yaml']!)
-  expect(spawnSync(validator, [...workflows, odd], { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
+  const services = planOnServices(...ON_SERVICES)
+  const onServices = [newKubernetesTarget(services), MIXED_TARGET].map((written, index) => {
+    const exported = chaosMeshWorkflow(services, 1, parseKubernetesTarget(written, services).value!, null)
+    expect(exported.faults).toBe(ON_SERVICES.length)
+    const file = join(place, `services-${index}.yaml`)
+    writeFileSync(file, exported.files['workflow.yaml']!)
+    return file
+  })
+  expect(spawnSync(validator, [...workflows, odd, ...onServices], { encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stdout: '',
+  })
 })
 
 it('the Chaos Toolkit accepts each exported experiment', (context) => {
   const programs = toolkitPrograms(context)
   const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
   const experiments = exported('experiment.yaml', (plan) =>
-    chaosToolkitExperiment(plan, plan.seed, parseProxyTarget(newProxyTarget(null)).value!, script, 'HELD'),
+    chaosToolkitExperiment(plan, plan.seed, parseProxyTarget(newProxyTarget(plan, null)).value!, script, 'HELD'),
   )
   expect(experiments.length).toBeGreaterThan(15)
   const checked = `import os, sys
@@ -117,7 +141,7 @@ for file in sys.argv[1:]:
 it.for([ODD, 'no', '1_000', '12:30', '=', '2026-03-04', ' a\nb '])(
   'Python reads the title %j as it is',
   (title, context) => {
-    const target = parseProxyTarget(newProxyTarget(null)).value!
+    const target = parseProxyTarget(newProxyTarget(oddPlan, null)).value!
     const { files } = chaosToolkitExperiment({ ...oddPlan, title }, 1, target, '', null)
     const convert = 'import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin.buffer), sys.stdout)'
     const python = join(toolkitPrograms(context), 'python3')

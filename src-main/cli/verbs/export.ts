@@ -3,7 +3,6 @@ import { join, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { has } from '@shared/plan/capabilities'
 import type { Opened } from '@shared/plan/format'
 import type { Plan } from '@shared/plan/plan'
 import { Archive } from '../../engine/archive'
@@ -40,7 +39,6 @@ export const exportPlan = verb({
   async run({ argument: file, options, out }) {
     const { to: engine, cluster } = options
     const { text, plan } = readPlan(file, options.set, options.variant)
-    if (has(plan, 'services')) throw usageError(message.services.run.notExported, message.services.run.runInCi)
     const seed = seedFor(plan, options.seed)
     const dir = options.out ?? resolve(engine)
     const isNew = !existsSync(join(dir, TARGET))
@@ -81,7 +79,7 @@ function exported(
   }
   const target = targetIn(
     dir,
-    () => newProxyTarget(cluster === undefined ? null : upLine(cluster), has(plan, 'redirects')),
+    () => newProxyTarget(plan, cluster === undefined ? null : upLine(cluster)),
     parseProxyTarget,
     cluster !== undefined,
   )

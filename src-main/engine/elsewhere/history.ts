@@ -12,6 +12,7 @@ import { longestDeadlineMs, totalRatePerS } from '@shared/plan/loads'
 import { membersOf } from '@shared/plan/outage'
 import { faultTimes } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
+import { serviceOf, UNNAMED } from '@shared/plan/services'
 import { unfold } from '@shared/plan/unfold'
 import { formatDuration } from '@shared/plan/units'
 import { requestsSent } from '@shared/plan/workload'
@@ -37,6 +38,8 @@ type Load = Pick<Recorded, 'operations' | 'startedWallMs'>
 
 /** A request from its start to its answer, or to its client's time limit. */
 interface Sent extends Span {
+  /** where it went */
+  service: string
   isOk: boolean
 }
 
@@ -95,11 +98,13 @@ export function whyIncomplete(recorded: Recorded, untilMs: number): Text | null 
 
 function sentIn({ operations, startedWallMs, plan }: Recorded): Sent[] {
   const limitNs = longestDeadlineMs(plan) * 1e6
+  const services = new Map(plan.workload.requests.map(({ name, to }) => [name, to]))
   return operations
     .filter(({ client }) => client !== READ_BACK)
-    .map(({ start_ns, end_ns, settled_ns, outcome }) => ({
+    .map(({ start_ns, end_ns, settled_ns, op, outcome }) => ({
       fromMs: startedWallMs + start_ns / 1e6,
       toMs: startedWallMs + (end_ns ?? settled_ns ?? start_ns + limitNs) / 1e6,
+      service: services.get(op) ?? UNNAMED,
       isOk: outcome === 'ok',
     }))
 }
@@ -136,7 +141,7 @@ export function witnessed(recorded: Recorded): FaultMoment[] {
 
 /** Returns why the history can't show the effect of a fault, or contradicts it; null = nothing speaks against it. */
 function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[], recorded: Recorded): Text | null {
-  const { plan, seed } = recorded
+  const { plan } = recorded
   const history = spanOfHistory(recorded)
   const plannedMs = activeMs(spec, plan)
   const own = { fromMs: moment.requestedMs, toMs: moment.endedMs ?? moment.effectiveMs + plannedMs }
@@ -151,14 +156,30 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
   if (!faultOf(spec.fault).isRemedy && spec.when === null && lastedMs + precisionMs < plannedMs / 2)
     return say.evidence.tooShort(formatDuration(Math.round(lastedMs)), formatDuration(plannedMs))
 
-  const ids = membersOf(plan.cluster.nodes)
-  const { nodes } = drawTarget(spec, symbolicView(ids), seededRandom(seed, targetStream(spec.id)))
-  const stopsAll = ['crash', 'pause'].includes(spec.fault) && !spec.values['process'] && nodes.length >= ids.length
-  const within = sent.filter(({ fromMs, toMs }) => toMs >= own.fromMs && fromMs <= own.toMs)
+  if (moment.evidence.kind !== 'applied') return null
+  const stopped = stoppedServices(spec, recorded)
+  const within = sent.filter(
+    ({ service, fromMs, toMs }) => stopped.includes(service) && toMs >= own.fromMs && fromMs <= own.toMs,
+  )
   const isServed = within.every(({ isOk, fromMs, toMs }) => isOk && toMs - fromMs < Math.min(lastedMs, plannedMs) / 2)
-  return moment.evidence.kind === 'applied' && stopsAll && within.length >= IN_A_ROW && isServed
-    ? say.evidence.stillServed(within.length)
-    : null
+  if (within.length < IN_A_ROW || !isServed) return null
+  const asked = stopped.filter((name) => name !== UNNAMED && within.some(({ service }) => service === name))
+  return asked.length > 0
+    ? say.evidence.serviceStillServed(asked, within.length)
+    : say.evidence.stillServed(within.length)
+}
+
+/** Returns the names of the services of which a fault leaves no node running. */
+function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: Recorded): string[] {
+  if (!['crash', 'pause'].includes(spec.fault) || spec.values['process']) return []
+  const members = membersOf(cluster.nodes)
+  const { nodes } = drawTarget(spec, symbolicView(members), seededRandom(seed, targetStream(spec.id)))
+  const replicas = cluster.nodes.flatMap(({ id, spare }) => (spare ? [] : id))
+  return cluster.services.flatMap((service) => {
+    const countIn = (names: readonly string[]): number =>
+      names.filter((name) => serviceOf(cluster, name) === service).length
+    return countIn(nodes) >= countIn(service.hasPeers ? members : replicas) ? service.name : []
+  })
 }
 
 /** Returns when the last request of the last outage began, in ms since 1970; -Infinity without an outage. */

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import type { Text } from '@shared/languages/text'
 import { drawTarget, targetStream } from '@shared/plan/draw'
 import { applyEdits, setValue } from '@shared/plan/edit'
+import { membersOf } from '@shared/plan/outage'
 import { faultTimes, holdMsOf, planDurationMs, RECOVERY_MARGIN_MS } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { PHASE_MAX_MS } from '@shared/plan/sections/timeline'
@@ -213,7 +214,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
 /** Returns the nodes that a fault has hit, if the journal says which one led. */
 function targetsOf(spec: FaultSpec, { cluster }: Plan, seed: number, roles: FaultMoment['roles']): string[] {
   const leader = roles?.['leader']
-  const ids = cluster.nodes.filter(({ spare }) => !spare).map(({ id }) => id)
+  const ids = membersOf(cluster.nodes)
   if (!leader || !ids.includes(leader)) return [spec.target.text]
   const { nodes } = drawTarget(
     spec,

@@ -1,10 +1,13 @@
 /** Experiments for other chaos tools: what an export loses or changes, and its `target.yaml`. */
+import { listed } from './grammar'
 
 export const exporting = {
   lost: (what: string, why: string) => `not exported: ${what}: ${why}`,
   changed: (what: string, why: string) => `differs: ${what}: ${why}`,
   unused: (engine: string) => `${engine} sends no load and judges nothing`,
   conditional: (when: string) => `it waits for a condition (${when})`,
+  settingsNotApplied: (engine: string, settings: readonly string[]) =>
+    `${engine} doesn't apply them, so start the services with ${listed(settings)}`,
   chaosMesh: {
     noSuchFault: 'Chaos Mesh has no such fault',
     noSelector: 'no selector describes its target',
@@ -28,6 +31,33 @@ export const exporting = {
     exampleImage:
       'its image in target.yaml is only an example: write one that has kubectl and the programs of the command',
     waitsForFinder: 'a fault on a role waits for a pod that finds the leader, so it may overlap the next fault',
+    sigtermOfReplica:
+      'all containers of the pod get SIGTERM, not SIGKILL, so the service can finish its calls and close its connections',
+    noPods: (service: string) => `${service} has no labels in target.yaml, and Chaos Mesh acts only in pods`,
+    drawsPods: (service: string) =>
+      `Chaos Mesh draws the pods of ${service} anew for each fault: to choose them, name its pods in target.yaml`,
+    namePods: (service: string) =>
+      `Chaos Mesh would not draw the same pod of ${service} twice: name its pods in target.yaml`,
+    nameMember: 'Chaos Mesh would not draw the same member twice: name a node, or give leader a command in target.yaml',
+    leavesOut: (link: string, why: string) => `it leaves out the direction ${link}: ${why}`,
+    delaysHandshake: 'packets are delayed, so opening a connection also takes longer',
+    stallDrops: 'packets are dropped, not held back: TCP sends them again after growing pauses',
+    cutsBothWays: 'TCP needs both directions, so no new connection opens while one of them is cut',
+    missesService: (service: string) =>
+      `calls to ${service} are affected only if they are addressed to its pods, not to a Service with a cluster IP`,
+    noShare: 'HTTPChaos answers every call that matches, so share must be 100%',
+    noPort: (service: string) => `${service} has no port in target.yaml`,
+    callArrives: 'the call arrives and the service does its work; only the status of its answer is replaced',
+    newConnections: 'HTTPChaos misses calls on connections that were already open, and calls over TLS',
+    hitsProbes: 'HTTP probes of Kubernetes on this port fail too, which can restart the pod: a route avoids that',
+    widerPath: (path: string) => `in the path ${path}, a * also matches several segments`,
+    exactPath: (path: string) => `the path must be exactly ${path}: a slash at the end makes a difference`,
+    otherCallers: (service: string, callers: readonly string[]) =>
+      `HTTPChaos can't select the caller, so all calls from ${listed(callers)} to ${service} get the error too`,
+    hitsUsers: (service: string) =>
+      `HTTPChaos can't select the caller, so users' requests to ${service} get the error too`,
+    ownCalls: (service: string, called: readonly string[], port: number) =>
+      `HTTPChaos selects calls by the port ${port}, so those from ${service} to ${listed(called)} may get the error too`,
   },
   toolkit: {
     roleInZone: 'its target is a role among some of the nodes',
@@ -53,6 +83,10 @@ export const exporting = {
     namespace: 'the namespace of the cluster',
     pod: 'a pod',
     container: 'a container',
+    service: 'where this service runs',
+    host: 'what the callers of the service connect to',
+    hostLike: 'a Service of Kubernetes, a DNS name or an IPv4 address, without a port',
+    port: 'the port on which the pods take HTTP calls',
     labels: 'labels that select the pods',
     podTaken: (pod: string, node: string) => `${pod} already stands for ${node}`,
     badLabel: (text: string) =>

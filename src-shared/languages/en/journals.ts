@@ -1,4 +1,5 @@
 /** Experiments that ran elsewhere: their journal of faults, and whether it fits the history of requests. */
+import { listed } from './grammar'
 
 export const journals = {
   unknownFormat: 'The journal has neither `run`, `items` nor `faults`.',
@@ -59,6 +60,7 @@ export const journals = {
       `the task that labels the leader ended with exit code ${code}; it needs the rights in rights.yaml`,
     finderFailed: (code: number, output: string) =>
       `the task that labels the leader ended with exit code ${code}: ${output}`,
+    noStep: (step: string) => `the journal lacks its step ${step}`,
     savedEarly: 'the journal was saved before its step had ended',
     onlyScheduled:
       'the journal shows only that its turn came; the proof is its event Applied in the output of `kubectl get workflownodes,events -o json`, within an hour',
@@ -73,7 +75,11 @@ export const journals = {
     tooShort: (lasted: string, planned: string) => `it lasted only ${lasted} of the planned ${planned}`,
     stillServed: (requests: number) =>
       `it stops every node, but all ${requests} requests in its time were answered at once`,
+    serviceStillServed: (services: readonly string[], requests: number) =>
+      `it stops every replica of ${listed(services)}, but all ${requests} requests to them in its time were answered at once`,
   },
+  servicesUnseen:
+    "It ran elsewhere: whether calls between the services met a fault is unknown, and the experiment did not apply the plan's settings.",
   clientIsProgram: 'The clients of this system are a program, which connects only to clusters on this computer.',
   describeRequests: 'Describe the requests of a client instead.',
 }

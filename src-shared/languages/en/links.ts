@@ -18,8 +18,6 @@ export const links = {
     status: 'status of the answer, such as 500, 503 or 429',
     retryAfter: 'value of the header Retry-After, in whole seconds; default: no such header',
     wholeSeconds: 'Retry-After counts whole seconds',
-    notExported:
-      'Chaos Mesh can only replace the status of all answers, after the service has done the work. Use the fault injection of a service mesh',
   },
   effects: {
     answered: (link: string, injected: number, matched: number, status: number) =>

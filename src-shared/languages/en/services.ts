@@ -141,10 +141,6 @@ export const services = {
   run: {
     linkUnused: (link: string) => `Nothing has passed the link ${link} so far, so a fault on it may reach nothing.`,
     noNodesOption: 'The description of the services gives the nodes, so --nodes has no effect on them.',
-    notExported:
-      "A plan on services can't be exported: the exports address the members of one cluster, not services and their links.",
-    runInCi:
-      'To run it in a pipeline, see `faultline new --ci github`. For services that run elsewhere, write their addresses with at.',
     noClient: (name: string) => `${name} has neither client nor requests, so no load can be sent to it.`,
     noFolder: (service: string, folder: string) => `${service} should run in ${folder}, which is not a folder.`,
     needsProxies: "Without proxies, a called service can't have replicas or named ports, and no service can use at.",

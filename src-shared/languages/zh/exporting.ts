@@ -1,11 +1,13 @@
 /** Experiments for other chaos tools: what an export loses or changes, and its `target.yaml`. */
 import type * as en from '../en/exporting'
+import { listed } from './grammar'
 
 export const exporting: typeof en.exporting = {
   lost: (what, why) => `未导出：${what}：${why}`,
   changed: (what, why) => `有差异：${what}：${why}`,
   unused: (engine) => `${engine} 不发送负载，也不评判结果`,
   conditional: (when) => `它要等待一个条件（${when}）`,
+  settingsNotApplied: (engine, settings) => `${engine} 不会应用这些设置，请自行用 ${listed(settings)} 启动服务`,
   chaosMesh: {
     noSuchFault: 'Chaos Mesh 没有这种故障',
     noSelector: '没有 selector 能表达它的目标',
@@ -27,6 +29,29 @@ export const exporting: typeof en.exporting = {
       `持续时间最长为 ${exported} 而不是 ${planned}，可能与下一个故障重叠：Chaos Mesh 只按整秒计时`,
     exampleImage: 'target.yaml 中的镜像只是示例：请换成带有 kubectl 和命令所需程序的镜像',
     waitsForFinder: '以角色为目标的故障要先等一个 Pod 找到 leader，因此可能与下一个故障重叠',
+    sigtermOfReplica: 'Pod 的所有容器收到的是 SIGTERM 而不是 SIGKILL，因此服务可以处理完调用并关闭连接',
+    noPods: (service) => `target.yaml 中 ${service} 没有 labels，而 Chaos Mesh 只能作用于 Pod`,
+    drawsPods: (service) =>
+      `Chaos Mesh 会为每个故障重新随机选择 ${service} 的 Pod：如需指定，请在 target.yaml 中写出它的 pods`,
+    namePods: (service) => `Chaos Mesh 无法保证两次选中 ${service} 的同一个 Pod：请在 target.yaml 中写出它的 pods`,
+    nameMember: 'Chaos Mesh 无法保证两次选中同一个成员：请指定节点，或在 target.yaml 中为 leader 设置 command',
+    leavesOut: (link, why) => `不包含 ${link} 方向：${why}`,
+    delaysHandshake: '延迟作用于数据包，因此建立连接也会变慢',
+    stallDrops: '数据包被丢弃而不是暂存：TCP 会以越来越长的间隔重传',
+    cutsBothWays: 'TCP 需要两个方向都畅通，因此切断任一方向后都无法建立新连接',
+    missesService: (service) => `对 ${service} 的调用只有直接发往 Pod 时才受影响，经过 Service 的 ClusterIP 时不受影响`,
+    noShare: 'HTTPChaos 作用于所有匹配的调用，因此 share 必须是 100%',
+    noPort: (service) => `target.yaml 中 ${service} 没有 port`,
+    callArrives: '调用仍会到达，服务也会照常处理；被替换的只是响应的状态码',
+    newConnections: 'HTTPChaos 不影响已建立的连接上的调用，也不影响经过 TLS 的调用',
+    hitsProbes: 'Kubernetes 在该端口上的 HTTP 探针也会失败，可能导致 Pod 重启：设置 route 可以避免',
+    widerPath: (path) => `在路径 ${path} 中，* 也会匹配多个路径段`,
+    exactPath: (path) => `路径必须与 ${path} 完全一致：末尾有无斜杠是有区别的`,
+    otherCallers: (service, callers) =>
+      `HTTPChaos 无法区分调用方，因此 ${listed(callers)} 对 ${service} 的所有调用也会收到错误`,
+    hitsUsers: (service) => `HTTPChaos 无法区分调用方，因此用户对 ${service} 的请求也会收到错误`,
+    ownCalls: (service, called, port) =>
+      `HTTPChaos 按端口 ${port} 匹配调用，因此 ${service} 对 ${listed(called)} 的调用也可能收到错误`,
   },
   toolkit: {
     roleInZone: '它的目标是部分节点中的某个角色',
@@ -52,6 +77,10 @@ export const exporting: typeof en.exporting = {
     namespace: '集群所在的 namespace',
     pod: 'Pod',
     container: '容器',
+    service: '该服务的运行位置',
+    host: '该服务的调用方所连接的地址',
+    hostLike: 'Kubernetes 的 Service、DNS 名称或 IPv4 地址，不带端口',
+    port: 'Pod 接收 HTTP 调用的端口',
     labels: '用来选择 Pod 的标签',
     podTaken: (pod, node) => `${pod} 已对应 ${node}`,
     badLabel: (text) => `${text} 不能用于标签：最多 63 个字母或数字，中间可以有 - _ .`,

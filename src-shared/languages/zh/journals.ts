@@ -1,5 +1,6 @@
 /** Experiments that ran elsewhere: their journal of faults, and whether it fits the history of requests. */
 import type * as en from '../en/journals'
+import { listed } from './grammar'
 
 export const journals: typeof en.journals = {
   unknownFormat: '故障日志中没有 `run`、`items` 或 `faults`。',
@@ -50,6 +51,7 @@ export const journals: typeof en.journals = {
     finderUnfinished: '给 leader 打标签的任务没有完成',
     finderLacksRights: (code) => `给 leader 打标签的任务退出码为 ${code}；它需要 rights.yaml 中的权限`,
     finderFailed: (code, output) => `给 leader 打标签的任务退出码为 ${code}：${output}`,
+    noStep: (step) => `故障日志中缺少它的步骤 ${step}`,
     savedEarly: '保存故障日志时这一步还没有结束',
     onlyScheduled:
       '故障日志只表明轮到了这一步；要证明它已生效，需要它的 Applied 事件，请在一小时内用 `kubectl get workflownodes,events -o json` 保存',
@@ -61,8 +63,11 @@ export const journals: typeof en.journals = {
     afterHistory: (fault, history) => `它的时间是 ${fault}，晚于请求历史的范围 ${history}`,
     noBaseline: (fault, history) => `它的时间是 ${fault}，而请求历史（${history}）在它之前没有基线阶段`,
     tooShort: (lasted, planned) => `它只持续了 ${lasted}，计划是 ${planned}`,
+    serviceStillServed: (services, requests) =>
+      `它停止了 ${listed(services)} 的所有副本，但期间发往这些副本的 ${requests} 个请求全部立即得到了响应`,
     stillServed: (requests) => `它应使所有节点停止，但其间的 ${requests} 个请求都立即得到了响应`,
   },
+  servicesUnseen: '这次实验在别处运行：无法得知服务之间的调用是否遇到了故障，实验也没有应用计划中的设置。',
   clientIsProgram: '这个系统的客户端是一个程序，只能连接本机的集群。',
   describeRequests: '请改为描述客户端的请求。',
 }

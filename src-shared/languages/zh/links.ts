@@ -18,7 +18,6 @@ export const links: typeof en.links = {
     status: '响应的状态码，如 500、503 或 429',
     retryAfter: 'Retry-After 响应头的值，须为整秒；默认不带这个响应头',
     wholeSeconds: 'Retry-After 只能是整秒',
-    notExported: 'Chaos Mesh 只能在服务处理完请求之后替换全部响应的状态码。请改用服务网格的故障注入',
   },
   effects: {
     answered: (link, injected, matched, status) => `${link}：${matched} 次调用中有 ${injected} 次返回 ${status}`,

@@ -123,8 +123,6 @@ export const services: typeof en.services = {
   run: {
     linkUnused: (link) => `到目前为止没有流量经过链路 ${link}，其上的故障可能不起作用。`,
     noNodesOption: '节点由服务的描述文件决定，--nodes 对它们无效。',
-    notExported: '针对服务的计划无法导出：导出的实验面向单个集群的成员，而不是服务及其链路。',
-    runInCi: '要在流水线中运行，请参阅 `faultline new --ci github`。对于在别处运行的服务，请用 at 写出它们的地址。',
     noClient: (name) => `${name} 既没有 client 也没有 requests，无法向它发送负载。`,
     noFolder: (service, folder) => `${service} 应在 ${folder} 中运行，但它不是目录。`,
     needsProxies: '不使用代理时，被调用的服务不能有多个副本或具名端口，任何服务都不能使用 at。',

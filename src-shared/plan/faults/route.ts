@@ -22,6 +22,16 @@ export const routeParameter: Field<string> = {
 }
 
 /**
+ * Splits a valid route into its method (null = any) and the segments of its path, encoded as in a request. A
+ * placeholder such as `:id` or `{id}` is null.
+ */
+export function parseRoute(written: string): { method: string | null; segments: (string | null)[] } {
+  const [, method = null, path = ''] = ROUTE.exec(written)!
+  const encoded = (segment: string): string => segment.replace(/[^\0-\x7f]+/g, encodeURI)
+  return { method, segments: path.split('/').map((segment) => (PLACEHOLDER.test(segment) ? null : encoded(segment))) }
+}
+
+/**
  * Returns a test for the names of calls, such as `GET /orders/7`. In a route, `*` stands for any text, and `:id` or
  * `{id}` for one segment. A slash at the end makes no difference.
  *
@@ -29,16 +39,10 @@ export const routeParameter: Field<string> = {
  */
 export function routeMatcher(written: string | null): (name: string) => boolean {
   if (written === null) return () => true
-  const [, method = '[^ ]+', whole = ''] = ROUTE.exec(written)!
-  const segments = whole.replace(/\/$/, '').split('/')
-  const source = segments.map((segment) =>
-    PLACEHOLDER.test(segment)
-      ? '[^/]+'
-      : segment
-          .replace(/[^\0-\x7f]+/g, encodeURI)
-          .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-          .replace(/\*+/g, '.*'),
+  const { method, segments } = parseRoute(written)
+  const source = segments.map(
+    (segment) => segment?.replace(/[.+^${}()|[\]\\]/g, '\\$&').replace(/\*+/g, '.*') ?? '[^/]+',
   )
-  const pattern = new RegExp(`^${method} ${source.join('/')}/?$`)
+  const pattern = new RegExp(`^${method ?? '[^ ]+'} ${source.join('/').replace(/\/$/, '')}/?$`)
   return (name) => pattern.test(name)
 }

@@ -1,7 +1,7 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
 import { duration, integer, optional } from '../field'
-import type { Call } from '../schedule'
+import type { Call, DrawnTarget } from '../schedule'
 import { type HookSetting, shareAndRoute } from './call-hook'
 import { type FaultCalls, faultsWith, type Scene } from './fault'
 import { peerProxy } from './proxy-calls'
@@ -42,10 +42,13 @@ export const singleCallFaults = {
   }),
 }
 
+/** A service as the target is the one that is called. Its own calls to others are not affected. */
+export const linksToCalled = ({ nodes, links }: DrawnTarget): DrawnTarget['links'] =>
+  links.filter(({ to }) => nodes.length === 0 || nodes.includes(to))
+
 /** Returns the calls that set a fault's hook on each link of its target, and those that clear it. */
-function hookCalls({ id, fault, values, seed, drawn: { nodes, links } }: Scene): FaultCalls {
-  // A service as the target is the one that is called. Its own calls to others are not affected.
-  const proxies = links.filter(({ to }) => nodes.length === 0 || nodes.includes(to)).map(peerProxy)
+function hookCalls({ id, fault, values, seed, drawn }: Scene): FaultCalls {
+  const proxies = linksToCalled(drawn).map(peerProxy)
   const set = (path: string, hook: HookSetting | null): Call => ({ method: 'TAP', path, body: { id, hook } })
   return {
     calls: proxies.map((proxy) => set(proxy, { fault, values, seed })),

@@ -169,3 +169,28 @@ it('a second fault counts if it came late, and not if it came after the history'
     said: expect.stringMatching(/09:30:22Z – \S+09:30:23Z, after the history of \S+09:30:00Z/),
   })
 })
+
+it('the verdict on services says what Faultline could not see, and has no figures of links', async () => {
+  const plan = `faultline: 1
+title: Night shift
+cluster: { system: shop }
+load: { rate: 20/s, mix: { browse: 100 } }
+phases: { warmup: 1s, baseline: 4s, faults: 6s, recovery: 9s }
+timeline: [{ id: errors, at: 1s, for: 3s, fault: http-error, target: gateway->stock }]
+expect:
+  - { metric: availability, is: ">= 99%" }
+  - { metric: calls, link: gateway->stock, is: "<= 2" }
+`
+  const history = historyOf({}).replaceAll(/"key":"k","op":"put","value":"\d+"/g, '"op":"browse"')
+  const { code, stdout } = await sandbox.run(
+    ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan)],
+    ...['--history', sandbox.file('named.jsonl', history)],
+    ...['--journal', sandbox.file('journal.json', JSON.stringify({ faults: [stated(6, 9, 'errors')] }))],
+  )
+  expect({ code, ...JSON.parse(stdout) }).toMatchObject({
+    code: 98,
+    summary: expect.stringMatching(/met a fault is unknown, and the experiment did not apply the plan's settings/),
+    expectations: [{ held: true }, { observed: null, held: null }],
+  })
+  expect((await judged({ faults: [stated(6, 9)] })).said).not.toContain('settings')
+})

@@ -19,13 +19,19 @@ const ON_NODES = [
 ]
 
 it.for([
-  { system: 'http-service', nodes: '3', faults: ON_NODES, isThere: true },
-  { system: 'etcd', nodes: '3', faults: ON_NODES, isThere: hasEtcd },
+  { system: 'http-service', nodes: 3, faults: ON_NODES, isThere: true },
+  { system: 'etcd', nodes: 3, faults: ON_NODES, isThere: hasEtcd },
   {
     system: 'api-behind-haproxy',
-    nodes: '2',
+    nodes: 2,
     faults: ['scale, to: 3'],
     isThere: findOnPath('haproxy') !== null,
+  },
+  {
+    system: 'shop',
+    nodes: null,
+    faults: ['latency, latency: 50ms, target: payments->orders', 'crash, target: payments'],
+    isThere: true,
   },
 ])('the Chaos Toolkit applies and undoes faults on $system', async ({ system, nodes, faults, isThere }, context) => {
   if (!isThere) context.skip('its program is not installed')
@@ -34,8 +40,8 @@ it.for([
     'plan.yaml',
     `faultline: 1
 title: Exported
-cluster: { system: ${system}, nodes: ${nodes} }
-load: { rate: 20/s, mix: { put: 100 } }
+cluster: { system: ${system}${nodes === null ? '' : `, nodes: ${nodes}`} }
+load: { rate: 20/s${nodes === null ? '' : ', mix: { put: 100 }'} }
 phases: { warmup: 0s, baseline: 1s, faults: ${faults.length}s, recovery: 7s }
 timeline: [${faults.map((fault, index) => `{ id: ${ids[index]}, at: ${index}s, for: 500ms, fault: ${fault} }`).join(', ')}]
 `,

@@ -60,9 +60,9 @@ timeline: [${timeline}]
 const script = readFileSync(inRoot('resources/export/faults.py'), 'utf8')
 const exported = (planText: string, line: UpLine | null) => {
   const { plan, problems } = parsePlan(planText, noDescriptions)
-  const target = parseProxyTarget(newProxyTarget(line && { ...line, toxiproxy: line.toxiproxy! })).value!
+  const target = plan && parseProxyTarget(newProxyTarget(plan, line && { ...line, toxiproxy: line.toxiproxy! })).value!
   const short = plan && { ...plan, phases: { ...plan.phases, recoveryMs: 0 } } // the tests wait for health instead
-  return { problems, ...(short && chaosToolkitExperiment(short, 1, target, script, null)) }
+  return { problems, ...(short && chaosToolkitExperiment(short, 1, target!, script, null)) }
 }
 
 it('these are all faults that can be exported for our own nodes', () => {

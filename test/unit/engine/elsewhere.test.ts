@@ -1,9 +1,11 @@
-/** An experiment elsewhere starts late, and its phases move with it. */
+/** An experiment elsewhere starts late, and its phases move with it. Its history can contradict its journal. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/phases'
 import { noDescriptions } from '@shared/system/in-plan'
+import { witnessed } from '../../../src-main/engine/elsewhere/history'
 import { asItRan } from '../../../src-main/engine/elsewhere/judge'
+import { planOnServices } from '../../exports/services'
 
 const planText = `faultline: 1
 title: Cut off
@@ -45,4 +47,24 @@ it('the phase of the faults lasts until the last one has ended', () => {
 
 it('the baseline ends before a fault that came early', () => {
   expect(ran(began('cut-1', 3_200)).plan.phases.baselineMs).toBe(2_200)
+})
+
+it.each<[string, string[], string]>([
+  ['web', [], 'scheduled'],
+  ['web', ['home'], 'applied'],
+  ['api', ['home'], 'scheduled'],
+  ['web1', [], 'applied'],
+  ['cache', [], 'applied'],
+  ['pay', [], 'applied'],
+])('after a crash of %s, with failures of %j, the fault counts as %s', (target, failing, kind) => {
+  const operations = Array.from({ length: 360 }, (_, index) => {
+    const [ms, op] = [index * 50, index % 2 === 0 ? 'home' : 'search']
+    const outcome = failing.includes(op) && ms >= 5_000 && ms < 8_000 ? 'fail' : 'ok'
+    return { client: 'a', op, outcome, start_ns: ms * 1e6, end_ns: (ms + 4) * 1e6 } as const
+  })
+  const faults = [{ ...began('f1', 5_000), endedMs: 1_008_000 }]
+  const services = planOnServices(`crash, target: ${target}`)
+  const [{ evidence }] = witnessed({ plan: services, planText, seed: 1, operations, startedWallMs: 1_000_000, faults })
+  expect(evidence.kind).toBe(kind)
+  if (kind === 'scheduled') expect(String(evidence.text)).toContain(`it stops every replica of ${target}`)
 })

@@ -24,7 +24,7 @@ const withTimeline = (timeline: string): Plan =>
 const workflowOf = (plan: Plan) =>
   chaosMeshWorkflow(plan, 1, parseKubernetesTarget(newKubernetesTarget(plan), plan).value!, 'HELD')
 const experimentOf = (plan: Plan) =>
-  chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(null)).value!, '', null)
+  chaosToolkitExperiment(plan, 1, parseProxyTarget(newProxyTarget(plan, null)).value!, '', null)
 
 interface Template {
   name: string

@@ -158,6 +158,29 @@ describe('the journal of Chaos Mesh', () => {
     expect(evidenceOf(running, applied(5))).toEqual({ kind: 'failed', text: expect.stringContaining('saved before') })
   })
 
+  it('proves a fault of several objects only if each of them was applied', () => {
+    const parallel = node('crash-1-fault', 5, { deadline: undefined, children: ['crash-1--1', 'crash-1--2'] })
+    const [first, second] = ['crash-1--1', 'crash-1--2'].map((template) => ({
+      ...node(template, 5),
+      metadata: { name: `${template}-x7k2p`, labels: { 'chaos-mesh.org/controlled-by': parallel.metadata.name } },
+    })) as [object, object]
+    const onWeb = event('Applied', 'Successfully apply chaos for qa/web-0', 5.25, 'crash-1--1-x7k2p-b4n8q')
+    const onApi = event('Applied', 'Successfully apply chaos for qa/api-0', 5.5, 'crash-1--2-x7k2p-b4n8q')
+    expect(read({ items: [parallel, first, second, onWeb, onApi] })).toMatchObject([
+      {
+        evidence: { kind: 'applied', text: 'Chaos Mesh applied it to web-0; Chaos Mesh applied it to api-0' },
+        effectiveMs: expect.closeTo(START_MS + 5_500, 1),
+        endedMs: START_MS + 8_000,
+      },
+    ])
+    expect(evidenceOf(parallel, first, second, onWeb).kind).toBe('scheduled')
+    expect(evidenceOf(parallel, first, second, onWeb, { ...onApi, reason: 'Failed' }).kind).toBe('failed')
+    expect(evidenceOf(parallel, first, onWeb)).toEqual({
+      kind: 'failed',
+      text: 'the journal lacks its step crash-1--2',
+    })
+  })
+
   it('reads the exit code of the task that labels the leader', () => {
     const branches = { conditionalBranches: [{ target: 'crash-1-fault' }] }
     expect(evidenceOf(node('find-leader-1', 4, branches, exited(1, 'pods "db-1" is forbidden')))).toEqual({

@@ -1,0 +1,69 @@
+/**
+ * Translates `http-error` into `HTTPChaos`, one object for each service that is called.
+ *
+ * Chaos Mesh puts a proxy in front of one port of the pod. Its rules know the method and the path of a call, but not
+ * its caller, and apply to every call that matches. It can replace a status only after the service has answered.
+ */
+import { message } from '@shared/languages/message'
+import { isText, type Text } from '@shared/languages/text'
+import { parseRoute } from '@shared/plan/faults/route'
+import { linksToCalled } from '@shared/plan/faults/single-calls'
+import { requestsSent } from '@shared/plan/workload'
+import { combined, onlyNotes, type Scene, type Translation } from './chaos-mesh-objects'
+import type { ServiceLink } from './service-pods'
+import type { DeployedService } from './target'
+
+const say = message.exporting.chaosMesh
+
+interface ErrorValues {
+  status: number
+  share: number
+  route: string | null
+  /** ms */
+  retryAfter: number | null
+}
+
+export function errorAnswers({ status, share, route, retryAfter }: ErrorValues, scene: Scene): Translation {
+  if (share < 1) return say.noShare
+  const { drawn, pods } = scene
+  const calls = pods.betweenServices(linksToCalled(drawn)).filter(isHttpCall)
+  const { method, segments } = parseRoute(route ?? '/*')
+  const path = segments.map((segment) => segment ?? '*').join('/')
+  const headers = retryAfter === null ? {} : { headers: { 'Retry-After': String(retryAfter / 1_000) } }
+  const rule = { target: 'Response', ...(method && { method }), path, replace: { code: status, ...headers } }
+  const objects = pods.byService(calls.flatMap(({ to }) => to.nodes)).map(({ service, selected, changed }) => {
+    if (isText(selected)) return selected
+    if (service.port === null) return say.noPort(service.name)
+    return {
+      objects: [{ kind: 'HTTPChaos' as const, spec: { ...selected, port: service.port, ...rule } }],
+      changed: [...changed, ...furtherCalls(service, calls, scene)],
+    }
+  })
+  const ofPath = [
+    ...(path === '/*' ? [say.hitsProbes] : []),
+    ...(segments.includes(null) ? [say.widerPath(path)] : []),
+    ...(path.endsWith('*') || path === '/' ? [] : [say.exactPath(path)]),
+  ]
+  return combined([onlyNotes([say.callArrives, say.newConnections, ...ofPath]), ...objects])
+}
+
+const isHttpCall = ({ from, to }: ServiceLink): boolean =>
+  to.service.speaks === 'http' && from.service.calls.includes(to.service.name)
+
+/** Says which calls get the error at a service besides the planned ones. */
+function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: Scene): Text[] {
+  const { name, port } = service
+  const isPlanned = (caller: DeployedService): boolean =>
+    planned.some(({ from, to }) => from.service === caller && from.isAll && to.service === service)
+  const callers = pods.services
+    .filter((other) => other.calls.includes(name) && !isPlanned(other))
+    .map((one) => one.name)
+  const onSamePort = pods.services
+    .filter((other) => service.calls.includes(other.name) && other.port === port)
+    .map((one) => one.name)
+  return [
+    ...(callers.length > 0 ? [say.otherCallers(name, callers)] : []),
+    ...(requestsSent(plan).some(({ to }) => to === name) ? [say.hitsUsers(name)] : []),
+    ...(onSamePort.length > 0 ? [say.ownCalls(name, onSamePort, port!)] : []),
+  ]
+}
