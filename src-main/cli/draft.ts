@@ -3,9 +3,8 @@ import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { type Draft, draftDescription, type DraftSource } from '@shared/system/draft/draft'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/draft-source'
-import { WRITTEN_BYTES_MAX } from '../output/read'
 import { note } from './output'
-import { readBytes } from './plan-file'
+import { readText } from './plan-file'
 
 /** @param paths `-` is standard input @param file where the description will be */
 export function draftFrom(paths: readonly string[], file: string): Draft {
@@ -21,5 +20,5 @@ export function draftFrom(paths: readonly string[], file: string): Draft {
 
 function pasted(): string {
   if (process.stdin.isTTY) note(texts.drafts.paste)
-  return new TextDecoder().decode(readBytes('-', WRITTEN_BYTES_MAX))
+  return readText('-')
 }

@@ -129,7 +129,7 @@ export function readText(file: string, wanted?: Wanted): string {
 }
 
 /** @throws FaultlineError for a file that can't be read, or is larger */
-export const readBytes = (file: string, bytesMax: number): Buffer =>
+const readBytes = (file: string, bytesMax: number): Buffer =>
   reading(file, () => readInput(inputOf(file), bytesMax))
 
 const inputOf = (file: string): Input => (file === '-' ? 0 : resolve(file))

@@ -1,32 +1,20 @@
-/** Reads `curl` commands, as people type them or browsers copy them. The options are those of curl(1). */
-import { split } from 'shlex'
+/** Reads requests from `curl` commands, as people type them or browsers copy them, and from lines such as `GET /a`. */
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
-import { isComplete } from '../command'
+import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
+import { LOCAL_HOSTS } from './links'
+import { firstCommandIn } from './pasted-command'
 import type { DraftRequest, DraftSource } from './types'
-import { isSecretName, secretFor, withoutSecret, withVariables } from './variables'
+import { isSecretName, secretFor, withoutSecret } from './variables'
 
 const { doubts: say, problems } = message.drafts
 
 const START = /^[ \t]*(?:[$%>] +)?curl(?:\.exe)?[ \t]/m
-const SHORT: Record<string, string> = {
-  X: 'request',
-  H: 'header',
-  d: 'data',
-  u: 'user',
-  b: 'cookie',
-  A: 'user-agent',
-  e: 'referer',
-  F: 'form',
-  T: 'upload-file',
-  G: 'get',
-  I: 'head',
-  k: 'insecure',
-}
-/** Options with a value. Those that this file doesn't name again don't change the request. */
-const VALUED =
-  /^(?:request|header|data(?:-\w+)?|json|user(?:-agent)?|cookie(?:-jar)?|referer|form(?:-string)?|upload-file|url|oauth2-bearer|output|write-out|max-(?:time|redirs)|connect-(?:timeout|to)|retry(?:-delay)?|proxy|resolve|cacert|cert|key|dump-header|[owmxcDE])$/
+/** Among commands, other lines are taken for a script unless they begin like a request. */
+const LIKE_REQUEST = /^\s*(?:(?:get|head|post|put|patch|delete|options) +\S|\/\S*\s*$)/i
+/** The methods that options imply. */
+const METHODS: Record<string, string> = { head: 'HEAD', 'upload-file': 'PUT', form: 'POST', 'form-string': 'POST' }
 /** Browsers add them, or the client sets them itself. */
 const NOISE =
   /^(?:sec-.*|accept-(?:language|encoding)|priority|dnt|te|connection|content-length|user-agent|referer|pragma|cache-control|upgrade-insecure-requests)$/i
@@ -34,90 +22,81 @@ const NOISE =
 export const hasCurl = (text: string): boolean => START.test(text)
 
 /** @throws FaultlineError `usage` for a command that can't be read */
-export function requestsOfCurl(source: DraftSource): DraftRequest[] {
-  const joined = source.text.replace(/\r\n?/g, '\n').replace(/[\\^][ \t]*\n/g, ' ')
-  return joined
-    .split(START)
-    .slice(1)
-    .map((rest, index) => {
-      const lines = rest.split('\n')
-      const length = lines.findIndex((_, last) => isComplete(lines.slice(0, last + 1).join('\n'))) + 1
-      if (length === 0) throw new FaultlineError('usage', problems.openQuote(source.name, index + 1))
-      const request = requestOf(optionsOf(split(lines.slice(0, length).join('\n'))), source)
-      if (request === null) throw new FaultlineError('usage', problems.noUrl(source.name, index + 1))
-      return request
-    })
-}
+export const requestsOfCurl = (source: DraftSource): DraftRequest[] => commandsIn(source).flatMap((one) => one.requests)
 
 /**
- * Reads lines such as `POST /orders {"item": "tea"}`: a method, a path, and JSON if there is a body.
- * @throws FaultlineError `usage` for another line
+ * Reads commands, and lines such as `POST /orders {"item": "tea"}`: a method, a path, and JSON if there is a body.
+ * @throws FaultlineError `usage` for a command or a line that can't be read
  */
-export function requestsOfLines(source: DraftSource): DraftRequest[] {
-  return source.text.split('\n').flatMap((line, index) => {
-    if (/^\s*(?:#|$)/.test(line)) return []
-    const [, method, url, json] =
-      /^(?:([a-z]+) +)?(?:https?:\/\/[^/\s]+)?(\/\S*)(?: +([[{].*))?$/i.exec(line.trim()) ?? []
-    if (url === undefined) throw new FaultlineError('usage', problems.notRequest(index + 1))
-    if (json !== undefined && jsonOf(json) === null) throw new FaultlineError('usage', problems.notJson(index + 1))
-    const options = Object.entries({ url: `localhost${url}`, request: method, json })
-    return requestOf(
-      options.filter((option): option is Options[number] => option[1] !== undefined),
-      source,
-    )!
-  })
-}
-
-type Options = [name: string, value: string][]
-
-/** Returns options by their long names, up to the end of the command. The address is the option `url`. */
-function optionsOf(words: string[]): Options {
-  const options: Options = []
-  for (let word; (word = words.shift()) !== undefined && !/^(?:[|;&#]|\d?>)/.test(word);) {
-    if (!word.startsWith('-')) options.push(['url', word])
-    else if (word.startsWith('--'))
-      options.push([word.slice(2), VALUED.test(word.slice(2)) ? (words.shift() ?? '') : ''])
-    else {
-      const letters = word
-        .slice(1)
-        .split('')
-        .map((letter) => SHORT[letter] ?? letter)
-      const last = letters.findIndex((name) => VALUED.test(name))
-      options.push(...letters.slice(0, last < 0 ? undefined : last).map((name): Options[number] => [name, '']))
-      if (last >= 0) options.push([letters[last]!, word.slice(last + 2) || (words.shift() ?? '')])
-    }
-  }
-  return options.map(([name, value]) => [
-    name,
-    value.replace(/\$\{?[A-Z_][A-Z\d_]*\b\}?/g, (one) => withVariables(one)),
+export function requestsOfTyped(source: DraftSource): DraftRequest[] {
+  const commands = commandsIn(source)
+  return commands.flatMap(({ requests, rest, restLine }) => [
+    ...requests,
+    ...rest.split('\n').flatMap((line, index) => {
+      const isRequest = commands.length > 1 ? LIKE_REQUEST.test(line) : !/^\s*(?:#|$)/.test(line)
+      return isRequest ? [requestOfLine(line, restLine + index, source)] : []
+    }),
   ])
 }
 
-function requestOf(options: Options, source: DraftSource): DraftRequest | null {
-  const all = (pattern: RegExp): Options => options.filter(([name]) => pattern.test(name))
+/** Returns each command with the lines up to the next one. The first entry has the lines before all commands. */
+function commandsIn(source: DraftSource): { requests: DraftRequest[]; rest: string; restLine: number }[] {
+  const lineEndsIn = (text: string): number => text.split('\n').length - 1
+  let lastLine = 1
+  return source.text
+    .replace(/\r\n?/g, '\n')
+    .split(START)
+    .map((text, number) => {
+      lastLine += lineEndsIn(text)
+      if (number === 0) return { requests: [], rest: text, restLine: 1 }
+      const command = firstCommandIn(text)
+      if (command === null) throw new FaultlineError('usage', problems.openQuote(source.name, number))
+      const options = curlOptionsOf(command.words)
+      const [url = '', ...others] = urlsIn(options)
+      const request = requestOf(url, options, source)
+      if (request === null) throw new FaultlineError('usage', problems.noUrl(source.name, number))
+      if (others.length > 0) request.doubts.push(say.moreUrls)
+      return { requests: [request], rest: command.rest, restLine: lastLine - lineEndsIn(command.rest) }
+    })
+}
+
+function requestOfLine(line: string, number: number, source: DraftSource): DraftRequest {
+  const [, method, path, json] =
+    /^(?:([a-z]+) +)?(?:https?:\/\/[^/\s]+)?(\/\S*)(?: +([[{].*))?$/i.exec(line.trim()) ?? []
+  if (path === undefined) throw new FaultlineError('usage', problems.notRequest(number))
+  if (json !== undefined && jsonOf(json) === null) throw new FaultlineError('usage', problems.notJson(number))
+  const options = Object.entries({ request: method, json })
+  const given = options.filter((option): option is CurlOptions[number] => option[1] !== undefined)
+  return requestOf(`localhost${path}`, given, source)!
+}
+
+function requestOf(url: string, options: CurlOptions, source: DraftSource): DraftRequest | null {
+  const all = (pattern: RegExp): CurlOptions => options.filter(([name]) => pattern.test(name))
   const last = (name: string): string | undefined => options.findLast((option) => option[0] === name)?.[1]
   const [, scheme = 'http', account, host, target = ''] =
-    /^(?:(https?):\/\/)?(?:([^/@]*)@)?([^/?#]+)([^#]*)/i.exec(last('url') ?? '') ?? []
+    /^(?:(https?):\/\/)?(?:([^/@]*)@)?([^/?#]+)([^#]*)/i.exec(url) ?? []
   const origin = host === undefined || host.includes('$') ? null : URL.parse(`${scheme}://${host}`)
   if (origin === null) return null
 
   const doubts = all(/^(?:form.*|upload-file)$/).length > 0 ? [say.upload] : []
   const data = all(/^(?:data.*|json)$/).map(([name, value]) => {
-    if (name === 'data-urlencode') return value.replace(/[^=]*$/, encodeURIComponent)
+    if (name === 'data-urlencode') return urlEncoded(value)
     if (name === 'data-raw' || !value.startsWith('@')) return value
     const text = source.read(value.slice(1))
     if (text === null) doubts.push(say.bodyFile(value.slice(1)))
-    return text?.trim() ?? ''
+    return (name === 'data-binary' || name === 'json' ? text : text?.replace(/[\r\n]/g, '')) ?? ''
   })
   const isGet = last('get') !== undefined
-  const query = isGet && data.length > 0 ? `${target.includes('?') ? '&' : '?'}${data.join('&')}` : ''
+  const added = [...(isGet ? data : []), ...all(/^url-query$/).map(([, value]) => urlEncoded(value))]
+  const query = added.length > 0 ? `${target.includes('?') ? '&' : '?'}${added.join('&')}` : ''
   const path = `${target.startsWith('/') ? '' : '/'}${target}${query}`
-  const headers = headersOf(options)
+  const headers = withOwnHost(headersOf(options), origin)
   const body = isGet || data.length === 0 ? null : bodyOf(data.join('&'), headers, last('json') !== undefined)
   const user = (last('user') ?? account)?.split(':')[0]
   if (/\/(?:\d+|[\da-f-]{32,36})(?:[/?]|$)/i.test(path)) doubts.push(say.fixedId)
+  const implied = all(/^(?:head|upload-file|form.*)$/)[0]?.[0]
   return {
-    method: last('request')?.toUpperCase() ?? (last('head') === undefined ? (body ? 'POST' : 'GET') : 'HEAD'),
+    method: last('request')?.toUpperCase() ?? METHODS[implied ?? ''] ?? (body ? 'POST' : 'GET'),
     origin,
     path: path.replace(
       /(?<=[?&])([^=&]+)=([^&]*)/g,
@@ -131,10 +110,27 @@ function requestOf(options: Options, source: DraftSource): DraftRequest | null {
   }
 }
 
-function headersOf(options: Options): Record<string, string> {
+/** Encodes what follows the name in `name=value`, but no placeholder. */
+const urlEncoded = (field: string): string =>
+  field.replace(/^=|^[^=]+=|\$\{[^{}]*\}|([^$]+|\$)/g, (kept, text?: string) =>
+    text === undefined ? kept.replace(/^=$/, '') : encodeURIComponent(text),
+  )
+
+/**
+ * A check against CSRF compares `Origin` with `Host`. The lab reaches a service at another port than the browser did,
+ * so a request that names its own origin keeps its host.
+ */
+function withOwnHost(headers: Record<string, string>, { origin, host, hostname }: URL): Record<string, string> {
+  const valueOf = (wanted: string) => Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1]
+  const isAtRisk = LOCAL_HOSTS.includes(hostname) && valueOf('origin') === origin && valueOf('host') === undefined
+  return isAtRisk ? { ...headers, Host: host } : headers
+}
+
+function headersOf(options: CurlOptions): Record<string, string> {
   const lines = options.flatMap(([name, value]) => {
     if (name === 'header') return [value]
     if (name === 'cookie') return [`Cookie: ${value}`]
+    if (name === 'range') return [`Range: bytes=${value}`]
     return name === 'oauth2-bearer' ? [`Authorization: Bearer ${value}`] : []
   })
   return Object.fromEntries(

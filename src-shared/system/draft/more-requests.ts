@@ -8,7 +8,7 @@ import { translated } from '../../languages/translated'
 import { applyEdit, type EditResult, removeValue, setValue, startOf } from '../../plan/edit'
 import { KEYS_MAX } from '../../plan/map'
 import { readYaml } from '../../plan/yaml'
-import { hasCurl, requestsOfCurl, requestsOfLines } from './curl'
+import { requestsOfTyped } from './curl'
 import { namesOf, requestOf } from './draft'
 import type { DraftRequest } from './types'
 
@@ -21,7 +21,7 @@ const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/
  */
 export function withRequests(text: string, typed: string, to: string | null): string {
   const source = { name: texts.ownSystems.typed, text: typed, folder: '.', read: () => null }
-  const requests = hasCurl(typed) ? requestsOfCurl(source) : requestsOfLines(source)
+  const requests = requestsOfTyped(source)
   const present = readYaml(text)?.get('requests')
   const taken = isMap(present) ? present.items.map(({ key }) => String(key)) : []
   if (taken.length + requests.length > KEYS_MAX)

@@ -182,7 +182,55 @@ describe('requests from curl commands', () => {
       'curl -H "X-Team: $TEAM" -u ann:x localhost',
       { http: 'GET /', headers: { 'X-Team': '${env.TEAM}' }, basicAuth: 'ann:${env.PASSWORD}' },
     ],
+    [
+      `curl localhost/g --json '{"query":"a(id:$ID)"}' -H "X-Price: \\$PRICE $UNIT"`,
+      { http: 'POST /g', headers: { 'X-Price': '$PRICE ${env.UNIT}' }, json: { query: 'a(id:$ID)' } },
+    ],
+    [String.raw`curl 'localhost/i?filter\[a\]=1'`, { http: 'GET /i?filter[a]=1' }],
+    ['curl localhost/r --range 0-99', { http: 'GET /r', headers: { Range: 'bytes=0-99' } }],
+    ['curl --from-the-future 7 localhost/r --other x.y', { http: 'GET /r' }],
+    ['curl localhost/s --url-query "q=a=b $WORD"', { http: 'GET /s?q=a%3Db%20${env.WORD}' }],
+    ['curl -T notes.txt localhost/up', { http: 'PUT /up' }],
+    [`curl localhost/a -H 'X-Form: ^"a^"' -d '#1'`, expect.objectContaining({ body: '#1' })],
+    [
+      `curl http://localhost:8000/o -H 'Origin: http://localhost:8000'`,
+      { http: 'GET /o', headers: { Origin: 'http://localhost:8000', Host: 'localhost:8000' } },
+    ],
+    [
+      `curl http://localhost:8000/o -H 'Origin: http://localhost:3000'`,
+      { http: 'GET /o', headers: { Origin: 'http://localhost:3000' } },
+    ],
   ])('%s', (command, request) => expect(requestOf(command)).toEqual(request))
+
+  describe('as browsers copy them for cmd.exe', () => {
+    const withCarets = (text) =>
+      text
+        .replace(/["\\]/g, '\\$&')
+        .replace(/[^\w\s:=/.,?'-]/g, '^$&')
+        .replace(/%(?=\w)/g, '%^')
+        .replaceAll('\n', '^\n\n')
+    const doubled = (text) => text.replace(/["\\]/g, '$&$&').replaceAll('%', '"%"').replaceAll('\n', '"^\n"')
+    const json = { path: 'C:\\tea\\', said: `"it's" 5%of $ALL ^ & more`, empty: '', list: [] }
+    const [url, body] = ['http://localhost/o?q=a%20b&page=2', JSON.stringify(json, null, 1)]
+
+    it.each([
+      ['today', (text) => `^"${withCarets(text)}^"`],
+      ['with plain quotes', (text) => `"${withCarets(text)}"`],
+      ['with doubled quotes', (text) => `"${doubled(text)}"`],
+    ])('%s', (_, quoted) => {
+      const words = [quoted(url), `-H ${quoted('Content-Type: application/json')}`, `--data-raw ${quoted(body)} &`]
+      const command = `curl.exe ${words.join(' ^\n  ')}`.replaceAll('\n', '\r\n')
+      expect(requestOf(command)).toEqual({ http: 'POST /o?q=a%20b&page=2', json })
+    })
+  })
+
+  it('says that it leaves out a second URL', () =>
+    expect(drafted(source('curl localhost/a localhost/b')).text).toMatch(/TODO .*several URLs.*\n {2}get_a:/))
+
+  it('drops the line ends of a file after -d, as curl does', () => {
+    const { requests } = drafted(source('curl localhost/w -d @body', { body: 'a=1\nb=2\n' }))
+    expect(requests.post_w.form).toEqual({ a: '1b=2' })
+  })
 
   it('keeps the digits of a long number', () => {
     expect(drafted(source(`curl localhost --json '{"id":12345678901234567891}'`)).text).toContain(
@@ -210,9 +258,10 @@ it.each([
   ['faultline: 1\ntitle: A plan', 'has no services and no curl commands'],
   ['services:\n  web: [', 'is not valid YAML'],
   ["curl 'localhost", 'Command 1 in input has a quote that is not closed'],
+  [`curl localhost -d '${'"k": 1,\n'.repeat(30_000)}`, 'has a quote that is not closed'],
   ['curl localhost\ncurl -s $URL/a', 'Command 2 in input has no URL'],
   ['web: a\nweb: b', 'web is defined twice'],
-])('refuses %j with its cause', (text, cause) => expect(() => drafted(source(text))).toThrow(cause))
+])('refuses input %# with its cause', (text, cause) => expect(() => drafted(source(text))).toThrow(cause))
 
 it('an image that calls other services keeps its variables, and gets a fixed port for each link', () => {
   const draft = drafted(

@@ -95,7 +95,14 @@ describe('added requests', () => {
   })
 
   it('say what could not be copied', () => {
-    expect(withRequests(DRAFT, 'curl -F a=@b localhost/c', 'front')).toMatch(/# TODO Uploads.*\n {2}get_c:/)
+    expect(withRequests(DRAFT, 'curl -F a=@b localhost/c', 'front')).toMatch(/# TODO Uploads.*\n {2}post_c:/)
+  })
+
+  it('takes lines before, between and after curl commands, and passes over those of a script', () => {
+    const typed = 'GET /a\nTOKEN=x\ncurl localhost/b \\\n -s | jq\nPOST /c {"n": 1}\ncurl localhost/d\n/e'
+    const names = requestsIn(withRequests(DRAFT, typed, 'front')).map(({ name }) => name)
+    expect(names).toEqual(['get_a', 'get_b', 'post_c', 'get_d', 'get_e'])
+    expect(() => withRequests(DRAFT, `${typed}\nPOST /f {n: 1}`, 'front')).toThrow('line 8')
   })
 
   it.each([
