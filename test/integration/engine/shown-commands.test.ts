@@ -43,3 +43,10 @@ it.each(commands.map((words) => [words.join(' '), words] as const))('faultline %
   expect(code, stderr).toBe(0)
   expect(stdout).not.toBe('')
 })
+
+it('faultline new --from - drafts from what is pasted', async () => {
+  const { child, ended } = sandbox.launch(process.execPath, [CLI, 'new', 'pasted.yaml', '--from', '-'], {}, sandbox.dir)
+  child.stdin.end('curl http://localhost:8080/a\n')
+  expect(await ended).toMatchObject({ code: 0 })
+  expect(readFileSync(join(sandbox.dir, 'pasted.yaml'), 'utf8')).toContain('http: GET /a')
+})
