@@ -21,8 +21,10 @@ const COMMANDS = [
   'runs RUN --set-note kept --set-tags nightly',
   'show RUN',
   'show COMPARISON',
+  'show CHECKUP',
   'report RUN --format html,json --out OUT',
   'report COMPARISON --out OUT',
+  'report CHECKUP --out OUT',
   'compare RUN RUN --out OUT',
   'plan check PLAN',
   'plan check BAD_PLAN',
@@ -32,6 +34,8 @@ const COMMANDS = [
   'check HISTORY --budget 5s',
   'scenarios',
   'drill',
+  'plans',
+  'handbook',
   'scenarios drill --recorded',
   'sim --seeds 1 --nodes 3',
   'sim election --trials 3 --nodes 3',
@@ -58,10 +62,12 @@ const run = database
   )
   .pluck()
   .get()!
-const hasComparisons = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'study'").get() !== undefined
-const comparison = hasComparisons
-  ? database.prepare<[], string>("SELECT study FROM study WHERE kind = 'trials'").pluck().get()
-  : undefined
+const hasStudies = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'study'").get() !== undefined
+const studyOf = (kind: string): string | undefined =>
+  hasStudies
+    ? database.prepare<[string], string>('SELECT study FROM study WHERE kind = ?').pluck().get(kind)
+    : undefined
+const [comparison, checkup] = [studyOf('trials'), studyOf('checkup')]
 database.prepare('VACUUM INTO ?').run(compact)
 database.close()
 writeFileSync(join(here, `${name}.db.br`), brotliCompressSync(readFileSync(compact)))
@@ -85,14 +91,14 @@ const started = (words: string[]) =>
     encoding: 'utf8',
     env: { ...process.env, FAULTLINE_DATA: join(folder, 'data') },
   })
-const named = { ...files, RUN: run, ...(comparison !== undefined && { COMPARISON: comparison }) }
+const named = { ...files, RUN: run, COMPARISON: comparison ?? '', CHECKUP: checkup ?? '' }
 const overview = started(['--help']).stdout
 const verbs = [...overview.matchAll(/^ {2}([a-z]+) +[a-zA-Z]/gm)]
   .map(([, verb]) => verb!)
   .filter((verb) => started([verb, '--help']).status === 0 && verb !== 'faultline')
 const flags = Object.fromEntries(verbs.map((verb) => [verb, flagsOf(started([verb, '--help']).stdout)]))
 const commands = COMMANDS.filter((line) => verbs.includes(line.split(' ')[0]!) || line === 'nothing')
-  .filter((line) => comparison !== undefined || !line.includes('COMPARISON'))
+  .filter((line) => !placed(line, named).includes(''))
   .flatMap((line): Command[] => {
     const { status, stdout } = started([...placed(line, named), '--json'])
     const document = JSON.parse(stdout) as { error?: { code: string } }
@@ -102,6 +108,7 @@ const commands = COMMANDS.filter((line) => verbs.includes(line.split(' ')[0]!) |
 const release: Release = {
   run,
   comparison: comparison ?? null,
+  ...(checkup !== undefined && { checkup }),
   flags,
   commands,
   report: JSON.parse(started(['show', run, '--json']).stdout) as Release['report'],

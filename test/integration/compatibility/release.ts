@@ -5,6 +5,7 @@ export interface Release {
   /** a completed run in its data folder */
   run: string
   comparison: string | null
+  checkup?: string
   /** the options of each verb, and whether they take a value */
   flags: Record<string, Record<string, boolean>>
   commands: Command[]

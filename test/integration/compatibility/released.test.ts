@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Report, RunSummary } from '@shared/run/report'
 import { noDescriptions } from '@shared/system/in-plan'
-import { parseDescription } from '@shared/system/parse'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { optionsOf } from '../../../src-main/cli/verb'
 import { verbNamed, type VerbName } from '../../../src-main/cli/verbs'
+import { parseSystem, systemsFrom } from '../../../src-main/engine/plans'
 import { openStore } from '../../../src-main/store/store'
 import { Sandbox } from '../engine/command-line'
 import { type Command, HISTORY, missingIn, placed, type Release } from './release'
@@ -42,6 +42,7 @@ describe.each(releases)('release %s', (name) => {
     named = {
       RUN: release.run,
       COMPARISON: release.comparison ?? '',
+      CHECKUP: release.checkup ?? '',
       PLAN: sandbox.file('plan.yaml', plans.find(([path]) => path === 'resources/plans/quick.yaml')![1]),
       BAD_PLAN: sandbox.file('bad.yaml', 'faultline: 1\ntitel: Typo\n'),
       HISTORY: sandbox.file('history.jsonl', HISTORY),
@@ -124,7 +125,7 @@ describe.each(releases)('release %s', (name) => {
     .split(/^---\n/m)
     .map((text): [string, string] => [/^# (.*)/.exec(text)![1]!, text])
   it.each(plans)('its plan or description %s is valid', (path, text) => {
-    const parsed = path.startsWith('resources/systems/') ? parseDescription(text) : parsePlan(text, noDescriptions)
+    const parsed = path.startsWith('resources/systems/') ? parseSystem(text) : parsePlan(text, systemsFrom(here))
     expect('plan' in parsed ? parsed.plan : parsed.description, JSON.stringify(parsed.problems)).not.toBeNull()
   })
 })
