@@ -1,11 +1,11 @@
 /** The tap offers calls to a fault of this test's own, before the request or before the answer, and does what it says. */
 import { createServer, type RequestListener } from 'node:http'
-import { createServer as createTcpServer, type Server } from 'node:net'
+import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net'
 import { describe, expect, it, vi } from 'vitest'
 import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
 import { CallPerformer } from '../../../src-main/engine/faults/calls'
 import { until } from '../../until'
-import { caller, served, tapped, waited } from './tapped'
+import { addressOf, caller, served, tapped, waited } from './tapped'
 
 const TIMEOUT: CallAction = { kind: 'error', status: 504 }
 const post = (path: string): string => `POST ${path} HTTP/1.1\r\nHost: pay\r\nContent-Length: 0\r\n\r\n`
@@ -120,6 +120,18 @@ describe.each([
     socket.end()
     expect([await ends(), (await recorded(2))[1]]).toEqual(['end', 'given-up POST /charges'])
   })
+})
+
+it('a silence does not outlast its run on a port that stays open', async () => {
+  const { server } = payments()
+  const { tap, port, socket, ends, counts } = await faulty(server, 'request', () => ({ kind: 'silence' }))
+  socket.write(post('/charges'))
+  await until('the hit', () => counts['web-pay1']!.hooks['f']!.hit === 1)
+  await tap.configure({
+    originNs: null,
+    addresses: [addressOf(port, [(server.address() as AddressInfo).port], 'http')],
+  })
+  expect(await ends()).toBe('end')
 })
 
 it('the undo of http-error that earlier releases have stored ends the fault', async () => {

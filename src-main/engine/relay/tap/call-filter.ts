@@ -38,6 +38,7 @@ interface OpenCall {
 const OPEN_CALLS_MAX = 10_000
 
 export class CallFilter implements Filter {
+  isSilenced = false
   /** in the order of their requests, and so of their answers */
   private readonly calls: OpenCall[] = []
   private readonly requests: MessageValve
@@ -46,8 +47,6 @@ export class CallFilter implements Filter {
   private current: OpenCall | null = null
   private beganNs = 0
   private lastSentNs = 0
-  /** a fault keeps everything from the caller */
-  private isSilenced = false
   /** passes on the service's close, which a fault is holding back */
   private heldClose: (() => void) | null = null
   private other: ByteFilter | null = null

@@ -6,6 +6,8 @@ import type { Ending } from '../../processes/sockets'
 export interface Filter {
   /** whether the caller waits for an answer */
   readonly isWaiting: boolean
+  /** a fault on a call keeps everything from the caller, for as long as the connection lasts */
+  readonly isSilenced: boolean
   fromCaller(chunk: Buffer): void
   toCaller(chunk: Buffer): void
   callerClosed(ending: Ending): void
@@ -45,6 +47,7 @@ const GOODBYE_WITHIN_MS = 50
 
 /** Records a call as given up if the caller closes the connection while its last data has had no answer. */
 export class ByteFilter implements Filter {
+  readonly isSilenced = false
   /** when the first data arrived that has had no answer; null = there is none */
   private askedNs: number | null = null
 

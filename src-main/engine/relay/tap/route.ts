@@ -58,10 +58,10 @@ export class Route implements RouteState {
     return this.effects.isRefusing ? 'refusing' : 'open'
   }
 
-  /** Ends all faults, and serves another run or none. Open connections stay, except dead ones. */
+  /** Ends all faults, and serves another run or none. Open connections stay, except those that a fault has left silent. */
   async configure(ports: RoutePorts | null): Promise<void> {
     this.hooks.clear()
-    for (const connection of this.connections) if (connection.isDead) connection.cut()
+    for (const connection of this.connections) if (connection.isDead || connection.filter.isSilenced) connection.cut()
     await this.setEffects(NO_EFFECTS)
     this.upstream?.close()
     await this.probeGate?.close()
