@@ -47,7 +47,7 @@ export interface Description {
   /** for a check-up */
   promises: Promises
   remedies: Remedy[]
-  /** as written; see `servicesOf`. If there are any, each describes its own nodes, and this description starts nothing */
+  /** as written (see `servicesOf`). If there are any, each describes its own nodes, and this one starts nothing */
   services: Service[]
 }
 

@@ -172,7 +172,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     leaderless: isLed ? leaderless : null,
   })
   const logged = [[...(records.logs ?? [])], records.closing?.loadStartNs ?? null, { report, timeline }] as const
-  if (has(plan, 'services') && !ranElsewhere(header)) {
+  if (report.links && !ranElsewhere(header)) {
     const seen = { links: findings.links, spans, logs: logsOfWholeRun(...logged) }
     report.service_facts = serviceFacts(plan, run, seen, { report, timeline, faults })
   }

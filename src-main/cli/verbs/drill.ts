@@ -14,7 +14,7 @@ import { linkNames, namedServices } from '@shared/plan/services'
 import { alertOf } from '@shared/result/alert-text'
 import { duration, moment, share } from '@shared/result/numbers'
 import { liveP99Text } from '@shared/result/times'
-import { causesFor, type DrillMove, type Hypothesis, HINT_POINTS, type Lookout } from '@shared/run/drill'
+import { causesFor, type DrillMove, type Hypothesis, HINT_POINTS, type Lookout, lookoutsFor } from '@shared/run/drill'
 import { Archive } from '../../engine/archive'
 import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'
@@ -265,7 +265,8 @@ export function moveOf(line: string, scene = CLUSTER): DrillMove {
   const isAction = actionsFor(capabilities).some((action) => action === command)
   const needsNode = isAction ? drillActions[command as DrillAction].on === 'node' : ['status', 'log'].includes(command)
   if (needsNode && ids.length > 0 && !ids.includes(node)) throw usageError(refusal.ofServices.whichNode(command, ids))
-  if (services.length > 0 && ['calls', 'metrics'].includes(command)) return { kind: 'look', at: 'calls', node: null }
+  if (['calls', 'metrics'].includes(command) && lookoutsFor(capabilities).includes('calls'))
+    return { kind: 'look', at: 'calls', node: null }
   switch (command) {
     case 'declare':
     case 'hint':

@@ -1,7 +1,7 @@
 /**
- * Derives the services of a plan and their nodes. A system without `services` gets a single one here, so that other code
- * needn't ask. The plan of a stored run has an outline of the description in `cluster.outline`, so that it means the
- * same when the description is gone.
+ * Derives the services of a plan and their nodes. A system without `services` gets a single one here, so that other
+ * code needn't ask. The plan of a stored run has an outline of the description in `cluster.outline`, so that it means
+ * the same when the description is gone.
  */
 import { isSeq, parseDocument } from 'yaml'
 import { z } from 'zod'

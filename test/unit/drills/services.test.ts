@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { liveFrame } from '@shared/api/live'
 import { capabilitiesOf } from '@shared/plan/capabilities'
 import { drillActions, drillPlan } from '@shared/plan/drill'
+import { parsePlan } from '@shared/plan/parse'
 import { phaseTimes } from '@shared/plan/phases'
 import { withFault } from '@shared/plan/playground'
 import { hintsFor } from '@shared/result/drill-words'
@@ -70,6 +71,15 @@ describe('the place of a fault', () => {
     ['gateway->stock', 'orders->stock', 0],
   ])('%s for %s earns %d', (said, actual, share) => {
     expect(placeShare([said], [actual], plan)).toBe(share)
+  })
+
+  it.each([
+    [['n1'], 0.5],
+    [['n1', 'n2'], 1],
+    [['n1', 'n1'], 0.5],
+    [['n3'], 0],
+  ])('in a cluster, %j for n1 and n2 earns %d', (said, share) => {
+    expect(placeShare(said, ['n1', 'n2'], parsePlan('faultline: 1\ntitle: T', noDescriptions).plan!)).toBe(share)
   })
 })
 

@@ -34,8 +34,8 @@ const isWhole = (replicas: readonly string[], id: string, among: readonly string
 /**
  * Returns how much of the places the trainee has named, 0…1. Naming others too counts against it.
  *
- * In a service with a name, a place stands for the connections that lead into it. So a service with one caller is as right as
- * the link to it, and a service is half right for one of its two replicas.
+ * In a service with a name, a place stands for the connections that lead into it. So a service with one caller is as
+ * right as the link to it, and a service is half right for one of its two replicas.
  */
 export function placeShare(said: readonly string[], actual: readonly string[], plan: Plan): number {
   if (actual.length === 0) return 1

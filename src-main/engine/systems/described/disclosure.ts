@@ -76,7 +76,8 @@ function sectionsOf(scene: Scene): Disclosure {
     ...byNode(description.run, commandIn),
     ...(client ? byNode({ client: forAll(client.command) }, commandIn) : []),
   ]
-  const named = Object.keys(description.run).length > 0 ? Object.keys(description.programs) : [] // a script can start them
+  // A script in `run` can start any of them.
+  const named = Object.keys(description.run).length > 0 ? Object.keys(description.programs) : []
   const programs = new Set([...commands.map(({ value }) => value.program), ...named])
   const values = Object.fromEntries(Object.keys(description.values).map((name) => [name, forAll(`\${${name}}`)]))
   const oneLine = ({ name, value }: { name: string; value: string }): DisclosedItem => ({ name, text: visible(value) })
