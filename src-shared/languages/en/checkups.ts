@@ -140,8 +140,8 @@ export const checkups = {
       })
       const noticed = single + promised + unavoidable
       const outcome =
-        noticed > 0 && waiting === 0 && survived + noticed === met
-          ? `No promise was broken, but users noticed ${noticed} of ${plural(met, 'fault')}.`
+        noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
+          ? `No broken promise was found, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
           : `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`
       return [
         met > 0 && outcome,

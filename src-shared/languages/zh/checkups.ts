@@ -127,8 +127,8 @@ export const checkups: typeof en.checkups = {
       })
       const noticed = single + promised + unavoidable
       const outcome =
-        noticed > 0 && waiting === 0 && survived + noticed === met
-          ? `没有违反任何承诺，但 ${met} 种故障中有 ${noticed} 种被用户察觉。`
+        noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
+          ? `未发现违反承诺，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
           : `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
       return [
         met > 0 && outcome,
