@@ -48,7 +48,7 @@ export const drafts = {
     remote: (host: string) => `The load goes to ${host}. Make sure that this is a system that you may test.`,
     otherTarget: (host: string) => `No service is known at ${host}. Check \`to\`.`,
     fixedId: 'This path has a fixed id. To use fresh ones, `keep` the id in the request that creates it.',
-    moreUrls: 'The command has several URLs. Only the first one was copied.',
+    moreRequests: 'The line has several requests. Only the first one was copied.',
     upload: 'Uploads and multipart forms were not copied. Write the body by hand.',
     bodyFile: (file: string) => `The body is in ${file}, which could not be read.`,
     noRequests: 'Replace this with the requests of your users. The window and `--from` also read curl commands.',

@@ -44,7 +44,7 @@ export const drafts: typeof en.drafts = {
     remote: (host) => `负载会发往 ${host}。请确认你有权测试这个系统。`,
     otherTarget: (host) => `${host} 上没有已知的服务。请检查 \`to\`。`,
     fixedId: '此路径包含固定的 id。要使用新的 id，请在创建它的请求中用 `keep` 保存。',
-    moreUrls: '该命令有多个 URL，只复制了第一个。',
+    moreRequests: '这一行有多个请求，只复制了第一个。',
     upload: '没有复制上传内容和 multipart 表单。请手动填写请求体。',
     bodyFile: (file) => `请求体在 ${file} 中，但无法读取该文件。`,
     noRequests: '请换成用户的真实请求。窗口和 `--from` 也能读取 curl 命令。',

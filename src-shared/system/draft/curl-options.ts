@@ -17,6 +17,7 @@ const SHORT: Record<string, string> = {
   I: 'head',
   g: 'globoff',
   k: 'insecure',
+  ':': 'next',
 }
 
 /** The options that take a value, other than those of FTP, mail and SSH. */
@@ -50,15 +51,13 @@ export function curlOptionsOf(words: readonly string[]): CurlOptions {
 }
 
 /**
- * Returns the addresses of a command. The value of an option that is not listed here looks like one, so those with a
- * scheme or a path are preferred.
+ * Returns the addresses of a command. The value of an option that is not listed here stands among them, so a bare word
+ * counts only if nothing has a path or a port.
  */
 export function urlsIn(options: CurlOptions): string[] {
   const all = options.flatMap(([name, value]) => (name === 'url' ? [value] : []))
-  const likely = [/^https?:\/\//i, /^[^/]+\/|^localhost\b|:\d+$/, /./].map((form) =>
-    all.filter((url) => form.test(url)),
-  )
-  const urls = likely.find((some) => some.length > 0) ?? []
+  const likely = all.filter((url) => /^[^/]+\/|^localhost\b|:\d+$/.test(url))
+  const urls = likely.length > 0 ? likely : all
   const hasGlobs = !options.some(([name]) => name === 'globoff')
   return hasGlobs ? urls.map((url) => url.replace(/\\([[\]{}])/g, '$1')) : urls
 }

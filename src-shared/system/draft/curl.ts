@@ -12,7 +12,8 @@ const { doubts: say, problems } = message.drafts
 
 const START = /^[ \t]*(?:[$%>] +)?curl(?:\.exe)?[ \t]/m
 /** Among commands, other lines are taken for a script unless they begin like a request. */
-const LIKE_REQUEST = /^\s*(?:(?:get|head|post|put|patch|delete|options) +\S|\/\S*\s*$)/i
+const LIKE_REQUEST =
+  /^\s*(?:(?:get|head|post|put|patch|delete|options) +(?:\/|https?:)|https?:\/\/|\/(?!(?:usr\/)?s?bin\/))/i
 /** The methods that options imply. */
 const METHODS: Record<string, string> = { head: 'HEAD', 'upload-file': 'PUT', form: 'POST', 'form-string': 'POST' }
 /** Browsers add them, or the client sets them itself. */
@@ -51,11 +52,13 @@ function commandsIn(source: DraftSource): { requests: DraftRequest[]; rest: stri
       if (number === 0) return { requests: [], rest: text, restLine: 1 }
       const command = firstCommandIn(text)
       if (command === null) throw new FaultlineError('usage', problems.openQuote(source.name, number))
-      const options = curlOptionsOf(command.words)
+      const all = curlOptionsOf(command.words)
+      const next = all.findIndex(([name]) => name === 'next')
+      const options = next < 0 ? all : all.slice(0, next)
       const [url = '', ...others] = urlsIn(options)
       const request = requestOf(url, options, source)
       if (request === null) throw new FaultlineError('usage', problems.noUrl(source.name, number))
-      if (others.length > 0) request.doubts.push(say.moreUrls)
+      if (others.length > 0 || next >= 0 || /\bcurl\b/.test(command.tail)) request.doubts.push(say.moreRequests)
       return { requests: [request], rest: command.rest, restLine: lastLine - lineEndsIn(command.rest) }
     })
 }
@@ -79,15 +82,23 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
   if (origin === null) return null
 
   const doubts = all(/^(?:form.*|upload-file)$/).length > 0 ? [say.upload] : []
+  const read = (file: string): string => {
+    const text = source.read(file)
+    if (text === null) doubts.push(say.bodyFile(file))
+    return text ?? ''
+  }
   const data = all(/^(?:data.*|json)$/).map(([name, value]) => {
-    if (name === 'data-urlencode') return urlEncoded(value)
+    if (name === 'data-urlencode')
+      return urlEncoded(value.replace(/^([^=@]*)@(.*)/s, (_, field, file) => `${field}=${read(file)}`))
     if (name === 'data-raw' || !value.startsWith('@')) return value
-    const text = source.read(value.slice(1))
-    if (text === null) doubts.push(say.bodyFile(value.slice(1)))
-    return (name === 'data-binary' || name === 'json' ? text : text?.replace(/[\r\n]/g, '')) ?? ''
+    const text = read(value.slice(1))
+    return name === 'data-binary' || name === 'json' ? text : text.replace(/[\r\n]/g, '')
   })
   const isGet = last('get') !== undefined
-  const added = [...(isGet ? data : []), ...all(/^url-query$/).map(([, value]) => urlEncoded(value))]
+  const added = [
+    ...(isGet ? data : []),
+    ...all(/^url-query$/).map(([, value]) => (value.startsWith('+') ? value.slice(1) : urlEncoded(value))),
+  ]
   const query = added.length > 0 ? `${target.includes('?') ? '&' : '?'}${added.join('&')}` : ''
   const path = `${target.startsWith('/') ? '' : '/'}${target}${query}`
   const headers = withOwnHost(headersOf(options), origin)
@@ -98,10 +109,7 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
   return {
     method: last('request')?.toUpperCase() ?? METHODS[implied ?? ''] ?? (body ? 'POST' : 'GET'),
     origin,
-    path: path.replace(
-      /(?<=[?&])([^=&]+)=([^&]*)/g,
-      (_, name: string, value: string) => `${name}=${withoutSecret(name, value)}`,
-    ),
+    path: withoutSecretFields(path),
     headers,
     basicAuth: user === undefined ? null : `${user}:${secretFor('password')}`,
     body,
@@ -156,5 +164,12 @@ function bodyOf(data: string, headers: Record<string, string>, isJson: boolean):
   if (type.includes('x-www-form-urlencoded') && isForm)
     return { form: Object.fromEntries(fields.map(([name, value]) => [name, withoutSecret(name, value)])) }
   headers[header] = type
-  return { body: hidden }
+  return { body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(hidden) : hidden }
 }
+
+/** Replaces the secrets among fields such as `a=1&b=2`, in a query or a form. */
+const withoutSecretFields = (text: string): string =>
+  text.replace(
+    /(?<=^|[?&])([^=&?/]+)=([^&]*)/g,
+    (_, name: string, value: string) => `${name}=${withoutSecret(name, value)}`,
+  )

@@ -56,7 +56,7 @@ export function draftDescription(name: string, sources: readonly DraftSource[]):
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
   document.commentBefore = ` ${texts.drafts.header(sources.map((source) => source.name))}`
   const text = document.toString({ lineWidth: 0 })
-  const variables = [...new Set(text.match(/(?<=^[^#]*\$\{env\.)\w+/gm))]
+  const variables = [...new Set(text.replace(/^ *#.*/gm, '').match(/(?<=\$\{env\.)\w+/g))]
   return { text, doubts, variables }
 }
 

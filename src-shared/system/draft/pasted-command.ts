@@ -1,25 +1,33 @@
-/** Splits a pasted command into words, whether it was written for a POSIX shell or for cmd.exe. Nothing runs it. */
+/** Splits a pasted command into words, for whichever shell it was written. Nothing runs it. */
 import { split } from 'shlex'
 import { withVariables } from './variables'
 
+export interface PastedCommand {
+  words: string[]
+  /** what follows on its last line, from an operator such as `|` on */
+  tail: string
+  /** the lines that follow it */
+  rest: string
+}
+
 interface Shell {
-  /** Removes what the shell resolves before it looks for words. */
-  prepared(text: string): string
-  /** matches blanks, a line end, or a part of a word; it fails at a quote that is not closed */
+  /** matches blanks, a line end, an operator, or a part of a word; it fails at a quote that is not closed */
   piece: RegExp
   /** Returns what a part of a word stands for. */
   unquoted(piece: string): string
 }
 
-const BLANKS = /^(?:[^\S\n]|[\\`][ \t]*\n)/
-const OPERATOR = /^(?:[|;&#]|\d?>)/
+/** A line goes on after a backslash, a backtick (PowerShell) or a caret (cmd.exe). */
+const BLANKS = /^(?:[^\S\n]|[\\`^][ \t]*\n)/
+const END = /^(?:[\n|;]|&&)/
+/** Inside a word, these are taken for text, as in a URL that lacks its quotes. */
+const END_BEFORE_WORD = /^(?:[&#]|\d?>)/
 /** Variables of the environment have capitals. Others, such as `${id}`, are placeholders of a request. */
 const VARIABLE = /\$\{?[A-Z_][A-Z\d_]*\b\}?/g
 
 const POSIX: Shell = {
-  prepared: (text) => text,
   piece:
-    /[^\S\n]+|[\\`][ \t]*\n|\n|\$'[^'\\]*(?:\\.[^'\\]*)*'|'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\.?|(?:[^\s'"\\$]|\$(?!'))+/sy,
+    /[^\S\n]+|[\\`^][ \t]*\n|[\n|;]|&&|\$'[^'\\]*(?:\\.[^'\\]*)*'|'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\.?|(?:(?!\$'|&&|[`^][ \t]*\n)[^\s'"\\|;])+/sy,
   unquoted(piece) {
     if (piece.startsWith("'")) return piece.slice(1, -1)
     if (piece.startsWith("$'")) return split(piece)[0]!
@@ -33,51 +41,55 @@ const POSIX: Shell = {
 /** No argument can contain a NUL, so it stands for a line end that belongs to a word. */
 const LINE_END = '\0'
 
-/** Reverses "Copy as cURL (cmd)" of Chrome and Firefox, old and new. They double backslashes, and escape with carets. */
+/** "Copy as cURL (cmd)" of Chrome and Firefox, once its carets are gone. Both double every backslash. */
 const CMD: Shell = {
-  prepared(text) {
-    // Old versions double the quotes instead, and leave carets as they are.
-    const hasEscapes = /(?:^|\s)\^"|\^[\\&{[%]/.test(text)
-    return text.replace(/(\^\n\n|(?<=")\^\n(?="))|(\^[ \t]*\n)|(?<=%)\^(?=\w)|\^\W/g, (found, inWord, goesOn) =>
-      inWord ? LINE_END : goesOn ? ' ' : hasEscapes ? found.slice(1) : found,
-    )
-  },
   piece: /[^\S\n]+|\n|"[^"\\]*(?:(?:\\.|"")[^"\\]*)*"|(?:\\\S|[^\s"])+/sy,
   unquoted: (piece) =>
     (piece.startsWith('"') ? piece.slice(1, -1) : piece).replace(/\\([\\"])|"(")/g, '$1$2').replaceAll(LINE_END, '\n'),
 }
+const CMD_LINES = /^(?:.*\^[ \t]*\n\n?)*.*/
+/** What only browsers write for cmd.exe: carets before quotes and signs, or, in old versions, doubled quotes. */
+const CARETS = /(?:^|\s)\^"|\^\\\^"|"\^[{[]|\^%\^|[?&]\w+=[^\s=]*\^&\w+=/
+const DOUBLED_QUOTES = /\s"[[{]+"(?:"|\^\n")/
 
 /**
- * Reads the command with which a text begins, up to the end of its line or an operator such as `|`. Variables become
- * placeholders wherever a shell would fill them in.
- *
- * @returns its words, and the lines that follow it; null if a quote is not closed
+ * Reads the command with which a text begins. Variables become placeholders wherever a shell would fill them in.
+ * Returns null if a quote is not closed.
  */
-export function firstCommandIn(text: string): { words: string[]; rest: string } | null {
-  const shell = isForCmd(text) ? CMD : POSIX
-  const input = shell.prepared(text)
+export function firstCommandIn(text: string): PastedCommand | null {
+  const lines = CMD_LINES.exec(text)![0]
+  // cmd.exe knows no single quotes, so what stands in them shows nothing.
+  const telling = lines.split(/(?:^|\s)\$?'/, 1)[0]!
+  if (CARETS.test(telling) || DOUBLED_QUOTES.test(telling)) {
+    const command = commandIn(withoutCarets(lines, CARETS.test(telling)), CMD)
+    return command && { ...command, rest: text.slice(lines.length + 1) }
+  }
+  const isPowerShellJson = text.includes('`":')
+  return commandIn(isPowerShellJson ? text.replaceAll('`"', '\\"') : text, POSIX)
+}
+
+function commandIn(text: string, shell: Shell): PastedCommand | null {
   const words: string[] = []
   let isInWord = false
   let at = 0
-  while (at < input.length) {
+  while (at < text.length) {
     shell.piece.lastIndex = at
-    const piece = shell.piece.exec(input)?.[0]
+    const piece = shell.piece.exec(text)?.[0]
     if (piece === undefined) return null
-    if (piece === '\n' || (!isInWord && OPERATOR.test(piece))) break
+    if (END.test(piece) || (!isInWord && END_BEFORE_WORD.test(piece))) break
     at += piece.length
     const isBlank = BLANKS.test(piece)
     if (!isBlank) words.push((isInWord ? words.pop()! : '') + shell.unquoted(piece))
     isInWord = !isBlank
   }
-  const lineEnd = input.indexOf('\n', at)
-  return { words, rest: lineEnd < 0 ? '' : input.slice(lineEnd + 1) }
+  const [tail] = text.slice(at).split('\n', 1) as [string]
+  return { words, tail, rest: text.slice(at + tail.length + 1) }
 }
 
-/** Whether an escape of cmd.exe comes before the first word in single quotes, which only other shells know. */
-const isForCmd = (text: string): boolean =>
-  /(?:^|\s)(\$?')|(?:^|\s)\^["\n]|\^\\\^"|\^&|\s"[[{]+""/
-    .exec(text)
-    ?.slice(1)
-    .every((quote) => !quote) ?? false
+/** Joins the lines of a command for cmd.exe. @param areEscapes false = other carets are text */
+const withoutCarets = (lines: string, areEscapes: boolean): string =>
+  lines.replace(/(\^\n\n|(?<=")\^\n(?="))|(\^[ \t]*\n)|(?<=%)\^(?=\w)|\^\W/g, (found, inWord, goesOn) =>
+    inWord ? LINE_END : goesOn ? ' ' : areEscapes ? found.slice(1) : found,
+  )
 
 const expanded = (text: string): string => text.replace(VARIABLE, (variable) => withVariables(variable))

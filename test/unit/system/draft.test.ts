@@ -190,6 +190,15 @@ describe('requests from curl commands', () => {
     ['curl localhost/r --range 0-99', { http: 'GET /r', headers: { Range: 'bytes=0-99' } }],
     ['curl --from-the-future 7 localhost/r --other x.y', { http: 'GET /r' }],
     ['curl localhost/s --url-query "q=a=b $WORD"', { http: 'GET /s?q=a%3Db%20${env.WORD}' }],
+    ["curl -X PUT^\n 'localhost/a' ^\n -d 'a=1';", { http: 'PUT /a', form: { a: '1' } }],
+    ['curl "localhost/a"|jq .', { http: 'GET /a' }],
+    ['curl localhost/a -d "q=a^&b=$ID"', { http: 'POST /a', form: { q: 'a^', b: '${env.ID}' } }],
+    [
+      'curl.exe localhost/a `\n --json "{`"password`":`"x`"}"',
+      { http: 'POST /a', json: { password: '${env.PASSWORD}' } },
+    ],
+    ['curl localhost/a -d "a=1&a=2&password=x"', expect.objectContaining({ body: 'a=1&a=2&password=${env.PASSWORD}' })],
+    ['curl localhost/s --url-query +a=b%20c', { http: 'GET /s?a=b%20c' }],
     ['curl -T notes.txt localhost/up', { http: 'PUT /up' }],
     [`curl localhost/a -H 'X-Form: ^"a^"' -d '#1'`, expect.objectContaining({ body: '#1' })],
     [
@@ -224,8 +233,13 @@ describe('requests from curl commands', () => {
     })
   })
 
-  it('says that it leaves out a second URL', () =>
-    expect(drafted(source('curl localhost/a localhost/b')).text).toMatch(/TODO .*several URLs.*\n {2}get_a:/))
+  it.each([' http://localhost/b', '; curl -X DELETE localhost/b', '&& curl localhost/b', ' --next localhost/b -XPUT'])(
+    'says that it leaves out the request in %j',
+    (second) =>
+      expect(drafted(source(`curl localhost/a${second}`)).text).toMatch(
+        /TODO .*several requests.*\n.*\n.*\n.*GET \/a\n/,
+      ),
+  )
 
   it('drops the line ends of a file after -d, as curl does', () => {
     const { requests } = drafted(source('curl localhost/w -d @body', { body: 'a=1\nb=2\n' }))

@@ -99,7 +99,7 @@ describe('added requests', () => {
   })
 
   it('takes lines before, between and after curl commands, and passes over those of a script', () => {
-    const typed = 'GET /a\nTOKEN=x\ncurl localhost/b \\\n -s | jq\nPOST /c {"n": 1}\ncurl localhost/d\n/e'
+    const typed = 'GET /a\nhead -n1 x\ncurl localhost/b \\\n -s | jq\nPOST /c {"n": 1}\ncurl localhost/d\n/e'
     const names = requestsIn(withRequests(DRAFT, typed, 'front')).map(({ name }) => name)
     expect(names).toEqual(['get_a', 'get_b', 'post_c', 'get_d', 'get_e'])
     expect(() => withRequests(DRAFT, `${typed}\nPOST /f {n: 1}`, 'front')).toThrow('line 8')
