@@ -55,6 +55,7 @@ export const up = verb({
       {
         system: system.create,
         nodes: cluster.nodes,
+        services: cluster.services,
         raft: plan.cluster.raft,
         baseToxics: options.direct ? [] : baseToxics({ ...plan, cluster, timeline: [], monkey: null }),
         groups: groupNames(plan),

@@ -8,6 +8,8 @@ import { FaultlineError, textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { learnersOf, votersOf } from '@shared/plan/outage'
+import type { PlanService } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/services'
 import type { NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
 import type { Kill } from '@shared/run/interventions'
 import { removeOwnFolder } from '../../janitor/own-folder'
@@ -27,7 +29,7 @@ import { Burners } from './burners'
 import { ClientPaths } from './client-paths'
 import { Disks } from './disks'
 import { portsBeside } from './fixed-ports'
-import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SUSPENDED } from './grace'
+import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SERVICE_GRACE_MS, SUSPENDED } from './grace'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
 import {
@@ -41,14 +43,14 @@ import {
   type StartChange,
 } from './node-process'
 import { Proxies } from './proxies'
-import { missingCondition } from './readiness'
+import { dependenciesOf, missingCondition } from './readiness'
 import { type OnLinkRecords, Relay } from './relay'
+import type { Runner } from './runner'
 import type { ClusterContext, ClusterSettings, System } from './system'
 
 const { cluster: say, states } = message.lab
 const { labelled } = message.grammar
 
-const READY_WITHIN_MS = 30_000
 const CHECK_EVERY_MS = 20
 const STOP_GRACE_MS = 2_000
 
@@ -65,6 +67,7 @@ export class Cluster implements ClusterContext {
     (event) => this.listener.event(event),
   )
   readonly gracePeriods = new GracePeriods()
+  private readonly runners = new Map<string, Runner>()
   private planned: Mesh | null = null
   private stopping = false
   private proxies: Proxies | null = null
@@ -85,7 +88,8 @@ export class Cluster implements ClusterContext {
   async start(): Promise<void> {
     const { nodes, direct, groups } = this.settings
     const relayed = CAN_DROP ? (this.settings.relayed ?? []) : []
-    const { extraPorts: extra, wiring } = this.system
+    const extra = this.system.extraPorts
+    const wiring = this.system.serviceLinks?.wiring
     const shape = { ids: nodes.map(({ id }) => id), groups, direct, extra, relayed, wiring }
     const ports = await portsBeside(wiring, portsNeeded(shape) + (direct ? 0 : 1))
     const mesh = planMesh(shape, ports)
@@ -118,16 +122,17 @@ export class Cluster implements ClusterContext {
     // If one fails, the others still have to finish, or they would start processes after the cleanup.
     const started = await Promise.allSettled([
       this.proxies?.start(ports.at(-1)!, mesh.proxies, this.settings.baseToxics),
-      this.system.open?.(),
-      this.relay.start(this.system),
+      this.system.open(),
+      this.relay.start(this.system.serviceLinks),
     ])
     for (const one of started) if (one.status === 'rejected') throw one.reason
     await this.proxies?.announceStanding()
     for (const node of this.nodes) {
+      this.runners.set(node.id, this.system.createRunner(node))
       if (this.isSpare(node.id)) this.clientPortChanged(node, false)
     }
     this.startDue()
-    this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
+    this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
   }
@@ -140,25 +145,39 @@ export class Cluster implements ClusterContext {
     }
     const due = this.nodes.filter(
       ({ id, lives }) =>
-        lives.list.length === 0 && !this.isSpare(id) && (this.system.startsAfter?.(id) ?? []).every(isReady),
+        lives.list.length === 0 && !this.isSpare(id) && dependenciesOf(id, this.settings.services).every(isReady),
     )
     for (const { id } of due) this.startNode(id)
     return due.length > 0
   }
 
   /** Whether a node can lead or follow. */
-  readonly hasRole = (id: string): boolean => this.system.hasRole?.(id) ?? !this.system.isLeaderless
+  readonly hasRole = (id: string): boolean => this.serviceOf(id).isLed
+
+  private serviceOf(id: string): PlanService {
+    return serviceOf(this.settings, id)!
+  }
+
+  /** It is known once the cluster has been started. */
+  runnerOf(id: string): Runner {
+    return this.runners.get(id)!
+  }
+
+  /** Whether any node has several processes. Otherwise a fault that names a process acts on the whole node. */
+  get hasParts(): boolean {
+    return [...this.runners.values()].some(({ parts }) => parts.size > 1)
+  }
 
   /** Tells the new state of a proxy to the process in front of it, if there is one. */
   private async setLink(proxy: string, state: LinkState): Promise<void> {
     const isPeerLink = this.nodes.some(({ id }) => proxy.startsWith(linkName(id, '')))
     if (proxy in this.mesh.relayed) await this.relay.setLink(proxy, state)
-    else if (isPeerLink) await this.system.setLink?.(proxy, state)
+    else if (isPeerLink) await this.system.peerLinks?.set(proxy, state)
   }
 
   /** Returns the pids of the lab's processes that carry connections, by name. */
   forwarders(): Record<string, number | null> {
-    return { toxiproxy: this.toxiproxy?.child.pid ?? null, ...this.relay.processes(), ...this.system.processes?.() }
+    return { toxiproxy: this.toxiproxy?.child.pid ?? null, ...this.relay.processes(), ...this.system.peerLinks?.processes() }
   }
 
   /** The ports and proxies. They are known once the cluster has been started. */
@@ -223,7 +242,8 @@ export class Cluster implements ClusterContext {
     const node = this.node(id)
     if (node.state !== 'down') throw new FaultlineError('usage', say.notDown(id, states[node.state]))
     const logFile = this.lab.logFile(id)
-    const child = this.system.launch(node, (report) => this.report(node, report))
+    const child = this.runnerOf(id).launch()
+    this.system.watch(node, child, (report) => this.report(node, report))
     const pid = child.pid ?? null // a service that the lab didn't start has none
     Object.assign(node, {
       child,
@@ -260,9 +280,9 @@ export class Cluster implements ClusterContext {
     confirmed.catch((error: unknown) => this.stopping || this.disturbed(textOf(error)))
   }
 
-  /** A removed member stops by itself. Described systems don't report their members. */
+  /** A removed member stops by itself. Only an operator can remove one. */
   private hasLeft(id: string): boolean {
-    return this.system.client === undefined && !this.members.has(id)
+    return this.system.operators !== undefined && !this.members.has(id)
   }
 
   /** Every start resets what the records know of the node's election timeout. */
@@ -286,8 +306,7 @@ export class Cluster implements ClusterContext {
   signal(id: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
     const node = this.node(id)
     if (!node.child) return
-    if (this.system.signal) this.system.signal(node, signal)
-    else process.kill(node.pid!, signal)
+    node.child.kill(signal)
     if (signal === 'SIGKILL' && node.child) this.expectedExits.add(id)
     if (signal === 'SIGSTOP') node.state = 'paused'
     if (signal === 'SIGCONT' && node.state === 'paused') node.state = 'running'
@@ -309,9 +328,10 @@ export class Cluster implements ClusterContext {
     if (!child) return null
     this.expectedExits.add(id)
     const isPaused = node.state === 'paused'
-    if (!isPaused) this.system.shutDown(child)
-    const commandMs = this.system.endsWithinMs?.(id)
-    const kill = commandMs !== undefined ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
+    const runner = this.runnerOf(id)
+    if (!isPaused) runner.shutDown(child)
+    const commandMs = runner.endsWithinMs
+    const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
     if (await ended(child, commandMs ?? 0)) return kill
     this.expectedExits.delete(id)
     throw new FaultlineError('instrument', say.notStopped(id, commandMs ?? kill!.afterMs))
@@ -319,7 +339,7 @@ export class Cluster implements ClusterContext {
 
   /** @param graceMs null = the default for this node */
   graceOf(id: string, graceMs: number | null = null): GracePeriod {
-    return this.gracePeriods.of(graceMs ?? this.system.graceMs?.(id) ?? MEMBER_GRACE_MS)
+    return this.gracePeriods.of(graceMs ?? (this.serviceOf(id).hasPeers ? MEMBER_GRACE_MS : SERVICE_GRACE_MS))
   }
 
   /** Returns all ports that this cluster can listen on. */
@@ -328,7 +348,7 @@ export class Cluster implements ClusterContext {
     const api = this.toxiproxy ? [this.toxiproxy.port] : []
     return [
       ...this.planned.nodes.flatMap(({ id, http, peer, extra }) =>
-        this.system.wiring?.fixed[id]?.isOutside ? [peer] : [http, peer, ...extra],
+        this.system.serviceLinks?.wiring.fixed[id]?.isOutside ? [peer] : [http, peer, ...extra],
       ),
       ...this.planned.proxyPorts.values(),
       ...Object.values(this.planned.relayed).map(({ proxy }) => proxy),
@@ -348,13 +368,13 @@ export class Cluster implements ClusterContext {
    */
   async ready(aborted: () => boolean): Promise<void> {
     const nodes = this.nodes.filter((node) => !this.isSpare(node.id))
-    const withinMs = this.system.readyWithinMs ?? READY_WITHIN_MS
-    let deadlineMs = Date.now() + withinMs
+    const { readiness } = this.system
+    let deadlineMs = Date.now() + readiness.withinMs
     while (!aborted()) {
-      if (this.startDue()) deadlineMs = Date.now() + withinMs
-      const missing = await missingCondition(nodes, this)
+      if (this.startDue()) deadlineMs = Date.now() + readiness.withinMs
+      const missing = await missingCondition(nodes, readiness, this.hasRole)
       if (missing === null) return
-      const failure = this.system.startFailure?.()
+      const [failure] = nodes.flatMap(({ id }) => this.runnerOf(id).startFailure() ?? [])
       if (failure) throw failure
       const down = nodes.find(({ state, lives }) => state === 'down' && lives.list.length > 0)
       if (down || Date.now() > deadlineMs) {
@@ -377,11 +397,12 @@ export class Cluster implements ClusterContext {
         if (!child || !pid) return
         if (node.state === 'paused') this.signal(node.id, 'SIGCONT')
         if (this.system.isSlowToShutDown && !this.lab.keepsData) child.kill('SIGKILL')
-        else this.system.shutDown(child)
+        else this.runnerOf(node.id).shutDown(child)
         if (!(await ended(child, STOP_GRACE_MS))) left.push(node.id)
       }),
     )
-    return [...left, ...((await this.system.close?.()) ?? []), ...(await this.relay.close())]
+    await Promise.all([...this.runners.values()].map((runner) => runner.restore()))
+    return [...left, ...(await this.system.close()), ...(await this.relay.close())]
   }
 
   /** Stops Toxiproxy with all proxies and toxics. Call it after `stop`. Resolves with whether it has exited. */

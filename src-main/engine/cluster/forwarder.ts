@@ -47,7 +47,7 @@ export class Forwarder<Report extends { type: string } = never> {
     if (this.child && !this.isClosing) await order(this.child, what, names[this.entry])
   }
 
-  /** Returns the pid by name, as `System.processes` does. */
+  /** Returns the pid by name. */
   processes(): Record<string, number | null> {
     return { [this.entry]: this.child?.pid ?? null }
   }

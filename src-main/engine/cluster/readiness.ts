@@ -1,12 +1,31 @@
-/** Finds out whether a cluster that has been started is ready for load. */
+/** Decides in which order nodes start, and whether they are ready for load. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import type { PlanService } from '@shared/plan/plan'
 import { ask } from '../processes/http'
 import { currentLeader, type NodeProcess } from './node-process'
-import type { System } from './system'
+import type { Readiness } from './system'
 
 const { cluster: say, states } = message.lab
 const { labelled, series } = message.grammar
+
+/** Returns the readiness of nodes that answer a GET request for this path with 200 as soon as they serve clients. */
+export const httpReadiness = (path: string): Readiness => ({
+  withinMs: 30_000,
+  waitsFor: () => null,
+  isServing: async ({ client }) => (await ask(client, path, 1_000)).status === 200,
+})
+
+/** Returns the nodes of the services that a node depends on. Services that call each other in a cycle start together. */
+export function dependenciesOf(node: string, services: readonly PlanService[]): string[] {
+  const reachedFrom = (start: PlanService): Set<PlanService> => {
+    const reached = new Set([start])
+    for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)
+    return reached
+  }
+  const own = services.find(({ nodes }) => nodes.includes(node))
+  return own ? [...reachedFrom(own)].flatMap((other) => (reachedFrom(other).has(own) ? [] : other.nodes)) : []
+}
 
 /**
  * Returns the first condition that is not met. Null if every node is healthy, all know the leader (if the
@@ -14,27 +33,25 @@ const { labelled, series } = message.grammar
  */
 export async function missingCondition(
   nodes: readonly NodeProcess[],
-  { system, hasRole }: { system: System; hasRole(node: string): boolean },
+  readiness: Readiness,
+  hasRole: (node: string) => boolean,
 ): Promise<Message | null> {
   const unready = nodes.filter((node) => node.state !== 'running')
   const started = unready.filter(({ lives }) => lives.list.length > 0)
   const starting = started.length > 0 ? started : unready // the others wait for these
   if (starting.length > 0)
     return series(
-      starting.map(({ id, state }) => labelled(id, (state === 'starting' && system.waitsFor?.(id)) || states[state])),
+      starting.map(({ id, state }) => labelled(id, (state === 'starting' && readiness.waitsFor(id)) || states[state])),
     )
-  const problem = system.isLeaderless ? null : problemOfLeader(nodes.filter(({ id }) => hasRole(id)))
+  const led = nodes.filter(({ id }) => hasRole(id))
+  const problem = led.length === 0 ? null : problemOfLeader(led)
   if (problem !== null) return problem
   const silent = await Promise.all(
-    nodes.map(async (node) => ((await (system.isServing?.(node) ?? answers(node, system))) ? null : node.id)),
+    nodes.map(async (node) => ((await readiness.isServing(node)) ? null : node.id)),
   )
   const missing = silent.filter((id) => id !== null)
   return missing.length === 0 ? null : say.noResponse(missing)
 }
-
-/** Whether a node answers over its client path, as it does to a client. */
-const answers = async ({ client }: NodeProcess, { healthPath }: System): Promise<boolean> =>
-  (await ask(client, healthPath, 1_000)).status === 200
 
 function problemOfLeader(nodes: readonly NodeProcess[]): Message | null {
   const leader = currentLeader(nodes)

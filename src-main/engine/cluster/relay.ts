@@ -25,7 +25,7 @@ import {
 import { BorrowedPorts } from './borrowed-ports'
 import { Forwarder } from './forwarder'
 import { type LinkAddress, linkName, type Mesh } from './mesh'
-import type { ClusterContext, System } from './system'
+import type { ClusterContext, ServiceLinks } from './system'
 
 /** The times of this many reports with traffic are kept for each route. */
 const USES_KEPT = 20
@@ -54,10 +54,10 @@ export class Relay {
   }
 
   /** @throws FaultlineError if another program has a fixed port, or the process does not start */
-  async start(system: System): Promise<void> {
+  async start(links: ServiceLinks | undefined): Promise<void> {
     const { mesh, clock, settings } = this.cluster
     if (mesh.direct) return
-    for (const address of mesh.addresses.map((wanted) => tapAddressOf(wanted, mesh, system))) {
+    for (const address of mesh.addresses.map((wanted) => tapAddressOf(wanted, mesh, links!))) {
       // All addresses of a proxy have to be in the same tap, and the first one is the one that may be fixed.
       const tap = this.routes.get(address.routes[0]!.proxy)?.tap ?? (await this.tapFor(address))
       this.addresses.set(address, tap)
@@ -145,7 +145,7 @@ export class Relay {
     return [...this.addresses].flatMap(([{ port }, tap]) => (tap === this.own ? [port] : []))
   }
 
-  /** Returns the pids by name, as `System.processes` does. */
+  /** Returns the pids by name. */
   processes(): Record<string, number | null> {
     const holders = this.borrowed.map(({ holder }, at): [string, number] => [holderName(at), holder.pid])
     return { ...this.own.processes(), ...Object.fromEntries(holders) }
@@ -201,16 +201,16 @@ export class Relay {
 /** Returns the node or the client group at which a route begins. */
 export const callerOf = ({ proxy, node }: TapRoute): string => proxy.slice(0, -node.length - 1)
 
-function tapAddressOf(address: LinkAddress, mesh: Mesh, system: System): TapAddress {
+function tapAddressOf(address: LinkAddress, mesh: Mesh, links: ServiceLinks): TapAddress {
   const { port, link, speaks, followsLeader, from, nodes, portName } = address
   const routes = nodes.map((node): TapRoute => {
     const { http, peer } = mesh.nodes.find(({ id }) => id === node)!
     const proxy = linkName(from, node)
-    const own = speaks === 'routed' ? peer : portName === undefined ? http : system.portOf!(node, portName)
+    const own = speaks === 'routed' ? peer : portName === undefined ? http : links.portOf(node, portName)
     return {
       proxy,
       node,
-      host: system.wiring?.fixed[node]?.host ?? '127.0.0.1',
+      host: links.wiring.fixed[node]?.host ?? '127.0.0.1',
       port: own,
       ports: mesh.tapped.get(proxy)!,
     }

@@ -1,17 +1,15 @@
 /**
- * The interface between the engine and the kind of cluster under test. Proxies, load, faults, judge and reports are the
- * same for all systems; a system starts the nodes' processes and speaks their language. `../systems` has the
+ * The interface between the engine and the system under test: what its nodes are, and how to talk to them. `runner.ts`
+ * says how they are run. Proxies, load, faults, judge and reports are the same for all systems. `../systems` has the
  * implementations.
  */
-import type { FaultlineError } from '@shared/failure'
 import type { Text } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
 import type { Path } from '@shared/plan/faults/proxy-calls'
-import type { Plan, PlanNode } from '@shared/plan/plan'
+import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
 import type { Call } from '@shared/plan/schedule'
 import type { RaftSettings } from '@shared/raft'
 import type { Failpoint } from '@shared/run/failpoint'
-import type { Kill } from '@shared/run/interventions'
 import type { DescribedClient } from '@shared/system/client'
 import type { Monitoring, NodeReport } from '../../node/protocol'
 import type { Lab } from '../lab'
@@ -19,102 +17,107 @@ import type { PingProtocol, Way } from '../probes/round-trips'
 import type { RunClock } from '../processes/clock'
 import type { Running } from '../processes/processes'
 import type { LinkState } from '../relay/protocol'
-import type { GracePeriod } from './grace'
 import type { LinkUse } from './link-use'
 import type { Mesh, Wiring } from './mesh'
 import type { NodeProcess } from './node-process'
+import type { Runner } from './runner'
 
-export interface System {
-  /** path of a GET request that a node answers with 200 as soon as it serves clients */
-  readonly healthPath: string
-  /**
-   * a small request that every node answers on its client port; absent = an HTTP request for `/healthz`, null = there
-   * is none
-   */
-  readonly healthRequest?: string | null | undefined
+/**
+ * What every system has, and the protocols that only some have. Plans know a protocol by its capability, and are refused
+ * if they need one that is absent.
+ */
+export interface System<R extends Running = Running> {
   /** number of ports that each node needs in addition to its HTTP port and its peer port */
   readonly extraPorts: number
-  /** how long the cluster may take to be ready; absent = 30 s */
-  readonly readyWithinMs?: number
-  /** no node ever leads, and nodes report the role `running` */
-  readonly isLeaderless?: boolean
-  /** Whether a node can lead or follow; absent = all can, unless the system is leaderless. */
-  hasRole?(node: string): boolean
-  /** absent in a cluster */
-  readonly wiring?: Wiring | undefined
-  /** Returns the port with this name on which a node listens. It is known as soon as `open` has been called. */
-  portOf?(node: string, name: string): number
-  /** Returns the nodes that have to be ready before a node is started for the first time; absent = none. */
-  startsAfter?(node: string): readonly string[]
-  /** Returns why the system will not become ready, as soon as that is known. */
-  startFailure?(): FaultlineError | null
-  /** Reports links that their services don't use. It is called once, when the load has run for a while. */
-  checkLinks?(use: LinkUse): Promise<void>
-  /** Returns how long a node may take to exit, if that is not up to a signal. */
-  endsWithinMs?(node: string): number | undefined
-  /** Returns the time from SIGTERM to SIGKILL, unless a fault sets it; absent = that of a member of a cluster. */
-  graceMs?(node: string): number | undefined
-  /** how clients use the system; absent = the load generator knows it */
-  readonly client?: DescribedClient | undefined
-  /** the only node that clients use, such as a load balancer; absent or null = they use all */
-  readonly clientNode?: string | null
-  /** Whether a client can use the node; absent = it answers a GET request for `healthPath` on its client path. */
-  isServing?(node: NodeProcess): Promise<boolean>
-  /** Returns what a starting node has not done yet, for people. */
-  waitsFor?(node: string): Text | undefined
-  /** Asks a node for its status, for people; absent = it answers HTTP requests for `/status` and `/metrics`. */
-  status?(node: string): { command: string; answer: Promise<Text> }
-  /** Sends a signal to all processes of a node; absent = there is one. */
-  signal?(node: NodeProcess, signal: NodeJS.Signals): void
-  /** Returns the processes of a node by name, since its last start; absent = every node has only one. */
-  readonly parts?: ((node: string) => ReadonlyMap<string, NodePart>) | undefined
-  /** Whether a node that is down has processes left, which were killed and are about to exit; absent = never. */
-  hasProcesses?(node: string): boolean
-  /** Is called just before a node gets SIGKILL. */
-  beforeCrash?(node: NodeProcess): Promise<void>
-  /** Starts what the nodes share, if anything. The ports are known, and the proxies may still be starting. */
-  open?(): Promise<void>
-  /**
-   * Starts the process of a node.
-   *
-   * @param report receives what the process, or the system on its behalf, reports until it exits
-   */
-  launch(node: NodeProcess, report: (report: NodeReport) => void): Running
-  /** Asks a process to shut down. Does not wait for its exit. */
-  shutDown(child: Running): void
-  /** Shutting all nodes down at once takes seconds, so they are killed at the end unless their data is kept. */
-  readonly isSlowToShutDown?: true
-  /**
-   * Returns how to measure a round trip from one node to another: directly, and on the way that the nodes' own messages
-   * take. Absent = the peer ports answer probes.
-   */
-  peerPing?(from: NodeProcess, to: NodeProcess): { protocol: PingProtocol; direct: Way; proxied: Way }
-  /** Is told the new state of a link between nodes, such as `n1-n2`. A fault takes effect after this has resolved. */
-  setLink?(link: string, state: LinkState): Promise<void>
+  /** shutting all nodes down at once takes seconds, so they are killed at the end unless their data is kept */
+  readonly isSlowToShutDown: boolean
+  readonly readiness: Readiness
+  /** known as soon as `open` has been called */
+  readonly clients: ClientAccess
+  /** Starts what the nodes share. The ports are known, and the proxies may still be starting. */
+  open(): Promise<void>
+  /** Is called once for each node, after `open`. */
+  createRunner(node: NodeProcess): Runner<R>
+  /** Reports what a node does, from its launch to its exit. */
+  watch(node: NodeProcess, running: R, report: (report: NodeReport) => void): void
+  /** Ends what `open` has started, after all nodes. Returns the names of the processes that are still running. */
+  close(): Promise<Text[]>
+
+  /** with the capability `operators` */
+  readonly operators?: Operators
+  /** with the capability `failpoints` */
+  readonly failpoints?: Failpoints
+  /** with the capability `commands` */
+  readonly commands?: Commands
+  /** with the capability `services` */
+  readonly serviceLinks?: ServiceLinks | undefined
+  /** absent if a node can be told another address for each of its peers, as our own nodes can */
+  readonly peerLinks?: PeerLinks
+}
+
+/** When the load can start. */
+export interface Readiness {
+  /** how long the nodes may take, from the last one's start */
+  readonly withinMs: number
+  /** Returns what a starting node has not done yet, for people; null = that is not known. */
+  waitsFor(node: string): Text | null
+  /** Whether a client can use the node. */
+  isServing(node: NodeProcess): Promise<boolean>
+}
+
+/** How clients use the system. */
+export interface ClientAccess {
+  /** absent = the load generator knows the protocol */
+  readonly described?: DescribedClient | undefined
+  /** the only node that clients use, such as a load balancer; null = they use all */
+  readonly node: string | null
+  /** a small request that every node answers on its client port; absent = `GET /healthz`, null = there is none */
+  readonly healthRequest?: string | null | undefined
+}
+
+export interface Operators {
   /** Sends an operator's request to a node. Never rejects. */
   operate(node: NodeProcess, request: AdminBody): Promise<OperatorAnswer>
+}
+
+export interface Failpoints {
   /**
    * Sets a fault's failpoint in a node, or clears it with null.
    *
    * @throws FaultlineError `instrument` if the node doesn't confirm it
    */
-  setFailpoint(node: NodeProcess, fault: string, failpoint: Failpoint | null): Promise<void>
-  /** Returns the pids of what `open` has started, by name. Their use of the processor is recorded. */
-  processes?(): Record<string, number | null>
-  /** Ends what `open` has started, after all nodes. Returns the names of the processes that are still running. */
-  close?(): Promise<Text[]>
+  set(node: NodeProcess, fault: string, failpoint: Failpoint | null): Promise<void>
 }
 
-/** One of several processes of a node. The others keep running while a fault acts on it. */
-export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
-  /** Returns its pid and those of the processes that it has started. */
-  pids(): number[]
-  /** Resolves with whether it was there to get the signal. */
-  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<boolean>
-  /** Stops it gracefully, and kills it if that takes too long. Resolves with the reason if it was killed. */
-  stop(grace: GracePeriod): Promise<Kill | null>
-  /** Does nothing if it runs, or if it is up to another process to start it. */
-  start(): Promise<void>
+export interface Commands {
+  /** Asks a node for its status as its description says, for people. Other systems answer `/status` and `/metrics`. */
+  status(node: string): { command: string; answer: Promise<Text> }
+}
+
+/** The links from callers to the services that they call. */
+export interface ServiceLinks {
+  readonly wiring: Wiring
+  /** Returns the port with this name on which a node listens. It is known as soon as `open` has been called. */
+  portOf(node: string, name: string): number
+  /** Reports links that their services don't use. It is called once, when the load has run for a while. */
+  check(use: LinkUse): Promise<void>
+}
+
+/** The links between peers that all dial a node at one address. A process of the lab puts each on its proxy. */
+export interface PeerLinks {
+  /** Returns the pid of that process by name. Its use of the processor is recorded. */
+  processes(): Record<string, number | null>
+  /** Is told the new state of a link, such as `n1-n2`. A fault takes effect after this has resolved. */
+  set(link: string, state: LinkState): Promise<void>
+  /** Returns how to measure a round trip from one node to another; null = with a probe of the peer port. */
+  ping(from: NodeProcess, to: NodeProcess): PeerPing | null
+}
+
+/** A round trip directly, and on the way that the nodes' own messages take. */
+export interface PeerPing {
+  protocol: PingProtocol
+  direct: Way
+  proxied: Way
 }
 
 /**
@@ -135,6 +138,7 @@ export interface ClusterContext {
   readonly settings: ClusterSettings
   readonly nodes: readonly NodeProcess[]
   readonly mesh: Mesh
+  runnerOf(node: string): Runner
   /** adds a line to the log of the run */
   note(level: 'info' | 'error', text: Text): void
   /** reports that the process behind a node's client port has exited or started, while the node keeps running */
@@ -150,6 +154,7 @@ export interface ClusterContext {
 export interface ClusterSettings extends Monitoring {
   system: SystemFactory
   nodes: readonly PlanNode[]
+  services: readonly PlanService[]
   raft: RaftSettings
   /** toxics of the standing network (`cluster.network` in the plan) */
   baseToxics: Call[]

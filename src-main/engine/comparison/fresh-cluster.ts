@@ -56,7 +56,7 @@ export class FreshCluster extends TrialCluster {
   /** Returns whether the leader has acknowledged a write. */
   protected override async writeOnce(): Promise<string | null> {
     const leader = this.cluster.leader()
-    return leader && (await this.cluster.system.isServing!(leader)) ? 'written' : null
+    return leader && (await this.cluster.system.readiness.isServing(leader)) ? 'written' : null
   }
 
   /** `ready` waits for the first leader. */

@@ -74,11 +74,12 @@ export class TrialCluster {
     system: SystemFactory,
   ) {
     this.lab = new TrialLab(data)
-    const { nodes, raft } = plan.cluster
+    const { nodes, services, raft } = plan.cluster
     this.api = plan.cluster.system === 'etcd' ? etcdApi(raft.reads) : faultlineApi
     const settings = {
       system,
       nodes,
+      services,
       raft,
       baseToxics: baseToxics({ ...plan, timeline: [], monkey: null }),
       groups: ['client'],
@@ -299,7 +300,7 @@ export class TrialCluster {
     const leader = this.cluster.leader()
     if (!leader) return
     const elected = this.nextLeader(leader.term, TRANSFER_WITHIN_MS)
-    await this.cluster.system.operate(leader, { verb: 'transfer', to: null })
+    await this.cluster.system.operators!.operate(leader, { verb: 'transfer', to: null })
     await elected
   }
 

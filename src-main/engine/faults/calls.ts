@@ -13,7 +13,7 @@ import type { Kill } from '@shared/run/interventions'
 import type { LoadChange } from '@shared/run/load-change'
 import type { Cluster } from '../cluster/cluster'
 import type { StartChange } from '../cluster/node-process'
-import type { NodePart } from '../cluster/system'
+import type { NodePart } from '../cluster/runner'
 import type { LoadOrders } from './client-load'
 
 const CHECK_EVERY_MS = 5
@@ -35,9 +35,8 @@ export class CallPerformer {
    * @param isCanceled becomes true when the fault ends, so that an `AWAIT` or `ADMIN` call stops waiting
    */
   async perform(call: Call, isCanceled: () => boolean = () => false): Promise<void> {
-    const { parts } = this.cluster.system
-    if (call.process !== undefined && parts && this.cluster.node(call.path).state !== 'down') {
-      const part = parts(call.path).get(call.process)
+    if (call.process !== undefined && this.cluster.hasParts && this.cluster.node(call.path).state !== 'down') {
+      const part = this.cluster.runnerOf(call.path).parts.get(call.process)
       return call.method === 'STOP' ? part && this.stop(call, part) : actOnPart(part, call)
     }
     switch (call.method) {
@@ -47,13 +46,13 @@ export class CallPerformer {
       case 'DELETE':
         return this.cluster.links.perform(call)
       case 'SIGNAL':
-        if (call.body === 'SIGKILL') await this.cluster.system.beforeCrash?.(this.cluster.node(call.path))
+        if (call.body === 'SIGKILL') await this.cluster.runnerOf(call.path).beforeCrash()
         return this.cluster.signal(call.path, call.body as 'SIGKILL' | 'SIGSTOP' | 'SIGCONT')
       case 'START':
         return this.start(call.path, call.body as StartChange | null)
       case 'NODE': {
         const { id, harm } = call.body as { id: string; harm: Failpoint | null }
-        return this.cluster.system.setFailpoint(this.cluster.node(call.path), id, harm)
+        return this.cluster.system.failpoints!.set(this.cluster.node(call.path), id, harm)
       }
       case 'STOP':
         return this.stop(call)
@@ -108,14 +107,14 @@ export class CallPerformer {
     const { cluster } = this
     if (cluster.disks.refusal) throw new Declined(cluster.disks.refusal)
     const isDown = (): boolean => cluster.node(id).state === 'down'
-    await this.untilExited(id, () => cluster.isEnding(id) || (isDown() && cluster.system.hasProcesses?.(id) === true))
+    await this.untilExited(id, () => cluster.isEnding(id) || (isDown() && cluster.runnerOf(id).hasProcesses()))
     if (!isDown()) throw new Declined(message.powerCut.running(id))
     await cluster.disks.cut(id)
   }
 
   private async untilExited(id: string, isThere: () => boolean): Promise<void> {
-    const { clock, system } = this.cluster
-    const deadlineNs = clock.nowNs() + (system.endsWithinMs?.(id) ?? EXIT_WITHIN_MS) * 1e6
+    const { clock } = this.cluster
+    const deadlineNs = clock.nowNs() + (this.cluster.runnerOf(id).endsWithinMs ?? EXIT_WITHIN_MS) * 1e6
     while (isThere()) {
       if (clock.nowNs() > deadlineNs) throw new FaultlineError('instrument', message.lab.cluster.notExited(id))
       await delay(CHECK_EVERY_MS)
@@ -202,7 +201,7 @@ async function sendAdminRequest(
     if (isCanceled()) return
     const node = ask === null ? cluster.leader() : cluster.node(ask)
     ask = null
-    const answer = node && (await cluster.system.operate(node, body))
+    const answer = node && (await cluster.system.operators!.operate(node, body))
     if (answer?.kind === 'done') return
     if (answer) last = answer.why
     if (answer?.kind === 'declined') throw new Declined(last)

@@ -101,7 +101,7 @@ export const pathsOf = ({
     target: clientTarget(node),
     port: cluster.node(node).client,
     node,
-    request: cluster.system.healthRequest ?? undefined,
+    request: cluster.system.clients.healthRequest ?? undefined,
   }))
 
 /** Returns the target's links whose both ends are running. An effect can only be observed on these. */

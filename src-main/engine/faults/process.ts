@@ -5,7 +5,7 @@ import type { processFaults } from '@shared/plan/faults/process'
 import type { FaultSize } from '@shared/run/event'
 import { platform } from '../../platform'
 import type { NodeProcess } from '../cluster/node-process'
-import type { NodePart } from '../cluster/system'
+import type { NodePart } from '../cluster/runner'
 import { allNodes, type Evidence, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
 
 const { process: say, quantities } = message.effects
@@ -117,14 +117,14 @@ export function exitsOf(observation: Where) {
 
 /** Returns the process that the fault names, if the nodes have several. */
 function partNamed({ cluster, values }: Where): string | null {
-  return (cluster.system.parts && (values as { process?: string | null } | undefined)?.process) ?? null
+  return cluster.hasParts ? ((values as { process?: string | null } | undefined)?.process ?? null) : null
 }
 
 /** Returns what the fault acts on: its nodes, or one process of each. */
 function targetsOf(observation: Where): (NodeProcess | NodePart | undefined)[] {
   const { cluster, drawn } = observation
   const name = partNamed(observation)
-  return drawn.nodes.map((id) => (name === null ? cluster.node(id) : cluster.system.parts!(id).get(name)))
+  return drawn.nodes.map((id) => (name === null ? cluster.node(id) : cluster.runnerOf(id).parts.get(name)))
 }
 
 function allTargets(

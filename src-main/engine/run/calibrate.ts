@@ -68,7 +68,7 @@ async function peerHop(cluster: Cluster, plan: Plan): Promise<Hop> {
   if (!undelayed) throw new FaultlineError('not-found', say.allDelayed)
   const { from, to } = undelayed
   const { port } = cluster.linkEnd(from.id, to.id)
-  const { protocol, ...ways } = cluster.system.peerPing?.(from, to) ?? {
+  const { protocol, ...ways } = cluster.system.peerLinks?.ping(from, to) ?? {
     protocol: peerPing(cluster.lab.token, to.id),
     direct: to.peer,
     proxied: port,

@@ -3,7 +3,7 @@ import { textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { baseToxics } from '@shared/plan/base-network'
-import { capabilitiesOf } from '@shared/plan/capabilities'
+import { capabilitiesOf, has } from '@shared/plan/capabilities'
 import { pathsThatHang, pathsWithOwnAddresses } from '@shared/plan/drops'
 import { liveMetrics } from '@shared/plan/metrics'
 import { groupNames, longestSettlingMs } from '@shared/plan/loads'
@@ -117,7 +117,7 @@ export class Experiment {
         most: TRACES_MAX,
         onTrace: (trace) => recorder.add('traces', [trace]),
       }).start(clock)
-    const { nodes, raft } = plan.cluster
+    const { nodes, services, raft } = plan.cluster
     const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
     const relayed = context.isPlayground ? pathsWithOwnAddresses(plan) : pathsThatHang(plan)
     const direct = process.env[DIRECT_ENV] === '1'
@@ -125,7 +125,7 @@ export class Experiment {
     this.cluster = new Cluster(
       lab,
       clock,
-      { system, nodes, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct, relayed, ...observed },
+      { system, nodes, services, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct, relayed, ...observed },
       {
         event: (event) => {
           this.leaders.addEvent(event)
@@ -156,14 +156,14 @@ export class Experiment {
       },
     )
     source.nodes = this.cluster.nodes // before they start, so that the live view shows them starting
-    source.isLed = this.cluster.system.isLeaderless !== true
+    source.isLed = has(plan, 'leader')
   }
 
   /** Starts the generator's process. It loads while the nodes start, and then waits for `prepareGenerator`. */
   launchGenerator(): void {
     const { cluster } = this
     const { plan, seed, lab, clock, recorder, source, fail } = this.context
-    const { client: described, clientNode } = cluster.system
+    const { described, node: clientNode } = cluster.system.clients
     this.keepsCredentials = described?.kind === 'named' && keepsCredentials(described.requests)
     const usable = cluster.nodes.filter(({ id }) => id === (clientNode ?? id) && entryNodes(plan).includes(id))
     const config: WorkloadConfig = {
@@ -403,7 +403,7 @@ export class Experiment {
   private async checkLinks(): Promise<void> {
     const { halt, source } = this.context
     await this.until(source.plan.phases.warmupMs + source.plan.phases.baselineMs - LINKS_CHECKED_BEFORE_MS)
-    if (!halt.reason) await this.cluster.system.checkLinks?.(this.linkUse)
+    if (!halt.reason) await this.cluster.system.serviceLinks?.check(this.linkUse)
   }
 
   private async watchGuards(conditions: RunConditions): Promise<void> {

@@ -7,6 +7,7 @@ import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, textOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import { faultKinds } from '@shared/plan/faults'
 import { longestSettlingMs } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
@@ -190,7 +191,7 @@ export class Run {
         { do: () => experiment.launchGenerator(), undo: () => experiment.endGenerator() },
         { do: () => writePrometheus(dir, plan, cluster) },
         {
-          shows: cluster.system.isLeaderless ? say.steps.awaitNodes : say.steps.awaitLeader,
+          shows: has(plan, 'leader') ? say.steps.awaitLeader : say.steps.awaitNodes,
           do: () => cluster.ready(isHalted),
         },
         ...(cutsPower(plan) || this.request.isOpenEnded ? [{ do: () => this.prepareDisks(cluster.disks) }] : []),
@@ -307,7 +308,7 @@ export class Run {
 
   /** Asks a node for its status in the system's own way; null = by HTTP. */
   statusOf(id: string): { command: string; answer: Promise<Text> } | null {
-    return this.experiment?.cluster.system.status?.(id) ?? null
+    return this.experiment?.cluster.system.commands?.status(id) ?? null
   }
 
   /** Ends an injected fault before its phase ends. */

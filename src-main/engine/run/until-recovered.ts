@@ -176,7 +176,7 @@ function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {
     nowMs: conditions.nowMs(),
     lastFaultMs: areOver ? Math.max(0, ...effectsMs) : null,
     nodes: expected.map(({ id, role, leader, term, hasVote, state, lives, sample }) => {
-      const parts = [...(cluster.system.parts?.(id).values() ?? [])]
+      const parts = [...cluster.runnerOf(id).parts.values()]
       const isRunning = state === 'running' && parts.every((part) => part.state === 'running')
       const inner = innerOf(sample)
       const log = inner && { atMs: sinceLoadMs(inner.atNs), commit: inner.commit, applied: inner.applied }

@@ -110,7 +110,7 @@ export class UpSession {
     const { cluster, lab } = this
     await performSteps(this.steps, () => this.aborted)
     if (!this.admin) return null
-    const { wiring } = cluster.system
+    const wiring = cluster.system.serviceLinks?.wiring
     const urlOf = ({ id, http }: NodeProcess, port: number): string =>
       `http://${addressText({ host: (port === http && wiring?.fixed[id]?.host) || '127.0.0.1', port })}`
     const links = cluster.mesh.addresses.flatMap(({ name, link, from, port }) =>

@@ -20,14 +20,11 @@ export const processes = {
     `The command of ${node} exited with code 0 and left ${programs.join(', ')} running in the background, so Faultline ends ${node}. The command has to stay in the foreground: remove a final \`&\`, or turn off the daemon mode (nginx: \`daemon off;\`, Redis: \`--daemonize no\`).`,
 
   operator: {
-    noOperations: (node: string) => `${node} runs a described system, which has no operations`,
-    noFailpoints: (node: string) => `${node} runs a described system, which has no failpoints`,
     answeredStatus: (node: string, status: number) => `${node} answered ${status}`,
     noAnswer: (node: string, reason: string) => `${node} did not answer: ${reason}`,
     answered: (node: string, status: number, reason: string) => `${node} answered ${status}: ${reason}`,
     setFailpoint: (kind: string) => `setting the failpoint ${kind}`,
     clearFailpoint: 'clearing a failpoint',
-    noFailpointsInEtcd: (node: string) => `${node} is an etcd member, which has no failpoints`,
   },
 
   load: {

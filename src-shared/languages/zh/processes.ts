@@ -21,14 +21,11 @@ export const processes: typeof en.processes = {
     `${node} 的命令以退出码 0 退出，却把 ${programs.join('、')} 留在后台运行，因此 Faultline 会结束 ${node}。命令必须保持在前台：请去掉末尾的 \`&\`，或关闭守护进程模式（nginx：\`daemon off;\`，Redis：\`--daemonize no\`）。`,
 
   operator: {
-    noOperations: (node) => `${node} 运行的是自定义系统，不支持运维操作`,
-    noFailpoints: (node) => `${node} 运行的是自定义系统，没有故障注入点`,
     answeredStatus: (node, status) => `${node} 返回了 ${status}`,
     noAnswer: (node, reason) => `${node} 没有响应：${reason}`,
     answered: (node, status, reason) => `${node} 返回了 ${status}：${reason}`,
     setFailpoint: (kind) => `设置故障注入点 ${kind}`,
     clearFailpoint: '清除故障注入点',
-    noFailpointsInEtcd: (node) => `${node} 是 etcd 成员，没有故障注入点`,
   },
 
   load: {

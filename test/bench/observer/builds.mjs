@@ -17,7 +17,7 @@ export const LOOKING = [
   },
   {
     file: 'engine/cluster/cluster.ts',
-    find: `this.prober.start(CONTROL, controlProbes(this.nodes, this.system.healthRequest), (reading) =>
+    find: `this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )`,
     off: 'this.prober.release(CONTROL)',

@@ -24,7 +24,7 @@ describe('a slow probe', () => {
   ])('starts again before it ends, up to a limit: %i ms, %i at a time', async (takesMs, atOnce) => {
     nowMs = 10
     const scene = {
-      cluster: { node: () => ({ client: 1 }), system: {} },
+      cluster: { node: () => ({ client: 1 }), system: { clients: {} } },
       drawn: { links: [], clients: ['n1'] },
       values: {},
     } as unknown as Observation

@@ -14,7 +14,7 @@ import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { parseSystem, portable, systemsFrom } from '../../../src-main/engine/plans'
 import { commandsOf } from '../../../src-main/engine/systems/described/commands'
 import { disclosureOf } from '../../../src-main/engine/systems/described/disclosure'
-import { dependenciesOf } from '../../../src-main/engine/systems/described/wiring'
+import { dependenciesOf } from '../../../src-main/engine/cluster/readiness'
 import { newFolder } from '../../folder'
 
 const textOf = (services: string): string =>

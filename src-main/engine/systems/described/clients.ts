@@ -10,15 +10,16 @@ import { ClientPrograms } from '../../../workload/client-programs'
 import { describedApi } from '../../../workload/described-api'
 import { prepareNamed } from '../../../workload/named/prepare'
 import { programApi } from '../../../workload/program-api'
-import type { ClusterContext } from '../../cluster/system'
+import type { ClientAccess, ClusterContext } from '../../cluster/system'
 import type { Lab } from '../../lab'
 import { startable } from './commands'
 
 const ANSWER_WITHIN_MS = 1_000
 const PROBE = { key: 'faultline-ready', value: 'ready' }
 
-export class Clients {
+export class Clients implements ClientAccess {
   readonly described: DescribedClient | undefined
+  readonly node: string | null
   /** the engine's own, one for each node */
   private readonly clients = new Map<string, Client>()
   private programs: ClientPrograms | undefined
@@ -27,9 +28,10 @@ export class Clients {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly scene: Scene,
-    services: readonly PlanService[],
   ) {
     const { client } = scene.description
+    const { services } = cluster.settings
+    this.node = client.node
     if (client.kind === 'requests') this.described = requestsOf(client, scene)
     else if (client.kind === 'program') this.described = startable(client, scene, cluster.lab)
     else if (client.kind === 'named') this.described = namedWorkloadOf(client, scene, services, cluster.lab)

@@ -47,7 +47,7 @@ export async function locateDescribed({
   await expectVersions(scenesOf(options, services))
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
-    create: describedSystem(options, services, Secrets.of(description, process.env)),
+    create: describedSystem(options, Secrets.of(description, process.env)),
     description: text,
     otherFolders: otherFoldersOf(description),
   }

@@ -6,11 +6,10 @@ import { patternFor, type Scene } from '@shared/system/placeholders'
 import type { NodeReport } from '../../../node/protocol'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext } from '../../cluster/system'
+import type { Running } from '../../processes/processes'
 import { ask } from './ask'
 import { CountedTerms } from './counted-terms'
-import type { OutsideNode } from './outside-node'
 import { unmetCheck } from './ready'
-import type { Part, RunningNode } from './running-node'
 
 const STATUS_EVERY_MS = 50
 const ANSWER_WITHIN_MS = 1_000
@@ -20,10 +19,12 @@ interface Status {
   term: number
 }
 
+/** A node from one start to its exit. It emits `change` when a fault has stopped or started one of its processes. */
+export type WatchedNode = Running & { readonly isEnding: boolean }
+
 /** What the system knows of each node. */
 export interface Nodes {
   sceneOf(node: string): Scene
-  partsOf(node: string): ReadonlyMap<string, Part>
   usageOf(node: string): { cpuMs: number; rssBytes: number }
   linksOf(node: string): LinkSample[]
 }
@@ -46,7 +47,7 @@ export class Roles {
   /** Reports readiness, changes of the role, and samples, until the process exits. */
   async follow(
     node: NodeProcess,
-    child: RunningNode | OutsideNode,
+    child: WatchedNode,
     report: (report: NodeReport) => void,
   ): Promise<void> {
     const { clock, settings } = this.cluster
@@ -112,7 +113,7 @@ export class Roles {
   private statusUnderFault(id: string): Status | null {
     const { status, client } = this.nodes.sceneOf(id).description
     const known = this.statuses.get(id)
-    const parts = [...this.nodes.partsOf(id).values()]
+    const parts = [...this.cluster.runnerOf(id).parts.values()]
     const held = parts.flatMap(({ state, ports }) => (state === 'running' ? [] : ports))
     if (!status || !known) return null
     const isDead = parts.some(({ state, ports }) => state === 'down' && ports.includes(client.port))

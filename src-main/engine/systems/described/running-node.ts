@@ -13,7 +13,7 @@ import type { Place } from '@shared/system/placeholders'
 import { platform } from '../../../platform'
 import { type GracePeriod, SUSPENDED } from '../../cluster/grace'
 import { Lives, type ProcessState } from '../../cluster/node-process'
-import type { NodePart } from '../../cluster/system'
+import type { NodePart } from '../../cluster/runner'
 import { isAccepting } from '../../processes/ports'
 import { hasExited, type Running } from '../../processes/processes'
 import type { Command } from './commands'
@@ -97,7 +97,6 @@ export class RunningNode extends EventEmitter implements Running {
 export class Part implements NodePart {
   state: ProcessState = 'running'
   readonly lives = new Lives()
-  /** names of the ports on which it listened when a fault began */
   ports: string[] = []
   /** set from a fault's signal until the exit */
   private exiting: Promise<void> | null = null

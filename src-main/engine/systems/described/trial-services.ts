@@ -93,12 +93,12 @@ class ServicesTrial {
   ) {
     const { nodes, services, raft } = plan.cluster
     const { description, home, settings } = options
-    const system = describedSystem({ description, home, settings }, services, secrets)
+    const system = describedSystem({ description, home, settings }, secrets)
     const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
     this.cluster = new Cluster(
       lab,
       new RunClock(),
-      { system, nodes, raft, baseToxics: [], groups: [GROUP], direct: false, ...observed },
+      { system, nodes, services, raft, baseToxics: [], groups: [GROUP], direct: false, ...observed },
       {
         event: (event) => this.show(event),
         linkRecords: (calls, traffic) => this.use.add(calls, traffic),
@@ -116,7 +116,7 @@ class ServicesTrial {
         const entries = entryNodes(this.plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
         await delay(REPORTED_WITHIN_MS)
         this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
-        await checkNamedRequests(this, this.system.client as NamedWorkload, entries, () => this.lookForBypasses())
+        await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () => this.lookForBypasses())
         if (!this.isAborted()) await this.checkLinks()
         await this.checkAddresses()
       }
@@ -157,11 +157,9 @@ class ServicesTrial {
     if (event.kind === 'node-exited' && !event.expected) {
       const { node, code, signal } = event
       const how = signal ?? message.processes.exitCode(code)
-      this.report({
-        step: 'start',
-        node,
-        remedy: this.system.explanationOf(node) ?? say.exited(node, how, this.outputOf(node)),
-      })
+      const failure = this.cluster.runnerOf(node).startFailure()
+      const remedy = failure ? asMessage(failure.text) : say.exited(node, how, this.outputOf(node))
+      this.report({ step: 'start', node, remedy })
     }
   }
 
@@ -196,7 +194,7 @@ class ServicesTrial {
     if (remedy !== null || waiting.length === 0)
       return this.report({ step: 'ready', answer: text, remedy: remedy === null ? null : asMessage(remedy) })
     for (const { id: node } of waiting) {
-      const answer = this.system.waitsFor(node) ?? null
+      const answer = this.system.readiness.waitsFor(node)
       this.report({ step: 'ready', node, answer, remedy: say.notReady(node, this.outputOf(node)) })
     }
   }

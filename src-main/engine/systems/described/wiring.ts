@@ -1,4 +1,4 @@
-/** Derives from a description of services what the lab has to connect, and in which order the services start. */
+/** Derives from a description of services what the lab has to connect. */
 import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/services'
 import { type Description, namedRequestsOf, type ServiceCall } from '@shared/system/description'
@@ -38,15 +38,4 @@ export function wiringOf(description: Description, services: readonly PlanServic
       }),
     ),
   }
-}
-
-/** Returns the nodes of the services that a node depends on. Services that call each other in a cycle start together. */
-export function dependenciesOf(node: string, services: readonly PlanService[]): string[] {
-  const reachedFrom = (start: PlanService): Set<PlanService> => {
-    const reached = new Set([start])
-    for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)
-    return reached
-  }
-  const own = services.find(({ nodes }) => nodes.includes(node))
-  return own ? [...reachedFrom(own)].flatMap((other) => (reachedFrom(other).has(own) ? [] : other.nodes)) : []
 }

@@ -6,16 +6,15 @@ import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { connect } from 'node:tls'
-import { FaultlineError } from '@shared/failure'
-import { message } from '@shared/languages/message'
-import type { AdminBody } from '@shared/plan/faults/operator'
 import { votersOf } from '@shared/plan/outage'
 import type { InnerSample } from '@shared/run/event'
 import { usageOf } from '../../../platform'
 import type { NodeReport } from '../../../node/protocol'
 import type { NodePorts } from '../../cluster/mesh'
 import { type NodeProcess, raftWith } from '../../cluster/node-process'
-import type { ClusterContext, OperatorAnswer, System, SystemFactory } from '../../cluster/system'
+import { httpReadiness } from '../../cluster/readiness'
+import { processRunner, type Runner } from '../../cluster/runner'
+import type { ClusterContext, Operators, PeerLinks, PeerPing, System, SystemFactory } from '../../cluster/system'
 import type { PingProtocol } from '../../probes/round-trips'
 import { connectTo } from '../../processes/ports'
 import { hasExited } from '../../processes/processes'
@@ -65,12 +64,24 @@ interface Running {
   ackNs: number
 }
 
-class Etcd implements System {
-  readonly healthPath = '/health'
+class Etcd implements System<ChildProcess> {
   /** etcd's own peer listener, and the member's CONNECT server */
   readonly extraPorts = 2
   /** The leader tries to hand over to members that are leaving too. */
   readonly isSlowToShutDown = true
+  readonly readiness = httpReadiness('/health')
+  readonly clients = { node: null }
+  readonly operators: Operators = {
+    operate: (node, request) => {
+      this.operatedNs = this.cluster.clock.nowNs()
+      return this.membership.operate(node, request)
+    },
+  }
+  readonly peerLinks: PeerLinks = {
+    processes: () => this.links.processes(),
+    set: async () => undefined, // every connection passes its proxy at all times
+    ping: (from, to) => this.ping(from, to),
+  }
   private readonly running = new Map<string, Running>()
   private readonly membership: Membership
   /** the leader of each term, as far as any member has reported it */
@@ -105,12 +116,18 @@ class Etcd implements System {
     await this.links.start(members, (report) => report.type === 'answers' && this.reportQuorums(report.answeredNs))
   }
 
-  launch(node: NodeProcess, report: (report: NodeReport) => void): ChildProcess {
-    const { lab, settings } = this.cluster
+  createRunner(node: NodeProcess): Runner<ChildProcess> {
     const { id } = node
-    const child = lab.launchProgram(this.path, this.flagsOf(node), id, id, { env: this.environmentOf(id) })
+    return processRunner(
+      () => this.cluster.lab.launchProgram(this.path, this.flagsOf(node), id, id, { env: this.environmentOf(id) }),
+      (child) => child.kill('SIGTERM'),
+    )
+  }
+
+  watch(node: NodeProcess, child: ChildProcess, report: (report: NodeReport) => void): void {
+    const { settings } = this.cluster
     const own: Running = { report, metrics: null, fsyncMsMax: 0, heartbeatLagMs: 0, ackNs: 0 }
-    this.running.set(id, own)
+    this.running.set(node.id, own)
     void this.follow(node, own, child)
     const reading = setInterval(async () => {
       const metrics = await readMetrics(node.http)
@@ -123,31 +140,13 @@ class Etcd implements System {
       })
     }, METRICS_EVERY_MS)
     child.once('exit', () => clearInterval(reading))
-    return child
-  }
-
-  shutDown(child: ChildProcess): void {
-    child.kill('SIGTERM')
   }
 
   /** The nodes' own messages pass the link process, the proxy and the link process again. Both ways are encrypted. */
-  peerPing(from: NodeProcess, to: NodeProcess): ReturnType<NonNullable<System['peerPing']>> {
+  private ping(from: NodeProcess, to: NodeProcess): PeerPing {
     const portsOf = ({ id }: NodeProcess): NodePorts => this.cluster.mesh.nodes.find((node) => node.id === id)!
     const [raft, tunnel] = [portsOf(to).extra[0]!, portsOf(from).extra[1]!]
     return { protocol: versionPing, direct: () => encryptedTo(raft), proxied: () => encryptedThrough(tunnel, to.peer) }
-  }
-
-  operate(node: NodeProcess, request: AdminBody): Promise<OperatorAnswer> {
-    this.operatedNs = this.cluster.clock.nowNs()
-    return this.membership.operate(node, request)
-  }
-
-  async setFailpoint(node: NodeProcess): Promise<void> {
-    throw new FaultlineError('usage', message.processes.operator.noFailpointsInEtcd(node.id))
-  }
-
-  processes(): Record<string, number | null> {
-    return this.links.processes()
   }
 
   close(): Promise<string[]> {

@@ -1,4 +1,5 @@
 /** Faultline's own Raft nodes (`src-main/node`): one Node.js process each, which reports over its IPC channel. */
+import type { ChildProcess } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { textOf } from '@shared/failure'
@@ -13,29 +14,36 @@ import { jsonOf } from '@shared/text'
 import { NODE_CONFIG_ENV, NODE_V8_FLAGS, type NodeConfig, type NodeReport } from '../../../node/protocol'
 import { dialPort } from '../../cluster/mesh'
 import { type NodeProcess, raftWith } from '../../cluster/node-process'
-import type { ClusterContext, OperatorAnswer, SystemFactory } from '../../cluster/system'
+import { httpReadiness } from '../../cluster/readiness'
+import { processRunner } from '../../cluster/runner'
+import type { ClusterContext, Failpoints, OperatorAnswer, SystemFactory } from '../../cluster/system'
 import { ask } from '../../processes/http'
 import { order, tell } from '../../processes/processes'
 
-export const faultlineSystem: SystemFactory = (cluster) => {
-  const failpoints = new FailpointOrders(
+export const faultlineSystem: SystemFactory = (cluster) => ({
+  extraPorts: 0,
+  isSlowToShutDown: false,
+  readiness: httpReadiness('/healthz'),
+  clients: { node: null },
+  open: async () => undefined,
+  createRunner: (node) =>
+    processRunner(
+      () => launch(node, cluster),
+      (child) => tell(child, { type: 'stop' }),
+    ),
+  watch: (_, child, report) => child.on('message', (received) => report(unpacked(received as NodeReport))),
+  close: async () => [],
+  operators: { operate: (node, request) => operate(node, request, cluster.lab.token) },
+  failpoints: new FailpointOrders(
     () => cluster.clock.nowNs(),
     (text) => cluster.note('info', text),
-  )
-  return {
-    healthPath: '/healthz',
-    extraPorts: 0,
-    launch(node, report) {
-      const config = nodeConfig(node, cluster)
-      mkdirSync(config.dir, { recursive: true })
-      const child = cluster.lab.launch('node', node.id, { [NODE_CONFIG_ENV]: config }, NODE_V8_FLAGS)
-      child.on('message', (received) => report(unpacked(received as NodeReport)))
-      return child
-    },
-    shutDown: (child) => tell(child, { type: 'stop' }),
-    operate: (node, request) => operate(node, request, cluster.lab.token),
-    setFailpoint: (node, fault, failpoint) => failpoints.set(node, fault, failpoint),
-  }
+  ),
+})
+
+function launch(node: NodeProcess, cluster: ClusterContext): ChildProcess {
+  const config = nodeConfig(node, cluster)
+  mkdirSync(config.dir, { recursive: true })
+  return cluster.lab.launch('node', node.id, { [NODE_CONFIG_ENV]: config }, NODE_V8_FLAGS)
 }
 
 const ANSWER_WITHIN_MS = 3_000
@@ -77,7 +85,7 @@ async function orderOf(node: NodeProcess, { verb, ...order }: AdminBody): Promis
 }
 
 /** Sets and clears failpoints in node processes. */
-class FailpointOrders {
+class FailpointOrders implements Failpoints {
   /** @param onUnconfirmed called if a node that was suspended doesn't confirm the order later */
   constructor(
     private readonly nowNs: () => number,

@@ -1,17 +1,19 @@
 /**
- * A service that the lab didn't start, from one start to its end. It gets no signal: only the commands of the
- * description stop and start it, and its address tells whether they have worked.
+ * Runs a service that the lab didn't start (`at`). It gets no signal: only the commands of the description
+ * stop and start it, and its address tells whether they have worked.
  */
 import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, textOf } from '@shared/failure'
-import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
+import { isAbout, message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
 import { addressText } from '@shared/system/addresses'
 import type { Scene } from '@shared/system/placeholders'
 import { runUserCommand, STOPPED_WITHIN_MS, STOPS_ENV, type UserCommand } from '../../../janitor/user-command'
+import type { NodeProcess } from '../../cluster/node-process'
+import type { Runner } from '../../cluster/runner'
 import type { ClusterContext } from '../../cluster/system'
 import { logTail } from '../../processes/logs'
 import { isAcceptingAt, untilAccepting } from '../../processes/ports'
@@ -20,8 +22,54 @@ import { commandFrom } from './commands'
 
 const say = message.services.run
 const LOOK_EVERY_MS = 20
+/** A service that already runs may need a moment to notice that its links are open. */
+const FOUND_WITHIN_MS = 2_000
 
-export class OutsideNode extends EventEmitter implements Running {
+export class AddressRunner implements Runner<OutsideNode> {
+  readonly endsWithinMs = STOPPED_WITHIN_MS
+  readonly parts = new Map<string, never>()
+  /** since the last start */
+  private running: OutsideNode | null = null
+
+  /** @param waitsFor returns what the service has not done yet while it starts */
+  constructor(
+    private readonly cluster: ClusterContext,
+    private readonly node: NodeProcess,
+    private readonly scene: Scene,
+    private readonly waitsFor: () => Text | null,
+  ) {}
+
+  /** Runs the user's `start` command if a fault has stopped the service. */
+  launch(): OutsideNode {
+    this.running = new OutsideNode(this.cluster, this.scene, this.node.id, this.running?.restore() ?? null)
+    return this.running
+  }
+
+  /** Nobody will start a service that should already run, so there is no point in waiting for it to listen. */
+  startFailure(): FaultlineError | null {
+    const { id, state, lives } = this.node
+    const isLate = this.cluster.clock.nowNs() - (lives.list[0]?.startedNs ?? Infinity) > FOUND_WITHIN_MS * 1e6
+    if (state !== 'starting' || !isLate || !isAbout(this.waitsFor() ?? '', 'services.run.nothingAt')) return null
+    return new FaultlineError('missing', say.notRunning(id, addressText(this.scene.service!.at!)), say.startIt(id))
+  }
+
+  shutDown(running: OutsideNode): void {
+    running.kill('SIGTERM')
+  }
+
+  async beforeCrash(): Promise<void> {}
+
+  hasProcesses(): boolean {
+    return false
+  }
+
+  async restore(): Promise<void> {
+    await this.running?.restore()
+  }
+}
+
+/** The service from one start to its end. */
+class OutsideNode extends EventEmitter implements Running {
   readonly pid = undefined
   exitCode: number | null = null
   readonly signalCode = null

@@ -1,0 +1,55 @@
+/**
+ * How a node is run, whatever it is: as one process, as the commands of a description, or at an address. A node keeps
+ * its runner through all its starts.
+ */
+import type { ChildProcess } from 'node:child_process'
+import type { FaultlineError } from '@shared/failure'
+import type { Kill } from '@shared/run/interventions'
+import type { Running } from '../processes/processes'
+import type { GracePeriod } from './grace'
+import type { NodeProcess } from './node-process'
+
+export interface Runner<R extends Running = Running> {
+  /** how long the node may take to exit; null = signals decide that */
+  readonly endsWithinMs: number | null
+  /** the processes that a fault can name, since the last start */
+  readonly parts: ReadonlyMap<string, NodePart>
+  /** Starts the node. The result takes its signals, and reports its exit. */
+  launch(): R
+  /** Returns why the node will not become ready, as soon as that is known. */
+  startFailure(): FaultlineError | null
+  /** Asks the node to shut down. Does not wait for its exit. */
+  shutDown(running: R): void
+  /** Is called just before a fault sends SIGKILL. */
+  beforeCrash(): Promise<void>
+  /** Whether a node that is down has processes left, which were killed and are about to exit. */
+  hasProcesses(): boolean
+  /** Puts back what belongs to the user, at the end of the run. */
+  restore(): Promise<void>
+}
+
+/** One of several processes of a node. The others keep running while a fault acts on it. */
+export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
+  /** names of the ports on which it listened when a fault began */
+  readonly ports: readonly string[]
+  /** Returns its pid and those of the processes that it has started. */
+  pids(): number[]
+  /** Resolves with whether it was there to get the signal. */
+  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<boolean>
+  /** Stops it gracefully, and kills it if that takes too long. Resolves with the reason if it was killed. */
+  stop(grace: GracePeriod): Promise<Kill | null>
+  /** Does nothing if it runs, or if it is up to another process to start it. */
+  start(): Promise<void>
+}
+
+/** Returns the runner of a node that is a single child process. */
+export const processRunner = (launch: () => ChildProcess, shutDown: (child: ChildProcess) => void): Runner<ChildProcess> => ({
+  endsWithinMs: null,
+  parts: new Map(),
+  launch,
+  startFailure: () => null,
+  shutDown,
+  beforeCrash: async () => undefined,
+  hasProcesses: () => false,
+  restore: async () => undefined,
+})
