@@ -41,6 +41,7 @@ status:                           # the server that leads the stream
   http: GET /jsz?accounts=true&streams=true
   leader: '"stream_detail".*"leader": "${id}"'
   follower: '"server_id"'
+knownAs: { names: [nats] }
 offers:                           # for services that use it
   url: nats://${address}
   servers: { all: "nats://${client}" }

@@ -78,6 +78,7 @@ readyWithin: 120s
 ready:                            # both replicas have copied the database, and stream
   - { port: rest, http: GET /cluster, ok: '("role": "(sync_standby|replica)", "state": "(running|streaming)".*){2}' }
 status: { port: rest, http: GET /patroni, leader: '"state": "running".*"role": "(master|primary)"', follower: '"role"', term: '"timeline": (\d+)' }
+knownAs: { names: [patroni] }
 offers:                           # for services that use it
   url: postgresql://${user}:faultline@${address}/${database}
   password: faultline

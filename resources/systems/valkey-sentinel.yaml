@@ -51,6 +51,7 @@ status:                           # the server itself: it takes writes until Sen
   send: "INFO replication\r\n"
   leader: 'role:master\r'
   follower: 'role:slave\r'
+knownAs: { names: [sentinel, redis-sentinel] }
 offers:                           # for services that use it
   url: redis://${address}
   sentinels: { all: "${sentinel}" }

@@ -2,6 +2,7 @@
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { type Draft, draftDescription, type DraftSource } from '@shared/system/draft/draft'
+import { shippedParts } from '../engine/plans'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/draft-source'
 import { note } from './output'
 import { readText } from './plan-file'
@@ -15,7 +16,7 @@ export function draftFrom(paths: readonly string[], file: string): Draft {
         ? { ...draftSourceAt(path, dirname(file), pasted()), name: texts.drafts.input }
         : draftSourceAt(path, dirname(file)),
     )
-  return draftDescription(draftNameOf(dirname(paths[0]!)), sources)
+  return draftDescription(draftNameOf(dirname(paths[0]!)), sources, shippedParts)
 }
 
 function pasted(): string {

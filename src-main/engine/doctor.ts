@@ -8,7 +8,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
-import { type PartName, PARTS, SHIPPED_SYSTEMS, type ShippedSystem } from '@shared/system/shipped'
+import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { otherMeasuringPids } from '../janitor/measuring'
 import { findElectron } from '../setup/electron.mjs'
 import { canRunEngine, OLDEST_NODE } from '../setup/environment.mjs'
@@ -16,6 +16,7 @@ import { findEtcd } from '../setup/etcd.mjs'
 import { isSandboxOff, sandboxObstacle } from '../setup/sandbox.mjs'
 import { explainRefusal } from '../setup/say.mjs'
 import { findToxiproxy } from '../setup/toxiproxy.mjs'
+import { shippedParts } from './plans'
 import { capacityPerS } from './probes/capacity'
 import type { DataFolder } from './processes/paths'
 import { ephemeralStart, freePorts } from './processes/ports'
@@ -85,14 +86,14 @@ export async function examine(data: DataFolder, leftOut: readonly CheckName[] = 
     const finding = await findingOf(name, data)
     if (finding) done.push({ name: message.doctor.names[name], ok: finding.problem === null, ...finding })
   }
-  return [...done, ...[...new Set([...SHIPPED_SYSTEMS, ...PARTS])].map(checkSystem)]
+  return [...done, ...[...new Set([...SHIPPED_SYSTEMS, ...Object.keys(shippedParts())])].map(checkSystem)]
 }
 
 /**
  * Finds the programs of a system or a part that ships. Only plans on that system need them, so it is no problem if they are
  * missing.
  */
-function checkSystem(name: ShippedSystem | PartName): Check {
+function checkSystem(name: string): Check {
   try {
     return { name, ok: true, problem: null, found: programsOf(name).join(', '), remedy: null, needed: false }
   } catch (error) {

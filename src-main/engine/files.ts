@@ -11,7 +11,6 @@ import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { PARTS } from '@shared/system/shipped'
 import { otherMeasuringPids } from '../janitor/measuring'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../sim/forecast'
@@ -24,7 +23,7 @@ import { bundledDrillNamed, DrillLibrary } from './drills/library'
 import { referencesOf } from './drills/references'
 import { resultFileOf, TeamResults } from './drills/results'
 import { PlanLibrary } from './plan-library'
-import { bundledPlans, partNamed, portable, readPlanFile } from './plans'
+import { bundledPlans, portable, readPlanFile, shippedParts } from './plans'
 import { dataFolder } from './processes/paths'
 import { recordedRuns, scenarioEntries } from './scenarios/entries'
 import { scenarios } from './scenarios/scenario'
@@ -115,7 +114,7 @@ function boot(): void {
     'system:find': ({ reference, plan, use }) =>
       systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data, use),
     'system:trust': ({ file, version }) => trustVersion(file, version, archive.data),
-    'systems:parts': () => Object.fromEntries(PARTS.map((name) => [name, partNamed(name)])),
+    'systems:parts': shippedParts,
     'own-systems:list': () => systems.list(),
     'own-system:read': ({ id }) => systems.read(id),
     'own-system:save': ({ id, text, version }) => systems.save(id, text, version),

@@ -17,7 +17,7 @@ import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
 import { type ParsedDescription, parseDescription } from '@shared/system/parse'
-import type { Parts } from '@shared/system/parts'
+import type { Part, Parts } from '@shared/system/parts'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { descriptionFor, type FoundSystem, isFileReference, type Systems, withReferences } from '@shared/system/in-plan'
 import { decodeText } from '@shared/text'
@@ -225,14 +225,23 @@ export function portable(text: string, folder: string): string {
   ])
 }
 
-export const partNamed: Parts = (name) => {
-  const file = systemPath(name, '')
-  const { description } = parseDescription(readTextFile(file))
-  return description && { description, home: dirname(file) }
+/** Returns what a service can `use`: the files in `resources/systems/parts`, and the systems that ship with `offers`. */
+export const shippedParts: Parts = () => {
+  const files = readdirSync(inRoot('resources', 'systems', 'parts')).filter((file) => extname(file) === '.yaml')
+  const names = [
+    ...files.map((file) => basename(file, '.yaml')).toSorted(),
+    ...SHIPPED_SYSTEMS.filter((name) => /^offers:/m.test(readTextFile(systemPath(name, '')))),
+  ]
+  return Object.fromEntries(names.map((name) => [name, readPartFile(systemPath(name, ''))]))
 }
 
+const readPartFile = remembered((file, text): Part | null => {
+  const { description } = parseDescription(text)
+  return description && { description, home: dirname(file) }
+})
+
 /** Parses a description, whose services may use the parts that ship. */
-export const parseSystem = (text: string): ParsedDescription => parseDescription(text, partNamed)
+export const parseSystem = (text: string): ParsedDescription => parseDescription(text, shippedParts)
 
 export interface SystemFile {
   file: string

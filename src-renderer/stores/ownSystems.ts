@@ -38,7 +38,7 @@ export const ownSystems = createStore('ownSystems', () => {
   const listing = loadable('own-systems:list')
   const all = computed(() => listing.value.value ?? [])
   const shippedParts = loadable('systems:parts')
-  const parts: Parts = (name) => shippedParts.value.value?.[name] ?? null
+  const parts: Parts = () => shippedParts.value.value ?? {}
 
   /** the open description, as it was read or saved last */
   const file = shallowRef<OwnSystemText | null>(null)

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundSystem } from '../system/in-plan'
-import type { Parts } from '../system/parts'
+import type { Part } from '../system/parts'
 import type { TrialState } from '../system/trial'
 
 const reference = z.string().min(1).max(4_096)
@@ -92,7 +92,7 @@ export const systemChannels = {
   'systems:parts': {
     by: 'files',
     request: z.object({}),
-    response: z.record(z.string(), z.custom<ReturnType<Parts>>()),
+    response: z.record(z.string(), z.custom<Part | null>()),
   },
   'own-systems:list': { by: 'files', request: z.object({}), response: z.array(ownSystem) },
   'own-system:read': { by: 'files', request: z.object({ id }), response: ownSystemText },

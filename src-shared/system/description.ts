@@ -3,12 +3,12 @@
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
 import { UNNAMED } from '../plan/services'
+import type { KnownAs } from './known-as'
 import type { NamedClient, NamedRequest, Trust } from './named/request'
 import type { ClientProgram } from './program'
 import type { Promises, Remedy } from './promises'
 import type { Rule } from './rules'
 import type { Setting } from './settings'
-import type { PartName } from './shipped'
 
 export type { ClientProgram }
 
@@ -43,6 +43,8 @@ export interface Description {
   unprivileged: string[]
   /** what a service that calls this system can write after its name, such as `url` for `${db.url}` */
   offers: Record<string, Value>
+  /** for a part: what other tools call it; null = the key is absent */
+  knownAs: KnownAs | null
   client: Client
   /** for a check-up */
   promises: Promises
@@ -67,7 +69,7 @@ export interface Service {
   /** where its commands run, relative to the description; null = in the folder of the node */
   cwd: string | null
   /** `settings` are as written, and may name those of the whole description */
-  part: { name: PartName; home: string; settings: Record<string, string> } | null
+  part: { name: string; home: string; settings: Record<string, string> } | null
   description: Description
 }
 

@@ -10,11 +10,11 @@ const help = message.keyHelp.description
 
 const { http, headers, body, basicAuth } = request
 const ask = { port, http, headers, body, send: help.send }
-const { children, unprivileged, offers, promises, remedies, write, read, elsewhere, program } = help
+const { children, unprivileged, offers, knownAs, promises, remedies, write, read, elsewhere, program } = help
 
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
-  [/^$/, { ...top, nodes, children, unprivileged, offers, promises, remedies }],
+  [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, promises, remedies }],
   [/^services\.\w+$/, service],
   [/^requests\.[\w-]+$/, request],
   [/^requests\.[\w-]+\.keep\.\w+$/, { header: help.header, cookie: help.cookie }],
@@ -26,6 +26,7 @@ const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^programs\.[^.]+$/, { since: help.since }],
   [/^(env|files|run)\./, { else: help.otherNodes }],
   [/^(values|offers)\./, { else: help.otherNodes, all: help.all, others: help.others, join: help.join }],
+  [/^knownAs$/, { ...message.keyHelp.knownAs }],
   [/^promises$/, { needs: help.needs }],
   [/^remedies$/, { settings: help.remedySettings }],
 ]

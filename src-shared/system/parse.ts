@@ -6,6 +6,7 @@ import type { PlanMap } from '../plan/map'
 import type { Problem } from '../plan/plan'
 import { readYaml } from '../plan/yaml'
 import { type Description, namedRequestsOf, type Service } from './description'
+import { readKnownAs } from './known-as'
 import type { Trust } from './named/request'
 import { readNamedRequests } from './named-requests'
 import {
@@ -30,7 +31,7 @@ import { type Names, readCommand } from './texts'
 /** With `services`, each service has its own. */
 const OF_NODES = [
   ...['nodes', 'support', 'ports', 'values', 'env', 'files', 'run', 'children', 'unprivileged'],
-  ...['ready', 'status', 'offers'],
+  ...['ready', 'status', 'offers', 'knownAs'],
 ]
 
 const FORMAT: Format = {
@@ -53,7 +54,7 @@ export interface ParsedDescription {
 }
 
 /** @param parts finds the parts that services use */
-export function parseDescription(written: string, parts: Parts = () => null): ParsedDescription {
+export function parseDescription(written: string, parts: Parts = () => ({})): ParsedDescription {
   const { value, problems } = readFormat(written, FORMAT, (root) => readDescription(root, parts))
   return { description: value, problems }
 }
@@ -99,6 +100,7 @@ function readCommon(root: PlanMap, ports: string[]): Description {
     status: null,
     unprivileged: [],
     offers: {},
+    knownAs: null,
     client: { kind: 'none', node: null, port: '' },
     promises: USUAL_PROMISES,
     remedies: [],
@@ -135,6 +137,7 @@ function readCluster(root: PlanMap): Description {
     status: readStatus(root, names, ports),
     unprivileged,
     offers: readValues(root, { ...names, known: [...names.known, 'address'] }, 'offers'),
+    knownAs: root.has('knownAs') ? readKnownAs(root) : null,
     client: readUse(root, names, ports),
   }
 }

@@ -4,33 +4,23 @@ import { choice, text } from '../plan/field'
 import type { PlanMap } from '../plan/map'
 import { replicaIds } from '../plan/services'
 import { type ByNode, type Description, forAll, type Service } from './description'
+import { ACCOUNT } from './known-as'
 import { fill, knownNames } from './placeholders'
 import { brokenRules } from './rules'
 import { readSetting, type SettingTexts, textOf, valuesOf } from './settings'
-import { PARTS, type PartName } from './shipped'
 import { readText } from './texts'
 
 const say = message.services.description
 
-/** Finds the description of a part, and its folder. */
-export type Parts = (name: PartName) => { description: Description; home: string } | null
+export interface Part {
+  description: Description
+  /** the folder of its file */
+  home: string
+}
 
-/** The values of a part that a service can choose, and that its callers can name. */
-export const ACCOUNT = ['user', 'database']
+/** Returns all parts by name; null = its file has an error. It is called only where a part is needed. */
+export type Parts = () => Readonly<Record<string, Part | null>>
 
-const use = choice<PartName>({
-  help: say.help.use,
-  options: PARTS,
-  synonyms: {
-    redis: 'valkey',
-    postgres: 'postgresql',
-    pg: 'postgresql',
-    patroni: 'postgresql-patroni',
-    sentinel: 'valkey-sentinel',
-    'redis-sentinel': 'valkey-sentinel',
-    nats: 'nats-jetstream',
-  },
-})
 const account = text({
   help: say.help.account,
   maxLength: 60,
@@ -40,10 +30,9 @@ const account = text({
 
 /** Returns null after reporting a problem. */
 export function readPart(name: string, map: PlanMap, whole: Description, parts: Parts): Service | null {
-  const partName = map.read('use', use)
-  const part = partName === undefined ? null : parts(partName)
-  if (partName !== undefined && !part) map.source.error(map.at('use'), say.partNotHere(partName))
-  if (partName === undefined || !part) return null
+  const found = findPart(map, parts)
+  if (!found) return null
+  const [partName, part] = found
   const description = renamed(part.description, name)
   for (const key of ACCOUNT.filter((one) => map.has(one))) {
     if (!Object.hasOwn(description.values, key)) map.source.error(map.at(key), say.notOfPart(key, partName))
@@ -72,6 +61,21 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
     for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
       map.source.error(key === null ? given.path : given.at(key), problem, suggestion)
   return service
+}
+
+/** Reads `use`. Returns null after reporting a problem. */
+function findPart(map: PlanMap, parts: Parts): [name: string, Part] | null {
+  const all = parts()
+  const options = Object.keys(all)
+  const synonyms = Object.fromEntries(
+    options.flatMap((name) => (all[name]?.description.knownAs?.names ?? []).map((other) => [other, name])),
+  )
+  const help = say.help.use
+  const name = map.read('use', options.length > 0 ? choice({ help, options, synonyms }) : text({ help, maxLength: 60 }))
+  if (name === undefined) return null
+  const part = options.includes(name) ? all[name] : null
+  if (!part) map.source.error(map.at('use'), say.partNotHere(name))
+  return part ? [name, part] : null
 }
 
 /**

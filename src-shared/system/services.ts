@@ -12,7 +12,8 @@ import { readAddress, readFixedPorts } from './addresses'
 import { assignmentsOf } from './command'
 import { type ByNode, type Description, forAll, type Service, type ServiceCall, type Value } from './description'
 import { fields as common, readChildren, readNames, readTexts } from './nodes'
-import { ACCOUNT, type Parts, readPart } from './parts'
+import { ACCOUNT } from './known-as'
+import { type Parts, readPart } from './parts'
 import { knownNames, namesIn } from './placeholders'
 import { readReady } from './requests'
 import { type Names, readCommand, readText } from './texts'
@@ -127,7 +128,7 @@ const ELSEWHERE: Record<string, string> = {
 function offersOf(part: Description | undefined): Description['offers'] {
   const each = `\${${part?.client.port ?? MAIN_PORT}}`
   const hosts: Value = { kind: 'joined', each, isWithItself: true, separator: ',' }
-  const account = Object.entries(part?.values ?? {}).filter(([name]) => ACCOUNT.includes(name))
+  const account = Object.entries(part?.values ?? {}).filter(([name]) => ACCOUNT.some((key) => key === name))
   return {
     hosts,
     ...Object.fromEntries(account),

@@ -9,7 +9,3 @@ export const SHIPPED_SYSTEMS = [
   'valkey-sentinel',
 ] as const
 export type ShippedSystem = (typeof SHIPPED_SYSTEMS)[number]
-
-/** What a service can `use`: the single servers in `resources/systems/parts`, and the clusters. */
-export const PARTS = ['valkey', 'postgresql', 'valkey-sentinel', 'postgresql-patroni', 'nats-jetstream'] as const
-export type PartName = (typeof PARTS)[number]

@@ -6,8 +6,9 @@ import { helpOfKey as helpInPlan } from '@shared/plan/key-help'
 import { wholeOutlineOf } from '@shared/plan/parse'
 import { SYSTEMS } from '@shared/plan/plan'
 import { helpOfKey as helpInDescription } from '@shared/system/key-help'
-import { outlineOfDescription, parseDescription } from '@shared/system/parse'
+import { outlineOfDescription } from '@shared/system/parse'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
+import { shippedParts } from '../../src-main/engine/plans'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { choices } from './markdown'
 import { MAP, QUANTITY, TEXT } from './schema'
@@ -75,8 +76,6 @@ const plans: Format = {
   },
 }
 
-const part = { description: parseDescription(read('resources/systems/parts/postgresql.yaml')).description!, home: '' }
-
 const askRemarks = (path: string): Record<string, Remark> => ({ [`${path}.port`]: { initial: 'the first port' } })
 
 const readyRemarks = (path: string): Record<string, Remark> => ({
@@ -88,7 +87,7 @@ const readyRemarks = (path: string): Record<string, Remark> => ({
 
 const descriptions: Format = {
   specimens: 'descriptions.yaml',
-  read: (text) => outlineOfDescription(text, () => part)!.source,
+  read: (text) => outlineOfDescription(text, shippedParts)!.source,
   helpOf: helpInDescription,
   remarks: {
     '': { ignored: '^x-' },
@@ -98,6 +97,7 @@ const descriptions: Format = {
     'rules.is': { initial: 'required' },
     'values.NAME.join': { initial: '`,`' },
     'offers.NAME.join': { initial: '`,`' },
+    'knownAs.service': { initial: 'the name of the part' },
     ...readyRemarks('ready'),
     ...readyRemarks('services.NAME.ready'),
     ...askRemarks('status'),

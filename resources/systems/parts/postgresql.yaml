@@ -33,3 +33,12 @@ ready:                            # a login of the user x. A server that is stil
 offers:
   url: postgresql://${user}:faultline@${address}/${database}
   password: faultline
+knownAs:                          # in the files of other tools
+  names: [postgres, pg]
+  images: [postgres, postgresql]
+  programs: [postgres, postmaster, pg_ctl]
+  schemes: [postgres*]
+  port: 5432
+  service: db
+  user: [POSTGRES_USER]
+  database: [POSTGRES_DB, POSTGRES_USER]

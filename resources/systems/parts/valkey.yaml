@@ -23,3 +23,10 @@ ready:
   - { send: "PING\r\n", ok: '^\+PONG' }
 offers:
   url: redis://${address}
+knownAs:                          # in the files of other tools
+  names: [redis]
+  images: [redis, valkey]
+  programs: [redis-server, valkey-server]
+  schemes: [redis, valkey]
+  port: 6379
+  service: cache

@@ -31,10 +31,22 @@ export const keyHelp = {
     steps: 'the remedy, as entries like those of the timeline',
   },
 
+  knownAs: {
+    names: 'other names that people write after `use`; the error then suggests this part',
+    images: 'images in a compose file, without registry and tag',
+    programs: 'programs in a Procfile, without their folder',
+    schemes: 'schemes of its URLs; postgres* stands for all that begin with postgres',
+    user: 'variables of its image that name the user; the first one that is set counts',
+    database: 'variables of its image that name the database; the first one that is set counts',
+    port: 'the port on which it usually listens',
+    service: 'the name of the service, where a file has only its URL',
+  },
+
   description: {
     children: 'programs that the processes start, if a fault should name them',
     unprivileged: 'processes of `run` that refuse root; under root, they run as the user nobody',
     offers: 'for a part that ships: the values that its callers can name, such as url',
+    knownAs: 'for a part that ships: what other tools call it, so that drafts recognize it',
     promises: 'what a check-up holds the system to',
     needs: 'for each request, the services without which it may fail',
     remedies: 'settings that a check-up tries after a finding',

@@ -32,10 +32,22 @@ export const keyHelp: typeof en.keyHelp = {
     steps: '处置步骤，写法与时间线的条目相同',
   },
 
+  knownAs: {
+    names: '人们可能写在 `use` 之后的其他名称；错误信息会建议改用此组件',
+    images: 'compose 文件中的镜像，不含仓库地址和标签',
+    programs: 'Procfile 中的程序，不含所在文件夹',
+    schemes: '其 URL 的协议名；postgres* 表示所有以 postgres 开头的协议名',
+    user: '其镜像中指定用户的变量；以第一个已设置的为准',
+    database: '其镜像中指定数据库的变量；以第一个已设置的为准',
+    port: '它通常监听的端口',
+    service: '文件中只有其 URL 时，服务所用的名称',
+  },
+
   description: {
     children: '这些进程启动的程序；故障需要点名它们时才写',
     unprivileged: '`run` 中拒绝以 root 运行的进程；在 root 下，它们以用户 nobody 运行',
     offers: '用于自带的组件：调用方可以引用的值，例如 url',
+    knownAs: '用于自带的组件：其他工具对它的称呼，供生成草稿时识别',
     promises: '体检时用来衡量系统的承诺',
     needs: '每个请求依赖的服务；缺了它们，请求允许失败',
     remedies: '体检发现问题后尝试的设置',

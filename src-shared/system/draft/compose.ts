@@ -2,8 +2,9 @@
 import { z } from 'zod'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
-import type { PartName } from '../shipped'
+import { ACCOUNT } from '../known-as'
 import { commandFrom, joinWords } from './commands'
+import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService, type DraftSource } from './types'
 import { pathIn, variablesIn, withVariables } from './variables'
 
@@ -38,12 +39,7 @@ type Container = z.infer<typeof container>
 
 export const composeFile = z.object({ services: z.record(text, container) })
 
-const PARTS: readonly [RegExp, PartName, port: number][] = [
-  [/(?:^|\/)(?:redis|valkey)(?:[:@]|$)/, 'valkey', 6379],
-  [/(?:^|\/)postgres(?:ql)?(?:[:@]|$)/, 'postgresql', 5432],
-]
-
-export function servicesOfCompose({ services }: z.infer<typeof composeFile>, source: DraftSource): DraftService[] {
+export function servicesOfCompose({ services }: z.infer<typeof composeFile>, source: DraftSource, parts: readonly KnownPart[]): DraftService[] {
   const known = variablesIn(source.read('.env'))
   const resolved = (written: string): string => withVariables(written, known)
   return Object.entries(services).map(([name, written]) => {
@@ -60,7 +56,7 @@ export function servicesOfCompose({ services }: z.infer<typeof composeFile>, sou
     })
     const env = { ...envOfFiles(written, source), ...envOf(written, resolved) }
     const image = resolved(written.image ?? '')
-    const part = written.build === undefined ? PARTS.find(([pattern]) => pattern.test(image)) : undefined
+    const part = written.build === undefined ? partKnownAs(parts, 'images', imageName(image)) : null
     if (part) return asPart(service, part, env, written)
     const isLanguage = /(?:^|\/)(?:node|python|golang|ruby|php)(?:[:@]|$)/.test(image) && written.command !== undefined
     return written.build !== undefined || isLanguage
@@ -69,20 +65,24 @@ export function servicesOfCompose({ services }: z.infer<typeof composeFile>, sou
   })
 }
 
+/** Returns `redis` for `docker.io/library/redis:7`. */
+const imageName = (image: string): string => image.split('/').at(-1)!.split(/[:@]/)[0]!
+
 const numbersIn = (texts: readonly (string | undefined)[]): number[] =>
   texts.map((one) => Number.parseInt(one ?? '', 10)).filter((number) => number > 0)
 
 function asPart(
   service: DraftService,
-  [, use, usualPort]: (typeof PARTS)[number],
+  part: KnownPart,
   env: Record<string, string>,
   { command }: Container,
 ): DraftService {
-  const account = Object.entries({ user: env['POSTGRES_USER'], database: env['POSTGRES_DB'] ?? env['POSTGRES_USER'] })
+  const { use, port: usualPort } = part
+  const account = ACCOUNT.map((key) => [key, part[key].map((name) => env[name]).find((value) => value !== undefined)])
   return {
     ...service,
     is: { use },
-    ports: [...service.ports, usualPort],
+    ports: service.ports.concat(usualPort ?? []),
     more: Object.fromEntries(account.filter((pair): pair is [string, string] => /^[\w-]+$/.test(pair[1] ?? ''))),
     doubts: [...service.doubts, ...(command === undefined ? [] : [say.partOptions(use)])],
   }

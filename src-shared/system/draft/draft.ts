@@ -8,8 +8,10 @@ import { texts } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
+import type { Parts } from '../parts'
 import { composeFile, servicesOfCompose } from './compose'
 import { hasCurl, requestsOfCurl } from './curl'
+import { type KnownPart, knownPartsOf } from './known-parts'
 import { addService, linkServices, LOCAL_HOSTS, nameOf, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
 import type { DraftRequest, DraftService, DraftSource } from './types'
@@ -28,12 +30,13 @@ export interface Draft {
 }
 
 /** @throws FaultlineError `usage` if a source is none of these files */
-export function draftDescription(name: string, sources: readonly DraftSource[]): Draft {
-  const found = sources.map(readSource)
+export function draftDescription(name: string, sources: readonly DraftSource[], parts: Parts): Draft {
+  const known = knownPartsOf(parts)
+  const found = sources.map((source) => readSource(source, known))
   const services = found.flatMap((one) => one.services)
   const twice = services.find((one, index) => services.findIndex((other) => nameOf(other) === nameOf(one)) < index)
   if (twice) throw new FaultlineError('usage', problems.twice(twice.name))
-  linkServices(services)
+  linkServices(services, known)
   const requests = found.flatMap((one) => one.requests)
   const targets = requests.map((request) => targetOf(request, services))
 
@@ -60,14 +63,14 @@ export function draftDescription(name: string, sources: readonly DraftSource[]):
   return { text, doubts, variables }
 }
 
-function readSource(source: DraftSource): { services: DraftService[]; requests: DraftRequest[] } {
+function readSource(source: DraftSource, parts: readonly KnownPart[]): { services: DraftService[]; requests: DraftRequest[] } {
   if (source.text.length > SOURCE_CHARS_MAX) throw new FaultlineError('usage', problems.tooLarge(source.name))
   if (/^["']?services["']? *:/m.test(source.text) || /^\s*\{/.test(source.text)) {
     const compose = composeFile.safeParse(yamlOf(source))
     if (compose.success && Object.keys(compose.data.services).length > 0)
-      return { services: servicesOfCompose(compose.data, source), requests: [] }
+      return { services: servicesOfCompose(compose.data, source, parts), requests: [] }
   } else if (hasCurl(source.text)) return { services: [], requests: requestsOfCurl(source) }
-  const services = /^(?:faultline|system|apiVersion):/m.test(source.text) ? null : servicesOfProcfile(source)
+  const services = /^(?:faultline|system|apiVersion):/m.test(source.text) ? null : servicesOfProcfile(source, parts)
   if (services?.length) return { services, requests: [] }
   throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
 }

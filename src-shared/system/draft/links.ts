@@ -1,7 +1,7 @@
 /** Finds the addresses of other services in a draft's commands and variables, and turns them into placeholders. */
 import { message } from '../../languages/message'
 import { isReserved } from '../services'
-import type { PartName } from '../shipped'
+import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService } from './types'
 import { secretFor, withoutSecret } from './variables'
 
@@ -11,10 +11,6 @@ export const LOCAL_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0', '[::1]', 'host.
 /** the host of a URL, or a host with a port */
 const ADDRESS =
   /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/@:]*)(?::([^\s/@]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
-const SCHEMES: readonly [RegExp, name: string, PartName, port: number][] = [
-  [/^(?:redis|valkey)$/, 'cache', 'valkey', 6379],
-  [/^postgres/, 'db', 'postgresql', 5432],
-]
 
 /** Returns the name of a service in a description, which allows fewer characters than other tools. */
 export function nameOf({ name }: Pick<DraftService, 'name'>): string {
@@ -40,15 +36,15 @@ export function addService(services: DraftService[], wanted: string, known: Para
 }
 
 /** Changes the services in place, and adds those that only an address names. */
-export function linkServices(services: DraftService[]): void {
-  for (const service of services) linkFrom(service, services)
+export function linkServices(services: DraftService[], parts: readonly KnownPart[]): void {
+  for (const service of services) linkFrom(service, services, parts)
   for (const service of services) useOwnPort(service)
 }
 
-function linkFrom(caller: DraftService, services: DraftService[]): void {
+function linkFrom(caller: DraftService, services: DraftService[], parts: readonly KnownPart[]): void {
   const called = new Set<DraftService>()
-  const callee = (host: string, port: number, scheme = ''): DraftService | undefined => {
-    const found = serviceAt(services, host, port) ?? unlistedAt(services, caller, host, port, scheme)
+  const callee = (host: string, port: number, part: KnownPart | null = null): DraftService | undefined => {
+    const found = serviceAt(services, host, port) ?? unlistedAt(services, caller, host, port, part)
     if (found === undefined || found === caller) return undefined
     if (port > 0 && !found.ports.includes(port)) found.ports.push(port)
     called.add(found)
@@ -57,8 +53,8 @@ function linkFrom(caller: DraftService, services: DraftService[]): void {
   const linked = (text: string): string =>
     text.replace(ADDRESS, (whole: string, ...[scheme, user, password, host, port]: (string | undefined)[]) => {
       if (scheme === undefined && port === undefined) return whole
-      const usualPort = SCHEMES.find(([pattern]) => pattern.test(scheme ?? ''))?.[3] ?? 0
-      const to = callee(host!, Number(port ?? usualPort), scheme)
+      const part = partKnownAs(parts, 'schemes', scheme ?? '')
+      const to = callee(host!, Number(port ?? part?.port ?? 0), part)
       if (!to && scheme !== undefined && !LOCAL_HOSTS.includes(host!)) caller.doubts.push(say.outside(host!))
       const isOpen = to !== undefined && 'use' in to.is // the parts that ship need no password
       const secret = password?.includes('${') ? password : secretFor(`${to?.name ?? host}_password`)
@@ -102,15 +98,14 @@ function useFixedPorts(caller: DraftService, called: readonly DraftService[], se
 }
 
 /** Adds the server that a process of this computer expects at a port, although no file starts it. */
-function unlistedAt(services: DraftService[], caller: DraftService, host: string, port: number, scheme: string) {
+function unlistedAt(services: DraftService[], caller: DraftService, host: string, port: number, part: KnownPart | null) {
   const isOfThisComputer = host === 'host.docker.internal' || (caller.hosts.length === 0 && LOCAL_HOSTS.includes(host))
   if (!isOfThisComputer || port === 0 || host === '0.0.0.0') return undefined
-  const [, name, use] = SCHEMES.find(([pattern]) => pattern.test(scheme)) ?? []
   const at = `127.0.0.1:${port}`
-  return addService(services, name ?? `port_${port}`, {
-    is: use ? { use } : { at },
+  return addService(services, part ? (part.service ?? part.use) : `port_${port}`, {
+    is: part ? { use: part.use } : { at },
     published: [port],
-    doubts: [use ? say.freshPart(at) : say.unlisted(at)],
+    doubts: [part ? say.freshPart(at) : say.unlisted(at)],
   })
 }
 

@@ -1,21 +1,17 @@
 /** Reads the processes of a Procfile, with the variables of the `.env` beside it. */
 import { message } from '../../languages/message'
 import { programOf } from '../command'
-import type { PartName } from '../shipped'
 import { commandFrom } from './commands'
+import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService, type DraftSource } from './types'
 import { variablesIn } from './variables'
 
 const say = message.drafts.doubts
 
 const PROCESS = /^\s*([\w-]+):\s*(\S.*)$/
-const SERVERS: readonly [RegExp, PartName, port: number][] = [
-  [/(?:^|\/)(?:valkey|redis)-server$/, 'valkey', 6379],
-  [/(?:^|\/)(?:postgres|postmaster|pg_ctl)$/, 'postgresql', 5432],
-]
 
 /** Returns null if the text is no Procfile. */
-export function servicesOfProcfile(source: DraftSource): DraftService[] | null {
+export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPart[]): DraftService[] | null {
   const lines = source.text.split(/\r?\n/).filter((line) => !/^\s*(?:#|$)/.test(line))
   const processes = lines.map((line) => PROCESS.exec(line)).filter((found) => found !== null)
   if (processes.length === 0 || processes.length < lines.length) return null
@@ -27,8 +23,8 @@ export function servicesOfProcfile(source: DraftSource): DraftService[] | null {
       const { run, env } = commandFrom(line!)
       const numbers = [env['PORT'], ...(run.match(/(?<=[ =:])\d{4,5}(?![\w.])/g) ?? [])].map(Number).filter(Boolean)
       const doubts = release && index === 0 ? [say.release] : []
-      const server = SERVERS.find(([pattern]) => pattern.test(programOf(run) ?? ''))
-      if (server) return draftService(name!, { is: { use: server[1] }, published: [...numbers, server[2]], doubts })
+      const server = partKnownAs(parts, 'programs', (programOf(run) ?? '').split('/').at(-1)!)
+      if (server) return draftService(name!, { is: { use: server.use }, published: numbers.concat(server.port ?? []), doubts })
       const named = Number(env['PORT'] ?? /(?:(?:--port|-p)[ =]|(?:--bind|-b)[ =]\S*:)(\d+)/.exec(run)?.[1])
       return draftService(name!, {
         is: { run },

@@ -1,6 +1,5 @@
 /** What the readers of other tools' files find, before it is joined and written as a description. */
 import type { Message } from '../../languages/text'
-import type { PartName } from '../shipped'
 
 /** A file to draft from. */
 export interface DraftSource {
@@ -21,7 +20,7 @@ export interface DraftService {
   ports: number[]
   published: number[]
   /** how it runs; `run: null` and `at: null` = that isn't known */
-  is: { run: string | null } | { use: PartName } | { at: string | null }
+  is: { run: string | null } | { use: string } | { at: string | null }
   env: Record<string, string>
   /** further keys of the service, such as `ready` */
   more: Record<string, string | number>

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { shippedParts } from '../../../src-main/engine/plans'
 import { draftDescription } from '../../../src-shared/system/draft/draft'
 import { parseDescription } from '../../../src-shared/system/parse'
 
@@ -12,7 +13,7 @@ const source = (text, files = {}, folder = '.') => ({
 })
 
 function drafted(...sources) {
-  const draft = draftDescription('Test', sources)
+  const draft = draftDescription('Test', sources, shippedParts)
   return { ...draft, ...parse(draft.text) }
 }
 

@@ -11,7 +11,7 @@ import { namedRequestsOf } from '@shared/system/description'
 import { draftDescription } from '@shared/system/draft/draft'
 import { withRequests } from '@shared/system/draft/more-requests'
 import { placeOfStep, type TrialStep } from '@shared/system/trial'
-import { parseSystem, partNamed } from '../../../src-main/engine/plans'
+import { parseSystem, shippedParts } from '../../../src-main/engine/plans'
 import type { DataFolder } from '../../../src-main/engine/processes/paths'
 import { SystemLibrary } from '../../../src-main/engine/systems/described/library'
 import { stepOf } from '../../../src-main/engine/systems/described/trial-steps'
@@ -19,7 +19,7 @@ import { inRoot } from '../../../src-main/setup/places.mjs'
 
 const SHOP = readFileSync(inRoot('resources', 'systems', 'shop.yaml'), 'utf8')
 const drafted = (text: string): string =>
-  draftDescription('Shop', [{ name: 'Procfile', text, folder: '.', read: () => null }]).text
+  draftDescription('Shop', [{ name: 'Procfile', text, folder: '.', read: () => null }], shippedParts).text
 const DRAFT = drafted('api: PORT=8081 node api.js\nfront: PORT=8080 API=http://localhost:8081 node front.js\n')
 
 function requestsIn(text: string) {
@@ -117,7 +117,7 @@ describe('added requests', () => {
 describe('the editor of descriptions', () => {
   const HEAD =
     'system: 1\nname: X\nsettings: { wait: 1s }\nrequests: { home: GET / }\nservices:\n  db: { use: valkey }\n'
-  const offered = (rest: string) => completionsInDescription(HEAD + rest, (HEAD + rest).length, partNamed)!.options
+  const offered = (rest: string) => completionsInDescription(HEAD + rest, (HEAD + rest).length, shippedParts)!.options
 
   it('offers the keys that a service lacks, each with its help', () => {
     const options = offered('  web:\n    run: a\n    re')
@@ -133,7 +133,7 @@ describe('the editor of descriptions', () => {
   })
 
   it('explains a key', () => {
-    expect(String(helpInDescription(SHOP, SHOP.indexOf('keep: id'), partNamed)?.text)).toContain('later requests')
+    expect(String(helpInDescription(SHOP, SHOP.indexOf('keep: id'), shippedParts)?.text)).toContain('later requests')
   })
 })
 

@@ -15,7 +15,7 @@ import { draftDescription } from '@shared/system/draft/draft'
 import { jsonOf } from '@shared/text'
 import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../output/read'
 import { replaceFile, unusedPath, writeNew } from '../../../output/write'
-import { fileErrorText, readTextFile, sha256Of, systemPath } from '../../plans'
+import { fileErrorText, readTextFile, sha256Of, shippedParts, systemPath } from '../../plans'
 import type { DataFolder } from '../../processes/paths'
 import { draftNameOf, draftSourceAt } from './draft-source'
 
@@ -56,7 +56,7 @@ export class SystemLibrary {
   /** Drafts a description from a compose file or a Procfile, and writes it beside that file. */
   draft(source: string): OwnSystemText {
     const folder = dirname(source)
-    return this.create(folder, draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)]).text)
+    return this.create(folder, draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)], shippedParts).text)
   }
 
   /** Writes a template into the folder in which its commands will run. */
