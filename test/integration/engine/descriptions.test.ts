@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Report } from '@shared/run/report'
-import type { TrialStep } from '../../../src-main/engine/systems/described/trial'
+import type { TrialStep } from '@shared/system/trial'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()

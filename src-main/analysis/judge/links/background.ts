@@ -4,6 +4,7 @@
  * The lab adds no header to trace requests, so the evidence is time. One sign alone proves nothing: a service may make a
  * call for a user after it has answered, a constant load has a rhythm too, and a readiness check may be a real request.
  */
+import { isNamedAsCheck } from '@shared/run/health-checks'
 import { median } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
 import { clip, type Interval, lengthMs, merged } from '../intervals'
@@ -84,11 +85,6 @@ export function backgroundTest(
   }
 }
 
-/** Whether a route has one of the usual names of a health check, such as `GET /healthz`. */
-export const isNamedAsCheck = (route: string): boolean => HEALTH_CHECK.test(route)
-
-const HEALTH_CHECK =
-  /^(GET|HEAD|OPTIONS) .*\/_*(health\w*|health-check|ready\w*|readiness|live(z|ness)?|alive|ping)\/?$/i
 const CALLS_MIN = 3
 /** Chance rarely leads further from the expected number of calls than this many standard deviations. */
 const SIGMAS = 3

@@ -10,28 +10,27 @@ import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/services'
 import type { RunEvent } from '@shared/run/event'
+import { isNamedAsCheck } from '@shared/run/health-checks'
 import { endsOf } from '@shared/run/impact'
 import { addressText } from '@shared/system/addresses'
-import { shellSyntaxIn, withPort } from '@shared/system/command'
+import { withPort } from '@shared/system/command'
 import { namedRequestsOf, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { type Configured, sceneOf } from '@shared/system/scenes'
 import type { Secrets } from '@shared/system/secrets'
-import { isNamedAsCheck } from '../../../analysis/judge/links/background'
 import { Cluster } from '../../cluster/cluster'
 import { LinkUse } from '../../cluster/link-use'
 import { monitoringOf } from '../../cluster/system'
-import { Lab } from '../../lab'
+import type { Lab } from '../../lab'
 import { RunClock } from '../../processes/clock'
 import { logTail } from '../../processes/logs'
-import type { DataFolder } from '../../processes/paths'
 import { isAccepting } from '../../processes/ports'
 import { askedText } from './ask'
 import { type Bypass, howToLink } from './bypasses'
-import { commandLine, commandsOf, findPrograms } from './commands'
+import { commandsOf, findPrograms } from './commands'
 import { type Described, describedSystem } from './system'
 import { checkNamedRequests } from './trial-requests'
-import { ASK_EVERY_MS, followLogs, LOG_LINES, stepOf, type TrialListener, type TrialSteps } from './trial-steps'
+import { ASK_EVERY_MS, inLab, LOG_LINES, openPortSteps, startStep, stepOf, stopStep, type TrialOptions, type TrialSteps } from './trial-steps'
 
 const say = message.services.trial
 
@@ -44,23 +43,13 @@ const GROUP = 'client'
 
 /** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
 export async function tryServices(
-  options: Configured & TrialListener & { data: DataFolder },
+  options: TrialOptions,
   secrets: Secrets,
 ): Promise<boolean> {
   const plan = planFor(options)
   findPrograms(options, plan.cluster.services)
-  const lab = new Lab(options.data)
-  const endLogs = followLogs(
-    lab,
-    plan.cluster.nodes.map(({ id }) => id),
-    options,
-  )
-  try {
-    return await new ServicesTrial(options, plan, secrets, lab).run()
-  } finally {
-    endLogs()
-    await lab.close()
-  }
+  const nodes = plan.cluster.nodes.map(({ id }) => id)
+  return inLab(options, nodes, (lab) => new ServicesTrial(options, plan, secrets, lab).run())
 }
 
 /** Returns a plan without faults, which gives the nodes for these settings. */
@@ -86,7 +75,7 @@ class ServicesTrial {
   private hasFailed = false
 
   constructor(
-    private readonly options: Configured & TrialListener,
+    private readonly options: TrialOptions,
     private readonly plan: Plan,
     secrets: Secrets,
     readonly lab: Lab,
@@ -118,13 +107,13 @@ class ServicesTrial {
         this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
         await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () => this.lookForBypasses())
         if (!this.isAborted()) await this.checkLinks()
-        await this.checkAddresses()
+        const nodes = cluster.nodes.map(({ id }) => id)
+        for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)
       }
     } finally {
       const left = await cluster.stop()
       await cluster.stopProxies()
-      const answer = message.systems.trial.stillRunning(message.grammar.series(left))
-      if (left.length > 0) this.report({ step: 'stop', answer, remedy: message.systems.trial.endByHand })
+      if (left.length > 0) this.report(stopStep(message.grammar.series(left)))
     }
     return !this.hasFailed && !this.isAborted()
   }
@@ -167,11 +156,8 @@ class ServicesTrial {
     const scene = sceneOf(this.system.scenes, node)
     const { at } = scene.service!
     if (at) return this.report({ step: 'running', node, request: addressText(at), ok: true })
-    for (const command of commandsOf({ ...scene, secrets: undefined }, node)) {
-      const word = shellSyntaxIn(withPort(textFor(scene.description.run[command.name]!, node)!))
-      const warning = word !== null && { warning: true, remedy: message.descriptions.texts.shellSyntax(word) }
-      this.report({ step: 'start', node, request: commandLine(command), ok: true, ...warning })
-    }
+    for (const command of commandsOf({ ...scene, secrets: undefined }, node))
+      this.report(startStep(command, withPort(textFor(scene.description.run[command.name]!, node)!)))
   }
 
   private async becomesReady(): Promise<boolean> {
@@ -262,14 +248,5 @@ class ServicesTrial {
     const { routes, bytes } = this.use.of(link)
     const asked = namedRequestsOf(this.options.description).map(({ http }) => `${http?.method} ${http?.path}`)
     return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || asked.includes(route))
-  }
-
-  private async checkAddresses(): Promise<void> {
-    for (const { id: node } of this.cluster.nodes) {
-      const ports = await this.system.nodeProcesses.portsOpenToOthers(node)
-      const answer = message.systems.trial.openPorts(ports.join(', '))
-      if (ports.length > 0)
-        this.report({ step: 'addresses', node, answer, ok: true, remedy: message.systems.trial.listenLocally })
-    }
   }
 }

@@ -1,13 +1,18 @@
-/** What the steps of `system try` share: asking a node until its answer matches, and reporting the result. */
+/** What the trials of `system try` share: their lab, common steps, and asking a node until its answer matches. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
+import { shellSyntaxIn } from '@shared/system/command'
 import type { Ask, Pattern } from '@shared/system/description'
 import { patternFor, type Scene } from '@shared/system/placeholders'
+import type { Configured } from '@shared/system/scenes'
 import type { TrialStep } from '@shared/system/trial'
-import type { Lab } from '../../lab'
+import { Lab } from '../../lab'
 import { logEnd, logTail } from '../../processes/logs'
+import type { DataFolder } from '../../processes/paths'
 import { type Answer, answerText, ask, askedText } from './ask'
+import { type Command, commandLine } from './commands'
+import type { NodeProcesses } from './node-processes'
 
 export const ANSWER_WITHIN_MS = 2_000
 export const ASK_EVERY_MS = 100
@@ -15,26 +20,58 @@ export const VALUES = { key: 'faultline', value: 'tried1' }
 export const LOG_LINES = 8
 const LOGS_EVERY_MS = 500
 
+type GivenStep = Partial<TrialStep> & Pick<TrialStep, 'step'>
+
 /** Completes a step. Without `ok` or `warning`, it has failed. */
-export function stepOf({ step, ...given }: Partial<TrialStep> & Pick<TrialStep, 'step'>): TrialStep {
+export function stepOf({ step, ...given }: GivenStep): TrialStep {
   const empty = { node: null, request: null, answer: null, pattern: null, ok: false, warning: false, remedy: null }
   return { step, ...empty, ...given }
 }
 
-export interface TrialListener {
+/** @param written the command as it stands in the description, which no shell will read */
+export function startStep(command: Command, written: string): GivenStep {
+  const word = shellSyntaxIn(written)
+  const warning = word !== null && { warning: true, remedy: message.descriptions.texts.shellSyntax(word) }
+  return { step: 'start', node: command.node, request: commandLine(command), ok: true, ...warning }
+}
+
+/** Returns a step for each node that has ports which other computers can reach. */
+export async function openPortSteps(processes: NodeProcesses, nodes: readonly string[]): Promise<GivenStep[]> {
+  const { openPorts, listenLocally: remedy } = message.systems.trial
+  const steps: GivenStep[] = []
+  for (const node of nodes) {
+    const ports = await processes.portsOpenToOthers(node)
+    if (ports.length > 0) steps.push({ step: 'addresses', node, answer: openPorts(ports.join(', ')), ok: true, remedy })
+  }
+  return steps
+}
+
+/** @param left the processes that could not be ended */
+export const stopStep = (left: Text): GivenStep => ({
+  step: 'stop',
+  answer: message.systems.trial.stillRunning(left),
+  remedy: message.systems.trial.endByHand,
+})
+
+export interface TrialOptions extends Configured {
+  data: DataFolder
   onStep(step: TrialStep): void
   /** gets the end of each node's output, again and again */
   onLogs?(logs: Record<string, string>): void
   isAborted(): boolean
 }
 
-/** Tells the listener what the nodes print. Call the returned function before the lab closes, for the last lines. */
-export function followLogs(lab: Lab, nodes: readonly string[], listener: TrialListener): () => void {
-  const tell = (): void => listener.onLogs?.(Object.fromEntries(nodes.map((id) => [id, logEnd(lab.logFile(id))])))
+/** Runs a trial in a lab of its own, and passes on what the nodes print. */
+export async function inLab<T>(options: TrialOptions, nodes: readonly string[], run: (lab: Lab) => Promise<T>): Promise<T> {
+  const lab = new Lab(options.data)
+  const tell = (): void => options.onLogs?.(Object.fromEntries(nodes.map((id) => [id, logEnd(lab.logFile(id))])))
   const timer = setInterval(tell, LOGS_EVERY_MS)
-  return () => {
+  try {
+    return await run(lab)
+  } finally {
     clearInterval(timer)
     tell()
+    await lab.close()
   }
 }
 
@@ -49,7 +86,7 @@ export class TrialSteps {
   constructor(
     readonly scene: Scene,
     readonly lab: Lab,
-    private readonly listener: TrialListener,
+    private readonly listener: Pick<TrialOptions, 'onStep' | 'isAborted'>,
   ) {}
 
   /** Gives the next steps the time that the system may take to start. */
@@ -137,7 +174,7 @@ export class TrialSteps {
     return logTail(this.lab.logFile(node), LOG_LINES)
   }
 
-  report(given: Parameters<typeof stepOf>[0]): void {
+  report(given: GivenStep): void {
     this.listener.onStep(stepOf(given))
   }
 }
