@@ -177,7 +177,11 @@ export class Cluster implements ClusterContext {
 
   /** Returns the pids of the lab's processes that carry connections, by name. */
   forwarders(): Record<string, number | null> {
-    return { toxiproxy: this.toxiproxy?.child.pid ?? null, ...this.relay.processes(), ...this.system.peerLinks?.processes() }
+    return {
+      toxiproxy: this.toxiproxy?.child.pid ?? null,
+      ...this.relay.processes(),
+      ...this.system.peerLinks?.processes(),
+    }
   }
 
   /** The ports and proxies. They are known once the cluster has been started. */

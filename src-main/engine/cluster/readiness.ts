@@ -46,9 +46,7 @@ export async function missingCondition(
   const led = nodes.filter(({ id }) => hasRole(id))
   const problem = led.length === 0 ? null : problemOfLeader(led)
   if (problem !== null) return problem
-  const silent = await Promise.all(
-    nodes.map(async (node) => ((await readiness.isServing(node)) ? null : node.id)),
-  )
+  const silent = await Promise.all(nodes.map(async (node) => ((await readiness.isServing(node)) ? null : node.id)))
   const missing = silent.filter((id) => id !== null)
   return missing.length === 0 ? null : say.noResponse(missing)
 }

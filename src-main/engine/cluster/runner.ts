@@ -43,7 +43,10 @@ export interface NodePart extends Pick<NodeProcess, 'state' | 'lives'> {
 }
 
 /** Returns the runner of a node that is a single child process. */
-export const processRunner = (launch: () => ChildProcess, shutDown: (child: ChildProcess) => void): Runner<ChildProcess> => ({
+export const processRunner = (
+  launch: () => ChildProcess,
+  shutDown: (child: ChildProcess) => void,
+): Runner<ChildProcess> => ({
   endsWithinMs: null,
   parts: new Map(),
   launch,

@@ -8,7 +8,7 @@
  * taken all the same, tries to get it back.
  */
 import { once } from 'node:events'
-import { createServer, type Server, type Socket } from 'node:net'
+import { createServer, type Server, type ServerOpts, type Socket } from 'node:net'
 import { setImmediate as turn } from 'node:timers/promises'
 import { platform } from '../../platform'
 import { markPort } from '../processes/ports'
@@ -32,11 +32,19 @@ export interface GateSetting {
   lostPort(port: number): void
 }
 
+export interface GateOptions {
+  /** how connections are accepted */
+  accept: ServerOpts
+  /** false = other programs may need the UDP port with the same number, which a mark would take */
+  isMarked: boolean
+}
+
 export class Gate {
   private server: Server | null = null
   /** during a drop: the connections that fill the queue */
   private fillers: Socket[] | null = null
-  private wanted: GateState = 'refusing'
+  /** null = it has not been set yet */
+  private wanted: GateState | null = null
   private changed: Promise<unknown> = Promise.resolve()
   private readonly unmark: () => void
   private retrying: NodeJS.Timeout | undefined
@@ -47,14 +55,19 @@ export class Gate {
     private readonly port: number,
     private readonly setting: GateSetting,
     private readonly onConnection: (socket: Socket) => void,
+    private readonly options: GateOptions = { accept: { allowHalfOpen: true }, isMarked: true },
   ) {
-    this.unmark = markPort(port)
+    this.unmark = options.isMarked ? markPort(port) : () => undefined
   }
 
-  /** Resolves when new connections are treated accordingly, unless another program has the port. */
+  /**
+   * Resolves when new connections are treated accordingly, unless another program has taken the port from the gate.
+   * @throws if the first call can't open the port: it was never the gate's, so callers would reach a stranger
+   */
   set(state: GateState): Promise<void> {
+    const isFirst = this.wanted === null
     this.wanted = state
-    const change = this.changed.then(() => this.become(state))
+    const change = this.changed.then(() => this.become(state, isFirst))
     this.changed = change.catch(() => undefined) // the caller gets the error
     return change
   }
@@ -64,25 +77,30 @@ export class Gate {
     this.unmark()
   }
 
-  private async become(state: GateState): Promise<void> {
+  private async become(state: GateState, isFirst: boolean): Promise<void> {
     clearTimeout(this.retrying)
     try {
       await (state === 'dropping' && this.setting.holder ? this.drop() : this.serve(state))
       this.takenSinceMs = null
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
-      this.retrying = setTimeout(() => void this.set(this.wanted), RETRY_AFTER_MS)
-      this.takenSinceMs ??= performance.now()
-      if (performance.now() - this.takenSinceMs < LOST_AFTER_MS) return
-      this.takenSinceMs = Infinity
-      this.setting.lostPort(this.port)
+      if (isFirst || (error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
+      this.retrySoon()
     }
+  }
+
+  /** No caller waits for a retry, so whatever makes it fail counts as a port that is still taken. */
+  private retrySoon(): void {
+    this.retrying = setTimeout(() => this.set(this.wanted!).catch(() => this.retrySoon()), RETRY_AFTER_MS)
+    this.takenSinceMs ??= performance.now()
+    if (performance.now() - this.takenSinceMs < LOST_AFTER_MS) return
+    this.takenSinceMs = Infinity
+    this.setting.lostPort(this.port)
   }
 
   private async serve(state: GateState): Promise<void> {
     if (state === 'refusing') this.stopAccepting()
     else if (!this.server) {
-      const server = createServer({ noDelay: true, allowHalfOpen: true }, this.onConnection)
+      const server = createServer({ noDelay: true, ...this.options.accept }, this.onConnection)
       const address = { host: '127.0.0.1', port: this.port, backlog: BACKLOG, reusePort: this.setting.holder !== null }
       await once(server.listen(address), 'listening')
       this.server = server

@@ -125,7 +125,17 @@ export class Experiment {
     this.cluster = new Cluster(
       lab,
       clock,
-      { system, nodes, services, raft, baseToxics: baseToxics(plan), groups: groupNames(plan), direct, relayed, ...observed },
+      {
+        system,
+        nodes,
+        services,
+        raft,
+        baseToxics: baseToxics(plan),
+        groups: groupNames(plan),
+        direct,
+        relayed,
+        ...observed,
+      },
       {
         event: (event) => {
           this.leaders.addEvent(event)

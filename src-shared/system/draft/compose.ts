@@ -39,7 +39,11 @@ type Container = z.infer<typeof container>
 
 export const composeFile = z.object({ services: z.record(text, container) })
 
-export function servicesOfCompose({ services }: z.infer<typeof composeFile>, source: DraftSource, parts: readonly KnownPart[]): DraftService[] {
+export function servicesOfCompose(
+  { services }: z.infer<typeof composeFile>,
+  source: DraftSource,
+  parts: readonly KnownPart[],
+): DraftService[] {
   const known = variablesIn(source.read('.env'))
   const resolved = (written: string): string => withVariables(written, known)
   return Object.entries(services).map(([name, written]) => {

@@ -63,7 +63,10 @@ export function draftDescription(name: string, sources: readonly DraftSource[], 
   return { text, doubts, variables }
 }
 
-function readSource(source: DraftSource, parts: readonly KnownPart[]): { services: DraftService[]; requests: DraftRequest[] } {
+function readSource(
+  source: DraftSource,
+  parts: readonly KnownPart[],
+): { services: DraftService[]; requests: DraftRequest[] } {
   if (source.text.length > SOURCE_CHARS_MAX) throw new FaultlineError('usage', problems.tooLarge(source.name))
   if (/^["']?services["']? *:/m.test(source.text) || /^\s*\{/.test(source.text)) {
     const compose = composeFile.safeParse(yamlOf(source))

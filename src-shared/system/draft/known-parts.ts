@@ -5,7 +5,9 @@ import type { Parts } from '../parts'
 export type KnownPart = KnownAs & { use: string }
 
 export const knownPartsOf = (parts: Parts): KnownPart[] =>
-  Object.entries(parts()).flatMap(([use, part]) => (part?.description.knownAs ? { ...part.description.knownAs, use } : []))
+  Object.entries(parts()).flatMap(([use, part]) =>
+    part?.description.knownAs ? { ...part.description.knownAs, use } : [],
+  )
 
 /** @param word without a folder, a registry or a tag. An entry that ends in `*` matches by its beginning */
 export function partKnownAs(
@@ -13,6 +15,7 @@ export function partKnownAs(
   list: 'images' | 'programs' | 'schemes',
   word: string,
 ): KnownPart | null {
-  const matches = (entry: string): boolean => (entry.endsWith('*') ? word.startsWith(entry.slice(0, -1)) : word === entry)
+  const matches = (entry: string): boolean =>
+    entry.endsWith('*') ? word.startsWith(entry.slice(0, -1)) : word === entry
   return parts.find((part) => part[list].some(matches)) ?? null
 }

@@ -98,7 +98,13 @@ function useFixedPorts(caller: DraftService, called: readonly DraftService[], se
 }
 
 /** Adds the server that a process of this computer expects at a port, although no file starts it. */
-function unlistedAt(services: DraftService[], caller: DraftService, host: string, port: number, part: KnownPart | null) {
+function unlistedAt(
+  services: DraftService[],
+  caller: DraftService,
+  host: string,
+  port: number,
+  part: KnownPart | null,
+) {
   const isOfThisComputer = host === 'host.docker.internal' || (caller.hosts.length === 0 && LOCAL_HOSTS.includes(host))
   if (!isOfThisComputer || port === 0 || host === '0.0.0.0') return undefined
   const at = `127.0.0.1:${port}`

@@ -24,7 +24,8 @@ export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPar
       const numbers = [env['PORT'], ...(run.match(/(?<=[ =:])\d{4,5}(?![\w.])/g) ?? [])].map(Number).filter(Boolean)
       const doubts = release && index === 0 ? [say.release] : []
       const server = partKnownAs(parts, 'programs', (programOf(run) ?? '').split('/').at(-1)!)
-      if (server) return draftService(name!, { is: { use: server.use }, published: numbers.concat(server.port ?? []), doubts })
+      if (server)
+        return draftService(name!, { is: { use: server.use }, published: numbers.concat(server.port ?? []), doubts })
       const named = Number(env['PORT'] ?? /(?:(?:--port|-p)[ =]|(?:--bind|-b)[ =]\S*:)(\d+)/.exec(run)?.[1])
       return draftService(name!, {
         is: { run },

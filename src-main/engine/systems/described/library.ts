@@ -56,7 +56,10 @@ export class SystemLibrary {
   /** Drafts a description from a compose file or a Procfile, and writes it beside that file. */
   draft(source: string): OwnSystemText {
     const folder = dirname(source)
-    return this.create(folder, draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)], shippedParts).text)
+    return this.create(
+      folder,
+      draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)], shippedParts).text,
+    )
   }
 
   /** Writes a template into the folder in which its commands will run. */

@@ -45,11 +45,7 @@ export class Roles {
   }
 
   /** Reports readiness, changes of the role, and samples, until the process exits. */
-  async follow(
-    node: NodeProcess,
-    child: WatchedNode,
-    report: (report: NodeReport) => void,
-  ): Promise<void> {
+  async follow(node: NodeProcess, child: WatchedNode, report: (report: NodeReport) => void): Promise<void> {
     const { clock, settings } = this.cluster
     const pid = child.pid ?? 0
     const boot = `${node.id}-${child.pid ?? node.lives.list.length}`

@@ -38,6 +38,7 @@ const finder = new NodeFinder(token, nodesDir)
 let nodesByPid = new Map<number, string>()
 /** The processes that have dialed before are searched first: of many processes, few ever dial. */
 const dialers = new Set<number>()
+const lostPort = (port: number): void => report({ type: 'lost-port', port })
 /** by node and name */
 const publicPorts = new Map(
   nodes.map(({ id, ports }) => [
@@ -45,25 +46,24 @@ const publicPorts = new Map(
     new Map(
       Object.entries(ports).map(([service, pair]) => [
         service,
-        new PublicPort(pair, (socket) => routes.accept({ socket, to: id, service, own: pair.own })),
+        new PublicPort(pair, (socket) => routes.accept({ socket, to: id, service, own: pair.own }), lostPort),
       ]),
     ),
   ]),
 )
-const refused = (node: string, service: string): void => void publicPorts.get(node)!.get(service)!.refused()
+const refused = (node: string, service: string): void => publicPorts.get(node)!.get(service)!.refused()
 const ofCallers = Object.entries(callers).flatMap(([from, ports]) =>
   Object.entries(ports).map(([to, port]) => [`${from}-${to}`, port] as const),
 )
 const routes = new Routes({ proxies: { ...dial, ...Object.fromEntries(ofCallers) }, loops, dialersOf, refused })
 
-// A public port that can't be opened ends this process, and with it the run.
 onOrder<RouterOrder | LinkOrder>((order) => {
   if (order.type === 'link') return routes.setAffected(order.proxy, order.state !== 'clear')
   const ofNode = publicPorts.get(order.node) ?? new Map<string, PublicPort>() // a caller has none
   const ports = (order.ports ?? [...ofNode.keys()]).flatMap((name) => ofNode.get(name) ?? [])
-  if (order.type === 'exited') return ports.forEach((port) => port.close())
+  if (order.type === 'exited') return Promise.all(ports.map((port) => port.close()))
   for (const pid of order.pids) finder.add(order.node, pid)
-  for (const port of ports) void port.follow()
+  return Promise.all(ports.map((port) => port.follow()))
 })
 
 await Promise.all(

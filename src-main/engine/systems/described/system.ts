@@ -16,7 +16,15 @@ import type { LinkUse } from '../../cluster/link-use'
 import { canRunDirectly } from '../../cluster/mesh'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { Runner } from '../../cluster/runner'
-import type { ClusterContext, Commands, PeerLinks, Readiness, ServiceLinks, System, SystemFactory } from '../../cluster/system'
+import type {
+  ClusterContext,
+  Commands,
+  PeerLinks,
+  Readiness,
+  ServiceLinks,
+  System,
+  SystemFactory,
+} from '../../cluster/system'
 import { hide, withoutSecrets } from '../../processes/logs'
 import { LinkProcess } from '../links/link-process'
 import { AddressRunner } from './address-runner'
@@ -120,7 +128,10 @@ export class Described implements System<WatchedNode> {
       ])
     await this.router.start(
       nodes,
-      (report) => report.type === 'leak' && this.cluster.leaked(unpacked(report.what)),
+      (report) => {
+        if (report.type === 'leak') this.cluster.leaked(unpacked(report.what))
+        if (report.type === 'lost-port') this.cluster.broken(message.interventions.lostPort(report.port))
+      },
       Object.fromEntries(callers),
     )
   }

@@ -22,7 +22,16 @@ import { findLeaks, type Leak } from './leaks'
 import { NodeProcesses } from './node-processes'
 import { unmetCheck } from './ready'
 import { checkClient } from './trial-client'
-import { ASK_EVERY_MS, Failed, inLab, openPortSteps, startStep, stopStep, type TrialOptions, TrialSteps } from './trial-steps'
+import {
+  ASK_EVERY_MS,
+  Failed,
+  inLab,
+  openPortSteps,
+  startStep,
+  stopStep,
+  type TrialOptions,
+  TrialSteps,
+} from './trial-steps'
 
 const GONE_WITHIN_MS = 5_000
 /** A node can be ready before its peers have connected to it again. */

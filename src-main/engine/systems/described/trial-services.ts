@@ -30,7 +30,17 @@ import { type Bypass, howToLink } from './bypasses'
 import { commandsOf, findPrograms } from './commands'
 import { type Described, describedSystem } from './system'
 import { checkNamedRequests } from './trial-requests'
-import { ASK_EVERY_MS, inLab, LOG_LINES, openPortSteps, startStep, stepOf, stopStep, type TrialOptions, type TrialSteps } from './trial-steps'
+import {
+  ASK_EVERY_MS,
+  inLab,
+  LOG_LINES,
+  openPortSteps,
+  startStep,
+  stepOf,
+  stopStep,
+  type TrialOptions,
+  type TrialSteps,
+} from './trial-steps'
 
 const say = message.services.trial
 
@@ -42,10 +52,7 @@ const WRONG_PORT_FOR_MS = 10_000
 const GROUP = 'client'
 
 /** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
-export async function tryServices(
-  options: TrialOptions,
-  secrets: Secrets,
-): Promise<boolean> {
+export async function tryServices(options: TrialOptions, secrets: Secrets): Promise<boolean> {
   const plan = planFor(options)
   findPrograms(options, plan.cluster.services)
   const nodes = plan.cluster.nodes.map(({ id }) => id)
@@ -105,7 +112,9 @@ class ServicesTrial {
         const entries = entryNodes(this.plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
         await delay(REPORTED_WITHIN_MS)
         this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
-        await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () => this.lookForBypasses())
+        await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
+          this.lookForBypasses(),
+        )
         if (!this.isAborted()) await this.checkLinks()
         const nodes = cluster.nodes.map(({ id }) => id)
         for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)

@@ -62,7 +62,11 @@ export interface TrialOptions extends Configured {
 }
 
 /** Runs a trial in a lab of its own, and passes on what the nodes print. */
-export async function inLab<T>(options: TrialOptions, nodes: readonly string[], run: (lab: Lab) => Promise<T>): Promise<T> {
+export async function inLab<T>(
+  options: TrialOptions,
+  nodes: readonly string[],
+  run: (lab: Lab) => Promise<T>,
+): Promise<T> {
   const lab = new Lab(options.data)
   const tell = (): void => options.onLogs?.(Object.fromEntries(nodes.map((id) => [id, logEnd(lab.logFile(id))])))
   const timer = setInterval(tell, LOGS_EVERY_MS)

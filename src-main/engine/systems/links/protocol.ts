@@ -31,6 +31,8 @@ export interface LinksConfig<N extends LinkedNode = LinkedNode> {
 export type LinksReport =
   /** traffic between nodes that passes no proxy */
   | { type: 'leak'; what: Message }
+  /** another program has taken a node's public port */
+  | { type: 'lost-port'; port: number }
   /**
    * When each member last answered each other: `answeredNs[a][b]` is the last arrival of data from b at a that followed
    * an arrival of data from a at b. 0 = never. Rows and columns are in the order of `nodes`.
