@@ -14,14 +14,14 @@ import type { Archive } from './archive'
 import { storedCheckup } from './checkup/checkups'
 import { storedComparison } from './comparison/comparisons'
 
-export interface Described {
+export interface StudyView {
   title: string
   /** what `--json` prints */
   result: object
   document: Document
 }
 
-export interface StoredStudy extends Described {
+export interface StoredStudy extends StudyView {
   formats: readonly ReportFormat[]
   /** @param format one of `formats` */
   render(format: ReportFormat, print: Printer): Promise<string | Uint8Array>
@@ -31,7 +31,7 @@ interface Kind {
   /** @param id of a study of this kind */
   open(archive: Archive, id: string): StoredStudy | Promise<StoredStudy>
   /** @param ids at least one is that of a study of this kind */
-  compare?(archive: Archive, ids: readonly string[]): Described | Promise<Described>
+  compare?(archive: Archive, ids: readonly string[]): StudyView | Promise<StudyView>
 }
 
 const checkup: Kind = {
@@ -98,7 +98,7 @@ export async function storedStudy(archive: Archive, id: string): Promise<StoredS
  * Compares stored studies; null = none of the ids is that of a study which can be compared.
  * @throws FaultlineError if they don't make a pair, or if one has no result
  */
-export async function compareStudies(archive: Archive, ids: readonly string[]): Promise<Described | null> {
+export async function compareStudies(archive: Archive, ids: readonly string[]): Promise<StudyView | null> {
   const present = ids.map((id) => kindOf(archive, id))
   const kind = Object.values(kinds).find((one) => one.compare && present.includes(one))
   return kind?.compare?.(archive, ids) ?? null

@@ -75,7 +75,7 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
   const { report, timeline, faults, planText, badRequests } = model
   const { fromMs, toMs, nodes, leadership, bins } = timeline
   const ids = nodes.map(({ id }) => id)
-  const services = servicesOf(timeline, planText)
+  const services = filmServicesOf(timeline, planText)
   return {
     ...{ fromMs, toMs, leadership, services },
     nodes: nodes.map(({ id, spans }) => ({
@@ -115,7 +115,7 @@ export function filmOf(model: ReportModel, logs = model.logs): Film {
 }
 
 /** The plan of a run has the outline of its services, so today's description is not read. */
-function servicesOf({ links, nodes }: Timeline, planText: string): FilmServices | null {
+function filmServicesOf({ links, nodes }: Timeline, planText: string): FilmServices | null {
   const plan = links && nodes.length > 0 ? outlineOf(planText, noDescriptions)?.plan : null
   if (!links || !plan || !has(plan, 'services')) return null
   const { services } = plan.cluster

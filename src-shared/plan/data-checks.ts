@@ -8,7 +8,7 @@ import type { Text } from '../languages/text'
 import type { AnyOperation } from '../run/operation'
 import { type Capability, lacking } from './capabilities'
 
-export interface Check {
+export interface DataCheck {
   /** Every run with these capabilities is checked, whether or not its plan has an expectation about it. */
   needs: readonly Capability[]
   finds: keyof Results
@@ -29,10 +29,10 @@ const all = {
     readBack: { keyOf: ({ op, key }) => (op === 'get' ? undefined : key), unless: 'node-reports' },
   },
   linearizable: { needs: ['register'], finds: 'verdict' },
-} satisfies Record<string, Check>
+} satisfies Record<string, DataCheck>
 
 export type CheckName = keyof typeof all
-export const checks: Record<CheckName, Check> = all
+export const checks: Record<CheckName, DataCheck> = all
 export const checkNames = Object.keys(checks) as CheckName[]
 
 export const checksFor = (capabilities: readonly Capability[]): CheckName[] =>

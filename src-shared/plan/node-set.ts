@@ -154,10 +154,8 @@ class Parser {
     private readonly services: readonly PlanService[],
   ) {
     const independent = independentNodes({ services })
-    this.all = [
-      ...membersOf(nodes),
-      ...nodes.flatMap(({ id, spare }) => (!spare && independent.includes(id) ? id : [])),
-    ]
+    const running = nodes.flatMap(({ id, spare }) => (!spare && independent.includes(id) ? id : []))
+    this.all = [...new Set([...membersOf(nodes), ...running])]
     this.tokens = text.match(/[A-Za-z_]\w*|\d+|\S/g) ?? []
   }
 

@@ -31,6 +31,7 @@ import { readLoads } from './sections/load'
 import { readZones } from './sections/nodes'
 import { readObserve, readTraces } from './sections/observability'
 import { readMonkey, readPhases, readTimeline } from './sections/timeline'
+import { namedServices } from './services'
 import { Source, writtenText } from './source'
 import { causesOf, inOrder, problemAt, syntaxProblems } from './syntax'
 import { MONKEY } from './unfold'
@@ -349,7 +350,7 @@ function openPlan(source: Source, document: Document): PlanMap | null {
 function readPlan(map: PlanMap, given: Given): Plan {
   const title = map.read('title', fields.title)
   const { cluster, workload } = readCluster(map, given.systems)
-  const nodeIds = [...cluster.nodes.map((node) => node.id), ...cluster.services.map(({ name }) => name)]
+  const nodeIds = [...cluster.nodes.map((node) => node.id), ...namedServices(cluster).map(({ name }) => name)]
   const loads = readLoads(map, nodeIds, workload)
   const parts = {
     capabilities: capabilitiesOf({ cluster, workload }),

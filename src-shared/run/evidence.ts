@@ -18,7 +18,7 @@ export interface RunEvidence extends Pick<Report, 'end' | 'valid' | 'bad_baselin
 export type Checked = Pick<ExpectationResult, 'metric' | 'held'>
 
 /** What the list of runs knows about a run. `valid` and `verdict` are null until it is judged. */
-export interface Standing {
+export interface RunStatus {
   end: RunEnd | 'RUNNING'
   valid: boolean | null
   verdict: Verdict | null
@@ -33,7 +33,7 @@ const wentAsPlanned = ({ end, faults, bad_baseline }: Omit<RunEvidence, 'valid'>
   end === 'COMPLETED' && bad_baseline !== true && faults.every(({ not_shown }) => not_shown === undefined)
 
 /** Whether something else on the computer disturbed a run, or the run failed. Its times and ratios then say nothing. */
-export const isDisturbed = ({ end, valid }: Pick<Standing, 'end' | 'valid'>): boolean =>
+export const isDisturbed = ({ end, valid }: Pick<RunStatus, 'end' | 'valid'>): boolean =>
   end === 'ERRORED' || valid !== true
 
 /** Whether one miss of this expectation proves a defect, as a lost write does. */
@@ -54,7 +54,7 @@ export function verdictOfRun(run: Omit<RunEvidence, 'valid'>, expectations: read
 }
 
 /** Returns the verdict with which a run counts among several. */
-export function countedVerdict(run: Standing): Verdict {
+export function countedVerdict(run: RunStatus): Verdict {
   if (run.hasViolation) return 'NOT_HELD'
   return isDisturbed(run) ? 'INCONCLUSIVE' : (run.verdict ?? 'INCONCLUSIVE')
 }

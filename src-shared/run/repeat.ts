@@ -3,13 +3,13 @@
  * runs, and this file decides which of them count.
  */
 import type { Text } from '../languages/text'
-import { countedVerdict, hasViolation, isDisturbed, type Standing } from './evidence'
+import { countedVerdict, hasViolation, isDisturbed, type RunStatus } from './evidence'
 import type { ExpectationResult, Report, RunEnd, RunFigures, Tally, Verdict } from './report'
 
 export const REPEATS_MAX = 100
 
 /** What decides whether a run counts. */
-export interface Attempt extends Standing {
+export interface Attempt extends RunStatus {
   run: string
   seed: number
   stoppedBy: Text | null
@@ -43,7 +43,7 @@ export function countedOf(seed: number, attempts: readonly Attempt[]): Attempt |
   )
 }
 
-export function tallyOf(counted: readonly Standing[], planned: number): Tally {
+export function tallyOf(counted: readonly RunStatus[], planned: number): Tally {
   const count = (verdict: Verdict): number => counted.filter((one) => countedVerdict(one) === verdict).length
   return { held: count('HELD'), not_held: count('NOT_HELD'), of: counted.length, planned }
 }

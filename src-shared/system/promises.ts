@@ -56,7 +56,7 @@ export function readPromises(root: PlanMap, requests: readonly string[], service
   const map = root.map('promises', { known: [...Object.keys(fields), ...(services.length > 0 ? ['needs'] : [])] })
   const values = map.values(fields)
   const needs = map.map('needs', { known: requests })
-  const servicesOf = (request: string): string[] => {
+  const neededBy = (request: string): string[] => {
     const written = wordsOf(needs, request)
     for (const name of written.filter((one) => !services.includes(one)))
       root.source.error(needs.at(request), unknownName(name, services), nearestWord(name, services))
@@ -65,7 +65,7 @@ export function readPromises(root: PlanMap, requests: readonly string[], service
   return {
     ...values,
     freshReads: values.keepsWrites && values.freshReads, // the read of a lost write can't be fresh
-    needs: Object.fromEntries(needs.keys.map((request) => [request, servicesOf(request)])),
+    needs: Object.fromEntries(needs.keys.map((request) => [request, neededBy(request)])),
   }
 }
 

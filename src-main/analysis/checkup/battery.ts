@@ -169,7 +169,7 @@ function namingOf({ name }: PlanService): Naming {
       what === 'crash'
         ? { id: `${name}-${role}-dies`, name: say.roleDies(name, role), entry: { ...entry, target: role } }
         : {
-            id: `${name}-${what}-${role}`,
+            id: `${name}-${role}-${what}`,
             name: what === 'slow' ? inService.delayed(name, role, SLOW_LINK_MS) : inService[what](name, role),
             entry,
           },

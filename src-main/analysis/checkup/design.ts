@@ -75,11 +75,11 @@ interface VariantRuns {
   runs: StudyRun[]
 }
 
-/** Where a row stands. */
-type Standing = VariantRuns & Attempt
+/** A row with its runs so far. */
+type RowProgress = VariantRuns & Attempt
 
 interface Tried extends VariantRuns {
-  of: Standing
+  of: RowProgress
   count: Count
   settings: Record<string, string>
 }
@@ -110,16 +110,16 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   variant(name: string, soFar: StudyRuns): { plan: Plan; text: string } {
-    const { standings, long, remedies } = this.stateOf(soFar)
-    const { text } = [...standings, ...long.values(), ...remedies].find(({ variant }) => variant === name)!
+    const { progress, long, remedies } = this.stateOf(soFar)
+    const { text } = [...progress, ...long.values(), ...remedies].find(({ variant }) => variant === name)!
     return { plan: this.parse(text).plan!, text }
   }
 
   agenda(soFar: StudyRuns): Agenda {
-    const { standings, long, remedies } = this.stateOf(soFar)
-    const open = standings.filter(({ skipped, runs }) => skipped === null && needsAnother(runs))
+    const { progress, long, remedies } = this.stateOf(soFar)
+    const open = progress.filter(({ skipped, runs }) => skipped === null && needsAnother(runs))
     // The lengths of the other faults follow from the probe's first usable run.
-    const turnOf = ({ experiment, runs }: Standing): number =>
+    const turnOf = ({ experiment, runs }: RowProgress): number =>
       experiment === CONTROL ? -2 : experiment === this.probe && !runs.some(hasLength) ? -1 : runs.length
     const inOrder = open.toSorted((a, b) => turnOf(a) - turnOf(b))
     const waiting = [...long.values()].filter(({ runs }) => runs.length === 0)
@@ -132,18 +132,18 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   combine(soFar: StudyRuns, header: StudyHeader): Checkup {
-    const { standings, long, remedies, basis, reactionMs } = this.stateOf(soFar)
-    const rows = standings.map((one) =>
+    const { progress, long, remedies, basis, reactionMs } = this.stateOf(soFar)
+    const rows = progress.map((one) =>
       rowOf({ ...one, longRun: long.get(one)?.runs.find(hasLength) }, (finding) =>
         remedies
           .filter(({ of, count, runs }) => of === one && count.finding === finding && runs.length > 0)
           .map(remedyOf),
       ),
     )
-    const needs = likelyNeeds(standings)
+    const needs = likelyNeeds(progress)
     const unused = basis.control?.unused_links ?? []
     const { withinMs, outageMs, waitsMs } = promisesOf(basis.description)
-    const checked = standings[0]!.text
+    const checked = progress[0]!.text
     return {
       checkup: header.comparison,
       title: header.title,
@@ -152,7 +152,7 @@ export class CheckupDesign implements Design<Checkup> {
       started: header.started,
       end: header.end,
       seconds: header.seconds,
-      ...conclusionOf(rows, isBroken(standings[0]!), this.agenda(soFar).next === null),
+      ...conclusionOf(rows, isBroken(progress[0]!), this.agenda(soFar).next === null),
       promises: {
         keeps_writes: this.expects(checked, 'lost_writes'),
         fresh_reads: this.expects(checked, 'linearizable'),
@@ -177,29 +177,29 @@ export class CheckupDesign implements Design<Checkup> {
     const promises = promisesOf(this.basis.description)
     const control = runsOf(CONTROL.id, soFar).find(isClean)?.report ?? null
     const shortest = { ...this.basis, control, faultMs: shortestFaultMs(promises) }
-    const probes = this.probe ? this.standingsOf(this.probe, shortest, soFar) : []
+    const probes = this.probe ? this.progressOf(this.probe, shortest, soFar) : []
     const probed = probes.at(-1)?.runs.find(hasLength)
     const reactionMs = probed ? reactionIn(probed) : null
     const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
-    const all = this.experiments.flatMap((one) => (one === this.probe ? probes : this.standingsOf(one, basis, soFar)))
-    const standings = isBroken(all[0]!)
+    const all = this.experiments.flatMap((one) => (one === this.probe ? probes : this.progressOf(one, basis, soFar)))
+    const progress = isBroken(all[0]!)
       ? all.map((one, index) => (index === 0 ? one : { ...one, skipped: notTried(say.rows.afterControl) }))
       : all
-    const long = new Map(standings.filter(needsLongRun).map((one) => [one, this.longRunOf(one, soFar)]))
-    return { standings, long, remedies: standings.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
+    const long = new Map(progress.filter(needsLongRun).map((one) => [one, this.longRunOf(one, soFar)]))
+    return { progress, long, remedies: progress.flatMap((one) => this.remediesFor(one, soFar)), basis, reactionMs }
   }
 
   /**
    * Returns the experiment with a fault that is long enough, as far as its runs tell. Before it come the attempts that
    * were too short but had a severe finding, because a longer fault may not show it.
    */
-  private standingsOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): Standing[] {
+  private progressOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): RowProgress[] {
     const ms = lengthOf(experiment, basis)
     const variant = isRetry ? `${experiment.id} for ${formatDuration(ms)}` : experiment.id
     const text = this.textOf(experiment, basis)
     const runs = runsOf(variant, soFar)
     const { id, name } = experiment
-    const standing = {
+    const row = {
       id,
       name,
       experiment,
@@ -212,13 +212,13 @@ export class CheckupDesign implements Design<Checkup> {
     const faultMs = basis.faultMs * LONGER_FACTOR
     const run = runs.find(hasLength)
     const isTooShort = run && (experiment === this.probe ? reactionIn(run) === null : missedNodes(run).length > 0)
-    if (!isTooShort || faultMs > FAULT_MS_MAX) return [standing]
-    const longer = this.standingsOf(experiment, { ...basis, faultMs }, soFar, true)
+    if (!isTooShort || faultMs > FAULT_MS_MAX) return [row]
+    const longer = this.progressOf(experiment, { ...basis, faultMs }, soFar, true)
     if (!countsOf(runs).some(({ finding }) => isSevere(finding))) return longer
-    return [{ ...standing, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
+    return [{ ...row, id: `${id}-${formatDuration(ms)}`, name: say.experiments.briefly(name, ms) }, ...longer]
   }
 
-  private longRunOf({ experiment, basis }: Standing, soFar: StudyRuns): VariantRuns {
+  private longRunOf({ experiment, basis }: RowProgress, soFar: StudyRuns): VariantRuns {
     const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
     return {
       variant,
@@ -238,8 +238,8 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   /** Returns the remedies for the confirmed findings of an experiment, up to the first that works for each. */
-  private remediesFor(standing: Standing, soFar: StudyRuns): Tried[] {
-    const { experiment, basis, runs, skipped } = standing
+  private remediesFor(row: RowProgress, soFar: StudyRuns): Tried[] {
+    const { experiment, basis, runs, skipped } = row
     if (skipped !== null || needsAnother(runs)) return []
     return countsOf(runs)
       .filter(isRepeated)
@@ -248,11 +248,11 @@ export class CheckupDesign implements Design<Checkup> {
           .filter((one) => one.prevents === count.finding)
           .filter((one) => isAmong(experiment.id, one.in))
           .map(({ settings }): Tried => {
-            const variant = `${standing.variant} with ${Object.entries(settings)
+            const variant = `${row.variant} with ${Object.entries(settings)
               .map((one) => one.join('='))
               .join(' ')}`
             const text = this.textOf(experiment, basis, settings)
-            return { of: standing, count, settings, variant, text, runs: runsOf(variant, soFar) }
+            return { of: row, count, settings, variant, text, runs: runsOf(variant, soFar) }
           })
           .filter(({ text }) => this.changesSettings(text))
         const last = all.findIndex((one) => isUndecided(one) || preventsIn(one))
@@ -292,7 +292,7 @@ function runsOf(variant: string, soFar: StudyRuns): StudyRun[] {
 }
 
 /** Only a dependency that stays silent shows how long its callers are willing to wait. */
-const needsLongRun = ({ experiment: { entry, demand }, runs }: Standing): boolean =>
+const needsLongRun = ({ experiment: { entry, demand }, runs }: RowProgress): boolean =>
   demand.kind === 'dependency' && entry!['mode'] === 'drop' && runs.filter(hasEndlessWaits).length >= CONFIRMATIONS
 
 const hasLength = ({ report }: StudyRun): boolean => isUsable(report)
@@ -308,7 +308,7 @@ function reactionIn({ report }: StudyRun): number | null {
 const RESTART_MS = 1_000
 
 /** Whether the system has failed without a fault. A single slow run is forgiven, a single lost write is not. */
-function isBroken({ runs, skipped }: Standing): boolean {
+function isBroken({ runs, skipped }: RowProgress): boolean {
   if (skipped !== null || countsOf(runs).some(({ finding }) => isSevere(finding))) return true
   return !needsAnother(runs) && (!runs.some(isClean) || countsOf(runs).some(isRepeated))
 }

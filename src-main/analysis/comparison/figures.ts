@@ -35,7 +35,7 @@ const say = message.studies.answers
 
 const ALPHA = 0.05
 
-interface Standing extends Entrant {
+interface Contender extends Entrant {
   configuration: RunConfiguration
   rounds: (StudyRun | null)[]
   counted: StudyRun[]
@@ -50,7 +50,7 @@ export function figureDesign(comparison: FigureComparison): Design<FigureResult>
     plans: configurations.map(({ plan }) => plan),
     variant: (name) => configurations.find((one) => one.name === name)!,
     agenda(soFar) {
-      const all = standingsOf(comparison, soFar)
+      const all = contendersOf(comparison, soFar)
       const lacking = all.flatMap(({ name, rounds, isOut }) => (isOut ? [] : lackingIn(name, rounds)))
       const done = all.reduce((sum, { counted }) => sum + counted.length, 0)
       return { next: interleaved(lacking, soFar.seeds[0]!)[0] ?? null, done, left: lacking.length }
@@ -63,9 +63,9 @@ export function figureDesign(comparison: FigureComparison): Design<FigureResult>
 const signOf = ({ configurations }: FigureComparison, index: number): number =>
   isMoreBetter(configurations[0]!.plan.measures![index]!.metric) ? -1 : 1
 
-function standingsOf(comparison: FigureComparison, soFar: StudyRuns): Standing[] {
+function contendersOf(comparison: FigureComparison, soFar: StudyRuns): Contender[] {
   const sign = signOf(comparison, 0)
-  const all = comparison.configurations.map((configuration): Standing => {
+  const all = comparison.configurations.map((configuration): Contender => {
     const rounds = roundsOf(configuration.name, soFar)
     const counted = rounds.filter((run) => run !== null)
     const reports = counted.map(({ report }) => report)
@@ -94,7 +94,7 @@ function standingsOf(comparison: FigureComparison, soFar: StudyRuns): Standing[]
 }
 
 function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyHeader): FigureResult {
-  const all = standingsOf(comparison, soFar)
+  const all = contendersOf(comparison, soFar)
   const isComplete = header.end === 'COMPLETED'
   const configurations = all.map(({ configuration, counted, isOut, lacking }, index): ComparedConfiguration => {
     const [figure = null, against = null] = spreadsOf(counted)
@@ -158,14 +158,14 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
 }
 
 interface Duel {
-  rival: Standing
+  rival: Contender
   isBeaten: boolean
   pair: RankedPair
 }
 
 /** Returns a measure of the usable runs of two configurations. */
-function measuresOf(a: Standing, b: Standing, index: number): Samples {
-  const bySeed = ({ counted }: Standing): Map<number, number> =>
+function measuresOf(a: Contender, b: Contender, index: number): Samples {
+  const bySeed = ({ counted }: Contender): Map<number, number> =>
     new Map(
       counted.flatMap(({ report }) => {
         const value = valueOf(report, index)
@@ -175,10 +175,10 @@ function measuresOf(a: Standing, b: Standing, index: number): Samples {
   return samplesOf(bySeed(a), bySeed(b))
 }
 
-const missedShare = ({ scores }: Standing): number => scores.filter(({ isMissed }) => isMissed).length / scores.length
+const missedShare = ({ scores }: Contender): number => scores.filter(({ isMissed }) => isMissed).length / scores.length
 
 /** Compares the first of the ranking with each of the others. */
-function duelsOf([leader, ...rivals]: readonly Standing[], { difference: margin }: FigureComparison): Duel[] {
+function duelsOf([leader, ...rivals]: readonly Contender[], { difference: margin }: FigureComparison): Duel[] {
   if (!leader) return []
   const tests = rivals.map((rival) => {
     const samples = measuresOf(leader, rival, 0)
@@ -222,13 +222,13 @@ const open = (...sentences: Message[]): Answer => ({ name: null, sentences })
 
 /** @param isEnough whether the plan has all that a recommendation needs */
 function answerOf(
-  ranking: readonly Standing[],
+  ranking: readonly Contender[],
   duels: readonly Duel[],
   results: readonly ComparedConfiguration[],
   comparison: FigureComparison,
   isEnough: boolean,
 ): Answer {
-  const resultOf = ({ name }: Standing): ComparedConfiguration => results.find((one) => one.name === name)!
+  const resultOf = ({ name }: Contender): ComparedConfiguration => results.find((one) => one.name === name)!
   const leader = ranking[0]!
   if (!leader.isFit) return noneOf(ranking.map(resultOf))
   const best = resultOf(leader)
@@ -269,7 +269,7 @@ function answerOf(
 }
 
 /** Says in how many of their common rounds the leader was ahead of a rival, unless it never was. */
-function roundsWon(leader: Standing, rival: Standing): Message[] {
+function roundsWon(leader: Contender, rival: Contender): Message[] {
   const gaps = gapsOf(leader, rival)
   const won = gaps.filter((gap) => gap < 0).length
   return won === 0 ? [] : [say.roundsWon(leader.name, rival.name, won, gaps.length)]
@@ -279,7 +279,11 @@ function roundsWon(leader: Standing, rival: Standing): Message[] {
  * Returns the first fit configuration with a better second figure than the leader: in every run against every run, or
  * beyond chance in every round.
  */
-function priceOf(leader: Standing, ranking: readonly Standing[], comparison: FigureComparison): Standing | undefined {
+function priceOf(
+  leader: Contender,
+  ranking: readonly Contender[],
+  comparison: FigureComparison,
+): Contender | undefined {
   const resolution = RESOLUTION[metrics[leader.configuration.plan.measures![1]!.metric as Metric].unit]
   const isCost = (difference: number): boolean => signOf(comparison, 1) * difference > resolution
   return ranking.find((one) => {

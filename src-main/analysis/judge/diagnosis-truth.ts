@@ -1,6 +1,7 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
 import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
+import { namedServices } from '@shared/plan/services'
 import {
   type Cause,
   type Finding,
@@ -28,7 +29,7 @@ export function diagnosisOf(
   const { incidents } = diagnose(operatorView(run, plan, good, alerts))
   const nodes = plan.cluster.nodes.map(({ id }) => id)
   const truth = truthOf(faults.results, faults.records, nodes, run.horizonMs)
-  return { incidents, truth: compare(truth, incidents, plan.cluster.services) }
+  return { incidents, truth: compare(truth, incidents, namedServices(plan.cluster)) }
 }
 
 /** How long the effects of a fault can outlast it, such as a node that is restarting or a queue that drains. */

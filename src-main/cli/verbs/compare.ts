@@ -17,7 +17,7 @@ import type { ReportModel } from '@shared/run/report'
 import { noDescriptions, type Systems } from '@shared/system/in-plan'
 import { Archive } from '../../engine/archive'
 import { comparisonStudy, outcomeOf } from '../../engine/comparison/comparisons'
-import { compareStudies, type Described } from '../../engine/stored-studies'
+import { compareStudies, type StudyView } from '../../engine/stored-studies'
 import { requireOutput, writeNew } from '../../output/write'
 import { renderDocument } from '../../report/formats'
 import { htmlOf } from '../../report/html'
@@ -78,7 +78,7 @@ export const compare = verb({
   run: (call) => (call.argument.length > 1 ? compareStored(call) : comparePlan(call)),
 })
 
-async function comparedRuns(archive: Archive, ids: readonly string[]): Promise<Described> {
+async function comparedRuns(archive: Archive, ids: readonly string[]): Promise<StudyView> {
   for (const run of ids) await archive.judgeAgain(run, JUDGING_MS_MAX)
   const runs: ReportModel[] = []
   for (const run of ids) runs.push(await archive.model(run))

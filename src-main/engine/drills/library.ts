@@ -122,7 +122,12 @@ const idOf = (text: string): string => `plan-${sha256Of(text).slice(0, 12)}`
 /** @param folder to which the path of a description is relative */
 function drillOf(written: string, id: string, folder = homedir()): Drill {
   const text = portable(written, folder)
-  const systems = systemsFrom(folder)
+  const here = systemsFrom(folder)
+  // A drill can be read and sealed without its description. Only its start needs that.
+  const systems: Systems = (reference) => {
+    const found = here(reference)
+    return found && 'description' in found ? found : null
+  }
   const prepared = drillPlan(text, systems, 1, HEALTHY_MS_MAX)
   if (!prepared) {
     const problem = parsePlan(text, systems).problems.find(({ severity }) => severity === 'error')

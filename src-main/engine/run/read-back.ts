@@ -5,7 +5,7 @@
 import type { Message } from '@shared/languages/text'
 import type { Capability } from '@shared/plan/capabilities'
 import type { RetrySettings } from '@shared/plan/client'
-import { type Check, checks, checksFor } from '@shared/plan/data-checks'
+import { type DataCheck, checks, checksFor } from '@shared/plan/data-checks'
 import { type OperationRecord, READ_BACK } from '@shared/run/operation'
 import { createClient } from '../../workload/client'
 import { ClientPrograms } from '../../workload/client-programs'
@@ -19,7 +19,7 @@ const RETRY: RetrySettings = { times: 5, backoff: 'fixed', waitMs: 100, maxWaitM
 
 /** Collects the keys to read, while the load runs. */
 export class KeysToRead {
-  private readonly wanted: NonNullable<Check['readBack']>[]
+  private readonly wanted: NonNullable<DataCheck['readBack']>[]
   private readonly keys = new Set<string>()
 
   constructor(capabilities: readonly Capability[]) {

@@ -151,7 +151,7 @@ export const planFields = {
 
   entry: {
     id: 'name of this entry',
-    idRule: 'a name of letters, digits, - and _ (at most 40)',
+    idRule: 'a name of letters, digits, - and _ (at most 60)',
     phase: 'phase of the fault; `at` counts from its start',
     at: 'when the fault begins, e.g. at: 2s',
     for: 'how long the fault lasts; the default is until the phase ends',

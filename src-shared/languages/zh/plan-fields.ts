@@ -148,7 +148,7 @@ export const planFields: typeof en.planFields = {
 
   entry: {
     id: '这个条目的名称',
-    idRule: '由字母、数字、- 和 _ 组成的名称（最多 40 个字符）',
+    idRule: '由字母、数字、- 和 _ 组成的名称（最多 60 个字符）',
     phase: '故障所在的阶段，`at` 从该阶段开始算起',
     at: '故障开始的时间，例如 at: 2s',
     for: '故障持续多久；默认持续到阶段结束',

@@ -46,7 +46,7 @@ export const entryFields = {
   id: text({
     help: message.planFields.entry.id,
     maxLength: 100,
-    pattern: /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/,
+    pattern: /^[A-Za-z0-9][A-Za-z0-9_-]{0,59}$/,
     like: message.planFields.entry.idRule,
   }),
   phase: {

@@ -136,7 +136,7 @@ requests: { order: POST /orders }
     const [alone, inside] = await Promise.all(['valkey-sentinel', file].map((system) => examined(system)))
     const expected = batteryOf(alone!.plan)
       .slice(1)
-      .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies')}`)
+      .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies').replace(/(\w+)-(leader|follower)$/, '$2-$1')}`)
     expect(batteryOf(inside!.plan).map(({ id }) => id)).toEqual([
       'no-fault',
       'web-dies',
@@ -149,7 +149,7 @@ requests: { order: POST /orders }
     const { result, row } = await checkedUp(file, undefined, { stopAfter: 0 })
     expect(result.rows.filter(({ plan }) => plan === null).map(({ id, sentence }) => `${id}: ${sentence}`)).toEqual([])
     expect(['cache-rolling-restart', 'cache-power-cut'].map((id) => row(id).target)).toEqual(['cache', 'cache'])
-    expect(`${row('cache-isolate-leader').name}`).toBe('The leader of cache is isolated')
+    expect(`${row('cache-leader-isolate').name}`).toBe('The leader of cache is isolated')
   })
 
   it('says that a power cut without a finding has not checked the data', async () => {

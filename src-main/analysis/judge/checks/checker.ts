@@ -25,10 +25,10 @@ export interface History {
 export type Checker<Result> = (history: History) => {
   /** Gets the operations of each key once, in the order of their start. Named requests have no keys: see `run.requests`. */
   add?(key: string, operations: readonly RegisterRecord[]): void
-  finish(): Finding<Result>
+  finish(): CheckOutcome<Result>
 }
 
-export interface Finding<Result> {
+export interface CheckOutcome<Result> {
   /** null = unknown */
   result: Result | null
   /** a few operations that show a violation */
