@@ -9,7 +9,7 @@ import { integer, text } from '@shared/plan/field'
 import { type Format, missing, type Opened, readFormat } from '@shared/plan/format'
 import type { PlanMap } from '@shared/plan/map'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/services'
+import { namedServices } from '@shared/plan/service-names'
 import { writtenText } from '@shared/plan/source'
 import { nameOf } from './names'
 

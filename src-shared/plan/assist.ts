@@ -12,7 +12,8 @@ import { faultKinds } from './faults'
 import { helpOfKey } from './key-help'
 import { wholeOutlineOf } from './parse'
 import type { Plan } from './plan'
-import { linkNames, namedServices } from './services'
+import { namedServices } from './service-names'
+import { linkNames } from './services'
 import { joinPath, type Source, type ValueHelp } from './source'
 
 export interface Completion {

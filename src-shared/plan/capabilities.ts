@@ -2,6 +2,7 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
+import { namedServices } from './service-names'
 import type { Workload } from './workload'
 
 export type Capability =
@@ -80,7 +81,7 @@ const OF_SYSTEMS = {
 
 export function capabilitiesOf({ cluster: { system, services }, workload }: Capable): Capability[] {
   const all: Capability[] = [...OF_SYSTEMS[system]]
-  if (services.some(({ name }) => name !== '')) all.push('services', 'link-addresses')
+  if (namedServices({ services }).length > 0) all.push('services', 'link-addresses')
   else all.push('quorum')
   if (services.some(({ hasPeers }) => hasPeers)) all.push('peers')
   if (services.some(({ isLed }) => isLed)) all.push('leader')

@@ -5,7 +5,8 @@ import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, va
 import { faultKinds } from './faults'
 import { outlineOf, parsePlan } from './parse'
 import { type Plan, SYSTEMS } from './plan'
-import { linkNames, namedServices, SERVICES_RATE_PER_S } from './services'
+import { namedServices } from './service-names'
+import { linkNames, SERVICES_RATE_PER_S } from './services'
 
 type Edit = (text: string) => EditResult
 const without =

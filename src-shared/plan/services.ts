@@ -5,13 +5,8 @@
 import { type Link, linksBetween } from './faults/shapes'
 import type { PlanService } from './plan'
 import { isRole } from './roles'
+import { UNNAMED } from './service-names'
 import type { Workload } from './workload'
-
-/**
- * The name of the only service of a system whose file has no `services`: our own nodes, etcd, or a described cluster.
- * People know it by its nodes, so no target, text or result names it.
- */
-export const UNNAMED = ''
 
 export const REPLICAS_MAX = 9
 /** The load that new plans begin with: light, since a request can cause many calls, but enough for the fastest alert. */
@@ -25,10 +20,6 @@ interface System {
   cluster: Cluster
   workload: Workload
 }
-
-/** Returns the services that people can name. */
-export const namedServices = <S extends { name: string }>({ services }: { services: readonly S[] }): S[] =>
-  services.filter(({ name }) => name !== UNNAMED)
 
 /** Returns `web` for a single replica, otherwise `web1`, `web2` … */
 export const replicaIds = (service: string, count: number): string[] =>

@@ -9,7 +9,7 @@ import type { PlanNode, PlanService, Target } from './plan'
 import { isRole, placeOf } from './roles'
 import { type NamedTargets, SAME_AS, sameTarget } from './same'
 import { parseServiceTarget } from './service-targets'
-import { namedServices } from './services'
+import { namedServices } from './service-names'
 
 const roleTargets = ['leader', 'follower', 'any', 'all', 'minority', 'majority'] as const
 type RoleTarget = (typeof roleTargets)[number]

@@ -2,7 +2,7 @@
  * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
-import { UNNAMED } from '../plan/services'
+import { UNNAMED } from '../plan/service-names'
 import type { KnownAs } from './known-as'
 import type { NamedClient, NamedRequest, Trust } from './named/request'
 import type { ClientProgram } from './program'

@@ -3,7 +3,8 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { httpLinks } from '@shared/plan/capabilities'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
-import { entryServices, linkNames, UNNAMED } from '@shared/plan/services'
+import { UNNAMED } from '@shared/plan/service-names'
+import { entryServices, linkNames } from '@shared/plan/services'
 import { endsOf } from '@shared/run/impact'
 
 const say = message.checkups.experiments

@@ -1,7 +1,7 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
 import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/services'
+import { namedServices } from '@shared/plan/service-names'
 import {
   type Cause,
   type Finding,

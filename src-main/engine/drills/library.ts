@@ -14,7 +14,7 @@ import { actionsFor, drillPlan, drillSectionOf, HEALTHY_MS_MAX, withWholeInciden
 import { totalRatePerS } from '@shared/plan/loads'
 import { parsePlan } from '@shared/plan/parse'
 import { planDurationMs } from '@shared/plan/phases'
-import { namedServices } from '@shared/plan/services'
+import { namedServices } from '@shared/plan/service-names'
 import type { Slo } from '@shared/plan/plan'
 import { type DrillReference, drillReference } from '@shared/run/drill'
 import type { Systems } from '@shared/system/in-plan'

@@ -1,5 +1,6 @@
 /** Turns the named requests of a description into what the load generator gets. The engine calls it before a run. */
 import { resolve } from 'node:path'
+import { UNNAMED } from '@shared/plan/service-names'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import {
@@ -44,7 +45,7 @@ export function prepareNamed(
     const kept = keptValuesOf(request, requests)
     return placeholdersOf(request).filter((name) => !kept.includes(name) && !isOfRequests(name))
   })
-  const endpoints = { '': { nodes: node === null ? null : [node], isHttps, host: null }, ...services }
+  const endpoints = { [UNNAMED]: { nodes: node === null ? null : [node], isHttps, host: null }, ...services }
   const workload: NamedWorkload = {
     kind: 'named',
     requests,

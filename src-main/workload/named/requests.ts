@@ -1,6 +1,7 @@
 /** The named requests of a description, ready to be sent: with their files, secrets and sources of values. */
 import { randomBytes } from 'node:crypto'
 import type { ConnectionOptions } from 'node:tls'
+import { UNNAMED } from '@shared/plan/service-names'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import {
   type Endpoint,
@@ -105,7 +106,7 @@ export class NamedRequests {
       return column === undefined ? [] : [{ column, rows }]
     })
     const hasKey = placeholders.includes('key')
-    const endpoint = this.workload.services[request.to ?? ''] ?? ANY_NODE
+    const endpoint = this.workload.services[request.to ?? UNNAMED] ?? ANY_NODE
     const judge = new Judge(request, this.fixed, this.secrets, this.credentials)
     return {
       request,

@@ -1,6 +1,7 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
 import type { Plan } from '@shared/plan/plan'
-import { callLinks, entryNodes, memberLinks, namedServices } from '@shared/plan/services'
+import { namedServices } from '@shared/plan/service-names'
+import { callLinks, entryNodes, memberLinks } from '@shared/plan/services'
 import type { TruthRow } from '@shared/run/diagnosis'
 import { endsOf } from '@shared/run/impact'
 

@@ -1,5 +1,6 @@
 /** The steps of `system try` that send each named request, as the load generator does. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { UNNAMED } from '@shared/plan/service-names'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { inOrderOfNeeds, keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/system/named/request'
@@ -37,7 +38,7 @@ export async function checkNamedRequests(
         steps.report({ step: 'request', request: name, remedy: say.notSent(lacking) })
         continue
       }
-      const replicas = workload.services[to ?? '']?.nodes ?? [nodes[0]!.id]
+      const replicas = workload.services[to ?? UNNAMED]?.nodes ?? [nodes[0]!.id]
       let isGood = true
       for (const node of request.forget.length > 0 ? replicas.slice(0, 1) : replicas) {
         if (steps.isAborted()) return false
