@@ -41,7 +41,7 @@ export class FaultlineError extends Error {
 }
 
 /** Returns what an error says, for people. */
-export const textOf = (error: unknown): Text =>
+export const errorText = (error: unknown): Text =>
   error instanceof Error && 'text' in error && isMessage(error.text) ? error.text : messageOf(error)
 
 /** Returns what an error says in English, for logs and other programs. */

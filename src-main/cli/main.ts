@@ -1,6 +1,6 @@
 /** Entry point of the command line: runs the verb, and turns failures into messages and exit codes. */
 import { z } from 'zod'
-import { type FailureCode, FaultlineError, textOf } from '@shared/failure'
+import { type FailureCode, FaultlineError, errorText } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { VERSION } from '@shared/version'
@@ -64,7 +64,7 @@ function reportFailure(error: unknown, json: boolean): number {
   if (error instanceof FaultlineError || error instanceof StoreFailure) {
     const { code, remedy } = error
     const problems = error instanceof BadPlan && { problems: error.problems }
-    printFailure(json, { code, message: textOf(error), remedy, ...problems })
+    printFailure(json, { code, message: errorText(error), remedy, ...problems })
     return error instanceof FaultlineError ? exitCodes[error.code] : EXIT.missing
   }
   const refusal = explainRefusal(error)

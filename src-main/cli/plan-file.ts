@@ -123,17 +123,16 @@ export function readText(file: string, wanted?: Wanted): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
   const decoded = decodeText(readBytes(file, wanted ? GENERATED_BYTES_MAX : WRITTEN_BYTES_MAX))
-  if ('problem' in decoded) throw usageError(say.undecodable(nameOf(file), decoded.problem), decoded.remedy)
-  if (wanted) requireKind(nameOf(file), decoded.text, wanted)
+  if ('problem' in decoded) throw usageError(say.undecodable(inputName(file), decoded.problem), decoded.remedy)
+  if (wanted) requireKind(inputName(file), decoded.text, wanted)
   return decoded.text
 }
 
 /** @throws FaultlineError for a file that can't be read, or is larger */
-const readBytes = (file: string, bytesMax: number): Buffer =>
-  reading(file, () => readInput(inputOf(file), bytesMax))
+const readBytes = (file: string, bytesMax: number): Buffer => reading(file, () => readInput(inputOf(file), bytesMax))
 
 const inputOf = (file: string): Input => (file === '-' ? 0 : resolve(file))
-const nameOf = (file: string): Text => (file === '-' ? say.standardInput : file)
+const inputName = (file: string): Text => (file === '-' ? say.standardInput : file)
 
 /** Yields the text of a history, which can be too long for one string. @throws as `readText` */
 export function* readInPieces(file: string): Generator<string> {
@@ -142,10 +141,10 @@ export function* readInPieces(file: string): Generator<string> {
     const next = (): Buffer => reading(file, () => pieces.next().value ?? Buffer.alloc(0))
     let piece = next()
     const encoding = encodingOf(piece)
-    if ('problem' in encoding) throw usageError(say.undecodable(nameOf(file), encoding.problem), encoding.remedy)
+    if ('problem' in encoding) throw usageError(say.undecodable(inputName(file), encoding.problem), encoding.remedy)
     const decoder = new TextDecoder(encoding.name, { fatal: true })
     let text = decoder.decode(piece, { stream: true })
-    requireKind(nameOf(file), text, 'history')
+    requireKind(inputName(file), text, 'history')
     const hasOldLineEnds = text.includes('\r') && !text.includes('\n') // those of the classic Mac OS
     for (; piece.length > 0; text = decoder.decode(piece, { stream: true })) {
       yield hasOldLineEnds ? text.replaceAll('\r', '\n') : text
@@ -154,7 +153,7 @@ export function* readInPieces(file: string): Generator<string> {
     yield decoder.decode()
   } catch (error) {
     if (!(error instanceof TypeError)) throw error
-    throw usageError(say.undecodable(nameOf(file), message.reading.notIn('UTF-8')), message.reading.saveAsUtf8)
+    throw usageError(say.undecodable(inputName(file), message.reading.notIn('UTF-8')), message.reading.saveAsUtf8)
   } finally {
     pieces.return(null)
   }
@@ -167,7 +166,7 @@ function reading<T>(file: string, read: () => T): T {
     protectInput(inputOf(file))
     return result
   } catch (error) {
-    throw usageError(say.unreadable(file === '-' ? nameOf(file) : resolve(file), fileErrorText(error)))
+    throw usageError(say.unreadable(file === '-' ? inputName(file) : resolve(file), fileErrorText(error)))
   }
 }
 

@@ -1,7 +1,7 @@
 /** Draws the first part of a result for the terminal, and derives the exit code of a run. */
 import { words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Document, plainWith, textOf } from '@shared/result/document'
+import { type Block, type Document, plainWith, cellText } from '@shared/result/document'
 import { localTime } from '@shared/result/numbers'
 import { widthOf, wrapped } from '@shared/result/width'
 import type { Report, ReportModel } from '@shared/run/report'
@@ -41,14 +41,14 @@ export function linesOf(block: Block, width = WIDTH): string[] {
       return [...(block.title === undefined ? [] : [block.title]), ...block.text.split('\n')]
     case 'figures':
       return aligned(
-        block.figures.map(({ name, value, quantity, note }) => [name, plain(textOf(value, quantity)), note]),
+        block.figures.map(({ name, value, quantity, note }) => [name, plain(cellText(value, quantity)), note]),
       )
     case 'facts':
       return aligned(block.facts.map(({ name, value }) => [name, plain(value)]))
     case 'table': {
       const rows = [
         block.columns.map(({ name }) => name),
-        ...block.rows.map((row) => row.map((cell, i) => plain(textOf(cell, block.columns[i]!.quantity)))),
+        ...block.rows.map((row) => row.map((cell, i) => plain(cellText(cell, block.columns[i]!.quantity)))),
       ]
       if (block.isMain) return withSentencesBelow(rows, width)
       return block.isWide ? [block.title ?? '', ...inPieces(rows, width)] : aligned(rows)

@@ -3,7 +3,7 @@
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { megabytes } from '@shared/result/numbers'
@@ -167,7 +167,7 @@ async function checkPorts(): Promise<Finding> {
     await freePorts(PORTS_OF_FIVE_NODES)
     return { found: message.doctor.ports(PORTS_OF_FIVE_NODES, ephemeralStart()), remedy: null, needed: true }
   } catch (error) {
-    return { found: textOf(error), remedy: message.doctor.freePorts, needed: true }
+    return { found: errorText(error), remedy: message.doctor.freePorts, needed: true }
   }
 }
 

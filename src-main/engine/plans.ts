@@ -7,7 +7,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { UnreadableFile } from '@shared/api/contract'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/edit'
@@ -168,7 +168,7 @@ export function fileErrorText(error: unknown): Text {
     case 'EPERM':
       return message.archive.file.forbidden
     default:
-      return textOf(error)
+      return errorText(error)
   }
 }
 

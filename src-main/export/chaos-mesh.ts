@@ -10,7 +10,7 @@ import { translate } from './chaos-mesh-faults'
 import type { ChaosObject } from './chaos-mesh-objects'
 import { finderScript, rightsOf, runScript } from './chaos-mesh-scripts'
 import { activeMs, type Exported, headOf, type Note, type Observed, unusedSections, yamlOf } from './exported'
-import { ENTRY, FIND_LEADER, nameOf, partName, type TemplateNames, templateNames } from './names'
+import { ENTRY, FIND_LEADER, kubernetesName, partName, type TemplateNames, templateNames } from './names'
 import type { Draw } from './pods'
 import { FaultPods } from './service-pods'
 import { type DeployedCluster, EXAMPLE_IMAGE, isCluster, type KubernetesTarget, LEADER_LABEL } from './target'
@@ -50,7 +50,7 @@ export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTa
   const hasFinder = cluster !== undefined && types.includes('Task')
   notes.push(...unusedSections(plan, 'Chaos Mesh'), ...(hasFinder ? finderNotes(cluster, branches.length) : []))
   const withinMs = planDurationMs(plan) + SLACK_MS
-  const name = nameOf(plan.title)
+  const name = kubernetesName(plan.title)
   const workflow = {
     apiVersion: 'chaos-mesh.org/v1alpha1',
     kind: 'Workflow',

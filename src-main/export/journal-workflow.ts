@@ -11,7 +11,7 @@ import { jsonOf } from '@shared/text'
 import { distinct } from './exported'
 import { type Evidence, type FaultMoment, lastLine, listAt, textAt, valueAt } from './journal-entries'
 import { type Span, spanOf, spanText, timeOf } from './journal-times'
-import { FIND_LEADER, nameOf, templateNames } from './names'
+import { FIND_LEADER, kubernetesName, templateNames } from './names'
 
 const say = message.journals
 
@@ -72,7 +72,7 @@ function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted):
     ([path, own]) => ({ path: path.replace(/^\//, ''), name: workflowOf(own[0]), own, ...spanOf(own.map(startOf)) }),
   )
   // `generateName` in place of `name` adds five of these characters.
-  const exported = new RegExp(`^(?:${nameOf(title)}(?:-[b-df-hj-np-tv-xz24-9]{5})?)?$`)
+  const exported = new RegExp(`^(?:${kubernetesName(title)}(?:-[b-df-hj-np-tv-xz24-9]{5})?)?$`)
   const named = runs.filter(({ name, path }) =>
     workflow === null ? exported.test(name) : [name, path].includes(workflow),
   )
@@ -84,7 +84,7 @@ function ownNodes(nodes: readonly unknown[], { title, span, workflow }: Wanted):
     'usage',
     found.length > 0
       ? say.workflow.several(spanText(span), listed)
-      : say.workflow.none(spanText(span), workflow ?? nameOf(title), listed),
+      : say.workflow.none(spanText(span), workflow ?? kubernetesName(title), listed),
     say.workflow.nameIt,
   )
 }

@@ -23,8 +23,9 @@ export function templateNames(ids: readonly string[]): Map<string, TemplateNames
   const namesOf = (branch: string): [string, string, string] => [branch, `${branch}-wait`, `${branch}-fault`]
   return new Map(
     ids.map((id, index) => {
-      let names = namesOf(nameOf(id))
-      for (let number = 2; names.some((name) => taken.has(name)); number++) names = namesOf(`${nameOf(id)}-${number}`)
+      let names = namesOf(kubernetesName(id))
+      for (let number = 2; names.some((name) => taken.has(name)); number++)
+        names = namesOf(`${kubernetesName(id)}-${number}`)
       for (const name of names) taken.add(name)
       const [branch, wait, fault] = names
       return [id, { branch, wait, fault, finder: finders[index]! }]
@@ -36,7 +37,7 @@ export function templateNames(ids: readonly string[]): Map<string, TemplateNames
 export const partName = ({ branch }: TemplateNames, index: number): string => `${branch}--${index + 1}`
 
 /** A name as Kubernetes accepts it (DNS-1123). */
-export const nameOf = (text: string): string =>
+export const kubernetesName = (text: string): string =>
   text
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

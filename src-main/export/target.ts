@@ -11,7 +11,7 @@ import type { PlanMap } from '@shared/plan/map'
 import type { Plan, PlanService } from '@shared/plan/plan'
 import { namedServices } from '@shared/plan/service-names'
 import { writtenText } from '@shared/plan/source'
-import { nameOf } from './names'
+import { kubernetesName } from './names'
 
 const say = message.exporting.target
 
@@ -227,4 +227,4 @@ function exampleOf(service: PlanService): string {
 const examplePods = (service: PlanService): string =>
   service.nodes.map((id, index) => `${id}: ${exampleName(service)}-${index}`).join(', ')
 
-const exampleName = (service: PlanService): string => nameOf(service.name || 'etcd')
+const exampleName = (service: PlanService): string => kubernetesName(service.name || 'etcd')

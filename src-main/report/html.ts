@@ -18,7 +18,7 @@ import {
   type Section,
   type Table,
   type Text,
-  textOf,
+  cellText,
 } from '@shared/result/document'
 import { quantities } from '@shared/result/numbers'
 import { plotSvg } from '@shared/result/plot-svg'
@@ -143,7 +143,7 @@ ${this.blocks(blocks)}
       case 'figures':
         return markup`<div class="figures">${block.figures.map(
           ({ name, value, quantity, note }) =>
-            markup`<div><span>${name}</span><strong>${this.text(textOf(value, quantity))}</strong><small>${note}</small></div>`,
+            markup`<div><span>${name}</span><strong>${this.text(cellText(value, quantity))}</strong><small>${note}</small></div>`,
         )}</div>`
       case 'facts':
         return markup`<dl>${block.facts.map(({ name, value }) => markup`<div><dt>${name}</dt><dd>${this.text(value)}</dd></div>`)}</dl>`
@@ -178,7 +178,7 @@ ${new Markup(plotSvg(block.plot))}
   }
 
   private cell(cell: Cell, { quantity }: Column): Markup {
-    return this.text(textOf(cell, quantity))
+    return this.text(cellText(cell, quantity))
   }
 
   private text(text: Text): Markup {

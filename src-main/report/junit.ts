@@ -10,13 +10,13 @@ import {
   headlineOf,
   keyFigures,
   missedObjectives,
-  nameOf,
+  expectationLabel,
   observedText,
   reasonOf,
   summaryOf,
 } from '@shared/result/outcome'
 import { noticedOf, resultOf } from '@shared/result/checkup'
-import { plain, textOf } from '@shared/result/document'
+import { plain, cellText } from '@shared/result/document'
 import { omissionsOf, reasonsOf } from '@shared/result/gate'
 import { type RepeatModel, spreadText } from '@shared/result/repeat'
 import { NONE } from '@shared/result/numbers'
@@ -43,7 +43,7 @@ export function renderJunit({ report, timeline, startedAt }: ReportModel): strin
       seconds: Math.max(0, timeline.toMs - timeline.fromMs) / 1_000,
       properties: [
         { name: words.summary.title, value: headlineOf(report) },
-        ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(textOf(value, quantity)) })),
+        ...keyFigures(report).map(({ name, value, quantity }) => ({ name, value: plain(cellText(value, quantity)) })),
         { name: words.times.failed, value: failuresText(responseFiguresOf(report)) ?? NONE },
         ...missedObjectives(report).map((value) => ({
           name: words.objectives.columns.objective,
@@ -174,7 +174,7 @@ function bodyOf({ outcome, sentence }: Case): Markup | null {
 function casesOf(report: Report): Case[] {
   const isBroken = !report.valid || report.end === 'ERRORED'
   const cases = report.expectations.map((one): Case => {
-    const name = `${nameOf(one)} ${one.expected}`
+    const name = `${expectationLabel(one)} ${one.expected}`
     if (isBroken) return { name, outcome: 'error', sentence: `${summaryOf(report)} ${whereOf(report)}` }
     return {
       name,
@@ -198,7 +198,7 @@ function repeatCases(result: Repeat): Case[] {
   const { expectations, valid, verdict, summary, repeat } = result
   const where = whereOf({ run: repeat })
   const cases = expectations.map((one): Case => ({
-    name: `${nameOf(one)} ${one.expected}`,
+    name: `${expectationLabel(one)} ${one.expected}`,
     outcome: one.missed > 0 ? 'failure' : !valid ? 'error' : one.held === one.of ? 'passed' : 'skipped',
     sentence: `${spreadText(one)} ${where}`,
   }))
@@ -228,7 +228,7 @@ function gateCases(plan: GatedPlan): Case[] {
     return [...shown.map(({ text }) => text), whereOf({ run: plan.repeat })].join(' ')
   }
   const cases = plan.expectations.map((one, i): Case => ({
-    name: `${nameOf(one)} ${one.expected}`,
+    name: `${expectationLabel(one)} ${one.expected}`,
     outcome: gateOutcomes[one.answer],
     sentence: sentence(i),
   }))
@@ -246,7 +246,7 @@ function gateCases(plan: GatedPlan): Case[] {
 }
 
 const sentenceOf = (one: ExpectationResult, report: Report): string =>
-  `${nameOf(one)}: expected ${one.expected}, ${one.on_failure ? '' : 'observed '}${observedText(one, report)}, n = 1. ${whereOf(report)}`
+  `${expectationLabel(one)}: expected ${one.expected}, ${one.on_failure ? '' : 'observed '}${observedText(one, report)}, n = 1. ${whereOf(report)}`
 
 const whereOf = ({ run }: Pick<Report, 'run'>): string => `Report: faultline report ${run}`
 

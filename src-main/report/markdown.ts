@@ -4,7 +4,7 @@
  */
 import { texts, words } from '@shared/languages'
 import { describeRun } from '@shared/result/describe'
-import { type Block, type Document, type Inline, plain, type Table, type Text, textOf } from '@shared/result/document'
+import { type Block, type Document, type Inline, plain, type Table, type Text, cellText } from '@shared/result/document'
 import { laneLines } from '@shared/run/lanes'
 import type { ReportModel } from '@shared/run/report'
 import { escapeText } from '@shared/markup'
@@ -50,7 +50,7 @@ function block(one: Block): string {
       return one.figures
         .map(
           ({ name, value, quantity, note }) =>
-            `- ${texts.grammar.labelled(name, texts.grammar.noted(`**${text(textOf(value, quantity))}**`, escaped(note)))}`,
+            `- ${texts.grammar.labelled(name, texts.grammar.noted(`**${text(cellText(value, quantity))}**`, escaped(note)))}`,
         )
         .join('\n')
     case 'facts':
@@ -73,7 +73,7 @@ export function markdownTable({ columns, rows }: Table): string {
   return [
     line(columns.map(({ name }) => name.replaceAll('_', '\\_'))),
     `|${columns.map(({ quantity }) => (quantity === undefined ? '---' : '--:')).join('|')}|`,
-    ...rows.map((row) => line(row.map((cell, i) => text(textOf(cell, columns[i]!.quantity))))),
+    ...rows.map((row) => line(row.map((cell, i) => text(cellText(cell, columns[i]!.quantity))))),
   ].join('\n')
 }
 

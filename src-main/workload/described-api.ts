@@ -16,7 +16,7 @@ const OF_REQUEST = /\$\{(key|value)\}/g
 type Values = Pick<ClientRequest, 'key' | 'value'>
 const NO_REQUEST: Values = { key: '', value: null }
 
-const textOf = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
+const answerText = ({ status, body }: Extract<Attempt, { kind: 'answer' }>): string =>
   status === 0 ? body : `${status} ${body}`
 
 export function describedApi({ byNode = {}, ...requests }: Omit<NodeRequests, 'kind'>): ServiceApi {
@@ -60,7 +60,7 @@ function apiOf({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): Servic
 
   function verdictOf(op: ClientRequest['op'], attempt: Attempt, request: Values = NO_REQUEST): Verdict {
     if (attempt.kind === 'lost') return lostVerdict(op, attempt)
-    const text = textOf(attempt)
+    const text = answerText(attempt)
     const error = attempt.status === 0 ? text.slice(0, ERROR_CHARS) : String(attempt.status)
     if (away?.test(text)) return { outcome: 'fail', isTimedOut: false, error }
     if (op === 'get' && absent?.(text, request)) return { outcome: 'ok', isTimedOut: false, result: null }
@@ -70,7 +70,7 @@ function apiOf({ write, read, elsewhere }: Omit<ClientRequests, 'kind'>): Servic
   }
 
   const redirectOf = (last: Attempt): 'elsewhere' | null =>
-    (last.kind === 'lost' ? hasNodeFailed(last) : away?.test(textOf(last))) ? 'elsewhere' : null
+    (last.kind === 'lost' ? hasNodeFailed(last) : away?.test(answerText(last))) ? 'elsewhere' : null
   return { exchangeOf, verdictOf, redirectOf, isServedByAll: false, hasSessions: false }
 }
 

@@ -2,7 +2,7 @@
  * Entry point of the load generator. It reads its configuration from the environment and talks to the engine over the
  * IPC channel.
  */
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { isMessage, packed } from '@shared/languages/text'
 import type { WorkloadCommand, WorkloadReport } from './protocol'
@@ -146,7 +146,7 @@ function reportCredential(value: string, placeholder: string): void {
 }
 
 async function die(error: unknown): Promise<void> {
-  const why = isMessage(error) ? error : textOf(error)
+  const why = isMessage(error) ? error : errorText(error)
   process.stderr.write(`load generator: ${why}\n`)
   await report({ type: 'fatal', message: packed(why) })
   process.exit(1)

@@ -19,11 +19,11 @@ export class TextConnections {
 
   /** Returns an idle connection to a node, or null. */
   take(to: Address): Socket | null {
-    return this.idle.get(nameOf(to))?.pop() ?? null
+    return this.idle.get(addressKey(to))?.pop() ?? null
   }
 
   keep(to: Address, socket: Socket): void {
-    const name = nameOf(to)
+    const name = addressKey(to)
     const others = this.idle.get(name) ?? []
     this.idle.set(name, [...others, socket])
     const forget = (): void =>
@@ -40,7 +40,7 @@ export class TextConnections {
   }
 }
 
-const nameOf = ({ host, port }: Address): string => `${host}:${port}`
+const addressKey = ({ host, port }: Address): string => `${host}:${port}`
 
 export function attemptText(
   connections: TextConnections,

@@ -1,6 +1,6 @@
 <!-- Draws any block of a document. -->
 <script setup lang="ts">
-import { type Block, plain, textOf } from '@shared/result/document'
+import { type Block, plain, cellText } from '@shared/result/document'
 import { plotSvg } from '@shared/result/plot-svg'
 import KeyFigure from '../parts/KeyFigure.vue'
 import DisclosureBox from './DisclosureBox.vue'
@@ -31,7 +31,7 @@ defineProps<{ block: Block }>()
       v-for="figure in block.figures"
       :key="figure.name"
       :name="figure.name"
-      :value="plain(textOf(figure.value, figure.quantity))"
+      :value="plain(cellText(figure.value, figure.quantity))"
       :note="figure.note"
     />
   </dl>

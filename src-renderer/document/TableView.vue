@@ -1,7 +1,7 @@
 <!-- A table with numbers at the right. A long table scrolls, draws its rows as they are reached, and can be filtered. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { plain, type Table, textOf } from '@shared/result/document'
+import { plain, type Table, cellText } from '@shared/result/document'
 import { t } from '../i18n'
 import TextView from './TextView.vue'
 
@@ -16,7 +16,7 @@ const AHEAD_PX = 1_000
 
 const isLong = computed(() => props.table.rows.length >= LONG)
 const rows = computed(() =>
-  props.table.rows.map((row) => row.map((cell, i) => textOf(cell, props.table.columns[i]?.quantity))),
+  props.table.rows.map((row) => row.map((cell, i) => cellText(cell, props.table.columns[i]?.quantity))),
 )
 const searched = computed(() => (isLong.value ? rows.value.map((row) => row.map(plain).join(' ').toLowerCase()) : []))
 const filter = ref('')

@@ -36,11 +36,11 @@ export const library = createStore('library', () => {
   const hasDraft = (id: string): boolean => drafts.value.some(({ key }) => key === id)
 
   /** Returns the text of a plan as it was saved; null = it can't be read, and the notice says why. */
-  const textOf = async ({ id }: OwnPlan): Promise<string | null> =>
+  const savedText = async ({ id }: OwnPlan): Promise<string | null> =>
     valueOf(await call('library:read', { id }))?.text ?? null
 
   async function duplicate(plan: OwnPlan): Promise<void> {
-    const text = await textOf(plan)
+    const text = await savedText(plan)
     if (text !== null) planner.openCopy(plan.name, text)
   }
 
@@ -103,7 +103,7 @@ export const library = createStore('library', () => {
     deleted,
     load,
     hasDraft,
-    textOf,
+    savedText,
     duplicate,
     rename,
     remove,

@@ -3,7 +3,7 @@
  * its request and its response. The shell validates requests of the page, and responses of the processes.
  */
 import { z } from 'zod'
-import { FaultlineError, textOf, type Untrusted } from '../failure'
+import { FaultlineError, errorText, type Untrusted } from '../failure'
 import { textSchema } from '../languages/schema'
 import type { Text } from '../languages/text'
 import type { CheckupProgress } from '../run/checkup'
@@ -32,7 +32,7 @@ export type Result<T> = { ok: true; value: T } | { ok: false; error: Failure }
 
 /** Returns an error as the page gets it. The code is 'internal' for an unexpected one. */
 export function failureOf(error: unknown): Failure {
-  if (!(error instanceof FaultlineError)) return { code: 'internal', message: textOf(error), remedy: null }
+  if (!(error instanceof FaultlineError)) return { code: 'internal', message: errorText(error), remedy: null }
   const { code, text, remedy, untrusted } = error
   return { code, message: text, remedy, ...untrusted }
 }

@@ -93,7 +93,7 @@ export function partsOf(text: string, metric: string | null): ConditionParts {
 }
 
 /** The opposite of `partsOf`. */
-export function textOf({ metric, relation, value, duration }: ConditionParts, subject: Subject): string {
+export function conditionText({ metric, relation, value, duration }: ConditionParts, subject: Subject): string {
   if (subject === 'expect') return unitOf(metric) === 'word' && relation === '==' ? value : `${relation} ${value}`
   const condition = isEvent(metric) ? metric : `${metric} ${relation} ${value}`
   return duration === '' ? condition : `${condition} for ${duration}`

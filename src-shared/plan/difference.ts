@@ -43,7 +43,7 @@ export function planDifferences(texts: readonly string[], systems: Systems): Pla
     const help = path.includes('[') ? undefined : defaults?.get(path) // a default of an item applies only if there is such an item
     return {
       path,
-      values: plans.map((plan) => textOf(valueAt(plan, steps))),
+      values: plans.map((plan) => inlineYaml(valueAt(plan, steps))),
       initial: help?.initial == null ? null : help.format(help.initial as never),
     }
   })
@@ -107,7 +107,7 @@ const valueAt = (values: unknown, steps: Steps): unknown =>
   steps.reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], values)
 
 /** Returns a value as it is written in plans, on one line. */
-function textOf(value: unknown): string | null {
+function inlineYaml(value: unknown): string | null {
   if (value === undefined) return null
   return typeof value === 'object'
     ? stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim()

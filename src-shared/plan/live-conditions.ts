@@ -47,10 +47,10 @@ function problemOf(condition: LiveCondition, plan: Plan): Message | null {
   const { most, why = null } = highestOf(metric, plan)
   const isAlways = isMet(condition, 0, most)
   if (isAlways === null) return null
-  if (isAlways) return conditions.alwaysMet(metric, condition.relation, textOf(metric, condition.value))
+  if (isAlways) return conditions.alwaysMet(metric, condition.relation, formatLimit(metric, condition.value))
   const isBelow = condition.value <= 0 && condition.relation !== '>'
   const bound = most === 0 ? 'always' : isBelow ? 'never below' : 'never above'
-  return conditions.neverMet(metric, bound, textOf(metric, isBelow ? 0 : most), isBelow ? null : why)
+  return conditions.neverMet(metric, bound, formatLimit(metric, isBelow ? 0 : most), isBelow ? null : why)
 }
 
 /**
@@ -92,7 +92,7 @@ function highestOf(metric: LiveMetric, plan: Plan): { most: number; why?: Messag
   }
 }
 
-function textOf(metric: LiveMetric, value: number): string {
+function formatLimit(metric: LiveMetric, value: number): string {
   const { unit } = liveMetrics[metric]
   return unit === 'duration'
     ? formatDuration(value)

@@ -34,9 +34,9 @@ const DETECTOR = /election|down|ttl|lease|session|failover/i
 /** Returns null if the configurations don't differ in a timeout. A timeout is known by its name and its unit. */
 export function timeoutsOf(configurations: readonly Pick<Configuration, 'settings'>[]): Timeouts | null {
   const all = configurations.map(({ settings }) => new Map(leavesOf('', settings)))
-  const nameOf = (path: string): string => path.split('.').at(-1)!
+  const lastKeyOf = (path: string): string => path.split('.').at(-1)!
   const found = [...new Set(all.flatMap((leaves) => [...leaves.keys()]))]
-    .filter((path) => SETTING.test(path) && TIMEOUT.test(nameOf(path)))
+    .filter((path) => SETTING.test(path) && TIMEOUT.test(lastKeyOf(path)))
     .map((path) => ({ path, times: all.map((leaves) => durationsIn(leaves.get(path))) }))
     .filter(({ times }) => new Set(times.map(String)).size > 1)
   const times = found.flatMap((one) => one.times.flat()).filter((ms) => ms > 0) // 0 turns a timeout off
@@ -45,7 +45,7 @@ export function timeoutsOf(configurations: readonly Pick<Configuration, 'setting
     paths: found.map(({ path }) => path),
     shortestMs: Math.min(...times),
     longestMs: Math.max(...times),
-    areDetectors: found.every(({ path }) => DETECTOR.test(nameOf(path))),
+    areDetectors: found.every(({ path }) => DETECTOR.test(lastKeyOf(path))),
   }
 }
 

@@ -24,7 +24,7 @@ import {
   warning,
 } from './document'
 import { duration } from './numbers'
-import { headlineOf, headlineTones, nameOf } from './outcome'
+import { headlineOf, headlineTones, expectationLabel } from './outcome'
 import type { Plot } from './plot'
 import { figureText, medianText, rangeText } from './spread'
 import { curvePlot, figureGrid, seriesPlot, tradeOffPlot } from './study-plots'
@@ -145,19 +145,19 @@ function resultTable<M extends Measured>(
   all: readonly M[],
   figuresOf: (one: M) => (Spread | null)[],
 ): Table {
-  const titleOf = (one: RepeatedExpectation): string => `${nameOf(one)} ${one.expected}`
+  const titleOf = (one: RepeatedExpectation): string => `${expectationLabel(one)} ${one.expected}`
   const expectations = all.flatMap((one) => one.expectations)
   const limited = [...new Set(expectations.map(titleOf))]
-  const figures = [...new Set(all.flatMap((one) => figuresOf(one).flatMap((own) => (own ? nameOf(own) : []))))].filter(
-    (name) => !expectations.some((one) => nameOf(one) === name),
-  )
+  const figures = [
+    ...new Set(all.flatMap((one) => figuresOf(one).flatMap((own) => (own ? expectationLabel(own) : [])))),
+  ].filter((name) => !expectations.some((one) => expectationLabel(one) === name))
   return table(
     'configurations',
     [heading, limited.length > 0 ? say.held : say.runs, ...figures, ...limited],
     all.map((one): Cell[] => [
       one.name,
       limited.length > 0 ? tally(one.held, one.not_held, one.trials) : one.trials,
-      ...figures.map((name) => spreadCell(figuresOf(one).find((own) => own && nameOf(own) === name))),
+      ...figures.map((name) => spreadCell(figuresOf(one).find((own) => own && expectationLabel(own) === name))),
       ...limited.map((title) => expectationCell(one.expectations.find((own) => titleOf(own) === title))),
     ]),
   )

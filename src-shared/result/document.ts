@@ -192,7 +192,7 @@ export function toned(isGood: boolean | null, good: string, bad: string, open = 
 }
 
 /** Formats a cell, with a dash for a missing value. */
-export function textOf(cell: Cell, quantity?: Quantity): Text {
+export function cellText(cell: Cell, quantity?: Quantity): Text {
   if (cell === null) return NONE
   if (typeof cell !== 'number') return cell
   if (quantity === 'moment') return { kind: 'moment', atMs: cell }

@@ -8,7 +8,7 @@ import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../run/gate'
 import type { FailedPercentile } from '../run/repeat'
 import { type Cell, type Document, partsOf, section, signed, table, type Tone, verdictBlock, warning } from './document'
 import { duration } from './numbers'
-import { nameOf, observedText } from './outcome'
+import { expectationLabel, observedText } from './outcome'
 import { failedPercentileText } from './times'
 
 export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
@@ -46,7 +46,7 @@ export function reasonsOf(plan: GatedPlan): Remark[] {
 export function omissionsOf({ not_compared, expectations }: GatedPlan): Remark[] {
   if (not_compared !== null) return [{ expectation: null, text: say.notCompared[not_compared] }]
   return expectations.flatMap((one, i) =>
-    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(nameOf(one)) }] : [],
+    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(expectationLabel(one)) }] : [],
   )
 }
 
@@ -63,7 +63,7 @@ function generalReason({ runs, end, held, usable, planned, guard, problem, expec
 
 function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): string[] {
   const { held, missed, of, median, expected, baseline } = one
-  const name = nameOf(one)
+  const name = expectationLabel(one)
   const [now, before, range] = [valueText(one, median, one.failures), baselineText(one)!, rangeText(one)]
   const isOnFailure = median !== null && failedPercentileText(one, one.failures, median) !== null
   const sayMissed = isOnFailure ? say.missedByFailures : say.missed
@@ -119,7 +119,7 @@ export function describeGate({ answer, summary, seconds, plans }: Gate): Documen
   const values = plans.flatMap(({ title, expectations }) =>
     expectations.map((one): Cell[] => [
       translated(title),
-      nameOf(one),
+      expectationLabel(one),
       one.expected,
       repeatWords.metIn(one.held, one.missed, one.of),
       one.median === null ? String(one.worst ?? '–') : valueText(one, one.median, one.failures),

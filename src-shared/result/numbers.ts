@@ -114,10 +114,10 @@ function formatted(iso: string, options: Intl.DateTimeFormatOptions): string {
   const atMs = Date.parse(iso) // oxlint-disable-line no-restricted-globals -- converts its argument and reads no clock
   if (Number.isNaN(atMs)) return NONE
   const parts = formatOf(options).formatToParts(atMs)
-  const textOf = (isZone: boolean): string =>
+  const joinParts = (isZone: boolean): string =>
     parts
       .filter(({ type }) => (type === 'timeZoneName') === isZone)
       .map(({ value }) => value)
       .join('')
-  return `${textOf(false).replace(/\s+/g, ' ').trim()} ${textOf(true)}` // some languages have the zone in the middle
+  return `${joinParts(false).replace(/\s+/g, ' ').trim()} ${joinParts(true)}` // some languages have the zone in the middle
 }

@@ -185,7 +185,7 @@ export function expectationName(expectation: Expected): Message {
   ])
 }
 
-export const nameOf = (expectation: Expected): string => translated(expectationName(expectation))
+export const expectationLabel = (expectation: Expected): string => translated(expectationName(expectation))
 
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {

@@ -229,17 +229,17 @@ interface Shaded extends Pick<GridCell, 'name' | 'settings'> {
  * A heatmap of the combinations of two varied values. Combinations that were not compared stay empty. Returns null
  * unless exactly two values differ and most of their combinations exist.
  */
-export function gridPlot(cells: readonly Shaded[], nameOf = (path: string): string => path): Plot | null {
-  const textOf = (value: unknown): string =>
+export function gridPlot(cells: readonly Shaded[], axisLabel = (path: string): string => path): Plot | null {
+  const levelLabel = (value: unknown): string =>
     Array.isArray(value) ? value.join('–') : typeof value === 'object' ? JSON.stringify(value) : String(value)
   const levels = [...new Set(cells.flatMap(({ settings }) => Object.keys(settings)))]
-    .map((path) => ({ path, values: [...new Set(cells.map(({ settings }) => textOf(settings[path])))] }))
+    .map((path) => ({ path, values: [...new Set(cells.map(({ settings }) => levelLabel(settings[path])))] }))
     .filter(({ path, values }) => values.length > 1 && cells.every(({ settings }) => path in settings))
   const [rows, columns] = levels
   if (!rows || !columns || levels.length !== 2) return null
   const placeOf = ({ settings }: Shaded): [number, number] => [
-    rows.values.indexOf(textOf(settings[rows.path])),
-    columns.values.indexOf(textOf(settings[columns.path])),
+    rows.values.indexOf(levelLabel(settings[rows.path])),
+    columns.values.indexOf(levelLabel(settings[columns.path])),
   ]
   const places = new Set(cells.map((cell) => placeOf(cell).join()))
   if (places.size < cells.length || 2 * cells.length <= rows.values.length * columns.values.length) return null
@@ -250,11 +250,11 @@ export function gridPlot(cells: readonly Shaded[], nameOf = (path: string): stri
     ...named('grid'),
     summary: grammar.separate(cells.map(({ name, text }) => grammar.labelled(name, text))),
     x: {
-      name: nameOf(columns.path),
+      name: axisLabel(columns.path),
       ticks: columns.values.map((label, i) => ({ at: middle(i, columns.values.length), label })),
     },
     y: {
-      name: nameOf(rows.path),
+      name: axisLabel(rows.path),
       ticks: rows.values.map((label, i) => ({ at: 1 - middle(i, rows.values.length), label })),
     },
     marks: cells.map((cell): Mark => {

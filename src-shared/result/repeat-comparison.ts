@@ -119,7 +119,7 @@ export function compareRepeats(a: RepeatModel, b: RepeatModel): RepeatComparison
     .filter(isShown)
     .filter(({ p_adjusted: p }) => p < ALPHA)
     .map(({ metric, a: first, b: second }) =>
-      repeats.comparison.changed(figures[metric].name, textOf(metric, first), textOf(metric, second)),
+      repeats.comparison.changed(figures[metric].name, figureText(metric, first), figureText(metric, second)),
     )
   return {
     repeats: [a.result.repeat, b.result.repeat],
@@ -145,7 +145,7 @@ const valuesOf = (result: Repeat, metric: keyof typeof figures): Map<number, num
     }),
   )
 
-const textOf = (metric: keyof typeof figures, value: number | null): Message =>
+const figureText = (metric: keyof typeof figures, value: number | null): Message =>
   value === null ? repeats.notReached : figures[metric].text(value)
 
 export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Document {
@@ -157,7 +157,7 @@ export function describeRepeatComparison(a: RepeatModel, b: RepeatModel): Docume
   const letters = ['A', 'B'] as const
   const { metric: name, difference, range, p } = say.columns
   const rows = metrics.map(({ metric, a: from, b: to, difference: by, low, high, p_adjusted }): Cell[] => {
-    const shown = (value: number | null): string => translated(textOf(metric, value))
+    const shown = (value: number | null): string => translated(figureText(metric, value))
     return [
       translated(figures[metric].name),
       shown(from),

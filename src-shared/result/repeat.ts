@@ -25,7 +25,7 @@ import {
   warning,
 } from './document'
 import { duration, PERCENT, type Quantity, share } from './numbers'
-import { headlineOf, headlineSigns, headlineTones, nameOf, observedText } from './outcome'
+import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from './outcome'
 import type { Mark, Place, Plot } from './plot'
 import { recoveryCell, type RunColumn, runColumns } from './runs'
 import { failedPercentileText, failuresText } from './times'
@@ -139,7 +139,7 @@ function expectationTable({ expectations }: Repeat): Table {
     expectations.map((one): Cell[] => {
       const tone: Tone = one.missed > 0 ? 'bad' : one.held === one.of ? 'good' : 'open'
       return [
-        nameOf(one),
+        expectationLabel(one),
         one.expected,
         { kind: 'tone', tone, text: say.metIn(one.held, one.missed, one.of) },
         valueText(one, one.median),
@@ -157,7 +157,7 @@ export function spreadText(one: RepeatedExpectation): string {
     [say.columns.range, rangeText(one)],
     [say.columns.worst, valueText(one, one.worst)],
   ].flatMap(([name, text]) => (text ? `${name!.toLowerCase()} ${text}` : []))
-  return `${nameOf(one)}: ${say.expected(one.expected, one.held, one.missed, one.of)}${spread.map((text) => `, ${text}`).join('')}.`
+  return `${expectationLabel(one)}: ${say.expected(one.expected, one.held, one.missed, one.of)}${spread.map((text) => `, ${text}`).join('')}.`
 }
 
 /** Returns what to show instead of a latency that falls on a failed request; null for all other values. */
@@ -227,7 +227,7 @@ const quantityOf: Record<MetricUnit, Quantity | undefined> = {
 function valueTable({ runs, expectations }: Repeat): Table {
   const columns = expectations.map((one): Column => {
     const quantity = quantityOf[metrics[one.metric as Metric].unit]
-    return { name: nameOf(one), ...(quantity && { quantity }) }
+    return { name: expectationLabel(one), ...(quantity && { quantity }) }
   })
   return table(
     'values',

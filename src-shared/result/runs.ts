@@ -8,7 +8,7 @@ import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drill'
 import type { ReportModel, RunFigures, RunSummary, Verdict } from '../run/report'
-import { type Cell, plain, textOf, type Tone } from './document'
+import { type Cell, plain, cellText, type Tone } from './document'
 import { localTime, type Quantity } from './numbers'
 import {
   type Headline,
@@ -135,7 +135,7 @@ export const runColumnIds = Object.keys(runColumns) as RunColumnId[]
 /** Returns the text of a run in one column. */
 export function runText(id: RunColumnId, run: RunSummary): string {
   const column: RunColumn = runColumns[id]
-  return plain(textOf(column.value(run), column.quantity))
+  return plain(cellText(column.value(run), column.quantity))
 }
 
 export function recoveryCell(figures: RunFigures | null): Cell {

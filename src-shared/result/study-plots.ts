@@ -15,7 +15,7 @@ import type {
 } from '../run/run-comparison'
 import { logScale, timeLabel, timeTicks } from './chart'
 import { PERCENT } from './numbers'
-import { nameOf } from './outcome'
+import { expectationLabel } from './outcome'
 import { gridPlot, type Mark, type Place, type Plot, type PlotAxis } from './plot'
 import { endsOf, figureText, medianText, spreadText } from './spread'
 
@@ -70,12 +70,12 @@ export function tradeOffPlot({ configurations }: FigureResult): Plot | null {
   if (points.length < 2) return null
   const [figure, against] = [points[0]!.figure!, points[0]!.against!]
   const x = axisOf(
-    nameOf(against),
+    expectationLabel(against),
     against.metric,
     points.flatMap((one) => one.x.ends),
   )
   const y = axisOf(
-    nameOf(figure),
+    expectationLabel(figure),
     figure.metric,
     points.flatMap((one) => one.y.ends),
   )
@@ -117,7 +117,7 @@ export function figureGrid({ configurations, by }: FigureResult): Plot | null {
     note: expectations.length > 0 ? say.grid.held(held, trials) : `n = ${trials}`,
   }))
   const plot = figure && gridPlot(cells, shortPath)
-  return plot ? { ...plot, title: say.grid.title(nameOf(figure)), caption: say.grid.caption } : null
+  return plot ? { ...plot, title: say.grid.title(expectationLabel(figure)), caption: say.grid.caption } : null
 }
 
 /** All configurations on one time axis. */
@@ -180,7 +180,7 @@ export function curvePlot(result: BreakingPoint, which: 'availability' | 'respon
   if (curves.length === 0) return null
   const first = curves[0]![0]!.spread
   const y = axisOf(
-    which === 'availability' ? nameOf(first) : '',
+    which === 'availability' ? expectationLabel(first) : '',
     first.metric,
     curves.flat().flatMap(({ ends }) => ends),
   )
@@ -226,6 +226,6 @@ export function curvePlot(result: BreakingPoint, which: 'availability' | 'respon
         ]
       }),
     ],
-    series: which === 'response' ? curves.map((curve) => nameOf(curve[0]!.spread)) : [],
+    series: which === 'response' ? curves.map((curve) => expectationLabel(curve[0]!.spread)) : [],
   }
 }

@@ -9,7 +9,7 @@ import type { Plan } from '../plan/plan'
 import { writtenText } from '../plan/source'
 import { readYaml } from '../plan/yaml'
 import type { Description } from './description'
-import { fieldOf, type SettingTexts, textOf } from './settings'
+import { fieldOf, type SettingTexts, settingText } from './settings'
 
 /** Finds a description by its name or path. Null = it can't be looked up here, so what depends on it isn't checked. */
 export type Systems = (reference: string) => FoundSystem | null
@@ -50,7 +50,7 @@ export function readSettings(cluster: PlanMap, found: FoundSystem | null): Setti
         const value = map.readOr(name, field)
         if (!new RegExp(String.raw`\$\{(?:[^{}]*\.)?${name}\}`).test(texts)) return [name, field.format(value)]
         const written = map.source.isBroken(map.at(name)) ? null : writtenText(map.node(name))
-        return [name, written === null ? setting.text : textOf(setting, written, value)]
+        return [name, written === null ? setting.text : settingText(setting, written, value)]
       }),
     )
   }

@@ -7,7 +7,7 @@ import { type ByNode, type Description, forAll, type Service } from './descripti
 import { ACCOUNT } from './known-as'
 import { fill, knownNames } from './placeholders'
 import { brokenRules } from './rules'
-import { readSetting, type SettingTexts, textOf, valuesOf } from './settings'
+import { readSetting, type SettingTexts, settingText, valuesOf } from './settings'
 import { readText } from './texts'
 
 const say = message.services.description
@@ -93,7 +93,7 @@ export function settingsOfPart({ description, part }: Service, whole: Descriptio
     const [setting, value] = [description.settings[key]!, fill(written, scene, '')]
     const reading = readSetting(key, setting, value)
     if (!reading.ok) return [{ key, problem: reading.message, suggestion: reading.suggestion }]
-    settings[key] = textOf(setting, value, reading.value)
+    settings[key] = settingText(setting, value, reading.value)
     return []
   })
   const broken = brokenRules(description, valuesOf(description.settings, settings), description.nodes.length)

@@ -88,7 +88,7 @@ export const filledHeaders = (headers: Record<string, string>, filled: (text: st
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filled(value)]))
 
 /** Returns a node's text, or null if it has none. */
-export function textOf(by: ByNode, scene: Scene, node: string): string | null {
+export function filledTextFor(by: ByNode, scene: Scene, node: string): string | null {
   const text = textFor(by, node)
   return text === null ? null : fill(text, scene, node)
 }
@@ -117,7 +117,7 @@ function valueOf(name: string, scene: Scene, node: string): string {
     return String(rest[0] === 's' ? amount / 1_000 : amount)
   }
   const value = description.values[head]
-  if (value?.kind === 'by-node') return textOf(value, scene, node) ?? ''
+  if (value?.kind === 'by-node') return filledTextFor(value, scene, node) ?? ''
   if (value)
     return places
       .filter(({ id }) => value.isWithItself || id !== node)

@@ -5,7 +5,7 @@ import type { PlanMap } from '../plan/map'
 import { nearestWord } from '../plan/nearest'
 import { writtenText } from '../plan/source'
 import { type FindingKind, FINDINGS } from '../run/checkup'
-import { fieldOf, type Setting, textOf } from './settings'
+import { fieldOf, type Setting, settingText } from './settings'
 
 const { help, unknownName, noSetting } = message.checkups.description
 
@@ -75,7 +75,7 @@ export function readRemedies(root: PlanMap, settings: Readonly<Record<string, Se
     if (chosen.keys.length === 0 && !root.source.isBroken(chosen.path)) root.source.error(chosen.path, noSetting)
     const values = chosen.keys.map((name) => {
       const value = chosen.readOr(name, fieldOf(name, settings[name]!))
-      return [name, textOf(settings[name]!, writtenText(chosen.node(name)) ?? '', value)] as const
+      return [name, settingText(settings[name]!, writtenText(chosen.node(name)) ?? '', value)] as const
     })
     const finding = map.read('prevents', prevents)
     root.source.values.set(map.at('in'), patterns)

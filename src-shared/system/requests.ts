@@ -122,9 +122,9 @@ function readRequests(
   const write = client.has('write') ? request('write', []) : { ask: { port, kind: 'text' as const, send: '' }, ok: '' }
   const read = client.has('read') ? request('read', ['absent']) : null
   if (read) needsGroup(read.map, 'ok', read.ok, message.descriptions.parts.value)
-  if (read && !names.source.isBroken(read.map.path) && !textOf(read.ask).includes('${key}'))
+  if (read && !names.source.isBroken(read.map.path) && !searchedText(read.ask).includes('${key}'))
     names.source.error(read.map.path, message.descriptions.requests.noKey, '${key}')
-  if (read && 'map' in write && !names.source.isBroken(write.map.path) && !textOf(write.ask).includes('${value}'))
+  if (read && 'map' in write && !names.source.isBroken(write.map.path) && !searchedText(write.ask).includes('${value}'))
     names.source.warn(write.map.path, message.descriptions.requests.noValue)
   return {
     kind: 'requests',
@@ -138,7 +138,7 @@ function readRequests(
   }
 }
 
-const textOf = (ask: Ask): string =>
+const searchedText = (ask: Ask): string =>
   ask.kind === 'http' ? [ask.path, ...Object.values(ask.headers), ask.body].join(' ') : ask.send
 
 export function readPort(map: PlanMap, ports: readonly string[]): string {

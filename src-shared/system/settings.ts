@@ -44,7 +44,7 @@ export function settingFrom(
   if (written === null) return { problem: message.descriptions.settings.notDefault(described(node)), suggestion: '5s' }
   const typed = (kind: Setting['kind'], initial: SettingValue): Setting => {
     const setting = { kind, initial, text: '', options: [] }
-    return { ...setting, text: textOf(setting, written, initial) }
+    return { ...setting, text: settingText(setting, written, initial) }
   }
   if (isScalar(node) && typeof node.value === 'boolean') return typed('flag', node.value)
   if (/^-?\d+$/.test(written)) return typed('integer', Number(written))
@@ -101,7 +101,7 @@ export const valuesOf = (
  * Returns what a program gets for a valid value: the text as it was typed. Blanks and separators are not passed on,
  * since a script would split the value there: `1 500ms` becomes `1500ms`.
  */
-export const textOf = (setting: Setting, written: string, value: SettingValue): string =>
+export const settingText = (setting: Setting, written: string, value: SettingValue): string =>
   setting.kind !== 'choice' && /^[-+]?[\p{L}\d.]+$/u.test(written) ? written : fieldOf('', setting).format(value)
 
 /** Writes a value that Faultline proposes in the unit of the default, which the program is known to understand. */

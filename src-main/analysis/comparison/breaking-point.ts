@@ -164,26 +164,38 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
     return isUniform && (holding || breaking) ? (holding ? 'holds' : 'breaks') : 'open'
   })()
 
-  const nameOf = ({ configuration }: Point): string => configuration.name
+  const configurationName = ({ configuration }: Point): string => configuration.name
   const those = (outcome: Point['outcome']): Point[] =>
     points.filter((point) => point.outcome === outcome).toSorted((a, b) => a.value - b.value)
   const missedAt = (point: Point): Message[] => {
     const missed = tried.get(point)!.expectations.filter((one) => one.missed > 0)
-    return [missed.length > 0 ? say.missed(nameOf(point), missed.map(expectationName)) : say.guarded(nameOf(point))]
+    return [
+      missed.length > 0
+        ? say.missed(configurationName(point), missed.map(expectationName))
+        : say.guarded(configurationName(point)),
+    ]
   }
   const [least, most] = search.between
     .toSorted((a, b) => a - b)
-    .map((value) => nameOf(points.find((one) => one.value === value)!))
+    .map((value) => configurationName(points.find((one) => one.value === value)!))
   const partial = [
-    ...(holding ? [say.holdsAt(nameOf(holding), holding.held)] : []),
-    ...(breaking ? [say.breaksAt(nameOf(breaking), breaking.missed), ...missedAt(breaking)] : []),
+    ...(holding ? [say.holdsAt(configurationName(holding), holding.held)] : []),
+    ...(breaking ? [say.breaksAt(configurationName(breaking), breaking.missed), ...missedAt(breaking)] : []),
   ]
   const sentences: Record<BreakingPoint['answer'], () => Message[]> = {
     found: () => [
-      say.found(search.path, nameOf(holding!), nameOf(breaking!), search.trials, holding!.value > breaking!.value),
+      say.found(
+        search.path,
+        configurationName(holding!),
+        configurationName(breaking!),
+        search.trials,
+        holding!.value > breaking!.value,
+      ),
       ...missedAt(breaking!),
     ],
-    'not monotonic': () => [say.notMonotonic(search.path, those('holds').map(nameOf), those('breaks').map(nameOf))],
+    'not monotonic': () => [
+      say.notMonotonic(search.path, those('holds').map(configurationName), those('breaks').map(configurationName)),
+    ],
     holds: () => [say.holdsEverywhere(search.path, least!, most!, points.length)],
     breaks: () => [say.breaksEverywhere(search.path, least!, most!, points.length), ...missedAt(breaking!)],
     open: () => [isComplete ? say.noRange : say.unfinished, ...partial],
@@ -192,11 +204,11 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
     ? points.filter((point) => point.outcome !== 'mixed' && !point.next && !confirmed(point))
     : []
   const doubts = [
-    ...those('mixed').map((point) => say.mixed(nameOf(point), point.held, point.held + point.missed)),
+    ...those('mixed').map((point) => say.mixed(configurationName(point), point.held, point.held + point.missed)),
     ...undecided.slice(0, 1).map((point) => {
       const { runs } = tried.get(point)!
       const last = runs.findLast(({ counts, valid, verdict }) => counts && (!valid || verdict === 'INCONCLUSIVE'))
-      return say.undecided(undecided.map(nameOf), last?.reason ?? '')
+      return say.undecided(undecided.map(configurationName), last?.reason ?? '')
     }),
   ]
   return {
@@ -205,8 +217,8 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
     find: search.path,
     between: search.configurations.map(({ name }) => name) as [string, string],
     answer,
-    holds_up_to: holding && nameOf(holding),
-    breaks_from: breaking && nameOf(breaking),
+    holds_up_to: holding && configurationName(holding),
+    breaks_from: breaking && configurationName(breaking),
     sentence: message.grammar.sentences([...sentences[answer](), ...doubts]),
     conditions: conditionsOf((bounds.holding ?? points[0]!).configuration.plan, header.system),
     configurations: [...tried.values()].filter(({ runs }) => runs.length > 0).toSorted((a, b) => a.value - b.value),

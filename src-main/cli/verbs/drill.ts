@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { LiveDrill } from '@shared/api/drills'
 import type { LiveFrame } from '@shared/api/live'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { drillWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
@@ -228,13 +228,13 @@ async function play(
     try {
       move = moveOf(line, { capabilities, services })
     } catch (error) {
-      return print(translated(textOf(error)))
+      return print(translated(errorText(error)))
     }
     done = done
       .then(() => session.move(move))
       .then(
         (text) => print(outcomeOf(move, text === null ? null : translated(translated(text)), line)),
-        (error: unknown) => print(translated(textOf(error))),
+        (error: unknown) => print(translated(errorText(error))),
       )
   })
   try {

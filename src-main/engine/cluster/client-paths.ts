@@ -3,7 +3,7 @@
  * would accept them and then close them, so a client could not know that its write had no effect.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import type { Text } from '@shared/languages/text'
 import { untilAccepting } from '../processes/ports'
 import { linkName, type NodePorts } from './mesh'
@@ -51,7 +51,7 @@ export class ClientPaths {
     for (const proxy of this.groups.map((group) => linkName(group, id))) {
       until(proxy, change.signal)
         .then(() => (change.signal.aborted ? undefined : this.proxies.follow(proxy, isOpen)))
-        .catch((error: unknown) => change.signal.aborted || this.onFailure(textOf(error)))
+        .catch((error: unknown) => change.signal.aborted || this.onFailure(errorText(error)))
     }
   }
 }

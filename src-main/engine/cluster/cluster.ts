@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { learnersOf, votersOf } from '@shared/plan/outage'
@@ -281,7 +281,7 @@ export class Cluster implements ClusterContext {
   }
 
   private tellTaps(confirmed: Promise<void>): void {
-    confirmed.catch((error: unknown) => this.stopping || this.disturbed(textOf(error)))
+    confirmed.catch((error: unknown) => this.stopping || this.disturbed(errorText(error)))
   }
 
   /** A removed member stops by itself. Only an operator can remove one. */

@@ -11,7 +11,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { Call } from '@shared/plan/schedule'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { ended, exited } from '../processes/processes'
 import { type RunningToxiproxy, startToxiproxy } from '../processes/toxiproxy'
 import { type Toxic, ToxiproxySilent } from '../processes/toxiproxy-api'
@@ -230,7 +230,7 @@ export class Proxies {
     try {
       await this.startOne()
     } catch (error) {
-      return this.listener.broken(say.notRestarted(why, textOf(error)))
+      return this.listener.broken(say.notRestarted(why, errorText(error)))
     }
     this.listener.replaced(say.restarted(why, Math.ceil(performance.now() - sinceMs)))
   }
@@ -253,5 +253,5 @@ export class Proxies {
 
 /** Resolves with the error message, or null if there was an answer. */
 function failureOf(answer: Promise<unknown>): Promise<Text | null> {
-  return answer.then(() => null, textOf)
+  return answer.then(() => null, errorText)
 }

@@ -5,7 +5,7 @@
  * A round is called a block here, and also has a trial of the control. A disturbed block is repeated as a whole.
  */
 import { cpus } from 'node:os'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
@@ -202,7 +202,7 @@ export class TrialStudy extends Study<Comparison> {
       return cluster
     } catch (error) {
       if (this.stoppedBy !== null) throw error
-      this.note(say.progress.clusterReplaced(textOf(error)))
+      this.note(say.progress.clusterReplaced(errorText(error)))
       await this.end(index)
       const other = await this.clusterOf(index)
       await other.resume()

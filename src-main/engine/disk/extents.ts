@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { mkdir, mkdtemp, rm, statfs, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 
@@ -71,7 +71,7 @@ export async function powerCutRefusal(folder: string): Promise<Message | null> {
     return say.notDelayed(folder)
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException
-    return code === 'ENOENT' && syscall === 'spawn filefrag' ? say.noFilefrag : say.failed(folder, textOf(error))
+    return code === 'ENOENT' && syscall === 'spawn filefrag' ? say.noFilefrag : say.failed(folder, errorText(error))
   }
 }
 

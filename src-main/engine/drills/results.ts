@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import { z } from 'zod'
 import type { UnreadableFile } from '@shared/api/contract'
 import type { OpenedResults } from '@shared/api/drills'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import {
@@ -52,7 +52,7 @@ export function readResults(paths: readonly string[]): { results: DrillResult[];
     try {
       results.push(resultIn(path))
     } catch (error) {
-      const reason = error instanceof FaultlineError ? textOf(error) : fileErrorText(error)
+      const reason = error instanceof FaultlineError ? errorText(error) : fileErrorText(error)
       unreadable.push({ file: visible(basename(path)), reason })
     }
   return { results, unreadable }

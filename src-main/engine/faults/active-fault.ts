@@ -5,7 +5,7 @@
  * recorded as an event, because a requested fault is not yet an effective one.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { Prepared } from '@shared/plan/expand'
@@ -159,7 +159,7 @@ export class ActiveFault {
       return null
     } catch (error) {
       this.isDeclined = error instanceof Declined
-      return textOf(error)
+      return errorText(error)
     }
   }
 
@@ -175,8 +175,8 @@ export class ActiveFault {
         await this.make(call)
         doneNs = this.cluster.clock.nowNs()
       } catch (error) {
-        if (error instanceof Declined) this.emit('failed', { detail: textOf(error) })
-        else if (!this.undoing) this.onFailure(textOf(error))
+        if (error instanceof Declined) this.emit('failed', { detail: errorText(error) })
+        else if (!this.undoing) this.onFailure(errorText(error))
         return
       }
     }
@@ -241,7 +241,7 @@ export class ActiveFault {
       try {
         await this.calls.undo(call)
       } catch (error) {
-        failures.push(textOf(error))
+        failures.push(errorText(error))
       }
     }
     const kills = this.calls.kills.length > 0 ? { kills: this.calls.kills } : {}
@@ -349,7 +349,7 @@ export class ActiveFault {
     } catch (error) {
       // Nothing is applied without a record, but everything is undone even if that can't be recorded.
       if (stage === 'requested') throw error
-      this.onFailure(message.lab.fault.notRecorded(stage, textOf(error)))
+      this.onFailure(message.lab.fault.notRecorded(stage, errorText(error)))
     }
     return atNs
   }

@@ -9,7 +9,7 @@ import { constants } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { isMessage, isText, mapMessages, type Text } from '@shared/languages/text'
 import { VERSION } from '@shared/version'
 import { root } from '../../setup/places.mjs'
@@ -83,7 +83,7 @@ const FIXED_WORDS = new RegExp(
 export const fixedWordsIn = (text: string): string[] => text.slice(0, TEXT_LENGTH_MAX).match(FIXED_WORDS) ?? []
 
 function outlineOf(error: unknown): Pick<LoggedError, 'what' | 'stack'> {
-  const text = isText(error) ? error : textOf(error)
+  const text = isText(error) ? error : errorText(error)
   const kind = error instanceof Error ? `${error.name} ${'code' in error ? String(error.code) : ''}` : ''
   const words = [...idsIn(text), ...fixedWordsIn(`${kind} ${isMessage(text) ? text.english : text}`)]
   return { what: [...new Set(words)].slice(0, WORDS_MAX), stack: error instanceof Error ? framesOf(error) : [] }

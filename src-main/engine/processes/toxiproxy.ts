@@ -1,7 +1,7 @@
 /** Starts the engine's own Toxiproxy, and checks that this process, and no other program, answers on its port. */
 import type { ChildProcess } from 'node:child_process'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { platform } from '../../platform'
@@ -39,7 +39,7 @@ export async function startToxiproxy(
       last = message.lab.toxiproxy.portInUse(port)
       break // if its port is in use, Toxiproxy only logs that and keeps running
     } catch (error) {
-      last = textOf(error)
+      last = errorText(error)
       await delay(20)
     }
   }

@@ -5,7 +5,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { baseDelay } from '@shared/plan/base-network'
@@ -33,7 +33,7 @@ export async function calibrate(
     try {
       return await measure()
     } catch (error) {
-      missing.push(message.grammar.labelled(what, textOf(error)))
+      missing.push(message.grammar.labelled(what, errorText(error)))
       return null
     }
   }

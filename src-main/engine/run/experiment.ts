@@ -1,5 +1,5 @@
 /** The parts of a run that its steps start and end: the cluster, the load, and the phases with their faults. */
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { baseToxics } from '@shared/plan/base-network'
@@ -390,7 +390,7 @@ export class Experiment {
   inject(spec: FaultSpec): PlannedFault | null {
     if (!this.timeline) return null
     const planned = this.add(spec)
-    performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(textOf(error)))
+    performFault(planned, this.timeline).catch((error: unknown) => this.context.fail(errorText(error)))
     return planned
   }
 
@@ -438,7 +438,7 @@ export class Experiment {
     this.clientLoad.isOver = true
     const notSent = await this.generator!.finish(plan)
     journal.event({ atNs: clock.nowNs(), kind: 'load-end' })
-    await this.cluster.relay.finish().catch((error: unknown) => fail(textOf(error)))
+    await this.cluster.relay.finish().catch((error: unknown) => fail(errorText(error)))
     if (this.heldBack > 0) journal.note('warning', say.generator.noClientFree(this.heldBack))
     if (notSent !== null) this.notSent = notSent
     else if (!halt.reason) fail(say.generator.noResults)

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import type { LiveFrame } from '@shared/api/live'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
@@ -167,7 +167,7 @@ export class Run {
     const judge = new JudgeThread() // it loads while the cluster starts, and then sleeps until the run has ended
     let model: ReportModel
     try {
-      const recorder = new Recorder(store, this.id, (error) => fail(say.run.notWritten(textOf(error))))
+      const recorder = new Recorder(store, this.id, (error) => fail(say.run.notWritten(errorText(error))))
       journal.recordTo(recorder)
       const experiment = new Experiment({
         plan,
@@ -206,7 +206,9 @@ export class Run {
         ...(experiment.keysToRead.isNeeded ? [{ shows: say.steps.readBack, do: () => experiment.readBack() }] : []),
       ]
       journal.phase('preflight')
-      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) => fail(textOf(error)))
+      await performSteps(steps, isHalted, (step) => journal.step(step)).catch((error: unknown) =>
+        fail(errorText(error)),
+      )
       journal.phase('cleanup')
       journal.step(say.steps.cleanUp)
       const items = await undoSteps(
@@ -440,7 +442,7 @@ export class Run {
       // The run has ended, even though it could not be recorded.
       this.announceEnd(
         { end: 'ERRORED', stopped_by: null, verdict: 'INCONCLUSIVE', valid: false },
-        say.run.notRecorded(textOf(error)),
+        say.run.notRecorded(errorText(error)),
         items,
       )
       throw error

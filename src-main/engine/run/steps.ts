@@ -7,7 +7,7 @@
  */
 import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { isStopped } from '../../janitor/identity'
@@ -69,7 +69,7 @@ export async function undoSteps(
     for (const { what, act } of step.undo?.(items) ?? []) {
       const timeout = new AbortController()
       const late = delay(withinMs, say.late(withinMs), { signal: timeout.signal })
-      const detail = await Promise.race([act(), late]).catch(textOf)
+      const detail = await Promise.race([act(), late]).catch(errorText)
       timeout.abort() // a timer left running would keep the process alive
       if (what === undefined) continue
       const item = detail ? { what, ok: false, detail } : { what, ok: true }
@@ -148,7 +148,7 @@ async function toxicsLeft(cluster: Cluster): Promise<Text | null> {
     ])
     return listed(message.grammar.series, left)
   } catch (error) {
-    return (await cluster.stopProxies()) ? null : textOf(error)
+    return (await cluster.stopProxies()) ? null : errorText(error)
   }
 }
 

@@ -5,7 +5,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, messageOf, textOf } from '@shared/failure'
+import { FaultlineError, messageOf, errorText } from '@shared/failure'
 import { asMessage, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
@@ -59,7 +59,7 @@ export class UpSession {
     const clock = new RunClock()
     const { traces } = plan
     const origin = { name: this.lab.id, version: VERSION, startedWallMs: clock.startedWallMs }
-    const onFailure = (error: unknown): void => warn(message.lab.run.tracesStopped(textOf(error)))
+    const onFailure = (error: unknown): void => warn(message.lab.run.tracesStopped(errorText(error)))
     const files = traces && new TelemetryFiles(this.lab.nodesDir, origin, onFailure)
     const tracing =
       traces &&

@@ -4,7 +4,7 @@
  * was. A subclass says what a measurement is: an ordinary run (`run-study.ts`), or a trial on a warm cluster.
  */
 import { join } from 'node:path'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
@@ -159,7 +159,7 @@ export abstract class Study<Result extends object> {
       if (this.runEnd === 'ERRORED') this.addFailure(this.failure!)
       this.request.store.studies.close(this.id, this.runEnd, this.seconds(), this.result)
     } catch (error) {
-      this.fail(textOf(error))
+      this.fail(errorText(error))
       this.addFailure(this.failure!)
       throw error
     } finally {
@@ -225,7 +225,7 @@ export abstract class Study<Result extends object> {
     } catch (error) {
       if (this.stoppedBy === null || this.step === 'cleanup') logError('engine', error)
       const remedy = error instanceof FaultlineError ? error.remedy : null
-      const why = remedy ? message.grammar.sentences([textOf(error), remedy]) : textOf(error)
+      const why = remedy ? message.grammar.sentences([errorText(error), remedy]) : errorText(error)
       this.fail(error instanceof FaultlineError ? why : say.failed(this.kind, why))
     }
   }

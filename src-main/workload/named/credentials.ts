@@ -7,7 +7,7 @@ import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf }
 import { namesIn } from '@shared/system/placeholders'
 import type { Secrets } from '@shared/system/secrets'
 import { jsonOf } from '@shared/text'
-import { textOf, type Value } from './template'
+import { valueText, type Value } from './template'
 
 /** Hiding a value such as the session `12`, or that of `refresh=true`, would garble a log. */
 const TOO_COMMON = /^(?:.{0,3}|true|false|null|none)$/i
@@ -43,7 +43,7 @@ export class Credentials {
 
   /** Hides the value of a placeholder if it is a credential. */
   note(name: string, value: Value): void {
-    if (this.names.has(name)) this.hide(name, textOf(value))
+    if (this.names.has(name)) this.hide(name, valueText(value))
   }
 
   private hide(name: string, text: string): void {

@@ -18,7 +18,7 @@ export type Fixed = ReadonlyMap<string, { value: Value; isOwn: boolean }>
 
 export type Template = (values: Values) => string
 
-export const textOf = (value: Value): string => (value instanceof Json ? value.text : String(value))
+export const valueText = (value: Value): string => (value instanceof Json ? value.text : String(value))
 
 type Encode = (text: string) => string
 
@@ -33,7 +33,7 @@ export function template(text: string, fixed: Fixed, encode: Encode = String, en
     const known = index % 2 === 0 ? undefined : fixed.get(part)
     const last = literals.length - 1
     if (index % 2 === 0) literals[last] += encodeOwn?.(part) ?? part
-    else if (known) literals[last] += (known.isOwn ? (encodeOwn ?? encode) : encode)(textOf(known.value))
+    else if (known) literals[last] += (known.isOwn ? (encodeOwn ?? encode) : encode)(valueText(known.value))
     else {
       names.push(part)
       literals.push('')
@@ -42,7 +42,7 @@ export function template(text: string, fixed: Fixed, encode: Encode = String, en
   return (values) => {
     let filled = literals[0]!
     for (let index = 0; index < names.length; index++)
-      filled += encode(textOf(values.get(names[index]!)!)) + literals[index + 1]!
+      filled += encode(valueText(values.get(names[index]!)!)) + literals[index + 1]!
     return filled
   }
 }

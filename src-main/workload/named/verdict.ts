@@ -8,7 +8,7 @@ import type { Attempt } from '../attempt'
 import type { Verdict } from '../outcome'
 import { Answer } from './answer'
 import type { Credentials } from './credentials'
-import { type Fixed, Json, template, type Template, textOf, type Value, type Values } from './template'
+import { type Fixed, Json, template, type Template, valueText, type Value, type Values } from './template'
 
 export interface NamedVerdict extends Verdict {
   /** of a good answer: the values for later requests */
@@ -102,7 +102,7 @@ export class Judge {
       if (is === null || isEqual(found, filled(values))) continue
       // The value is that of another request, so it would be different each time.
       if (namesIn(is).length > 0) return `${pathText(path)} is not ${is}`
-      const shown = this.quoted(found === null ? 'null' : textOf(found), values)
+      const shown = this.quoted(found === null ? 'null' : valueText(found), values)
       return `${pathText(path)} is ${typeof found === 'string' ? `"${shown}"` : shown}`
     }
     const absent = this.contains.find(({ filled }) => !answer.text.includes(filled(values)))
@@ -125,7 +125,7 @@ export class Judge {
           ? `the ${from.kind} ${from.name} is missing`
           : lacking(answer, 'path' in from ? from.path : [])
       this.credentials.note(name, value)
-      if (textOf(value).length > KEPT_CHARS_MAX) return `${name} is too long to keep`
+      if (valueText(value).length > KEPT_CHARS_MAX) return `${name} is too long to keep`
       kept.set(name, value)
     }
     return kept
@@ -158,7 +158,7 @@ const NOTHING: Values = new Map()
 export function withPlaceholders(text: string, values: Values): string {
   const names = new Map<string, string>()
   for (const [name, value] of values) {
-    const plain = textOf(value)
+    const plain = valueText(value)
     for (const form of [plain, JSON.stringify(plain).slice(1, -1), encodeURIComponent(Buffer.from(plain).toString())])
       if (form !== '' && text.includes(form)) names.set(form, name)
   }

@@ -67,7 +67,7 @@ const performed = computed(() =>
 )
 const isOff = computed(() => props.isPreparing || drills.isFinishing)
 
-const nameOf = (action: DrillAction, node: string): string =>
+const actionLabel = (action: DrillAction, node: string): string =>
   node === '' ? drillWords.actions[action] : grammar.labelled(drillWords.actions[action], node)
 const act = (action: DrillAction, node: string): void => void drills.move({ kind: 'act', action, node })
 </script>
@@ -160,13 +160,13 @@ const act = (action: DrillAction, node: string): void => void drills.move({ kind
           :data-action="action"
           :data-state="state"
         >
-          <span class="rigid one-line">{{ nameOf(action, node) }}</span>
+          <span class="rigid one-line">{{ actionLabel(action, node) }}</span>
           <button
             v-if="state === 'on'"
             type="button"
             class="action inline"
             :disabled="isOff"
-            :aria-label="t.drills.endAction(nameOf(action, node))"
+            :aria-label="t.drills.endAction(actionLabel(action, node))"
             @click="drills.move({ kind: 'end-action', id })"
           >
             {{ t.drills.end }}

@@ -9,7 +9,7 @@ import {
   partsOf,
   type Subject,
   subjectsWith,
-  textOf,
+  conditionText,
   wordsOf,
 } from '@shared/plan/condition-form'
 import { type EditResult, valueAt } from '@shared/plan/edit'
@@ -48,7 +48,7 @@ const meant = computed(() => {
   const found =
     parts.value === written.value.value
       ? null
-      : understood(planner.checkedText, props.path, textOf(parts, props.subject), descriptions.value)
+      : understood(planner.checkedText, props.path, conditionText(parts, props.subject), descriptions.value)
   const { value } = found ? partsOf(found.value, parts.metric) : parts
   return value === parts.value ? null : value
 })
@@ -63,7 +63,7 @@ function choose(): void {
 }
 
 function store(...first: ((text: string) => EditResult)[]): void {
-  const typed = textOf(parts, props.subject)
+  const typed = conditionText(parts, props.subject)
   if (!planner.edit(...first, (text) => setTyped(text, props.path, typed, descriptions.value)))
     Object.assign(parts, written.value)
 }

@@ -37,7 +37,7 @@ const named = computed(() => {
 })
 const kinds = computed(() => (['read', 'write'] as const).filter((kind) => !named.value.includes(kind)))
 
-function nameOf(one: Scope): string {
+function scopeLabel(one: Scope): string {
   if (one.kind === 'run')
     return meaning.value?.narrowedBy.includes('phase') ? t.plans.scope.run : t.plans.scope.allFaults
   if (one.kind === 'phase') return t.plans.scope.phase(words.timeline.phases[one.phase])
@@ -62,7 +62,9 @@ const good = computed(() => {
       <option v-for="one in named" :key="one" :value="one">{{ one }}</option>
     </select>
     <select v-model="scope" :aria-label="t.plans.time">
-      <option v-for="one in scopes" :key="JSON.stringify(one)" :value="JSON.stringify(one)">{{ nameOf(one) }}</option>
+      <option v-for="one in scopes" :key="JSON.stringify(one)" :value="JSON.stringify(one)">
+        {{ scopeLabel(one) }}
+      </option>
     </select>
   </div>
   <p class="soft small">{{ translated(meaning?.help ?? '') }}{{ good }}</p>

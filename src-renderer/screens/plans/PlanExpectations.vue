@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
-import { nameOf } from '@shared/result/outcome'
+import { expectationLabel } from '@shared/result/outcome'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 
@@ -14,7 +14,7 @@ const expectations = computed(() => planner.valid?.plan.expect ?? [])
 const shown = computed(() =>
   expectations.value.slice(0, SHOWN_MAX).map(({ metric, is, slo, fault, during, phase, op, group, link }) => {
     const scope = Object.entries({ slo, fault, during, phase, op, group, link }).filter(([, value]) => value !== null)
-    return { name: nameOf({ metric, ...Object.fromEntries(scope) }), is }
+    return { name: expectationLabel({ metric, ...Object.fromEntries(scope) }), is }
   }),
 )
 </script>

@@ -57,7 +57,7 @@ function phaseName({ phase, fromMs, toMs }: PlanPreview['phases'][number]): stri
     : name
 }
 
-function nameOf(bar: FaultBar, fromMs: number, toMs: number): string {
+function barLabel(bar: FaultBar, fromMs: number, toMs: number): string {
   if (bar.when !== null) return t.plans.barWhen(bar.fault, bar.target, bar.when)
   return t.plans.bar(bar.fault, bar.target, moment(fromMs), duration(toMs - fromMs))
 }
@@ -146,8 +146,8 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
         :data-fault="bar.id"
         role="group"
         tabindex="0"
-        :aria-label="nameOf(bar, fromMs, toMs)"
-        :title="nameOf(bar, fromMs, toMs)"
+        :aria-label="barLabel(bar, fromMs, toMs)"
+        :title="barLabel(bar, fromMs, toMs)"
         @pointerdown.stop="press($event, bar, 'bar')"
         @pointermove="move($event, bar)"
         @pointerup="release(bar)"

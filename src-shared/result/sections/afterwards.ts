@@ -5,8 +5,8 @@
 import { words } from '../../languages'
 import { translated } from '../../languages/translated'
 import type { JudgedAgain, Report, ReportModel } from '../../run/report'
-import { type Cell, columnsOf, paragraph, plain, type Section, section, table, textOf, warning } from '../document'
-import { headlineOf, keyFigures, nameOf, observedText, reasonOf } from '../outcome'
+import { type Cell, columnsOf, paragraph, plain, type Section, section, table, cellText, warning } from '../document'
+import { headlineOf, keyFigures, expectationLabel, observedText, reasonOf } from '../outcome'
 import { resultOf } from './summary'
 
 const say = words.judgedAgain
@@ -81,9 +81,12 @@ function textsOf(report: Report): Map<string, string> {
   return new Map([
     [words.summary.title, words.headlines[headlineOf(report)]],
     ...report.expectations.map((one): [string, string] => [
-      `${nameOf(one)} ${one.expected}`,
+      `${expectationLabel(one)} ${one.expected}`,
       `${observedText(one, report)} ${plain(resultOf(one))}`,
     ]),
-    ...keyFigures(report).map(({ name, value, quantity }): [string, string] => [name, plain(textOf(value, quantity))]),
+    ...keyFigures(report).map(({ name, value, quantity }): [string, string] => [
+      name,
+      plain(cellText(value, quantity)),
+    ]),
   ])
 }

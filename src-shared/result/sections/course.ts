@@ -117,7 +117,7 @@ function summaryOf(story: Story, faults: number, model: ReportModel): Text {
 
 function told(story: Story, all: readonly Story[], model: ReportModel): Block[] {
   const { fault, result, bad, earlier, lines } = story
-  const name = nameOf(result, model)
+  const name = faultHeading(result, model)
   const others = all.filter((one) => one !== story && one.fromMs < story.toMs && one.toMs > story.fromMs)
   const [commonest] = largestFirst(bad ?? [], ({ reason }) => reason)
   const evidence = [
@@ -149,7 +149,7 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
 }
 
 /** "slow-1 (latency 6s on payments→orders)" */
-function nameOf({ id, fault, targets }: FaultResult, { faults }: ReportModel): string {
+function faultHeading({ id, fault, targets }: FaultResult, { faults }: ReportModel): string {
   const size = faults
     .find((one) => one.id === id)
     ?.parameters.find(({ name }) => name === 'latency' || name === 'spike' || name === 'status')

@@ -19,7 +19,7 @@ import {
   strong,
   table,
   type Table,
-  textOf,
+  cellText,
 } from '../document'
 import { logLines } from '../events'
 import { count, duration, moment, NONE } from '../numbers'
@@ -43,7 +43,7 @@ export function faults(model: ReportModel): Section | null {
       [...kindsOf(report).values()].some(({ length }) => length > 1) && recoveryByKind(report),
     ],
     {
-      summary: say.summary(report.faults.length, plain(textOf(longest.value, longest.quantity))),
+      summary: say.summary(report.faults.length, plain(cellText(longest.value, longest.quantity))),
     },
   )
 }

@@ -17,7 +17,15 @@ import {
   toned,
   warning,
 } from '../document'
-import { headlineOf, headlineSigns, headlineTones, keyFigures, nameOf, observedText, reasonOf } from '../outcome'
+import {
+  headlineOf,
+  headlineSigns,
+  headlineTones,
+  keyFigures,
+  expectationLabel,
+  observedText,
+  reasonOf,
+} from '../outcome'
 import { timelineChart, type TimelineChart } from '../timeline'
 import { impactBlocks } from './impact'
 import { interventionBlocks } from './interventions'
@@ -68,7 +76,7 @@ function stoppedBy({ stopped_by: by }: Report): string | null {
 
 function expectations(report: Report): Block {
   const rows = report.expectations.map((one): Cell[] => [
-    nameOf(one),
+    expectationLabel(one),
     one.expected,
     observedText(one, report),
     resultOf(one),

@@ -12,7 +12,7 @@ import type { Parts } from '../parts'
 import { composeFile, servicesOfCompose } from './compose'
 import { hasCurl, requestsOfCurl } from './curl'
 import { type KnownPart, knownPartsOf } from './known-parts'
-import { addService, linkServices, LOCAL_HOSTS, nameOf, serviceAt } from './links'
+import { addService, linkServices, LOCAL_HOSTS, serviceName, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
 import type { DraftRequest, DraftService, DraftSource } from './types'
 
@@ -34,7 +34,9 @@ export function draftDescription(name: string, sources: readonly DraftSource[], 
   const known = knownPartsOf(parts)
   const found = sources.map((source) => readSource(source, known))
   const services = found.flatMap((one) => one.services)
-  const twice = services.find((one, index) => services.findIndex((other) => nameOf(other) === nameOf(one)) < index)
+  const twice = services.find(
+    (one, index) => services.findIndex((other) => serviceName(other) === serviceName(one)) < index,
+  )
   if (twice) throw new FaultlineError('usage', problems.twice(twice.name))
   linkServices(services, known)
   const requests = found.flatMap((one) => one.requests)
@@ -49,13 +51,13 @@ export function draftDescription(name: string, sources: readonly DraftSource[], 
     ;(document.get(section) as YAMLMap).add(pair)
     doubts += lines.length
   }
-  for (const service of services) add('services', nameOf(service), entryOf(service), service.doubts)
+  for (const service of services) add('services', serviceName(service), entryOf(service), service.doubts)
   const names = namesOf(requests)
   requests.forEach((request, index) =>
-    add('requests', names[index]!, requestOf(request, nameOf(targets[index]!)), request.doubts),
+    add('requests', names[index]!, requestOf(request, serviceName(targets[index]!)), request.doubts),
   )
   if (requests.length === 0)
-    add('requests', 'home', { to: nameOf(entrance(services)), http: 'GET /' }, [say.noRequests])
+    add('requests', 'home', { to: serviceName(entrance(services)), http: 'GET /' }, [say.noRequests])
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
   document.commentBefore = ` ${texts.drafts.header(sources.map((source) => source.name))}`
   const text = document.toString({ lineWidth: 0 })
@@ -90,7 +92,7 @@ function yamlOf({ name, text }: DraftSource): unknown {
 /** Returns the service that users most probably talk to. */
 function entrance(services: readonly DraftService[]): DraftService {
   const isCalled = (service: DraftService): boolean =>
-    new RegExp(`\\$\\{${nameOf(service)}[.}]`).test(JSON.stringify(services.map(({ is, env }) => [is, env])))
+    new RegExp(`\\$\\{${serviceName(service)}[.}]`).test(JSON.stringify(services.map(({ is, env }) => [is, env])))
   const open = services.filter(({ is, name, published }) => 'run' in is && (published.length > 0 || name === 'web'))
   const callers = services.filter(({ calls }) => Object.keys(calls).length > 0)
   return [...open, ...callers].find((service) => !isCalled(service)) ?? open[0] ?? services[0]!

@@ -13,7 +13,7 @@ const ADDRESS =
   /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/@:]*)(?::([^\s/@]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
 
 /** Returns the name of a service in a description, which allows fewer characters than other tools. */
-export function nameOf({ name }: Pick<DraftService, 'name'>): string {
+export function serviceName({ name }: Pick<DraftService, 'name'>): string {
   const word = name
     .replace(/\W+/g, '_')
     .replace(/^(?![A-Za-z])/, 's')
@@ -30,7 +30,7 @@ export const serviceAt = (services: readonly DraftService[], host: string, port:
 /** Adds a service that the files name only by its address. */
 export function addService(services: DraftService[], wanted: string, known: Parameters<typeof draftService>[1]) {
   let name = wanted
-  for (let number = 2; services.some((other) => nameOf(other) === name); number++) name = `${wanted}_${number}`
+  for (let number = 2; services.some((other) => serviceName(other) === name); number++) name = `${wanted}_${number}`
   services.push(draftService(name, known))
   return services.at(-1)!
 }
@@ -59,7 +59,7 @@ function linkFrom(caller: DraftService, services: DraftService[], parts: readonl
       const isOpen = to !== undefined && 'use' in to.is // the parts that ship need no password
       const secret = password?.includes('${') ? password : secretFor(`${to?.name ?? host}_password`)
       const account = [user ?? '', ...(password && !isOpen ? [secret] : [])].join(':')
-      const address = to ? `\${${nameOf(to)}}` : [host, port].filter(Boolean).join(':')
+      const address = to ? `\${${serviceName(to)}}` : [host, port].filter(Boolean).join(':')
       return `${scheme === undefined ? '' : `${scheme}://`}${account && `${account}@`}${address}`
     })
 
@@ -72,11 +72,11 @@ function linkFrom(caller: DraftService, services: DraftService[], parts: readonl
       prefix === undefined || value.includes('$') ? undefined : callee(value, Number(env[`${prefix}PORT`] ?? 0))
     if (to === undefined) continue
     if (!Object.hasOwn(env, `${prefix}PORT`)) caller.doubts.push(say.guessedPort(`${prefix}PORT`, to.name))
-    Object.assign(env, { [name]: `\${${nameOf(to)}.host}`, [`${prefix}PORT`]: `\${${nameOf(to)}.port}` })
+    Object.assign(env, { [name]: `\${${serviceName(to)}.host}`, [`${prefix}PORT`]: `\${${serviceName(to)}.port}` })
   }
   const unlinked = services.filter((one) => caller.dependsOn.includes(one.name) && !called.has(one))
   if ('at' in caller.is) useFixedPorts(caller, [...called, ...unlinked], services)
-  else caller.doubts.push(...unlinked.map((one) => say.noAddress(nameOf(one))))
+  else caller.doubts.push(...unlinked.map((one) => say.noAddress(serviceName(one))))
 }
 
 /** Below the ports that Linux gives to outgoing connections. */
@@ -92,8 +92,8 @@ function useFixedPorts(caller: DraftService, called: readonly DraftService[], se
     const taken = services.flatMap(({ published, calls }) => [...published, ...Object.values(calls)])
     let port = FIRST_FIXED_PORT
     while (taken.includes(port)) port++
-    caller.calls[nameOf(to)] = port
-    caller.doubts.push(say.fixedPort(nameOf(to), port))
+    caller.calls[serviceName(to)] = port
+    caller.doubts.push(say.fixedPort(serviceName(to), port))
   }
 }
 

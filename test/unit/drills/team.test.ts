@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { blocksOf, plain, textOf } from '@shared/result/document'
+import { blocksOf, plain, cellText } from '@shared/result/document'
 import { describeTeam } from '@shared/result/team'
 import type { DrillResult } from '@shared/run/drill-result'
 import { RESULTS_MAX, teamOf } from '@shared/run/team'
@@ -26,7 +26,7 @@ function tableOf(results: readonly DrillResult[], id: string): string[][] | unde
   if (table?.kind !== 'table') return undefined
   return [
     table.columns.map(({ name }) => name),
-    ...table.rows.map((row) => row.map((cell, i) => plain(textOf(cell, table.columns[i]!.quantity)))),
+    ...table.rows.map((row) => row.map((cell, i) => plain(cellText(cell, table.columns[i]!.quantity)))),
   ]
 }
 

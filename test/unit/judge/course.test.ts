@@ -4,7 +4,7 @@ import { filmOf } from '@shared/film/film'
 import { fragmentOfSpan, spanOf } from '@shared/film/playback'
 import { badRequestsIn, focusOf, marked, matcherOf } from '@shared/film/view'
 import { describeRun } from '@shared/result/describe'
-import { plain, textOf } from '@shared/result/document'
+import { plain, cellText } from '@shared/result/document'
 import { course } from '@shared/result/sections/course'
 import { IN_RESULT, type LogRecord, patternOf } from '@shared/run/logs'
 import { ELSEWHERE, type ReportModel } from '@shared/run/report'
@@ -26,7 +26,7 @@ const failed = judgeShop({ course: ofOrders(() => REFUSED), logs: LOGS })
 const storyOf = (model: ReportModel): string[] =>
   course(model)!.blocks.flatMap((block) =>
     block.kind === 'table'
-      ? block.rows.map((row) => row.map((cell, i) => plain(textOf(cell, block.columns[i]!.quantity))).join(' '))
+      ? block.rows.map((row) => row.map((cell, i) => plain(cellText(cell, block.columns[i]!.quantity))).join(' '))
       : block.kind === 'text'
         ? plain(block.text)
         : block.kind === 'list'

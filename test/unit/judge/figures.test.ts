@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { OperationRecord } from '@shared/run/operation'
-import { nameOf } from '@shared/result/outcome'
+import { expectationLabel } from '@shared/result/outcome'
 import type { Slo } from '@shared/plan/plan'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { crash, expectation, fault, load, plan, records, REFUSED, timedOut } from './run'
@@ -172,7 +172,7 @@ describe('an expectation about a fault', () => {
     ])
     expect([absent!.observed, after!.observed]).toEqual([28 / 30, 28 / 30])
     expect(only).toMatchObject({ observed: 0, held: false, during: 'fault' })
-    expect(nameOf(only!)).toBe('availability during cut')
+    expect(expectationLabel(only!)).toBe('availability during cut')
   })
 
   it('covers its whole time even if the next fault begins meanwhile, each repetition, and one client group', () => {

@@ -1,20 +1,22 @@
 // Conditions that are chosen in the planner's forms are valid, and a written condition is shown and stored unchanged.
 import { expect, it } from 'vitest'
 import { measuredOf, parseCondition, parseLiveCondition, parseStart } from '@shared/plan/condition'
-import { exampleOf, partsOf, subjects, textOf } from '@shared/plan/condition-form'
+import { exampleOf, partsOf, subjects, conditionText } from '@shared/plan/condition-form'
 import type { Metric } from '@shared/plan/plan'
 
 it.each(subjects.expect)('an expectation about %s begins with a valid condition', (metric) => {
-  expect(parseCondition(textOf(exampleOf(metric, 'expect'), 'expect'), measuredOf(metric as Metric))).toMatchObject({
+  expect(
+    parseCondition(conditionText(exampleOf(metric, 'expect'), 'expect'), measuredOf(metric as Metric)),
+  ).toMatchObject({
     ok: true,
   })
 })
 
 it('a guard and a condition of a fault begin valid, whatever they are about', () => {
   for (const metric of subjects.guard)
-    expect(parseLiveCondition(textOf(exampleOf(metric, 'guard'), 'guard')), metric).toMatchObject({ ok: true })
+    expect(parseLiveCondition(conditionText(exampleOf(metric, 'guard'), 'guard')), metric).toMatchObject({ ok: true })
   for (const subject of subjects.when)
-    expect(parseStart(textOf(exampleOf(subject, 'when'), 'when')), subject).toMatchObject({ ok: true })
+    expect(parseStart(conditionText(exampleOf(subject, 'when'), 'when')), subject).toMatchObject({ ok: true })
 })
 
 it.each([
@@ -27,5 +29,5 @@ it.each([
   ['leader elected', null, 'when'],
   ['leader lost for 2s', null, 'when'],
 ] as const)('%s is the same after it was shown in parts', (text, metric, subject) => {
-  expect(textOf(partsOf(text, metric), subject)).toBe(text)
+  expect(conditionText(partsOf(text, metric), subject)).toBe(text)
 })

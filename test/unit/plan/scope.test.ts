@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { applyEdits, type EditResult, valueAt } from '@shared/plan/edit'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { exampleOf, subjectsWith, textOf } from '@shared/plan/condition-form'
+import { exampleOf, subjectsWith, conditionText } from '@shared/plan/condition-form'
 import { parsePlan } from '@shared/plan/parse'
 import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/scope'
 import { noDescriptions } from '@shared/system/in-plan'
@@ -23,7 +23,9 @@ const errorsOf = (text: string): string[] =>
 
 it('every time that the form offers is valid, and is shown as it was chosen', () => {
   for (const metric of subjectsWith(USUAL_CAPABILITIES, 'expect').filter((name) => name !== 'slo')) {
-    const text = plan(`{ metric: ${metric}, is: ${JSON.stringify(textOf(exampleOf(metric, 'expect'), 'expect'))} }`)
+    const text = plan(
+      `{ metric: ${metric}, is: ${JSON.stringify(conditionText(exampleOf(metric, 'expect'), 'expect'))} }`,
+    )
     for (const scope of scopesOf(metric, ['slow-1', 'crash-1'])) {
       const limited = applyEdits(text, setScope('expect[0]', scope))
       expect(errorsOf(limited), `${metric} ${JSON.stringify(scope)}`).toEqual([])
@@ -56,7 +58,7 @@ const setIs = (text: string, metric: string): EditResult => {
     edit: {
       from,
       to: text.indexOf('"', from + 1) + 1,
-      insert: JSON.stringify(textOf(exampleOf(metric, 'expect'), 'expect')),
+      insert: JSON.stringify(conditionText(exampleOf(metric, 'expect'), 'expect')),
     },
   }
 }

@@ -1,7 +1,7 @@
 /** What people read of a run's outcome on the terminal, in `report.json` and in lists: one definition for all. */
 import { describe, expect, it } from 'vitest'
 import { metricNames, metrics } from '@shared/plan/metrics'
-import { plain, textOf } from '@shared/result/document'
+import { plain, cellText } from '@shared/result/document'
 import { localTime } from '@shared/result/numbers'
 import { headlineOf, keyFigures, observedText, summaryOf } from '@shared/result/outcome'
 import { figuresOf } from '@shared/result/runs'
@@ -18,7 +18,7 @@ const { report } = model
 const cellsWith = (text: string, html: string) => html.split('\n').filter((line) => line.includes(`>${text}<`))
 const figure = (name: string, of: Report) => {
   const { value, quantity, note } = keyFigures(of).find((one) => one.name === name)!
-  return { value: plain(textOf(value, quantity)), note }
+  return { value: plain(cellText(value, quantity)), note }
 }
 const terminalText = (of: Report) => summaryOfModel({ ...model, report: of }, 200)
 

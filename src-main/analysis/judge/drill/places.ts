@@ -23,8 +23,8 @@ export function placesOf({ nodes, links }: Pick<TruthRow, 'nodes' | 'links'>, pl
     const shared = all.filter((node) => ends.every((pair) => pair.includes(node)))
     return named(shared.length === 1 ? shared : all).toSorted()
   }
-  const nameOf = (id: string): string => services.find((one) => isWhole(one.nodes, id, all))?.name ?? id
-  const pairs = [...new Set(ends.map((pair) => pair.map(nameOf).join('->')))]
+  const placeName = (id: string): string => services.find((one) => isWhole(one.nodes, id, all))?.name ?? id
+  const pairs = [...new Set(ends.map((pair) => pair.map(placeName).join('->')))]
   const shared = named(all).filter((name) => pairs.every((pair) => endsOf(pair).includes(name)))
   return pairs.length > 1 && shared.length === 1 ? shared : pairs.toSorted()
 }

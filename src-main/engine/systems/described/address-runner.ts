@@ -6,7 +6,7 @@ import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { isAbout, message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { addressText } from '@shared/system/addresses'
@@ -96,7 +96,7 @@ class OutsideNode extends EventEmitter implements Running {
     if (signal === 'SIGCONT') return true
     if (signal === 'SIGSTOP' || !this.scene.service!.commands) throw new FaultlineError('usage', say.notOurs(this.id))
     if (this.stopping) return true
-    this.stopping = this.stop().catch((error: unknown) => this.cluster.broken(textOf(error)))
+    this.stopping = this.stop().catch((error: unknown) => this.cluster.broken(errorText(error)))
     return true
   }
 

@@ -3,7 +3,7 @@ import { request } from 'node:http'
 import { request as secureRequest } from 'node:https'
 import { connect } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
-import { FaultlineError, textOf } from '@shared/failure'
+import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Address, Ask } from '@shared/system/description'
@@ -127,10 +127,10 @@ function overTcp(
       text += part
       if (isEnough(text) || text.length > ANSWER_CHARS_MAX) end(null)
     })
-    socket.on('error', (error) => end(textOf(error)))
+    socket.on('error', (error) => end(errorText(error)))
     socket.on('close', () => end(text === '' ? message.processes.closed : null))
   })
 }
 
 const reasonOf = (error: Error, withinMs: number): Text =>
-  error.name === 'AbortError' || error.name === 'TimeoutError' ? message.processes.noAnswer(withinMs) : textOf(error)
+  error.name === 'AbortError' || error.name === 'TimeoutError' ? message.processes.noAnswer(withinMs) : errorText(error)

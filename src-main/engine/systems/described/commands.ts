@@ -15,7 +15,7 @@ import {
   textFor,
 } from '@shared/system/description'
 import { commandOf, programOf, splitCommand } from '@shared/system/command'
-import { fill, type Place, type Scene, textOf } from '@shared/system/placeholders'
+import { fill, type Place, type Scene, filledTextFor } from '@shared/system/placeholders'
 import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/scenes'
 import { TOKEN_ENV } from '../../../janitor/identity'
 import { NODE_ENV } from '../../../janitor/node-finder'
@@ -57,7 +57,7 @@ export function commandFrom(name: string, text: string, scene: Scene, node: stri
   const { env: before, program: word, args } = splitCommand(commandOf(text, scene, node))
   if (word === undefined) return null
   const given = Object.entries(description.env).flatMap(([variable, by]) => {
-    const value = textOf(by, scene, node)
+    const value = filledTextFor(by, scene, node)
     return value === null ? [] : [[variable, value] as const]
   })
   const found = locate(word, scene)
@@ -100,7 +100,7 @@ export const folderOf = ({ home, service }: Scene): string => resolve(home, serv
 /** Returns the own ports of all nodes that the commands, variables or files of a node name. */
 export function givenPorts(scene: Scene, node: string): number[] {
   const { run, env, files } = scene.description
-  const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => textOf(by, scene, node) ?? '')
+  const texts = [run, env, files].flatMap(Object.values<ByNode>).map((by) => filledTextFor(by, scene, node) ?? '')
   const numbers = new Set(texts.join('\n').match(/\d+/g))
   return scene.places.flatMap(ownPorts).filter((port) => numbers.has(String(port)))
 }

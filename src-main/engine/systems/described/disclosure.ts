@@ -197,7 +197,7 @@ function pathOf(word: string, scene: Scene): string | null {
 
 /** Requests count too: many servers write files or run code when they are asked to. */
 function requestsOf({ ready, status, client }: Description): Record<string, ByNode> {
-  const textOf = (ask: Ask): string =>
+  const requestText = (ask: Ask): string =>
     ask.kind === 'text'
       ? ask.send
       : [ask.method, ask.path, ...Object.entries(ask.headers).map((header) => header.join(': ')), ask.body]
@@ -208,7 +208,7 @@ function requestsOf({ ready, status, client }: Description): Record<string, ByNo
     ...(status && { status: status.ask }),
     ...(client.kind === 'requests' && { write: client.write.ask, ...(client.read && { read: client.read.ask }) }),
   }
-  return Object.fromEntries(Object.entries(asks).map(([name, ask]) => [name, forAll(textOf(ask))]))
+  return Object.fromEntries(Object.entries(asks).map(([name, ask]) => [name, forAll(requestText(ask))]))
 }
 
 /** Returns the named requests as they are written, and the files whose content they can send. */

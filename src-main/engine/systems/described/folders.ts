@@ -2,7 +2,7 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Description, groupsOf } from '@shared/system/description'
-import { type Scene, textOf } from '@shared/system/placeholders'
+import { type Scene, filledTextFor } from '@shared/system/placeholders'
 import { removeOwnFolder } from '../../../janitor/own-folder'
 import { OPEN_PARENT, openFolderOf } from '../../../janitor/unprivileged'
 import { platform } from '../../../platform'
@@ -33,7 +33,7 @@ export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 })
   for (const [name, by] of Object.entries(scene.description.files)) {
-    const text = textOf(by, scene, node)
+    const text = filledTextFor(by, scene, node)
     if (text === null) continue
     writeFileSync(join(dir, name), text, { mode: 0o600, flush: true }) // a power cut must not take it
     if (owner) chownSync(join(dir, name), owner.uid, owner.gid)

@@ -54,7 +54,7 @@ function directConnection(rows: readonly Owned[], nodes: readonly Addressed[]): 
   const [name = 'PORT'] = Object.keys(ports).filter((port) => ports[port]!.own === to.port)
   return {
     kind: 'tcp',
-    what: message.systems.leaks.direct(nameOf(from), to.port, nameOf(to), found.length - 1),
+    what: message.systems.leaks.direct(processName(from), to.port, processName(to), found.length - 1),
     remedy: nodes.find(({ id }) => id === from.node)!.given?.includes(to.port)
       ? message.systems.leaks.usePublicAddress(from.node, name, to.node)
       : message.systems.leaks.advertisePublicAddress(from.node, name),
@@ -73,7 +73,7 @@ function datagrams(rows: readonly Owned[]): Leak | null {
   if (found.length === 0) return null
   const each = [
     ...new Map(
-      found.map((row) => [`${row.node} ${row.port}`, message.systems.leaks.onPort(nameOf(row), row.port)]),
+      found.map((row) => [`${row.node} ${row.port}`, message.systems.leaks.onPort(processName(row), row.port)]),
     ).values(),
   ].toSorted((a, b) => String(a).localeCompare(String(b), 'en'))
   return {
@@ -85,7 +85,7 @@ function datagrams(rows: readonly Owned[]): Leak | null {
 
 const SHOWN_MAX = 4
 
-function nameOf({ node, pid }: Owned): Text {
+function processName({ node, pid }: Owned): Text {
   const [program] = platform.commandOf(pid)?.split(' ') ?? []
   return program === undefined ? node : message.systems.leaks.process(node, basename(program), pid)
 }

@@ -9,7 +9,7 @@ import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { type Configured, scenesOf } from '@shared/system/scenes'
 import { Secrets } from '@shared/system/secrets'
-import { readSetting, type SettingTexts, textOf } from '@shared/system/settings'
+import { readSetting, type SettingTexts, settingText } from '@shared/system/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import type { SystemFactory } from '../../cluster/system'
 import { readSystem, readTextFile, systemPath } from '../../plans'
@@ -117,7 +117,7 @@ export function settingsOf(
         message.systems.sentence(message.grammar.labelled(nameOf(name), reading.message)),
         reading.suggestion ? message.systems.didYouMean(reading.suggestion) : null,
       )
-    texts[name] = textOf(setting, value, reading.value)
+    texts[name] = settingText(setting, value, reading.value)
   }
   return texts
 }

@@ -2,7 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { textOf } from '@shared/failure'
+import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
 import type { AdminBody } from '@shared/plan/faults/operator'
@@ -127,7 +127,7 @@ class FailpointOrders implements Failpoints {
         failpoint ? message.processes.operator.setFailpoint(failpoint.kind) : message.processes.operator.clearFailpoint,
       ),
     )
-    if (state === 'paused') return void done.catch((error: unknown) => this.onUnconfirmed(textOf(error)))
+    if (state === 'paused') return void done.catch((error: unknown) => this.onUnconfirmed(errorText(error)))
     try {
       await done
     } catch (error) {
