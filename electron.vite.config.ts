@@ -41,7 +41,7 @@ export default defineConfig({
           janitor: here('src-main/janitor/main.ts'),
           burner: here('src-main/burner/main.ts'),
           links: here('src-main/engine/systems/etcd/links.ts'),
-          router: here('src-main/engine/systems/described/router.ts'),
+          router: here('src-main/engine/systems/described/links/router.ts'),
           relay: here('src-main/engine/relay/main.ts'),
           judge: here('src-main/analysis/judge/worker.ts'),
           sim: here('src-main/sim/worker.ts'),

@@ -85,7 +85,7 @@ module.exports = {
         pathNot: [
           '^src-main/analysis/diagnosis/',
           '^src-shared/stats/',
-          '^src-shared/run/diagnosis\\.ts$',
+          '^src-shared/run/figures/diagnosis\\.ts$',
           '^src-shared/languages/(message|text)\\.ts$',
         ],
       },
@@ -196,7 +196,10 @@ module.exports = {
       'catalogues-stand-alone',
       'all code imports the texts, so they import only types, and constants from files without imports',
       { path: catalogues },
-      { pathNot: '^src-shared/(languages/|run/noise|plan/round-trips)', dependencyTypesNot: ['type-only'] },
+      {
+        pathNot: '^src-shared/(languages/|run/studies/noise|plan/topology/round-trips)',
+        dependencyTypesNot: ['type-only'],
+      },
     ),
     forbid(
       'resolvable',

@@ -3,7 +3,7 @@ import { extname } from 'node:path'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { texts } from '@shared/languages'
 import { reportFormats } from '@shared/result/formats'
-import { RESULT_EXTENSION } from '@shared/run/drill-result'
+import { RESULT_EXTENSION } from '@shared/run/drills/drill-result'
 import {
   dialog,
   type BrowserWindow,

@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { type Draft, draftDescription, type DraftSource } from '@shared/system/draft/draft'
 import { shippedParts } from '../engine/plans'
-import { draftNameOf, draftSourceAt } from '../engine/systems/described/draft-source'
+import { draftNameOf, draftSourceAt } from '../engine/systems/described/loading/draft-source'
 import { note } from './output'
 import { readText } from './plan-file'
 

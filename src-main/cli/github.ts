@@ -5,9 +5,9 @@
 // oxlint-disable-next-line no-restricted-imports -- GitHub provides its summary file for appending
 import { appendFileSync, existsSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
-import { startOf } from '@shared/plan/edit'
-import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/gate'
-import type { Gate } from '@shared/run/gate'
+import { startOf } from '@shared/plan/editing/edit'
+import { describeGate, omissionsOf, reasonsOf, type Remark } from '@shared/result/studies/gate'
+import type { Gate } from '@shared/run/studies/gate'
 import { markdownOf } from '../report/markdown'
 import { writeCommand } from './log-commands'
 import type { NamedPlan } from './repeating'

@@ -1,6 +1,6 @@
 /** Writes the help from the declarations of the verbs. */
 import { texts } from '@shared/languages'
-import { wrapped } from '@shared/result/width'
+import { wrapped } from '@shared/result/words/width'
 import { VERSION } from '@shared/version'
 import { EXIT } from '../setup/exit-codes.mjs'
 import { described, WIDTH } from './layout'

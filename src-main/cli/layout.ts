@@ -1,5 +1,5 @@
 /** Lays out cells for the terminal by their display width, in which a Chinese character takes two columns. */
-import { columnsOf, padded, widthOf, wrapped } from '@shared/result/width'
+import { columnsOf, padded, widthOf, wrapped } from '@shared/result/words/width'
 
 /** Number of columns for running text. */
 export const WIDTH = Math.min(process.stdout.columns || 100, 120)

@@ -2,7 +2,7 @@
 import { repeatWords as say } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
-import type { RepeatModel } from '@shared/result/repeat'
+import type { RepeatModel } from '@shared/result/studies/repeat'
 import type { Tally } from '@shared/run/report'
 import type { Archive } from '../engine/archive'
 import { type RepeatRequest, repeatStudy } from '../engine/repeat/repeat'

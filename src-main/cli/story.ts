@@ -8,10 +8,10 @@ import { isAbout } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { plain } from '@shared/result/document'
-import { lineOf } from '@shared/result/events'
 import { recoveryOf, recoveryText } from '@shared/result/outcome'
 import { factText, mostImportant } from '@shared/result/sections/services'
-import type { EventDetails, Phase } from '@shared/run/event'
+import { lineOf } from '@shared/result/words/events'
+import type { EventDetails, Phase } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
 
 const say = texts.story

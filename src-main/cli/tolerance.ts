@@ -1,10 +1,10 @@
 /** The options that say how much worse than its baseline a value may be. */
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { measuredOf, parseCondition } from '@shared/plan/condition'
-import { metricNames, metrics } from '@shared/plan/metrics'
-import { nearestWord } from '@shared/plan/nearest'
-import { type Tolerance, WORSE_BY } from '@shared/run/gate'
+import { measuredOf, parseCondition } from '@shared/plan/expectations/condition'
+import { metricNames, metrics } from '@shared/plan/expectations/metrics'
+import { nearestWord } from '@shared/plan/reading/nearest'
+import { type Tolerance, WORSE_BY } from '@shared/run/studies/gate'
 import { optional, withDefault } from './options'
 import { usageError, type ValueType } from './values'
 

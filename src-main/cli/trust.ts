@@ -6,14 +6,14 @@ import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
-import type { SettingTexts } from '@shared/system/settings'
+import type { SettingTexts } from '@shared/system/sections/settings'
 import { visible } from '@shared/visible'
 import { parseSystem } from '../engine/plans'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
-import { disclosureOf } from '../engine/systems/described/disclosure'
-import { settingsOf, useOf } from '../engine/systems/described/located'
-import { isTrusted, trust } from '../engine/systems/described/trust'
+import { disclosureOf } from '../engine/systems/described/loading/disclosure'
+import { settingsOf, useOf } from '../engine/systems/described/loading/located'
+import { isTrusted, trust } from '../engine/systems/described/loading/trust'
 import { flag } from './options'
 import { answerTo, BadPlan, note as printNote } from './output'
 import { readText } from './plan-file'
@@ -27,20 +27,24 @@ export const trustOption = flag(texts.help.options.trust)
  *
  * @param name of a file, or of a description that ships
  * @param isAccepted the value of `--trust`
- * @param nameOf how a message names a setting
+ * @param settingLabel how a message names a setting
  * @throws BadPlan for a description with errors, FaultlineError for a wrong setting, or if nobody accepts the commands
  */
 export async function trustedDescription(
   name: string,
   isAccepted: boolean,
   use: SystemUse,
-  nameOf: (setting: string) => string,
+  settingLabel: (setting: string) => string,
 ): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseSystem(text)
   if (!description) throw new BadPlan(name, problems, 'description')
-  const found = { description, home: dirname(resolve(file)), settings: settingsOf(description, use.settings, nameOf) }
+  const found = {
+    description,
+    home: dirname(resolve(file)),
+    settings: settingsOf(description, use.settings, settingLabel),
+  }
   const data = dataFolder()
   if (!isShipped && !isTrusted(data, file, text)) {
     if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes), visible(name))

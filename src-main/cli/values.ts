@@ -4,7 +4,7 @@ import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { nearestWord } from '@shared/plan/nearest'
+import { nearestWord } from '@shared/plan/reading/nearest'
 
 /** What can be named on the command line, so that the Tab key offers it. */
 export type Named = 'plan' | 'run' | 'comparison' | 'fault' | 'page'

@@ -6,7 +6,7 @@ import { mkdirSync } from 'node:fs'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { megabytes } from '@shared/result/numbers'
+import { megabytes } from '@shared/result/words/numbers'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { otherMeasuringPids } from '../janitor/measuring'
@@ -22,7 +22,7 @@ import type { DataFolder } from './processes/paths'
 import { ephemeralStart, freePorts } from './processes/ports'
 import { logWritesMs } from './run/calibrate'
 import { spaceOf } from './space'
-import { programsOf } from './systems/described/located'
+import { programsOf } from './systems/described/loading/located'
 
 interface Finding {
   /** null = missing */

@@ -30,8 +30,8 @@ import { scenarios } from './scenarios/scenario'
 import { shipped } from './shipped'
 import { spaceOf } from './space'
 import { compareStudies } from './stored-studies'
-import { SystemLibrary } from './systems/described/library'
-import { shippedSystems, systemEntryOf, trustVersion } from './systems/described/located'
+import { SystemLibrary } from './systems/described/loading/library'
+import { shippedSystems, systemEntryOf, trustVersion } from './systems/described/loading/located'
 
 z.config({ jitless: true })
 prepareEnvironment()

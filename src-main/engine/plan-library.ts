@@ -10,7 +10,7 @@ import type { OwnPlan, OwnPlanText } from '@shared/api/plans'
 import { FaultlineError, writingTo } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { parsePlan } from '@shared/plan/parse'
-import { planDurationMs } from '@shared/plan/phases'
+import { planDurationMs } from '@shared/plan/time/phases'
 import { replaceFile } from '../output/write'
 import { fileErrorText, readTextFile, sha256Of, systemsFrom } from './plans'
 
@@ -32,7 +32,7 @@ export class PlanLibrary {
 
   /** @throws FaultlineError when the file is gone or not a text */
   read(id: string): OwnPlanText {
-    const text = this.textOf(this.pathOf(id))
+    const text = this.planTextAt(this.pathOf(id))
     return { ...this.describe(id), text, version: sha256Of(text) }
   }
 
@@ -41,7 +41,7 @@ export class PlanLibrary {
     return dirname(this.pathOf(id))
   }
 
-  private textOf(file: string): string {
+  private planTextAt(file: string): string {
     try {
       return readTextFile(file)
     } catch (error) {
@@ -117,7 +117,7 @@ export class PlanLibrary {
   /** Adds a file outside the data folder, which was chosen in a dialog. */
   open(path: string): OwnPlanText {
     const id = `file-${sha256Of(path).slice(0, 12)}`
-    const text = this.textOf(path)
+    const text = this.planTextAt(path)
     writingTo(this.folder, () => {
       mkdirSync(this.folder, { recursive: true })
       this.setOpened({ ...this.opened(), [id]: path })

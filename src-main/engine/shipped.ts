@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { nearestWord } from '@shared/plan/nearest'
+import { nearestWord } from '@shared/plan/reading/nearest'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { resourcePath } from './processes/paths'
 

@@ -2,9 +2,9 @@
  * What a Workflow of Chaos Mesh needs around it: the script that labels the leader, its rights, and the script that
  * runs it all. Names and labels need no escaping here, since `target.ts` accepts only the syntax of Kubernetes.
  */
-import { membersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode } from '@shared/plan/plan'
-import { placeOf } from '@shared/plan/roles'
+import { membersOf, votersOf } from '@shared/plan/targets/outage'
+import { placeOf } from '@shared/plan/targets/roles'
 import { yamlOf } from './exported'
 import { type Draw, DRAWN } from './pods'
 import { type DeployedCluster, type KubernetesTarget, LEADER_LABEL } from './target'

@@ -6,8 +6,8 @@ import { Document, Scalar, visit } from 'yaml'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
-import { faultDurationMs } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
+import { faultDurationMs } from '@shared/plan/time/phases'
 
 export interface Note {
   /** id of a fault, or a section of the plan */

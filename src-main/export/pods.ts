@@ -1,8 +1,8 @@
 /** Finds the pods that stand for the members of a cluster and the links among them, as selectors of Chaos Mesh. */
 import { isDeepStrictEqual } from 'node:util'
-import { membersOf, votersOf } from '@shared/plan/outage'
 import type { PlanNode, Target } from '@shared/plan/plan'
-import { isRole, placeOf } from '@shared/plan/roles'
+import { membersOf, votersOf } from '@shared/plan/targets/outage'
+import { isRole, placeOf } from '@shared/plan/targets/roles'
 import { type DeployedCluster, LEADER_LABEL } from './target'
 
 /** The part of a Chaos Mesh object that says on which pods it acts. */

@@ -3,15 +3,15 @@
  * do.
  */
 import { message } from '@shared/languages/message'
-import { peerLinks } from '@shared/plan/base-network'
 import { has } from '@shared/plan/capabilities'
 import { clientProxy, peerProxy } from '@shared/plan/faults/proxy-calls'
-import { text } from '@shared/plan/field'
-import { type Opened, readFormat } from '@shared/plan/format'
-import { groupNames } from '@shared/plan/loads'
+import { groupNames } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
+import { text } from '@shared/plan/reading/field'
+import { type Opened, readFormat } from '@shared/plan/reading/format'
 import { nodeMethods } from '@shared/plan/schedule'
-import { dials, entryNodes } from '@shared/plan/services'
+import { peerLinks } from '@shared/plan/topology/base-network'
+import { dials, entryNodes } from '@shared/plan/topology/services'
 import { targetFormat } from './target'
 
 const say = message.exporting.target

@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
 import type { Link } from '@shared/plan/faults/shapes'
 import type { PlanNode, Target } from '@shared/plan/plan'
-import { isRole } from '@shared/plan/roles'
+import { isRole } from '@shared/plan/targets/roles'
 import { byLabels, byNames, type Draw, MemberPods, type PodSelector, someOf } from './pods'
 import { type DeployedService, isCluster, type KubernetesTarget } from './target'
 

@@ -5,12 +5,12 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { integer, text } from '@shared/plan/field'
-import { type Format, missing, type Opened, readFormat } from '@shared/plan/format'
-import type { PlanMap } from '@shared/plan/map'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/service-names'
-import { writtenText } from '@shared/plan/source'
+import { integer, text } from '@shared/plan/reading/field'
+import { type Format, missing, type Opened, readFormat } from '@shared/plan/reading/format'
+import type { PlanMap } from '@shared/plan/reading/map'
+import { writtenText } from '@shared/plan/reading/source'
+import { namedServices } from '@shared/plan/topology/service-names'
 import { kubernetesName } from './names'
 
 const say = message.exporting.target

@@ -5,7 +5,7 @@
  * That file has a limit. Lines that repeat are thinned first, so that a rare error survives in a busy access log.
  */
 import { appendFileSync, closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs'
-import { patternOf } from '@shared/run/logs'
+import { patternOf } from '@shared/run/records/logs'
 import { bytesOf } from './log-limit'
 
 /** for all processes of a run, in equal shares */

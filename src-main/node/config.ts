@@ -2,8 +2,8 @@
  * Validates the configuration that the engine passed in the environment. A node with a wrong configuration must not
  * vote.
  */
-import { failpoint } from '@shared/run/failpoint'
 import { CHAIN_MAX_MOST } from '@shared/raft'
+import { failpoint } from '@shared/run/records/failpoint'
 import { NODE_CONFIG_ENV, type NodeConfig } from './protocol'
 
 /** @returns the configuration, or what is wrong with it */

@@ -3,7 +3,7 @@
  * Samples, quorum acknowledgements and traces are left out while the engine reads too slowly.
  */
 import { packed } from '@shared/languages/text'
-import type { QuorumAck, RunEvent } from '@shared/run/event'
+import type { QuorumAck, RunEvent } from '@shared/run/records/event'
 import type { CoreEvent } from '../raft/types'
 import type { Clocks } from './clocks'
 import type { NodeReport } from './protocol'

@@ -2,11 +2,11 @@
  * Reports the node's state at a fixed interval: role and log, resource use, delays of the event loop and the disk, and
  * the links. Its timer also serves other regular checks.
  */
-import type { InnerSample } from '@shared/run/event'
-import type { NodeConfig } from './protocol'
+import type { InnerSample } from '@shared/run/records/event'
 import type { Clocks } from './clocks'
 import type { Driver } from './driver'
 import { PING_TICK_MS as BEAT_MS, type Transport } from './peers/transport'
+import type { NodeConfig } from './protocol'
 import type { Snapshotter } from './snapshots/snapshotter'
 import type { Wal } from './storage/wal'
 

@@ -3,8 +3,8 @@
  * entries progressed. It observes the calls between driver and core, which know nothing of it. It exists only if the
  * engine wants traces.
  */
-import type { OperationKind } from '@shared/run/operation'
-import { type LogMoment, type NodeRequest, sampledParent } from '@shared/run/trace'
+import type { OperationKind } from '@shared/run/records/operation'
+import { type LogMoment, type NodeRequest, sampledParent } from '@shared/run/records/trace'
 import type { Entry, Message, Raft, Ready } from '../raft/types'
 
 /** Up to this much is lost when a node is killed. */

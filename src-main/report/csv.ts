@@ -3,11 +3,11 @@
  * raw numbers.
  */
 import { grammar, texts, words } from '@shared/languages'
+import { seriesName } from '@shared/result/charts/link-charts'
+import { lateName } from '@shared/result/charts/timeline'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Cell, type Column, type Document, plain, type Table } from '@shared/result/document'
-import { seriesName } from '@shared/result/link-charts'
-import { duration, quantities, type Quantity } from '@shared/result/numbers'
-import { lateName } from '@shared/result/timeline'
+import { duration, quantities, type Quantity } from '@shared/result/words/numbers'
 import type { ReportModel, Timeline } from '@shared/run/report'
 
 export const renderCsv = (model: ReportModel): string => csvOf(describeRun(model))

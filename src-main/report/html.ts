@@ -6,6 +6,9 @@ import { createHash } from 'node:crypto'
 import { words } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { translated } from '@shared/languages/translated'
+import { Markup, markup } from '@shared/markup'
+import { plotSvg } from '@shared/result/charts/plot-svg'
+import { type LaneBar, layOut, type Violation } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import {
   type Block,
@@ -20,13 +23,10 @@ import {
   type Text,
   cellText,
 } from '@shared/result/document'
-import { quantities } from '@shared/result/numbers'
-import { plotSvg } from '@shared/result/plot-svg'
 import { faultDetailsId } from '@shared/result/sections/faults'
-import { type LaneBar, layOut, type Violation } from '@shared/run/lanes'
+import { quantities } from '@shared/result/words/numbers'
 import type { ReportModel } from '@shared/run/report'
 import { look } from './look'
-import { Markup, markup } from '@shared/markup'
 import { legend, momentAnchor, timelineSvg } from './timeline-svg'
 
 /** Forbids all requests, whatever the file contains. */

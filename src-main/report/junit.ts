@@ -6,6 +6,8 @@
  * GitLab groups by `classname` and shows only the first of several cases with the same name.
  */
 import { gateWords, repeatWords, words } from '@shared/languages'
+import { markup, type Markup } from '@shared/markup'
+import { plain, cellText } from '@shared/result/document'
 import {
   headlineOf,
   keyFigures,
@@ -15,17 +17,15 @@ import {
   reasonOf,
   summaryOf,
 } from '@shared/result/outcome'
-import { noticedOf, resultOf } from '@shared/result/checkup'
-import { plain, cellText } from '@shared/result/document'
-import { omissionsOf, reasonsOf } from '@shared/result/gate'
-import { type RepeatModel, spreadText } from '@shared/result/repeat'
-import { NONE } from '@shared/result/numbers'
-import { failuresText, responseFiguresOf } from '@shared/result/times'
-import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '@shared/run/checkup'
-import type { GateAnswer, GatedPlan } from '@shared/run/gate'
-import type { Repeat } from '@shared/run/repeat'
+import { noticedOf, resultOf } from '@shared/result/studies/checkup'
+import { omissionsOf, reasonsOf } from '@shared/result/studies/gate'
+import { type RepeatModel, spreadText } from '@shared/result/studies/repeat'
+import { NONE } from '@shared/result/words/numbers'
+import { failuresText, responseFiguresOf } from '@shared/result/words/times'
 import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
-import { markup, type Markup } from '@shared/markup'
+import { type Checkup, type CheckupRow, isJudged, isSevere, isWeakness } from '@shared/run/studies/checkup'
+import type { GateAnswer, GatedPlan } from '@shared/run/studies/gate'
+import type { Repeat } from '@shared/run/studies/repeat'
 
 type Outcome = 'passed' | 'failure' | 'error' | 'skipped'
 

@@ -1,8 +1,8 @@
 /** Writes the log lines of a result as plain text, for `grep` and for the artifacts of a CI job. */
 import { texts } from '@shared/languages'
-import { omissionsOf } from '@shared/result/logs'
-import { seconds } from '@shared/result/numbers'
-import { IN_RESULT, type ProcessLogs } from '@shared/run/logs'
+import { omissionsOf } from '@shared/result/words/logs'
+import { seconds } from '@shared/result/words/numbers'
+import { IN_RESULT, type ProcessLogs } from '@shared/run/records/logs'
 
 const say = texts.course.logs
 const TIME_CHARS = 11

@@ -3,7 +3,7 @@
  * of the window.
  */
 import { faultFamilies } from '@shared/plan/faults/fault'
-import { comparedLooks } from '@shared/result/chart'
+import { comparedLooks } from '@shared/result/charts/chart'
 
 const LIGHT = `
 --ground:#fff; --panel:#f6f7f9; --line:#dde1e6; --line-strong:#aeb6bf; --text:#1a2027; --soft:#57616c; --accent:#2f55c4;

@@ -3,11 +3,11 @@
  * out.
  */
 import { texts, words } from '@shared/languages'
+import { escapeText } from '@shared/markup'
+import { laneLines } from '@shared/result/charts/violation-lanes'
 import { describeRun } from '@shared/result/describe'
 import { type Block, type Document, type Inline, plain, type Table, type Text, cellText } from '@shared/result/document'
-import { laneLines } from '@shared/run/lanes'
 import type { ReportModel } from '@shared/run/report'
-import { escapeText } from '@shared/markup'
 import { timelineText } from './timeline-text'
 
 /** GitHub refuses a comment of more than 64 KB as a whole. The rest is for text around the report. */

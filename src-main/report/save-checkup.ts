@@ -1,7 +1,7 @@
 /** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
-import { describeCheckup, filesOfRow } from '@shared/result/checkup'
-import type { Checkup } from '@shared/run/checkup'
+import { describeCheckup, filesOfRow } from '@shared/result/studies/checkup'
 import type { ReportModel } from '@shared/run/report'
+import type { Checkup } from '@shared/run/studies/checkup'
 import { writeFiles } from '../output/write'
 import { textFormats } from './formats'
 import { htmlOf } from './html'

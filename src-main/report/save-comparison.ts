@@ -1,8 +1,8 @@
 /** Writes the files of a comparison: `comparison.json`, `trials.csv` for other statistics programs, and the report. */
-import { describeComparison } from '@shared/result/comparison'
-import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
-import type { ComparisonOutcome, ElectionTrial } from '@shared/run/comparison'
-import type { Measured } from '@shared/run/run-comparison'
+import { describeComparison } from '@shared/result/studies/comparison'
+import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
+import type { ComparisonOutcome, ElectionTrial } from '@shared/run/studies/comparison'
+import type { Measured } from '@shared/run/studies/run-comparison'
 import { writeFiles } from '../output/write'
 import { htmlOf } from './html'
 

@@ -1,9 +1,9 @@
 /** Writes the files of a gate: its summary, its test cases, and a folder for each plan with the report of its runs. */
 import { existsSync, lstatSync } from 'node:fs'
 import { join } from 'node:path'
-import { describeGate } from '@shared/result/gate'
-import type { RepeatModel } from '@shared/result/repeat'
-import type { Gate } from '@shared/run/gate'
+import { describeGate } from '@shared/result/studies/gate'
+import type { RepeatModel } from '@shared/result/studies/repeat'
+import type { Gate } from '@shared/run/studies/gate'
 import { jsonOf } from '@shared/text'
 import { textOrNothing } from '../output/read'
 import { areWritable, writeFiles } from '../output/write'

@@ -1,9 +1,9 @@
 /** Draws the timeline of a run with characters, for terminals and Markdown. */
 import { words } from '@shared/languages'
-import { type Chart, comparedLooks, rateAxis, timeLabel, timeTicks } from '@shared/result/chart'
-import { isOfLinks } from '@shared/result/link-charts'
-import type { Lane, Look, TimelineChart } from '@shared/result/timeline'
-import { columnsOf, padded, widthOf } from '@shared/result/width'
+import { type Chart, comparedLooks, rateAxis, timeLabel, timeTicks } from '@shared/result/charts/chart'
+import { isOfLinks } from '@shared/result/charts/link-charts'
+import type { Lane, Look, TimelineChart } from '@shared/result/charts/timeline'
+import { columnsOf, padded, widthOf } from '@shared/result/words/width'
 import type { NodeState } from '@shared/run/report'
 
 const NAME_WIDTH = 14

@@ -3,7 +3,7 @@
  * session, so that a write takes effect exactly once. Operations and results form the history that is checked for
  * linearizability.
  */
-import type { Operation, OperationKind } from '@shared/run/operation'
+import type { Operation, OperationKind } from '@shared/run/records/operation'
 import { drawIndex } from '@shared/stats/random'
 import type { ReadAnswer, WriteAnswer } from '../node/answers'
 import { type Command, encodeCommand } from '../node/state/command'

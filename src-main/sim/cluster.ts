@@ -1,5 +1,5 @@
 /** The parts of a simulated cluster, as its clients, its fault schedule and the phases of a run use them. */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import type { NodeParts } from '../node/assemble'
 import type { NodeId } from '../raft/types'
 import type { Coverage } from './coverage'

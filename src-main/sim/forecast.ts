@@ -1,9 +1,9 @@
 /** Predicts how long a cluster has no leader after a crash, from a few hundred crashes in virtual time. */
-import { baseDelay } from '@shared/plan/base-network'
 import { has } from '@shared/plan/capabilities'
-import { votersOf } from '@shared/plan/outage'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
+import { votersOf } from '@shared/plan/targets/outage'
+import { baseDelay } from '@shared/plan/topology/base-network'
 import { median, quantile } from '@shared/stats/quantiles'
 import { noDescriptions } from '@shared/system/in-plan'
 import { electionTimes } from './election'

@@ -2,8 +2,8 @@
  * Runs one simulation: a cluster of production nodes in virtual time, from a plan to a result. The same plan always
  * gives the same history.
  */
-import type { Failpoint } from '@shared/run/failpoint'
-import type { Operation } from '@shared/run/operation'
+import type { Failpoint } from '@shared/run/records/failpoint'
+import type { Operation } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
 import type { NodeParts } from '../node/assemble'
 import type { NodeConfig } from '../node/protocol'

@@ -1,6 +1,6 @@
 /** Writes a run's operations as `history.jsonl`, row by row, because a long run has millions. */
 import { closeSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { formatOperation } from '@shared/run/history'
+import { formatOperation } from '@shared/run/records/history'
 import type Database from 'better-sqlite3'
 import { operationOf, SELECT_OPERATIONS, type OperationRow } from './operations'
 

@@ -1,5 +1,5 @@
 /** Converts client operations to rows and back. */
-import type { DegradedRead, OperationRecord } from '@shared/run/operation'
+import type { DegradedRead, OperationRecord } from '@shared/run/records/operation'
 
 /**
  * Bits of the column `applies`. A set bit means that the field exists, so that null ("key absent") differs from a

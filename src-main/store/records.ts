@@ -1,11 +1,11 @@
 /** The records of a run, as the store keeps them. Event times are in ns since the run's origin. */
 import type { Text } from '@shared/languages/text'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
-import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/event'
-import type { LogRecord } from '@shared/run/logs'
-import type { OperationRecord, OperationsByKey, RegisterRecord } from '@shared/run/operation'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { LabSample, LoadInterval, NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/records/event'
+import type { LogRecord } from '@shared/run/records/logs'
+import type { OperationRecord, OperationsByKey, RegisterRecord } from '@shared/run/records/operation'
+import type { TraceRecord } from '@shared/run/records/trace'
 import type { Host, RunEnd } from '@shared/run/report'
-import type { TraceRecord } from '@shared/run/trace'
 
 export interface RunHeader {
   run: string

@@ -5,9 +5,9 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { type Checked, hasViolation } from '@shared/run/evidence'
-import type { Attempt } from '@shared/run/repeat'
 import type { RunEnd, RunLabels, Verdict } from '@shared/run/report'
-import type { StudyKind, StudyRecord } from '@shared/run/study'
+import type { Attempt } from '@shared/run/studies/repeat'
+import type { StudyKind, StudyRecord } from '@shared/run/studies/study'
 import type Database from 'better-sqlite3'
 import { fromJson, toJson } from './json'
 

@@ -1,7 +1,7 @@
 /** Stores the trials of a study. Each is in the file when `add` returns, so a study that was cut off can continue. */
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import type { Calm, ElectionTrial } from '@shared/run/comparison'
+import type { Calm, ElectionTrial } from '@shared/run/studies/comparison'
 import type Database from 'better-sqlite3'
 import { toColumn } from './json'
 

@@ -2,9 +2,9 @@
  * Appends records, one transaction per batch. Fields that are sorted or counted have a column; the JSON body holds the
  * rest.
  */
-import type { LoadInterval, QuorumAck } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
-import type { TraceRecord } from '@shared/run/trace'
+import type { LoadInterval, QuorumAck } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
+import type { TraceRecord } from '@shared/run/records/trace'
 import type Database from 'better-sqlite3'
 import { toJson } from './json'
 import { packedBatches } from './link-records'

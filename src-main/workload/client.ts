@@ -3,7 +3,7 @@
  * decide about retries and limits, `sendToCluster` makes one attempt and follows redirects to the leader, and
  * `sendToNode` makes one exchange. For a service, `sendToReplicas` takes the place of `sendToCluster`.
  */
-import type { ClientSettings } from '@shared/plan/client'
+import type { ClientSettings } from '@shared/plan/load/client'
 import { HELD_BACK, type ServiceApi } from './api'
 import type { Attempt, AttemptLimits, Exchange } from './attempt'
 import type { ClientPrograms } from './client-programs'
@@ -13,8 +13,8 @@ import { type AnyRequest, type ClientRequest, isRead, type Settled, type Verdict
 import { Pace } from './pace'
 import { withPolicies } from './policies'
 import type { AttemptOptions, Send } from './policies/policy'
-import type { GroupConfig } from './protocol'
 import { ConnectionPool } from './pool'
+import type { GroupConfig } from './protocol'
 import { attemptText, TextConnections } from './text-attempt'
 
 export interface Client<Request extends AnyRequest = ClientRequest> {

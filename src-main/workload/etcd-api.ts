@@ -7,7 +7,7 @@
  * some are known by their message only.
  */
 import type { RaftSettings } from '@shared/raft'
-import type { OperationKind } from '@shared/run/operation'
+import type { OperationKind } from '@shared/run/records/operation'
 import { jsonOf } from '@shared/text'
 import { lostVerdict, type ServiceApi, unansweredOutcome } from './api'
 import type { Attempt, Exchange } from './attempt'

@@ -1,7 +1,7 @@
 /** The HTTP API of Faultline's own nodes, as a client uses it. */
-import { isStringOrNull } from '@shared/run/history'
-import type { OperationKind } from '@shared/run/operation'
-import { TRACEPARENT, traceparentOf } from '@shared/run/trace'
+import { isStringOrNull } from '@shared/run/records/history'
+import type { OperationKind } from '@shared/run/records/operation'
+import { TRACEPARENT, traceparentOf } from '@shared/run/records/trace'
 import { jsonOf } from '@shared/text'
 import { lostVerdict, type ServiceApi, unansweredOutcome } from './api'
 import type { Attempt, Exchange } from './attempt'

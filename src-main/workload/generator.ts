@@ -2,15 +2,15 @@
  * The open loop of one client group. It passes each request to the client at its intended start, whatever happened to
  * earlier requests. A request that can't be passed on is counted as not sent: it is too late, or the queues are full.
  */
-import { longestOperationMs, withRetries } from '@shared/plan/client'
-import { highestRatePerS, type LoadChange } from '@shared/run/load-change'
-import type { OperationRecord } from '@shared/run/operation'
+import { longestOperationMs, withRetries } from '@shared/plan/load/client'
+import { highestRatePerS, type LoadChange } from '@shared/run/records/load-change'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { Client } from './client'
-import type { AnyRequest, Settled } from './outcome'
+import type { LoadIntervals } from './intervals'
 import type { Outbox } from './outbox'
+import type { AnyRequest, Settled } from './outcome'
 import type { GroupConfig, GroupReading } from './protocol'
 import { RequestSchedule, type ScheduledRequest } from './schedule'
-import type { LoadIntervals } from './intervals'
 import { Sessions } from './sessions'
 import type { Workload } from './workload'
 

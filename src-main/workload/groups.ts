@@ -4,9 +4,9 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { LoadChange } from '@shared/run/load-change'
+import type { LoadChange } from '@shared/run/records/load-change'
 import { seededRandom, shuffled } from '@shared/stats/random'
-import type { Secrets } from '@shared/system/secrets'
+import type { Secrets } from '@shared/system/texts/secrets'
 import type { ServiceApi } from './api'
 import { createClient } from './client'
 import type { ClientPrograms } from './client-programs'
@@ -14,6 +14,7 @@ import { describedApi } from './described-api'
 import { etcdApi } from './etcd-api'
 import { faultlineApi } from './faultline-api'
 import { Generator, type Totals } from './generator'
+import { LoadIntervals } from './intervals'
 import type { LongWaits } from './long-waits'
 import { NamedLoad } from './named/load'
 import { NamedRequests } from './named/requests'
@@ -22,7 +23,6 @@ import { programApi } from './program-api'
 import type { GroupConfig, WorkloadConfig } from './protocol'
 import { RegisterWorkload } from './register'
 import type { Workload } from './workload'
-import { LoadIntervals } from './intervals'
 
 const OVERDUE_MS = 1_000
 

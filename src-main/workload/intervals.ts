@@ -5,8 +5,8 @@
 import type { Histogram } from 'hdr-histogram-js'
 import { encodeIntoCompressedBase64 } from 'hdr-histogram-js/dist/encoding.js'
 import { build } from 'hdr-histogram-js/dist/HistogramBuilder.js'
-import type { LoadInterval } from '@shared/run/event'
-import type { Outcome } from '@shared/run/operation'
+import type { LoadInterval } from '@shared/run/records/event'
+import type { Outcome } from '@shared/run/records/operation'
 
 interface Second {
   intended: number

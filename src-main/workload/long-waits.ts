@@ -6,7 +6,7 @@
  * ends, before the recovery is measured.
  */
 import { setMaxListeners } from 'node:events'
-import type { LongWait } from '@shared/run/impact'
+import type { LongWait } from '@shared/run/figures/impact'
 import type { ServiceApi } from './api'
 import type { Attempt, Lingering } from './attempt'
 import type { AnyRequest } from './outcome'

@@ -2,8 +2,8 @@
  * The queue of reports to the engine. One message is sent at a time. If the engine is slow, records collect here up to
  * a limit. Beyond it the generator stops sending requests and counts them as not sent; no record is dropped.
  */
-import type { LoadInterval } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LoadInterval } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { WorkloadReport } from './protocol'
 
 export type GeneratorHealth = Omit<Extract<WorkloadReport, { type: 'batch' }>, 'type' | 'operations'>

@@ -1,5 +1,5 @@
 /** A client's request and its result. The outcome is ok, fail (certainly without effect) or unknown. */
-import type { DegradedRead, Operation, OperationKind } from '@shared/run/operation'
+import type { DegradedRead, Operation, OperationKind } from '@shared/run/records/operation'
 
 /** What the client and its policies need to know of a request, whatever the workload. */
 export interface AnyRequest {

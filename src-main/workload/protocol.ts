@@ -4,11 +4,11 @@
 import type { Text } from '@shared/languages/text'
 import type { LoadSettings, PlanSystem } from '@shared/plan/plan'
 import type { RaftSettings } from '@shared/raft'
-import type { LoadInterval } from '@shared/run/event'
-import type { DescribedClient } from '@shared/system/client'
-import type { LongWait } from '@shared/run/impact'
-import type { LoadChange } from '@shared/run/load-change'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LongWait } from '@shared/run/figures/impact'
+import type { LoadInterval } from '@shared/run/records/event'
+import type { LoadChange } from '@shared/run/records/load-change'
+import type { OperationRecord } from '@shared/run/records/operation'
+import type { DescribedClient } from '@shared/system/client/client'
 
 /** Environment variable that holds the `WorkloadConfig` as JSON. */
 export const WORKLOAD_CONFIG_ENV = 'FAULTLINE_WORKLOAD'

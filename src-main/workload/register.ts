@@ -1,5 +1,5 @@
 /** The register as a workload: reads and writes of keys, with all that the checks of consistency need. */
-import { isOfRegister, type Operation, type OperationKind, type OperationRecord } from '@shared/run/operation'
+import { isOfRegister, type Operation, type OperationKind, type OperationRecord } from '@shared/run/records/operation'
 import type { ServiceApi } from './api'
 import type { ClientRequest, Settled } from './outcome'
 import { REGISTER_KINDS, type ScheduledRequest } from './schedule'

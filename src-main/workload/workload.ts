@@ -2,7 +2,7 @@
  * The interface of a workload: what a client group asks, how that is sent, what an answer means, and what is recorded.
  * `register.ts` and `named/load.ts` implement it.
  */
-import type { OperationRecord } from '@shared/run/operation'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { ServiceApi } from './api'
 import type { AnyRequest, Settled } from './outcome'
 import type { RequestKinds, ScheduledRequest } from './schedule'

@@ -1,7 +1,7 @@
 <!-- One lane of a time stack: a title, and bars for states or faults. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Lane, LaneSpan } from '@shared/result/timeline'
+import type { Lane, LaneSpan } from '@shared/result/charts/timeline'
 import { GUTTER_PX, RIGHT_PX, useTimeAxis } from './axis'
 
 const props = withDefaults(

@@ -1,7 +1,7 @@
 <!-- Lanes and charts on one time axis with one cursor. Hovering moves the cursor, a click pins it, dragging zooms. -->
 <script setup lang="ts">
 import { computed, provide, reactive, ref, watchEffect } from 'vue'
-import { timeLabel, timeTicks } from '@shared/result/chart'
+import { timeLabel, timeTicks } from '@shared/result/charts/chart'
 import { GUTTER_PX, RIGHT_PX, TIME_AXIS, useSizePx } from './axis'
 
 const props = defineProps<{

@@ -1,7 +1,7 @@
 <!-- Draws any block of a document. -->
 <script setup lang="ts">
+import { plotSvg } from '@shared/result/charts/plot-svg'
 import { type Block, plain, cellText } from '@shared/result/document'
-import { plotSvg } from '@shared/result/plot-svg'
 import KeyFigure from '../parts/KeyFigure.vue'
 import DisclosureBox from './DisclosureBox.vue'
 import OperationsView from './OperationsView.vue'

@@ -1,8 +1,8 @@
 <!-- Operations on lanes, one for each client: the longest order that fits, and the operations without a place in it. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { seconds } from '@shared/result/numbers'
-import { layOut, type Violation } from '@shared/run/lanes'
+import { layOut, type Violation } from '@shared/result/charts/violation-lanes'
+import { seconds } from '@shared/result/words/numbers'
 import type { Timeline } from '@shared/run/report'
 import { compressedAxis, GUTTER_PX, RIGHT_PX, useSizePx } from '../charts/axis'
 import { t } from '../i18n'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { type Inline, plain, type Text } from '@shared/result/document'
-import { localTime } from '@shared/result/numbers'
+import { localTime } from '@shared/result/words/numbers'
 import { t } from '../i18n'
 import { useLinks } from './links'
 

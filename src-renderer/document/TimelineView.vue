@@ -1,8 +1,8 @@
 <!-- The timeline of a run. Hovering shows the values at the cursor, a click pins it, dragging zooms; the time axis does the same with keys. -->
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { inBrief, isBrief, type TimelineChart } from '@shared/result/timeline'
-import { chartsIn, letterOf } from '@shared/result/shared-timeline'
+import { chartsIn, letterOf } from '@shared/result/charts/shared-timeline'
+import { inBrief, isBrief, type TimelineChart } from '@shared/result/charts/timeline'
 import ChartRow from '../charts/ChartRow.vue'
 import LaneRow from '../charts/LaneRow.vue'
 import TimeStack from '../charts/TimeStack.vue'

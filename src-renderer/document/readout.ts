@@ -1,8 +1,8 @@
 /** What the charts of a timeline show at one time, in words and numbers. */
 import { words } from '@shared/languages'
-import { linkTitle } from '@shared/result/link-charts'
-import { byteCount, count, duration, factor, moment, share } from '@shared/result/numbers'
-import { lateName, leaderIn } from '@shared/result/timeline'
+import { linkTitle } from '@shared/result/charts/link-charts'
+import { lateName, leaderIn } from '@shared/result/charts/timeline'
+import { byteCount, count, duration, factor, moment, share } from '@shared/result/words/numbers'
 import type { Timeline } from '@shared/run/report'
 
 const say = words.timeline

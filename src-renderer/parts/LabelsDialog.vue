@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { type Failure, runLabels } from '@shared/api/contract'
-import { localTime } from '@shared/result/numbers'
+import { localTime } from '@shared/result/words/numbers'
 import { t } from '../i18n'
 import { runs } from '../stores/runs'
 import DialogBox from './DialogBox.vue'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { texts } from '@shared/languages'
-import type { StudyProgress as Progress } from '@shared/run/study'
+import type { StudyProgress as Progress } from '@shared/run/studies/study'
 import { t } from '../i18n'
 import { call } from '../stores/engine'
 import PanelBox from './PanelBox.vue'

@@ -1,9 +1,9 @@
 <!-- Runs a plan several times, each with its own seed. Says before how long this takes. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { runsMs } from '@shared/plan/phases'
-import { duration } from '@shared/result/numbers'
-import { REPEATS_MAX } from '@shared/run/repeat'
+import { runsMs } from '@shared/plan/time/phases'
+import { duration } from '@shared/result/words/numbers'
+import { REPEATS_MAX } from '@shared/run/studies/repeat'
 import { t } from '../i18n'
 import { live } from '../stores/live'
 import { navigation } from '../stores/navigation'

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { duration } from '@shared/result/numbers'
-import type { StudyProgress } from '@shared/run/study'
+import { duration } from '@shared/result/words/numbers'
+import type { StudyProgress } from '@shared/run/studies/study'
 
 defineProps<{ progress: Pick<StudyProgress, 'kind' | 'done' | 'of' | 'leftMs' | 'note'> }>()
 

@@ -3,7 +3,7 @@
 import type { EditorState, Transaction } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
-import { offsetOf } from '@shared/plan/fix'
+import { offsetOf } from '@shared/plan/editing/fix'
 
 /** `last`: the transaction that led to `state` */
 const { store } = defineProps<{

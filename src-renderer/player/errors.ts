@@ -2,8 +2,8 @@
 import type { Film } from '@shared/film/film'
 import { badRequestsIn, type Counted, inWholeBins, type Interval } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
-import { count, duration, seconds } from '@shared/result/numbers'
-import type { BadRequest } from '@shared/run/bad-requests'
+import { count, duration, seconds } from '@shared/result/words/numbers'
+import type { BadRequest } from '@shared/run/figures/bad-requests'
 import { fill, intervalText, partOf, timeButton, worded } from './parts'
 
 export const errorsMarkup = ({ words }: Film): Markup =>

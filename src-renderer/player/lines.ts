@@ -5,8 +5,8 @@
 import type { Film } from '@shared/film/film'
 import { type Interval, matcherOf } from '@shared/film/view'
 import { markup, type Markup } from '@shared/markup'
-import { count, seconds } from '@shared/result/numbers'
-import { novelties, type ProcessLine, readsAsTrouble } from '@shared/run/logs'
+import { count, seconds } from '@shared/result/words/numbers'
+import { novelties, type ProcessLine, readsAsTrouble } from '@shared/run/records/logs'
 import { fill, intervalText, partOf, timeButton, worded } from './parts'
 
 const PAGE_LINES = 200

@@ -1,8 +1,15 @@
 /** Draws the cluster at one moment of a film: roles, directed links, and faults where they act. */
 import type { ClusterState } from '@shared/film/state'
-import { linkMark, MAP_NODES_MAX, type MapPlaces, placeLink, placeNodes, type Size } from '@shared/run/map-geometry'
-import type { NodeState } from '@shared/run/report'
 import { markup, type Markup } from '@shared/markup'
+import {
+  linkMark,
+  MAP_NODES_MAX,
+  type MapPlaces,
+  placeLink,
+  placeNodes,
+  type Size,
+} from '@shared/result/maps/ring-geometry'
+import type { NodeState } from '@shared/run/report'
 
 /** Each role has a letter, so that colours are not needed. */
 export const roleLetters: Record<NodeState, string> = {

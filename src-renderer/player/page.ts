@@ -2,7 +2,7 @@
 import type { Film } from '@shared/film/film'
 import { fragmentOf, fragmentOfSpan, momentOf, spanOf } from '@shared/film/playback'
 import { type View, within } from '@shared/film/view'
-import { seconds } from '@shared/result/numbers'
+import { seconds } from '@shared/result/words/numbers'
 import { partOf } from './parts'
 import { Player } from './player'
 import style from './player.css?inline'

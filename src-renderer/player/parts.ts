@@ -1,8 +1,8 @@
 /** Finds and fills the elements of the player. All content is markup, in which every value is escaped. */
-import { markup, type Markup } from '@shared/markup'
 import type { Film } from '@shared/film/film'
 import type { Interval } from '@shared/film/view'
-import { seconds } from '@shared/result/numbers'
+import { markup, type Markup } from '@shared/markup'
+import { seconds } from '@shared/result/words/numbers'
 
 export const partOf = <E extends HTMLElement>(root: HTMLElement, name: string): E =>
   root.querySelector<E>(`[data-part="${name}"]`)!

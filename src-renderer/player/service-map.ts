@@ -1,9 +1,9 @@
 /** Draws services at one moment of a film: their replicas, the calls between them, and faults where they act. */
 import type { Film, FilmServices } from '@shared/film/film'
-import { type CallPlaces, REPLICA_PX } from '@shared/run/call-geometry'
-import { USERS } from '@shared/run/call-layers'
-import { type MapMoment, serviceMap, type ShownBox, type ShownLink, USERS_ICON } from '@shared/run/service-map'
 import { markup, type Markup } from '@shared/markup'
+import { type CallPlaces, REPLICA_PX } from '@shared/result/maps/call-geometry'
+import { USERS } from '@shared/result/maps/call-layers'
+import { type MapMoment, serviceMap, type ShownBox, type ShownLink, USERS_ICON } from '@shared/result/maps/service-map'
 
 type Names = Film['stateNames']
 

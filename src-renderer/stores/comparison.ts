@@ -3,10 +3,10 @@
  * measuring.
  */
 import { computed, ref, shallowRef } from 'vue'
-import { unpacked } from '@shared/languages/text'
 import type { ComparisonForecast, ComparisonSummary, Failure } from '@shared/api/contract'
+import { unpacked } from '@shared/languages/text'
 import type { DocumentFormat } from '@shared/result/formats'
-import type { ComparisonOutcome, ComparisonProgress } from '@shared/run/comparison'
+import type { ComparisonOutcome, ComparisonProgress } from '@shared/run/studies/comparison'
 import { t } from '../i18n'
 import { initialSetup, type Setup } from './comparisonSetup'
 import { call } from './engine'

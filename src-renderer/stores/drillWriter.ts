@@ -11,10 +11,10 @@ import {
   drillText,
   newDrillForm,
   withDrillSystem,
-} from '@shared/plan/drill-form'
-import { valueAt } from '@shared/plan/edit'
+} from '@shared/plan/editing/drill-form'
+import { valueAt } from '@shared/plan/editing/edit'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
-import type { DrillReference } from '@shared/run/drill'
+import type { DrillReference } from '@shared/run/drills/drill'
 import { isFileReference } from '@shared/system/in-plan'
 import { jsonOf } from '@shared/text'
 import { t } from '../i18n'

@@ -1,8 +1,8 @@
 /** The recent past of a live run: request bins, leadership, preflight steps and events. */
 import type { LiveFrame } from '@shared/api/live'
 import type { Text } from '@shared/languages/text'
-import { shownLine } from '@shared/result/events'
-import type { NodeReading } from '@shared/run/node-readings'
+import { shownLine } from '@shared/result/words/events'
+import type { NodeReading } from '@shared/run/drills/node-readings'
 import type { Span } from '@shared/run/report'
 
 export const WINDOW_MS = 60_000

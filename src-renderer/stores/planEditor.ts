@@ -1,6 +1,6 @@
 /** The text editor for plans. The plan's own checks provide its problems, completion and help. */
 import type { Extension } from '@codemirror/state'
-import { completionsAt, helpAt } from '@shared/plan/assist'
+import { completionsAt, helpAt } from '@shared/plan/editing/assist'
 import { parsePlan } from '@shared/plan/parse'
 import { t } from '../i18n'
 import { descriptions } from './descriptions'

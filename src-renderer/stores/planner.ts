@@ -9,12 +9,20 @@ import { computed, markRaw, ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
 import type { OwnPlanText } from '@shared/api/plans'
 import { translated } from '@shared/languages/translated'
-import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '@shared/plan/edit'
-import { emptyPlan } from '@shared/plan/new-plan'
+import {
+  applyEdit,
+  applyEdits,
+  asYaml,
+  type EditResult,
+  removeValue,
+  setValue,
+  valueAt,
+} from '@shared/plan/editing/edit'
+import { type PlanPreview, previewOf } from '@shared/plan/editing/preview'
+import { type NewFault, newFault, retargetSameAs } from '@shared/plan/editing/timeline-edit'
 import { outlineOf } from '@shared/plan/parse'
 import type { Plan, Problem } from '@shared/plan/plan'
-import { type PlanPreview, previewOf } from '@shared/plan/preview'
-import { type NewFault, newFault, retargetSameAs } from '@shared/plan/timeline-edit'
+import { emptyPlan } from '@shared/plan/templates/new-plan'
 import { t } from '../i18n'
 import { descriptions } from './descriptions'
 import { allDrafts, type Draft, forgetDraft, storeDraft } from './drafts'

@@ -1,8 +1,8 @@
 /** The plan that Compare starts from, and what is asked about it. */
 import { computed, ref, shallowRef } from 'vue'
-import { withSituations } from '@shared/plan/compare-edit'
+import { withSituations } from '@shared/plan/editing/compare-edit'
 import { parsePlan } from '@shared/plan/parse'
-import { missingSituations } from '@shared/plan/timeout-costs'
+import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { descriptions } from './descriptions'
 import { navigation } from './navigation'
 import { askedPlan, formOf, planValues, type QuestionForm } from './questionForm'

@@ -1,12 +1,12 @@
 /** A question about any plan as its form has it, and the plan with `compare` that it becomes. */
 import { parse } from 'yaml'
 import type { Text } from '@shared/languages/text'
-import { valuesIn, withComparison } from '@shared/plan/compare-edit'
-import { valueAt } from '@shared/plan/edit'
-import type { Field } from '@shared/plan/field'
+import { valuesIn, withComparison } from '@shared/plan/editing/compare-edit'
+import { valueAt } from '@shared/plan/editing/edit'
+import { understood } from '@shared/plan/editing/typed'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
-import { multipleOf, scaleOf } from '@shared/plan/scale'
-import { understood } from '@shared/plan/typed'
+import type { Field } from '@shared/plan/reading/field'
+import { multipleOf, scaleOf } from '@shared/plan/variants/scale'
 import { descriptions } from './descriptions'
 
 export interface QuestionForm {

@@ -1,9 +1,9 @@
 /** Recorded runs side by side, and saving their document. */
 import { ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
-import { describeSideBySide } from '@shared/result/side-by-side'
 import type { Document } from '@shared/result/document'
 import type { DocumentFormat } from '@shared/result/formats'
+import { describeSideBySide } from '@shared/result/studies/side-by-side'
 import { descriptions } from './descriptions'
 import { call } from './engine'
 import { navigation, type Screen } from './navigation'

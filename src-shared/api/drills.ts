@@ -2,10 +2,10 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import { documentFormatNames } from '../result/formats'
-import { drillAction, drillMove, drillReference } from '../run/drill'
-import { drillResult, traineeName } from '../run/drill-result'
-import { nodeReading } from '../run/node-readings'
-import { RESULTS_MAX } from '../run/team'
+import { drillAction, drillMove, drillReference } from '../run/drills/drill'
+import { drillResult, traineeName } from '../run/drills/drill-result'
+import { nodeReading } from '../run/drills/node-readings'
+import { RESULTS_MAX } from '../run/drills/team'
 
 /** What a trainee may know of a drill before its debrief. */
 export const drillBrief = z.object({

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { Capability } from '../plan/capabilities'
 import { faultFamilies } from '../plan/faults/fault'
-import { faultSize } from '../run/event'
+import { faultSize } from '../run/records/event'
 import { liveDrill } from './drills'
 
 export const LIVE_VERSION = 7

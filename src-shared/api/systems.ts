@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundSystem } from '../system/in-plan'
-import type { Part } from '../system/parts'
+import type { Part } from '../system/sections/parts'
 import type { TrialState } from '../system/trial'
 
 const reference = z.string().min(1).max(4_096)

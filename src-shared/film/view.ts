@@ -1,5 +1,5 @@
 /** The moment and the span that a person has chosen in a player, and what belongs to them. */
-import type { BadRequest } from '../run/bad-requests'
+import type { BadRequest } from '../run/figures/bad-requests'
 import type { Film } from './film'
 
 export interface Interval {

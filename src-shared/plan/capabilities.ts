@@ -2,8 +2,8 @@
  * What a system under test has, and what its workload can show. Faults, metrics, sections of a result and diagnosis
  * rules name the capabilities that they need, so that no other code has to ask which kind of system runs.
  */
-import { namedServices } from './service-names'
-import type { Workload } from './workload'
+import type { Workload } from './load/workload'
+import { namedServices } from './topology/service-names'
 
 export type Capability =
   /** The nodes of a service connect to each other. */

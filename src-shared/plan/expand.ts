@@ -1,17 +1,12 @@
 /** Expands a plan and a seed into the calls that a run will make. This is the dry run; it injects nothing. */
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
-import type { Failpoint } from '../run/failpoint'
+import type { Failpoint } from '../run/records/failpoint'
 import { seededRandom } from '../stats/random'
 import { capabilitiesOf } from './capabilities'
-import { drawTarget, symbolicView, targetStream } from './draw'
 import { faultOf } from './faults'
 import { clientProxy } from './faults/proxy-calls'
-import { groupNames } from './loads'
-import { callsOn } from './links'
-import { supportOf } from './outage'
-import { membersAfter, membersAtStart, type Members } from './members'
-import { faultDurationMs, faultTimes, planDurationMs, warmUpDelayMsMax } from './phases'
+import { groupNames } from './load/loads'
 import type { FaultSpec, Plan } from './plan'
 import {
   type Call,
@@ -22,10 +17,15 @@ import {
   type Schedule,
   type ScheduledFault,
 } from './schedule'
-import { peerLinks } from './base-network'
-import { carriesData, dials, entryNodes, hasClientPath, independentNodes, serviceOf } from './services'
-import { unfold } from './unfold'
-import { earliestEndMs } from './until-recovered'
+import { drawTarget, symbolicView, targetStream } from './targets/draw'
+import { membersAfter, membersAtStart, type Members } from './targets/members'
+import { supportOf } from './targets/outage'
+import { faultDurationMs, faultTimes, planDurationMs, warmUpDelayMsMax } from './time/phases'
+import { unfold } from './time/unfold'
+import { earliestEndMs } from './time/until-recovered'
+import { peerLinks } from './topology/base-network'
+import { callsOn } from './topology/links'
+import { carriesData, dials, entryNodes, hasClientPath, independentNodes, serviceOf } from './topology/services'
 
 /** Returns the schedule in order of time, then of the plan. Targets by role stay symbolic. */
 export function expand(plan: Plan, seed: number): Schedule {

@@ -7,7 +7,23 @@ import { wrongKindOf } from '../file-kinds'
 import { message } from '../languages/message'
 import { descriptionFor, type Systems } from '../system/in-plan'
 import { capabilitiesOf } from './capabilities'
-import { checkPlan } from './check'
+import type { Plan, Problem } from './plan'
+import { described, integer, text } from './reading/field'
+import { openMap, type PlanMap } from './reading/map'
+import { Source, writtenText } from './reading/source'
+import { causesOf, inOrder, problemAt, syntaxProblems } from './reading/syntax'
+import { DEPTH_MAX, readYaml } from './reading/yaml'
+import { readBlastRadius, readCluster } from './sections/cluster'
+import { readDrill } from './sections/drill'
+import { readAlerts, readExpectations, readGuards, readSlos } from './sections/judging'
+import { readLoads } from './sections/load'
+import { readZones } from './sections/nodes'
+import { readObserve, readTraces } from './sections/observability'
+import { readMonkey, readPhases, readTimeline } from './sections/timeline'
+import { votersOf } from './targets/outage'
+import { MONKEY } from './time/unfold'
+import { namedServices } from './topology/service-names'
+import { checkPlan } from './validation/check'
 import {
   type Configuration,
   heartbeatFor,
@@ -18,25 +34,9 @@ import {
   type Reread,
   settingsByPath,
   type TrialComparison,
-} from './comparison'
-import { described, integer, text } from './field'
-import { openMap, type PlanMap } from './map'
-import { votersOf } from './outage'
-import type { Plan, Problem } from './plan'
-import { type FigureComparison, readFigureComparison, readSearch, type Search } from './run-comparison'
-import { readBlastRadius, readCluster } from './sections/cluster'
-import { readDrill } from './sections/drill'
-import { readAlerts, readExpectations, readGuards, readSlos } from './sections/judging'
-import { readLoads } from './sections/load'
-import { readZones } from './sections/nodes'
-import { readObserve, readTraces } from './sections/observability'
-import { readMonkey, readPhases, readTimeline } from './sections/timeline'
-import { namedServices } from './service-names'
-import { Source, writtenText } from './source'
-import { causesOf, inOrder, problemAt, syntaxProblems } from './syntax'
-import { MONKEY } from './unfold'
-import { applySettings, problemOfVariant, readVariants, type Variant, variantTitle } from './variants'
-import { DEPTH_MAX, readYaml } from './yaml'
+} from './variants/comparison'
+import { type FigureComparison, readFigureComparison, readSearch, type Search } from './variants/run-comparison'
+import { applySettings, problemOfVariant, readVariants, type Variant, variantTitle } from './variants/variants'
 
 const PLAN_BYTES_MAX = 1024 * 1024
 /** One for each entry of the longest timeline. */

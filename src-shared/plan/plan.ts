@@ -3,9 +3,10 @@
  * from fields, these say in `sections/fields.ts` what each value means.
  */
 import type { RaftSettings } from '../raft'
-import type { ClientSettings } from './client'
-import type { ValuesOf } from './field'
-import type { LiveMetric, Metric } from './metrics'
+import type { LiveMetric, Metric } from './expectations/metrics'
+import type { ClientSettings } from './load/client'
+import type { Workload } from './load/workload'
+import type { ValuesOf } from './reading/field'
 import type {
   alertFields,
   drillFields,
@@ -17,9 +18,8 @@ import type {
   scopeFields,
   sloFields,
 } from './sections/fields'
-import type { Workload } from './workload'
 
-export type { Problem } from './source'
+export type { Problem } from './reading/source'
 export type { LiveMetric, Metric }
 
 export type PlanPhase = (typeof planPhases)[number]

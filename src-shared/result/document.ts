@@ -4,11 +4,11 @@
  * Each output (window, HTML, Markdown, CSV, terminal) knows how to draw a block, and nothing about its meaning. So a
  * new section is written once, and a new format is one file.
  */
-import { NONE, type Quantity, quantities, utcTime } from './numbers'
-import type { Plot } from './plot'
-import type { TimelineChart } from './timeline'
-import type { Violation } from '../run/lanes'
 import type { Timeline } from '../run/report'
+import type { Plot } from './charts/plot'
+import type { TimelineChart } from './charts/timeline'
+import type { Violation } from './charts/violation-lanes'
+import { NONE, type Quantity, quantities, utcTime } from './words/numbers'
 
 /**
  * good, bad and open are the states of an expectation or a check, and `weak` lies between good and bad. `invalid` marks

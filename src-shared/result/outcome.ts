@@ -6,9 +6,9 @@ import { texts, words } from '../languages'
 import { message } from '../languages/message'
 import type { Message, Text } from '../languages/text'
 import { translated } from '../languages/translated'
+import { type Metric, metrics } from '../plan/expectations/metrics'
 import { faultKinds } from '../plan/faults'
-import { type Metric, metrics } from '../plan/metrics'
-import { PLAYGROUND_TITLE } from '../plan/playground'
+import { PLAYGROUND_TITLE } from '../plan/templates/playground'
 import { hasViolation } from '../run/evidence'
 import {
   type ExpectationResult,
@@ -21,10 +21,10 @@ import {
   type Verdict,
 } from '../run/report'
 import { type Figure, type Tone, toneSigns } from './document'
-import { faultName } from './fault-name'
-import { count, duration, factor, rate } from './numbers'
-import { observedTime, responseFigure } from './times'
-import { endOfWarmUp, loweredLoad } from './warm-up'
+import { faultName } from './words/fault-name'
+import { count, duration, factor, rate } from './words/numbers'
+import { observedTime, responseFigure } from './words/times'
+import { endOfWarmUp, loweredLoad } from './words/warm-up'
 
 const say = words.outcome
 /** The reasons for a verdict are stored, so they are messages. */

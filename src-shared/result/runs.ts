@@ -6,10 +6,9 @@ import { message } from '../languages/message'
 import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
-import { declaredAfterMs } from '../run/drill'
+import { declaredAfterMs } from '../run/drills/drill'
 import type { ReportModel, RunFigures, RunSummary, Verdict } from '../run/report'
 import { type Cell, plain, cellText, type Tone } from './document'
-import { localTime, type Quantity } from './numbers'
 import {
   type Headline,
   headlineOf,
@@ -20,7 +19,8 @@ import {
   type Judged,
   lowerBound,
 } from './outcome'
-import { failuresText, responseFiguresOf } from './times'
+import { localTime, type Quantity } from './words/numbers'
+import { failuresText, responseFiguresOf } from './words/times'
 
 const say = words.runs
 

@@ -1,9 +1,9 @@
 /** The results of a team as a document: people by drills, the failures that they miss, and their progress. */
 import { drillWords, grammar, texts, words } from '../languages'
 import { translated } from '../languages/translated'
-import type { Cause } from '../run/diagnosis'
-import type { DrillResult } from '../run/drill-result'
-import { byDrill, firstAttempts, type Team } from '../run/team'
+import type { DrillResult } from '../run/drills/drill-result'
+import { byDrill, firstAttempts, type Team } from '../run/drills/team'
+import type { Cause } from '../run/figures/diagnosis'
 import { median } from '../stats/quantiles'
 import {
   type Cell,
@@ -20,8 +20,8 @@ import {
   table,
   toned,
 } from './document'
-import { count, duration, type Quantity } from './numbers'
 import { scoreTone } from './runs'
+import { count, duration, type Quantity } from './words/numbers'
 
 const say = texts.training.team
 

@@ -1,6 +1,6 @@
 /** Finds what tells runs with the same title apart, so that repeated runs of a plan don't look alike in a list. */
-import { type PlanDifference, planDifferences, shortNames } from '../plan/difference'
-import { PLAYGROUND_TITLE } from '../plan/playground'
+import { PLAYGROUND_TITLE } from '../plan/templates/playground'
+import { type PlanDifference, planDifferences, shortNames } from '../plan/variants/difference'
 import type { RunSummary } from '../run/report'
 import { noDescriptions } from '../system/in-plan'
 

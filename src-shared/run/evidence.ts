@@ -7,7 +7,7 @@
  * A bad answer needs less. A missed limit counts in every run that nothing disturbed, even if the run ended early. A
  * lost write or a history that is not linearizable counts in every run, because no disturbance can cause it.
  */
-import { type Metric, metrics } from '../plan/metrics'
+import { type Metric, metrics } from '../plan/expectations/metrics'
 import type { ExpectationResult, FaultResult, Report, RunEnd, Tally, Verdict } from './report'
 
 /** How a run went, apart from its values. */

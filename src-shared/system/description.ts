@@ -2,13 +2,13 @@
  * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
-import { UNNAMED } from '../plan/service-names'
-import type { KnownAs } from './known-as'
+import { UNNAMED } from '../plan/topology/service-names'
+import type { ClientProgram } from './client/program'
 import type { NamedClient, NamedRequest, Trust } from './named/request'
-import type { ClientProgram } from './program'
-import type { Promises, Remedy } from './promises'
-import type { Rule } from './rules'
-import type { Setting } from './settings'
+import type { KnownAs } from './sections/known-as'
+import type { Promises, Remedy } from './sections/promises'
+import type { Rule } from './sections/rules'
+import type { Setting } from './sections/settings'
 
 export type { ClientProgram }
 

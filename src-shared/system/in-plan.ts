@@ -4,12 +4,12 @@
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar, visit } from 'yaml'
 import type { Message } from '../languages/text'
-import type { PlanMap } from '../plan/map'
 import type { Plan } from '../plan/plan'
-import { writtenText } from '../plan/source'
-import { readYaml } from '../plan/yaml'
+import type { PlanMap } from '../plan/reading/map'
+import { writtenText } from '../plan/reading/source'
+import { readYaml } from '../plan/reading/yaml'
 import type { Description } from './description'
-import { fieldOf, type SettingTexts, settingText } from './settings'
+import { fieldOf, type SettingTexts, settingText } from './sections/settings'
 
 /** Finds a description by its name or path. Null = it can't be looked up here, so what depends on it isn't checked. */
 export type Systems = (reference: string) => FoundSystem | null

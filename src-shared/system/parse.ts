@@ -1,14 +1,14 @@
 /** Reads a system description, with the means and the messages of plans. */
 import { message } from '../languages/message'
-import type { ReadText } from '../plan/assist'
-import { type Format, missing, readFormat } from '../plan/format'
-import type { PlanMap } from '../plan/map'
+import type { ReadText } from '../plan/editing/assist'
 import type { Problem } from '../plan/plan'
-import { readYaml } from '../plan/yaml'
+import { type Format, missing, readFormat } from '../plan/reading/format'
+import type { PlanMap } from '../plan/reading/map'
+import { readYaml } from '../plan/reading/yaml'
 import { type Description, namedRequestsOf, type Service } from './description'
-import { readKnownAs } from './known-as'
 import type { Trust } from './named/request'
-import { readNamedRequests } from './named-requests'
+import { readKnownAs } from './sections/known-as'
+import { readNamedRequests } from './sections/named-requests'
 import {
   fields,
   readChildren,
@@ -19,14 +19,14 @@ import {
   readSettings,
   readTexts,
   readValues,
-} from './nodes'
-import type { Parts } from './parts'
-import { knownNames } from './placeholders'
-import { readPromises, readRemedies, USUAL_PROMISES } from './promises'
-import { readClient, readReady, readStatus } from './requests'
-import { readRules } from './rules'
-import { MAIN_PORT, readServices } from './services'
-import { type Names, readCommand } from './texts'
+} from './sections/nodes'
+import type { Parts } from './sections/parts'
+import { readPromises, readRemedies, USUAL_PROMISES } from './sections/promises'
+import { readClient, readReady, readStatus } from './sections/requests'
+import { readRules } from './sections/rules'
+import { MAIN_PORT, readServices } from './sections/services'
+import { knownNames } from './texts/placeholders'
+import { type Names, readCommand } from './texts/texts'
 
 /** With `services`, each service has its own. */
 const OF_NODES = [

@@ -1,8 +1,8 @@
 /** The steps of `system try`, and the places in a description that they are about. */
 import { isMessage, type Message, type Text } from '../languages/text'
-import { startOf } from '../plan/edit'
+import { startOf } from '../plan/editing/edit'
 import type { Description } from './description'
-import { namesIn } from './placeholders'
+import { namesIn } from './texts/placeholders'
 
 /** One line of the result. The keys are public. */
 export interface TrialStep {

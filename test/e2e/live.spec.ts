@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { LiveFrame } from '@shared/api/live'
+import { MAP_NODES_MAX } from '@shared/result/maps/ring-geometry'
 import { expectAccessible } from './axe'
-import { cutOff, resize } from './layout'
 import { expect, isShooting, type Lab, SHOTS, testInSharedWindow as test } from './lab'
-import { MAP_NODES_MAX } from '@shared/run/map-geometry'
+import { cutOff, resize } from './layout'
 import { outageFrame, sendFrames } from './live-frames'
 
 /** Sends a live frame, and waits until the page shows it. */

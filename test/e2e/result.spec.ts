@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { constants, inflateSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import type { ReportModel } from '@shared/run/report'
 import { reportFileName, saveReport } from '../../src-main/report/save'
 import { openStore } from '../../src-main/store/store'
@@ -12,8 +12,8 @@ import { judgeShop, ofOrders, REFUSED, retrying } from '../unit/judge/shop'
 import { model } from '../unit/report/model'
 import { closing, event, header } from '../unit/store/records'
 import { expectAccessible } from './axe'
-import { cutOff, expectToFit, resize } from './layout'
 import { expect, saveInto, shoot, testInChinese, testInSharedWindow as test } from './lab'
+import { cutOff, expectToFit, resize } from './layout'
 
 const RUN = model.report.run
 /** ms since load start; the leader is down from 17,020 to 22,160 */

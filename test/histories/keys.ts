@@ -1,5 +1,5 @@
 /** Several keys, and histories longer than one reads. */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { failed, get, put } from '../unit/judge/operations'
 import { illegal, legal, on } from './known'
 

@@ -1,5 +1,5 @@
 /** How a history with a known verdict is written down. */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 
 export interface KnownHistory {
   /** a sentence: what is allowed, or what went wrong */

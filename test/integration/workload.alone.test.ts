@@ -3,7 +3,7 @@
  * These tests need the machine alone: they expect every request to be sent, and a starved generator omits late ones.
  */
 import { afterEach, describe, expect, it } from 'vitest'
-import type { OperationRecord } from '@shared/run/operation'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { scheduledRequests } from '../scheduled-requests'
 import { countIn, expectNothingLost, expectRetired } from './workload/expectations'
 import { configOf, LOAD, runLoad, type Running, startGenerator, startLoad } from './workload/generatorProcess'

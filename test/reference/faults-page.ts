@@ -3,8 +3,8 @@ import { all } from '@shared/languages/all'
 import type { Language } from '@shared/languages/language'
 import { mapMessages, type Message } from '@shared/languages/text'
 import { entryAt } from '@shared/languages/translated'
+import { liveMetricNames, liveMetrics } from '@shared/plan/expectations/metrics'
 import { catalogue, type CatalogueFault, type CatalogueParameter } from '@shared/plan/faults/catalogue'
-import { liveMetricNames, liveMetrics } from '@shared/plan/metrics'
 import { code, paragraphs } from './markdown'
 
 const en = {

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { metricNames } from '@shared/plan/metrics'
+import { metricNames } from '@shared/plan/expectations/metrics'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { stepsOf } from '../tutorial'
 

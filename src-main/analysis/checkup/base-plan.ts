@@ -2,11 +2,11 @@
 import { stringify } from 'yaml'
 import { texts } from '@shared/languages'
 import type { Plan } from '@shared/plan/plan'
+import { formatDuration } from '@shared/plan/reading/units'
 import { upToText } from '@shared/plan/sections/open-rate'
-import { formatDuration } from '@shared/plan/units'
 import type { Report } from '@shared/run/report'
 import { type Description, namedRequestsOf } from '@shared/system/description'
-import { type Promises, USUAL_PROMISES } from '@shared/system/promises'
+import { type Promises, USUAL_PROMISES } from '@shared/system/sections/promises'
 
 /** A fault outlasts what is promised by this much, or a broken promise couldn't show. */
 export const MARGIN_MS = 1_000

@@ -3,9 +3,9 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { httpLinks } from '@shared/plan/capabilities'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
-import { UNNAMED } from '@shared/plan/service-names'
-import { entryServices, linkNames } from '@shared/plan/services'
-import { endsOf } from '@shared/run/impact'
+import { UNNAMED } from '@shared/plan/topology/service-names'
+import { entryServices, linkNames } from '@shared/plan/topology/services'
+import { endsOf } from '@shared/run/figures/impact'
 
 const say = message.checkups.experiments
 

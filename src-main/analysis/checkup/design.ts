@@ -13,7 +13,8 @@ import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { formatDuration } from '@shared/plan/units'
+import { formatDuration } from '@shared/plan/reading/units'
+import { isUsable } from '@shared/run/evidence'
 import {
   type Checkup,
   type CheckupSubject,
@@ -21,8 +22,7 @@ import {
   isSelected,
   isSevere,
   type TriedRemedy,
-} from '@shared/run/checkup'
-import { isUsable } from '@shared/run/evidence'
+} from '@shared/run/studies/checkup'
 import {
   type Agenda,
   type Design,
@@ -31,9 +31,9 @@ import {
   type StudyHeader,
   type StudyRun,
   type StudyRuns,
-} from '@shared/run/study'
+} from '@shared/run/studies/study'
 import { descriptionFor, type Systems } from '@shared/system/in-plan'
-import type { Remedy } from '@shared/system/promises'
+import type { Remedy } from '@shared/system/sections/promises'
 import { promisesOf } from './base-plan'
 import { batteryOf, CONTROL, type Experiment, probeOf } from './battery'
 import {
@@ -196,7 +196,7 @@ export class CheckupDesign implements Design<Checkup> {
   private progressOf(experiment: Experiment, basis: Basis, soFar: StudyRuns, isRetry = false): RowProgress[] {
     const ms = lengthOf(experiment, basis)
     const variant = isRetry ? `${experiment.id} for ${formatDuration(ms)}` : experiment.id
-    const text = this.textOf(experiment, basis)
+    const text = this.planTextOf(experiment, basis)
     const runs = runsOf(variant, soFar)
     const { id, name } = experiment
     const row = {
@@ -222,7 +222,7 @@ export class CheckupDesign implements Design<Checkup> {
     const variant = `${experiment.id} for ${formatDuration(LONG_FAULT_MS)}`
     return {
       variant,
-      text: this.textOf({ ...experiment, lengthMs: LONG_FAULT_MS }, basis),
+      text: this.planTextOf({ ...experiment, lengthMs: LONG_FAULT_MS }, basis),
       runs: runsOf(variant, soFar),
     }
   }
@@ -251,7 +251,7 @@ export class CheckupDesign implements Design<Checkup> {
             const variant = `${row.variant} with ${Object.entries(settings)
               .map((one) => one.join('='))
               .join(' ')}`
-            const text = this.textOf(experiment, basis, settings)
+            const text = this.planTextOf(experiment, basis, settings)
             return { of: row, count, settings, variant, text, runs: runsOf(variant, soFar) }
           })
           .filter(({ text }) => this.changesSettings(text))
@@ -265,7 +265,7 @@ export class CheckupDesign implements Design<Checkup> {
     return plan !== null && JSON.stringify(plan.cluster.described) !== JSON.stringify(this.basis.plan.cluster.described)
   }
 
-  private textOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
+  private planTextOf(experiment: Experiment, basis: Basis, settings: Record<string, string> = {}): string {
     const key = JSON.stringify([experiment.id, experiment.lengthMs, basis.faultMs, basis.control?.run, settings])
     const text = this.written.get(key) ?? planOf(experiment, basis, settings)
     this.written.set(key, text)

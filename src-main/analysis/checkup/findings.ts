@@ -2,12 +2,12 @@
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { expectationName, reasonOf } from '@shared/result/outcome'
-import { type FindingKind, FINDINGS } from '@shared/run/checkup'
 import { countedAnswer, isDisturbed, isProof, isUsable } from '@shared/run/evidence'
-import type { RequestImpact } from '@shared/run/impact'
+import type { RequestImpact } from '@shared/run/figures/impact'
+import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
-import type { StudyRun } from '@shared/run/study'
-import { isWrongAnswer } from '@shared/run/wrong-answer'
+import { type FindingKind, FINDINGS } from '@shared/run/studies/checkup'
+import type { StudyRun } from '@shared/run/studies/study'
 import { type CheckedMetric, findingOf, strayLimit } from './plans'
 
 /** A finding gets three runs to show twice. */

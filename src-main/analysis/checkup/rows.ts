@@ -1,7 +1,8 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, removeValue, setValue } from '@shared/plan/edit'
+import { applyEdits, removeValue, setValue } from '@shared/plan/editing/edit'
+import { LATE } from '@shared/run/figures/impact'
 import {
   type Checkup,
   type CheckupRow,
@@ -11,9 +12,8 @@ import {
   isSevere,
   type RowState,
   type TriedRemedy,
-} from '@shared/run/checkup'
-import { LATE } from '@shared/run/impact'
-import type { StudyRun } from '@shared/run/study'
+} from '@shared/run/studies/checkup'
+import type { StudyRun } from '@shared/run/studies/study'
 import type { Experiment } from './battery'
 import { countsOf, doubtOf, duringFault, isClean, isConfirmed, isUnexercised, missedFor, wasNoticed } from './findings'
 import type { Basis } from './plans'

@@ -6,11 +6,18 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { expectedRuns, type RunConfiguration, SCANNED, type Search } from '@shared/plan/run-comparison'
-import { valueBetween } from '@shared/plan/scale'
+import { expectedRuns, type RunConfiguration, SCANNED, type Search } from '@shared/plan/variants/run-comparison'
+import { valueBetween } from '@shared/plan/variants/scale'
 import { expectationName } from '@shared/result/outcome'
-import type { BreakingPoint, TriedValue } from '@shared/run/run-comparison'
-import { type Design, interleaved, roundsOf, type Slot, type StudyHeader, type StudyRuns } from '@shared/run/study'
+import type { BreakingPoint, TriedValue } from '@shared/run/studies/run-comparison'
+import {
+  type Design,
+  interleaved,
+  roundsOf,
+  type Slot,
+  type StudyHeader,
+  type StudyRuns,
+} from '@shared/run/studies/study'
 import { conditionsOf, countedIn, hasHeld, measuredOf, spreadsOf } from './measured'
 
 const say = message.studies.search

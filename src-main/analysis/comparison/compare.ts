@@ -1,11 +1,11 @@
 /** Computes the result of a comparison from its trials. The trial is the unit of all statistics. */
 import { message } from '@shared/languages/message'
-import { averageRoundTripMs } from '@shared/plan/base-network'
 import { has } from '@shared/plan/capabilities'
-import { type TrialComparison, sameConfiguration } from '@shared/plan/comparison'
-import { votersOf } from '@shared/plan/outage'
-import { settingsToPaste } from '@shared/result/settings-to-paste'
-import { answerOf } from '@shared/result/configurations'
+import { votersOf } from '@shared/plan/targets/outage'
+import { averageRoundTripMs } from '@shared/plan/topology/base-network'
+import { type TrialComparison, sameConfiguration } from '@shared/plan/variants/comparison'
+import { answerOf } from '@shared/result/studies/configurations'
+import { settingsToPaste } from '@shared/result/studies/settings-to-paste'
 import type {
   Calm,
   Comparison,
@@ -13,8 +13,8 @@ import type {
   PairResult,
   ElectionTrial,
   TrialTimes,
-} from '@shared/run/comparison'
-import type { Answer } from '@shared/run/study'
+} from '@shared/run/studies/comparison'
+import type { Answer } from '@shared/run/studies/study'
 import { ascending, median, quantile } from '@shared/stats/quantiles'
 import { differenceOf, equivalenceP, fewestValues, holm, medianInterval, valuesNeeded } from '@shared/stats/ranks'
 

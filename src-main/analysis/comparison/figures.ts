@@ -1,20 +1,20 @@
 /** The study of `compare` with `by`: runs every configuration in rounds, and recommends one if the runs prove it. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { sameConfiguration, wholePlan } from '@shared/plan/comparison'
-import { type Metric, metrics } from '@shared/plan/metrics'
+import { type Metric, metrics } from '@shared/plan/expectations/metrics'
+import { sameConfiguration, wholePlan } from '@shared/plan/variants/comparison'
 import {
   type FigureComparison,
   isMoreBetter,
   RESOLUTION,
   type RunConfiguration,
   RUNS_MIN,
-} from '@shared/plan/run-comparison'
-import { missingSituations } from '@shared/plan/timeout-costs'
+} from '@shared/plan/variants/run-comparison'
+import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { expectationName } from '@shared/result/outcome'
-import { figureText, spreadText } from '@shared/result/spread'
+import { figureText, spreadText } from '@shared/result/words/spread'
 import { hasViolation, isMost } from '@shared/run/evidence'
-import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/run/run-comparison'
+import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/run/studies/run-comparison'
 import {
   type Design,
   interleaved,
@@ -23,7 +23,7 @@ import {
   type StudyHeader,
   type StudyRun,
   type StudyRuns,
-} from '@shared/run/study'
+} from '@shared/run/studies/study'
 import { pairedDifferenceOf, pairedEquivalenceP, type Samples, samplesOf } from '@shared/stats/pairs'
 import { finite } from '@shared/stats/quantiles'
 import { conditionsOf, hasHeld, measuredOf, seriesOf, spreadsOf, valueOf } from './measured'

@@ -1,7 +1,7 @@
 /** Finds values to try when no configuration meets the expectations. */
-import { conditionOf } from '@shared/plan/condition'
-import { multipleOf, scaleOf, valueBetween } from '@shared/plan/scale'
-import type { Measured } from '@shared/run/run-comparison'
+import { conditionOf } from '@shared/plan/expectations/condition'
+import { multipleOf, scaleOf, valueBetween } from '@shared/plan/variants/scale'
+import type { Measured } from '@shared/run/studies/run-comparison'
 
 /**
  * Follows one value of the closest configuration in the direction in which its worst expectation improves: halfway to

@@ -2,10 +2,10 @@
  * Finds situations that a comparison of timeouts planned, but that no request met. A frozen follower, for example, says
  * nothing about the timeout of clients that talk to the leader.
  */
-import type { Configuration } from '@shared/plan/comparison'
-import { judgedCauses, timeoutsOf } from '@shared/plan/timeout-costs'
-import { MONKEY } from '@shared/plan/unfold'
-import type { FigureResult, Series } from '@shared/run/run-comparison'
+import { MONKEY } from '@shared/plan/time/unfold'
+import type { Configuration } from '@shared/plan/variants/comparison'
+import { judgedCauses, timeoutsOf } from '@shared/plan/variants/timeout-costs'
+import type { FigureResult, Series } from '@shared/run/studies/run-comparison'
 
 /** A request has met a fault if it waited longer than before, by this share of the shortest timeout. */
 const LONGER_BY = 0.1

@@ -3,7 +3,7 @@
  *
  * It is pure and works second by second, as it would during the run: no second uses information from a later one.
  */
-import type { Diagnosis } from '@shared/run/diagnosis'
+import type { Diagnosis } from '@shared/run/figures/diagnosis'
 import { Baseline, learn, learnDependencies } from './baseline'
 import { episodesOf, findingsOf, SignLog } from './findings'
 import { incidentsOf, symptomsOf } from './incidents'

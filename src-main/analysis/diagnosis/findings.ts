@@ -5,7 +5,7 @@
  * agree, or when one sign is proof. Episodes of one cause that begin together become one finding: an isolated node has
  * many silent links.
  */
-import type { Evidence, Finding } from '@shared/run/diagnosis'
+import type { Evidence, Finding } from '@shared/run/figures/diagnosis'
 import type { Rule, Sign } from './rule'
 import { CLIENTS, MACHINE, type Second, SECOND_MS } from './seconds'
 

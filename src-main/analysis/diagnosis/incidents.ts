@@ -3,7 +3,7 @@
  * of the rules if they begin together, because a cause precedes its effects.
  */
 import { message } from '@shared/languages/message'
-import type { Cause, Evidence, Finding, Incident, Symptom, SymptomKind } from '@shared/run/diagnosis'
+import type { Cause, Evidence, Finding, Incident, Symptom, SymptomKind } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
 import type { Alert } from './observed'
 import { DELAYS } from './rule'

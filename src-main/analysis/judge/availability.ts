@@ -1,9 +1,9 @@
 /**
  * Availability in three ways: the share of good requests, of good seconds, and of the time in which users were served.
  */
-import { isOfGroup } from '@shared/plan/loads'
+import { isOfGroup } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import type { TotalAndLongest, UptimeWindow } from '@shared/run/slo'
+import type { TotalAndLongest, UptimeWindow } from '@shared/run/figures/slo'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { binService, goodRatios, lowestWindow } from './bins'
 import { type Interval, lengthMs, roundToUs } from './intervals'

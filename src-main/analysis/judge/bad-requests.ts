@@ -1,6 +1,6 @@
 /** Groups the bad requests of a run by reason, with their numbers over time and some examples. */
-import { type BadRequest, type BadRequests, WRONG_VALUE } from '@shared/run/bad-requests'
-import { type FaultSpan, faultSpans } from '@shared/run/fault-spans'
+import { type BadRequest, type BadRequests, WRONG_VALUE } from '@shared/run/figures/bad-requests'
+import { type FaultSpan, faultSpans } from '@shared/run/figures/fault-spans'
 import type { ReportModel } from '@shared/run/report'
 import { roundToUs } from './intervals'
 import { type Good, errorOf, type Request, requestsIn } from './requests'

@@ -1,7 +1,8 @@
 /** Diagnoses a run from what an operator could observe, and then compares the diagnosis with the injected faults. */
+import { linksOfCalls } from '@shared/film/film'
 import { faultKinds } from '@shared/plan/faults'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/service-names'
+import { namedServices } from '@shared/plan/topology/service-names'
 import {
   type Cause,
   type Finding,
@@ -9,11 +10,10 @@ import {
   isRightFor,
   type ScoredDiagnosis,
   type TruthRow,
-} from '@shared/run/diagnosis'
-import { linksOfCalls } from '@shared/film/film'
-import { endsOf } from '@shared/run/impact'
+} from '@shared/run/figures/diagnosis'
+import { endsOf } from '@shared/run/figures/impact'
+import type { AlertResult } from '@shared/run/figures/slo'
 import type { FaultRecord, FaultResult } from '@shared/run/report'
-import type { AlertResult } from '@shared/run/slo'
 import { diagnose } from '../diagnosis/diagnose'
 import { operatorView } from './operator-view'
 import type { Good } from './requests'

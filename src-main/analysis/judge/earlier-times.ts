@@ -3,10 +3,10 @@
  * its client's time limit. Its verdict and its reported figures stay as they are.
  */
 import type { Plan } from '@shared/plan/plan'
-import type { LatencyMs } from '@shared/run/latency'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LatencyMs } from '@shared/run/figures/latency'
+import { failedShareOf, type ResponseMs } from '@shared/run/figures/response'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { ranElsewhere, type ExpectationResult, type Report, type ReportModel, type Timeline } from '@shared/run/report'
-import { failedShareOf, type ResponseMs } from '@shared/run/response'
 import { chartBins } from './chart-bins'
 import { requestsOf } from './groups'
 import { goodOf, type Request, requestReader, requestsIn, response } from './requests'

@@ -2,7 +2,7 @@
  * Goodput (good requests per second) and its cost in attempts, for the whole run and before, during and after each
  * fault.
  */
-import type { DegradedReads, Effort, EffortInterval, Goodput } from '@shared/run/goodput'
+import type { DegradedReads, Effort, EffortInterval, Goodput } from '@shared/run/figures/goodput'
 import type { FaultResult } from '@shared/run/report'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import { inForce } from './faults'

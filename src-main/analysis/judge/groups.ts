@@ -1,5 +1,5 @@
 /** Results of all clients together, and of each client group: an average can hide a group that was not served. */
-import { isOfGroup } from '@shared/plan/loads'
+import { isOfGroup } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import type { GroupResult, Report } from '@shared/run/report'
 import { requestAvailability, sliceAvailability, userSegments, userUptime } from './availability'

@@ -1,7 +1,7 @@
 /** Results of each named request: over the whole run, and while each fault was in force. */
+import { requestsSent } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
-import { requestsSent } from '@shared/plan/workload'
-import type { ErrorCount, ImpactRow, Period, RequestImpact } from '@shared/run/impact'
+import type { ErrorCount, ImpactRow, Period, RequestImpact } from '@shared/run/figures/impact'
 import type { FaultResult, RequestResult } from '@shared/run/report'
 import { inForce } from './faults'
 import { serviceOf } from './groups'

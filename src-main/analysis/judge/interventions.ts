@@ -1,6 +1,6 @@
 /** Collects the connections that the lab has closed, and the graceful stops that did not go as planned. */
-import type { EventDetails } from '@shared/run/event'
-import type { Interventions } from '@shared/run/interventions'
+import type { Interventions } from '@shared/run/figures/interventions'
+import type { EventDetails } from '@shared/run/records/event'
 
 export function interventionsOf(events: readonly EventDetails[]): Interventions {
   const closings = events.filter((event) => event.kind === 'connections-closed')

@@ -5,18 +5,18 @@
  * effect is reading the clock that limits the search of a check.
  */
 import { has } from '@shared/plan/capabilities'
-import { holdMsOf } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
+import { holdMsOf } from '@shared/plan/time/phases'
+import { summaryOf } from '@shared/result/outcome'
 import { verdictOfRun } from '@shared/run/evidence'
 import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
-import { summaryOf } from '@shared/result/outcome'
 import type { LongRecords } from '../../store/records'
-import { debriefOf } from './drill/debrief'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
 import { badRequestsOf } from './bad-requests'
 import { judgeChecks } from './checks'
 import { diagnosisOf } from './diagnosis-truth'
+import { debriefOf } from './drill/debrief'
 import { unusedLinks, withExercise } from './exercise'
 import { type Findings, judgeExpectations } from './expectations'
 import { faultRecords } from './fault-records'
@@ -26,8 +26,8 @@ import { degradedReads, goodput } from './goodput'
 import { judgeGroups, serviceOf } from './groups'
 import { judgeImpact, judgeRequests, periodsOf } from './impact'
 import { hitsOf } from './in-flight'
-import { interventionsOf } from './interventions'
 import { clip, type Interval, lengthMs, roundToUs, totalAndLongest } from './intervals'
+import { interventionsOf } from './interventions'
 import {
   countElections,
   dualClaims,

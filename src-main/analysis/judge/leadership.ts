@@ -4,11 +4,11 @@
  * Role and term are the node's own reports. Whether it is down or paused comes from the engine's events.
  */
 import { message } from '@shared/languages/message'
-import { votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
-import { independentNodes } from '@shared/plan/services'
-import { Elections } from '@shared/run/elections'
-import type { Role } from '@shared/run/event'
+import { votersOf } from '@shared/plan/targets/outage'
+import { independentNodes } from '@shared/plan/topology/services'
+import { Elections } from '@shared/run/figures/elections'
+import type { Role } from '@shared/run/records/event'
 import type { NodeState, Span } from '@shared/run/report'
 import { clip, gapsBetween, type Interval, lengthMs, merged, overlap } from './intervals'
 import type { TimedAck, TimedEvent } from './timed-run'

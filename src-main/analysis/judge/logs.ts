@@ -1,5 +1,5 @@
 /** Merges the logs of a run's processes, marks the lines that are new since the baseline, and selects within a limit. */
-import { faultSpans } from '@shared/run/fault-spans'
+import { faultSpans } from '@shared/run/figures/fault-spans'
 import {
   AROUND_FAULT_MS,
   IN_RESULT,
@@ -9,7 +9,7 @@ import {
   patternOf,
   type ProcessLine,
   type ProcessLogs,
-} from '@shared/run/logs'
+} from '@shared/run/records/logs'
 import type { ReportModel } from '@shared/run/report'
 import { type Interval, roundToUs } from './intervals'
 

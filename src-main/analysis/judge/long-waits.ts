@@ -1,5 +1,5 @@
 /** How the requests ended that the load generator let wait beyond their read timeout. */
-import type { RealEnd } from '@shared/run/impact'
+import type { RealEnd } from '@shared/run/figures/impact'
 import { roundToUs } from './intervals'
 import type { TimedEvent } from './timed-run'
 

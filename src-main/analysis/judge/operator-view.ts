@@ -3,10 +3,10 @@
  * faults: of the events, only the kinds named here are passed on.
  */
 import { has } from '@shared/plan/capabilities'
-import { learnersOf, votersOf } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
-import { alertMessage } from '@shared/result/alert-text'
-import type { AlertResult } from '@shared/run/slo'
+import { learnersOf, votersOf } from '@shared/plan/targets/outage'
+import { alertMessage } from '@shared/result/words/alert-text'
+import type { AlertResult } from '@shared/run/figures/slo'
 import { type Call, type Observed, type Probe, type Request, type Signal, signals } from '../diagnosis/observed'
 import { isErrorStatus } from './links/seen'
 import type { Good } from './requests'

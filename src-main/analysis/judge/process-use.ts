@@ -1,5 +1,5 @@
 /** The CPU time and memory of each process while load ran, and the client pool size that follows from them. */
-import type { PoolAdvice } from '@shared/run/goodput'
+import type { PoolAdvice } from '@shared/run/figures/goodput'
 import type { Report } from '@shared/run/report'
 import { type Interval, lengthMs } from './intervals'
 import { requestsIn } from './requests'

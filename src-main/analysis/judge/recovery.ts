@@ -25,11 +25,11 @@
  *
  * A fault has no recovery if the service was bad before it (see `badBefore`).
  */
-import { totalRatePerS } from '@shared/plan/loads'
-import { holdMsOf } from '@shared/plan/phases'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
+import { holdMsOf } from '@shared/plan/time/phases'
+import { objectiveOf } from '@shared/run/figures/slo'
 import { median, medianAbsoluteDeviation, quantile } from '@shared/stats/quantiles'
-import { objectiveOf } from '@shared/run/slo'
 import { binService, goodRatio, goodRatios, recoveryBinMs, type ServiceBins } from './bins'
 import { DueRequests, type Outage } from './due-requests'
 import { type Interval, lengthMs, roundToUs } from './intervals'

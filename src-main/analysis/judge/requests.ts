@@ -1,9 +1,9 @@
 /** Client requests: when they were due, how long they took, and whether they were good. */
 import type { Plan, Slo } from '@shared/plan/plan'
-import { LATE } from '@shared/run/impact'
-import { latencyOf, type LatencyMs, P99_REQUESTS_MIN } from '@shared/run/latency'
-import type { OperationRecord } from '@shared/run/operation'
-import { type Percentile, percentiles, type ResponseMs, type Times } from '@shared/run/response'
+import { LATE } from '@shared/run/figures/impact'
+import { latencyOf, type LatencyMs, P99_REQUESTS_MIN } from '@shared/run/figures/latency'
+import { type Percentile, percentiles, type ResponseMs, type Times } from '@shared/run/figures/response'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { ascending, finite, quantile } from '@shared/stats/quantiles'
 import type { Interval } from './intervals'
 

@@ -1,7 +1,7 @@
 /** Compares each objective of the plan with the measured requests: good / valid, error budget, worst window. */
-import { totalRatePerS } from '@shared/plan/loads'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan, Slo } from '@shared/plan/plan'
-import type { SloResult } from '@shared/run/slo'
+import type { SloResult } from '@shared/run/figures/slo'
 import { binService, lowestWindow } from './bins'
 import type { Interval } from './intervals'
 import { goodBySlo, type Request } from './requests'

@@ -8,12 +8,12 @@
  * Only the baseline and the last hold are kept, so that the work doesn't grow with the length of the run.
  */
 import { has } from '@shared/plan/capabilities'
-import { totalRatePerS } from '@shared/plan/loads'
-import { holdMsOf, phaseTimes } from '@shared/plan/phases'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import { steadyMsOf } from '@shared/plan/until-recovered'
+import { holdMsOf, phaseTimes } from '@shared/plan/time/phases'
+import { steadyMsOf } from '@shared/plan/time/until-recovered'
+import { objectiveOf } from '@shared/run/figures/slo'
 import { quantile } from '@shared/stats/quantiles'
-import { objectiveOf } from '@shared/run/slo'
 import { recoveryBinMs } from './bins'
 import type { Interval } from './intervals'
 import { type Baseline, isFailing, measureBaseline, serviceWith } from './recovery'

@@ -4,11 +4,11 @@
  * The store keeps events and samples in nanoseconds since the run's origin, and operations in nanoseconds since load
  * start. `timedRun` converts both once, so the rest of the judge compares times directly.
  */
-import { totalRatePerS } from '@shared/plan/loads'
-import { phaseTimes, planDurationMs } from '@shared/plan/phases'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan, PlanPhase } from '@shared/plan/plan'
-import { warmedUp } from '@shared/plan/until-steady'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import { phaseTimes, planDurationMs } from '@shared/plan/time/phases'
+import { warmedUp } from '@shared/plan/time/until-steady'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type {
   InnerSample,
   LabSample,
@@ -18,10 +18,10 @@ import type {
   ProbeReading,
   QuorumAck,
   RunEvent,
-} from '@shared/run/event'
-import { groupedByKey, isOfRegister, type OperationsByKey, type RegisterRecord } from '@shared/run/operation'
+} from '@shared/run/records/event'
+import { groupedByKey, isOfRegister, type OperationsByKey, type RegisterRecord } from '@shared/run/records/operation'
+import type { WarmUp } from '@shared/run/records/warm-up'
 import { ranElsewhere } from '@shared/run/report'
-import type { WarmUp } from '@shared/run/warm-up'
 import type { LongRecords, RunClosing, RunHeader } from '../../store/records'
 import { recoveryBinMs } from './bins'
 import type { Interval } from './intervals'

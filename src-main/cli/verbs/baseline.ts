@@ -1,6 +1,6 @@
 import { gateWords, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { REPEATS_MAX } from '@shared/run/repeat'
+import { REPEATS_MAX } from '@shared/run/studies/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineOf, formatBaselines, requireEvidence } from '../../engine/repeat/baseline'
 import { requireOutputFile, writeOutputFile } from '../../output/write'

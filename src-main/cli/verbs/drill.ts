@@ -7,15 +7,22 @@ import { drillWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
 import { capabilitiesOf, type Capability, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { actionsFor, type DrillAction, drillActions } from '@shared/plan/drill'
-import { nearestWord } from '@shared/plan/nearest'
 import { parsePlan } from '@shared/plan/parse'
-import { namedServices } from '@shared/plan/service-names'
-import { linkNames } from '@shared/plan/services'
-import { alertOf } from '@shared/result/alert-text'
-import { duration, moment, share } from '@shared/result/numbers'
-import { liveP99Text } from '@shared/result/times'
-import { causesFor, type DrillMove, type Hypothesis, HINT_POINTS, type Lookout, lookoutsFor } from '@shared/run/drill'
+import { nearestWord } from '@shared/plan/reading/nearest'
+import { actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill'
+import { namedServices } from '@shared/plan/topology/service-names'
+import { linkNames } from '@shared/plan/topology/services'
+import { alertOf } from '@shared/result/words/alert-text'
+import { duration, moment, share } from '@shared/result/words/numbers'
+import { liveP99Text } from '@shared/result/words/times'
+import {
+  causesFor,
+  type DrillMove,
+  type Hypothesis,
+  HINT_POINTS,
+  type Lookout,
+  lookoutsFor,
+} from '@shared/run/drills/drill'
 import { Archive } from '../../engine/archive'
 import { bundledDrills, type Drill, drillIn, drillOfRun, type PlanChange } from '../../engine/drills/library'
 import { measureReference, saveReference, sessionFor } from '../../engine/drills/references'

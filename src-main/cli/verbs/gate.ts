@@ -3,10 +3,18 @@ import { join } from 'node:path'
 import { gateWords as say, texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { describeGate, gateSummary } from '@shared/result/gate'
-import type { RepeatModel } from '@shared/result/repeat'
-import { type Baseline, canChange, type Gate, type GatedPlan, gatePlan, type Tolerance, worst } from '@shared/run/gate'
-import { REPEATS_MAX } from '@shared/run/repeat'
+import { describeGate, gateSummary } from '@shared/result/studies/gate'
+import type { RepeatModel } from '@shared/result/studies/repeat'
+import {
+  type Baseline,
+  canChange,
+  type Gate,
+  type GatedPlan,
+  gatePlan,
+  type Tolerance,
+  worst,
+} from '@shared/run/studies/gate'
+import { REPEATS_MAX } from '@shared/run/studies/repeat'
 import { Archive } from '../../engine/archive'
 import { baselineFor, parseBaselines } from '../../engine/repeat/baseline'
 import { requireOutput } from '../../output/write'

@@ -3,8 +3,7 @@ import { FaultlineError } from '@shared/failure'
 import { repeatWords, texts, words } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { parseDuration } from '@shared/plan/units'
-import { megabytes } from '@shared/result/numbers'
+import { parseDuration } from '@shared/plan/reading/units'
 import { invalidText } from '@shared/result/outcome'
 import {
   detailOf,
@@ -15,6 +14,7 @@ import {
   runColumns,
   runText,
 } from '@shared/result/runs'
+import { megabytes } from '@shared/result/words/numbers'
 import type { RunSummary } from '@shared/run/report'
 import { Archive } from '../../engine/archive'
 import { aligned } from '../layout'

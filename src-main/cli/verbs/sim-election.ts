@@ -3,7 +3,7 @@
  */
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { widthOf } from '@shared/result/width'
+import { widthOf } from '@shared/result/words/width'
 import {
   ELECTION_LIMIT_MS,
   type ElectionOptions,

@@ -1,5 +1,5 @@
 /** The time that a process has from SIGTERM to its exit, before it is killed. */
-import type { Kill } from '@shared/run/interventions'
+import type { Kill } from '@shared/run/figures/interventions'
 
 /** A member of a cluster finishes its open requests first, and then exits even if some are left. */
 export const MEMBER_GRACE_MS = 5_000

@@ -1,5 +1,5 @@
 /** Counts what has passed each link between services. */
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export interface Use {
   calls: number

@@ -1,5 +1,5 @@
 /** The cluster's membership, from the newest configuration that any node has reported. It may not be committed yet. */
-import type { RunEvent } from '@shared/run/event'
+import type { RunEvent } from '@shared/run/records/event'
 import { type NodeProcess, roleOf } from './node-process'
 
 type MembershipEvent = Extract<RunEvent, { kind: 'membership' }>

@@ -1,7 +1,7 @@
 /** The engine's view of one node: its process, its newest reports, and the history of its processes. */
 import type { RaftSettings } from '@shared/raft'
-import type { NodeSample, Role } from '@shared/run/event'
-import type { Failpoint, FailpointKind } from '@shared/run/failpoint'
+import type { NodeSample, Role } from '@shared/run/records/event'
+import type { Failpoint, FailpointKind } from '@shared/run/records/failpoint'
 import type { ForcedMembers } from '../../node/protocol'
 import type { Running } from '../processes/processes'
 

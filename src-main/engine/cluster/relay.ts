@@ -4,9 +4,9 @@
  */
 import { message } from '@shared/languages/message'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
-import type { RunEvent } from '@shared/run/event'
-import { closingReasons } from '@shared/run/interventions'
+import { closingReasons } from '@shared/run/figures/interventions'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { RunEvent } from '@shared/run/records/event'
 import { holderOf } from '../../janitor/port-holders'
 import { isFree } from '../processes/ports'
 import { portTaken } from '../relay/held-ports'

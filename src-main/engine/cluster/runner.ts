@@ -4,7 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process'
 import type { FaultlineError } from '@shared/failure'
-import type { Kill } from '@shared/run/interventions'
+import type { Kill } from '@shared/run/figures/interventions'
 import type { Running } from '../processes/processes'
 import type { GracePeriod } from './grace'
 import type { NodeProcess } from './node-process'

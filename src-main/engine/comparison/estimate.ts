@@ -1,10 +1,10 @@
 /** Estimates how long a comparison by trials takes. */
 import { has } from '@shared/plan/capabilities'
-import type { TrialComparison } from '@shared/plan/comparison'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan, SystemName } from '@shared/plan/plan'
-import type { Comparison } from '@shared/run/comparison'
-import type { StudyRecord } from '@shared/run/study'
+import type { TrialComparison } from '@shared/plan/variants/comparison'
+import type { Comparison } from '@shared/run/studies/comparison'
+import type { StudyRecord } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
 import { noDescriptions } from '@shared/system/in-plan'
 

@@ -3,9 +3,9 @@
  * own reports, and the answers that clients and services get. It knows nothing of the faults.
  */
 import type { LiveFrame } from '@shared/api/live'
-import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/event'
-import type { NodeMetric, NodeReading } from '@shared/run/node-readings'
-import type { OperationRecord } from '@shared/run/operation'
+import type { NodeMetric, NodeReading } from '@shared/run/drills/node-readings'
+import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { largest, toThousandth } from '@shared/stats/quantiles'
 import type { Observer } from '../run/experiment'
 

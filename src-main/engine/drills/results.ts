@@ -14,9 +14,9 @@ import {
   RESULT_BYTES_MAX,
   RESULT_EXTENSION,
   RESULT_VERSION,
-} from '@shared/run/drill-result'
+} from '@shared/run/drills/drill-result'
+import { RESULTS_MAX } from '@shared/run/drills/team'
 import type { ReportModel } from '@shared/run/report'
-import { RESULTS_MAX } from '@shared/run/team'
 import { decodeText, jsonOf } from '@shared/text'
 import { visible } from '@shared/visible'
 import { readRegularFile } from '../../output/read'

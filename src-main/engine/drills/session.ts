@@ -7,15 +7,22 @@ import type { LiveFrame } from '@shared/api/live'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { ACTION_ID, type DrillAction, drillActions, drillPlan, drillSectionOf, onsetMsOf } from '@shared/plan/drill'
-import { phaseTimes } from '@shared/plan/phases'
 import type { DrillSection, Plan } from '@shared/plan/plan'
-import { hintsFor } from '@shared/result/drill-words'
-import { servicesText } from '@shared/result/live-services'
-import { nodesText } from '@shared/result/node-graphs'
-import type { DrillMove, DrillReference, Lookout } from '@shared/run/drill'
-import type { NodeReading } from '@shared/run/node-readings'
-import { objectiveOf } from '@shared/run/slo'
+import {
+  ACTION_ID,
+  type DrillAction,
+  drillActions,
+  drillPlan,
+  drillSectionOf,
+  onsetMsOf,
+} from '@shared/plan/templates/drill'
+import { phaseTimes } from '@shared/plan/time/phases'
+import { nodesText } from '@shared/result/live/node-graphs'
+import { servicesText } from '@shared/result/live/services'
+import { hintsFor } from '@shared/result/words/drill-words'
+import type { DrillMove, DrillReference, Lookout } from '@shared/run/drills/drill'
+import type { NodeReading } from '@shared/run/drills/node-readings'
+import { objectiveOf } from '@shared/run/figures/slo'
 import { systemsFrom } from '../plans'
 import { readableLog } from '../processes/logs'
 import { Run, type RunRequest } from '../run/run'

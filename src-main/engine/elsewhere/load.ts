@@ -3,15 +3,15 @@
  * the end.
  */
 import { setTimeout as delay } from 'node:timers/promises'
+import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { capabilitiesOf } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
-import { planDurationMs } from '@shared/plan/phases'
-import type { OperationRecord } from '@shared/run/operation'
-import { requestsOf } from '@shared/system/client'
-import { fill } from '@shared/system/placeholders'
-import { variablesIn } from '@shared/system/secrets'
-import { FaultlineError } from '@shared/failure'
+import { planDurationMs } from '@shared/plan/time/phases'
+import type { OperationRecord } from '@shared/run/records/operation'
+import { requestsOf } from '@shared/system/client/client'
+import { fill } from '@shared/system/texts/placeholders'
+import { variablesIn } from '@shared/system/texts/secrets'
 import type { Address } from '../../workload/attempt'
 import { prepareNamed } from '../../workload/named/prepare'
 import type { WorkloadConfig } from '../../workload/protocol'
@@ -20,7 +20,7 @@ import { RunClock } from '../processes/clock'
 import type { DataFolder } from '../processes/paths'
 import { Generator, workloadOf } from '../run/generator'
 import { KeysToRead, readBack } from '../run/read-back'
-import { descriptionFor } from '../systems/described/located'
+import { descriptionFor } from '../systems/described/loading/located'
 
 /**
  * An experiment elsewhere needs time to start, and for each fault. Load never lasts longer than this multiple of the

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { clockFaults } from '@shared/plan/faults/clock'
-import type { InnerSample } from '@shared/run/event'
+import type { InnerSample } from '@shared/run/records/event'
 import {
   besideFailpoints,
   type Evidence,

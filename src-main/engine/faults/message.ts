@@ -5,7 +5,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { messageFaults } from '@shared/plan/faults/message'
-import type { LinkSample } from '@shared/run/event'
+import type { LinkSample } from '@shared/run/records/event'
 import { compared, type FaultObserver, observableLinks, type Observation, type ObserversOf, samplesOf } from './fault'
 
 const { network: say, quantities } = message.effects

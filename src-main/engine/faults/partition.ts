@@ -4,10 +4,10 @@
  */
 import { message } from '@shared/languages/message'
 import { MEASURED_CUT_MS_MIN, type partitionFaults } from '@shared/plan/faults/partition'
-import type { FaultSize } from '@shared/run/event'
+import type { FaultSize } from '@shared/run/records/event'
 import { beatOnPathProbe } from '../probes/client-path'
-import { CONTROL, healthProbe } from '../probes/health'
 import { Silences } from '../probes/conversation'
+import { CONTROL, healthProbe } from '../probes/health'
 import { beatProbe } from '../probes/link'
 import type { Reading } from '../probes/prober'
 import {

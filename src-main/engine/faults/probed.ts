@@ -5,7 +5,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Path, Stream } from '@shared/plan/faults/proxy-calls'
-import type { FaultSize } from '@shared/run/event'
+import type { FaultSize } from '@shared/run/records/event'
 import { clientTarget } from '../probes/health'
 import type { LinkEnd } from '../probes/link'
 import type { Probe, Reading } from '../probes/prober'

@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { processFaults } from '@shared/plan/faults/process'
-import type { FaultSize } from '@shared/run/event'
+import type { FaultSize } from '@shared/run/records/event'
 import { platform } from '../../platform'
 import type { NodeProcess } from '../cluster/node-process'
 import type { NodePart } from '../cluster/runner'

@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os'
 import { message } from '@shared/languages/message'
 import type { resourceFaults } from '@shared/plan/faults/resource'
-import type { InnerSample } from '@shared/run/event'
+import type { InnerSample } from '@shared/run/records/event'
 import {
   besideFailpoints,
   type Evidence,

@@ -5,7 +5,7 @@
 import { message } from '@shared/languages/message'
 import { crossingsOf, crossingsOfLink } from '@shared/plan/faults/round-trip'
 import type { slowLinkFaults } from '@shared/plan/faults/slow-link'
-import type { FaultSize } from '@shared/run/event'
+import type { FaultSize } from '@shared/run/records/event'
 import { medianOf } from '@shared/stats/quantiles'
 import { answersRateProbe, requestsRateProbe } from '../probes/client-path'
 import { CONTROL, healthProbe, warmHealthProbe } from '../probes/health'

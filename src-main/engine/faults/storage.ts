@@ -4,7 +4,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { storageFaults } from '@shared/plan/faults/storage'
-import { innerOf } from '@shared/run/event'
+import { innerOf } from '@shared/run/records/event'
 import { medianOf } from '@shared/stats/quantiles'
 import type { NodeProcess } from '../cluster/node-process'
 import {

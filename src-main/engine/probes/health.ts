@@ -1,6 +1,6 @@
 /** Probes that send a small request (`GET /healthz`, or the system's own) and measure the time until the response. */
 import { connect, type Socket } from 'node:net'
-import type { ProbeReading } from '@shared/run/event'
+import type { ProbeReading } from '@shared/run/records/event'
 import { usageOf } from '../../platform'
 import { connecting, Line } from './conversation'
 import type { Probe, Reading } from './prober'

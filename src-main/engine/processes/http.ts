@@ -1,6 +1,6 @@
 /** Sends small HTTP requests to processes on this computer. */
 import { Agent, request, type RequestOptions } from 'node:http'
-import { text as textOf } from 'node:stream/consumers'
+import { text as readAll } from 'node:stream/consumers'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -19,7 +19,7 @@ export function ask(
     const lost = (error: unknown): void =>
       resolve(withReason(signal.aborted ? message.processes.noAnswer(withinMs) : messageOf(error)))
     const outgoing = request({ ...options, agent, host: '127.0.0.1', port, path, signal }, (response) => {
-      textOf(response).then((text) => resolve({ status: response.statusCode!, text }), lost)
+      readAll(response).then((text) => resolve({ status: response.statusCode!, text }), lost)
     })
     outgoing.on('error', lost)
     outgoing.end(body ?? undefined)

@@ -1,6 +1,6 @@
 /** Turns the lines that the janitor has timed into records: without secrets, readable, and on the run's clock. */
 import { stripVTControlCharacters } from 'node:util'
-import type { LogRecord } from '@shared/run/logs'
+import type { LogRecord } from '@shared/run/records/logs'
 import { jsonOf } from '@shared/text'
 import { visible } from '@shared/visible'
 import { readTimedLines } from '../../janitor/log-times'

@@ -1,9 +1,9 @@
 /** A repeat is the study of one plan with one seed after another. Gates and baselines consist of repeats. */
 import type { LiveFrame } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
-import { attemptOf, tallyOf } from '@shared/run/repeat'
 import type { Tally } from '@shared/run/report'
-import { type Design, lackingIn, roundsOf } from '@shared/run/study'
+import { attemptOf, tallyOf } from '@shared/run/studies/repeat'
+import { type Design, lackingIn, roundsOf } from '@shared/run/studies/study'
 import { RunStudy, type RunStudyRequest } from '../study/run-study'
 
 export type RepeatRequest = Omit<RunStudyRequest<Tally>, 'title'> & { plan: Plan }

@@ -1,8 +1,8 @@
 /** Distributes the events of a run: to the database, to the live view, and to the listener. */
-import type { Text } from '@shared/languages/text'
-import { sentenceOf } from '@shared/result/events'
 import type { LiveFrame } from '@shared/api/live'
-import type { Phase, RunEvent } from '@shared/run/event'
+import type { Text } from '@shared/languages/text'
+import { sentenceOf } from '@shared/result/words/events'
+import type { Phase, RunEvent } from '@shared/run/records/event'
 import type { RunClock } from '../processes/clock'
 import { type LiveSource, LiveView } from './live'
 import type { Recorder } from './recorder'

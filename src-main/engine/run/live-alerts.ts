@@ -1,8 +1,8 @@
 /** Evaluates the plan's alerts during the run, from the results that the load generator reports. */
 import type { LiveFrame } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
-import type { RunEvent } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
+import type { RunEvent } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { AlertWatch } from '../../analysis/judge/alerts'
 import { requestReader } from '../../analysis/judge/requests'
 

@@ -4,8 +4,8 @@
  */
 import type { LiveFrame, LiveTimes } from '@shared/api/live'
 import type { Plan } from '@shared/plan/plan'
-import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/run/latency'
-import type { OperationRecord } from '@shared/run/operation'
+import { LATENCY_WINDOW, P99_REQUESTS_MIN } from '@shared/run/figures/latency'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { ascending } from '@shared/stats/quantiles'
 import { type Good, goodOf, isOk, percentileOf, requestReader } from '../../analysis/judge/requests'
 import { ServiceWindow } from './live-services'

@@ -2,7 +2,7 @@
  * Samples Faultline's own processes once a second: CPU, memory, delays of the event loop, and whether the computer was
  * suspended.
  */
-import type { LabSample } from '@shared/run/event'
+import type { LabSample } from '@shared/run/records/event'
 import { SUSPENDED_LIMIT_MS } from '../../analysis/judge/fidelity'
 import { usageOf } from '../../platform'
 import { LoopLag } from '../../workload/loop-lag'

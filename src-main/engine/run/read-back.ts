@@ -4,9 +4,9 @@
  */
 import type { Message } from '@shared/languages/text'
 import type { Capability } from '@shared/plan/capabilities'
-import type { RetrySettings } from '@shared/plan/client'
-import { type DataCheck, checks, checksFor } from '@shared/plan/data-checks'
-import { type OperationRecord, READ_BACK } from '@shared/run/operation'
+import { type DataCheck, checks, checksFor } from '@shared/plan/expectations/data-checks'
+import type { RetrySettings } from '@shared/plan/load/client'
+import { type OperationRecord, READ_BACK } from '@shared/run/records/operation'
 import { createClient } from '../../workload/client'
 import { ClientPrograms } from '../../workload/client-programs'
 import { apiOf } from '../../workload/groups'

@@ -2,9 +2,9 @@
  * Records a run in the database. Records are collected in memory and written every 200 ms. An event that must be
  * durable before the run continues, such as the request of a fault, is written at once.
  */
-import type { LinkCall } from '@shared/run/calls'
-import type { RunEvent } from '@shared/run/event'
-import type { Secrets } from '@shared/system/secrets'
+import type { LinkCall } from '@shared/run/records/calls'
+import type { RunEvent } from '@shared/run/records/event'
+import type { Secrets } from '@shared/system/texts/secrets'
 import type { Appended } from '../../store/records'
 import type { Store } from '../../store/store'
 import { withoutSecrets } from '../processes/logs'

@@ -1,6 +1,6 @@
 /** Pure measures of the requests in a stretch of the warm-up: whether answers are good, and whether times change. */
 import type { Plan } from '@shared/plan/plan'
-import { badShareOf, type Trouble } from '@shared/run/warm-up'
+import { badShareOf, type Trouble } from '@shared/run/records/warm-up'
 import { median } from '@shared/stats/quantiles'
 import { differenceOf } from '@shared/stats/ranks'
 import { errorOf, isFailed, isOk, type Request } from '../../analysis/judge/requests'

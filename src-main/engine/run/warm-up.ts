@@ -1,9 +1,9 @@
 /** Performs a warm-up that lasts until steady: sets the rates that `WarmUpWatch` chooses, and shows what it waits for. */
 import { message } from '@shared/languages/message'
-import { phaseTimes } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
-import { warmedUp } from '@shared/plan/until-steady'
-import { totalPerS, type WarmUp } from '@shared/run/warm-up'
+import { phaseTimes } from '@shared/plan/time/phases'
+import { warmedUp } from '@shared/plan/time/until-steady'
+import { totalPerS, type WarmUp } from '@shared/run/records/warm-up'
 import type { LoadOrders } from '../faults/client-load'
 import type { RunConditions } from './conditions'
 import type { Journal } from './journal'

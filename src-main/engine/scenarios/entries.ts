@@ -1,8 +1,8 @@
 /** Lists the scenarios for the window: the incident, both configurations, and how the last run of each ended. */
 import type { ScenarioEntry } from '@shared/api/contract'
 import { parsePlan } from '@shared/plan/parse'
-import { planDurationMs } from '@shared/plan/phases'
 import type { Plan } from '@shared/plan/plan'
+import { planDurationMs } from '@shared/plan/time/phases'
 import type { RunSummary } from '@shared/run/report'
 import type { Archive } from '../archive'
 import { sha256Of, systemsFrom } from '../plans'

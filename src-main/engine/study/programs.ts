@@ -8,10 +8,10 @@ import { createHash } from 'node:crypto'
 import { createReadStream, type Dirent, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, normalize, resolve } from 'node:path'
 import { clientProgramOf, isApplication, textFor } from '@shared/system/description'
-import { commandOf, isComplete } from '@shared/system/command'
-import { fill, type Scene } from '@shared/system/placeholders'
-import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/scenes'
-import { findPrograms, folderOf } from '../systems/described/commands'
+import { commandOf, isComplete } from '@shared/system/texts/command'
+import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/texts/scenes'
+import { findPrograms, folderOf } from '../systems/described/nodes/commands'
 
 const SOURCE = /\.([cm]?[jt]s|py|rb|php|pl|lua|sh|go|rs|java|kt|scala|clj|exs?|erl|beam|class|jar|dll|so|node|wasm)$/
 const CONFIG = /\.(conf|cfg|ini|toml|ya?ml|properties|xml|env)$/

@@ -6,11 +6,18 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
-import { expectedDurationMs, runsMs } from '@shared/plan/phases'
-import { withFixedRates } from '@shared/plan/until-steady'
+import { expectedDurationMs, runsMs } from '@shared/plan/time/phases'
+import { withFixedRates } from '@shared/plan/time/until-steady'
 import { summaryOf } from '@shared/result/outcome'
 import { hasViolation } from '@shared/run/evidence'
-import { type Agenda, type Design, roundsOf, type Slot, type StudyHeader, type StudyRun } from '@shared/run/study'
+import {
+  type Agenda,
+  type Design,
+  roundsOf,
+  type Slot,
+  type StudyHeader,
+  type StudyRun,
+} from '@shared/run/studies/study'
 import { acquireMeasuring, type Measuring } from '../../janitor/measuring'
 import type { JournalListener } from '../run/journal'
 import { Run } from '../run/run'

@@ -5,7 +5,7 @@ import { VERSION } from '@shared/version'
 import { findEtcd } from '../../setup/etcd.mjs'
 import type { SystemFactory } from '../cluster/system'
 import { entryPath } from '../processes/paths'
-import { locateDescribed } from './described/located'
+import { locateDescribed } from './described/loading/located'
 import { etcdSystem } from './etcd/system'
 import { faultlineSystem } from './faultline/system'
 

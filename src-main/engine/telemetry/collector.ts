@@ -5,8 +5,8 @@
  */
 import { randomBytes } from 'node:crypto'
 import type { Plan } from '@shared/plan/plan'
-import type { OperationRecord } from '@shared/run/operation'
-import type { LogMoment, NodeRequest, TraceReason, TraceRecord } from '@shared/run/trace'
+import type { OperationRecord } from '@shared/run/records/operation'
+import type { LogMoment, NodeRequest, TraceReason, TraceRecord } from '@shared/run/records/trace'
 import type { TraceReport } from '../../node/traces'
 import type { RunClock } from '../processes/clock'
 

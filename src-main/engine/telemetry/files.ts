@@ -1,8 +1,8 @@
 /** Writes `traces.jsonl` and `logs.jsonl`: at once after a run, and continuously for a cluster of `faultline up`. */
 import { existsSync } from 'node:fs'
-import { sentenceOf } from '@shared/result/events'
-import type { RunEvent } from '@shared/run/event'
-import { clientSpanOf, type NodeRequest, type TraceRecord } from '@shared/run/trace'
+import { sentenceOf } from '@shared/result/words/events'
+import type { RunEvent } from '@shared/run/records/event'
+import { clientSpanOf, type NodeRequest, type TraceRecord } from '@shared/run/records/trace'
 import { appender } from '../../output/write'
 import { type LogLine, logLine, type Origin, traceLine } from './otlp'
 import { CLIENT, requestSpanId, spansOf } from './spans'

@@ -1,7 +1,7 @@
 /** Writes `prometheus.yml` and `prometheus-rules.yml`, with which the user's Prometheus can watch a running cluster. */
 import { basename } from 'node:path'
 import { stringify } from 'yaml'
-import { ALERT_EVENTS_MIN as EVENTS_MIN, isReachable, rulesFor } from '@shared/plan/alert-rules'
+import { ALERT_EVENTS_MIN as EVENTS_MIN, isReachable, rulesFor } from '@shared/plan/expectations/alert-rules'
 import type { AlertRule, Plan, Slo, SystemName } from '@shared/plan/plan'
 import { writeFiles } from '../../output/write'
 import type { Cluster } from '../cluster/cluster'

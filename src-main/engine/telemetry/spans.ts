@@ -4,7 +4,7 @@
  * name the size of the batch.
  */
 import { createHash } from 'node:crypto'
-import { clientSpanOf, type LogMoment, type NodeRequest, type TraceRecord } from '@shared/run/trace'
+import { clientSpanOf, type LogMoment, type NodeRequest, type TraceRecord } from '@shared/run/records/trace'
 
 export type Attributes = Record<string, string | number | boolean>
 

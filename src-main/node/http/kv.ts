@@ -5,7 +5,7 @@
  * A request arrives as a `KeyValueCall`, either from `fast-path.ts` or, through the route below, from `node:http`.
  */
 import { isUtf8 } from 'node:buffer'
-import { TRACEPARENT } from '@shared/run/trace'
+import { TRACEPARENT } from '@shared/run/records/trace'
 import type { ReadAnswer, Refused, WriteAnswer } from '../answers'
 import type { Op, Outcome } from '../metrics'
 import { type CommandOp, encodeCommand, type Session } from '../state/command'

@@ -4,8 +4,8 @@
  */
 import { isSecretName } from '@shared/system/draft/variables'
 import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf } from '@shared/system/named/request'
-import { namesIn } from '@shared/system/placeholders'
-import type { Secrets } from '@shared/system/secrets'
+import { namesIn } from '@shared/system/texts/placeholders'
+import type { Secrets } from '@shared/system/texts/secrets'
 import { jsonOf } from '@shared/text'
 import { valueText, type Value } from './template'
 

@@ -5,7 +5,7 @@ import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Item, List } from '@shared/system/named/request'
-import { Secrets } from '@shared/system/secrets'
+import { Secrets } from '@shared/system/texts/secrets'
 import { decodeText } from '@shared/text'
 import { MIB, readRegularFile, TooLarge } from '../../output/read'
 

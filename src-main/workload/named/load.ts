@@ -5,7 +5,7 @@
  * that keeps the value is sent and recorded instead. So the rate stays, and no record blames the service for a value
  * that the client lacked. A login is sent only once: the other requests wait for it, and fail if it does.
  */
-import type { OperationRecord } from '@shared/run/operation'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { ServiceApi } from '../api'
 import type { AnyRequest, Settled } from '../outcome'
 import type { RequestKinds, ScheduledRequest } from '../schedule'

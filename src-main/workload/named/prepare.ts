@@ -1,8 +1,9 @@
 /** Turns the named requests of a description into what the load generator gets. The engine calls it before a run. */
 import { resolve } from 'node:path'
-import { UNNAMED } from '@shared/plan/service-names'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { UNNAMED } from '@shared/plan/topology/service-names'
+import type { StartableProgram } from '@shared/system/client/program'
 import {
   BUILT_IN,
   type Endpoint,
@@ -11,8 +12,7 @@ import {
   type NamedWorkload,
   placeholdersOf,
 } from '@shared/system/named/request'
-import type { StartableProgram } from '@shared/system/program'
-import { type Secrets, variableOf } from '@shared/system/secrets'
+import { type Secrets, variableOf } from '@shared/system/texts/secrets'
 import { NamedRequests, secretsOf } from './requests'
 
 /** The generator gets its configuration in an environment variable, which Linux limits to 128 KB. */

@@ -1,7 +1,7 @@
 /** The named requests of a description, ready to be sent: with their files, secrets and sources of values. */
 import { randomBytes } from 'node:crypto'
 import type { ConnectionOptions } from 'node:tls'
-import { UNNAMED } from '@shared/plan/service-names'
+import { UNNAMED } from '@shared/plan/topology/service-names'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import {
   type Endpoint,
@@ -11,8 +11,8 @@ import {
   type NamedWorkload,
   placeholdersOf,
 } from '@shared/system/named/request'
-import { namesIn } from '@shared/system/placeholders'
-import { base64Of, Secrets, variableOf } from '@shared/system/secrets'
+import { namesIn } from '@shared/system/texts/placeholders'
+import { base64Of, Secrets, variableOf } from '@shared/system/texts/secrets'
 import { jsonOf } from '@shared/text'
 import type { Exchange } from '../attempt'
 import { Credentials } from './credentials'

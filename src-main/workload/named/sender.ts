@@ -1,9 +1,9 @@
 /** Sends single named requests for the engine, exactly as the load generator would, and shows what happened. */
 import { randomInt } from 'node:crypto'
 import type { Message } from '@shared/languages/text'
-import type { Outcome } from '@shared/run/operation'
+import type { Outcome } from '@shared/run/records/operation'
 import type { NamedWorkload } from '@shared/system/named/request'
-import type { Secrets } from '@shared/system/secrets'
+import type { Secrets } from '@shared/system/texts/secrets'
 import type { ServiceApi } from '../api'
 import type { Attempt } from '../attempt'
 import { type ClientNode, createClient } from '../client'

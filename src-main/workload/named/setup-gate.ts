@@ -1,6 +1,6 @@
 /** Lets one request with `setup: true`, such as a login, be in flight for all requests that need its value. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { SETUP_PAUSE_MS } from '@shared/plan/loads'
+import { SETUP_PAUSE_MS } from '@shared/plan/load/loads'
 
 export class SetupGate {
   /** null = no request is in flight */

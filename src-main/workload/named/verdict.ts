@@ -1,9 +1,9 @@
 /** Decides whether the answer to a named request is good, and says in a few words why it isn't. */
 import { STATUS_CODES } from 'node:http'
-import { wrongAnswerError } from '@shared/run/wrong-answer'
+import { wrongAnswerError } from '@shared/run/figures/wrong-answer'
 import { type FieldPath, type KeptFrom, type NamedRequest, pathText } from '@shared/system/named/request'
-import { literally, namesIn } from '@shared/system/placeholders'
-import type { Secrets } from '@shared/system/secrets'
+import { literally, namesIn } from '@shared/system/texts/placeholders'
+import type { Secrets } from '@shared/system/texts/secrets'
 import type { Attempt } from '../attempt'
 import type { Verdict } from '../outcome'
 import { Answer } from './answer'

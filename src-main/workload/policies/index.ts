@@ -2,10 +2,10 @@
  * Combines the client policies, outermost first. Each retry therefore passes the breaker again and needs a free slot
  * like any other attempt.
  */
-import type { ClientSettings } from '@shared/plan/client'
+import type { ClientSettings } from '@shared/plan/load/client'
 import { breakerPolicy, bulkheadPolicy, rateLimitPolicy } from './limits'
-import { fallbackPolicy, hedgePolicy } from './reads'
 import type { Send, Policy, PolicyContext } from './policy'
+import { fallbackPolicy, hedgePolicy } from './reads'
 import { retryPolicy } from './retry'
 
 const policies: readonly Policy[] = [

@@ -1,9 +1,9 @@
 /** Policies that limit the load: the bulkhead, the circuit breaker and the rate limit. */
 import { setTimeout as after } from 'node:timers/promises'
 import { circuitBreaker, CircuitState, CountBreaker, handleWhenResult, isBrokenCircuitError } from 'cockatiel'
-import type { RateLimitSettings } from '@shared/plan/client'
-import { ConnectionPool } from '../pool'
+import type { RateLimitSettings } from '@shared/plan/load/client'
 import type { Settled } from '../outcome'
+import { ConnectionPool } from '../pool'
 import { isServiceFailure, type Policy, REFUSALS, refused } from './policy'
 
 /**

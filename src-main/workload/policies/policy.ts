@@ -2,7 +2,7 @@
  * The interface of a client policy. A policy wraps the function that sends a request. To add one, write it and list it
  * in `index.ts`.
  */
-import type { ClientSettings } from '@shared/plan/client'
+import type { ClientSettings } from '@shared/plan/load/client'
 import type { AnyRequest, Settled } from '../outcome'
 
 /** How an attempt differs from the default, which goes to the presumed leader. */

@@ -7,8 +7,8 @@
  * unless it is idempotent.
  */
 import { DelegateBackoff, handleWhenResult, retry } from 'cockatiel'
-import { backoffMs } from '@shared/plan/client'
-import { RETRIES_MAX, RETRY_DEFAULTS } from '@shared/plan/retries'
+import { backoffMs } from '@shared/plan/load/client'
+import { RETRIES_MAX, RETRY_DEFAULTS } from '@shared/plan/load/retries'
 import type { Settled } from '../outcome'
 import { isServiceFailure, type Policy, type Send } from './policy'
 

@@ -3,7 +3,7 @@
 import { computed, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { duration } from '@shared/result/numbers'
+import { duration } from '@shared/result/words/numbers'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'

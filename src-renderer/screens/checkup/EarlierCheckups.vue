@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { localTime } from '@shared/result/numbers'
-import type { CheckupEntry } from '@shared/run/checkup'
+import { localTime } from '@shared/result/words/numbers'
+import type { CheckupEntry } from '@shared/run/studies/checkup'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { checkup } from '../../stores/checkup'

@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { describeComparison } from '@shared/result/comparison'
 import { documentFormatNames } from '@shared/result/formats'
-import { localTime } from '@shared/result/numbers'
+import { describeComparison } from '@shared/result/studies/comparison'
+import { localTime } from '@shared/result/words/numbers'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'

@@ -1,7 +1,7 @@
 <!-- The configurations to compare: a row for each, and a column for each value that differs. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { CONFIGURATIONS_MAX } from '@shared/plan/comparison'
+import { CONFIGURATIONS_MAX } from '@shared/plan/variants/comparison'
 import { t } from '../../i18n'
 import {
   addColumn,

@@ -1,7 +1,7 @@
 <!-- How one's own time to declare an incident develops, one dot for each drill. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { duration, localTime } from '@shared/result/numbers'
+import { duration, localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import type { Attempt } from '../../stores/drills'
 

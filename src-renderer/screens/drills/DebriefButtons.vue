@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { texts } from '@shared/languages'
-import { NAME_LENGTH_MAX, traineeName } from '@shared/run/drill-result'
+import { NAME_LENGTH_MAX, traineeName } from '@shared/run/drills/drill-result'
 import DialogBox from '../../parts/DialogBox.vue'
 import { drills } from '../../stores/drills'
 import { team } from '../../stores/team'

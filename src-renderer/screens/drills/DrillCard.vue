@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { DrillBrief } from '@shared/api/drills'
-import { duration, localDay, localTime } from '@shared/result/numbers'
+import { duration, localDay, localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import { type Attempt, drills } from '../../stores/drills'
 import { live } from '../../stores/live'

@@ -3,9 +3,9 @@
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
 import { words } from '@shared/languages'
-import { linkNames } from '@shared/plan/services'
-import { linkTitle } from '@shared/result/link-charts'
-import { causesFor } from '@shared/run/drill'
+import { linkNames } from '@shared/plan/topology/services'
+import { linkTitle } from '@shared/result/charts/link-charts'
+import { causesFor } from '@shared/run/drills/drill'
 import { t } from '../../i18n'
 import { type Answer, drills } from '../../stores/drills'
 

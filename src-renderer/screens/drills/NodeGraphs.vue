@@ -3,9 +3,9 @@
 import { computed, ref } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
 import { texts } from '@shared/languages'
-import { metricRows, metricText, nodeColumns, readingText } from '@shared/result/node-graphs'
-import { clock } from '@shared/result/numbers'
-import type { NodeReading } from '@shared/run/node-readings'
+import { metricRows, metricText, nodeColumns, readingText } from '@shared/result/live/node-graphs'
+import { clock } from '@shared/result/words/numbers'
+import type { NodeReading } from '@shared/run/drills/node-readings'
 import { live } from '../../stores/live'
 import { READINGS_MS } from '../../stores/liveHistory'
 

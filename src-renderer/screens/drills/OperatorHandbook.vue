@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { grammar, words } from '@shared/languages'
 import type { Capability } from '@shared/plan/capabilities'
-import type { Cause } from '@shared/run/diagnosis'
-import { causesFor, type ServiceCause } from '@shared/run/drill'
+import { causesFor, type ServiceCause } from '@shared/run/drills/drill'
+import type { Cause } from '@shared/run/figures/diagnosis'
 import { t } from '../../i18n'
 
 const props = defineProps<{ capabilities: readonly Capability[] }>()

@@ -1,7 +1,7 @@
 /** The trainee's actions by what they need. */
 import type { DrillBrief } from '@shared/api/drills'
 import type { Capability } from '@shared/plan/capabilities'
-import { actionsFor, type DrillAction, drillActions } from '@shared/plan/drill'
+import { actionsFor, type DrillAction, drillActions } from '@shared/plan/templates/drill'
 import { t } from '../../i18n'
 
 /** Returns the actions on a single node, or those on all clients or the whole cluster. */

@@ -1,7 +1,7 @@
 <!-- The plans and descriptions that the user has changed last. A click opens one in its editor. -->
 <script setup lang="ts">
 import { computed, onMounted } from 'vue'
-import { localTime } from '@shared/result/numbers'
+import { localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { library } from '../../stores/library'

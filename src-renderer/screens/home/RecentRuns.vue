@@ -1,15 +1,15 @@
 <!-- The latest runs. A click opens the result. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { localTime } from '@shared/result/numbers'
 import { invalidText } from '@shared/result/outcome'
 import { detailOf } from '@shared/result/runs'
+import { localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import VerdictBadge from '../../parts/VerdictBadge.vue'
-import { runs } from '../../stores/runs'
 import { navigation } from '../../stores/navigation'
 import { result } from '../../stores/result'
+import { runs } from '../../stores/runs'
 
 const SHOWN = 6
 const recent = computed(() => runs.runs.filter((run) => run.end !== 'RUNNING').slice(0, SHOWN))

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
-import { linkMark, placeLink, placeNodes, zoneOutlines } from '@shared/run/map-geometry'
+import { linkMark, placeLink, placeNodes, zoneOutlines } from '@shared/result/maps/ring-geometry'
 import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'

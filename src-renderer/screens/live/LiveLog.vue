@@ -1,7 +1,7 @@
 <!-- The events of the run, newest first. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { clock, seconds } from '@shared/result/numbers'
+import { clock, seconds } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { live } from '../../stores/live'

@@ -1,6 +1,6 @@
 <!-- A small table of live figures: the named requests, or the links between services. -->
 <script setup lang="ts">
-import type { LiveTable } from '@shared/result/live-services'
+import type { LiveTable } from '@shared/result/live/services'
 
 /** `widths`: of the columns, as in CSS; they are fixed, so that changing numbers move nothing */
 defineProps<{ table: LiveTable; name: string; widths: readonly string[] }>()

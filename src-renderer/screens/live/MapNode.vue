@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/api/live'
+import type { NodePlace } from '@shared/result/maps/ring-geometry'
 import { faultsAt } from './faults'
-import type { NodePlace } from '@shared/run/map-geometry'
 import NodeShape from './NodeShape.vue'
 
 const props = defineProps<{

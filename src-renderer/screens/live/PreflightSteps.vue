@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { seconds } from '@shared/result/numbers'
+import { seconds } from '@shared/result/words/numbers'
 import { live } from '../../stores/live'
 
 const steps = computed(() => live.history.steps)

@@ -1,7 +1,7 @@
 <!-- One service of the map: its name, its replicas if it has several, and a badge if faults act on it. -->
 <script setup lang="ts">
-import { REPLICA_PX } from '@shared/run/call-geometry'
-import type { ShownBox } from '@shared/run/service-map'
+import { REPLICA_PX } from '@shared/result/maps/call-geometry'
+import type { ShownBox } from '@shared/result/maps/service-map'
 import type { Place } from './placeMenu'
 
 defineProps<{

@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { grammar, texts, words } from '@shared/languages'
-import { placeServices } from '@shared/run/call-geometry'
-import { type CallGraph, USERS } from '@shared/run/call-layers'
-import { type MapFault, type MapMoment, type MapState, serviceMap, USERS_ICON } from '@shared/run/service-map'
+import { placeServices } from '@shared/result/maps/call-geometry'
+import { type CallGraph, USERS } from '@shared/result/maps/call-layers'
+import { type MapFault, type MapMoment, type MapState, serviceMap, USERS_ICON } from '@shared/result/maps/service-map'
 import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'

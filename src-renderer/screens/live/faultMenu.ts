@@ -5,10 +5,10 @@
 import type { LiveFrame } from '@shared/api/live'
 import { lacking } from '@shared/plan/capabilities'
 import { faultOf } from '@shared/plan/faults'
-import { USERS } from '@shared/run/call-layers'
+import { USERS } from '@shared/result/maps/call-layers'
 import { t } from '../../i18n'
-import { live } from '../../stores/live'
 import type { MenuItem } from '../../parts/MenuBox.vue'
+import { live } from '../../stores/live'
 import type { Place } from './placeMenu'
 import { type Action, serviceActions } from './serviceActions'
 

@@ -1,7 +1,7 @@
 /** The menu of a node or a link, on the map and in the table of a large cluster. */
 import { shallowRef, type StyleValue } from 'vue'
 import { texts } from '@shared/languages'
-import { USERS } from '@shared/run/call-layers'
+import { USERS } from '@shared/result/maps/call-layers'
 import { t } from '../../i18n'
 import type { MenuItem } from '../../parts/MenuBox.vue'
 

@@ -2,8 +2,8 @@
 import type { RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/api/live'
 import type { live as texts } from '@shared/languages/en/window/live'
-import { entryServices } from '@shared/plan/services'
-import { USERS } from '@shared/run/call-layers'
+import { entryServices } from '@shared/plan/topology/services'
+import { USERS } from '@shared/result/maps/call-layers'
 import type { Place } from './placeMenu'
 
 export type Action = RequestOf<'run:inject'> & { label: Exclude<keyof (typeof texts)['actions'], 'of' | 'end'> }

@@ -1,10 +1,10 @@
 /** What the map of services needs of a live frame. */
 import type { LiveFrame } from '@shared/api/live'
 import { faultOf } from '@shared/plan/faults'
-import { entryServices } from '@shared/plan/services'
-import { perSecond, trafficText } from '@shared/result/live-services'
-import { type CallGraph, USERS } from '@shared/run/call-layers'
-import type { Flow, MapFault, MapMoment } from '@shared/run/service-map'
+import { entryServices } from '@shared/plan/topology/services'
+import { perSecond, trafficText } from '@shared/result/live/services'
+import { type CallGraph, USERS } from '@shared/result/maps/call-layers'
+import type { Flow, MapFault, MapMoment } from '@shared/result/maps/service-map'
 import { activeFaults, faultText } from './faults'
 
 export const REQUEST_WIDTHS = ['24%', '19%', '24%', '33%']

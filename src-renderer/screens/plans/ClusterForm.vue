@@ -2,10 +2,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { has } from '@shared/plan/capabilities'
-import { valueAt } from '@shared/plan/edit'
-import { withSystem } from '@shared/plan/fitting'
+import { valueAt } from '@shared/plan/editing/edit'
+import { withSystem } from '@shared/plan/editing/fitting'
 import { SYSTEMS } from '@shared/plan/plan'
-import type { ValueHelp } from '@shared/plan/source'
+import type { ValueHelp } from '@shared/plan/reading/source'
 import { isFileReference } from '@shared/system/in-plan'
 import { fieldName, t } from '../../i18n'
 import MissingProgram from '../../parts/MissingProgram.vue'

@@ -11,10 +11,10 @@ import {
   subjectsWith,
   conditionText,
   wordsOf,
-} from '@shared/plan/condition-form'
-import { type EditResult, valueAt } from '@shared/plan/edit'
-import { setMetric } from '@shared/plan/scope'
-import { setTyped, understood } from '@shared/plan/typed'
+} from '@shared/plan/editing/condition-form'
+import { type EditResult, valueAt } from '@shared/plan/editing/edit'
+import { setMetric } from '@shared/plan/editing/scope'
+import { setTyped, understood } from '@shared/plan/editing/typed'
 import { t } from '../../i18n'
 import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'

@@ -1,7 +1,7 @@
 <!-- The last lane of the timeline: says how to add faults, and shows where a dragged one will begin. -->
 <script setup lang="ts">
 import { computed, useTemplateRef, watchEffect } from 'vue'
-import { moment } from '@shared/result/numbers'
+import { moment } from '@shared/result/words/numbers'
 import { GUTTER_PX, useTimeAxis } from '../../charts/axis'
 import { t } from '../../i18n'
 import { dragged, dropMs, snapped } from './newFault'

@@ -1,13 +1,13 @@
 <!-- The target of a fault: a field for every target, a picture of the system, and buttons for roles and earlier faults. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { rolesOf, targetsOf } from '@shared/plan/assist'
 import { has } from '@shared/plan/capabilities'
-import { removeValue, setValue, valueAt } from '@shared/plan/edit'
+import { rolesOf, targetsOf } from '@shared/plan/editing/assist'
+import { removeValue, setValue, valueAt } from '@shared/plan/editing/edit'
 import type { Fault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { entryTarget } from '@shared/plan/sections/entry'
-import { CURRENT_LEADER } from '@shared/plan/targets'
+import { CURRENT_LEADER } from '@shared/plan/targets/targets'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 import PlanField from './PlanField.vue'

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { grammar, texts, words } from '@shared/languages'
-import type { FaultBar, PlanPreview } from '@shared/plan/preview'
-import { duration, moment } from '@shared/result/numbers'
+import type { FaultBar, PlanPreview } from '@shared/plan/editing/preview'
+import { duration, moment } from '@shared/result/words/numbers'
 import { GUTTER_PX, useTimeAxis } from '../../charts/axis'
 import { t } from '../../i18n'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'

@@ -4,9 +4,9 @@
 -->
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import type { FaultBar } from '@shared/plan/preview'
-import { movedFault } from '@shared/plan/timeline-edit'
-import { moment } from '@shared/result/numbers'
+import type { FaultBar } from '@shared/plan/editing/preview'
+import { movedFault } from '@shared/plan/editing/timeline-edit'
+import { moment } from '@shared/result/words/numbers'
 import TimeStack from '../../charts/TimeStack.vue'
 import { t } from '../../i18n'
 import { descriptions } from '../../stores/descriptions'

@@ -1,8 +1,8 @@
 <!-- Title and hypothesis of the plan, with which its results begin. -->
 <script setup lang="ts">
 import { computed, ref, useTemplateRef, watch } from 'vue'
-import { asYaml, removeValue, setBelow, setValue } from '@shared/plan/edit'
 import { has } from '@shared/plan/capabilities'
+import { asYaml, removeValue, setBelow, setValue } from '@shared/plan/editing/edit'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 

@@ -4,7 +4,7 @@ import { computed, onMounted, ref } from 'vue'
 import type { OwnPlan } from '@shared/api/plans'
 import { inBoth } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
-import { clock, localTime } from '@shared/result/numbers'
+import { clock, localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import { drillItems } from '../../parts/drillItems'
 import EmptyState from '../../parts/EmptyState.vue'
@@ -51,12 +51,12 @@ const hasOwn = computed(() => shown.value.unsaved.length + shown.value.own.lengt
 
 /** Runs the saved text. */
 async function run(plan: OwnPlan): Promise<void> {
-  const text = await library.textOf(plan)
+  const text = await library.savedText(plan)
   if (text !== null) await start(text)
 }
 
 async function drillOf(plan: OwnPlan): Promise<{ text: string } | null> {
-  const text = await library.textOf(plan)
+  const text = await library.savedText(plan)
   return text === null ? null : { text }
 }
 

@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue'
 import type { Fault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
-import { placeNodes } from '@shared/run/map-geometry'
+import { placeNodes } from '@shared/result/maps/ring-geometry'
 import { t } from '../../i18n'
 
 const props = defineProps<{ target: string; fault: Fault; plan: Plan }>()

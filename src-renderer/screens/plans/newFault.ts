@@ -2,7 +2,7 @@
  * A fault that is dragged from the list onto the timeline. The list moves it, the timeline shows where it will begin.
  */
 import { shallowRef } from 'vue'
-import type { NewFault } from '@shared/plan/timeline-edit'
+import type { NewFault } from '@shared/plan/editing/timeline-edit'
 
 /** the fault at the pointer; null = none is dragged */
 export const dragged = shallowRef<{ fault: NewFault['fault']; clientX: number; clientY: number } | null>(null)

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { repeatFormatNames } from '@shared/result/formats'
-import { describeRepeat } from '@shared/result/repeat'
+import { describeRepeat } from '@shared/result/studies/repeat'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
 import EmptyState from '../../parts/EmptyState.vue'

@@ -1,8 +1,8 @@
 <!-- Repeats the run with other values, or turns it, or the interval that is shown, into a new plan. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { applyEdits, removeValue } from '@shared/plan/edit'
-import { planOfInterval } from '@shared/plan/excerpt'
+import { applyEdits, removeValue } from '@shared/plan/editing/edit'
+import { planOfInterval } from '@shared/plan/templates/excerpt'
 import type { ReportModel } from '@shared/run/report'
 import { t } from '../../i18n'
 import { drillItems } from '../../parts/drillItems'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import type { Failure } from '@shared/api/contract'
-import { megabytes } from '@shared/result/numbers'
+import { megabytes } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'

@@ -3,7 +3,7 @@
 import { computed, onMounted, shallowRef } from 'vue'
 import type { ResponseOf, Result } from '@shared/api/contract'
 import { languageNames } from '@shared/languages/language'
-import { megabytes } from '@shared/result/numbers'
+import { megabytes } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { call, loadable } from '../../stores/engine'

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { grammar } from '@shared/languages'
-import { startOf } from '@shared/plan/edit'
-import type { MapMoment } from '@shared/run/service-map'
+import { startOf } from '@shared/plan/editing/edit'
+import type { MapMoment } from '@shared/result/maps/service-map'
 import { namedRequestsOf } from '@shared/system/description'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { onMounted } from 'vue'
 import { SYSTEM_EXAMPLES, SYSTEM_TEMPLATES } from '@shared/api/systems'
-import { localTime } from '@shared/result/numbers'
+import { localTime } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import ChoiceCard from '../../parts/ChoiceCard.vue'
 import PanelBox from '../../parts/PanelBox.vue'

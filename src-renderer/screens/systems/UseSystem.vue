@@ -1,7 +1,7 @@
 <!-- What can be done with the open description. Each button saves it first. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { firstPlan } from '@shared/plan/first-plan'
+import { firstPlan } from '@shared/plan/templates/first-plan'
 import type { Description } from '@shared/system/description'
 import { unusedLinksIn } from '@shared/system/trial'
 import { t } from '../../i18n'

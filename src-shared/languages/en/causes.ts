@@ -1,6 +1,6 @@
 /** The texts about the causes that the diagnosis knows: their names, and their remedies. */
-import { ROUND_TRIPS_MIN } from '../../plan/round-trips'
-import type { Cause, Finding } from '../../run/diagnosis'
+import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
+import type { Cause, Finding } from '../../run/figures/diagnosis'
 import { listed } from './grammar'
 
 export const causeNames: Record<Cause, string> = {

@@ -1,7 +1,7 @@
 /** The texts of a drill's debrief, the trainee's actions, and the hints for drills without hints of their own. */
-import type { DrillAction } from '../../plan/drill'
 import type { FaultFamily } from '../../plan/faults/fault'
-import type { DrillPart, Lookout, Signal } from '../../run/drill'
+import type { DrillAction } from '../../plan/templates/drill'
+import type { DrillPart, Lookout, Signal } from '../../run/drills/drill'
 import { duration } from './numbers'
 
 export const debriefs = {

@@ -1,11 +1,11 @@
 /** The texts of results, in the order of the sections that use them. */
-import type { SymptomKind } from '../../run/diagnosis'
-import type { FaultStage, Phase } from '../../run/event'
-import type { GateName } from '../../run/fidelity'
+import type { SymptomKind } from '../../run/figures/diagnosis'
+import type { GateName } from '../../run/figures/fidelity'
+import type { FaultStage, Phase } from '../../run/records/event'
 import type { NodeState } from '../../run/report'
+import { causeNames, remedies } from './causes'
 import { listed, plural } from './grammar'
 import { duration, share } from './numbers'
-import { causeNames, remedies } from './causes'
 
 export const results = {
   questions: {

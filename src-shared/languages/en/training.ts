@@ -1,6 +1,6 @@
 /** The texts for training a team: the graphs of the nodes, the form for drills, result files and the team's report. */
-import type { DrillResult } from '../../run/drill-result'
-import type { NodeMetric } from '../../run/node-readings'
+import type { DrillResult } from '../../run/drills/drill-result'
+import type { NodeMetric } from '../../run/drills/node-readings'
 import { listed, plural } from './grammar'
 
 export const training = {

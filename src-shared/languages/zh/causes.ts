@@ -1,7 +1,7 @@
 /** The texts about the causes that the diagnosis knows: their names, and their remedies. */
+import { ROUND_TRIPS_MIN } from '../../plan/topology/round-trips'
+import type { Finding } from '../../run/figures/diagnosis'
 import type * as en from '../en/causes'
-import { ROUND_TRIPS_MIN } from '../../plan/round-trips'
-import type { Finding } from '../../run/diagnosis'
 import { listed } from './grammar'
 
 export const causeNames: typeof en.causeNames = {

@@ -1,8 +1,8 @@
 /** The texts of comparisons of configurations. */
+import { NOISE } from '../../run/studies/noise'
 import type * as en from '../en/configurations'
 import { listed } from './grammar'
 import { duration } from './numbers'
-import { NOISE } from '../../run/noise'
 
 const notRecommended = (names: string[]): string => `不建议用 ${listed(names)}`
 

@@ -4,8 +4,8 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { optional, percentage } from '../field'
 import type { FaultValues } from '../plan'
+import { optional, percentage } from '../reading/field'
 import { routeParameter } from './route'
 
 /** @typeParam V the values of the fault's parameters, by name */

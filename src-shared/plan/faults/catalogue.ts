@@ -1,6 +1,6 @@
 /** The list of faults as plain data: for the command line, the window and the handbook. */
 import type { Message } from '../../languages/text'
-import type { Field } from '../field'
+import type { Field } from '../reading/field'
 import { faultFamilies, type FaultFamily } from './fault'
 import { type Fault, faultKinds } from './index'
 

@@ -1,8 +1,8 @@
 /** Faults of single TCP connections: resets, silence, late closes, small segments, and a limited number of bytes. */
 import { message } from '../../languages/message'
-import { duration, size } from '../field'
+import { duration, size } from '../reading/field'
+import { formatSize } from '../reading/units'
 import type { Call } from '../schedule'
-import { formatSize } from '../units'
 import {
   clientProxies,
   pathAndStream,

@@ -3,10 +3,10 @@
  * of service. Plan validation, the dry run, help, forms and the handbook are all derived from it.
  */
 import type { Message } from '../../languages/text'
-import type { Cause } from '../../run/diagnosis'
+import type { Cause } from '../../run/figures/diagnosis'
 import type { Capability } from '../capabilities'
-import type { Field } from '../field'
 import type { FaultValues, PlanNode } from '../plan'
+import type { Field } from '../reading/field'
 import type { Call, DrawnTarget } from '../schedule'
 import type { CallHook } from './call-hook'
 import type { Shape } from './shapes'

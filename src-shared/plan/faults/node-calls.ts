@@ -1,5 +1,5 @@
 /** The calls of faults that act on node processes: stop, start and signal them, or set a failpoint inside them. */
-import type { Failpoint } from '../../run/failpoint'
+import type { Failpoint } from '../../run/records/failpoint'
 import type { AwaitedState, Call } from '../schedule'
 import type { FaultCalls, Scene } from './fault'
 

@@ -4,11 +4,11 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { factor, flag, integer, optional, text } from '../field'
-import { nearestNode } from '../nearest'
 import type { PlanNode } from '../plan'
-import { placeOf } from '../roles'
+import { factor, flag, integer, optional, text } from '../reading/field'
+import { nearestNode } from '../reading/nearest'
 import type { AwaitedState, Call } from '../schedule'
+import { placeOf } from '../targets/roles'
 import { type Conflict, faultsWith, type Scene } from './fault'
 import { restartInTurn, startEmpty, startNode, startWithTimeouts, stopNode } from './node-calls'
 

@@ -2,10 +2,10 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Capability } from '../capabilities'
-import { choice, duration, optional, text } from '../field'
 import type { PlanNode } from '../plan'
+import { choice, duration, optional, text } from '../reading/field'
+import { formatDuration } from '../reading/units'
 import type { Call } from '../schedule'
-import { formatDuration } from '../units'
 import { type Conflict, faultsWith } from './fault'
 import {
   discardUnsynced,

@@ -5,10 +5,10 @@
  * `downstream`, carries nothing there. A client path carries both directions, so it gets two toxics.
  */
 import { message } from '../../languages/message'
-import { choice, type Field } from '../field'
+import { choice, type Field } from '../reading/field'
+import { writtenText } from '../reading/source'
+import type { Quantity } from '../reading/units'
 import type { Call } from '../schedule'
-import { writtenText } from '../source'
-import type { Quantity } from '../units'
 import { type Conflict, type FaultCalls, faultsWith, type Scene } from './fault'
 
 export type Path = 'peer' | 'client'

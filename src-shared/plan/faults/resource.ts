@@ -1,8 +1,8 @@
 /** Faults that take processor time or memory from a node, or block its event loop. */
 import { message } from '../../languages/message'
-import { duration, integer, percentage, size } from '../field'
+import { duration, integer, percentage, size } from '../reading/field'
+import { formatDuration } from '../reading/units'
 import type { Call } from '../schedule'
-import { formatDuration } from '../units'
 import { faultsWith } from './fault'
 import { withFailpoint } from './node-calls'
 

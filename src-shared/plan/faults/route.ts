@@ -1,7 +1,7 @@
 /** The parameter `route`, which chooses HTTP calls by their method and path, such as `/charges` or `GET /orders/*`. */
 import { message } from '../../languages/message'
-import { type Field, text } from '../field'
-import { writtenText } from '../source'
+import { type Field, text } from '../reading/field'
+import { writtenText } from '../reading/source'
 
 const say = message.links.calls
 

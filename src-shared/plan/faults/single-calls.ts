@@ -1,6 +1,6 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
-import { duration, integer, optional } from '../field'
+import { duration, integer, optional } from '../reading/field'
 import type { Call, DrawnTarget } from '../schedule'
 import { type HookSetting, shareAndRoute } from './call-hook'
 import { type FaultCalls, faultsWith, type Scene } from './fault'

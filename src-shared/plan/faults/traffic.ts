@@ -3,12 +3,12 @@
  * are slow, or retry differently.
  */
 import { message } from '../../languages/message'
-import type { LoadChange } from '../../run/load-change'
-import { bounded, type Bounds, type Field, integer, percentage, rate, size, throughput } from '../field'
-import { RETRIES_MAX } from '../retries'
+import type { LoadChange } from '../../run/records/load-change'
+import { RETRIES_MAX } from '../load/retries'
+import { bounded, type Bounds, type Field, integer, percentage, rate, size, throughput } from '../reading/field'
+import { writtenText } from '../reading/source'
+import { formatRate } from '../reading/units'
 import type { Call } from '../schedule'
-import { writtenText } from '../source'
-import { formatRate } from '../units'
 import { faultsWith, type FaultCalls, type Scene } from './fault'
 import { streamParameter } from './proxy-calls'
 

@@ -1,7 +1,7 @@
 /** Reads `drill`: what a trainee is told before, during and after the plan is played as a drill. */
 import { message } from '../../languages/message'
-import type { PlanMap } from '../map'
 import type { DrillSection, TimelineEntry } from '../plan'
+import type { PlanMap } from '../reading/map'
 import { namedTargets, type Parts } from './entry'
 import { drillFields, hintField, messageFields } from './fields'
 import { readTimeline } from './timeline'

@@ -4,8 +4,8 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../field'
-import { RETRIES_MAX, RETRY_DEFAULTS } from '../retries'
+import { RETRIES_MAX, RETRY_DEFAULTS } from '../load/retries'
+import { choice, duration, factor, flag, integer, optional, percentage, rate, size, text } from '../reading/field'
 import { orUpTo } from './open-rate'
 
 export const planPhases = ['warmup', 'baseline', 'faults', 'recovery'] as const

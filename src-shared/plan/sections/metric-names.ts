@@ -4,9 +4,9 @@
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { metrics } from '../metrics'
+import { metrics } from '../expectations/metrics'
 import type { Relation, Metric } from '../plan'
-import { formatPercentage, parsePercentage } from '../units'
+import { formatPercentage, parsePercentage } from '../reading/units'
 
 /** Names with exactly the meaning of a metric. */
 const SAME: Record<string, Metric> = {

@@ -4,10 +4,10 @@
  */
 import { isMap, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described, type Field, type Reading } from '../field'
-import { editDistance, eachChoice } from '../nearest'
-import { writtenText } from '../source'
-import { readYaml } from '../yaml'
+import { described, type Field, type Reading } from '../reading/field'
+import { editDistance, eachChoice } from '../reading/nearest'
+import { writtenText } from '../reading/source'
+import { readYaml } from '../reading/yaml'
 
 /** For each phase that can end on a condition: that condition, and the limit if the plan names none. */
 const OPEN_PHASES = {

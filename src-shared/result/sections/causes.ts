@@ -1,7 +1,7 @@
 /** Why it happened: the diagnosis of each incident. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { Evidence, Finding, Incident, TruthRow } from '../../run/diagnosis'
+import type { Evidence, Finding, Incident, TruthRow } from '../../run/figures/diagnosis'
 import { had, type ReportModel, type Timeline } from '../../run/report'
 import {
   type Block,
@@ -20,7 +20,7 @@ import {
   type Text,
   toned,
 } from '../document'
-import { duration, moment, PERCENT } from '../numbers'
+import { duration, moment, PERCENT } from '../words/numbers'
 
 type Advice = (finding: Finding) => string[]
 

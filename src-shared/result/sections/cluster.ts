@@ -1,10 +1,10 @@
 /** What happened inside the cluster: leadership, and the log of events. */
 import { words } from '../../languages'
 import { had, leaderlessOf, type ReportModel } from '../../run/report'
+import { leaderIn } from '../charts/timeline'
 import { columnsOf, facts, note, paragraph, type Section, section, table } from '../document'
-import { logLines } from '../events'
-import { count, duration } from '../numbers'
-import { leaderIn } from '../timeline'
+import { logLines } from '../words/events'
+import { count, duration } from '../words/numbers'
 
 const CHANGES_MAX = 40
 

@@ -1,10 +1,10 @@
 /** The story of each fault: what was injected, and what clients, nodes and logs showed afterwards. */
 import { grammar, texts, words } from '../../languages'
-import type { BadRequests } from '../../run/bad-requests'
-import type { EventDetails } from '../../run/event'
-import { type FaultSpan, faultSpans, isIn } from '../../run/fault-spans'
-import { novelties, patternOf, type ProcessLine, readsAsTrouble } from '../../run/logs'
-import { justBefore, newLinesIn } from '../../run/new-lines'
+import type { BadRequests } from '../../run/figures/bad-requests'
+import { type FaultSpan, faultSpans, isIn } from '../../run/figures/fault-spans'
+import { justBefore, newLinesIn } from '../../run/figures/new-lines'
+import type { EventDetails } from '../../run/records/event'
+import { novelties, patternOf, type ProcessLine, readsAsTrouble } from '../../run/records/logs'
 import { type FaultResult, had, type ReportModel } from '../../run/report'
 import {
   type Block,
@@ -20,9 +20,9 @@ import {
   table,
   type Text,
 } from '../document'
-import { lineOf } from '../events'
-import { reasonText, whyNoLogs } from '../logs'
-import { count, moment } from '../numbers'
+import { lineOf } from '../words/events'
+import { reasonText, whyNoLogs } from '../words/logs'
+import { count, moment } from '../words/numbers'
 import { waitsOf } from './links'
 
 const say = texts.course

@@ -3,9 +3,9 @@ import { texts, words } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { type CheckName, checkNames, checks, type VerdictResult, verdictsIn } from '../../plan/data-checks'
-import { layOut, type Violation } from '../../run/lanes'
+import { type CheckName, checkNames, checks, type VerdictResult, verdictsIn } from '../../plan/expectations/data-checks'
 import { type Report, type ReportModel, type Timeline, wasChecked } from '../../run/report'
+import { layOut, type Violation } from '../charts/violation-lanes'
 import {
   type Block,
   type Cell,
@@ -18,7 +18,7 @@ import {
   section,
   table,
 } from '../document'
-import { count, duration, seconds } from '../numbers'
+import { count, duration, seconds } from '../words/numbers'
 
 const say = words.data
 

@@ -1,12 +1,12 @@
 /** The first part of a drill's result: what happened, how the trainee did, and questions to think about. */
 import { drillWords as say, grammar, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { Debrief } from '../../run/drill'
+import type { Debrief } from '../../run/drills/drill'
 import type { ReportModel } from '../../run/report'
 import { type Cell, columnsOf, facts, type Figure, note, type Section, section, table, type Text } from '../document'
-import { entryText } from '../drill-words'
-import { moment } from '../numbers'
 import { scoreTone } from '../runs'
+import { entryText } from '../words/drill-words'
+import { moment } from '../words/numbers'
 import { evidenceText } from './causes'
 
 const causeText = (cause: Debrief['truth'][number]['cause']): string =>

@@ -21,10 +21,10 @@ import {
   type Table,
   cellText,
 } from '../document'
-import { logLines } from '../events'
-import { count, duration, moment, NONE } from '../numbers'
 import { atLeastText, atPrecision, keyFigures, recoveryOf } from '../outcome'
-import { sizeText } from '../size'
+import { logLines } from '../words/events'
+import { count, duration, moment, NONE } from '../words/numbers'
+import { sizeText } from '../words/size'
 
 const say = words.faults
 

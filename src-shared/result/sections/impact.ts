@@ -1,9 +1,9 @@
 /** What each fault did to each named request: a table to read at one look, and the numbers behind it. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type ErrorCount, type ImpactRow, LATE, type Period, type RequestImpact } from '../../run/impact'
+import { type ErrorCount, type ImpactRow, LATE, type Period, type RequestImpact } from '../../run/figures/impact'
+import { objectiveOf } from '../../run/figures/slo'
 import type { Report, ReportModel } from '../../run/report'
-import { objectiveOf } from '../../run/slo'
 import {
   type Block,
   type Cell,
@@ -17,8 +17,8 @@ import {
   table,
   type Text,
 } from '../document'
-import { count, duration, NONE, PERCENT } from '../numbers'
-import { realEndSentences } from '../real-ends'
+import { count, duration, NONE, PERCENT } from '../words/numbers'
+import { realEndSentences } from '../words/real-ends'
 
 const say = texts.impact
 

@@ -1,6 +1,6 @@
 /** The sentences of a summary about processes that the lab has killed, and connections that it has closed. */
 import { texts } from '../../languages'
-import { closingReasons, type Interventions } from '../../run/interventions'
+import { closingReasons, type Interventions } from '../../run/figures/interventions'
 import { type Block, paragraph, warning } from '../document'
 
 const say = texts.interventions

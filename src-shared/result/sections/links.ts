@@ -1,7 +1,8 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
-import { endsOf, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/impact'
+import { endsOf, type LinkPeriod, type LinkResult, type SeenTimeout } from '../../run/figures/impact'
 import type { Report, ReportModel } from '../../run/report'
+import { linkTitle } from '../charts/link-charts'
 import {
   type Block,
   type Cell,
@@ -14,8 +15,7 @@ import {
   table,
   type Text,
 } from '../document'
-import { linkTitle } from '../link-charts'
-import { byteCount, duration, factor, NONE } from '../numbers'
+import { byteCount, duration, factor, NONE } from '../words/numbers'
 import { aside, periodName } from './impact'
 
 const say = texts.impact.links

@@ -1,7 +1,7 @@
 /** How reliable the result is, and how to repeat the run. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { Gate } from '../../run/fidelity'
+import type { Gate } from '../../run/figures/fidelity'
 import { had, ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import type { Deciles } from '../../stats/quantiles'
 import {
@@ -18,7 +18,7 @@ import {
   type Text,
   toned,
 } from '../document'
-import { count, duration } from '../numbers'
+import { count, duration } from '../words/numbers'
 
 export function validity({ report }: ReportModel): Section | null {
   if (ranElsewhere(report) && report.valid) return null

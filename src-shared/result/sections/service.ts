@@ -1,11 +1,10 @@
 /** What clients experienced: availability, requests, objectives, alerts, response times and throughput. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { alertsByRule, type SloResult } from '../../run/slo'
-import type { EffortInterval } from '../../run/goodput'
-import { failedShareOf, type ResponseMs, type Times } from '../../run/response'
+import type { EffortInterval } from '../../run/figures/goodput'
+import { failedShareOf, type ResponseMs, type Times } from '../../run/figures/response'
+import { alertsByRule, type SloResult } from '../../run/figures/slo'
 import { had, type Report, type ReportModel, type Timeline } from '../../run/report'
-import { alertText } from '../alert-text'
 import {
   type Block,
   type Cell,
@@ -20,9 +19,10 @@ import {
   type Table,
   toned,
 } from '../document'
-import { count, duration, factor, moment, NONE, share } from '../numbers'
-import { failuresText, responseFiguresOf } from '../times'
-import { endOfWarmUp } from '../warm-up'
+import { alertText } from '../words/alert-text'
+import { count, duration, factor, moment, NONE, share } from '../words/numbers'
+import { failuresText, responseFiguresOf } from '../words/times'
+import { endOfWarmUp } from '../words/warm-up'
 
 export function service({ report, timeline }: ReportModel): Section {
   const say = words.service

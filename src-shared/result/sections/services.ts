@@ -1,9 +1,9 @@
 /** What each service did after each fault, in sentences. */
 import { grammar, texts } from '../../languages'
+import { rankOf, type ServiceFact, type ServiceFacts } from '../../run/figures/service-facts'
 import { ranElsewhere, type ReportModel } from '../../run/report'
-import { rankOf, type ServiceFact, type ServiceFacts } from '../../run/service-facts'
 import { type Block, code, list, note, paragraph, type Section, section, strong, type Text } from '../document'
-import { count, seconds } from '../numbers'
+import { count, seconds } from '../words/numbers'
 
 const say = texts.serviceFacts
 

@@ -1,9 +1,10 @@
 /** The first part of a result: verdict, expectations, key figures and timeline. */
 import { texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
-import { verdictsIn } from '../../plan/data-checks'
-import { guardOf } from '../../run/repeat'
+import { verdictsIn } from '../../plan/expectations/data-checks'
 import type { ExpectationResult, Report, ReportModel } from '../../run/report'
+import { guardOf } from '../../run/studies/repeat'
+import { timelineChart, type TimelineChart } from '../charts/timeline'
 import {
   type Block,
   type Cell,
@@ -26,7 +27,6 @@ import {
   observedText,
   reasonOf,
 } from '../outcome'
-import { timelineChart, type TimelineChart } from '../timeline'
 import { impactBlocks } from './impact'
 import { interventionBlocks } from './interventions'
 import { timeouts } from './links'

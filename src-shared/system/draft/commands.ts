@@ -1,6 +1,6 @@
 /** Turns command lines of a shell into the commands of a description. */
 import { quote, split } from 'shlex'
-import { isComplete, shellSyntaxIn } from '../command'
+import { isComplete, shellSyntaxIn } from '../texts/command'
 import { withVariables } from './variables'
 
 /** Quotes words only where a shell needs it, so that placeholders and options stay readable. */

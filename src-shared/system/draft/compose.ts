@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
-import { ACCOUNT } from '../known-as'
+import { ACCOUNT } from '../sections/known-as'
 import { commandFrom, joinWords } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService, type DraftSource } from './types'

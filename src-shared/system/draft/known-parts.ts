@@ -1,6 +1,6 @@
 /** Finds the part that an image, a program or the scheme of a URL stands for. */
-import type { KnownAs } from '../known-as'
-import type { Parts } from '../parts'
+import type { KnownAs } from '../sections/known-as'
+import type { Parts } from '../sections/parts'
 
 export type KnownPart = KnownAs & { use: string }
 

@@ -1,6 +1,6 @@
 /** Finds the addresses of other services in a draft's commands and variables, and turns them into placeholders. */
 import { message } from '../../languages/message'
-import { isReserved } from '../services'
+import { isReserved } from '../sections/services'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService } from './types'
 import { secretFor, withoutSecret } from './variables'

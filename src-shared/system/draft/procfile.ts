@@ -1,6 +1,6 @@
 /** Reads the processes of a Procfile, with the variables of the `.env` beside it. */
 import { message } from '../../languages/message'
-import { programOf } from '../command'
+import { programOf } from '../texts/command'
 import { commandFrom } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService, type DraftSource } from './types'

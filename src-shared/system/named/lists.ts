@@ -1,9 +1,9 @@
 /** Reads `lists`: the values and rows from which requests take theirs. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../plan/field'
-import { openAnyMap, type PlanMap } from '../../plan/map'
-import { type Source, writtenText } from '../../plan/source'
+import { described } from '../../plan/reading/field'
+import { openAnyMap, type PlanMap } from '../../plan/reading/map'
+import { type Source, writtenText } from '../../plan/reading/source'
 import type { Item, List } from './request'
 
 /** Whether a list or a kept value can have this name. If not, that is reported. */

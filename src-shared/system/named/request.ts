@@ -1,6 +1,6 @@
 /** The types of named requests: what a description says about them, and what the load generator gets. */
-import { namesIn } from '../names'
-import type { ClientProgram, StartableProgram } from '../program'
+import type { ClientProgram, StartableProgram } from '../client/program'
+import { namesIn } from '../texts/names'
 
 /** The client of a description with `requests`. Its texts still have their placeholders. */
 export interface NamedClient extends Trust {

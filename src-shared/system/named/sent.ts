@@ -1,11 +1,11 @@
 /** Reads what a named request sends: method, path, headers and body. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../plan/field'
-import { openAnyMap, openList, type PlanMap } from '../../plan/map'
-import { writtenText } from '../../plan/source'
+import { described } from '../../plan/reading/field'
+import { openAnyMap, openList, type PlanMap } from '../../plan/reading/map'
+import { writtenText } from '../../plan/reading/source'
 import { jsonOf } from '../../text'
-import { namesIn, PLACEHOLDER } from '../placeholders'
+import { namesIn, PLACEHOLDER } from '../texts/placeholders'
 import type { Body, NamedRequest } from './request'
 import { readRequestText, type RequestNames } from './texts'
 

@@ -1,11 +1,11 @@
 /** Reads the texts of named requests, and checks their placeholders. */
 import type { Node } from 'yaml'
 import { message } from '../../languages/message'
-import { nearestWord } from '../../plan/nearest'
-import { type Source, writtenText } from '../../plan/source'
-import { namesIn } from '../placeholders'
-import { variableOf } from '../secrets'
-import { readText } from '../texts'
+import { nearestWord } from '../../plan/reading/nearest'
+import { type Source, writtenText } from '../../plan/reading/source'
+import { namesIn } from '../texts/placeholders'
+import { variableOf } from '../texts/secrets'
+import { readText } from '../texts/texts'
 
 export interface RequestNames {
   source: Source

@@ -3,7 +3,7 @@
  * the lab saw its effect and one of the causes fits it; faults that overlap are one incident with several right
  * answers.
  */
-import { type Cause, causes, type ScoredDiagnosis, type Finding, type TruthRow } from '@shared/run/diagnosis'
+import { type Cause, causes, type ScoredDiagnosis, type Finding, type TruthRow } from '@shared/run/figures/diagnosis'
 import { median } from '@shared/stats/quantiles'
 import { AFTERMATH_MS, isMeanwhile } from '../../../src-main/analysis/judge/diagnosis-truth'
 

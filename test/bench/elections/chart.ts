@@ -1,6 +1,6 @@
 /** Ten small charts, one a setting: share of elections over by a time, the paper's beside ours. */
+import { logScale } from '@shared/result/charts/chart'
 import { quantile } from '@shared/stats/quantiles'
-import { logScale } from '@shared/result/chart'
 import { markup, type Markup } from '../../../src-shared/markup'
 
 export interface Curve {

@@ -2,10 +2,10 @@
  * Draws gates from recorded runs: some become the baseline, others the runs of a change. `runs.json` has what the gate
  * needs of each run.
  */
-import { repeatOf } from '@shared/result/repeat-summary'
-import { type Baseline, canChange, type GateAnswer, gatePlan, type Tolerance } from '@shared/run/gate'
-import type { Repeat } from '@shared/run/repeat'
+import { repeatOf } from '@shared/result/studies/repeat-summary'
 import type { Report } from '@shared/run/report'
+import { type Baseline, canChange, type GateAnswer, gatePlan, type Tolerance } from '@shared/run/studies/gate'
+import type { Repeat } from '@shared/run/studies/repeat'
 import { seededRandom } from '@shared/stats/random'
 
 const NOBODY = { os: '', cpu: '', cores: 0 }

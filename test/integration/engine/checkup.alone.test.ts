@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { Checkup } from '@shared/run/checkup'
+import type { Checkup } from '@shared/run/studies/checkup'
 import { powerCutRefusal } from '../../../src-main/engine/faults/power-cut'
 import { newFolder } from '../../folder'
 import { emptySandbox } from './command-line'

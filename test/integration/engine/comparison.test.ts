@@ -5,12 +5,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import type { Comparison } from '@shared/run/comparison'
+import type { Comparison } from '@shared/run/studies/comparison'
 import { findElectron } from '../../../src-main/setup/electron.mjs'
 import { textOfPdf } from '../../unit/report/read-back'
+import { until } from '../../until'
 import { type RunningCommand, Sandbox } from './command-line'
 import { expectGone, expectNothingLeft } from './mid-run'
-import { until } from '../../until'
 
 const PLAN = `
 faultline: 1

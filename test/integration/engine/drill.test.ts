@@ -1,8 +1,8 @@
 /** A drill in the terminal: two of three nodes are dead, and the trainee starts one of them. */
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { Debrief } from '@shared/run/drill'
-import type { Team } from '@shared/run/team'
+import type { Debrief } from '@shared/run/drills/drill'
+import type { Team } from '@shared/run/drills/team'
 import { until } from '../../until'
 import { emptySandbox } from './command-line'
 import { expectNothingLeft } from './mid-run'

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import type { Comparison } from '@shared/run/comparison'
-import type { Repeat } from '@shared/run/repeat'
 import type { RunSummary } from '@shared/run/report'
+import type { Comparison } from '@shared/run/studies/comparison'
+import type { Repeat } from '@shared/run/studies/repeat'
 import { until } from '../../until'
 import { Sandbox } from './command-line'
 

@@ -5,11 +5,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import type { FaultStage, RunEvent } from '@shared/run/event'
+import type { FaultStage, RunEvent } from '@shared/run/records/event'
 import type { Report, RunSummary } from '@shared/run/report'
 import { openStore } from '../../../src-main/store/store'
-import { type Sandbox, type RunningCommand } from './command-line'
 import { until } from '../../until'
+import { type Sandbox, type RunningCommand } from './command-line'
 
 /**
  * The leader is paused when a process is killed. This is the hardest case for the cleanup: a paused node can't end

@@ -5,9 +5,9 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { Gate } from '@shared/run/gate'
-import type { Repeat } from '@shared/run/repeat'
 import type { RunSummary } from '@shared/run/report'
+import type { Gate } from '@shared/run/studies/gate'
+import type { Repeat } from '@shared/run/studies/repeat'
 import { until } from '../../until'
 import { emptySandbox, kill } from './command-line'
 

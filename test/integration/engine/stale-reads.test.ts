@@ -1,8 +1,8 @@
 /** Local reads at a node that was cut off are stale. A run that judges them as linearizable has to detect that. */
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { Violation } from '@shared/result/charts/violation-lanes'
 import type { Report } from '@shared/run/report'
-import type { Violation } from '@shared/run/lanes'
 import { Sandbox } from './command-line'
 
 /** Readers stay with n1 as long as it answers. */

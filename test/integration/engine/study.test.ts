@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { RunSummary } from '@shared/run/report'
-import type { FigureResult } from '@shared/run/run-comparison'
+import type { FigureResult } from '@shared/run/studies/run-comparison'
 import { until } from '../../until'
 import { emptySandbox, kill } from './command-line'
 

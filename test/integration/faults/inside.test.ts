@@ -2,7 +2,7 @@
  * Faults inside the processes of nodes: clocks, resources and disks. Each is measured from the reports of the nodes.
  */
 import { describe, expect, it } from 'vitest'
-import type { NodeSample } from '@shared/run/event'
+import type { NodeSample } from '@shared/run/records/event'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 
 const PLAN = `

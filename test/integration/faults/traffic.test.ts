@@ -1,6 +1,6 @@
 /** Traffic faults on real processes, measured from the generator's counters and from the recorded operations. */
 import { expect, it } from 'vitest'
-import type { OperationRecord } from '@shared/run/operation'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { medianOf } from '@shared/stats/quantiles'
 import { expectNothingLeft, runPlanOnce } from './run-plan'
 

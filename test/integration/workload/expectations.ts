@@ -1,8 +1,8 @@
 /** Checks that hold for any load, whatever its servers do. */
 import { decodeFromCompressedBase64 } from 'hdr-histogram-js'
 import { expect } from 'vitest'
-import { formatOperation } from '@shared/run/history'
-import type { OperationRecord } from '@shared/run/operation'
+import { formatOperation } from '@shared/run/records/history'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { parseHistory } from '../../unit/workload/parse-history'
 import type { Collected, Totals } from './generatorProcess'
 

@@ -2,8 +2,8 @@
 import { fork, type ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { LoadSettings } from '@shared/plan/plan'
-import type { LoadInterval } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LoadInterval } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import {
   type GroupConfig,
   WORKLOAD_CONFIG_ENV,

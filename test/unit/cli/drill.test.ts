@@ -1,8 +1,8 @@
 /** The commands of a drill in the terminal. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { drillPlan } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
+import { drillPlan } from '@shared/plan/templates/drill'
 import { noDescriptions } from '@shared/system/in-plan'
 import { findDrill, moveOf } from '../../../src-main/cli/verbs/drill'
 import { inRoot } from '../../../src-main/setup/places.mjs'

@@ -1,7 +1,7 @@
 // How the command line reads options from their declarations, and that those of earlier versions still work.
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { FaultlineError } from '@shared/failure'
-import { widthOf } from '@shared/result/width'
+import { widthOf } from '@shared/result/words/width'
 import { commandOf } from '../../../src-main/cli/command'
 import { helpOf, overview } from '../../../src-main/cli/help'
 import { aligned, cut, described } from '../../../src-main/cli/layout'

@@ -1,7 +1,7 @@
 // What the terminal tells about a run, and what it must not tell.
 import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
-import type { EventDetails, FaultStage } from '@shared/run/event'
+import type { EventDetails, FaultStage } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
 import { recoveryLines, Story } from '../../../src-main/cli/story'
 

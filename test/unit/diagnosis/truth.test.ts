@@ -1,15 +1,15 @@
 // The diagnosis' input, and its comparison with the injected faults, which the diagnosis itself never sees.
 import { describe, expect, it } from 'vitest'
-import type { Finding, Incident } from '@shared/run/diagnosis'
 import { parsePlan } from '@shared/plan/parse'
+import type { Finding, Incident } from '@shared/run/figures/diagnosis'
 import { noDescriptions } from '@shared/system/in-plan'
-import { timedRun } from '../../../src-main/analysis/judge/timed-run'
 import { compare, truthOf } from '../../../src-main/analysis/judge/diagnosis-truth'
 import { operatorView } from '../../../src-main/analysis/judge/operator-view'
 import { goodOf } from '../../../src-main/analysis/judge/requests'
+import { timedRun } from '../../../src-main/analysis/judge/timed-run'
 import { confusion, score } from '../../bench/diagnosis/score'
-import { model } from '../report/model'
 import { atNs, records } from '../judge/run'
+import { model } from '../report/model'
 
 const finding = (cause: Finding['cause'], fromMs: number, places: Partial<Finding>): Finding => ({
   ...{

@@ -1,5 +1,5 @@
 /** Observations of three healthy nodes, of which n1 leads. Each test overrides some of them in certain seconds. */
-import type { Cause, Finding } from '@shared/run/diagnosis'
+import type { Cause, Finding } from '@shared/run/figures/diagnosis'
 import { diagnose } from '../../../src-main/analysis/diagnosis/diagnose'
 import {
   type LinkReport,

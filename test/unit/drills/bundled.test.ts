@@ -4,11 +4,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { drillActions } from '@shared/plan/drill'
-import { totalRatePerS } from '@shared/plan/loads'
 import { has } from '@shared/plan/capabilities'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
-import type { DrillReference } from '@shared/run/drill'
+import { drillActions } from '@shared/plan/templates/drill'
+import type { DrillReference } from '@shared/run/drills/drill'
 import { systemsFrom } from '../../../src-main/engine/plans'
 import { mistakesIn } from '../plan/mistakes'
 

@@ -1,8 +1,8 @@
 /** The metrics that a trainee sees of each node. */
 import { expect, it } from 'vitest'
 import type { LiveFrame } from '@shared/api/live'
-import { nodesText } from '@shared/result/node-graphs'
-import type { InnerSample, ProbeReading } from '@shared/run/event'
+import { nodesText } from '@shared/result/live/node-graphs'
+import type { InnerSample, ProbeReading } from '@shared/run/records/event'
 import { Dashboard } from '../../../src-main/engine/drills/dashboard'
 
 const nodesOf = (...ids: string[]) => ids.map((id) => ({ id, lag: null })) as LiveFrame['nodes']

@@ -1,7 +1,6 @@
 /** The form in which a trainer writes a drill. */
 import { describe, expect, it } from 'vitest'
 import { capabilitiesOf, lacking } from '@shared/plan/capabilities'
-import { actionsFor, drillPlan } from '@shared/plan/drill'
 import {
   type DrillForm,
   drillFormOf,
@@ -10,10 +9,11 @@ import {
   newFaultEntry,
   newSteps,
   withDrillSystem,
-} from '@shared/plan/drill-form'
+} from '@shared/plan/editing/drill-form'
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
+import { actionsFor, drillPlan } from '@shared/plan/templates/drill'
 import { bundledDrills } from '../../../src-main/engine/drills/library'
 import { bundledPlans, systemsFrom } from '../../../src-main/engine/plans'
 

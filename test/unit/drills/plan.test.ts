@@ -1,8 +1,8 @@
 /** Plans as drills: what the trainee may not know is hidden, and an incident lasts. */
 import { describe, expect, it } from 'vitest'
-import { drillPlan, drillSectionOf, type DrillAction, drillActions, onsetMsOf } from '@shared/plan/drill'
 import { parsePlan } from '@shared/plan/parse'
-import { withFault } from '@shared/plan/playground'
+import { drillPlan, drillSectionOf, type DrillAction, drillActions, onsetMsOf } from '@shared/plan/templates/drill'
+import { withFault } from '@shared/plan/templates/playground'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const OWN = `faultline: 1

@@ -1,7 +1,7 @@
 /** Made-up result files of trainees. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { DrillResult } from '@shared/run/drill-result'
+import type { DrillResult } from '@shared/run/drills/drill-result'
 
 export const CARTS = { id: '01-carts', service: 'Shopping carts', level: 1 }
 export const FLAGS = { id: '03-flags', service: 'Feature flags', level: 1 }

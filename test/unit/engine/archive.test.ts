@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { runText } from '@shared/result/runs'
-import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
+import { compareRuns, describeSideBySide } from '@shared/result/studies/side-by-side'
 import type { ReportModel } from '@shared/run/report'
 import { noDescriptions } from '@shared/system/in-plan'
 import { judge as judgeRecords } from '../../../src-main/analysis/judge/judge'
@@ -16,10 +16,10 @@ import { dataFolder, type DataFolder } from '../../../src-main/engine/processes/
 import { acquireMeasuring } from '../../../src-main/janitor/measuring'
 import { textFormats } from '../../../src-main/report/formats'
 import { openStore } from '../../../src-main/store/store'
+import { newFolder } from '../../folder'
 import { load, plan, records, REFUSED } from '../judge/run'
 import { changed, model } from '../report/model'
 import { closing, event, header, operations } from '../store/records'
-import { newFolder } from '../../folder'
 
 let data: DataFolder
 beforeEach(() => (data = dataFolder({ FAULTLINE_DATA: newFolder() })))

@@ -1,11 +1,11 @@
 /** A baseline is compared only with runs under its own conditions. */
 import { expect, it, vi } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { Baseline } from '@shared/run/gate'
+import type { Baseline } from '@shared/run/studies/gate'
 import { noDescriptions } from '@shared/system/in-plan'
+import { VERSION } from '@shared/version'
 import { baselineFor } from '../../../src-main/engine/repeat/baseline'
 import { hostWith } from '../../../src-main/engine/run/host'
-import { VERSION } from '@shared/version'
 
 const TEXT = `faultline: 1
 title: Crash

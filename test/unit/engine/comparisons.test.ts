@@ -1,7 +1,7 @@
 /** What the Compare screen shows before anything is measured. */
 import { afterAll, expect, it } from 'vitest'
 import { contract } from '@shared/api/contract'
-import type { Comparison } from '@shared/run/comparison'
+import type { Comparison } from '@shared/run/studies/comparison'
 import { median } from '@shared/stats/quantiles'
 import { Comparisons } from '../../../src-main/engine/comparison/comparisons'
 import { dataFolder } from '../../../src-main/engine/processes/paths'

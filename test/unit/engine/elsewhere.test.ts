@@ -1,7 +1,7 @@
 /** An experiment elsewhere starts late, and its phases move with it. Its history can contradict its journal. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { phaseTimes } from '@shared/plan/phases'
+import { phaseTimes } from '@shared/plan/time/phases'
 import { noDescriptions } from '@shared/system/in-plan'
 import { witnessed } from '../../../src-main/engine/elsewhere/history'
 import { asItRan } from '../../../src-main/engine/elsewhere/judge'

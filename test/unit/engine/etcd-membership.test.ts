@@ -1,9 +1,9 @@
 // The members of an etcd cluster, as one of them reports them: here a small real server in its place.
 import { afterEach, expect, it } from 'vitest'
-import type { RunEvent } from '@shared/run/event'
-import type { ClusterContext } from '../../../src-main/engine/cluster/system'
+import type { RunEvent } from '@shared/run/records/event'
 import { applyNodeEvent, Members } from '../../../src-main/engine/cluster/members'
 import { freshNode } from '../../../src-main/engine/cluster/node-process'
+import type { ClusterContext } from '../../../src-main/engine/cluster/system'
 import { Membership } from '../../../src-main/engine/systems/etcd/membership'
 import { reply, serve } from '../../integration/workload/servers'
 

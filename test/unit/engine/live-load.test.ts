@@ -1,8 +1,8 @@
 // The live figures of the load, which guards, `when`, the Live screen and drills share.
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { sentenceOf } from '@shared/result/events'
-import type { OperationRecord } from '@shared/run/operation'
+import { sentenceOf } from '@shared/result/words/events'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { noDescriptions } from '@shared/system/in-plan'
 import { type Backlog, BIN_MS, LoadWindow } from '../../../src-main/engine/run/live-load'
 

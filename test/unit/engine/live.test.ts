@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { liveFrame } from '@shared/api/live'
 import { parsePlan } from '@shared/plan/parse'
-import { phaseTimes } from '@shared/plan/phases'
-import type { NodeSample, Role } from '@shared/run/event'
+import { phaseTimes } from '@shared/plan/time/phases'
+import type { NodeSample, Role } from '@shared/run/records/event'
 import { noDescriptions } from '@shared/system/in-plan'
 import { freshNode, type NodeProcess } from '../../../src-main/engine/cluster/node-process'
-import { type LiveSource, LiveView } from '../../../src-main/engine/run/live'
 import type { ActiveFault } from '../../../src-main/engine/faults/active-fault'
+import { type LiveSource, LiveView } from '../../../src-main/engine/run/live'
 import { LoadWindow } from '../../../src-main/engine/run/live-load'
 
 const { plan } = parsePlan('faultline: 1\ntitle: live\ncluster: { nodes: 3 }\n', noDescriptions)

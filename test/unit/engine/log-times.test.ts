@@ -2,7 +2,7 @@
 import { appendFileSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { Secrets } from '@shared/system/secrets'
+import { Secrets } from '@shared/system/texts/secrets'
 import { logRecordsOf } from '../../../src-main/engine/processes/log-records'
 import { hide } from '../../../src-main/engine/processes/logs'
 import { LogFollower } from '../../../src-main/janitor/log-times'

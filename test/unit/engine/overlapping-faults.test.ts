@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { FaultKind } from '@shared/plan/faults'
-import type { InnerSample } from '@shared/run/event'
-import type { Failpoint } from '@shared/run/failpoint'
+import type { InnerSample } from '@shared/run/records/event'
+import type { Failpoint } from '@shared/run/records/failpoint'
 import { freshNode, remember } from '../../../src-main/engine/cluster/node-process'
 import { observerOf } from '../../../src-main/engine/faults'
 import type { Observation } from '../../../src-main/engine/faults/fault'

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { filesOf, Programs } from '../../../src-main/engine/study/programs'
-import { descriptionFor } from '../../../src-main/engine/systems/described/located'
+import { descriptionFor } from '../../../src-main/engine/systems/described/loading/located'
 import { newFolder } from '../../folder'
 
 const DESCRIPTION = `system: 1

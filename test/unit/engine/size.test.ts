@@ -1,6 +1,6 @@
 /** Which measured sizes mark a fault as weaker than configured. */
 import { expect, it } from 'vitest'
-import type { NodeSample } from '@shared/run/event'
+import type { NodeSample } from '@shared/run/records/event'
 import { observerOf } from '../../../src-main/engine/faults'
 import { medianSizeOf, type Observation, sizeOf } from '../../../src-main/engine/faults/fault'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseStart } from '@shared/plan/condition'
+import { parseStart } from '@shared/plan/expectations/condition'
 import type { LiveMetric, StartCondition } from '@shared/plan/plan'
 import { type RunConditions, untilMet } from '../../../src-main/engine/run/conditions'
 

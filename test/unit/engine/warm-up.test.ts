@@ -1,7 +1,7 @@
 /** The decisions of `warmup: until steady`, against services that are computed in virtual time. */
 import { describe, expect, it } from 'vitest'
-import { endOfWarmUp, loweredLoad } from '@shared/result/warm-up'
-import type { OperationRecord } from '@shared/run/operation'
+import { endOfWarmUp, loweredLoad } from '@shared/result/words/warm-up'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
 import { WarmUpWatch } from '../../../src-main/engine/run/warm-up-watch'
 import { validPlan } from '../plan/valid-plan'

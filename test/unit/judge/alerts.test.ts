@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Slo } from '@shared/plan/plan'
-import type { RunEvent } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
-import { Alerts } from '../../../src-main/engine/run/live-alerts'
+import type { RunEvent } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { judgeAlerts } from '../../../src-main/analysis/judge/alerts'
-import { timedRun } from '../../../src-main/analysis/judge/timed-run'
 import { judge } from '../../../src-main/analysis/judge/judge'
+import { timedRun } from '../../../src-main/analysis/judge/timed-run'
+import { Alerts } from '../../../src-main/engine/run/live-alerts'
 import { REFUSED, TOTAL_MS, atNs, crash, fault, load, plan, records, timedOut } from './run'
 
 const slo = (objective: number, more: Partial<Slo> = {}): Slo => ({

@@ -2,7 +2,7 @@
  * A brute-force check by the definition of linearizability, for tiny histories only: it tries every subset of the
  * unknown operations in every order, with its own register. It shares no code with the search that it is compared with.
  */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 
 export function isLinearizable(history: readonly Operation[]): boolean {
   return findOrder(history) !== null

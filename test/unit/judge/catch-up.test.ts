@@ -1,5 +1,5 @@
 /** The metric `caught_up`: how long a node needs after its return until it has what was committed meanwhile. */
-import type { NodeSample, RunEvent } from '@shared/run/event'
+import type { NodeSample, RunEvent } from '@shared/run/records/event'
 import { expect, it } from 'vitest'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { atNs, crash, expectation, fault, plan, records } from './run'

@@ -1,7 +1,7 @@
 /** A fault that no request has met is not exercised, whatever kind of fault it is. */
 import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
-import type { LinkTraffic } from '@shared/run/calls'
+import type { LinkTraffic } from '@shared/run/records/calls'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { atNs, expectation, TOTAL_MS } from './run'
 import { callAt, isInFault, judgeShop, ofOrders, REFUSED, service, type Shop } from './shop'

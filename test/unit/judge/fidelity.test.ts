@@ -1,7 +1,7 @@
 import { build, encodeIntoCompressedBase64 } from 'hdr-histogram-js'
 import { describe, expect, it } from 'vitest'
-import type { LabSample, LoadInterval } from '@shared/run/event'
 import type { Slo } from '@shared/plan/plan'
+import type { LabSample, LoadInterval } from '@shared/run/records/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { atNs, load, plan, records } from './run'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { OperationRecord } from '@shared/run/operation'
-import { expectationLabel } from '@shared/result/outcome'
 import type { Slo } from '@shared/plan/plan'
+import { expectationLabel } from '@shared/result/outcome'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { crash, expectation, fault, load, plan, records, REFUSED, timedOut } from './run'
 

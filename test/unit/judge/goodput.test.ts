@@ -1,7 +1,7 @@
 /** Goodput, attempts, degraded reads and pool advice. */
 import { describe, expect, it } from 'vitest'
-import type { OperationRecord } from '@shared/run/operation'
-import type { NodeSample } from '@shared/run/event'
+import type { NodeSample } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { atNs, crash, expectation, fault, load, plan, records, REFUSED, TOTAL_MS } from './run'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
 import { KNOWN_HISTORIES } from '../../histories/all'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RunEvent } from '@shared/run/event'
+import type { RunEvent } from '@shared/run/records/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { acks, atNs, crash, expectation, fault, plan, records, role } from './run'
 

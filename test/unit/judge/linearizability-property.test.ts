@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Operation, OperationKind } from '@shared/run/operation'
+import type { Operation, OperationKind } from '@shared/run/records/operation'
 import { drawIndex, seededRandom } from '@shared/stats/random'
 import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
 import { isLinearizable } from './brute-force'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
 import { searchOrder } from '../../../src-main/analysis/judge/linearizability/search'
 import { append, cas, del, failed, get, put, unknown } from './operations'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { checkLinearizable, isLogOrderLinearization } from '../../../src-main/analysis/judge/linearizability/check'
 import { append, cas, del, get, put, unknown } from './operations'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { groupedByKey, type Operation } from '@shared/run/operation'
+import { groupedByKey, type Operation } from '@shared/run/records/operation'
 import { type LogCut, logCuts, LostWrites } from '../../../src-main/analysis/judge/checks/lost-writes'
 import type { TimedEvent } from '../../../src-main/analysis/judge/timed-run'
 import { append, cas, del, failed, get, put, recorded, unknown } from './operations'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { FaultStage, RunEvent } from '@shared/run/event'
+import type { FaultStage, RunEvent } from '@shared/run/records/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { renderHtml } from '../../../src-main/report/html'
 import { atNs, crash, expectation, fault, plan, records } from './run'

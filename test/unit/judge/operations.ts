@@ -1,5 +1,5 @@
 /** Helpers to write histories by hand. Arguments are in ms, the operations in ns. */
-import type { Operation, OperationRecord } from '@shared/run/operation'
+import type { Operation, OperationRecord } from '@shared/run/records/operation'
 
 const NS = 1e6
 

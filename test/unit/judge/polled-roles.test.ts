@@ -1,11 +1,11 @@
 // Roles of a described system, which the engine polls, and what a result says about them.
 import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
-import { logLines } from '@shared/result/events'
-import { Elections } from '@shared/run/elections'
-import type { Role, RunEvent } from '@shared/run/event'
+import { logLines } from '@shared/result/words/events'
+import { Elections } from '@shared/run/figures/elections'
+import type { Role, RunEvent } from '@shared/run/records/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
-import { CountedTerms } from '../../../src-main/engine/systems/described/counted-terms'
+import { CountedTerms } from '../../../src-main/engine/systems/described/nodes/counted-terms'
 import { REFUSED, atNs, crash, fault, load, plan, records } from './run'
 
 const polled = (ms: number, node: string, role: Role, term: number, isChange = true): RunEvent => ({

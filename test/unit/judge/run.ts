@@ -3,9 +3,9 @@
  * after 2 ms, five nodes, n1 leads term 1 from the start. Times in ms since load start; load starts 1 s after the
  * origin.
  */
-import type { FaultStage, QuorumAck, Role, RunEvent } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
 import type { Expectation, Plan, TimelineEntry } from '@shared/plan/plan'
+import type { FaultStage, QuorumAck, Role, RunEvent } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { RunClosing, RunRecords } from '../../../src-main/store/records'
 import { defaultValues } from '../plan/default-values'
 import { validPlan } from '../plan/valid-plan'

@@ -3,12 +3,12 @@
  * its cache for each search. Of 50 requests a second, every fifth is an order. Phases and times are those of `run.ts`,
  * and the fault `f` is in force from 17 s to 25 s.
  */
+import { workloadOf } from '@shared/plan/load/workload'
 import type { Plan, PlanService, TimelineEntry } from '@shared/plan/plan'
-import { workloadOf } from '@shared/plan/workload'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
-import type { NodeSample, RunEvent } from '@shared/run/event'
-import type { LogRecord } from '@shared/run/logs'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
+import type { NodeSample, RunEvent } from '@shared/run/records/event'
+import type { LogRecord } from '@shared/run/records/logs'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { ReportModel } from '@shared/run/report'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { atNs, fault, plan, records, TOTAL_MS } from './run'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { checkLinearizable } from '../../../src-main/analysis/judge/linearizability/check'
 import { WEAKENINGS } from '../../../src-main/analysis/judge/linearizability/shrink'
 import { KNOWN_HISTORIES } from '../../histories/all'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { logLines } from '@shared/result/events'
-import type { RunEvent } from '@shared/run/event'
+import { logLines } from '@shared/result/words/events'
+import type { RunEvent } from '@shared/run/records/event'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { REFUSED, TOTAL_MS, atNs, crash, fault, load, plan, records, role } from './run'
 

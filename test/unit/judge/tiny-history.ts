@@ -2,7 +2,7 @@
  * Random histories of a few operations on one key, with all values that the format allows. Some are legal, some aren't.
  */
 import fc from 'fast-check'
-import type { Operation, OperationKind } from '@shared/run/operation'
+import type { Operation, OperationKind } from '@shared/run/records/operation'
 
 const operation: fc.Arbitrary<Operation> = fc
   .record({

@@ -1,9 +1,9 @@
 /** Runs whose warm-up lasted until steady are judged by what they recorded of it. */
 import { expect, it } from 'vitest'
 import { reasonOf } from '@shared/result/outcome'
-import type { RunEvent } from '@shared/run/event'
 import { isUsable } from '@shared/run/evidence'
-import type { WarmUp } from '@shared/run/warm-up'
+import type { RunEvent } from '@shared/run/records/event'
+import type { WarmUp } from '@shared/run/records/warm-up'
 import { judge } from '../../../src-main/analysis/judge/judge'
 import { atNs, crash, expectation, fault, load, plan, records, REFUSED, role } from './run'
 

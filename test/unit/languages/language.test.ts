@@ -28,7 +28,7 @@ describe('in Chinese', () => {
   })
 
   it('numbers, dates, lists and percentages follow the language', async () => {
-    const { share, utcTime } = await import('@shared/result/numbers')
+    const { share, utcTime } = await import('@shared/result/words/numbers')
     const { grammar } = await import('@shared/languages')
     expect([share(0.9986), grammar.and(['n1', 'n2', 'n3']), utcTime('2026-12-24T05:01:15Z')]).toEqual([
       '99.86%',

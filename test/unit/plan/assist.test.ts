@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { completionsAt, helpAt } from '@shared/plan/assist'
+import { completionsAt, helpAt } from '@shared/plan/editing/assist'
 import { noDescriptions } from '@shared/system/in-plan'
 
 /** `|` marks the cursor. */

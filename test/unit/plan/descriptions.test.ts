@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { withFault } from '@shared/plan/playground'
+import { withFault } from '@shared/plan/templates/playground'
 import { readPlan } from '../../../src-main/cli/plan-file'
 import { drillOfText } from '../../../src-main/engine/drills/library'
 import { systemPath, systemsFrom } from '../../../src-main/engine/plans'

@@ -1,7 +1,7 @@
 /** Where `mode: drop` makes new connections hang, and what `plan check` says where it can't. */
 import { expect, it } from 'vitest'
-import { pathsThatHang } from '@shared/plan/drops'
 import { parsePlan } from '@shared/plan/parse'
+import { pathsThatHang } from '@shared/plan/topology/drops'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const parsed = (system: string, fault: string) =>

@@ -1,11 +1,11 @@
 // What changes in a plan when its cluster runs etcd.
 import { describe, expect, it } from 'vitest'
-import { baseToxics } from '@shared/plan/base-network'
-import { faultOf } from '@shared/plan/faults'
 import { expand } from '@shared/plan/expand'
+import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
+import { baseToxics } from '@shared/plan/topology/base-network'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const planOf = (cluster: string, fault = '') => `faultline: 1

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { planOfInterval } from '@shared/plan/excerpt'
 import { parsePlan } from '@shared/plan/parse'
+import { planOfInterval } from '@shared/plan/templates/excerpt'
 import { noDescriptions } from '@shared/system/in-plan'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { expand, substitute } from '@shared/plan/expand'
-import { baseToxics } from '@shared/plan/base-network'
 import type { Plan } from '@shared/plan/plan'
 import type { ScheduledFault } from '@shared/plan/schedule'
+import { baseToxics } from '@shared/plan/topology/base-network'
 import { validPlan } from './valid-plan'
 
 const planOf = (text: string): Plan =>

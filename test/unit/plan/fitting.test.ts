@@ -1,15 +1,15 @@
 /** The planner's help with a system of services: another system, new faults, completion and the playground. */
 import { describe, expect, it } from 'vitest'
-import { completionsAt } from '@shared/plan/assist'
 import { capabilitiesOf, lacking } from '@shared/plan/capabilities'
-import { applyEdits } from '@shared/plan/edit'
+import { completionsAt } from '@shared/plan/editing/assist'
+import { applyEdits } from '@shared/plan/editing/edit'
+import { withSystem } from '@shared/plan/editing/fitting'
+import { newFault } from '@shared/plan/editing/timeline-edit'
 import { faultOf } from '@shared/plan/faults'
 import { catalogue } from '@shared/plan/faults/catalogue'
-import { withSystem } from '@shared/plan/fitting'
-import { NEW_PLAN } from '@shared/plan/new-plan'
 import { parsePlan } from '@shared/plan/parse'
-import { playgroundPlan } from '@shared/plan/playground'
-import { newFault } from '@shared/plan/timeline-edit'
+import { NEW_PLAN } from '@shared/plan/templates/new-plan'
+import { playgroundPlan } from '@shared/plan/templates/playground'
 import { systemsFrom } from '../../../src-main/engine/plans'
 
 const systems = systemsFrom('.')

@@ -2,8 +2,8 @@
 // mistakes.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { applyEdit } from '@shared/plan/edit'
-import { fixOf } from '@shared/plan/fix'
+import { applyEdit } from '@shared/plan/editing/edit'
+import { fixOf } from '@shared/plan/editing/fix'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { worstMoments } from '@shared/plan/blast-radius'
-import { drawTarget, symbolicView, targetStream } from '@shared/plan/draw'
-import { nodesOut, type DrawnFault } from '@shared/plan/outage'
 import type { Plan } from '@shared/plan/plan'
+import { drawTarget, symbolicView, targetStream } from '@shared/plan/targets/draw'
+import { nodesOut, type DrawnFault } from '@shared/plan/targets/outage'
+import { worstMoments } from '@shared/plan/validation/blast-radius'
 import { seededRandom } from '@shared/stats/random'
 import { validPlan } from './valid-plan'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { drawTarget } from '@shared/plan/draw'
 import { parsePlan } from '@shared/plan/parse'
-import { byRole, endedAt, playgroundPlan, withFault } from '@shared/plan/playground'
+import { drawTarget } from '@shared/plan/targets/draw'
+import { byRole, endedAt, playgroundPlan, withFault } from '@shared/plan/templates/playground'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const crash = { fault: 'crash', target: 'leader', values: {} }

@@ -1,7 +1,7 @@
 /** `target: same as crash-1`: the nodes that an earlier fault has hit. */
-import { worstMoments } from '@shared/plan/blast-radius'
+import { worstMoments } from '@shared/plan/validation/blast-radius'
 import { describe, expect, it } from 'vitest'
-import { completionsAt } from '@shared/plan/assist'
+import { completionsAt } from '@shared/plan/editing/assist'
 import { expand, prepareFault, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'

@@ -1,10 +1,10 @@
 // Which time an expectation is about, as the planner's form shows and changes it.
 import { expect, it } from 'vitest'
-import { applyEdits, type EditResult, valueAt } from '@shared/plan/edit'
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { exampleOf, subjectsWith, conditionText } from '@shared/plan/condition-form'
+import { exampleOf, subjectsWith, conditionText } from '@shared/plan/editing/condition-form'
+import { applyEdits, type EditResult, valueAt } from '@shared/plan/editing/edit'
+import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/editing/scope'
 import { parsePlan } from '@shared/plan/parse'
-import { scopeAt, scopesOf, setMetric, setScope } from '@shared/plan/scope'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const plan = (expectation: string): string => `faultline: 1

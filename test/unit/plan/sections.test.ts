@@ -1,6 +1,6 @@
 /** Defaults of the sections `alerts` and `traces`. */
 import { describe, expect, it } from 'vitest'
-import { sightOf } from '@shared/plan/alert-rules'
+import { sightOf } from '@shared/plan/expectations/alert-rules'
 import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
 

@@ -1,7 +1,7 @@
 /** `--set`: values of a plan on the command line. */
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { parseTemplate, setValues } from '@shared/plan/set'
+import { parseTemplate, setValues } from '@shared/plan/variants/set'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const PLAN = `faultline: 1

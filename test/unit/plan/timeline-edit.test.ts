@@ -1,11 +1,11 @@
 // What happens to a plan's text when faults are added and moved on the timeline.
 import { expect, it } from 'vitest'
-import { applyEdits, valueAt } from '@shared/plan/edit'
+import { applyEdits, valueAt } from '@shared/plan/editing/edit'
+import { previewOf, roundTripIn } from '@shared/plan/editing/preview'
+import { movedFault, type NewFault, newFault } from '@shared/plan/editing/timeline-edit'
 import { catalogue } from '@shared/plan/faults/catalogue'
-import { emptyPlan } from '@shared/plan/new-plan'
 import { parsePlan } from '@shared/plan/parse'
-import { previewOf, roundTripIn } from '@shared/plan/preview'
-import { movedFault, type NewFault, newFault } from '@shared/plan/timeline-edit'
+import { emptyPlan } from '@shared/plan/templates/new-plan'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const add = (text: string, fault: string, how: Omit<NewFault, 'fault'> = {}): string =>

@@ -1,8 +1,8 @@
 // What people type into the planner's forms, and what the plan gets.
 import { expect, it } from 'vitest'
-import { applyEdit, valueAt } from '@shared/plan/edit'
+import { applyEdit, valueAt } from '@shared/plan/editing/edit'
+import { setTyped } from '@shared/plan/editing/typed'
 import { parsePlan } from '@shared/plan/parse'
-import { setTyped } from '@shared/plan/typed'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const PLAN = `faultline: 1

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { expand } from '@shared/plan/expand'
-import { phaseTimes } from '@shared/plan/phases'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
-import { unfold } from '@shared/plan/unfold'
-import { problemsWithSeed } from '@shared/plan/check'
+import { phaseTimes } from '@shared/plan/time/phases'
+import { unfold } from '@shared/plan/time/unfold'
+import { problemsWithSeed } from '@shared/plan/validation/check'
 import { validPlan } from './valid-plan'
 
 const planOf = (text: string): Plan => validPlan(`faultline: 1\ntitle: T\n${text}`)

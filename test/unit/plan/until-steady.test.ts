@@ -1,10 +1,10 @@
 /** `warmup: until steady` and `rate: up to` in plans. */
 import { expect, it } from 'vitest'
-import { drillPlan } from '@shared/plan/drill'
 import { expand } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
-import { longestDurationMs, planDurationMs } from '@shared/plan/phases'
-import { withFixedRates } from '@shared/plan/until-steady'
+import { drillPlan } from '@shared/plan/templates/drill'
+import { longestDurationMs, planDurationMs } from '@shared/plan/time/phases'
+import { withFixedRates } from '@shared/plan/time/until-steady'
 import { noDescriptions } from '@shared/system/in-plan'
 import { validPlan } from './valid-plan'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
-import { baseToxics, baseDelay } from '@shared/plan/base-network'
+import { baseToxics, baseDelay } from '@shared/plan/topology/base-network'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const NODES =

@@ -5,7 +5,7 @@ import { createServer, Server } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { freePorts } from '../../../src-main/engine/processes/ports'
 import { Gate } from '../../../src-main/engine/relay/gate'
-import { PublicPort } from '../../../src-main/engine/systems/described/public-port'
+import { PublicPort } from '../../../src-main/engine/systems/described/links/public-port'
 import { until } from '../../until'
 import { attempt, served } from './tapped'
 

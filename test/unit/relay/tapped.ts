@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { connect, type Server, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { freePorts, listening } from '../../../src-main/engine/processes/ports'
 import type { RouteCounts, TapAddress, TapOrder } from '../../../src-main/engine/relay/tap/messages'
 import { Tap } from '../../../src-main/engine/relay/tap/tap'

@@ -8,8 +8,8 @@ import {
   requestsChart,
   timeLabel,
   timeTicks,
-} from '@shared/result/chart'
-import { chartsOf, faultLanes } from '@shared/result/timeline'
+} from '@shared/result/charts/chart'
+import { chartsOf, faultLanes } from '@shared/result/charts/timeline'
 import type { Timeline } from '@shared/run/report'
 import { compressedAxis } from '../../../src-renderer/charts/axis'
 import { readout } from '../../../src-renderer/document/readout'

@@ -1,7 +1,7 @@
 /** The table of configurations on the Compare screen, and the plan that it becomes. */
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { heatmapPlot } from '@shared/result/plot'
+import { heatmapPlot } from '@shared/result/charts/plot'
 import { noDescriptions } from '@shared/system/in-plan'
 import {
   addColumn,

@@ -2,6 +2,7 @@
 import { USUAL_CAPABILITIES } from '@shared/plan/capabilities'
 import { describe, expect, it } from 'vitest'
 import type { LiveFrame } from '@shared/api/live'
+import { linkMark, MAP_NODES_MAX, placeLink, placeNodes, zoneOutlines } from '@shared/result/maps/ring-geometry'
 import {
   currentOrNextFault,
   faultsAt,
@@ -9,7 +10,6 @@ import {
   faultTitle,
   measuredText,
 } from '../../../src-renderer/screens/live/faults'
-import { linkMark, MAP_NODES_MAX, placeLink, placeNodes, zoneOutlines } from '@shared/run/map-geometry'
 import { LiveHistory } from '../../../src-renderer/stores/liveHistory'
 
 const frame = (change: Partial<LiveFrame>): LiveFrame => ({

@@ -1,6 +1,6 @@
 /** The formats of numbers. */
 import { describe, expect, it } from 'vitest'
-import { clock, duration, seconds, share } from '@shared/result/numbers'
+import { clock, duration, seconds, share } from '@shared/result/words/numbers'
 
 describe('numbers', () => {
   it('show 100 % only for all', () => {

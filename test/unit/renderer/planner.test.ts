@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { FaultlineError } from '@shared/failure'
-import { addItem, removeValue, setValue } from '@shared/plan/edit'
-import { allDrafts, moveDraft } from '../../../src-renderer/stores/drafts'
+import { addItem, removeValue, setValue } from '@shared/plan/editing/edit'
 import { PlanLibrary } from '../../../src-main/engine/plan-library'
 import { inRoot } from '../../../src-main/setup/places.mjs'
+import { allDrafts, moveDraft } from '../../../src-renderer/stores/drafts'
 import { newFolder } from '../../folder'
 
 const EDITS = 1_000

@@ -1,9 +1,9 @@
 /** The map of services: its layout for any call graph, and what it shows of faults. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Box, placeServices } from '@shared/run/call-geometry'
-import { type CallGraph, crossings, inLayers, USERS } from '@shared/run/call-layers'
-import { type MapFault, type MapMoment, serviceMap } from '@shared/run/service-map'
+import { type Box, placeServices } from '@shared/result/maps/call-geometry'
+import { type CallGraph, crossings, inLayers, USERS } from '@shared/result/maps/call-layers'
+import { type MapFault, type MapMoment, serviceMap } from '@shared/result/maps/service-map'
 
 const SIZE = { width: 600, height: 200 }
 

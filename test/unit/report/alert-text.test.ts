@@ -1,8 +1,8 @@
 /** What an on-call engineer reads of an alert. */
 import { expect, it } from 'vitest'
-import { ruleName, ruleNamed } from '@shared/plan/alert-rules'
-import { alertText } from '@shared/result/alert-text'
-import { sentenceOf } from '@shared/result/events'
+import { ruleName, ruleNamed } from '@shared/plan/expectations/alert-rules'
+import { alertText } from '@shared/result/words/alert-text'
+import { sentenceOf } from '@shared/result/words/events'
 
 it('says how many requests went wrong, in place of a burn rate', () => {
   expect(alertText({ rule: '14.4x over 5s', objective: 0.99 })).toBe(

@@ -1,8 +1,8 @@
 /** `compare` with `find`: which values it tries, and what it concludes from results with a known answer. */
 import { expect, it } from 'vitest'
-import type { Search } from '@shared/plan/run-comparison'
-import { describeComparison } from '@shared/result/comparison'
+import type { Search } from '@shared/plan/variants/run-comparison'
 import { blocksOf } from '@shared/result/document'
+import { describeComparison } from '@shared/result/studies/comparison'
 import { seededRandom } from '@shared/stats/random'
 import { searchDesign } from '../../../src-main/analysis/comparison/breaking-point'
 import { htmlOf } from '../../../src-main/report/html'

@@ -1,6 +1,6 @@
 /** Comparisons of invented trials, for tests of their statistics and reports. */
 import { parsePlan } from '@shared/plan/parse'
-import type { Comparison, ElectionTrial } from '@shared/run/comparison'
+import type { Comparison, ElectionTrial } from '@shared/run/studies/comparison'
 import { seededRandom } from '@shared/stats/random'
 import { noDescriptions } from '@shared/system/in-plan'
 import { comparisonOf } from '../../../src-main/analysis/comparison/compare'

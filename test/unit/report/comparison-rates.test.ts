@@ -3,7 +3,7 @@
  * rates that `FAULTLINE_COMPARISONS=4000 npm run test:unit comparison-rates` prints.
  */
 import { expect, it } from 'vitest'
-import type { FigureComparison } from '@shared/plan/run-comparison'
+import type { FigureComparison } from '@shared/plan/variants/run-comparison'
 import { seededRandom } from '@shared/stats/random'
 import { figureDesign } from '../../../src-main/analysis/comparison/figures'
 import { comparisonIn, performed, PLAN } from './drawn-study'

@@ -1,10 +1,10 @@
 /** Two runs compared: what differs in their plans, what changed with it, and what else could explain it. */
 import { expect, it } from 'vitest'
-import { planDifferences } from '@shared/plan/difference'
 import { parsePlan } from '@shared/plan/parse'
-import { compareRuns, describeSideBySide } from '@shared/result/side-by-side'
+import { planDifferences } from '@shared/plan/variants/difference'
+import { chartsIn } from '@shared/result/charts/shared-timeline'
 import { blocksOf } from '@shared/result/document'
-import { chartsIn } from '@shared/result/shared-timeline'
+import { compareRuns, describeSideBySide } from '@shared/result/studies/side-by-side'
 import type { Report, ReportModel } from '@shared/run/report'
 import { noDescriptions } from '@shared/system/in-plan'
 import { legend } from '../../../src-main/report/timeline-svg'

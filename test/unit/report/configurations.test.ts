@@ -1,9 +1,9 @@
 /** The document of a comparison: its answer, and the charts as data. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { describeConfigurations } from '@shared/result/configurations'
+import { plotSvg } from '@shared/result/charts/plot-svg'
 import { blocksOf } from '@shared/result/document'
-import { plotSvg } from '@shared/result/plot-svg'
+import { describeConfigurations } from '@shared/result/studies/configurations'
 import { differenceOf } from '@shared/stats/ranks'
 import { noDescriptions } from '@shared/system/in-plan'
 import { comparisonOf } from '../../../src-main/analysis/comparison/compare'

@@ -1,10 +1,10 @@
 /** Performs a comparison or a search with drawn results instead of runs. */
-import { isMet } from '@shared/plan/condition'
+import { isMet } from '@shared/plan/expectations/condition'
 import { parsePlan } from '@shared/plan/parse'
 import type { Expectation, Plan } from '@shared/plan/plan'
-import type { FigureComparison, Search } from '@shared/plan/run-comparison'
+import type { FigureComparison, Search } from '@shared/plan/variants/run-comparison'
 import type { Report } from '@shared/run/report'
-import type { Design, StudyHeader, StudyRun } from '@shared/run/study'
+import type { Design, StudyHeader, StudyRun } from '@shared/run/studies/study'
 import { noDescriptions } from '@shared/system/in-plan'
 import { SPARE_ROUNDS } from '../../../src-main/analysis/comparison/breaking-point'
 import { model } from './model'

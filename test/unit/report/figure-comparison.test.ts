@@ -1,9 +1,9 @@
 /** `compare` with `by`: which runs it asks for, and what it concludes from drawn results. */
 import { describe, expect, it } from 'vitest'
 import type { Plan } from '@shared/plan/plan'
-import type { FigureComparison } from '@shared/plan/run-comparison'
-import { describeComparison } from '@shared/result/comparison'
+import type { FigureComparison } from '@shared/plan/variants/run-comparison'
 import { blocksOf } from '@shared/result/document'
+import { describeComparison } from '@shared/result/studies/comparison'
 import { seededRandom } from '@shared/stats/random'
 import { figureDesign } from '../../../src-main/analysis/comparison/figures'
 import { htmlOf } from '../../../src-main/report/html'

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Tolerance } from '@shared/run/gate'
 import type { Report } from '@shared/run/report'
+import type { Tolerance } from '@shared/run/studies/gate'
 import { drawnGates } from '../../bench/gate/draw'
 
 const recorded = <Name extends string>(file: string): Record<Name, Report[]> =>

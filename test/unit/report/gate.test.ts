@@ -2,18 +2,18 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { describeGate, gateSummary, reasonsOf } from '@shared/result/gate'
-import type { RepeatModel } from '@shared/result/repeat'
-import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/gate'
+import { describeGate, gateSummary, reasonsOf } from '@shared/result/studies/gate'
+import type { RepeatModel } from '@shared/result/studies/repeat'
 import type { ExpectationResult, Report } from '@shared/run/report'
+import { type Baseline, canChange, type GatedPlan, gatePlan, worst } from '@shared/run/studies/gate'
 import { tellGitHub } from '../../../src-main/cli/github'
 import { toleranceOptions } from '../../../src-main/cli/tolerance'
 import { baselineOf, formatBaselines, parseBaselines } from '../../../src-main/engine/repeat/baseline'
 import { renderGateJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
+import { newFolder } from '../../folder'
 import { schemaProblems } from './junit-schema'
 import { repeated, runOf } from './repeated'
-import { newFolder } from '../../folder'
 
 /** Reads `--worse-by` and `--least-difference`. */
 const toleranceOf = (worseBy: string | undefined, least: string) => ({

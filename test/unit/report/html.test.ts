@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
-import type { ScoredDiagnosis } from '@shared/run/diagnosis'
+import type { ScoredDiagnosis } from '@shared/run/figures/diagnosis'
 import { htmlOf, renderHtml } from '../../../src-main/report/html'
 import { changed, model } from './model'
 import { textOfHtml } from './read-back'

@@ -1,6 +1,6 @@
 /** A summary says where the lab has killed a process or closed a connection. */
 import { expect, it } from 'vitest'
-import type { EventDetails } from '@shared/run/event'
+import type { EventDetails } from '@shared/run/records/event'
 import { interventionsOf } from '../../../src-main/analysis/judge/interventions'
 import { summaryOf } from '../../../src-main/cli/summary'
 import { changed } from './model'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { layOut, type Violation, violationLines } from '@shared/run/lanes'
+import { layOut, type Violation, violationLines } from '@shared/result/charts/violation-lanes'
 import { cas, del, get, put, unknown } from '../judge/operations'
 
 const violation = (operations: Violation['operations'], longest_order: number[] = []): Violation => ({

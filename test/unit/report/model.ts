@@ -1,5 +1,5 @@
 /** A run as the judge could have found it: five nodes, the leader crashes at 17 s and a link is slow later on. */
-import type { ResponseMs } from '@shared/run/response'
+import type { ResponseMs } from '@shared/run/figures/response'
 import type { ReportModel, Timeline } from '@shared/run/report'
 import { seededRandom } from '@shared/stats/random'
 

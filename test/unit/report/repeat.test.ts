@@ -1,9 +1,9 @@
 /** The result of a repeat: how often the plan held, the spread of each expectation, and its reports. */
 import { describe, expect, it } from 'vitest'
-import { repeatFormatNames } from '@shared/result/formats'
 import { blocksOf } from '@shared/result/document'
-import { describeRepeat, type RepeatModel } from '@shared/result/repeat'
-import { compareRepeats, describeRepeatComparison, repeatOfOne } from '@shared/result/repeat-comparison'
+import { repeatFormatNames } from '@shared/result/formats'
+import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
+import { compareRepeats, describeRepeatComparison, repeatOfOne } from '@shared/result/studies/repeat-comparison'
 import { renderDocument, renderRepeat } from '../../../src-main/report/formats'
 import { schemaProblems } from './junit-schema'
 import { model } from './model'

@@ -1,6 +1,6 @@
 /** Repeats with known values, for the tests of what is made from them. */
-import { type RepeatModel, trackOf } from '@shared/result/repeat'
-import { repeatOf } from '@shared/result/repeat-summary'
+import { type RepeatModel, trackOf } from '@shared/result/studies/repeat'
+import { repeatOf } from '@shared/result/studies/repeat-summary'
 import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
 import { changed, model } from './model'
 

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { gatePlan } from '@shared/run/gate'
+import { gatePlan } from '@shared/run/studies/gate'
 import { LIST_FILE } from '../../../src-main/output/ownership'
 import { areWritable } from '../../../src-main/output/write'
 import { GATE_FILES, saveGate } from '../../../src-main/report/save-gate'

@@ -5,12 +5,12 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { inEnglish } from '@shared/languages/text'
-import { settingsToPaste } from '@shared/result/settings-to-paste'
-import { settingsBlocks } from '@shared/result/configurations'
-import { markdownOf } from '../../../src-main/report/markdown'
+import { settingsBlocks } from '@shared/result/studies/configurations'
+import { settingsToPaste } from '@shared/result/studies/settings-to-paste'
+import { linesOf } from '../../../src-main/cli/summary'
 import { csvOf } from '../../../src-main/report/csv'
 import { htmlOf } from '../../../src-main/report/html'
-import { linesOf } from '../../../src-main/cli/summary'
+import { markdownOf } from '../../../src-main/report/markdown'
 import { compared } from './compared'
 
 const settingsFor = (heartbeatMs: number, shortest: number, longest: number) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { timelineChart } from '@shared/result/timeline'
+import { timelineChart } from '@shared/result/charts/timeline'
 import type { Timeline } from '@shared/run/report'
 import { timelineSvg } from '../../../src-main/report/timeline-svg'
 import { timelineText } from '../../../src-main/report/timeline-text'

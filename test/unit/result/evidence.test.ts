@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { type Block, blocksOf } from '@shared/result/document'
 import { describeRun } from '@shared/result/describe'
+import { type Block, blocksOf } from '@shared/result/document'
 import { evidenceText, placeText } from '@shared/result/sections/causes'
-import type { Finding } from '@shared/run/diagnosis'
+import type { Finding } from '@shared/run/figures/diagnosis'
 import { changed, model } from '../report/model'
 
 it('evidence has its unit and the baseline', () => {

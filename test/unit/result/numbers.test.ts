@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { count, duration, moment, rate, share } from '@shared/result/numbers'
 import { atPrecision } from '@shared/result/outcome'
-import type { Goodput } from '@shared/run/goodput'
+import { count, duration, moment, rate, share } from '@shared/result/words/numbers'
+import type { Goodput } from '@shared/run/figures/goodput'
 
 it('durations have their unit and only significant digits', () => {
   expect([0, 0.31, 1.42, 31.8, 310, 999.4, 2_604, 12_400, 60_000, 125_000, -20, -4_850, null].map(duration)).toEqual([

@@ -1,7 +1,7 @@
 // The latency of one operation, which the judge and the live figures share.
 import { expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import { latencyOf } from '@shared/run/latency'
+import { latencyOf } from '@shared/run/figures/latency'
 import { noDescriptions } from '@shared/system/in-plan'
 
 const planWith = (load: string) =>

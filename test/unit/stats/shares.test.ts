@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { shareInterval } from '@shared/result/repeat-summary'
+import { shareInterval } from '@shared/result/studies/repeat-summary'
 
 /** From SciPy 1.17: `binomtest(count, of).proportion_ci()`. */
 it.each([

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import type { Comparison } from '@shared/run/comparison'
+import type { Comparison } from '@shared/run/studies/comparison'
 import { migrations } from '../../../src-main/store/migrations'
 import { recordedIds } from '../../../src-main/store/recorded-ids'
 import { openStore, type Store } from '../../../src-main/store/store'

@@ -1,7 +1,7 @@
 /** A small run with every kind of record, for the store's tests. */
 import { build } from 'hdr-histogram-js'
-import type { LoadInterval, NodeSample, RunEvent } from '@shared/run/event'
-import type { OperationRecord } from '@shared/run/operation'
+import type { LoadInterval, NodeSample, RunEvent } from '@shared/run/records/event'
+import type { OperationRecord } from '@shared/run/records/operation'
 import type { RunClosing, RunHeader, RunRecords } from '../../../src-main/store/records'
 
 export const header = (run: string, startedWallMs = 1_700_000_000_000): RunHeader => ({

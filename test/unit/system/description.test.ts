@@ -1,13 +1,13 @@
 /** Descriptions of systems: what is read, how placeholders are filled in, and what the errors say. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { inRoot } from '../../../src-main/setup/places.mjs'
 import { parseSystem } from '../../../src-main/engine/plans'
+import { inRoot } from '../../../src-main/setup/places.mjs'
 import type { Description } from '../../../src-shared/system/description'
 import { parseDescription } from '../../../src-shared/system/parse'
-import { commandOf } from '../../../src-shared/system/command'
-import { fill, patternFor, type Scene } from '../../../src-shared/system/placeholders'
-import { fieldOf } from '../../../src-shared/system/settings'
+import { fieldOf } from '../../../src-shared/system/sections/settings'
+import { commandOf } from '../../../src-shared/system/texts/command'
+import { fill, patternFor, type Scene } from '../../../src-shared/system/texts/placeholders'
 
 const valid = `
 system: 1

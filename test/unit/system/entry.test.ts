@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
-import { systemEntryOf, trustVersion } from '../../../src-main/engine/systems/described/located'
+import { systemEntryOf, trustVersion } from '../../../src-main/engine/systems/described/loading/located'
 import { newFolder } from '../../folder'
 
 const folder = newFolder()

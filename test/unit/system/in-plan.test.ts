@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { applyEdit } from '@shared/plan/editing/edit'
+import { fixesOf } from '@shared/plan/editing/fix'
+import { parsePlan } from '@shared/plan/parse'
 import { noDescriptions } from '@shared/system/in-plan'
 import { portable, systemsFrom } from '../../../src-main/engine/plans'
-import { fixesOf } from '@shared/plan/fix'
-import { applyEdit } from '@shared/plan/edit'
-import { parsePlan } from '@shared/plan/parse'
 import { newFolder } from '../../folder'
 
 const DESCRIPTION = `system: 1

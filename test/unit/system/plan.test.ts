@@ -8,7 +8,7 @@ import { inRoot } from '../../../src-main/setup/places.mjs'
 import type { Attempt } from '../../../src-main/workload/attempt'
 import { describedApi } from '../../../src-main/workload/described-api'
 import { parsePlan } from '../../../src-shared/plan/parse'
-import { type OperationRecord, READ_BACK } from '../../../src-shared/run/operation'
+import { type OperationRecord, READ_BACK } from '../../../src-shared/run/records/operation'
 import { SHIPPED_SYSTEMS } from '../../../src-shared/system/shipped'
 
 const planWith = (cluster: string, rest = ''): string => `faultline: 1

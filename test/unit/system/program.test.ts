@@ -1,9 +1,9 @@
 /** Client programs: what their answers mean, and what is said about a program that breaks the protocol. */
 import { tmpdir } from 'node:os'
 import { afterEach, expect, it } from 'vitest'
-import { readAnswer } from '../../../src-shared/system/program'
 import { ClientPrograms } from '../../../src-main/workload/client-programs'
 import { programApi } from '../../../src-main/workload/program-api'
+import { readAnswer } from '../../../src-shared/system/client/program'
 import { parseDescription } from '../../../src-shared/system/parse'
 
 const waiting = new Map([

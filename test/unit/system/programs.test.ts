@@ -2,8 +2,8 @@
 import { chmodSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { findPrograms, replacementsIn } from '../../../src-main/engine/systems/described/commands'
-import { expectVersions } from '../../../src-main/engine/systems/described/versions'
+import { expectVersions } from '../../../src-main/engine/systems/described/loading/versions'
+import { findPrograms, replacementsIn } from '../../../src-main/engine/systems/described/nodes/commands'
 import { parseDescription } from '../../../src-shared/system/parse'
 import { newFolder } from '../../folder'
 

@@ -8,7 +8,7 @@ import { visible, visibleLines } from '@shared/visible'
 import { trustedDescription } from '../../../src-main/cli/trust'
 import { sha256Of } from '../../../src-main/engine/plans'
 import { dataFolder } from '../../../src-main/engine/processes/paths'
-import { isTrusted, trust } from '../../../src-main/engine/systems/described/trust'
+import { isTrusted, trust } from '../../../src-main/engine/systems/described/loading/trust'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 

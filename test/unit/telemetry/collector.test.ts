@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { OperationRecord } from '@shared/run/operation'
-import type { NodeRequest, TraceRecord } from '@shared/run/trace'
+import type { OperationRecord } from '@shared/run/records/operation'
+import type { NodeRequest, TraceRecord } from '@shared/run/records/trace'
 import { TraceCollector } from '../../../src-main/engine/telemetry/collector'
 
 const RUN_HALF = '00112233445566aa'

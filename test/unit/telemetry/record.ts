@@ -2,7 +2,7 @@
  * A write that leader n2 and follower n1 have on disk, and that follower n3 has not confirmed. Times are in µs since
  * the origin.
  */
-import type { TraceRecord } from '@shared/run/trace'
+import type { TraceRecord } from '@shared/run/records/trace'
 
 export const TRACE = '0af7651916cd43dd8448eb211c80319c'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { formatOperation } from '@shared/run/history'
-import type { Operation } from '@shared/run/operation'
+import { formatOperation } from '@shared/run/records/history'
+import type { Operation } from '@shared/run/records/operation'
 import { parseHistory } from './parse-history'
 
 const get = {

@@ -1,7 +1,7 @@
 /** The load generator against a real server whose requests need a login. */
 import { expect, it, onTestFinished } from 'vitest'
-import { SETUP_PAUSE_MS } from '@shared/plan/loads'
-import type { OperationRecord } from '@shared/run/operation'
+import { SETUP_PAUSE_MS } from '@shared/plan/load/loads'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { ClientGroups, loadWorkload } from '../../../src-main/workload/groups'
 import { type GeneratorHealth, Outbox } from '../../../src-main/workload/outbox'
 import type { WorkloadConfig } from '../../../src-main/workload/protocol'

@@ -1,7 +1,7 @@
 // Requests that wait beyond their read timeout. The server is real, and answers only when the test says so.
 import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
-import type { LongWait } from '@shared/run/impact'
+import type { LongWait } from '@shared/run/figures/impact'
 import { LongWaits } from '../../../src-main/workload/long-waits'
 import { until } from '../../until'
 import { serviceOf, usersOf, workloadOf } from './named-setup'

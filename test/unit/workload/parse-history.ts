@@ -1,5 +1,5 @@
-import { readHistory, sortByStart } from '@shared/run/history'
-import type { Operation } from '@shared/run/operation'
+import { readHistory, sortByStart } from '@shared/run/records/history'
+import type { Operation } from '@shared/run/records/operation'
 
 /**
  * @returns the operations of a whole `history.jsonl` by ascending `start_ns`, or the error in its first malformed line

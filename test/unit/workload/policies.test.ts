@@ -1,12 +1,12 @@
 /** Client policies against small real servers: the requests that they send, and the outcomes of operations. */
 import { setTimeout as after } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
-import { backoffMs, type ClientPolicies, longestOperationMs } from '@shared/plan/client'
+import { backoffMs, type ClientPolicies, longestOperationMs } from '@shared/plan/load/client'
+import { encodeCommand } from '../../../src-main/node/state/command'
+import { StateMachine } from '../../../src-main/node/state/machine'
 import { createClient, type Client } from '../../../src-main/workload/client'
 import type { ClientRequest } from '../../../src-main/workload/outcome'
 import { RateLimiter } from '../../../src-main/workload/policies/limits'
-import { encodeCommand } from '../../../src-main/node/state/command'
-import { StateMachine } from '../../../src-main/node/state/machine'
 import { keyValueServer, reply, serve, type Call, type TestServer } from '../../integration/workload/servers'
 
 const servers: TestServer[] = []

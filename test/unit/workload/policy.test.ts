@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import type { OperationKind, OperationRecord } from '@shared/run/records/operation'
 import type { Attempt } from '../../../src-main/workload/attempt'
 import { createLeaderBelief } from '../../../src-main/workload/client'
 import { faultlineApi } from '../../../src-main/workload/faultline-api'
 import { LastKnownValues } from '../../../src-main/workload/register'
 import { Sessions } from '../../../src-main/workload/sessions'
-import type { OperationKind, OperationRecord } from '@shared/run/operation'
 
 const { verdictOf, redirectOf } = faultlineApi
 const moments = { begunNs: 1, startNs: 1, endNs: 2 }

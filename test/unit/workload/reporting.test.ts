@@ -1,11 +1,11 @@
 import { decodeFromCompressedBase64 } from 'hdr-histogram-js'
 import { describe, expect, it } from 'vitest'
 import type { LoadSettings } from '@shared/plan/plan'
-import type { OperationRecord } from '@shared/run/operation'
-import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../../src-main/workload/protocol'
+import type { OperationRecord } from '@shared/run/records/operation'
 import { readConfig } from '../../../src-main/workload/config'
-import { Outbox } from '../../../src-main/workload/outbox'
 import { LoadIntervals } from '../../../src-main/workload/intervals'
+import { Outbox } from '../../../src-main/workload/outbox'
+import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../../../src-main/workload/protocol'
 
 const S = 1e9
 

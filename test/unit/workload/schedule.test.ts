@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LoadSettings } from '@shared/plan/plan'
-import type { LoadChange } from '@shared/run/load-change'
+import type { LoadChange } from '@shared/run/records/load-change'
 import { Arrivals, type ArrivalSettings } from '../../../src-main/workload/arrivals'
 import { RequestSchedule, type ScheduledRequest, shortestValueBytesOf } from '../../../src-main/workload/schedule'
-import { scheduledRequests } from '../../scheduled-requests'
 import { checkValue, makeValue, shortestValueBytes } from '../../../src-main/workload/value'
+import { scheduledRequests } from '../../scheduled-requests'
 
 const load: LoadSettings = {
   name: 'client',

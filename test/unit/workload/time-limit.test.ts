@@ -1,6 +1,6 @@
 // A time limit is the time limit, whichever way a request takes. The servers are real, and don't answer.
 import { afterEach, expect, it } from 'vitest'
-import type { ClientPolicies } from '@shared/plan/client'
+import type { ClientPolicies } from '@shared/plan/load/client'
 import { createClient, type Client } from '../../../src-main/workload/client'
 import type { ClientRequest, Settled } from '../../../src-main/workload/outcome'
 import { reply, serve, type TestServer } from '../../integration/workload/servers'

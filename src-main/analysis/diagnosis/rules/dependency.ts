@@ -4,7 +4,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { Cause, Evidence } from '@shared/run/diagnosis'
+import type { Cause, Evidence } from '@shared/run/figures/diagnosis'
 import type { Baseline } from '../baseline'
 import type { DependencySecond } from '../dependencies'
 import type { Rule, RuleContext, Sign } from '../rule'

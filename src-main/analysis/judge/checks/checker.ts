@@ -1,7 +1,7 @@
-/** The part of a check that judges the history. `src-shared/plan/data-checks.ts` declares the checks. */
+/** The part of a check that judges the history. `src-shared/plan/expectations/data-checks.ts` declares the checks. */
 import type { Plan } from '@shared/plan/plan'
-import type { Violation } from '@shared/run/lanes'
-import type { RegisterRecord } from '@shared/run/operation'
+import type { Violation } from '@shared/result/charts/violation-lanes'
+import type { RegisterRecord } from '@shared/run/records/operation'
 import type { CheckOptions } from '../linearizability/check'
 import type { TimedRun } from '../timed-run'
 

@@ -1,7 +1,7 @@
 /** The check `linearizable`. The search itself is in `../linearizability`. */
 import { message } from '@shared/languages/message'
-import type { VerdictResult } from '@shared/plan/data-checks'
-import type { OperationsByKey, RegisterRecord } from '@shared/run/operation'
+import type { VerdictResult } from '@shared/plan/expectations/data-checks'
+import type { OperationsByKey, RegisterRecord } from '@shared/run/records/operation'
 import { checkKeys, LinearizabilityCheck, type LinearizabilityResult } from '../linearizability/check'
 import { prefixUntil } from '../linearizability/shrink'
 import type { Checker, History } from './checker'

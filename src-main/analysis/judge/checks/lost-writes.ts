@@ -16,7 +16,7 @@
  * lost. This finds fewer violations than the linearizability search, but every write it reports is lost.
  */
 import { has } from '@shared/plan/capabilities'
-import { READ_BACK, type RegisterRecord } from '@shared/run/operation'
+import { READ_BACK, type RegisterRecord } from '@shared/run/records/operation'
 import { firstIndex } from '@shared/stats/search'
 import { hasLeaders } from '../leadership'
 import { step, type Value } from '../linearizability/register'

@@ -3,10 +3,9 @@
  * trainee did.
  */
 import { message } from '@shared/languages/message'
-import { ACTION_ID, drillSectionOf, SHED_FACTOR } from '@shared/plan/drill'
-import { totalRatePerS } from '@shared/plan/loads'
+import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
-import { isRightFor, kindOf, type ScoredDiagnosis, type TruthRow } from '@shared/run/diagnosis'
+import { ACTION_ID, drillSectionOf, SHED_FACTOR } from '@shared/plan/templates/drill'
 import {
   type Debrief,
   type DrillEntry,
@@ -16,9 +15,10 @@ import {
   meantCause,
   type PartScore,
   type Signal,
-} from '@shared/run/drill'
+} from '@shared/run/drills/drill'
+import { isRightFor, kindOf, type ScoredDiagnosis, type TruthRow } from '@shared/run/figures/diagnosis'
+import { objectiveOf } from '@shared/run/figures/slo'
 import type { Report } from '@shared/run/report'
-import { objectiveOf } from '@shared/run/slo'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
 import { newLeaders } from '../leadership'

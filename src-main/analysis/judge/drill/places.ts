@@ -1,9 +1,9 @@
 /** Where the faults of a drill acted, and how well a trainee has named these places. */
 import type { Plan } from '@shared/plan/plan'
-import { namedServices } from '@shared/plan/service-names'
-import { callLinks, entryNodes, memberLinks } from '@shared/plan/services'
-import type { TruthRow } from '@shared/run/diagnosis'
-import { endsOf } from '@shared/run/impact'
+import { namedServices } from '@shared/plan/topology/service-names'
+import { callLinks, entryNodes, memberLinks } from '@shared/plan/topology/services'
+import type { TruthRow } from '@shared/run/figures/diagnosis'
+import { endsOf } from '@shared/run/figures/impact'
 
 const CLIENT = 'client'
 

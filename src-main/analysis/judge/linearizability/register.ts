@@ -1,5 +1,5 @@
 /** The sequential specification of a key: a register that is absent at first. */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 
 /** null = key absent */
 export type Value = string | null

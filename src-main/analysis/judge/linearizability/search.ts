@@ -12,7 +12,7 @@
  * changes the state to one that an answer shows, and equal unknown operations come in the order of their calls. The
  * search tries only such orders. Otherwise it would try every subset of the unknown operations.
  */
-import type { Operation } from '@shared/run/operation'
+import type { Operation } from '@shared/run/records/operation'
 import { firstIndex } from '@shared/stats/search'
 import { isBlind, step, type Value } from './register'
 

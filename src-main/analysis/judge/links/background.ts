@@ -4,7 +4,7 @@
  * The lab adds no header to trace requests, so the evidence is time. One sign alone proves nothing: a service may make a
  * call for a user after it has answered, a constant load has a rhythm too, and a readiness check may be a real request.
  */
-import { isNamedAsCheck } from '@shared/run/health-checks'
+import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { median } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
 import { clip, type Interval, lengthMs, merged } from '../intervals'

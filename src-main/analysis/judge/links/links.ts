@@ -1,6 +1,6 @@
 /** The calls, connections and bytes on each link between services, for each request of a user. */
 import type { Plan } from '@shared/plan/plan'
-import type { LinkPeriod, LinkResult, LinkSeries, SeenTimeout } from '@shared/run/impact'
+import type { LinkPeriod, LinkResult, LinkSeries, SeenTimeout } from '@shared/run/figures/impact'
 import type { Timeline } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'

@@ -4,7 +4,7 @@
  * The calls that were given up don't tell, because a retry may succeed at once on another replica. So all calls are
  * counted, and compared with those that the same requests cause in the baseline.
  */
-import { endsOf, type SeenTimeout } from '@shared/run/impact'
+import { endsOf, type SeenTimeout } from '@shared/run/figures/impact'
 import type { Interval } from '../intervals'
 import { requestsIn } from '../requests'
 import { countIn } from './seen'

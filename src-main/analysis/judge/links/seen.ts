@@ -1,7 +1,7 @@
 /** What the lab saw on each link between services, and when it could not see everything. */
 import { linksOfCalls } from '@shared/film/film'
 import type { Plan, PlanService } from '@shared/plan/plan'
-import type { LinkPeriod } from '@shared/run/impact'
+import type { LinkPeriod } from '@shared/run/figures/impact'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
 import { ascending } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'

@@ -6,7 +6,7 @@
  */
 import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
-import type { SeenTimeout } from '@shared/run/impact'
+import type { SeenTimeout } from '@shared/run/figures/impact'
 import { median } from '@shared/stats/quantiles'
 import { firstIndex } from '@shared/stats/search'
 import type { FaultFinding } from '../faults'

@@ -1,5 +1,5 @@
 /** When the processes of services ended, and when they were ready again. */
-import type { ServiceFact } from '@shared/run/service-facts'
+import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { Interval } from '../intervals'
 import type { TimedRun } from '../timed-run'
 import type { Scene } from './scene'

@@ -3,9 +3,9 @@
  * thresholds in this folder only decide what is worth a sentence.
  */
 import type { Plan } from '@shared/plan/plan'
-import type { ProcessLogs } from '@shared/run/logs'
+import { rankOf, type ServiceFact, type ServiceFacts } from '@shared/run/figures/service-facts'
+import type { ProcessLogs } from '@shared/run/records/logs'
 import type { FaultResult, ReportModel } from '@shared/run/report'
-import { rankOf, type ServiceFact, type ServiceFacts } from '@shared/run/service-facts'
 import { type Interval, roundToUs } from '../intervals'
 import type { NodeSpan } from '../leadership'
 import type { SeenLink } from '../links/seen'

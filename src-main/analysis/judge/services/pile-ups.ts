@@ -1,7 +1,7 @@
 /** Finds where requests, calls or new connections piled up, compared with their peak in the baseline. */
-import { isIn } from '@shared/run/fault-spans'
-import { endsOf } from '@shared/run/impact'
-import type { ServiceFact } from '@shared/run/service-facts'
+import { isIn } from '@shared/run/figures/fault-spans'
+import { endsOf } from '@shared/run/figures/impact'
+import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { ascending } from '@shared/stats/quantiles'
 import { type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'

@@ -1,6 +1,6 @@
 /** What the files of this folder find their facts in. */
 import type { Plan } from '@shared/plan/plan'
-import type { ProcessLogs } from '@shared/run/logs'
+import type { ProcessLogs } from '@shared/run/records/logs'
 import type { FaultRecord, FaultResult, Timeline } from '@shared/run/report'
 import type { Interval } from '../intervals'
 import type { NodeSpan } from '../leadership'

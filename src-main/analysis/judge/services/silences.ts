@@ -5,9 +5,9 @@
  * connections, and the caller ran. Traffic other than HTTP is read every 200 ms, which limits the precision of its times.
  */
 import type { PlanService } from '@shared/plan/plan'
-import { isIn } from '@shared/run/fault-spans'
-import { endsOf } from '@shared/run/impact'
-import type { ServiceFact } from '@shared/run/service-facts'
+import { isIn } from '@shared/run/figures/fault-spans'
+import { endsOf } from '@shared/run/figures/impact'
+import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { inForce } from '../faults'
 import { clip, gapsBetween, type Interval, lengthMs } from '../intervals'
 import { countIn, type SeenLink } from '../links/seen'

@@ -5,7 +5,7 @@
  * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
 import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
-import type { CallEnding } from '@shared/run/calls'
+import type { CallEnding } from '@shared/run/records/calls'
 import type { Ending } from '../../processes/sockets'
 import { ByteFilter, type Filter, type FilterOutput, isHalfClose, monotonicNs, msSince, type SeenCall } from './filter'
 import type { Answer, MessageReader, Protocol, Request } from './protocols/protocol'

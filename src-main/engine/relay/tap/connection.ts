@@ -10,7 +10,7 @@
  * its connection reaches the service when an empty channel has passed the proxy.
  */
 import type { Socket } from 'node:net'
-import type { ClosingReason } from '@shared/run/interventions'
+import type { ClosingReason } from '@shared/run/figures/interventions'
 import { close, type Ending, pass } from '../../processes/sockets'
 import type { ProxyLoops } from '../proxy-loops'
 import type { Filter, FilterOutput } from './filter'

@@ -1,5 +1,5 @@
 /** Watches a connection at the caller's end, and records its calls. This file has what works for any protocol. */
-import type { LinkCall } from '@shared/run/calls'
+import type { LinkCall } from '@shared/run/records/calls'
 import type { Ending } from '../../processes/sockets'
 
 /** All data of a connection passes its filter. */

@@ -1,7 +1,7 @@
 /** The messages between the engine and a tap, which runs in the relay process or in a process that holds fixed ports. */
 import type { HookSetting } from '@shared/plan/faults/call-hook'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
-import type { ClosingReason } from '@shared/run/interventions'
+import type { ClosingReason } from '@shared/run/figures/interventions'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export interface TapConfig {
   /** origin of the run on CLOCK_MONOTONIC, ns, as a decimal string; null = no run, so nothing is recorded */

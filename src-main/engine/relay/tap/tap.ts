@@ -1,7 +1,7 @@
 /** The tap: owns the addresses of links to services, carries their connections, and reports what passes. */
 import type { FaultDefinition } from '@shared/plan/faults/fault'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
-import type { LinkCall, LinkTraffic } from '@shared/run/calls'
+import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import type { GateSetting } from '../gate'
 import type { Holder } from '../holder'
 import { Address, type Replica } from './address'

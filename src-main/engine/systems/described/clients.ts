@@ -1,10 +1,10 @@
 /** How clients use a described system: what the load generator gets, and the engine's own check that a node serves. */
 import type { PlanService } from '@shared/plan/plan'
-import { addressText } from '@shared/system/addresses'
-import { type DescribedClient, requestsOf } from '@shared/system/client'
+import { type DescribedClient, requestsOf } from '@shared/system/client/client'
 import type { NamedClient, NamedWorkload } from '@shared/system/named/request'
-import { fill, type Scene } from '@shared/system/placeholders'
-import { variablesIn } from '@shared/system/secrets'
+import { addressText } from '@shared/system/sections/addresses'
+import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { variablesIn } from '@shared/system/texts/secrets'
 import { type Client, createClient } from '../../../workload/client'
 import { ClientPrograms } from '../../../workload/client-programs'
 import { describedApi } from '../../../workload/described-api'
@@ -12,7 +12,7 @@ import { prepareNamed } from '../../../workload/named/prepare'
 import { programApi } from '../../../workload/program-api'
 import type { ClientAccess, ClusterContext } from '../../cluster/system'
 import type { Lab } from '../../lab'
-import { startable } from './commands'
+import { startable } from './nodes/commands'
 
 const ANSWER_WITHIN_MS = 1_000
 const PROBE = { key: 'faultline-ready', value: 'ready' }

@@ -1,5 +1,5 @@
 /** Reads the status and the metrics of an etcd member, and finds the events that explain a new status. */
-import type { Role, RunEvent } from '@shared/run/event'
+import type { Role, RunEvent } from '@shared/run/records/event'
 import { ask as askHttp } from '../../processes/http'
 
 export interface MemberStatus {
@@ -16,20 +16,20 @@ export interface MemberStatus {
  *
  * @param own etcd's id of this member
  * @param before its last status; null = this is the first
- * @param nameOf returns the name of a member by etcd's id, or null if it is not known yet
+ * @param memberName returns the name of a member by etcd's id, or null if it is not known yet
  */
 export function statusIn(
   body: Record<string, unknown>,
   own: string,
   before: MemberStatus | null,
-  nameOf: (memberId: string) => string | null,
+  memberName: (memberId: string) => string | null,
 ): MemberStatus {
   const leaderId = typeof body['leader'] === 'string' && body['leader'] !== '0' ? body['leader'] : null
   const numberOf = (field: string): number => Number(body[field] ?? 0)
   return {
     role: leaderId === own ? 'leader' : leaderId === null ? roleWithoutLeader(before) : 'follower',
     term: numberOf('raftTerm'),
-    leader: leaderId && nameOf(leaderId),
+    leader: leaderId && memberName(leaderId),
     commit: numberOf('raftIndex'),
     applied: numberOf('raftAppliedIndex'),
   }

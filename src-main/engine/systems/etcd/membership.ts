@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { AdminBody } from '@shared/plan/faults/operator'
-import { votersOf } from '@shared/plan/outage'
-import { innerOf, type RunEvent } from '@shared/run/event'
+import { votersOf } from '@shared/plan/targets/outage'
+import { innerOf, type RunEvent } from '@shared/run/records/event'
 import type { NodeProcess } from '../../cluster/node-process'
 import type { ClusterContext, OperatorAnswer } from '../../cluster/system'
 import { ask, type GatewayAnswer } from './gateway'
@@ -42,7 +42,7 @@ export class Membership {
     clearInterval(this.timer)
   }
 
-  nameOf(memberId: string): string | null {
+  memberName(memberId: string): string | null {
     return this.names.get(memberId) ?? null
   }
 

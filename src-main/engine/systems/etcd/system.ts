@@ -6,10 +6,10 @@ import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { connect } from 'node:tls'
-import { votersOf } from '@shared/plan/outage'
-import type { InnerSample } from '@shared/run/event'
-import { usageOf } from '../../../platform'
+import { votersOf } from '@shared/plan/targets/outage'
+import type { InnerSample } from '@shared/run/records/event'
 import type { NodeReport } from '../../../node/protocol'
+import { usageOf } from '../../../platform'
 import type { NodePorts } from '../../cluster/mesh'
 import { type NodeProcess, raftWith } from '../../cluster/node-process'
 import { httpReadiness } from '../../cluster/readiness'
@@ -19,8 +19,8 @@ import type { PingProtocol } from '../../probes/round-trips'
 import { connectTo } from '../../processes/ports'
 import { hasExited } from '../../processes/processes'
 import { LinkProcess } from '../links/link-process'
-import type { EtcdMember } from './links'
 import { ask } from './gateway'
+import type { EtcdMember } from './links'
 import {
   changesBetween,
   longestFsyncMs,
@@ -184,7 +184,9 @@ class Etcd implements System<ChildProcess> {
       if (answer.ok) {
         const memberId = (answer.body['header'] as { member_id: string }).member_id
         this.membership.learn(memberId, id)
-        const status = statusIn(answer.body, memberId, last?.status ?? null, (other) => this.membership.nameOf(other))
+        const status = statusIn(answer.body, memberId, last?.status ?? null, (other) =>
+          this.membership.memberName(other),
+        )
         if (last === null) own.report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
         const changedNs: number =
           seenNs ?? (last === null ? atNs : (Math.min(atNs, Math.max(last.atNs, this.acknowledgedNs)) + atNs) / 2)

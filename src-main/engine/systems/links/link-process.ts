@@ -1,5 +1,5 @@
 /** Starts the process that gives each link between nodes its own proxy, and keeps what it reports about them. */
-import type { LinkSample } from '@shared/run/event'
+import type { LinkSample } from '@shared/run/records/event'
 import { Forwarder } from '../../cluster/forwarder'
 import type { LinkedNode, LinksConfig, LinksReport } from './protocol'
 

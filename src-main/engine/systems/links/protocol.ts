@@ -3,7 +3,7 @@
  * an etcd cluster, or the router of a described system.
  */
 import type { Message } from '@shared/languages/text'
-import type { LinkSample } from '@shared/run/event'
+import type { LinkSample } from '@shared/run/records/event'
 
 /** `peer`: where the links to this node end */
 export interface LinkedNode {

@@ -3,7 +3,7 @@
  * direction.
  */
 import { connect, type Socket } from 'node:net'
-import type { LinkSample } from '@shared/run/event'
+import type { LinkSample } from '@shared/run/records/event'
 import { medianOf } from '@shared/stats/quantiles'
 import { FRAME_HEADER_BYTES, FrameType, FrameWriter } from '../../../node/peers/frame'
 import { encodeHello } from '../../../node/peers/hello'

@@ -3,7 +3,7 @@
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
 import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { clock, count, duration } from '@shared/result/numbers'
+import { clock, count, duration } from '@shared/result/words/numbers'
 import { t } from '../../../i18n'
 import NoticeBar from '../../../parts/NoticeBar.vue'
 import { drills } from '../../../stores/drills'

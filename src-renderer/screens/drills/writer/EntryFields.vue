@@ -3,9 +3,9 @@
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import type { Entry } from '@shared/plan/drill-form'
+import type { Entry } from '@shared/plan/editing/drill-form'
 import { catalogue } from '@shared/plan/faults/catalogue'
-import { linkNames } from '@shared/plan/services'
+import { linkNames } from '@shared/plan/topology/services'
 import { writer } from '../../../stores/drillWriter'
 import FormField from './FormField.vue'
 

@@ -1,7 +1,7 @@
 /** Texts of drills. The debrief is part of the result, so its texts are in `../debriefs.ts`. */
-import type { DrillAction } from '../../../plan/drill'
-import type { Cause } from '../../../run/diagnosis'
-import type { ServiceCause } from '../../../run/drill'
+import type { DrillAction } from '../../../plan/templates/drill'
+import type { ServiceCause } from '../../../run/drills/drill'
+import type { Cause } from '../../../run/figures/diagnosis'
 import { plural } from '../grammar'
 
 export const drills = {

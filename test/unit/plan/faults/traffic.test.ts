@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { expand, substitute } from '@shared/plan/expand'
 import { parsePlan } from '@shared/plan/parse'
 import type { Call } from '@shared/plan/schedule'
-import { loadChange } from '@shared/run/load-change'
+import { loadChange } from '@shared/run/records/load-change'
 import { noDescriptions } from '@shared/system/in-plan'
 
 function read(entry: string) {

@@ -1,0 +1,21 @@
+/** Remembers the links that no request used in the last `system try`, so that a first plan spends no time on them. */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { replaceFile } from '../../../../output/write'
+import type { DataFolder } from '../../../processes/paths'
+import { versionOf } from '../loading/trust'
+
+export function rememberUnusedLinks(data: DataFolder, file: string, text: string, links: readonly string[]): void {
+  const record = recordOf(data, file, text)
+  mkdirSync(dirname(record), { recursive: true, mode: 0o700 })
+  replaceFile(record, links.map((link) => `${link}\n`).join(''))
+}
+
+/** Returns null if this text of the description has not been tried. */
+export function unusedLinksOf(data: DataFolder, file: string, text: string): string[] | null {
+  const record = recordOf(data, file, text)
+  return existsSync(record) ? readFileSync(record, 'utf8').split('\n').filter(Boolean) : null
+}
+
+const recordOf = (data: DataFolder, file: string, text: string): string =>
+  join(data.root, 'unused-links', versionOf(file, text))

@@ -1,0 +1,41 @@
+/** Derives from a description of services what the lab has to connect. */
+import type { PlanService } from '@shared/plan/plan'
+import { callLinks, memberLinks } from '@shared/plan/topology/services'
+import { type Description, namedRequestsOf, type ServiceCall } from '@shared/system/description'
+import { addressName } from '@shared/system/texts/scenes'
+import type { WantedAddress, Wiring } from '../../../cluster/mesh'
+
+/** Names the address at which the router passes on a connection that a caller has opened to a member's public port. */
+export const routedAddress = (from: string, member: string): string => addressName(from, member, '*')
+
+export function wiringOf(description: Description, services: readonly PlanService[]): Wiring {
+  const planned = (name: string): PlanService => services.find((service) => service.name === name)!
+  const asked = new Set(namedRequestsOf(description).map(({ to }) => to))
+
+  function addressesOf(caller: string, from: string, { to, port, each }: ServiceCall): WantedAddress[] {
+    const { nodes, isLed, speaks } = planned(to)
+    const common = { link: `${caller}->${to}`, speaks, from, followsLeader: false, port: null }
+    return [
+      { ...common, name: addressName(from, to), nodes, followsLeader: isLed, port },
+      ...nodes.flatMap((node) => [
+        ...each.map((portName) => ({ ...common, name: addressName(from, node, portName), nodes: [node], portName })),
+        ...(isLed ? [{ ...common, name: routedAddress(from, node), nodes: [node], speaks: 'routed' as const }] : []),
+      ]),
+    ]
+  }
+
+  return {
+    members: memberLinks({ services }),
+    calls: callLinks({ services }),
+    entries: services.flatMap(({ name, nodes }) => (asked.has(name) ? nodes : [])),
+    addresses: description.services.flatMap(({ name, calls }) =>
+      planned(name).nodes.flatMap((from) => calls.flatMap((call) => addressesOf(name, from, call))),
+    ),
+    fixed: Object.fromEntries(
+      description.services.flatMap(({ name, at, port }) => {
+        const address = at ?? (port === null ? null : { host: '127.0.0.1', port })
+        return address ? [[name, { host: address.host, port: address.port, isOutside: at !== null }]] : []
+      }),
+    ),
+  }
+}

@@ -1,0 +1,232 @@
+/**
+ * Lists everything that a description runs, for the person who has to accept it.
+ *
+ * The answer holds for every plan, so the list also has what this plan leaves unused: the texts of other nodes, the
+ * other choices of a setting, and replacements for programs that are installed today.
+ */
+import { basename, resolve } from 'node:path'
+import type { Disclosure, DisclosedItem } from '@shared/api/systems'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { UNNAMED } from '@shared/plan/topology/service-names'
+import { type Ask, type ByNode, clientProgramOf, type Description, forAll, textFor } from '@shared/system/description'
+import { addressText } from '@shared/system/sections/addresses'
+import { commandOf, splitCommand } from '@shared/system/texts/command'
+import { fill, type Scene } from '@shared/system/texts/placeholders'
+import { type Configured, scenesOf, wholeScene } from '@shared/system/texts/scenes'
+import { visible, visibleLines } from '@shared/visible'
+import { locate } from '../nodes/commands'
+
+/** Stands for a node that a plan may add. No real node can have this name. */
+const FURTHER = '…'
+
+/** @param nodes those of the plan, in addition to the description's own */
+export function disclosureOf(given: Configured, nodes: readonly string[] = []): Disclosure {
+  const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
+  const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
+  const whole = wholeScene(given, scenes)
+  const all = [...scenes.filter((scene) => scene !== whole).flatMap(sectionsOfService), ...sectionsOf(whole)]
+  const names = [...new Set(all.map(({ section }) => section))]
+  return names.flatMap((section) => {
+    const items = distinct(all.flatMap((one) => (one.section === section ? one.items : [])))
+    return items.length > 0 ? { section, items } : []
+  })
+}
+
+const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+]
+
+/** A part ships with Faultline, so its name, its settings and its programs are enough. */
+function sectionsOfService(scene: Scene): Disclosure {
+  const { name: service, part, at, cwd, commands, calls } = scene.service!
+  const { disclosure: say } = message.services
+  const run = {
+    ...scene.description.run,
+    ...(commands && { stop: forAll(commands.stop), start: forAll(commands.start) }),
+  }
+  return sectionsOf({ ...scene, description: { ...scene.description, run } }).map(({ section, items }) => {
+    const own = items.map((item) => ({ ...item, name: item.name === service ? service : `${service} ${item.name}` }))
+    if (section === 'programs') return { section, items }
+    if (section === 'settings') return { section, items: part ? own : [] }
+    if (part)
+      return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
+    if (section === 'commands')
+      return { section, items: own.map((item) => ({ note: say.runsIn(visible(resolve(scene.home, cwd!))), ...item })) }
+    if (section !== 'requests') return { section, items: own }
+    const addresses = [
+      ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),
+      ...calls.flatMap(({ to, port }) =>
+        port ? { name: `${service}->${to}`, text: `127.0.0.1:${port}`, note: say.listens } : [],
+      ),
+    ]
+    return { section, items: [...addresses, ...own] }
+  })
+}
+
+function sectionsOf(scene: Scene): Disclosure {
+  const { description, settings } = scene
+  const client = clientProgramOf(description)
+  const byNode = <T>(texts: Record<string, ByNode>, show: (text: string, scene: Scene, node: string) => T) =>
+    Object.entries(texts).flatMap(([name, by]) =>
+      variantsOf(by, scene, show).map(({ value, only }) => ({ name: visible(name) + only, value })),
+    )
+  const commands = [
+    ...byNode(description.run, commandIn),
+    ...(client ? byNode({ client: forAll(client.command) }, commandIn) : []),
+  ]
+  // A script in `run` can start any of them.
+  const named = Object.keys(description.run).length > 0 ? Object.keys(description.programs) : []
+  const programs = new Set([...commands.map(({ value }) => value.program), ...named])
+  const values = Object.fromEntries(Object.keys(description.values).map((name) => [name, forAll(`\${${name}}`)]))
+  const oneLine = ({ name, value }: { name: string; value: string }): DisclosedItem => ({ name, text: visible(value) })
+  return [
+    { section: 'commands', items: commands.map(({ name, value: { program: _, ...shown } }) => ({ name, ...shown })) },
+    { section: 'programs', items: [...programs].flatMap((word) => programItem(word, scene)) },
+    { section: 'env', items: byNode(description.env, fill).map(oneLine) },
+    {
+      section: 'files',
+      items: byNode(description.files, fill).map(({ name, value }) => ({ name, text: '', lines: visibleLines(value) })),
+    },
+    { section: 'values', items: byNode(values, fill).map(oneLine) },
+    {
+      section: 'settings',
+      items: Object.entries(description.settings).map(([name, setting]) => {
+        const others = setting.options.filter((option) => option !== settings[name]).map(quoted)
+        return {
+          name,
+          text: visible(quoted(settings[name]!)),
+          ...(others.length > 0 && { note: message.systems.disclosure.otherChoices(visible(others.join(', '))) }),
+        }
+      }),
+    },
+    {
+      section: 'requests',
+      items: [
+        ...byNode(requestsOf(description), (text, own, node) =>
+          fill(text, own, node, { key: '${key}', value: '${value}' }),
+        ),
+        ...namedRequestsIn(description),
+      ].map(oneLine),
+    },
+  ]
+}
+
+function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {
+  const ports = Object.fromEntries(given.description.ports.map((name) => [name, { own: 0, public: 0 }]))
+  return { ...given, places: ids.map((id) => ({ id, dir: '', ports })), beforeStart: 'own' }
+}
+
+/** Returns the different results of a text. `only` names their nodes, and is empty if all nodes have the same. */
+function variantsOf<T>(
+  by: ByNode,
+  scene: Scene,
+  show: (text: string, scene: Scene, node: string) => T,
+): { value: T; only: string }[] {
+  const ids = scene.places.map(({ id }) => id)
+  const hasUnusedElse = [by, ...Object.values(scene.description.values)].some(
+    (one) => 'own' in one && one.others !== null && ids.every((id) => Object.hasOwn(one.own, id)),
+  )
+  const found = new Map<string, { value: T; nodes: string[] }>()
+  for (const node of hasUnusedElse ? [...ids, FURTHER] : ids) {
+    const text = textFor(by, node)
+    if (text === null) continue
+    const value = show(text, node === FURTHER ? sceneOf(scene, [...ids, FURTHER]) : scene, node)
+    const same = found.get(JSON.stringify(value)) ?? { value, nodes: [] }
+    found.set(JSON.stringify(value), { value, nodes: [...same.nodes, node] })
+  }
+  return [...found.values()].map(({ value, nodes }) => ({
+    value,
+    only: ids.every((id) => nodes.includes(id)) ? '' : ` (${nodes.join(', ')})`,
+  }))
+}
+
+/** Writes a command as a shell would need it, with the program that really starts. */
+function commandIn(text: string, scene: Scene, node: string): { program: string; text: string; note?: Message } {
+  const { env, program = '', args } = splitCommand(commandOf(text, scene, node))
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`)
+  const replacement = replacementOf(program, scene)
+  return {
+    program,
+    text: visible([...variables, ...[replacement ?? program, ...args].map(quoted)].join(' ')),
+    ...(replacement !== null && {
+      note: message.systems.disclosure.runsInstead(visible(replacement), visible(program)),
+    }),
+  }
+}
+
+const quoted = (word: string): string =>
+  /^(?:[\w@%+=:,./-]|\$\{[\w.…-]+\})+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+
+/** Says which file a name stands for on this computer. */
+function programItem(word: string, scene: Scene): DisclosedItem[] {
+  if (word === '' || word.includes('${')) return [] // it is in the node's folder, or differs between nodes
+  const or = scene.description.programs[basename(word)]?.or ?? null
+  const path = pathOf(word, scene)
+  const item = { name: visible(word), text: visible(path ?? '') }
+  if (replacementOf(word, scene) !== null) return [{ ...item, note: message.systems.disclosure.replaces(item.name) }]
+  if (path === null)
+    return [
+      {
+        ...item,
+        note:
+          or === null
+            ? message.systems.disclosure.notInstalled
+            : message.systems.disclosure.neitherInstalled(visible(or)),
+      },
+    ]
+  return [or === null ? item : { ...item, note: message.systems.disclosure.ifMissing(visible(or)) }]
+}
+
+/** @returns null unless the program is missing, and the one that can replace it is there */
+function replacementOf(word: string, scene: Scene): string | null {
+  const or = scene.description.programs[basename(word)]?.or ?? null
+  const withoutReplacements = { ...scene, description: { ...scene.description, programs: {} } }
+  return or !== null && pathOf(word, scene) !== pathOf(word, withoutReplacements) ? or : null
+}
+
+function pathOf(word: string, scene: Scene): string | null {
+  try {
+    return locate(word, scene).program
+  } catch (error) {
+    if (error instanceof FaultlineError) return null
+    throw error
+  }
+}
+
+/** Requests count too: many servers write files or run code when they are asked to. */
+function requestsOf({ ready, status, client }: Description): Record<string, ByNode> {
+  const requestText = (ask: Ask): string =>
+    ask.kind === 'text'
+      ? ask.send
+      : [ask.method, ask.path, ...Object.entries(ask.headers).map((header) => header.join(': ')), ask.body]
+          .filter((part) => part !== '')
+          .join(' ')
+  const asks = {
+    ...Object.fromEntries(ready.map(({ ask }, index) => [ready.length === 1 ? 'ready' : `ready[${index}]`, ask])),
+    ...(status && { status: status.ask }),
+    ...(client.kind === 'requests' && { write: client.write.ask, ...(client.read && { read: client.read.ask }) }),
+  }
+  return Object.fromEntries(Object.entries(asks).map(([name, ask]) => [name, forAll(requestText(ask))]))
+}
+
+/** Returns the named requests as they are written, and the files whose content they can send. */
+function namedRequestsIn({ client }: Description): { name: string; value: string }[] {
+  if (client.kind !== 'named') return []
+  const requests = client.requests.map(({ name, to, http, body }) => {
+    const headers = Object.entries(http?.headers ?? {}).map((header) => header.join(': '))
+    const sent =
+      body?.kind === 'json'
+        ? body.parts.map((part, index) => (index % 2 === 0 ? part : `"${part}"`)).join('')
+        : body?.kind === 'form'
+          ? body.fields.map((field) => field.join('=')).join('&')
+          : body?.text
+    const parts = [http?.method, http?.path, ...headers, http?.basicAuth, sent]
+    return { name: to === null ? name : `${name} (${to})`, value: parts.filter(Boolean).join(' ') }
+  })
+  const files = Object.entries(client.lists).flatMap(([name, list]) =>
+    'file' in list ? { name: `\${${name}}`, value: list.file } : [],
+  )
+  return [...requests, ...files]
+}

@@ -1,0 +1,34 @@
+/** Reads the files from which a description is drafted. */
+import { basename, dirname, relative, resolve } from 'node:path'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { DraftSource } from '@shared/system/draft/draft'
+import { fileErrorText, readTextFile } from '../../../plans'
+
+/** A draft is named after the folder of its first source. */
+export const draftNameOf = (folder: string): string => basename(resolve(folder)).slice(0, 100) || 'Services'
+
+/** @param home the folder of the description @param text absent = the content of the file */
+export function draftSourceAt(path: string, home: string, text = textAt(path)): DraftSource {
+  const folder = resolve(dirname(path))
+  return {
+    name: basename(path),
+    text,
+    folder: relative(home, folder) || '.',
+    read(other) {
+      try {
+        return readTextFile(resolve(folder, other))
+      } catch {
+        return null // the draft says what it lacks
+      }
+    },
+  }
+}
+
+function textAt(path: string): string {
+  try {
+    return readTextFile(path)
+  } catch (error) {
+    throw new FaultlineError('usage', message.drafts.problems.unreadable(path, fileErrorText(error)))
+  }
+}

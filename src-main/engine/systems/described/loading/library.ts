@@ -1,0 +1,140 @@
+/**
+ * The descriptions that the user edits in the window. Each is a file in the folder in which its commands run.
+ *
+ * The window refers to one by its id, so it can write only to files that were chosen in a dialog or created here. A new
+ * description takes a name that is free, and a file that another program has changed is replaced only on request.
+ */
+import { cpSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import type { OwnSystem, OwnSystemText, SystemExample, SystemTemplate } from '@shared/api/systems'
+import { FaultlineError, writingTo } from '@shared/failure'
+import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
+import { asYaml, valueAt } from '@shared/plan/editing/edit'
+import { draftDescription } from '@shared/system/draft/draft'
+import { jsonOf } from '@shared/text'
+import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../../output/read'
+import { replaceFile, unusedPath, writeNew } from '../../../../output/write'
+import { fileErrorText, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
+import type { DataFolder } from '../../../processes/paths'
+import { draftNameOf, draftSourceAt } from './draft-source'
+
+const LISTED_MAX = 50
+const FILE_NAME = 'system.yaml'
+/** What the description of each example runs, from its folder. */
+const PROGRAMS: Record<SystemExample, string> = { shop: 'shop', 'http-service': 'http-service.mjs' }
+
+export class SystemLibrary {
+  private readonly folder: string
+
+  constructor(data: DataFolder) {
+    this.folder = join(data.root, 'systems')
+  }
+
+  /** Returns the descriptions whose files exist, the last opened first. */
+  list(): OwnSystem[] {
+    return this.paths().flatMap((file) => {
+      try {
+        return describe(file, readTextFile(file))
+      } catch {
+        return [] // it returns with its file, for example when a disk is mounted again
+      }
+    })
+  }
+
+  read(id: string): OwnSystemText {
+    return withText(this.pathOf(id))
+  }
+
+  /** Adds a description to the list, where it is. */
+  open(file: string): OwnSystemText {
+    const opened = withText(file)
+    this.setPaths([file, ...this.paths().filter((other) => other !== file)])
+    return opened
+  }
+
+  /** Drafts a description from a compose file or a Procfile, and writes it beside that file. */
+  draft(source: string): OwnSystemText {
+    const folder = dirname(source)
+    return this.create(
+      folder,
+      draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)], shippedParts).text,
+    )
+  }
+
+  /** Writes a template into the folder in which its commands will run. */
+  fromTemplate(template: SystemTemplate, folder: string): OwnSystemText {
+    return this.create(folder, texts.ownSystems.templates[template](asYaml(draftNameOf(folder))))
+  }
+
+  /** Copies an example with its programs into the data folder. */
+  fromExample(example: SystemExample): OwnSystemText {
+    const [shipped, folder] = [systemPath(example, ''), unusedPath(join(this.folder, example))]
+    const program = PROGRAMS[example]
+    writingTo(folder, () => cpSync(join(dirname(shipped), program), join(folder, program), { recursive: true }))
+    return this.create(folder, readTextFile(shipped))
+  }
+
+  /**
+   * @param expected version that the text is based on; null = overwrite whatever is there
+   * @throws FaultlineError `busy` when another program has changed the file since
+   */
+  save(id: string, text: string, expected: string | null): OwnSystemText {
+    const file = this.pathOf(id)
+    if (expected !== null && existsSync(file) && withText(file).version !== expected)
+      throw new FaultlineError('busy', message.archive.plans.changed(basename(file)), message.ownSystems.chooseVersion)
+    replaceFile(file, text)
+    return withText(file)
+  }
+
+  /** Removes a description from the list. Its file stays. */
+  forget(id: string): void {
+    this.setPaths(this.paths().filter((file) => idOf(file) !== id))
+  }
+
+  /** The same draft is written only once. */
+  private create(folder: string, text: string): OwnSystemText {
+    const file = join(folder, FILE_NAME)
+    const isThere = textOrNothing(file, WRITTEN_BYTES_MAX) === text
+    return this.open(isThere ? file : writeNew(file, text))
+  }
+
+  private pathOf(id: string): string {
+    const file = this.paths().find((one) => idOf(one) === id)
+    if (file === undefined) throw new FaultlineError('not-found', message.ownSystems.notListed)
+    return file
+  }
+
+  private get listFile(): string {
+    return join(this.folder, 'opened.json')
+  }
+
+  /** A damaged list counts as empty, which loses no description. */
+  private paths(): string[] {
+    const read = existsSync(this.listFile) ? jsonOf(readFileSync(this.listFile, 'utf8')) : []
+    return Array.isArray(read) ? read.filter((file) => typeof file === 'string') : []
+  }
+
+  private setPaths(paths: readonly string[]): void {
+    writingTo(this.folder, () => mkdirSync(this.folder, { recursive: true }))
+    replaceFile(this.listFile, JSON.stringify(paths.slice(0, LISTED_MAX)))
+  }
+}
+
+const idOf = (file: string): string => sha256Of(file).slice(0, 12)
+
+const describe = (file: string, text: string): OwnSystem => ({
+  id: idOf(file),
+  file,
+  name: valueAt(text, 'name')?.replace(/^(["'])(.*)\1$/, '$2') ?? basename(file),
+  changedMs: statSync(file).mtimeMs,
+})
+
+function withText(file: string): OwnSystemText {
+  try {
+    const text = readTextFile(file)
+    return { ...describe(file, text), text, version: sha256Of(text) }
+  } catch (error) {
+    throw new FaultlineError('not-found', message.drafts.problems.unreadable(file, fileErrorText(error)))
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Remembers which descriptions a person has accepted. Trust belongs to a text at its place: in another folder,
+ * `./server` and `${home}` mean other programs.
+ */
+import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { parseDescription } from '@shared/system/parse'
+import { visible } from '@shared/visible'
+import { replaceFile } from '../../../../output/write'
+import { sha256Of } from '../../../plans'
+import type { DataFolder } from '../../../processes/paths'
+
+/** Identifies a text at its place. */
+export const versionOf = (file: string, text: string): string => sha256Of(`${placeOf(file)}\0${text}`)
+
+export const isTrusted = (data: DataFolder, file: string, text: string): boolean =>
+  existsSync(recordOf(data, versionOf(file, text))) || wasTrustedByText(data, file, text)
+
+/** The record has the path, for people who look into the data folder. */
+export function trust(data: DataFolder, file: string, text: string): void {
+  mkdirSync(dirname(recordOf(data, '-')), { recursive: true, mode: 0o700 })
+  replaceFile(recordOf(data, versionOf(file, text)), `${placeOf(file)}\n`)
+}
+
+const recordOf = (data: DataFolder, hash: string): string => join(data.root, 'trusted-systems', hash)
+
+/** Links are followed for the folder, but not for the file: commands start from the folder of the link. */
+function placeOf(file: string): string {
+  const folder = dirname(resolve(file))
+  return join(existsSync(folder) ? realpathSync(folder) : folder, basename(file))
+}
+
+/**
+ * Earlier versions named a record after the text alone, and showed only the commands as they are written. Such an
+ * answer still counts at the place where it was given, if there was nothing else to see.
+ */
+function wasTrustedByText(data: DataFolder, file: string, text: string): boolean {
+  const record = recordOf(data, sha256Of(text))
+  if (!existsSync(record) || placeOf(readFileSync(record, 'utf8').replace(/\n$/, '')) !== placeOf(file)) return false
+  const { description } = parseDescription(text)
+  if (!description || description.services.length > 0) return false
+  const { env, files, values, programs, settings, run, client } = description
+  const commands = [
+    ...Object.entries(run).flatMap(([name, { own, others }]) => [name, ...Object.values(own), others ?? '']),
+    client.kind === 'program' ? client.command : '',
+  ]
+  return (
+    [env, files, values].every((part) => Object.keys(part).length === 0) &&
+    Object.values(programs).every(({ or }) => or === null) &&
+    Object.values(settings).every(({ kind }) => kind !== 'choice') &&
+    commands.every((command) => visible(command) === command)
+  )
+}

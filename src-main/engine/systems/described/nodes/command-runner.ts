@@ -1,0 +1,101 @@
+/** Runs a node as the commands that its description gives. */
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Scene } from '@shared/system/texts/placeholders'
+import type { NodeProcess } from '../../../cluster/node-process'
+import type { Runner } from '../../../cluster/runner'
+import type { ClusterContext } from '../../../cluster/system'
+import { tell } from '../../../processes/processes'
+import type { LinkProcess } from '../../links/link-process'
+import type { RouterOrder } from '../links/router'
+import { commandsOf } from './commands'
+import { hasFolder, prepareFolder } from './folders'
+import type { NodeProcesses } from './node-processes'
+import { type Part, RunningNode } from './running-node'
+
+const say = message.systems
+
+export class CommandRunner implements Runner<RunningNode> {
+  readonly endsWithinMs = null
+  /** since the last start */
+  private running: RunningNode | null = null
+
+  /** @param router is told which processes the node has, and when its ports refuse connections */
+  constructor(
+    private readonly cluster: ClusterContext,
+    private readonly node: NodeProcess,
+    private readonly scene: Scene,
+    private readonly processes: NodeProcesses,
+    private readonly router: LinkProcess,
+  ) {}
+
+  get parts(): ReadonlyMap<string, Part> {
+    return this.running?.parts ?? new Map()
+  }
+
+  launch(): RunningNode {
+    const { lab, clock } = this.cluster
+    const { scene } = this
+    const { id, lives } = this.node
+    // Programs such as Sentinel keep their state in their config files, so a restart must not write these again.
+    if (lives.list.length === 0 || !hasFolder(lab, id)) prepareFolder(lab, scene, id)
+    const commands = commandsOf(scene, id)
+    if (commands.length === 0) throw new FaultlineError('usage', say.noCommand(id), say.addCommand)
+    const running: RunningNode = new RunningNode(
+      {
+        place: scene.places.find((place) => place.id === id)!,
+        processes: this.processes,
+        nowNs: () => clock.nowNs(),
+        beforeKill: (ports) => this.router.order<RouterOrder>({ type: 'exited', node: id, ports }),
+        onChange: (part) => this.partChanged(running, part),
+      },
+      commands,
+      scene.description.children,
+    )
+    this.running = running
+    this.tellRouter({ type: 'started', node: id, pids: running.children.map(({ pid }) => pid!) })
+    running.once('exit', () => {
+      this.tellRouter({ type: 'exited', node: id })
+      if (running.explanation) this.cluster.note('error', running.explanation)
+    })
+    return running
+  }
+
+  /** The node has ended because one of its commands has a mistake. */
+  startFailure(): FaultlineError | null {
+    return this.running?.explanation ? new FaultlineError('missing', this.running.explanation) : null
+  }
+
+  shutDown(running: RunningNode): void {
+    running.kill('SIGTERM')
+  }
+
+  /** Closes the public ports first. Otherwise they would accept connections until the exit has been noticed. */
+  beforeCrash(): Promise<void> {
+    return this.router.order<RouterOrder>({ type: 'exited', node: this.node.id })
+  }
+
+  hasProcesses(): boolean {
+    return this.processes.pidsOf(this.node.id).length > 0
+  }
+
+  /** The processes and their folder belong to the lab. */
+  async restore(): Promise<void> {}
+
+  /** While one process of a node is down, connections to its ports are refused. */
+  private partChanged(running: RunningNode, { name, state, ports, child }: Part): void {
+    const { node } = this
+    running.emit('change')
+    if (state !== 'down' && state !== 'starting') return
+    const isStarted = state === 'starting'
+    node.pid = running.pid ?? node.pid
+    this.cluster.note('info', (isStarted ? say.node.processStarted : say.node.processExited)(name, node.id))
+    const pids = child ? [child.pid!] : []
+    this.tellRouter({ node: node.id, ports, ...(isStarted ? { type: 'started', pids } : { type: 'exited' }) })
+    if (ports.includes(this.scene.description.client.port)) this.cluster.clientPortChanged(node, isStarted)
+  }
+
+  private tellRouter(order: RouterOrder): void {
+    if (this.router.child) tell(this.router.child, order)
+  }
+}

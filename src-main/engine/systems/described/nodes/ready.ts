@@ -1,0 +1,38 @@
+/** Decides whether a node of a described system has finished starting. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { isApplication } from '@shared/system/description'
+import { addressText } from '@shared/system/sections/addresses'
+import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import { isAccepting, isAcceptingAt } from '../../../processes/ports'
+import { answerText, ask, askedText } from './ask'
+import { givenPorts, ownPorts } from './commands'
+
+const ANSWER_WITHIN_MS = 1_000
+
+/**
+ * Returns the first check of `ready` that a node doesn't pass; null if it is ready. A node without checks is ready
+ * when one of the ports that it was given accepts connections.
+ */
+export async function unmetCheck(scene: Scene, id: string): Promise<Message | null> {
+  const checks = scene.description.ready.filter(({ node }) => node === null || node === id)
+  const place = scene.places.find((one) => one.id === id)!
+  if (place.at && !(await isAcceptingAt(place.at))) return message.services.run.nothingAt(addressText(place.at))
+  if (checks.length === 0 && !place.at) {
+    const given = isApplication(scene.service)
+      ? [place.ports[scene.description.client.port]!.own]
+      : givenPorts(scene, id)
+    const ports = ownPorts(place).filter((port) => given.includes(port))
+    const accepting = await Promise.all(ports.map(isAccepting))
+    return ports.length === 0 || accepting.includes(true) ? null : message.systems.node.notListening(ports.join(', '))
+  }
+  const unmet = await Promise.all(
+    checks.map(async ({ ask: asked, ok }) => {
+      const matches = (text: string): boolean => patternFor(ok, scene, id).test(text)
+      const answer = await ask(asked, scene, id, {}, matches, ANSWER_WITHIN_MS)
+      if (matches(answer.text)) return null
+      return message.systems.node.unmet(askedText(asked, scene, id, {}), ok, answerText(answer))
+    }),
+  )
+  return unmet.find((text) => text !== null) ?? null
+}

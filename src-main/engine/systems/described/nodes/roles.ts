@@ -1,0 +1,170 @@
+/** Follows each node of a described system while it runs: whether it is ready, which role it has, and what it uses. */
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Message } from '@shared/languages/text'
+import type { LinkSample, NodeSample, Role } from '@shared/run/records/event'
+import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import type { NodeReport } from '../../../../node/protocol'
+import type { NodeProcess } from '../../../cluster/node-process'
+import type { ClusterContext } from '../../../cluster/system'
+import type { Running } from '../../../processes/processes'
+import { ask } from './ask'
+import { CountedTerms } from './counted-terms'
+import { unmetCheck } from './ready'
+
+const STATUS_EVERY_MS = 50
+const ANSWER_WITHIN_MS = 1_000
+
+interface Status {
+  role: Role
+  term: number
+}
+
+/** A node from one start to its exit. It emits `change` when a fault has stopped or started one of its processes. */
+export type WatchedNode = Running & { readonly isEnding: boolean }
+
+/** What the system knows of each node. */
+export interface Nodes {
+  sceneOf(node: string): Scene
+  usageOf(node: string): { cpuMs: number; rssBytes: number }
+  linksOf(node: string): LinkSample[]
+}
+
+export class Roles {
+  /** by node: what it has not done yet while it starts */
+  readonly unmet = new Map<string, Message>()
+  private readonly statuses = new Map<string, Status>()
+  private readonly terms = new CountedTerms()
+
+  constructor(
+    private readonly cluster: ClusterContext,
+    private readonly nodes: Nodes,
+  ) {}
+
+  leads(node: string): boolean {
+    return this.statuses.get(node)?.role === 'leader'
+  }
+
+  /** Reports readiness, changes of the role, and samples, until the process exits. */
+  async follow(node: NodeProcess, child: WatchedNode, report: (report: NodeReport) => void): Promise<void> {
+    const { clock, settings } = this.cluster
+    const pid = child.pid ?? 0
+    const boot = `${node.id}-${child.pid ?? node.lives.list.length}`
+    const isLeaderless = this.nodes.sceneOf(node.id).description.status === null
+    child.once('exit', () => this.statuses.delete(node.id))
+    const isOver = (): boolean => child.isEnding
+    let state = 'starting' as 'starting' | 'checked' | 'ready'
+    const checked = this.untilChecked(node.id, isOver).then(() => (state = 'checked'))
+    // A restarted node can lead long before it passes `ready`: Valkey does, while its Sentinel looks for the replicas.
+    if (node.lives.list.length === 0 || isLeaderless) await checked
+    let last: (Status & { leader: string | null }) | null = null
+    let sampledNs = -Infinity
+    let polledNs = clock.nowNs()
+    const publish = (status: Status | null, askedNs: number): void => {
+      const isStarting = last === null && status?.role === 'running' && !isLeaderless
+      if (!status || isStarting || isOver()) return
+      const atNs = clock.nowNs()
+      this.statuses.set(node.id, status)
+      if (state === 'checked' && (status.role !== 'running' || isLeaderless)) {
+        state = 'ready'
+        report({ type: 'ready', atNs, boot, pid, tornBytes: 0 })
+      }
+      const now = { ...status, leader: isLeaderless ? null : this.leader() }
+      const isChange = last?.role !== now.role || (now.role === 'leader' && last.term !== now.term)
+      const polled = !isLeaderless && { poll: { sinceMs: (atNs - polledNs) / 1e6, isChange } }
+      if (isChange || last?.term !== now.term || last.leader !== now.leader)
+        report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now, ...polled } })
+      polledNs = askedNs
+      last = now
+      // The processes of a service that the lab didn't start are unknown, so there is nothing to sample.
+      if (child.pid !== undefined && (isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6)) {
+        sampledNs = atNs
+        report({ type: 'sample', sample: this.sampleOf(node, now, boot, atNs) })
+      }
+    }
+    child.on('change', () => publish(this.statusUnderFault(node.id), clock.nowNs()))
+    while (!isOver()) {
+      const askedNs = clock.nowNs()
+      const status = await this.statusOf(node)
+      publish(this.statusUnderFault(node.id) ?? status, askedNs)
+      await delay(isLeaderless ? settings.reportEveryMs : STATUS_EVERY_MS)
+    }
+  }
+
+  /** Resolves when a node passes all checks of `ready`, or has ended. */
+  private async untilChecked(id: string, isOver: () => boolean): Promise<void> {
+    for (let unmet; !isOver() && (unmet = await unmetCheck(this.nodes.sceneOf(id), id)) !== null;) {
+      this.unmet.set(id, unmet)
+      await delay(STATUS_EVERY_MS)
+    }
+    this.unmet.delete(id)
+  }
+
+  /**
+   * A node can't report its role while a fault holds the process that answers `status`. A leader keeps the role as long
+   * as its clients' process runs and no other node leads: Valkey goes on without its Sentinel. Without that
+   * process it has no role, whatever the others report: Patroni needs seconds to notice that PostgreSQL is dead.
+   *
+   * @returns null unless the node has lost its role in this way
+   */
+  private statusUnderFault(id: string): Status | null {
+    const { status, client } = this.nodes.sceneOf(id).description
+    const known = this.statuses.get(id)
+    const parts = [...this.cluster.runnerOf(id).parts.values()]
+    const held = parts.flatMap(({ state, ports }) => (state === 'running' ? [] : ports))
+    if (!status || !known) return null
+    const isDead = parts.some(({ state, ports }) => state === 'down' && ports.includes(client.port))
+    if (!isDead && !held.includes(status.ask.port)) return null
+    const isReplaced =
+      known.role === 'leader' &&
+      [...this.statuses].some(([other, { role, term }]) => other !== id && role === 'leader' && term >= known.term)
+    return isReplaced || held.includes(client.port) ? { role: 'running', term: known.term } : null
+  }
+
+  /**
+   * Where no node leads, a node runs as long as its processes do: `ready` may check dependencies, so it is only asked at
+   * the start.
+   * @returns null without an answer. After one that matches no pattern, the node runs without a known role
+   */
+  private async statusOf({ id, state }: NodeProcess): Promise<Status | null> {
+    const scene = this.nodes.sceneOf(id)
+    const { status } = scene.description
+    if (status === null) return state === 'paused' ? null : { role: 'running', term: 0 }
+    const matches = (pattern: string, text: string): boolean => patternFor(pattern, scene, id).test(text)
+    const { text, why } = await ask(
+      status.ask,
+      scene,
+      id,
+      {},
+      (part) => matches(status.leader, part) || matches(status.follower, part),
+      ANSWER_WITHIN_MS,
+    )
+    const role = matches(status.leader, text) ? 'leader' : matches(status.follower, text) ? 'follower' : 'running'
+    if (text === '' || (role === 'running' && why !== null)) return null
+    if (status.term === null) {
+      const hasRival = [...this.statuses].some(([other, known]) => other !== id && known.role === 'leader')
+      return { role, term: this.terms.of(id, role, hasRival) }
+    }
+    const known = this.statuses.get(id)?.term ?? 0 // some answers have no term, for example while a node starts
+    return { role, term: Number(patternFor(status.term, scene, id).exec(text)?.[1] ?? known) }
+  }
+
+  /** the node that leads in the newest term */
+  private leader(): string | null {
+    const leaders = [...this.statuses]
+      .filter(([, { role }]) => role === 'leader')
+      .toSorted(([, a], [, b]) => b.term - a.term)
+    return leaders[0]?.[0] ?? null
+  }
+
+  /** The system reports neither its log nor its disk, so the sample has only what is seen from outside. */
+  private sampleOf(
+    { id }: NodeProcess,
+    status: Status & { leader: string | null },
+    boot: string,
+    atNs: number,
+  ): NodeSample {
+    const { cpuMs, rssBytes } = this.nodes.usageOf(id)
+    const known = status.role === 'running' && status.term === 0 ? { role: status.role } : status
+    return { atNs, node: id, boot, ...known, cpuMs, rssBytes, links: this.nodes.linksOf(id) }
+  }
+}

@@ -1,0 +1,81 @@
+/** The steps of `system try` that send each named request, as the load generator does. */
+import { setTimeout as delay } from 'node:timers/promises'
+import { message } from '@shared/languages/message'
+import type { Message, Text } from '@shared/languages/text'
+import { UNNAMED } from '@shared/plan/topology/service-names'
+import { inOrderOfNeeds, keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/system/named/request'
+import { NamedSender, type SentRequest } from '../../../../workload/named/sender'
+import { ASK_EVERY_MS, type TrialSteps } from './steps'
+
+const say = message.services.trial
+
+const ANSWER_WITHIN_MS = 5_000
+/** A service that has just become ready may still be connecting to its dependencies. */
+const REPEATED_FOR_MS = 1_500
+
+/**
+ * Sends each request to each replica, in an order in which it has the values that it needs.
+ *
+ * @param nodes the port on which clients reach each node
+ * @returns whether all answers were good
+ */
+export async function checkNamedRequests(
+  steps: Pick<TrialSteps, 'report' | 'outputOf' | 'isAborted' | 'lab'>,
+  workload: NamedWorkload,
+  nodes: readonly { id: string; port: number }[],
+  afterEach?: () => Promise<void>,
+): Promise<boolean> {
+  let broken: Message | null = null
+  const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
+  const good: NamedRequest[] = []
+  const ordered = inOrderOfNeeds(workload.requests)
+  try {
+    // A request that deletes what others need comes last.
+    for (const request of ordered.toSorted((a, b) => Number(a.forget.length > 0) - Number(b.forget.length > 0))) {
+      const { name, to } = request
+      const lacking = keptValuesOf(request, ordered).find((value) => !good.some(({ keep }) => value in keep))
+      if (lacking !== undefined) {
+        steps.report({ step: 'request', request: name, remedy: say.notSent(lacking) })
+        continue
+      }
+      const replicas = workload.services[to ?? UNNAMED]?.nodes ?? [nodes[0]!.id]
+      let isGood = true
+      for (const node of request.forget.length > 0 ? replicas.slice(0, 1) : replicas) {
+        if (steps.isAborted()) return false
+        if (!isGood || !nodes.some(({ id }) => id === node)) continue
+        const sent = await send(sender, request, node)
+        isGood = sent.outcome === 'ok'
+        const remedy = isGood ? null : (broken ?? remedyFor(sent, node, steps.outputOf(node)))
+        steps.report({
+          step: 'request',
+          node,
+          request: `${sent.name}: ${sent.asked}`,
+          answer: sent.answer || sent.error || null,
+          ok: isGood,
+          remedy,
+        })
+        await afterEach?.()
+      }
+      if (isGood) good.push(request)
+    }
+  } finally {
+    sender.close()
+  }
+  return good.length === ordered.length
+}
+
+/** Only a request that can be repeated without harm is sent again. */
+async function send(sender: NamedSender, { name, isIdempotent }: NamedRequest, node: string): Promise<SentRequest> {
+  for (const untilMs = performance.now() + REPEATED_FOR_MS; ; await delay(ASK_EVERY_MS)) {
+    const sent = await sender.send(name, ANSWER_WITHIN_MS, node)
+    const mayPass = sent.outcome !== 'ok' && (sent.status ?? 500) >= 500
+    if (!mayPass || !isIdempotent || performance.now() > untilMs) return sent
+  }
+}
+
+function remedyFor({ name, status, error = '', answer }: SentRequest, node: string, output: Text): Message {
+  if (answer === '' || (status ?? 0) >= 500) return say.serviceFails(node, output)
+  if (status === 401 || status === 403) return say.needsCredentials(name)
+  if (status === 404 || status === 405) return say.wrongPath(name)
+  return say.notExpected(name, error)
+}

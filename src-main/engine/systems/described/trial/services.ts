@@ -1,0 +1,261 @@
+/**
+ * `system try` for services. It starts them as a run does, sends each named request, and shows which links these
+ * requests have used.
+ */
+import { setTimeout as delay } from 'node:timers/promises'
+import { FaultlineError } from '@shared/failure'
+import { asMessage, message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { parsePlan } from '@shared/plan/parse'
+import type { Plan } from '@shared/plan/plan'
+import { entryNodes } from '@shared/plan/topology/services'
+import { isNamedAsCheck } from '@shared/run/figures/health-checks'
+import { endsOf } from '@shared/run/figures/impact'
+import type { RunEvent } from '@shared/run/records/event'
+import { namedRequestsOf, textFor } from '@shared/system/description'
+import type { NamedWorkload } from '@shared/system/named/request'
+import { addressText } from '@shared/system/sections/addresses'
+import { withPort } from '@shared/system/texts/command'
+import { type Configured, sceneOf } from '@shared/system/texts/scenes'
+import type { Secrets } from '@shared/system/texts/secrets'
+import { Cluster } from '../../../cluster/cluster'
+import { LinkUse } from '../../../cluster/link-use'
+import { monitoringOf } from '../../../cluster/system'
+import type { Lab } from '../../../lab'
+import { RunClock } from '../../../processes/clock'
+import { logTail } from '../../../processes/logs'
+import { isAccepting } from '../../../processes/ports'
+import { type Bypass, howToLink } from '../links/bypasses'
+import { askedText } from '../nodes/ask'
+import { commandsOf, findPrograms } from '../nodes/commands'
+import { type Described, describedSystem } from '../system'
+import { checkNamedRequests } from './requests'
+import {
+  ASK_EVERY_MS,
+  inLab,
+  LOG_LINES,
+  openPortSteps,
+  startStep,
+  stepOf,
+  stopStep,
+  type TrialOptions,
+  type TrialSteps,
+} from './steps'
+
+const say = message.services.trial
+
+/** Links report several times a second, and a service may call another one after it has answered. */
+const USED_WITHIN_MS = 1_500
+const REPORTED_WITHIN_MS = 300
+/** A service that listens elsewhere for so long will hardly open the right port. */
+const WRONG_PORT_FOR_MS = 10_000
+const GROUP = 'client'
+
+/** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
+export async function tryServices(options: TrialOptions, secrets: Secrets): Promise<boolean> {
+  const plan = planFor(options)
+  findPrograms(options, plan.cluster.services)
+  const nodes = plan.cluster.nodes.map(({ id }) => id)
+  return inLab(options, nodes, (lab) => new ServicesTrial(options, plan, secrets, lab).run())
+}
+
+/** Returns a plan without faults, which gives the nodes for these settings. */
+function planFor({ description, settings }: Configured): Plan {
+  const chosen = Object.entries(settings).map(([name, text]) =>
+    description.settings[name]!.kind === 'choice' ? `${name}: ${JSON.stringify(text)}` : `${name}: ${text}`,
+  )
+  const text = `faultline: 1\ntitle: trial\ncluster: { system: ./trial.yaml, settings: { ${chosen.join(', ')} } }\n`
+  const { plan, problems } = parsePlan(text, () => ({ description }))
+  if (plan) return plan
+  throw new FaultlineError(
+    'usage',
+    message.systems.sentence(problems.find(({ severity }) => severity === 'error')!.message),
+  )
+}
+
+class ServicesTrial {
+  private readonly cluster: Cluster
+  private readonly system: Described
+  /** what has passed the links since the first request */
+  private use = new LinkUse()
+  private readonly bypasses = new Map<string, Bypass>()
+  private hasFailed = false
+
+  constructor(
+    private readonly options: TrialOptions,
+    private readonly plan: Plan,
+    secrets: Secrets,
+    readonly lab: Lab,
+  ) {
+    const { nodes, services, raft } = plan.cluster
+    const { description, home, settings } = options
+    const system = describedSystem({ description, home, settings }, secrets)
+    const observed = { reportEveryMs: plan.observe.everyMs, ...monitoringOf(plan) }
+    this.cluster = new Cluster(
+      lab,
+      new RunClock(),
+      { system, nodes, services, raft, baseToxics: [], groups: [GROUP], direct: false, ...observed },
+      {
+        event: (event) => this.show(event),
+        linkRecords: (calls, traffic) => this.use.add(calls, traffic),
+        broken: (what) => this.report({ step: 'start', remedy: asMessage(what) }),
+      },
+    )
+    this.system = this.cluster.system as Described
+  }
+
+  async run(): Promise<boolean> {
+    const { cluster } = this
+    try {
+      await cluster.start()
+      if (await this.becomesReady()) {
+        const entries = entryNodes(this.plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
+        await delay(REPORTED_WITHIN_MS)
+        this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
+        await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
+          this.lookForBypasses(),
+        )
+        if (!this.isAborted()) await this.checkLinks()
+        const nodes = cluster.nodes.map(({ id }) => id)
+        for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)
+      }
+    } finally {
+      const left = await cluster.stop()
+      await cluster.stopProxies()
+      if (left.length > 0) this.report(stopStep(message.grammar.series(left)))
+    }
+    return !this.hasFailed && !this.isAborted()
+  }
+
+  readonly report: TrialSteps['report'] = (given) => {
+    const step = stepOf(given)
+    this.hasFailed ||= !step.ok && !step.warning
+    this.options.onStep(step)
+  }
+
+  isAborted(): boolean {
+    return this.options.isAborted()
+  }
+
+  outputOf(node: string): Text {
+    return this.cluster.node(node).pid === null && sceneOf(this.system.scenes, node).service!.at
+      ? say.seeOwnLog
+      : logTail(this.lab.logFile(node), LOG_LINES)
+  }
+
+  private show(event: RunEvent): void {
+    if (event.kind === 'leak') this.report({ step: 'links', answer: event.what, warning: true })
+    if (event.kind === 'node-started') this.showStart(event.node)
+    if (event.kind === 'node-ready') {
+      const scene = sceneOf(this.system.scenes, event.node)
+      const [check] = scene.service!.part ? [] : scene.description.ready
+      const request = check ? askedText(check.ask, scene, event.node, {}) : null
+      this.report({ step: 'ready', node: event.node, request, ok: true })
+    }
+    if (event.kind === 'node-exited' && !event.expected) {
+      const { node, code, signal } = event
+      const how = signal ?? message.processes.exitCode(code)
+      const failure = this.cluster.runnerOf(node).startFailure()
+      const remedy = failure ? asMessage(failure.text) : say.exited(node, how, this.outputOf(node))
+      this.report({ step: 'start', node, remedy })
+    }
+  }
+
+  private showStart(node: string): void {
+    const scene = sceneOf(this.system.scenes, node)
+    const { at } = scene.service!
+    if (at) return this.report({ step: 'running', node, request: addressText(at), ok: true })
+    for (const command of commandsOf({ ...scene, secrets: undefined }, node))
+      this.report(startStep(command, withPort(textFor(scene.description.run[command.name]!, node)!)))
+  }
+
+  private async becomesReady(): Promise<boolean> {
+    const watching = new AbortController()
+    const wrongPorts = this.watchPorts(watching.signal)
+    try {
+      await this.cluster.ready(() => this.hasFailed || this.isAborted())
+    } catch (error) {
+      if (!(error instanceof FaultlineError)) throw error
+      if (!this.hasFailed) this.explain(error)
+    } finally {
+      watching.abort()
+      await wrongPorts
+    }
+    return !this.hasFailed && !this.isAborted()
+  }
+
+  private explain({ text, remedy }: FaultlineError): void {
+    const waiting = this.cluster.nodes.filter(({ state }) => state === 'starting')
+    if (remedy !== null || waiting.length === 0)
+      return this.report({ step: 'ready', answer: text, remedy: remedy === null ? null : asMessage(remedy) })
+    for (const { id: node } of waiting) {
+      const answer = this.system.readiness.waitsFor(node)
+      this.report({ step: 'ready', node, answer, remedy: say.notReady(node, this.outputOf(node)) })
+    }
+  }
+
+  /** Notices a service that ignores PORT, long before its time to start is over. */
+  private async watchPorts(signal: AbortSignal): Promise<void> {
+    const sinceMs = new Map<string, number>()
+    while (await delay(5 * ASK_EVERY_MS, true, { signal }).catch(() => false))
+      for (const { id: node, http } of this.cluster.nodes.filter(({ state }) => state === 'starting')) {
+        if (sceneOf(this.system.scenes, node).service!.part) continue
+        const ports = (await this.system.nodeProcesses.listenersOf(node)).map(({ port }) => port)
+        if (ports.length === 0 || (await isAccepting(http))) continue
+        if (!sinceMs.has(node)) sinceMs.set(node, performance.now())
+        if (performance.now() - sinceMs.get(node)! < WRONG_PORT_FOR_MS || this.hasFailed) continue
+        const answer = say.listensElsewhere(ports.join(', '), http)
+        const problem = ports.includes(http)
+          ? { answer: say.otherHost(http), remedy: say.listenOnLoopback }
+          : { answer, remedy: say.passPort(ports[0]!) }
+        this.report({ step: 'ready', node, ...problem })
+      }
+  }
+
+  private async lookForBypasses(): Promise<void> {
+    for (const bypass of await this.system.bypasses()) this.bypasses.set(bypass.link, bypass)
+  }
+
+  private async checkLinks(): Promise<void> {
+    const links = this.options.description.services.flatMap((service) =>
+      service.calls.map((call) => ({ service, call, link: `${service.name}->${call.to}` })),
+    )
+    const untilMs = performance.now() + USED_WITHIN_MS
+    while (!links.every(({ link }) => this.isUsedByRequests(link)) && performance.now() < untilMs)
+      await delay(ASK_EVERY_MS)
+    await this.cluster.relay.finish()
+    for (const { service, call, link } of links.filter((one) => !this.bypasses.has(one.link))) {
+      const { calls, connections, bytes } = this.use.of(link)
+      const step = { step: 'link', request: link } as const
+      if (this.isUsedByRequests(link)) this.report({ ...step, answer: say.used(calls, connections, bytes), ok: true })
+      else
+        this.report({
+          ...step,
+          answer: calls > 0 ? say.onlyChecks : say.unused,
+          warning: true,
+          unused: true,
+          remedy: say.ifItShould(howToLink(service, call.to, call)),
+        })
+    }
+    for (const { link, isDescribed, what, remedy } of this.bypasses.values())
+      this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
+    const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
+    const asked = this.plan.workload.requests.map(({ to }) => to)
+    for (const { name, nodes } of this.plan.cluster.services)
+      if (!linked.includes(name) && !asked.includes(name))
+        this.report({
+          step: 'link',
+          node: nodes[0]!,
+          answer: say.unreached(name),
+          warning: true,
+          remedy: say.linkOrRemove(name),
+        })
+  }
+
+  /** Health checks don't count, unless a request asks for that route itself. */
+  private isUsedByRequests(link: string): boolean {
+    const { routes, bytes } = this.use.of(link)
+    const asked = namedRequestsOf(this.options.description).map(({ http }) => `${http?.method} ${http?.path}`)
+    return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || asked.includes(route))
+  }
+}

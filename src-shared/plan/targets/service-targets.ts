@@ -1,0 +1,77 @@
+/** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
+import { message } from '../../languages/message'
+import { linksBetween } from '../faults/shapes'
+import type { PlanNode, PlanService, Target } from '../plan'
+import type { Reading } from '../reading/field'
+import { anyOf, nearestWord } from '../reading/nearest'
+import { callLinks, carriesData, linkNames, serviceOf } from '../topology/services'
+import { parseNodeSet, setWords } from './node-set'
+import { votersOf } from './outage'
+import { isRole, placeOf } from './roles'
+
+const say = message.services.plan
+
+const LINK = /^\s*(\S+?)\s*(<->|->|<-)\s*(\S+)\s*$/
+const ROLES = /\b(?:leader|followers?|minority|majority|voters|learners)\b/
+
+/**
+ * Returns null for a target that needs no names of services: a role, or a link between two members.
+ *
+ * @param services those that have names
+ */
+export function parseServiceTarget(
+  text: string,
+  nodes: readonly PlanNode[],
+  services: readonly PlanService[],
+): Reading<Target> | null {
+  if (services.length === 0) return null
+  const names = [...new Set(services.flatMap(({ name, nodes: ids }) => [name, ...ids]))]
+  if (ROLES.test(text) && !services.some(({ isLed }) => isLed))
+    return { ok: false, message: say.noLeader(text), suggestion: anyOf(services.map(({ name }) => name)) }
+  const [, from, arrow, to] = LINK.exec(text) ?? []
+  if (from !== undefined && to !== undefined)
+    return arrow === '<-'
+      ? { ok: false, message: message.planValues.target.notLink(text), suggestion: `${to}->${from}` }
+      : parseLink(text, [from, to], arrow === '<->', nodes, services)
+  if (['leader', 'follower', 'minority', 'majority'].includes(text) || isRole(text)) return null
+  if (nodes.some(({ id }) => id === text)) return { ok: true, value: { text, kind: 'node', node: text } }
+  if (/^[\w.-]+$/.test(text) && ![...names, ...setWords].includes(text))
+    return { ok: false, message: say.unknownService(text, names), suggestion: nearestWord(text, names) }
+  return parseNodeSet(text, nodes, services)
+}
+
+function parseLink(
+  text: string,
+  ends: [string, string],
+  both: boolean,
+  nodes: readonly PlanNode[],
+  services: readonly PlanService[],
+): Reading<Target> | null {
+  const cluster = { services }
+  const ids = nodes.map(({ id }) => id)
+  const isMember = (end: string): boolean => isRole(end) || (ids.includes(end) && serviceOf(cluster, end)!.hasPeers)
+  if (ends.every((end) => end === '*' || isMember(end))) return null
+  const nodesOf = (end: string): string[] | null => {
+    if (end === '*') return ids
+    if (isRole(end)) return placeOf(end) < votersOf(nodes).length - 1 ? [end] : null
+    return services.find(({ name }) => name === end)?.nodes ?? (ids.includes(end) ? [end] : null)
+  }
+  const [from, to] = ends.map(nodesOf)
+  const known = linkNames(cluster)
+  if (!from || !to) {
+    const [wrong, other] = from ? [ends[1], ends[0]] : ends
+    if (['client', 'clients', 'user', 'users'].includes(wrong))
+      return { ok: false, message: say.clientIsNoService, suggestion: `target: ${other}, path: client` }
+    const near = nearestWord(wrong, [...services.map(({ name }) => name), ...ids])
+    const meant = near && ends.map((end) => (end === wrong ? near : end)).join(both ? '<->' : '->')
+    return { ok: false, message: say.unknownEnd(wrong, known), suggestion: meant }
+  }
+  // The answers of its own dependencies flow towards a service too, but `*->db` means its callers.
+  const links =
+    ends[0] === '*' && !both
+      ? callLinks(cluster).filter((link) => to.includes(link.to))
+      : linksBetween(from, to, both).filter((link) => carriesData(cluster, link))
+  if (links.length === 0) return { ok: false, message: say.noLink(text, known), suggestion: anyOf(known) }
+  const apart = new Map(links.map((link) => [`${link.from} ${link.to}`, link]))
+  return { ok: true, value: { text, kind: 'links', links: [...apart.values()] } }
+}

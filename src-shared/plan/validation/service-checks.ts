@@ -1,0 +1,114 @@
+/** Checks that the faults of a plan can act on its services and their links. */
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
+import type { Description } from '../../system/description'
+import { settingsOfPart } from '../../system/sections/parts'
+import { candidatesOf } from '../../system/sections/processes'
+import { brokenRules } from '../../system/sections/rules'
+import { valuesOf } from '../../system/sections/settings'
+import { inOrder } from '../expand'
+import { faultOf } from '../faults'
+import type { FaultSpec, Plan } from '../plan'
+import { anyOf } from '../reading/nearest'
+import type { EntryPaths, Source } from '../reading/source'
+import type { Call } from '../schedule'
+import { MONKEY } from '../time/unfold'
+import { entryNodes, linkNames, serviceOf } from '../topology/services'
+
+const say = message.services.plan
+
+interface Refusal {
+  key: string
+  why: Message
+  suggestion: string | null
+}
+
+/** @param description null = it isn't at hand */
+export function checkServices(
+  plan: Plan,
+  entryPaths: EntryPaths,
+  source: Source,
+  description: Description | null,
+): void {
+  if (description && !source.isBroken('cluster')) checkParts(plan, description, source)
+  if (source.hasErrors()) return // the timeline can't be expanded reliably
+  const reported = new Set<string>()
+  for (const { spec, calls, undo } of inOrder(plan, plan.seed)) {
+    const refusal =
+      refusalOfControl(plan, spec, [...calls, ...undo]) ??
+      refusalOfScale(spec, description) ??
+      (calls.length === 0 ? refusalOfLinks(plan, spec) : null)
+    if (!refusal || reported.has(spec.entry)) continue
+    const path = entryPaths.get(spec.entry) ?? MONKEY
+    source.error(path === MONKEY ? path : `${path}.${refusal.key}`, refusal.why, refusal.suggestion)
+    reported.add(spec.entry)
+  }
+}
+
+/** Checks the rules of the description, and those of its parts, whose settings can follow the plan's. */
+function checkParts({ cluster }: Plan, description: Description, source: Source): void {
+  const values = valuesOf(description.settings, cluster.described!.settings)
+  for (const broken of brokenRules(description, values, cluster.nodes.length))
+    source.error('cluster.settings', broken.message)
+  for (const service of description.services.filter(({ part }) => part))
+    for (const { problem } of settingsOfPart(service, description, cluster.described!.settings).problems)
+      source.error('cluster.settings', message.grammar.labelled(service.name, problem))
+}
+
+/** Faultline signals no process that it didn't start. The commands of the user can only stop and start one. */
+function refusalOfControl({ cluster }: Plan, spec: FaultSpec, calls: readonly Call[]): Refusal | null {
+  const onProcess = calls.filter(({ method }) => ['SIGNAL', 'STOP', 'START'].includes(method))
+  if (onProcess.length === 0) return null
+  const pauses = onProcess.some(({ body }) => body === 'SIGSTOP')
+  const erases = spec.values['disk'] === 'empty'
+  const discards = calls.some(({ method }) => method === 'DISCARD')
+  for (const node of candidatesOf(spec.target, cluster.nodes)) {
+    const { name, control } = serviceOf(cluster, node)!
+    if (control !== 'signals' && discards)
+      return { key: 'fault', why: message.powerCut.notOurs(name), suggestion: 'crash' }
+    if (control === 'commands' && typeof spec.values['grace'] === 'number')
+      return { key: 'grace', why: message.interventions.grace.notOurs(name), suggestion: null }
+    if (control === 'signals' || (control === 'commands' && !pauses && !erases)) continue
+    if (erases) return { key: 'disk', why: say.notOurDisk(name), suggestion: 'kept' }
+    const path = cluster.services.some(({ calls: called }) => called.includes(name)) ? '' : ', path: client'
+    return {
+      key: 'fault',
+      why: pauses ? say.cannotPause(name) : say.notOurs(name, spec.fault),
+      suggestion: `fault: partition, mode: ${pauses ? 'stall' : 'refuse'}${path}`,
+    }
+  }
+  return null
+}
+
+/** Replicas need free ports, and must not be members of a cluster. */
+function refusalOfScale({ fault, target }: FaultSpec, description: Description | null): Refusal | null {
+  const service = fault === 'scale' ? description?.services.find(({ name }) => name === target.text) : undefined
+  if (!service || (!service.part && service.port === null && service.calls.every(({ port }) => port === null)))
+    return null
+  return { key: 'target', why: say.cannotScale(service.name), suggestion: null }
+}
+
+/** Says why a fault on the network has nothing to act on. */
+function refusalOfLinks(plan: Plan, { fault, values, target }: FaultSpec): Refusal | null {
+  const touched = faultOf(fault).touches(values)
+  const entries = [...new Set(entryNodes(plan).map((node) => serviceOf(plan.cluster, node)!.name))]
+  const links = linkNames(plan.cluster)
+  if (touched === 'nodes') return null
+  if (faultOf(fault).hook) {
+    const known = links.filter((link) =>
+      plan.cluster.services.some(({ name, speaks }) => speaks === 'http' && link.endsWith(`->${name}`)),
+    )
+    return { key: 'target', why: message.links.calls.notHttp(fault, target.text, known), suggestion: anyOf(known) }
+  }
+  if (touched === 'clients') return { key: 'target', why: say.noClientPath(target.text), suggestion: anyOf(entries) }
+  if (fault === 'dead-connections' && links.length > 0)
+    return {
+      key: 'target',
+      why: message.interventions.dead.noConnections(target.text, links),
+      suggestion: anyOf(links),
+    }
+  if (values['mode'] === 'refuse' && target.kind === 'links')
+    return { key: 'target', why: say.answersNotRefused(target.text), suggestion: target.text.replace('->', '<->') }
+  const suggestion = entries.includes(target.text) ? 'path: client' : anyOf(links)
+  return { key: 'target', why: say.noLink(target.text, links), suggestion }
+}

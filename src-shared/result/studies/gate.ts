@@ -1,0 +1,185 @@
+/** Describes the result of a gate as a document: one line for each plan, with the reasons, then all values. */
+import { configurationWords, gateWords as say, grammar, repeatWords, texts } from '../../languages'
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
+import { translated } from '../../languages/translated'
+import { isMost } from '../../run/evidence'
+import type { Gate, GatedExpectation, GatedPlan, GateAnswer } from '../../run/studies/gate'
+import type { FailedPercentile } from '../../run/studies/repeat'
+import {
+  type Cell,
+  type Document,
+  partsOf,
+  section,
+  signed,
+  table,
+  type Tone,
+  verdictBlock,
+  warning,
+} from '../document'
+import { expectationLabel, observedText } from '../outcome'
+import { duration } from '../words/numbers'
+import { failedPercentileText } from '../words/times'
+
+export const gateTones = { passed: 'good', failed: 'bad', open: 'open' } as const satisfies Record<GateAnswer, Tone>
+
+export function gateSummary(plans: readonly GatedPlan[]): Message {
+  const { summary, notCompared } = message.gates
+  const unknown = plans.filter(({ not_compared }) => not_compared !== null).map(({ title }) => title)
+  const added = plans.flatMap(({ expectations }) => expectations.filter(({ not_compared }) => not_compared)).length
+  return message.grammar.sentences([
+    summary(titlesOf(plans, 'failed'), titlesOf(plans, 'open'), plans.length),
+    ...(unknown.length === 0 ? [] : [notCompared.plans(unknown.length === plans.length ? null : unknown)]),
+    ...(added === 0 ? [] : [notCompared.expectations(added)]),
+  ])
+}
+
+const titlesOf = (plans: readonly GatedPlan[], wanted: GateAnswer): string[] =>
+  plans.filter(({ answer }) => answer === wanted).map(({ title }) => title)
+
+/** A sentence about a plan. */
+export interface Remark {
+  /** the place of its expectation; null = it is about the whole plan */
+  expectation: number | null
+  text: string
+}
+
+/** Returns why a plan did not pass; empty if it did. */
+export function reasonsOf(plan: GatedPlan): Remark[] {
+  if (plan.answer === 'passed') return []
+  const own = plan.expectations.flatMap((one, i) => reasonsFor(one, plan).map((text) => ({ expectation: i, text })))
+  const general = generalReason(plan)
+  return general === null ? own : [{ expectation: null, text: general }, ...own]
+}
+
+/** Returns what was not compared with a baseline, also for a plan that passed. */
+export function omissionsOf({ not_compared, expectations }: GatedPlan): Remark[] {
+  if (not_compared !== null) return [{ expectation: null, text: say.notCompared[not_compared] }]
+  return expectations.flatMap((one, i) =>
+    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(expectationLabel(one)) }] : [],
+  )
+}
+
+/** Returns what is wrong with the runs as a whole; null = nothing, or the expectations explain it. */
+function generalReason({ runs, end, held, usable, planned, guard, problem, expectations }: GatedPlan): string | null {
+  if (expectations.length === 0 && runs !== 'failed') return say.noExpectations
+  if (guard !== null && runs !== 'passed') return say.guard(guard.runs, planned, guard.when)
+  if (expectations.some(({ limit }) => limit === 'failed')) return null
+  if (!isMost(usable, planned)) return say.tooFew(usable, planned, problem && translated(problem))
+  if (end !== 'COMPLETED') return say.stopped(problem && translated(problem))
+  const isExplained = runs === 'passed' || expectations.some(({ limit }) => limit === runs)
+  return isExplained ? null : say.fewHeld(held, planned)
+}
+
+function reasonsFor(one: GatedExpectation, { usable, planned }: GatedPlan): string[] {
+  const { held, missed, of, median, expected, baseline } = one
+  const name = expectationLabel(one)
+  const [now, before, range] = [valueText(one, median, one.failures), baselineText(one)!, rangeText(one)]
+  const isOnFailure = median !== null && failedPercentileText(one, one.failures, median) !== null
+  const sayMissed = isOnFailure ? say.missedByFailures : say.missed
+  const hasEnough = isMost(usable, planned) // otherwise, the reason for the whole plan explains what is open
+  return [
+    ...(one.limit === 'failed'
+      ? [sayMissed(name, repeatWords.heldIn(missed, of), expected, median === null ? String(one.worst ?? now) : now)]
+      : []),
+    ...(one.limit === 'open' && hasEnough ? [say.undecided(name, held, missed, planned)] : []),
+    ...(baseline?.answer === 'worse' ? [say.worse(name, now, before, range)] : []),
+    ...(baseline?.answer === 'unclear' && hasEnough ? [say.unclear(name, now, before, baseline.runs_needed)] : []),
+  ]
+}
+
+function valueText({ metric, expected }: GatedExpectation, value: number | null, failures?: FailedPercentile): string {
+  if (value === null) return repeatWords.notReached
+  return (
+    failedPercentileText({ metric, expected }, failures, value) ??
+    observedText({ metric, expected, observed: value, held: null }, { faults: [] })
+  )
+}
+
+const baselineText = (one: GatedExpectation): string | null =>
+  one.baseline && valueText(one, one.baseline.median, one.baseline.failures)
+
+/** A difference of 0 between two recoveries is not "no impact". */
+const differenceText = (one: GatedExpectation, value: number): string =>
+  one.metric.startsWith('recovery') ? duration(value) : valueText(one, value)
+
+/** A difference to a latency that fell on a failed request is no measured time, so it has no range. */
+function rangeText(one: GatedExpectation): string | null {
+  if (!one.baseline || one.failures || one.baseline.failures) return null
+  const { low, high } = one.baseline
+  return configurationWords.between(
+    low === null ? '−∞' : differenceText(one, low),
+    high === null ? '∞' : differenceText(one, high),
+  )
+}
+
+export function describeGate({ answer, summary, seconds, plans }: Gate): Document {
+  const { columns } = say
+  const colored = (one: GateAnswer): Cell => signed(gateTones[one], say.headline[one].toLowerCase())
+  const runs = plans.reduce((sum, { of }) => sum + of, 0)
+  const results = plans.map((plan): Cell[] => [
+    colored(plan.answer),
+    translated(plan.title),
+    repeatWords.metIn(plan.held, plan.not_held, plan.of),
+    grammar.sentences(reasonsOf(plan).map(({ text }) => text)) || (plan.held === plan.of ? say.allMet : say.mostHeld),
+  ])
+  const omissions = plans.flatMap((plan) =>
+    omissionsOf(plan).map(({ text }) => warning(texts.grammar.labelled(translated(plan.title), text))),
+  )
+  const values = plans.flatMap(({ title, expectations }) =>
+    expectations.map((one): Cell[] => [
+      translated(title),
+      expectationLabel(one),
+      one.expected,
+      repeatWords.metIn(one.held, one.missed, one.of),
+      one.median === null ? String(one.worst ?? '–') : valueText(one, one.median, one.failures),
+      baselineText(one),
+      rangeText(one),
+      one.baseline && !one.baseline.failures ? differenceText(one, one.baseline.margin) : null,
+    ]),
+  )
+  return {
+    title: say.title,
+    facts: [],
+    parts: partsOf([
+      [
+        'summary',
+        null,
+        [
+          section('answer', say.title, [
+            verdictBlock(
+              gateTones[answer],
+              say.headline[answer],
+              translated(summary),
+              say.end(plans.length, runs, duration(1_000 * seconds)),
+            ),
+            table('plans', [columns.answer, columns.plan, columns.held, columns.why], results),
+            ...omissions,
+          ]),
+        ],
+      ],
+      [
+        'records',
+        repeatWords.questions.records,
+        [
+          section('values', repeatWords.sections.values, [
+            table(
+              'values',
+              [
+                columns.plan,
+                columns.expectation,
+                columns.expected,
+                columns.met,
+                columns.median,
+                columns.baseline,
+                columns.change,
+                columns.tolerance,
+              ],
+              values,
+            ),
+          ]),
+        ],
+      ],
+    ]),
+  }
+}

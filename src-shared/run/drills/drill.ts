@@ -1,0 +1,193 @@
+/** What happens in a drill, and its debrief. Times `*Ms` count from load start. */
+import { z } from 'zod'
+import type { Text } from '../../languages/text'
+import type { Capability } from '../../plan/capabilities'
+import { type DrillAction, drillActions } from '../../plan/templates/drill'
+import { type Cause, causes, type Evidence, type Incident } from '../figures/diagnosis'
+
+/**
+ * What the trainee believes: what is wrong, and where. No causes = nothing is wrong. Among services, `nodes` can also
+ * name a service, or a link such as `web->db`.
+ */
+export const hypothesis = z.object({
+  causes: z.array(z.object({ cause: z.enum(causes), nodes: z.array(z.string().max(100)).max(50) })).max(2),
+  text: z.string().max(500),
+})
+export type Hypothesis = z.infer<typeof hypothesis>
+
+/** What a trainee can look at, apart from the map and the log that are always visible. */
+export const lookouts = ['graphs', 'nodes', 'calls', 'metrics', 'status', 'node-log', 'handbook'] as const
+export type Lookout = (typeof lookouts)[number]
+
+/** Services have links with calls, but no metrics that Faultline knows. */
+export const lookoutsFor = (capabilities: readonly Capability[]): Lookout[] =>
+  lookouts.filter((at) => at !== (capabilities.includes('services') ? 'metrics' : 'calls'))
+
+export const serviceCauses = [
+  'crash',
+  'pause',
+  'cpu',
+  'error-answers',
+  'no-answer',
+  'partition',
+  'flapping',
+  'latency',
+  'jitter',
+  'bandwidth',
+  'retry-storm',
+  'overload',
+  'metastable',
+] as const satisfies readonly Cause[]
+export type ServiceCause = (typeof serviceCauses)[number]
+
+/** Returns the causes that a trainee can choose from. */
+export const causesFor = (capabilities: readonly Capability[]): readonly Cause[] =>
+  capabilities.includes('services')
+    ? serviceCauses
+    : causes.filter((one) => one !== 'error-answers' && one !== 'no-answer')
+
+export const drillAction = z.enum(Object.keys(drillActions) as [DrillAction, ...DrillAction[]])
+
+/** A move of the trainee. */
+export const drillMove = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('declare') }),
+  z.object({ kind: z.literal('hypothesis'), hypothesis }),
+  /** `node`: '' if the action needs none */
+  z.object({ kind: z.literal('act'), action: drillAction, node: z.string().max(40) }),
+  /** ends an action that lasts */
+  z.object({ kind: z.literal('end-action'), id: z.string().max(100) }),
+  /** `node`: whose metrics, status or log; null = the others */
+  z.object({ kind: z.literal('look'), at: z.enum(lookouts), node: z.string().max(40).nullable() }),
+  z.object({ kind: z.literal('hint') }),
+  /** ends the drill; the debrief follows */
+  z.object({ kind: z.literal('finish') }),
+])
+export type DrillMove = z.infer<typeof drillMove>
+
+/**
+ * Damage in user-seconds: each request that was not good, in a second outside the objective, is one user who waited for
+ * a second.
+ */
+export const drillReference = z.object({
+  /** of the measured drill */
+  seed: z.number().int().min(0),
+  /** nobody acts */
+  unattended: z.number().min(0),
+  /** the remedy is applied at once; null = the drill names none */
+  byTheBook: z.number().min(0).nullable(),
+  /** when the objective was first missed, and when the first page fired, both since the first fault; null = never */
+  visibleMs: z.number().nullable(),
+  pageMs: z.number().nullable(),
+})
+export type DrillReference = z.infer<typeof drillReference>
+
+/** An entry of a drill's record. */
+export type DrillEntry =
+  | {
+      what: 'begun'
+      drill: string
+      service: string
+      level: number
+      onsetMs: number | null
+      reference: DrillReference | null
+    }
+  | { what: 'message'; from: string; text: string }
+  | { what: 'declared' }
+  | { what: 'hypothesis'; hypothesis: Hypothesis }
+  /** `id` of its fault; `refused`: why it could not be carried out */
+  | { what: 'action'; id: string; action: DrillAction; node: string; refused: Text | null }
+  | { what: 'action-ended'; id: string }
+  | { what: 'look'; at: Lookout; node: string | null }
+  | { what: 'hint'; number: number; text: Text }
+  /** held: the service has been within its objective for a while after the incident */
+  | { what: 'over'; why: 'held' | 'time' | 'trainee' }
+
+/** what each hint costs */
+export const HINT_POINTS = 5
+
+export const drillParts = ['declare', 'diagnosis', 'damage', 'process'] as const
+export type DrillPart = (typeof drillParts)[number]
+
+/** Points of one part. `earned` can be negative; null = it can't be judged, and doesn't count. */
+export interface PartScore {
+  part: DrillPart
+  earned: number | null
+  of: number
+}
+
+/** When something could first be noticed, and where. */
+export interface Signal {
+  atMs: number
+  kind: 'requests' | 'page' | 'ticket' | 'leader' | 'node-down' | 'evidence'
+  /** node or alert; '' = the kind is enough */
+  text: Text
+  /** only for the kind `evidence` */
+  evidence?: Evidence
+}
+
+/** Whether the signal tells that users are affected. */
+export const isVisibleToUsers = ({ kind }: Signal): boolean => kind === 'requests' || kind === 'page'
+
+/** Returns the time from the first visible sign to the declaration; null = either is missing. */
+export function declaredAfterMs({ entries, signals }: Debrief): number | null {
+  const visibleMs = signals.find(isVisibleToUsers)?.atMs
+  const declaredMs = entries.find(({ what }) => what === 'declared')?.atMs
+  return visibleMs === undefined || declaredMs === undefined ? null : Math.max(0, Math.round(declaredMs - visibleMs))
+}
+
+/**
+ * Returns the cause with which an answer is compared. No fault makes clients stay with a former leader, so if they did,
+ * that answer stands for the faults that led to it.
+ */
+export function meantCause(said: Cause, actual: Cause | null, incidents: readonly Incident[]): Cause | null {
+  const isStuck = incidents.some(({ findings }) => findings.some(({ cause }) => cause === 'stuck-clients'))
+  return isStuck && said === 'stuck-clients' ? said : actual
+}
+
+/** The key figures of a drill, for lists. */
+export const drillFigures = z.object({
+  drill: z.string(),
+  /** null = the drill is void */
+  points: z.number().nullable(),
+  /** from the first visible sign to the declaration; null = nothing was declared, or there was nothing to see */
+  declared_ms: z.number().nullable(),
+})
+export type DrillFigures = z.infer<typeof drillFigures>
+
+/** The result of a drill. */
+export interface Debrief {
+  drill: string
+  service: string
+  level: number
+  /** the first fault; null = nothing happened */
+  onsetMs: number | null
+  /** end of the incident: the service had held, time was up, or the trainee ended it */
+  overMs: number
+  why: Extract<DrillEntry, { what: 'over' }>['why'] | null
+  /** what really happened; empty = nothing that clients could feel */
+  truth: {
+    id: string
+    fault: string
+    cause: Cause | null
+    /** as in a hypothesis */
+    nodes: string[]
+    fromMs: number
+    toMs: number
+    isFelt: boolean
+  }[]
+  signals: Signal[]
+  /** everything that the trainee was told and did, oldest first */
+  entries: (DrillEntry & { atMs: number })[]
+  damage: { trainee: number; reference: DrillReference | null }
+  parts: PartScore[]
+  /** 0…100, or below zero; null = the drill is void */
+  total: number | null
+  /**
+   * why it is void: the lab failed, or the trainee ended the drill before anything could happen. The truth is then left
+   * out
+   */
+  void: { kind: 'lab'; reason: Text } | { kind: 'early' } | null
+  cause: string | null
+  remedy: string | null
+  lesson: string | null
+}

@@ -1,0 +1,125 @@
+/**
+ * A study measures several variants of a plan in rounds, and combines the results. Repeats, gates, baselines,
+ * comparisons, searches and check-ups are studies. They differ in which variants they want next, and in how they combine them.
+ */
+import type { Text } from '../../languages/text'
+import type { Plan } from '../../plan/plan'
+import { seededRandom, shuffled } from '../../stats/random'
+import type { ReportModel, RunEnd, RunLabels } from '../report'
+import { type Attempt, attemptOf, countedOf } from './repeat'
+
+/** repeat: one plan. trials: crashes of idle leaders. figures: `compare` with `by`. search: `compare` with `find`. */
+export type StudyKind = 'repeat' | 'trials' | 'figures' | 'search' | 'checkup'
+
+export interface StudyRecord extends RunLabels {
+  study: string
+  kind: StudyKind
+  title: string
+  planText: string
+  /** what else its measurements have in common, such as versions; empty in comparisons of earlier versions */
+  conditions: Record<string, string | number>
+  /** one for each round */
+  seeds: number[]
+  /** ISO 8601 */
+  started: string
+  /** time spent on measuring so far */
+  seconds: number
+  /** null = it is in progress, or was cut off */
+  end: RunEnd | null
+  /** as it was when the study last ended; null = it never did */
+  result: unknown
+  /** its runs, in the order in which they ran */
+  attempts: (Attempt & { variant: string })[]
+}
+
+/** One measurement of one variant. Rounds count from 0, and all variants of a round have the same seed. */
+export interface Slot {
+  variant: string
+  round: number
+}
+
+/** Where a study stands. It follows from the measurements so far, so a study that continues needs no other state. */
+export interface Agenda {
+  /** null = it is complete */
+  next: Slot | null
+  /** measurements that count */
+  done: number
+  /** an estimate if results decide what follows */
+  left: number
+}
+
+/** The state of a study in progress, sent after every measurement. */
+export interface StudyProgress extends Pick<Agenda, 'done'> {
+  study: string
+  kind: StudyKind
+  step: 'starting' | 'measuring' | 'calm' | 'stopping' | 'cleanup' | 'ended'
+  /** measurements in all. `done` waits while disturbed ones are repeated */
+  of: number
+  /** null = not known yet */
+  leftMs: number | null
+  /** what a person should know, such as that a measurement is repeated; may be empty */
+  note: Text
+}
+
+/** different: one is better. equivalent: any difference is too small to matter. unclear: more measurements are needed. */
+export type Answer = 'different' | 'equivalent' | 'unclear'
+
+/** The fields with which the result of every comparison begins. */
+export interface StudyHeader {
+  comparison: string
+  title: string
+  started: string
+  end: RunEnd
+  /** why it ended early, or why its result can't be used */
+  invalid: Text[]
+  seconds: number
+  seed: number
+  /** with its version; several are listed as in a sentence */
+  system: string
+}
+
+/**
+ * Orders slots by round, and at random within a round. So whatever changes on the computer affects all variants.
+ *
+ * @param stream draws another order
+ */
+export function interleaved(slots: readonly Slot[], seed: number, stream = ''): Slot[] {
+  return [...Map.groupBy(slots, ({ round }) => round)]
+    .toSorted(([a], [b]) => a - b)
+    .flatMap(([round, own]) => shuffled(own, seededRandom(seed, `study/${round}/${own.length}/${stream}`)))
+}
+
+/** A judged run of a study. */
+export interface StudyRun extends Pick<ReportModel, 'report' | 'timeline'> {
+  variant: string
+}
+
+/** The runs of a study so far. */
+export interface StudyRuns {
+  seeds: readonly number[]
+  /** in the order in which they ran, with those that don't count */
+  runs: readonly StudyRun[]
+}
+
+/** A study of ordinary runs. Its methods are pure, so it can be tested with drawn results. */
+export interface Design<Result> {
+  kind: StudyKind
+  /** those that it begins with: their programs have to stay the same while it runs */
+  plans: readonly Plan[]
+  /** A run that fails twice ends it, because the others would probably fail too. */
+  endsOnFailure?: true
+  variant(name: string, soFar: StudyRuns): { plan: Plan; text: string }
+  agenda(soFar: StudyRuns): Agenda
+  combine(soFar: StudyRuns, header: StudyHeader): Result
+}
+
+/** Returns the run that counts in each round of a variant; null = the round lacks one. */
+export function roundsOf(variant: string, { seeds, runs }: StudyRuns): (StudyRun | null)[] {
+  const own = runs.filter((run) => run.variant === variant)
+  const attempts = own.map(({ report }) => attemptOf(report))
+  return seeds.map((seed) => own[attempts.indexOf(countedOf(seed, attempts)!)] ?? null)
+}
+
+/** Returns the slots of a variant whose rounds lack a measurement. */
+export const lackingIn = (variant: string, rounds: readonly unknown[]): Slot[] =>
+  rounds.flatMap((found, round) => (found ? [] : [{ variant, round }]))

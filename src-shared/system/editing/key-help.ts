@@ -1,0 +1,40 @@
+/** Says what each key of a description is for. Single values have their help where they are read; the others have it here. */
+import { message } from '../../languages/message'
+import type { Text } from '../../languages/text'
+import { among, withoutIndexes } from '../../plan/reading/key-help'
+import type { Source } from '../../plan/reading/source'
+
+const { top, service, request } = message.ownSystems.help
+const { nodes, port, because } = message.descriptions.help
+const help = message.keyHelp.description
+
+const { http, headers, body, basicAuth } = request
+const ask = { port, http, headers, body, send: help.send }
+const { children, unprivileged, offers, knownAs, promises, remedies, write, read, elsewhere, program } = help
+
+/** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
+const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
+  [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, promises, remedies }],
+  [/^services\.\w+$/, service],
+  [/^requests\.[\w-]+$/, request],
+  [/^requests\.[\w-]+\.keep\.\w+$/, { header: help.header, cookie: help.cookie }],
+  [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok }],
+  [/^client\.read$/, { ...ask, ok: help.value, absent: help.absent }],
+  [/^status$/, { ...ask, leader: help.leader, follower: help.follower, term: help.term }],
+  [/^client$/, { write, read, elsewhere, program, headers, basicAuth }],
+  [/^rules$/, { is: help.rule, because }],
+  [/^programs\.[^.]+$/, { since: help.since }],
+  [/^(env|files|run)\./, { else: help.otherNodes }],
+  [/^(values|offers)\./, { else: help.otherNodes, all: help.all, others: help.others, join: help.join }],
+  [/^knownAs$/, { ...message.keyHelp.knownAs }],
+  [/^promises$/, { needs: help.needs }],
+  [/^remedies$/, { settings: help.remedySettings }],
+]
+
+/** Returns null for a key that the format doesn't have, or whose name the user has chosen. */
+export function helpOfKey(path: string, source: Source): Text | null {
+  const steps = withoutIndexes(path).split('.')
+  const parent = steps.slice(0, -1).join('.')
+  const [, keys = {}] = MAPS.find(([pattern]) => pattern.test(parent)) ?? []
+  return source.values.get(path)?.help ?? among(keys, steps.at(-1)!)
+}

@@ -1,0 +1,185 @@
+/** Reads the named requests of a description: `requests`, `lists`, and what `client` says about all of them. */
+import { isMap } from 'yaml'
+import { message } from '../../languages/message'
+import { choice, flag, text } from '../../plan/reading/field'
+import { missing } from '../../plan/reading/format'
+import { PlanMap } from '../../plan/reading/map'
+import { writtenText } from '../../plan/reading/source'
+import { keptNamesIn, oneOrMore, readContains, readHas, readKeep, readStatuses } from '../named/expected'
+import { namesOfLists, readLists } from '../named/lists'
+import { BUILT_IN, inOrderOfNeeds, keptValuesOf, type NamedClient, type NamedRequest } from '../named/request'
+import { type Common, readBody, readCommon, readLine } from '../named/sent'
+import type { RequestNames } from '../named/texts'
+import { namesIn } from '../texts/placeholders'
+import type { Names } from '../texts/texts'
+import { readPort, readProgram } from './requests'
+
+export type { Endpoint, NamedClient, NamedRequest, NamedWorkload } from '../named/request'
+
+/** A service, as far as requests are concerned. */
+export interface RequestTarget {
+  name: string
+  /** names of the services that it calls */
+  calls: readonly string[]
+}
+
+const { help, read: say } = message.requests
+
+const CLIENT_KEYS = ['headers', 'basicAuth', 'https', 'ca', 'insecure', 'program', 'copies', 'atOnce']
+const SENT_KEYS = ['to', 'http', 'headers', 'basicAuth', 'body', 'json', 'form']
+const REQUEST_KEYS = [...SENT_KEYS, 'ok', 'contains', 'has', 'keep', 'forget', 'read', 'idempotent', 'setup']
+/** They differ between the nodes, and a request is the same for all of them. So `id` is free for a kept value. */
+const OF_NODE = ['id', 'number', 'dir', 'port']
+const REQUEST_NAME = /^[A-Za-z][\w-]{0,39}$/
+const READS = ['GET', 'HEAD', 'OPTIONS']
+
+interface Context {
+  names: RequestNames
+  /** names that a kept value can't have */
+  taken: readonly string[]
+  common: Common
+  services: readonly RequestTarget[]
+  hasProgram: boolean
+}
+
+/**
+ * @param names the placeholders of the description itself, such as settings
+ * @param services empty for a cluster
+ * @param ports for a cluster: the names of its ports
+ */
+export function readNamedRequests(
+  root: PlanMap,
+  names: Names,
+  services: readonly RequestTarget[],
+  ports: readonly string[] = [],
+): NamedClient {
+  const { source } = root
+  const client = root.map('client', { known: [...CLIENT_KEYS, ...(services.length === 0 ? ['node', 'port'] : [])] })
+  const written = root.openMap('requests') ?? new PlanMap(source, 'requests')
+  if (written.keys.length === 0 && !source.isBroken('requests'))
+    missing(root, 'requests', help.requests, 'requests: { home: GET / }')
+
+  const own = names.known.filter((name) => ![...OF_NODE, ...ports].includes(name.split('.')[0]!))
+  const reserved = [...own, ...BUILT_IN, 'env']
+  const lists = readLists(root, reserved)
+  const kept = written.keys.flatMap((name) => keptNamesIn(source, written.node(name)))
+  const requestNames: RequestNames = {
+    source,
+    known: [...own, ...BUILT_IN, ...namesOfLists(lists), ...kept],
+    files: Object.keys(lists).filter((name) => 'file' in lists[name]!),
+  }
+  const program = readProgram(client, names)
+  const context: Context = {
+    names: requestNames,
+    taken: [...reserved, ...Object.keys(lists)],
+    common: readCommon(client, requestNames),
+    services,
+    hasProgram: program !== null,
+  }
+  const requests = written.keys.map((name) => readRequest(written, name, context))
+  if (!source.isBroken('requests')) checkKeptValues(written, requests)
+  if (requests.length > 0 && requests.every(({ isSetup }) => isSetup) && !source.isBroken('requests'))
+    source.error('requests', say.onlySetup)
+  if (client.has('ca') && client.has('insecure')) source.error(client.at('insecure'), say.caOrInsecure)
+  return {
+    kind: 'named',
+    requests: requests.map((request) => ({ ...request, forget: forgottenBy(request, requests, written) })),
+    lists,
+    program: requests.some(({ http }) => http === null) ? program : null,
+    node: client.readOptional('node', choice({ help: message.descriptions.help.node, options: names.nodes })),
+    port: client.has('port') ? readPort(client, ports) : (ports[0] ?? ''),
+    isHttps: client.readOptional('https', flag({ help: help.https })) ?? false,
+    ca: client.readOptional('ca', text({ help: help.ca, maxLength: 1_000 })),
+    isInsecure: client.readOptional('insecure', flag({ help: help.insecure })) ?? false,
+  }
+}
+
+/** `home: GET /` is short for `home: { http: GET / }`. */
+function readRequest(requests: PlanMap, name: string, context: Context): NamedRequest {
+  const { source } = requests
+  const { names, hasProgram } = context
+  if (!REQUEST_NAME.test(name)) source.error(requests.at(name), say.notName(name), null, requests.keyNode(name))
+  const isShort = writtenText(requests.node(name)) !== null
+  const map = isShort ? new PlanMap(source, requests.at(name)) : requests.map(name, { known: REQUEST_KEYS })
+  const line = isShort
+    ? readLine(map.path, requests.node(name), names)
+    : map.has('http')
+      ? readLine(map.at('http'), map.node('http'), names)
+      : null
+  if (line === null && !hasProgram && !source.isBroken(map.path)) missing(map, 'http', help.http, 'http: GET /health')
+  const keep = readKeep(map, names, context.taken)
+  if (line === null && hasProgram) checkForProgram(map, keep)
+
+  const http = line && { ...line, ...readCommon(map, names, withoutOwnValues(context.common, keep)) }
+  const isRead = map.readOptional('read', flag({ help: help.read })) ?? READS.includes(line?.method ?? '')
+  const isRepeatable =
+    ['PUT', 'DELETE'].includes(line?.method ?? '') ||
+    Object.keys(http?.headers ?? {}).some((header) => /^(?:x-)?idempotency-key$/i.test(header))
+  const isSetup = map.readOptional('setup', flag({ help: help.setup })) ?? false
+  if (isSetup && !map.has('keep')) source.error(map.at('setup'), say.setupKeepsNothing)
+  return {
+    name,
+    to: readService(map, context.services),
+    isRead,
+    isIdempotent: isRead || (map.readOptional('idempotent', flag({ help: help.idempotent })) ?? isRepeatable),
+    isSetup,
+    http,
+    body: readBody(map, names),
+    ok: readStatuses(map),
+    contains: readContains(map, names),
+    has: readHas(map, names),
+    keep,
+    forget: oneOrMore(map, 'forget').map(({ node }) => writtenText(node) ?? ''),
+  }
+}
+
+/** A login can't send the token that it is about to get, so it goes without the common headers that contain it. */
+function withoutOwnValues({ headers, basicAuth }: Common, keep: NamedRequest['keep']): Common {
+  const isUsable = (value: string): boolean => !namesIn(value).some((name) => Object.hasOwn(keep, name))
+  return {
+    headers: Object.fromEntries(Object.entries(headers).filter(([, value]) => isUsable(value))),
+    basicAuth: basicAuth !== null && isUsable(basicAuth) ? basicAuth : null,
+  }
+}
+
+function checkForProgram(map: PlanMap, keep: NamedRequest['keep']): void {
+  for (const key of ['headers', 'basicAuth', 'body', 'form', 'ok'].filter((one) => map.has(one)))
+    map.source.error(map.at(key), say.onlyForHttp(key), null, map.keyNode(key))
+  for (const [name, { kind }] of Object.entries(keep))
+    if (kind === 'header' || kind === 'cookie') map.source.error(`${map.at('keep')}.${name}`, say.onlyForHttp(kind))
+}
+
+/** Without `to`, a request goes to the service that no other one calls. */
+function readService(map: PlanMap, services: readonly RequestTarget[]): string | null {
+  if (services.length === 0) {
+    if (map.has('to')) map.source.error(map.at('to'), say.noServices, null, map.keyNode('to'))
+    return null
+  }
+  const all = services.map(({ name }) => name)
+  if (map.has('to')) return map.read('to', choice({ help: help.to, options: all })) ?? all[0]!
+  const entries = all.filter((name) => !services.some((other) => other.name !== name && other.calls.includes(name)))
+  const callers = entries.filter((name) => services.some((one) => one.name === name && one.calls.length > 0))
+  const candidates = [callers, entries, all].find((some) => some.length > 0)!
+  if (candidates.length > 1) map.source.error(map.at('to'), say.whichService(candidates), `to: ${candidates[0]}`)
+  return candidates[0]!
+}
+
+function checkKeptValues(written: PlanMap, requests: readonly NamedRequest[]): void {
+  const { source } = written
+  const possible = inOrderOfNeeds(requests)
+  for (const request of requests) {
+    const needs = keptValuesOf(request, requests)
+    const lacking = needs.find((name) => !possible.some(({ keep }) => Object.hasOwn(keep, name)))
+    if (lacking !== undefined) source.error(written.at(request.name), say.neverKept(lacking))
+    for (const name of request.forget.filter((one) => !needs.includes(one)))
+      source.error(`${written.at(request.name)}.forget`, say.forgetsUnused(name), needs[0] ?? null)
+  }
+}
+
+/** Without `forget`, a DELETE uses up the kept value with which its path ends. */
+function forgottenBy(request: NamedRequest, requests: readonly NamedRequest[], written: PlanMap): string[] {
+  const node = written.node(request.name)
+  if (request.http?.method !== 'DELETE' || (isMap(node) && node.has('forget'))) return request.forget
+  const last = /\$\{(\w+)\}\/?(?:\?|$)/.exec(request.http.path)?.[1]
+  return keptValuesOf(request, requests).filter((name) => name === last)
+}

@@ -1,0 +1,120 @@
+/** Reads a service that is a part which ships, such as `use: valkey`. A part is a description of its own. */
+import { message } from '../../languages/message'
+import { choice, text } from '../../plan/reading/field'
+import type { PlanMap } from '../../plan/reading/map'
+import { replicaIds } from '../../plan/topology/services'
+import { type ByNode, type Description, forAll, type Service } from '../description'
+import { fill, knownNames } from '../texts/placeholders'
+import { readText } from '../texts/texts'
+import { ACCOUNT } from './known-as'
+import { brokenRules } from './rules'
+import { readSetting, type SettingTexts, settingText, valuesOf } from './settings'
+
+const say = message.services.description
+
+export interface Part {
+  description: Description
+  /** the folder of its file */
+  home: string
+}
+
+/** Returns all parts by name; null = its file has an error. It is called only where a part is needed. */
+export type Parts = () => Readonly<Record<string, Part | null>>
+
+const account = text({
+  help: say.help.account,
+  maxLength: 60,
+  pattern: /^[A-Za-z_][\w-]*$/,
+  like: say.help.accountLike,
+})
+
+/** Returns null after reporting a problem. */
+export function readPart(name: string, map: PlanMap, whole: Description, parts: Parts): Service | null {
+  const found = findPart(map, parts)
+  if (!found) return null
+  const [partName, part] = found
+  const description = renamed(part.description, name)
+  for (const key of ACCOUNT.filter((one) => map.has(one))) {
+    if (!Object.hasOwn(description.values, key)) map.source.error(map.at(key), say.notOfPart(key, partName))
+    description.values[key] = { kind: 'by-node', ...forAll(map.read(key, account) ?? '') }
+  }
+  const given = map.map('settings', { known: Object.keys(description.settings) })
+  const known = knownNames({ ports: [], settings: whole.settings, values: {} }).filter((word) =>
+    Object.hasOwn(whole.settings, word.split('.')[0]!),
+  )
+  const names = { source: map.source, nodes: [], known }
+  const settings = Object.fromEntries(given.keys.map((key) => [key, readText(given.at(key), given.node(key), names)]))
+  const service: Service = {
+    name,
+    replicas: description.nodes.length,
+    replicasFrom: null,
+    speaks: 'tcp',
+    calls: [],
+    at: null,
+    port: null,
+    cwd: null,
+    commands: null,
+    part: { name: partName, home: part.home, settings },
+    description,
+  }
+  if (!map.source.isBroken(given.path))
+    for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
+      map.source.error(key === null ? given.path : given.at(key), problem, suggestion)
+  return service
+}
+
+/** Reads `use`. Returns null after reporting a problem. */
+function findPart(map: PlanMap, parts: Parts): [name: string, Part] | null {
+  const all = parts()
+  const options = Object.keys(all)
+  const synonyms = Object.fromEntries(
+    options.flatMap((name) => (all[name]?.description.knownAs?.names ?? []).map((other) => [other, name])),
+  )
+  const help = say.help.use
+  const name = map.read('use', options.length > 0 ? choice({ help, options, synonyms }) : text({ help, maxLength: 60 }))
+  if (name === undefined) return null
+  const part = options.includes(name) ? all[name] : null
+  if (!part) map.source.error(map.at('use'), say.partNotHere(name))
+  return part ? [name, part] : null
+}
+
+/**
+ * Returns the text of every setting of a part, and what is wrong with them.
+ *
+ * @param chosen the settings of the whole description, which those of the part may name; absent ones have their default
+ */
+export function settingsOfPart({ description, part }: Service, whole: Description, chosen: SettingTexts) {
+  const defaults = ({ settings }: Description): SettingTexts =>
+    Object.fromEntries(Object.entries(settings).map(([name, setting]) => [name, setting.text]))
+  const places = [{ id: '', dir: '', ports: {} }]
+  const scene = { description: whole, home: '', places, settings: { ...defaults(whole), ...chosen } }
+  const settings = defaults(description)
+  const wrong = Object.entries(part!.settings).flatMap(([key, written]) => {
+    const [setting, value] = [description.settings[key]!, fill(written, scene, '')]
+    const reading = readSetting(key, setting, value)
+    if (!reading.ok) return [{ key, problem: reading.message, suggestion: reading.suggestion }]
+    settings[key] = settingText(setting, value, reading.value)
+    return []
+  })
+  const broken = brokenRules(description, valuesOf(description.settings, settings), description.nodes.length)
+  return {
+    settings,
+    problems: [...wrong, ...broken.map(({ message: problem }) => ({ key: null, problem, suggestion: null }))],
+  }
+}
+
+/** Names the nodes of a part after its service: n1 becomes db1. */
+function renamed(description: Description, service: string): Description {
+  const ids = replicaIds(service, description.nodes.length)
+  const idOf = (old: string): string => ids[description.nodes.indexOf(old)] ?? old
+  const json = JSON.stringify(description).replace(/\$\{(\w+)\./g, (_, old: string) => `\${${idOf(old)}.`)
+  const copy = JSON.parse(json, (key, value: ByNode['own']) =>
+    key === 'own' ? Object.fromEntries(Object.entries(value).map(([old, own]) => [idOf(old), own])) : value,
+  ) as Description
+  return {
+    ...copy,
+    nodes: ids,
+    ready: copy.ready.map((check) => ({ ...check, node: check.node && idOf(check.node) })),
+    client: { kind: 'none', node: null, port: description.client.port },
+  }
+}

@@ -1,0 +1,106 @@
+/** Places a description: says what the placeholders stand for in each of its services. */
+import type { PlanService } from '../../plan/plan'
+import { type Description, isApplication, type Service, servicesOf } from '../description'
+import { addressText } from '../sections/addresses'
+import { settingsOfPart } from '../sections/parts'
+import { MAIN_PORT } from '../sections/services'
+import type { SettingTexts } from '../sections/settings'
+import { fill, type Place, type Scene } from './placeholders'
+import type { Secrets } from './secrets'
+
+/** A description with the choices of a plan. */
+export interface Configured {
+  description: Description
+  /** the folder of the description's file */
+  home: string
+  settings: SettingTexts
+}
+
+/** The nodes that a plan gives to its services. */
+export type Shape = readonly Pick<PlanService, 'name' | 'nodes'>[]
+
+/** Where the nodes of a running system are. */
+export interface Layout {
+  placeOf(node: string, group: Description, service: Service): Place
+  /** Returns the port with this `addressName`. */
+  portOf(address: string): number
+  secrets: Secrets
+}
+
+/**
+ * Names an address that one node has for a link.
+ *
+ * @param to a service, or one of its nodes with the name of a port
+ */
+export const addressName = (from: string, to: string, port?: string): string =>
+  port === undefined ? `${from}->${to}` : `${from}->${to}:${port}`
+
+export const sceneOf = (scenes: readonly Scene[], node: string): Scene =>
+  scenes.find(({ places }) => places.some(({ id }) => id === node))!
+
+/** Returns the scene of the texts at the top of a description, such as the command of the client. */
+export function wholeScene(configured: Configured, scenes: readonly Scene[]): Scene {
+  const own = scenes.find(({ description }) => description === configured.description)
+  return (
+    own ?? { ...configured, places: [{ id: 'client', dir: configured.home, ports: {} }], secrets: scenes[0]!.secrets }
+  )
+}
+
+/**
+ * @param shape a service that it doesn't list has the nodes of its description
+ * @param layout absent = nothing runs yet: ports are 0, and addresses of services and secrets stay placeholders
+ */
+export function scenesOf(configured: Configured, shape: Shape = [], layout?: Layout): Scene[] {
+  const { description: whole, home, settings } = configured
+  const scenes = servicesOf(whole).map((service): Scene => {
+    const { name, description, part } = service
+    const ids = shape.find((one) => one.name === name)?.nodes ?? description.nodes
+    const places = ids.map((id) => layout?.placeOf(id, description, service) ?? unplaced(id, description))
+    const scene = { description, home, settings, places, service, secrets: layout?.secrets }
+    if (part) return { ...scene, home: part.home, settings: settingsOfPart(service, whole, settings).settings }
+    const given = (word: string, node: string): string | undefined => {
+      const isPort = word === MAIN_PORT || word === 'PORT'
+      const [head, form = ''] = isPort ? [name, 'port'] : word.split('.')
+      const called = scenes.find((other) => other.service!.name === head)
+      if (!called) return undefined
+      if (!layout) return `\${${word}}`
+      const own = places.find(({ id }) => id === node)!
+      if (head !== name) return offered(form, called, node, layout)
+      return offered(form, { ...called, places: [own] }, node, { portOf: () => own.ports[MAIN_PORT]!.own })
+    }
+    return isApplication(service) ? { ...scene, given } : scene
+  })
+  return scenes
+}
+
+const unplaced = (id: string, { ports }: Description): Place => ({
+  id,
+  dir: '',
+  ports: Object.fromEntries(ports.map((name) => [name, { own: 0, public: 0 }])),
+})
+
+/** Fills in `${db}`, `${db.url}` and the like for a caller. Every address in it is one of that caller's links. */
+function offered(form: string, called: Scene, caller: string, { portOf }: Pick<Layout, 'portOf'>): string {
+  const { description, service, places } = called
+  const main = { host: '127.0.0.1', port: portOf(addressName(caller, service!.name)) }
+  if (form === 'host' || form === 'port') return String(main[form])
+  if (form === '') return addressText(main)
+  const seen = (node: string, name: string) => ({
+    // Only the ports that the offer names have an address.
+    get own(): number {
+      return portOf(addressName(caller, node, name))
+    },
+    public: 0,
+  })
+  const scene: Scene = {
+    ...called,
+    description: { ...description, values: { ...description.offers, ...description.values } },
+    places: places.map(({ id }) => ({
+      id,
+      dir: '',
+      ports: Object.fromEntries(description.ports.map((name) => [name, seen(id, name)])),
+    })),
+    given: (word) => (word === 'address' ? addressText(main) : undefined),
+  }
+  return fill(`\${${form}}`, scene, places[0]!.id)
+}
