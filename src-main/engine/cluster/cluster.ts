@@ -164,8 +164,8 @@ export class Cluster implements ClusterContext {
   }
 
   /** Whether any node has several processes. Otherwise a fault that names a process acts on the whole node. */
-  get hasParts(): boolean {
-    return [...this.runners.values()].some(({ parts }) => parts.size > 1)
+  get hasSeveralProcesses(): boolean {
+    return this.system.commands?.hasSeveralProcesses ?? false
   }
 
   /** Tells the new state of a proxy to the process in front of it, if there is one. */
@@ -405,7 +405,8 @@ export class Cluster implements ClusterContext {
         if (!(await ended(child, STOP_GRACE_MS))) left.push(node.id)
       }),
     )
-    await Promise.all([...this.runners.values()].map((runner) => runner.restore()))
+    const failed = (error: unknown): void => this.broken(errorText(error)) // the rest has to be closed all the same
+    await Promise.all([...this.runners.values()].map((runner) => runner.restore().catch(failed)))
     return [...left, ...(await this.system.close()), ...(await this.relay.close())]
   }
 

@@ -90,6 +90,8 @@ export interface Failpoints {
 }
 
 export interface Commands {
+  /** whether any node has several processes, also one that has not been started yet */
+  hasSeveralProcesses: boolean
   /** Asks a node for its status as its description says, for people. Other systems answer `/status` and `/metrics`. */
   status(node: string): { command: string; answer: Promise<Text> }
 }

@@ -130,7 +130,7 @@ function drillOf(written: string, id: string, folder = homedir()): Drill {
   }
   const prepared = drillPlan(text, systems, 1, HEALTHY_MS_MAX)
   if (!prepared) {
-    const problem = parsePlan(text, systems).problems.find(({ severity }) => severity === 'error')
+    const problem = parsePlan(text, here).problems.find(({ severity }) => severity === 'error')
     throw new FaultlineError(
       'usage',
       message.debriefs.errors.notPlayable(problem?.line ?? 1, problem?.message ?? ''),

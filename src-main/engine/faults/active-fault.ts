@@ -340,7 +340,7 @@ export class ActiveFault {
       fault: this.spec.fault,
       stage,
       targets: this.targets,
-      ...(typeof process === 'string' && this.cluster.hasParts ? { process } : {}),
+      ...(typeof process === 'string' && this.cluster.hasSeveralProcesses ? { process } : {}),
       ...(this.drawn && Object.keys(this.drawn.roles).length > 0 ? { roles: this.drawn.roles } : {}),
       ...facts,
     }

@@ -35,7 +35,11 @@ export class CallPerformer {
    * @param isCanceled becomes true when the fault ends, so that an `AWAIT` or `ADMIN` call stops waiting
    */
   async perform(call: Call, isCanceled: () => boolean = () => false): Promise<void> {
-    if (call.process !== undefined && this.cluster.hasParts && this.cluster.node(call.path).state !== 'down') {
+    if (
+      call.process !== undefined &&
+      this.cluster.hasSeveralProcesses &&
+      this.cluster.node(call.path).state !== 'down'
+    ) {
       const part = this.cluster.runnerOf(call.path).parts.get(call.process)
       return call.method === 'STOP' ? part && this.stop(call, part) : actOnPart(part, call)
     }

@@ -117,7 +117,7 @@ export function exitsOf(observation: Where) {
 
 /** Returns the process that the fault names, if the nodes have several. */
 function partNamed({ cluster, values }: Where): string | null {
-  return cluster.hasParts ? ((values as { process?: string | null } | undefined)?.process ?? null) : null
+  return cluster.hasSeveralProcesses ? ((values as { process?: string | null } | undefined)?.process ?? null) : null
 }
 
 /** Returns what the fault acts on: its nodes, or one process of each. */

@@ -27,7 +27,7 @@ export const interventions = {
   partitionCaution:
     'Faultline closes open connections when refuse begins, and when drop ends, so callers know that they have to reconnect. Between services, dead-connections gives no such signal',
   lostPort: (port: number) =>
-    `Another program took port ${port} while its link refused connections, so the link could not be opened again in time`,
+    `Another program took port ${port} while Faultline was not listening on it, so the port could not be opened in time`,
   grace: {
     help: 'time from SIGTERM to SIGKILL; default: 30s for services, 5s for members of a cluster',
     notOurs: (service: string) =>

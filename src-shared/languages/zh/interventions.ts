@@ -22,7 +22,7 @@ export const interventions: typeof en.interventions = {
   },
   partitionCaution:
     'refuse 开始时和 drop 结束时，Faultline 会关闭已有连接，调用方因此知道需要重连。在服务之间，dead-connections 不会给出这样的信号',
-  lostPort: (port) => `链路拒绝连接期间，端口 ${port} 被其他程序占用，链路未能及时恢复`,
+  lostPort: (port) => `Faultline 未监听端口 ${port} 期间，该端口被其他程序占用，因此未能及时打开`,
   grace: {
     help: '从 SIGTERM 到 SIGKILL 的时间；服务默认为 30s，集群成员默认为 5s',
     notOurs: (service) => `${service} 不是由 Faultline 启动的，Faultline 不会杀掉它。请把宽限期写进它的 stop 命令。`,

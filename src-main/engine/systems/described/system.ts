@@ -8,6 +8,7 @@ import { type Text, unpacked } from '@shared/languages/text'
 import { serviceOf } from '@shared/plan/topology/services'
 import { groupsOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
+import { processesOf } from '@shared/system/sections/processes'
 import type { Place, Scene } from '@shared/system/texts/placeholders'
 import { type Configured, type Layout, sceneOf, scenesOf, wholeScene } from '@shared/system/texts/scenes'
 import { type Secrets, variablesIn } from '@shared/system/texts/secrets'
@@ -52,7 +53,7 @@ export class Described implements System<WatchedNode> {
   readonly extraPorts: number
   readonly isSlowToShutDown = false
   readonly readiness: Readiness
-  readonly commands: Commands = { status: (node) => this.status(node) }
+  readonly commands: Commands
   readonly serviceLinks: ServiceLinks | undefined
   readonly peerLinks: PeerLinks = {
     processes: () => (this.router.child ? this.router.processes() : {}),
@@ -72,10 +73,14 @@ export class Described implements System<WatchedNode> {
     private readonly secrets: Secrets,
   ) {
     const { description } = configured
-    const { services, direct } = cluster.settings
+    const { services, nodes, direct } = cluster.settings
     hide(variablesIn(description), secrets)
     const groups = groupsOf(description)
     this.extraPorts = 2 * Math.max(...groups.map(({ ports }) => ports.length)) - 1
+    this.commands = {
+      hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),
+      status: (node) => this.status(node),
+    }
     this.readiness = {
       withinMs: Math.max(...groups.map(({ readyWithinMs }) => readyWithinMs)),
       waitsFor: (node) => this.roles.unmet.get(node) ?? null,
