@@ -114,8 +114,8 @@ export class Relay {
   }
 
   /** Begins a fault on the single calls of a route. @param hook null ends it */
-  async setHook(proxy: string, fault: string, hook: HookSetting | null): Promise<void> {
-    await this.routes.get(proxy)?.tap.order({ type: 'hook', proxy, fault, hook })
+  async setHook(proxy: string, id: string, hook: HookSetting | null): Promise<void> {
+    await this.routes.get(proxy)?.tap.order({ type: 'hook', proxy, id, hook })
   }
 
   /** Makes the connections that are open on a route dead. */

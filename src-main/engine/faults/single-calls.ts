@@ -14,8 +14,8 @@ export const singleCallObservers = Object.fromEntries(
 ) as Record<keyof typeof singleCallFaults, FaultObserver> satisfies ObserversOf<typeof singleCallFaults>
 
 /** Returns the counts of a fault on these proxies together. */
-export function hookCounts(relay: Pick<Relay, 'countsOf'>, fault: string, proxies: readonly string[]): HookCounts {
-  const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[fault] ?? [])
+export function hookCounts(relay: Pick<Relay, 'countsOf'>, id: string, proxies: readonly string[]): HookCounts {
+  const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[id] ?? [])
   const sum = (count: keyof HookCounts): number => all.reduce((total, one) => total + one[count], 0)
   return { offered: sum('offered'), matched: sum('matched'), hit: sum('hit') }
 }
@@ -29,7 +29,7 @@ function hookObserver(hook: CallHook): FaultObserver {
       )
       return evidence.length === 0 ? null : message.grammar.series(evidence)
     },
-    /** The tap has confirmed the undo, and nothing else uses the hook. */
+    /** The tap has confirmed the undo, so no further call is hit. A call that was silenced before still waits. */
     isGone: (observation) => message.links.effects.noMoreErrors(linksOf(observation).map(({ name }) => name)),
     /** A share below the configured one is chance, so it never counts as weaker. */
     size(observation) {

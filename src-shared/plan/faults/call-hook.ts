@@ -57,7 +57,7 @@ export const selectionOf = ({ share = 1, route = null }: FaultValues) =>
 
 /** Tells the tap to use the hook of a fault. */
 export interface HookSetting {
-  /** its name in plans, such as `http-error` */
+  /** its kind, as the key `fault` of a plan names it, such as `http-error` */
   fault: string
   values: FaultValues
   seed: number

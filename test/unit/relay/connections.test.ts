@@ -231,10 +231,11 @@ describe.each(['tcp', 'http'] as const)('a half-closed %s connection dies too', 
     return { seen, counted }
   }
 
-  it('and counts if its caller waits for an answer', async () =>
+  // In a protocol that the tap can't read, the last data may be a goodbye, such as PostgreSQL's Terminate.
+  it('and counts only if its caller is known to wait for an answer', async () =>
     expect(await halfClosed(false)).toEqual({
       seen: { text: '', ending: null },
-      counted: { connections: 1, met: 1, closed: 1 },
+      counted: speaks === 'http' ? { connections: 1, met: 1, closed: 1 } : { connections: 0, met: 0, closed: 0 },
     }))
 
   it('but does not count if its caller has its answer', async () =>

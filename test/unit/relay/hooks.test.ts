@@ -1,7 +1,7 @@
 /** The tap offers calls to a fault of this test's own, before the request or before the answer, and does what it says. */
 import { createServer, type RequestListener } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
 import { CallPerformer } from '../../../src-main/engine/faults/calls'
 import { until } from '../../until'
@@ -16,7 +16,7 @@ async function faulty(server: Server, before: CallHook['before'], act: (call: Of
   const hook = { before, act: (_: unknown, call: OfferedCall) => act(call) } as CallHook
   const tap = await tapped([(await served(server)).port], 'http', undefined, { lose: { hook } })
   const setting = { fault: 'lose', values: { share: 1, route: '/charges' }, seed: 1 }
-  await tap.order({ type: 'hook', proxy: 'web-pay1', fault: 'f', hook: setting })
+  await tap.order({ type: 'hook', proxy: 'web-pay1', id: 'f', hook: setting })
   return { ...tap, ...(await caller(tap.port)) }
 }
 
@@ -78,6 +78,38 @@ describe('a fault before the answer', () => {
     expect(seen.text).toMatch(new RegExp(String.raw`^HTTP/1.1 504 [^]*Connection: ${connection}\r\n\r\n\{.*\}\n$`))
   })
 
+  it.each([
+    [TIMEOUT, 'end', /^HTTP\/1.1 504 [^]*Connection: close\r\n\r\n\{.*\}\n$/, 'injected POST /charges 504'],
+    [{ kind: 'reset' }, 'ECONNRESET', /^$/, 'cut POST /charges'],
+  ] as const)('carries out %j on an answer that never ends', async (action, ending, text, call) => {
+    let isStreaming = true
+    const { server } = payments((_, response) => response.on('close', () => (isStreaming = false)).write('data: 1\n\n'))
+    const { socket, seen, ends, recorded } = await faulty(server, 'answer', () => action)
+    socket.write(post('/charges'))
+    expect([await ends(), seen.text, await recorded(1)]).toEqual([ending, expect.stringMatching(text), [call]])
+    await until('the end of the stream', () => !isStreaming)
+  })
+
+  describe('whose service dies in the middle of the body', () => {
+    const dying = (): Server => trickling('HTTP/1.1 201 OK\r\nContent-Length: 4\r\n\r\npa', true)
+
+    it('still sends its error', async () => {
+      const { socket, seen, ends } = await faulty(dying(), 'answer', () => TIMEOUT)
+      socket.write(post('/charges'))
+      expect([await ends(), statusesIn(seen.text)]).toEqual(['end', ['504']])
+    })
+
+    it('still keeps its silence', async () => {
+      const { socket, seen, recorded, counts } = await faulty(dying(), 'answer', () => ({ kind: 'silence' }))
+      socket.write(post('/charges'))
+      await until('the hit', () => counts['web-pay1']!.hooks['f']!.hit === 1)
+      await waited(50)
+      expect(seen).toEqual({ text: '', ending: null })
+      socket.end()
+      expect(await recorded(1)).toEqual(['given-up POST /charges'])
+    })
+  })
+
   it('hits no call whose caller has given up', async () => {
     let answer = (): unknown => undefined
     const { server, arrived } = payments((_, response) => (answer = () => response.end()))
@@ -104,6 +136,31 @@ describe.each([
     socket.write(post('/charges'))
     expect([await ends(), seen.text, arrived]).toEqual(['ECONNRESET', '', expected])
     expect([await recorded(1), counts['web-pay1']!.closedFor]).toEqual([['cut POST /charges'], { fault: 1 }])
+  })
+
+  it('hits no call behind the one that it has reset', async () => {
+    const { socket, ends, recorded, counts } = await faulty(payments().server, before, () => ({ kind: 'reset' }))
+    socket.write(post('/charges').repeat(3))
+    await ends()
+    await recorded(1)
+    const { hooks, closedFor } = counts['web-pay1']!
+    expect([hooks, closedFor]).toEqual([{ f: { offered: 1, matched: 1, hit: 1 } }, { fault: 1 }])
+  })
+
+  it('leaves a caller that has half-closed in silence, until the run ends', async () => {
+    const silence = await faulty(payments().server, before, () => ({ kind: 'silence' }))
+    const { tap, socket, seen, ends, order, recorded, counts } = silence
+    // Its close has to count as prompt, however busy the machine is.
+    const clock = vi.spyOn(process.hrtime, 'bigint').mockReturnValue(process.hrtime.bigint())
+    onTestFinished(() => clock.mockRestore())
+    socket.end(post('/charges'))
+    await until('the hit', () => counts['web-pay1']!.hooks['f']!.hit === 1)
+    await waited(50)
+    expect(seen).toEqual({ text: '', ending: null })
+    await order({ type: 'finish' })
+    expect(await recorded(1)).toEqual(['open POST /charges'])
+    await tap.close()
+    expect(await ends()).toBe('end')
   })
 
   it('leaves the caller in silence until it gives up, even if the service closes the connection', async () => {

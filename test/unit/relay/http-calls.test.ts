@@ -13,7 +13,7 @@ import { attempt, caller, served, tapped, waited } from './tapped'
 const httpError = (values: object | null, seed = 1): TapOrder => ({
   type: 'hook',
   proxy: 'web-pay1',
-  fault: 'down',
+  id: 'down',
   hook: values && {
     fault: 'http-error',
     values: { status: 503, share: 1, route: null, retryAfter: null, ...values },

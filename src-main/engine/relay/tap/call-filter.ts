@@ -7,7 +7,7 @@
 import type { CallAction, CallHook, OfferedCall } from '@shared/plan/faults/call-hook'
 import type { CallEnding } from '@shared/run/records/calls'
 import type { Ending } from '../../processes/sockets'
-import { ByteFilter, type Filter, type FilterOutput, isHalfClose, monotonicNs, msSince, type SeenCall } from './filter'
+import { ByteFilter, type Filter, type FilterOutput, monotonicNs, msSince, type SeenCall } from './filter'
 import type { Answer, MessageReader, Protocol, Request } from './protocols/protocol'
 
 export interface CallContext {
@@ -29,6 +29,8 @@ interface OpenCall {
   action: CallAction | null
   /** the answer of the service that a fault has taken away */
   lostAnswer: Answer | null
+  /** the fault waits for the rest of that answer */
+  isDraining: boolean
   /** of the answer that the caller gets */
   status: number | null
   isRecorded: boolean
@@ -36,6 +38,15 @@ interface OpenCall {
 
 /** A caller that pipelines more requests than this is no longer followed. */
 const OPEN_CALLS_MAX = 10_000
+
+/** A caller that closes its side this soon after sending has not given up, and still reads the answer. */
+const HALF_CLOSE_WITHIN_MS = 10
+
+/**
+ * How long a fault waits for the body of an answer that it has taken. The service can finish an ordinary answer in this
+ * time, and the connection can carry another call. A stream may never end.
+ */
+const DRAIN_WITHIN_MS = 200
 
 export class CallFilter implements Filter {
   isSilenced = false
@@ -51,6 +62,8 @@ export class CallFilter implements Filter {
   private heldClose: (() => void) | null = null
   private other: ByteFilter | null = null
   private isUnread = false
+  /** a fault has reset the connection, so the rest of its data is not read */
+  private isReset = false
 
   constructor(
     private readonly protocol: Protocol,
@@ -76,7 +89,7 @@ export class CallFilter implements Filter {
     const { reader } = this.requests
     this.lastSentNs = monotonicNs()
     let at = 0
-    while (at < chunk.length && !this.other) {
+    while (at < chunk.length && !this.other && !this.isReset) {
       if (reader.state === 'idle') this.beginRequest()
       const end = reader.read(chunk, at)
       if (reader.state === 'broken' || this.calls.length > OPEN_CALLS_MAX) {
@@ -88,7 +101,7 @@ export class CallFilter implements Filter {
         at = end
       }
     }
-    if (at === chunk.length) return
+    if (at === chunk.length || this.isReset) return
     if (this.isUnread) this.context.unread()
     this.other!.fromCaller(chunk.subarray(at))
   }
@@ -96,21 +109,23 @@ export class CallFilter implements Filter {
   toCaller(chunk: Buffer): void {
     const { reader } = this.answers
     let at = 0
-    while (at < chunk.length && !this.other && !this.isSilenced) {
+    while (at < chunk.length && !this.other && this.isAnswering) {
       if (reader.state === 'idle') this.answers.begin(this.context.mayHit('answer'))
       const end = reader.read(chunk, at)
       this.answers.pass(chunk.subarray(at, end))
       at = end
       this.actInTurn()
-      if ((reader.state === 'tunnel' || reader.state === 'broken') && !this.isSilenced) this.stopReading(false)
+      if ((reader.state === 'tunnel' || reader.state === 'broken') && this.isAnswering) this.stopReading(false)
     }
-    if (at < chunk.length && !this.isSilenced) this.other!.toCaller(chunk.subarray(at))
+    if (at < chunk.length && this.isAnswering) this.other!.toCaller(chunk.subarray(at))
   }
 
   callerClosed(ending: Ending): void {
-    if (this.other) return this.other.callerClosed(ending)
+    if (this.other) return this.other.callerClosed()
     this.requests.release()
-    const isStillWaiting = this.current?.isSent && isHalfClose(ending, this.lastSentNs)
+    const isStillWaiting = this.current?.isSent && ending === 'end' && msSince(this.lastSentNs) < HALF_CLOSE_WITHIN_MS
+    // No later close can be seen after a half-close, so this silence lasts until the run ends.
+    if (isStillWaiting && this.isSilenced) return
     if (!isStillWaiting) for (const call of this.calls) this.settle(call, 'given-up')
     this.heldClose?.()
     this.heldClose = null
@@ -120,7 +135,7 @@ export class CallFilter implements Filter {
     if (this.other) return this.other.serviceClosed(passOn)
     this.answers.reader.close()
     this.answers.release()
-    if (this.calls[0]?.lostAnswer) this.actInTurn()
+    if (this.calls[0]?.lostAnswer) this.stopDraining(this.calls[0])
     const [first] = this.calls
     // The service may close this connection as idle, because it has answered, or the tap has withheld the request.
     if (first?.action && !first.isRecorded && (this.isSilenced || !first.isSent)) this.heldClose = passOn
@@ -139,6 +154,11 @@ export class CallFilter implements Filter {
     for (const call of this.calls) this.settle(call, 'open')
   }
 
+  /** Whether anything from the service may still reach the caller. */
+  private get isAnswering(): boolean {
+    return !this.isSilenced && !this.isReset
+  }
+
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
@@ -148,7 +168,16 @@ export class CallFilter implements Filter {
   private requestBegan(request: Request): void {
     const action = this.requests.isHolding ? this.context.offer('request', { name: request.name, status: null }) : null
     const atNs = this.beganNs
-    this.current = { atNs, request, isSent: false, action, lostAnswer: null, status: null, isRecorded: false }
+    this.current = {
+      atNs,
+      request,
+      isSent: false,
+      action,
+      lostAnswer: null,
+      isDraining: false,
+      status: null,
+      isRecorded: false,
+    }
     this.calls.push(this.current)
     if (!action) return
     this.requests.discard()
@@ -165,15 +194,22 @@ export class CallFilter implements Filter {
       call.action = this.context.offer('answer', { name: call.request.name, status })
     if (call.action) {
       call.lostAnswer = answer
+      call.isDraining = true
       this.answers.discard()
+      setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
     } else call.status = status
   }
 
-  /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is complete. */
+  private stopDraining(call: OpenCall): void {
+    call.isDraining = false
+    this.actInTurn()
+  }
+
+  /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is over. */
   private actInTurn(): void {
     for (let call = this.calls[0]; call?.action && !this.isSilenced; call = this.calls[0]) {
       const { state } = this.answers.reader
-      const isDue = call.lostAnswer ? state !== 'body' : call.isSent && state === 'idle'
+      const isDue = call.lostAnswer ? state !== 'body' || !call.isDraining : call.isSent && state === 'idle'
       if (!isDue) return
       this.act(call, call.action)
     }
@@ -189,6 +225,7 @@ export class CallFilter implements Filter {
         return this.output.answer(this.protocol.errorAnswer(call.request, action, isLast), isLast)
       }
       case 'reset':
+        this.isReset = true
         this.cut()
         return this.output.reset()
       case 'silence':

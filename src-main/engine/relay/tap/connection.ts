@@ -117,7 +117,7 @@ export class TappedConnection {
 
   /**
    * From now on, neither data nor the end of the connection gets through, and no other fault closes it. A connection
-   * that one side has closed dies too, but is counted only if the caller still waits for an answer.
+   * that one side has closed dies too, but is counted only if the caller is known to wait for an answer.
    */
   die(counts: DeadCounts): void {
     if (this.dead || this.isOver) return
@@ -262,6 +262,7 @@ export class TappedConnection {
     if (ending === null || this.inFlight[way] > 0 || this.isCallerSilent) return
     this.endings[way] = null
     const sink = this.sinkOf(way)
+    if (!sink && this.filter.isSilenced && this.filter.isWaiting) return // the caller has only half-closed
     if (!sink) return this.cut()
     const act = (): unknown => (ending === 'end' ? sink.end() : close(sink, 'reset'))
     if (way === 'up') act()

@@ -36,12 +36,6 @@ export const monotonicNs = (): number => Number(process.hrtime.bigint())
 /** Returns the ms since a moment, to the microsecond. */
 export const msSince = (atNs: number): number => Math.round((monotonicNs() - atNs) / 1e3) / 1e3
 
-const HALF_CLOSE_WITHIN_MS = 10
-
-/** Whether a caller has closed its side so soon after sending that it has not given up, and still reads the answer. */
-export const isHalfClose = (ending: Ending, lastSentNs: number): boolean =>
-  ending === 'end' && msSince(lastSentNs) < HALF_CLOSE_WITHIN_MS
-
 /** Other protocols end with a goodbye that gets no answer, as PostgreSQL's does. A busy caller closes some time later. */
 const GOODBYE_WITHIN_MS = 50
 
@@ -58,6 +52,7 @@ export class ByteFilter implements Filter {
     private isInFirstLine = false,
   ) {}
 
+  /** A caller that has half-closed does not count, because its last data may have been a goodbye. */
   get isWaiting(): boolean {
     return this.askedNs !== null
   }
@@ -74,8 +69,8 @@ export class ByteFilter implements Filter {
     this.output.toCaller(chunk)
   }
 
-  callerClosed(ending: Ending): void {
-    if (this.askedNs === null || isHalfClose(ending, this.askedNs)) return
+  callerClosed(): void {
+    if (this.askedNs === null) return
     const tookMs = msSince(this.askedNs)
     if (tookMs >= GOODBYE_WITHIN_MS) this.record({ atNs: this.askedNs, tookMs, ending: 'given-up' })
     this.askedNs = null

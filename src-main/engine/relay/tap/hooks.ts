@@ -16,7 +16,8 @@ interface ActiveHook {
   hook: CallHook
   values: FaultValues
   counts: HookCounts
-  isOnRoute(name: string): boolean
+  /** whether the name of a call fits the fault's parameter `route` */
+  fitsPattern(name: string): boolean
   isDrawn(): boolean
 }
 
@@ -27,12 +28,12 @@ export class ActiveHooks {
   constructor(private readonly proxy: string) {}
 
   /** @returns the counts of this fault, which grow until it is removed */
-  add(id: string, hook: CallHook, { fault, values, seed }: HookSetting): HookCounts {
-    const { share, route } = selectionOf(values)
-    const random = seededRandom(seed, `${fault}/${id}/${this.proxy}`)
+  add(id: string, hook: CallHook, { fault: kind, values, seed }: HookSetting): HookCounts {
+    const { share, route: pattern } = selectionOf(values)
+    const random = seededRandom(seed, `${kind}/${id}/${this.proxy}`)
     const counts = { offered: 0, matched: 0, hit: 0 }
     this.remove(id)
-    this.active.push({ id, hook, values, counts, isOnRoute: routeMatcher(route), isDrawn: () => random() < share })
+    this.active.push({ id, hook, values, counts, fitsPattern: routeMatcher(pattern), isDrawn: () => random() < share })
     return counts
   }
 
@@ -50,8 +51,8 @@ export class ActiveHooks {
 
   /** Returns what is done to a call; null = it passes. Each fault is offered the calls that the earlier ones let pass. */
   offer(before: CallHook['before'], call: OfferedCall): CallAction | null {
-    for (const { hook, values, counts, isOnRoute, isDrawn } of this.active) {
-      if (hook.before !== before || !isOnRoute(call.name)) continue
+    for (const { hook, values, counts, fitsPattern, isDrawn } of this.active) {
+      if (hook.before !== before || !fitsPattern(call.name)) continue
       counts.offered++
       const action = hook.act(values, call)
       if (action === null) continue

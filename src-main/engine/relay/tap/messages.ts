@@ -77,7 +77,7 @@ export const together = (a: Effects, b: Effects): Effects => ({
 export type TapOrder =
   | { type: 'effects'; proxy: string; effects: Effects }
   /** begins a fault on single calls; `hook` null ends it */
-  | { type: 'hook'; proxy: string; fault: string; hook: HookSetting | null }
+  | { type: 'hook'; proxy: string; id: string; hook: HookSetting | null }
   /** the connections that are open now stay silent for the rest of the run */
   | { type: 'dead'; proxy: string; fault: string }
   /** the process of a node has exited or started */
@@ -97,7 +97,7 @@ export interface RouteCounts {
   closes: number
   /** pieces of data from the caller that were not of the protocol that the link should speak */
   unread: number
-  /** both by fault */
+  /** both by the id of the fault */
   hooks: Record<string, HookCounts>
   dead: Record<string, DeadCounts>
   /** connections that the lab has closed while the caller still had them open */
@@ -106,7 +106,7 @@ export interface RouteCounts {
 
 /** What one fault on single calls has done. Each count is a part of the one before it. */
 export interface HookCounts {
-  /** calls of its route that its hook has seen */
+  /** calls that fit its parameter `route`, and that its hook has seen */
   offered: number
   /** those for which the hook had an action */
   matched: number

@@ -85,12 +85,12 @@ export class Route implements RouteState {
     for (const connection of this.connections) connection.follow()
   }
 
-  addHook(fault: string, hook: CallHook, setting: HookSetting): void {
-    this.counts.hooks[fault] = this.hooks.add(fault, hook, setting)
+  addHook(id: string, hook: CallHook, setting: HookSetting): void {
+    this.counts.hooks[id] = this.hooks.add(id, hook, setting)
   }
 
-  removeHook(fault: string): void {
-    this.hooks.remove(fault)
+  removeHook(id: string): void {
+    this.hooks.remove(id)
   }
 
   /** Makes the open connections dead. */

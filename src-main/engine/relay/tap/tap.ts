@@ -48,7 +48,7 @@ export class Tap {
 
   /**
    * @param holder null = new connections can't be made to hang
-   * @param faults the faults on single calls that orders can name
+   * @param faults the faults on single calls that orders can name, by kind
    */
   constructor(
     holder: Pick<Holder, 'set'> | null,
@@ -110,9 +110,9 @@ export class Tap {
       case 'effects':
         return this.routes.get(order.proxy)?.setEffects(together(this.least, order.effects), updateAll)
       case 'hook': {
-        const { proxy, fault, hook } = order
+        const { proxy, id, hook } = order
         const route = this.routes.get(proxy)
-        return hook ? route?.addHook(fault, this.faults[hook.fault]!.hook!, hook) : route?.removeHook(fault)
+        return hook ? route?.addHook(id, this.faults[hook.fault]!.hook!, hook) : route?.removeHook(id)
       }
       case 'dead':
         return this.routes.get(order.proxy)?.makeDead(order.fault)
