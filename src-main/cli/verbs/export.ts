@@ -46,7 +46,11 @@ export const exportPlan = verb({
     const { faults, notes, files } = exported(engine, plan, seed, observed, dir, cluster)
     for (const line of noteLines(notes)) out.line(translated(line))
     if (faults === 0) throw usageError(message.commands.export.nothing)
-    if (observed === null) out.line(say.noResult(shellWord(file)))
+    if (observed === null) {
+      const variant = options.variant === undefined ? [] : ['--variant', options.variant]
+      const words = [file, ...options.set.flatMap((value) => ['--set', value]), ...variant]
+      out.line(say.noResult(words.map((word) => shellWord(word)).join(' ')))
+    }
     requireOutput(dir, 'export', Object.keys(files))
     writeFiles(dir, 'export', files)
     const lost = notes.filter(({ what, isLost }) => isLost && !['load', 'expect', 'guards'].includes(what))

@@ -113,7 +113,7 @@ export const commands = {
   },
   export: {
     noResult: (plan: string) =>
-      `This plan has not run here, so the export lacks a result. To add one, run \`faultline run ${plan} --repeat 5\`, then export again.`,
+      `No stored run has exactly this plan, so the export lacks a result. To add one, run \`faultline run ${plan} --repeat 5\`, then export again.`,
     nothing: 'Nothing can be exported: no fault of this plan has a counterpart.',
     written: (faults: number, all: number, dir: string, files: readonly string[]) =>
       `Exported ${faults} of ${plural(all, 'fault')} to ${dir}: ${files.join(', ')}`,

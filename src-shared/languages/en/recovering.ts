@@ -31,7 +31,8 @@ export const recovering = {
     hold: 'checking that the recovery lasts',
   },
 
-  ended: (steadyMs: number) => `The recovery phase ends, because service has been steady for ${duration(steadyMs)}.`,
+  ended: (steadyMs: number) =>
+    `The recovery phase ends, because the requests sent over ${duration(steadyMs)} have shown steady service.`,
   limitReached: (waiting: string) => `The recovery phase has reached its limit while ${waiting}.`,
   atMost: (time: string) => `at most ${time}`,
   mayEndFrom: (fromMs: number) =>

@@ -339,7 +339,7 @@ export const results = {
     compared: (configured: string, measured: string) => `configured ${configured}, measured ${measured}`,
     effect: 'Effect',
     confirmed: 'confirmed',
-    noticed: { client: 'Noticed by clients', cluster: 'Noticed by the cluster', alert: 'Page fired' },
+    noticed: { client: 'Requests began to fail', cluster: 'Noticed by the cluster', alert: 'Page fired' },
     after: (time: string) => `after ${time}`,
     notNoticed: 'no',
     steps: {
@@ -386,7 +386,7 @@ export const results = {
     onsets: (times: string[], more: number) =>
       times.length === 0
         ? 'Requests never began to fail.'
-        : `Requests began to fail at ${listed(times)}${more > 0 ? ` and ${plural(more, 'more time')}` : ''}.`,
+        : `Requests began to fail with those sent at ${listed(times)}${more > 0 ? ` and ${plural(more, 'more time')}` : ''}.`,
     gaps: (longest: string, total: string) =>
       `The longest time between two good requests was ${longest}; the total time without good requests was ${total}.`,
     outcomeColumns: { outcome: 'Outcome', requests: 'Requests', ratio: 'Ratio', means: 'Meaning' },

@@ -107,7 +107,7 @@ export const commands: typeof en.commands = {
   },
   export: {
     noResult: (plan) =>
-      `这个计划还没有在本机运行过，导出文件中没有结果。要补上，请先执行 \`faultline run ${plan} --repeat 5\`，再重新导出。`,
+      `没有哪次已保存的运行与这个计划完全相同，导出文件中没有结果。要补上，请先执行 \`faultline run ${plan} --repeat 5\`，再重新导出。`,
     nothing: '没有可导出的内容：目标引擎不支持计划中的任何故障。',
     written: (faults, all, dir, files) => `已把 ${all} 个故障中的 ${faults} 个导出到 ${dir}：${files.join('、')}`,
     next: (target) => `下一步：填好 ${target}，再导出一次。`,

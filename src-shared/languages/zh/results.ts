@@ -324,7 +324,7 @@ export const results: typeof en.results = {
     compared: (configured, measured) => `配置 ${configured}，实测 ${measured}`,
     effect: '效果',
     confirmed: '已确认',
-    noticed: { client: '客户端察觉', cluster: '集群察觉', alert: '触发紧急告警' },
+    noticed: { client: '请求开始失败', cluster: '集群察觉', alert: '触发紧急告警' },
     after: (time) => `${time} 后`,
     notNoticed: '否',
     steps: {
@@ -371,7 +371,7 @@ export const results: typeof en.results = {
     onsets: (times, more) =>
       times.length === 0
         ? '请求从未开始失败。'
-        : `请求开始失败的时刻：${listed(times)}${more > 0 ? `，以及另外 ${more} 次` : ''}。`,
+        : `请求开始失败的时刻（按发出时间）：${listed(times)}${more > 0 ? `，以及另外 ${more} 次` : ''}。`,
     gaps: (longest, total) => `两个正常请求之间最长相隔 ${longest}；没有正常请求的时间共计 ${total}。`,
     outcomeColumns: { outcome: '结果', requests: '请求数', ratio: '占比', means: '含义' },
     outcomes: {

@@ -43,13 +43,21 @@ export function calls({ report }: ReportModel): Section | null {
 /** A number of calls or bytes stands out from this factor of the baseline on, up or down. */
 const NOTABLE = 1.5
 
+/**
+ * Returns the factor by which a figure per request varies by chance if only some requests use the link, since their share
+ * of the mix is drawn. It is two standard errors of the logarithm, for a share of a fifth.
+ */
+const chanceOfMix = (before: number, during: number): number => Math.exp(4 * Math.sqrt(1 / before + 1 / during))
+
 function cellOf(period: LinkPeriod, { speaks, used_by: usedBy, periods }: LinkResult): Text {
   const { requests, connections, unseen: why } = period
   if (requests === 0) return NONE
   const valueOf = (one: LinkPeriod): number => (speaks === 'http' ? one.calls! : one.sent_bytes) / one.requests
   const value = valueOf(period)
-  const usual = valueOf(periods.find(({ fault }) => fault === null) ?? period)
-  const mark = value > NOTABLE * usual ? '▲' : value < usual / NOTABLE && !why ? '▼' : null
+  const baseline = periods.find(({ fault }) => fault === null) ?? period
+  const usual = valueOf(baseline)
+  const notable = usedBy ? NOTABLE : Math.max(NOTABLE, chanceOfMix(baseline.requests, requests))
+  const mark = value > notable * usual ? '▲' : value < usual / notable && !why ? '▼' : null
   const text = `${why ? '≥ ' : ''}${speaks === 'http' ? say.calls(factor(value)) : byteCount(value)}`
   const marked: Inline = mark ? { kind: 'tone', tone: 'weak', text: `${mark} ${text}` } : text
   if (speaks === 'http') return [marked, aside(say.per(usedBy))]

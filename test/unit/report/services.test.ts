@@ -25,6 +25,23 @@ it('the terminal opens with faults × requests, and names the timeout', () => {
   expect(text).toContain('calls on web->payments per order during f was 2.63, expected <= 1.5')
 })
 
+it.each([
+  ['a drop that the drawn mix explains', 50, 0.6, false],
+  ['the same drop among many requests', 2_000, 0.6, true],
+  ['a larger drop', 50, 0.2, true],
+])(
+  'on a link that is divided by all requests, marks %s only if it is beyond chance',
+  (_, requests, share, isMarked) => {
+    const link = slow.report.links!.find(({ speaks }) => speaks === 'tcp')!
+    const periods = link.periods.map((period) => {
+      const sent = requests * (period.fault === null ? 100 : 100 * share)
+      return { ...period, requests, sent_bytes: sent }
+    })
+    const model = { ...slow, report: { ...slow.report, links: [{ ...link, periods }] } }
+    expect(summaryOf(model, 100).includes('▼')).toBe(isMarked)
+  },
+)
+
 it('the terminal has the whole text of an error that the table shortens', () => {
   const open = { ...REFUSED, failure: { status: 503, error: '503 Breaker is open' } }
   expect(summaryOf(judgeShop({ course: ofOrders(() => open) }), 100)).toContain(
