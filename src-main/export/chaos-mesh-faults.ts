@@ -4,17 +4,17 @@ import { isText, type Text } from '@shared/languages/text'
 import type { FaultValues } from '@shared/plan/plan'
 import { errorAnswers } from './chaos-mesh-http'
 import { onLinks } from './chaos-mesh-network'
-import { type ChaosObject, combined, onlyNotes, type Scene, type Translation } from './chaos-mesh-objects'
+import { type ChaosObject, combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
 
 const say = message.exporting.chaosMesh
 
-type Translate<V> = (values: V, scene: Scene) => Translation
+type Translate<V> = (values: V, scene: ChaosScene) => Translation
 
 /** Values of Chaos Mesh's own examples; they only matter for bursts. */
 const QUEUE = { limit: 20_971_520, buffer: 10_000 }
 const [ENOSPC, EIO] = [28, 5]
 
-export function translate(scene: Scene): Translation {
+export function translate(scene: ChaosScene): Translation {
   const { fault, values } = scene.spec
   if (values['process']) return message.exporting.oneProcess
   const found = (translations[fault] as Translate<FaultValues> | undefined)?.(values, scene) ?? say.noSuchFault
@@ -76,7 +76,7 @@ const percent = (share: number): string => String(Number((share * 100).toFixed(3
 
 /** Returns one object for each service that the target has nodes in. */
 function onPods(
-  { drawn, pods }: Scene,
+  { drawn, pods }: ChaosScene,
   kind: ChaosObject['kind'],
   what: Record<string, unknown>,
   ...changed: Text[]
@@ -90,7 +90,7 @@ function onPods(
 }
 
 /** Only Faultline's own nodes have faults of the disk, so there is a single service. */
-function onDisk(scene: Scene, what: Record<string, unknown>, ...changed: Text[]): Translation {
+function onDisk(scene: ChaosScene, what: Record<string, unknown>, ...changed: Text[]): Translation {
   const { data } = scene.pods.services[0]!
   return data === null
     ? say.noData

@@ -9,7 +9,7 @@ import { isText, type Text } from '@shared/languages/text'
 import { parseRoute } from '@shared/plan/faults/route'
 import { linksToCalled } from '@shared/plan/faults/single-calls'
 import { requestsSent } from '@shared/plan/load/workload'
-import { combined, onlyNotes, type Scene, type Translation } from './chaos-mesh-objects'
+import { combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
 import type { ServiceLink } from './service-pods'
 import type { DeployedService } from './target'
 
@@ -23,10 +23,10 @@ interface ErrorValues {
   retryAfter: number | null
 }
 
-export function errorAnswers({ status, share, route, retryAfter }: ErrorValues, scene: Scene): Translation {
+export function errorAnswers({ status, share, route, retryAfter }: ErrorValues, scene: ChaosScene): Translation {
   if (share < 1) return say.noShare
   const { drawn, pods } = scene
-  const calls = pods.betweenServices(linksToCalled(drawn)).filter(isHttpCall)
+  const calls = pods.serviceLinks(linksToCalled(drawn)).filter(isHttpCall)
   const { method, segments } = parseRoute(route ?? '/*')
   const path = segments.map((segment) => segment ?? '*').join('/')
   const headers = retryAfter === null ? {} : { headers: { 'Retry-After': String(retryAfter / 1_000) } }
@@ -51,7 +51,7 @@ const isHttpCall = ({ from, to }: ServiceLink): boolean =>
   to.service.speaks === 'http' && from.service.calls.includes(to.service.name)
 
 /** Says which calls get the error at a service besides the planned ones. */
-function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: Scene): Text[] {
+function furtherCalls(service: DeployedService, planned: readonly ServiceLink[], { plan, pods }: ChaosScene): Text[] {
   const { name, port } = service
   const isPlanned = (caller: DeployedService): boolean =>
     planned.some(({ from, to }) => from.service === caller && from.isAll && to.service === service)

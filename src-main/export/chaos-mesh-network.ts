@@ -8,9 +8,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
+import { has } from '@shared/plan/capabilities'
 import type { Link } from '@shared/plan/faults/shapes'
-import { combined, onlyNotes, type Scene, type Translation } from './chaos-mesh-objects'
-import { isDrawn, type ServiceLink } from './service-pods'
+import { combined, onlyNotes, type ChaosScene, type Translation } from './chaos-mesh-objects'
+import { isPickedByMesh, type ServiceLink } from './service-pods'
 
 const say = message.exporting.chaosMesh
 
@@ -22,7 +23,7 @@ interface Connection extends ServiceLink {
 }
 
 /** @param changed how the action differs from the fault, on any link */
-export function onLinks(scene: Scene, what: NetworkAction, ...changed: Text[]): Translation {
+export function onLinks(scene: ChaosScene, what: NetworkAction, ...changed: Text[]): Translation {
   const parts = scene.spec.values['path'] === 'client' ? onClientPaths(scene, what) : onPeerLinks(scene, what)
   return combined([onlyNotes(changed), ...parts])
 }
@@ -32,18 +33,22 @@ const network = (spec: Record<string, unknown>, ...changed: Text[]): Translation
   changed,
 })
 
-function onClientPaths({ drawn, pods }: Scene, what: NetworkAction): Translation[] {
-  return pods
-    .ofTarget(drawn.clients)
-    .map(({ selected, changed }) =>
-      isText(selected) ? selected : network({ ...selected, ...what, direction: 'to' }, say.allTraffic, ...changed),
-    )
+/** An object acts on all that its pods send: on their own calls too, and not on the requests that they receive. */
+function onClientPaths({ plan, spec, drawn, pods }: ChaosScene, what: NetworkAction): Translation[] {
+  const { stream } = spec.values
+  if (stream === 'up' && has(plan, 'services')) return [say.noRequests]
+  const ofStream = stream === 'up' ? [say.answersInstead] : stream === 'both' ? [say.onlyAnswers] : []
+  return pods.ofTarget(drawn.clients).map(({ service: { name, calls }, selected, changed }) => {
+    if (isText(selected)) return selected
+    const ofCalls = calls.length > 0 ? [say.alsoCalls(name, calls)] : []
+    return network({ ...selected, ...what, direction: 'to' }, say.allTraffic, ...ofCalls, ...ofStream, ...changed)
+  })
 }
 
-function onPeerLinks(scene: Scene, what: NetworkAction): Translation[] {
+function onPeerLinks(scene: ChaosScene, what: NetworkAction): Translation[] {
   const { drawn, pods } = scene
   const inner = drawn.links.filter((link) => pods.isInner(link))
-  const outer = pods.betweenServices(drawn.links)
+  const outer = pods.serviceLinks(drawn.links)
   if (outer.length === 0) return [amongMembers(scene, inner, what)]
   return [
     ...(inner.length > 0 ? [amongMembers(scene, inner, what)] : []),
@@ -51,7 +56,7 @@ function onPeerLinks(scene: Scene, what: NetworkAction): Translation[] {
   ]
 }
 
-function amongMembers({ spec, drawn, pods }: Scene, inner: Link[], what: NetworkAction): Translation {
+function amongMembers({ spec, drawn, pods }: ChaosScene, inner: Link[], what: NetworkAction): Translation {
   const { target, values } = spec
   const { shape = 'around' } = values as { shape?: string }
   if (shape !== 'around') return say.noShape(shape)
@@ -66,7 +71,7 @@ function amongMembers({ spec, drawn, pods }: Scene, inner: Link[], what: Network
 
 /** @param hasInner the fault has another object, for the links within the cluster */
 function betweenServices(
-  { spec }: Scene,
+  { spec }: ChaosScene,
   links: readonly ServiceLink[],
   hasInner: boolean,
   what: NetworkAction,
@@ -75,8 +80,8 @@ function betweenServices(
   const [possible, impossible] = [links.filter(hasSender), links.filter((link) => !hasSender(link))]
   if (possible.length === 0) return impossible.map(({ from }) => say.noPods(from.service.name))
   const connections = joined(possible, what)
-  const drawn = connections.flatMap(({ from, to }) => [from, to]).filter(isDrawn)
-  // Each object would draw a pod of its own.
+  const drawn = connections.flatMap(({ from, to }) => [from, to]).filter(isPickedByMesh)
+  // Each object would pick a pod of its own.
   const twice = drawn.find(
     ({ service }, index) => (hasInner && service.hasPeers) || drawn.findIndex((one) => one.service === service) < index,
   )
@@ -108,15 +113,12 @@ function hostOf(link: ServiceLink, what: NetworkAction): string | null {
   return isAll && (service.labels === null || mayPassService(link, what)) ? service.host : null
 }
 
-/**
- * Joins both directions of a link into one object. With a host, Chaos Mesh allows only one direction. A drawn pod goes
- * without the host then, since a second object would draw another pod.
- */
+/** Joins both directions of a link into one object. With a host, Chaos Mesh allows only one direction. */
 function joined(links: readonly ServiceLink[], what: NetworkAction): Connection[] {
   return links.flatMap((link, index) => {
     const back = links.findIndex((other) => isReverse(link, other))
     const hasHost = back >= 0 && [link, links[back]!].some((one) => hostOf(one, what) !== null)
-    const isBothWays = back >= 0 && (!hasHost || [link.from, link.to].some(isDrawn))
+    const isBothWays = back >= 0 && !hasHost
     return isBothWays && back < index ? [] : { ...link, isBothWays }
   })
 }

@@ -5,7 +5,7 @@ import type { DrawnTarget } from '@shared/plan/schedule'
 import { distinct } from './exported'
 import type { FaultPods } from './service-pods'
 
-export interface Scene {
+export interface ChaosScene {
   plan: Plan
   spec: FaultSpec
   /** what a run would act on, with symbolic roles */

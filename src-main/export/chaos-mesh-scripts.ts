@@ -75,7 +75,8 @@ ${yamlOf(role)}---
 ${yamlOf(binding)}`
 }
 
-const USUAL_KINDS = ['PodChaos', 'NetworkChaos', 'IOChaos', 'TimeChaos', 'StressChaos']
+/** `run.sh` always waits for the removal of these, and for other kinds only if the Workflow has them. */
+const ALWAYS_AWAITED = ['PodChaos', 'NetworkChaos', 'IOChaos', 'TimeChaos', 'StressChaos']
 
 /**
  * @param kinds of the Workflow's faults
@@ -88,7 +89,7 @@ export function runScript(
   hasRights: boolean,
   timeout: string,
 ): string {
-  const resources = [...new Set([...USUAL_KINDS, ...kinds])].join(',').toLowerCase()
+  const resources = [...new Set([...ALWAYS_AWAITED, ...kinds])].join(',').toLowerCase()
   return `#!/bin/sh
 # Runs workflow.yaml to its end, and saves journal.json beside it. Ctrl-C undoes all faults.
 set -eu

@@ -13,7 +13,7 @@ import { activeMs, type Exported, headOf, type Note, type Observed, unusedSectio
 import { ENTRY, FIND_LEADER, kubernetesName, partName, type TemplateNames, templateNames } from './names'
 import type { Draw } from './pods'
 import { FaultPods } from './service-pods'
-import { type DeployedCluster, EXAMPLE_IMAGE, isCluster, type KubernetesTarget, LEADER_LABEL } from './target'
+import { type DeployedCluster, EXAMPLE_IMAGE, isDeployedCluster, type KubernetesTarget, LEADER_LABEL } from './target'
 
 const say = message.exporting.chaosMesh
 
@@ -32,7 +32,7 @@ const FAULT_MIN_MS = 2_000
 export function chaosMeshWorkflow(plan: Plan, seed: number, target: KubernetesTarget, observed: Observed): Exported {
   const notes: Note[] = []
   const branches: Template[][] = []
-  const cluster = target.services.find(isCluster)
+  const cluster = target.services.find(isDeployedCluster)
   const allNames = templateNames(unfold(plan, seed).map(({ id }) => id))
   for (const { spec, drawn } of inOrder(plan, seed)) {
     const names = allNames.get(spec.id)!

@@ -4,7 +4,6 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { has } from '@shared/plan/capabilities'
 import { expand } from '@shared/plan/expand'
 import type { TapBody } from '@shared/plan/faults/call-hook'
 import type { Plan, Target } from '@shared/plan/plan'
@@ -70,6 +69,8 @@ export function chaosToolkitExperiment(
     ...unusedSections(plan, 'Chaos Toolkit'),
   )
   const inOrder = actions.toSorted((a, b) => a.atMs - b.atMs)
+  // as `steady` in faults.py decides
+  const asksForLeader = Object.keys(target.status).length > 0 || Object.values(faults).some((one) => one.needsLeader)
   const experiment = {
     version: '1.0.0',
     title: plan.title,
@@ -80,7 +81,7 @@ export function chaosToolkitExperiment(
     tags: ['faultline'],
     runtime: { rollbacks: { strategy: 'always' } }, // by default, Ctrl-C would leave the faults in place
     'steady-state-hypothesis': {
-      title: has(plan, 'peers') ? 'There is a leader, and Toxiproxy answers' : 'Toxiproxy answers',
+      title: asksForLeader ? 'There is a leader, and Toxiproxy answers' : 'Toxiproxy answers',
       probes: [{ type: 'probe', name: 'steady', tolerance: 0, provider: provider(['steady']) }],
     },
     method: inOrder.map(({ atMs, name, words }, index) => ({

@@ -20,7 +20,11 @@ export interface FaultMoment {
   effectiveMs: number
   /** null = it never ended, or nobody knows */
   endedMs: number | null
+  /** of a fault with several objects: when the first of them ended */
+  firstEndedMs?: number
   evidence: Evidence
+  /** the user has written the journal, and so vouches for the effect */
+  isStated?: true
   /** why it could not be undone */
   undoFailure?: Text
   /** symbolic name in the plan's calls → node */

@@ -150,6 +150,7 @@ function faultMoment(id: string, node: unknown, nodes: readonly unknown[], items
     requestedMs,
     effectiveMs: Math.max(...parts.map(({ effectiveMs }) => effectiveMs)),
     endedMs: endsMs.length === parts.length ? Math.max(...endsMs) : null,
+    ...(endsMs.length > 0 && { firstEndedMs: Math.min(...endsMs) }),
     evidence: { kind, text: message.grammar.separate(distinct(texts)) },
   }
 }

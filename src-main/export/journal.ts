@@ -68,5 +68,6 @@ function ofAny(fault: unknown, index: number): FaultMoment {
     effectiveMs: beganMs,
     endedMs: ended === null ? null : timeOf(ended, `${place}.ended`),
     evidence: { kind: 'applied', text: say.evidence.stated },
+    isStated: true,
   }
 }

@@ -102,6 +102,9 @@ commands:
 ${calls.join('')}`
 }
 
+/** Without a file, Compose would look for one in the parent folders, and act on that project. */
+const COMPOSE = 'docker compose -f PATH/compose.yaml'
+
 /** An example for services, with the names that their proxies must have. */
 function inCompose(plan: Plan): string {
   const links = peerLinks(plan).filter(({ from, to }) => dials(plan.cluster, from, to))
@@ -111,11 +114,11 @@ function inCompose(plan: Plan): string {
 # Each link that a fault acts on has to pass a proxy that is named CALLER-CALLED:
 ${[...links.map(peerProxy), ...clients].map((proxy) => `#   ${proxy}\n`).join('')}target: 1
 toxiproxy: http://127.0.0.1:8474
-commands:                              # $NODE is the service, or its replica
-${has(plan, 'leader') ? leader : ''}  SIGKILL: docker compose kill $NODE
-  SIGSTOP: docker compose pause $NODE
-  SIGCONT: docker compose unpause $NODE
-  STOP: docker compose stop $NODE
-  START: docker compose start $NODE
+commands:                              # $NODE is the service, or its replica. In Compose, each replica needs a service of its own
+${has(plan, 'leader') ? leader : ''}  SIGKILL: ${COMPOSE} kill $NODE
+  SIGSTOP: ${COMPOSE} pause $NODE
+  SIGCONT: ${COMPOSE} unpause $NODE
+  STOP: ${COMPOSE} stop $NODE
+  START: ${COMPOSE} start $NODE
 `
 }

@@ -46,7 +46,8 @@ export interface DeployedCluster extends DeployedService {
   leader: LeaderTarget
 }
 
-export const isCluster = (service: DeployedService): service is DeployedCluster => service.leader !== null
+/** Whether it has peers and runs in Kubernetes. */
+export const isDeployedCluster = (service: DeployedService): service is DeployedCluster => service.leader !== null
 
 /** Either something labels the pod that leads, or a command finds it. */
 export type LeaderTarget = { labels: Record<string, string> } | { command: string; image: string }

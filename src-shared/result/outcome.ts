@@ -13,8 +13,6 @@ import { hasViolation } from '../run/evidence'
 import {
   type ExpectationResult,
   type FaultResult,
-  had,
-  ranElsewhere,
   type Report,
   type RunEnd,
   type RunSummary,
@@ -86,7 +84,7 @@ export function reasonOf(report: Report): Message {
       decisionOf(report),
       ...missedObjectives(report),
       ...loweredLoad(report.warm_up),
-      ...unseenServices(report),
+      ...uncheckedSettings(report),
     ])
   const violations = report.expectations.filter((one) => hasViolation([one])).map((one) => missedText(one, report))
   return message.grammar.sentences([
@@ -95,9 +93,10 @@ export function reasonOf(report: Report): Message {
   ])
 }
 
-/** In the lab, the tap shows whether calls have met a fault. Elsewhere, only the users' requests are known. */
-const unseenServices = (report: Report): Message[] =>
-  had(report, 'services') && ranElsewhere(report) ? [message.journals.servicesUnseen] : []
+const uncheckedSettings = ({ unchecked_settings: settings }: Report): Message[] =>
+  settings
+    ? [message.journals.settingsUnchecked(Object.entries(settings).map(([name, value]) => `${name}: ${value}`))]
+    : []
 
 /** Returns a sentence for each missed objective that decides nothing, because the plan doesn't expect it to be met. */
 export function missedObjectives({ slos = [], expectations }: Report): Message[] {

@@ -13,6 +13,7 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
+import { withExerciseElsewhere } from './exercise-elsewhere'
 import { type FaultFinding, inForce } from './faults'
 import type { Interval } from './intervals'
 import { countIn, LONG_MS, type SeenLink, unseenIn } from './links/seen'
@@ -27,7 +28,8 @@ export function withExercise(
   run: TimedRun,
   links: readonly SeenLink[],
 ): FaultFinding[] {
-  if (!has(plan, 'services') || ranElsewhere(run.header)) return [...faults]
+  if (!has(plan, 'services')) return [...faults]
+  if (ranElsewhere(run.header)) return withExerciseElsewhere(faults, plan, run)
   const reach = reachOf(plan, run, links)
   return faults.map((finding) => {
     const why = whyNotExercised(finding, { plan, run, faults, links, reach })

@@ -5,6 +5,7 @@
  * effect is reading the clock that limits the search of a check.
  */
 import { has } from '@shared/plan/capabilities'
+import { startOf } from '@shared/plan/editing/edit'
 import type { Plan } from '@shared/plan/plan'
 import { holdMsOf } from '@shared/plan/time/phases'
 import { summaryOf } from '@shared/result/outcome'
@@ -128,6 +129,7 @@ export function judge(records: LongRecords, written: Plan, options: JudgeOptions
     ...(has(plan, 'services') && {
       links: judgeLinks(plan, run, links, analysed, periods),
       unused_links: unusedLinks(links, run),
+      ...(ranElsewhere(header) && uncheckedSettings(plan, header.planText)),
     }),
     slos: findings.slos,
     alerts,
@@ -198,6 +200,13 @@ function withOnsetsOf(faults: readonly FaultFinding[], onsets: readonly number[]
     window && onsets.some((ms) => ms >= window.fromMs - 1_000 && ms < window.toMs) ? [] : (result.onset_ms ?? []),
   )
   return [...new Set([...onsets, ...further])].sort((a, b) => a - b)
+}
+
+/** The parsed plan also has the defaults of its description, so the text says which settings are its own. */
+function uncheckedSettings({ cluster }: Plan, planText: string): Pick<Report, 'unchecked_settings'> {
+  const all = Object.entries(cluster.described?.settings ?? {})
+  const own = all.filter(([name]) => startOf(planText, `cluster.settings.${name}`) !== null)
+  return own.length > 0 ? { unchecked_settings: Object.fromEntries(own) } : {}
 }
 
 const isoOf = (wallMs: number): string => new Date(wallMs).toISOString()

@@ -19,6 +19,7 @@ import { UNNAMED } from '@shared/plan/topology/service-names'
 import { serviceOf } from '@shared/plan/topology/services'
 import { type AnyOperation, READ_BACK } from '@shared/run/records/operation'
 import { seededRandom } from '@shared/stats/random'
+import { merged } from '../../analysis/judge/intervals'
 import { activeMs } from '../../export/exported'
 import type { Evidence, FaultMoment } from '../../export/journal-entries'
 import { type Span, spanOf, spanText, timeText } from '../../export/journal-times'
@@ -39,6 +40,7 @@ type Load = Pick<Recorded, 'operations' | 'startedWallMs'>
 
 /** A request from its start to its answer, or to its client's time limit. */
 interface Sent extends Span {
+  op: string
   /** where it went */
   service: string
   isOk: boolean
@@ -105,6 +107,7 @@ function sentIn({ operations, startedWallMs, plan }: Recorded): Sent[] {
     .map(({ start_ns, end_ns, settled_ns, op, outcome }) => ({
       fromMs: startedWallMs + start_ns / 1e6,
       toMs: startedWallMs + (end_ns ?? settled_ns ?? start_ns + limitNs) / 1e6,
+      op,
       service: services.get(op) ?? UNNAMED,
       isOk: outcome === 'ok',
     }))
@@ -119,7 +122,7 @@ function longestSilenceMs({ plan }: Recorded): number {
 export function witnessed(recorded: Recorded): FaultMoment[] {
   const { faults, plan, seed } = recorded
   const sent = sentIn(recorded)
-  const outagesMs = outagesIn(sent)
+  const outagesMs = outagesIn(sent).map(({ fromMs }) => fromMs)
   const specs = unfold(plan, seed)
   return faults.map((moment) => {
     if (moment.evidence.kind === 'failed') return moment
@@ -152,8 +155,10 @@ function doubtAbout(moment: FaultMoment, spec: FaultSpec, sent: readonly Sent[],
   if (['faults', 'recovery'].includes(spec.phase) && own.fromMs < baselineEndMs - PRECISION_MS)
     return say.evidence.noBaseline(ownText, historyText)
 
-  const lastedMs = Math.max(0, own.toMs - moment.effectiveMs)
-  const precisionMs = own.toMs % 1_000 === 0 ? PRECISION_MS : 0
+  // A fault with several objects is in force only while all of them are.
+  const wholeUntilMs = moment.firstEndedMs ?? own.toMs
+  const lastedMs = Math.max(0, wholeUntilMs - moment.effectiveMs)
+  const precisionMs = wholeUntilMs % 1_000 === 0 ? PRECISION_MS : 0
   if (!faultOf(spec.fault).isRemedy && spec.when === null && lastedMs + precisionMs < plannedMs / 2)
     return say.evidence.tooShort(formatDuration(Math.round(lastedMs)), formatDuration(plannedMs))
 
@@ -184,22 +189,29 @@ function stoppedServices(spec: FaultSpec, { plan: { cluster }, seed }: Recorded)
 }
 
 /** Returns when the last request of the last outage began, in ms since 1970; -Infinity without an outage. */
-export function lastOutageMs(recorded: Recorded): number {
-  let [lastMs, failures] = [-Infinity, 0]
-  for (const { fromMs, isOk } of sentIn(recorded)) {
-    failures = isOk ? 0 : failures + 1
-    if (failures >= IN_A_ROW) lastMs = fromMs
-  }
-  return lastMs
+export const lastOutageMs = (recorded: Recorded): number => outagesIn(sentIn(recorded)).at(-1)?.toMs ?? -Infinity
+
+/**
+ * Returns the outages in their order, each from the start of its first request to that of its last. A named request can
+ * fail while others succeed, so each one also counts alone.
+ */
+function outagesIn(sent: readonly Sent[]): Span[] {
+  const named = Map.groupBy(
+    sent.filter(({ service }) => service !== UNNAMED),
+    ({ op }) => op,
+  )
+  return merged([sent, ...named.values()].flatMap(failuresInARow))
 }
 
-/** Returns when each outage began, in ms since 1970. */
-function outagesIn(sent: readonly Sent[]): number[] {
-  const isOutage = (index: number): boolean =>
-    index + IN_A_ROW <= sent.length && sent.slice(index, index + IN_A_ROW).every(({ isOk }) => !isOk)
-  return sent
-    .filter(({ isOk }, index) => !isOk && sent[index - 1]?.isOk !== false && isOutage(index))
-    .map(({ fromMs }) => fromMs)
+function failuresInARow(sent: readonly Sent[]): Span[] {
+  const spans: Span[] = []
+  let failures = 0
+  for (const [index, { fromMs, isOk }] of sent.entries()) {
+    failures = isOk ? 0 : failures + 1
+    if (failures === IN_A_ROW) spans.push({ fromMs: sent[index + 1 - IN_A_ROW]!.fromMs, toMs: fromMs })
+    if (failures > IN_A_ROW) spans.at(-1)!.toMs = fromMs
+  }
+  return spans
 }
 
 /**

@@ -18,6 +18,7 @@ import { seededRandom } from '@shared/stats/random'
 import { VERSION } from '@shared/version'
 import { judgeInWorker } from '../../analysis/judge/judge-in-worker'
 import type { FaultMoment } from '../../export/journal-entries'
+import type { RunClosing, RunRecords } from '../../store/records'
 import { newRunId } from '../../store/runs'
 import type { Store } from '../../store/store'
 import { checkValue } from '../../workload/value'
@@ -103,6 +104,32 @@ function neededUntilMs(planned: Plan, { plan, startedWallMs, faults }: Recorded)
   return Math.max(startedWallMs + plannedMs, Math.min(endMs, lastMs + holdMs))
 }
 
+/** What a run would have recorded, with the plan as it ran. */
+interface AsRun extends Pick<Recorded, 'plan' | 'planText'>, Pick<RunRecords, 'operations' | 'events'> {
+  closing: RunClosing
+}
+
+/** @throws FaultlineError if journal and history are of different times */
+export function asRun(given: Recorded): AsRun {
+  checkSameTime(given)
+  const { toMs: lastMs } = spanOfHistory(given)
+  const inside = given.faults.filter(({ requestedMs }) => requestedMs <= lastMs)
+  const ran = withLateOutages({ ...given, ...asItRan({ ...given, faults: inside }) })
+  const recorded = { ...ran, faults: witnessed(ran) }
+  const stoppedBy = whyIncomplete(recorded, neededUntilMs(given.plan, recorded))
+  const { plan, planText } = recorded
+  const operations = recorded.operations.map((operation) => recordOf(operation, plan))
+  const endedNs = operations.reduce((last, { settled_ns }) => Math.max(last, settled_ns), 0)
+  const end = stoppedBy === null ? 'COMPLETED' : 'ERRORED'
+  return {
+    plan,
+    planText,
+    operations,
+    events: eventsOf(recorded, endedNs),
+    closing: { end, stoppedBy, invalid: [], notSent: 0, loadStartNs: 0, endedNs },
+  }
+}
+
 /**
  * @param dir folder for the run's files; null = `runs/<id>` in the data folder
  * @throws FaultlineError if journal and history are of different times
@@ -113,16 +140,9 @@ export async function judgeRecorded(
   data: DataFolder,
   dir: string | null,
 ): Promise<RunResult> {
-  checkSameTime(given)
-  const { toMs: lastMs } = spanOfHistory(given)
-  const inside = given.faults.filter(({ requestedMs }) => requestedMs <= lastMs)
-  const ran = withLateOutages({ ...given, ...asItRan({ ...given, faults: inside }) })
-  const recorded = { ...ran, faults: witnessed(ran) }
-  const stoppedBy = whyIncomplete(recorded, neededUntilMs(given.plan, recorded))
-  const { plan, planText, seed, startedWallMs } = recorded
+  const { plan, planText, operations, events, closing } = asRun(given)
+  const { seed, startedWallMs } = given
   const run = newRunId(startedWallMs, Math.random)
-  const operations = recorded.operations.map((operation) => recordOf(operation, plan))
-  const endedNs = operations.reduce((last, { settled_ns }) => Math.max(last, settled_ns), 0)
   store.createRun({
     run,
     title: plan.title,
@@ -135,15 +155,8 @@ export async function judgeRecorded(
     lab: '',
   })
   store.append(run, 'operations', operations)
-  store.append(run, 'events', eventsOf(recorded, endedNs))
-  store.closeRun(run, {
-    end: stoppedBy === null ? 'COMPLETED' : 'ERRORED',
-    stoppedBy,
-    invalid: [],
-    notSent: 0,
-    loadStartNs: 0,
-    endedNs,
-  })
+  store.append(run, 'events', events)
+  store.closeRun(run, closing)
   const model = await judgeInWorker({ database: data.database, run }, plan)
   store.saveModel(run, model)
   return { model, htmlPath: writeRunFiles(model, store, { traces: null }, dir ?? join(data.runs, run)) }
@@ -177,7 +190,7 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
   const happened = unfold(plan, seed).flatMap((spec) => {
     const moment = faults.find(({ id }) => id === spec.id)
     if (!moment) return []
-    const { requestedMs, effectiveMs, endedMs, evidence, undoFailure, roles } = moment
+    const { requestedMs, effectiveMs, endedMs, evidence, isStated, undoFailure, roles } = moment
     const targets = targetsOf(spec, plan, seed, roles)
     const event = (
       wallMs: number,
@@ -194,7 +207,10 @@ function eventsOf({ plan, seed, startedWallMs, faults }: Recorded, endedNs: numb
       ...(detail !== undefined && { detail }),
     })
     const effect = {
-      applied: [event(effectiveMs, 'acknowledged'), event(effectiveMs, 'observed', evidence.text)],
+      applied: [
+        event(effectiveMs, 'acknowledged'),
+        { ...event(effectiveMs, 'observed', evidence.text), ...(isStated && { isStated }) },
+      ],
       scheduled: [event(effectiveMs, 'acknowledged', evidence.text)],
       failed: [event(effectiveMs, 'failed', evidence.text)],
     }[evidence.kind]

@@ -26,6 +26,11 @@ export const exporting = {
     constantDelay: 'the delay does not grow',
     onlyAmd64: 'IOChaos works only on amd64',
     allTraffic: 'it acts on everything that the pods send, not only to clients',
+    alsoCalls: (service: string, called: readonly string[]) =>
+      `it also acts on the calls from ${service} to ${listed(called)}`,
+    noRequests: 'Chaos Mesh acts only on what the pods send, so it has no stream: up',
+    answersInstead: 'it acts on the answers, not on the requests as stream: up does',
+    onlyAnswers: 'it acts only on the answers, not on the requests, so clients get a delay once instead of twice',
     rounded: (exported: string, planned: string) =>
       `it lasts up to ${exported} instead of ${planned}, and may overlap the next fault: Chaos Mesh counts whole seconds`,
     exampleImage:
@@ -35,21 +40,23 @@ export const exporting = {
       'all containers of the pod get SIGTERM, not SIGKILL, so the service can finish its calls and close its connections',
     noPods: (service: string) => `${service} has no labels in target.yaml, and Chaos Mesh acts only in pods`,
     drawsPods: (service: string) =>
-      `Chaos Mesh draws the pods of ${service} anew for each fault: to choose them, name its pods in target.yaml`,
+      `Chaos Mesh picks the pods of ${service} anew for each fault: to choose them, name its pods in target.yaml`,
     namePods: (service: string) =>
-      `Chaos Mesh would not draw the same pod of ${service} twice: name its pods in target.yaml`,
-    nameMember: 'Chaos Mesh would not draw the same member twice: name a node, or give leader a command in target.yaml',
+      `Chaos Mesh may pick a different pod of ${service} for each link or fault: name its pods in target.yaml`,
+    nameMember:
+      'Chaos Mesh may pick a different member for each link: name a node, or give leader a command in target.yaml',
     leavesOut: (link: string, why: string) => `it leaves out the direction ${link}: ${why}`,
     delaysHandshake: 'packets are delayed, so opening a connection also takes longer',
     stallDrops: 'packets are dropped, not held back: TCP sends them again after growing pauses',
     cutsBothWays: 'TCP needs both directions, so no new connection opens while one of them is cut',
     missesService: (service: string) =>
       `calls to ${service} are affected only if they are addressed to its pods, not to a Service with a cluster IP`,
-    noShare: 'HTTPChaos answers every call that matches, so share must be 100%',
+    noShare: 'HTTPChaos changes the status of every matching call, so share must be 100%',
     noPort: (service: string) => `${service} has no port in target.yaml`,
     callArrives: 'the call arrives and the service does its work; only the status of its answer is replaced',
     newConnections: 'HTTPChaos misses calls on connections that were already open, and calls over TLS',
-    hitsProbes: 'HTTP probes of Kubernetes on this port fail too, which can restart the pod: a route avoids that',
+    hitsProbes:
+      'HTTP probes of Kubernetes on this port fail too, which can restart the pod: a narrower route avoids that',
     widerPath: (path: string) => `in the path ${path}, a * also matches several segments`,
     exactPath: (path: string) => `the path must be exactly ${path}: a slash at the end makes a difference`,
     otherCallers: (service: string, callers: readonly string[]) =>

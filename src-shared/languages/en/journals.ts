@@ -76,10 +76,10 @@ export const journals = {
     stillServed: (requests: number) =>
       `it stops every node, but all ${requests} requests in its time were answered at once`,
     serviceStillServed: (services: readonly string[], requests: number) =>
-      `it stops every replica of ${listed(services)}, but all ${requests} requests to them in its time were answered at once`,
+      `it stops every replica of ${listed(services)}, but all ${requests} requests to these replicas in its time were answered at once`,
   },
-  servicesUnseen:
-    "It ran elsewhere: whether calls between the services met a fault is unknown, and the experiment did not apply the plan's settings.",
+  settingsUnchecked: (settings: readonly string[]) =>
+    `Faultline could not check that the services ran with ${listed(settings)}.`,
   clientIsProgram: 'The clients of this system are a program, which connects only to clusters on this computer.',
   describeRequests: 'Describe the requests of a client instead.',
 }

@@ -16,7 +16,7 @@ export const results = {
     records: 'What exactly was recorded?',
   },
 
-  facts: { elsewhere: 'a cluster elsewhere', comparison: 'comparison', run: 'run', repeat: 'repeat', seed: 'seed' },
+  facts: { elsewhere: 'a system elsewhere', comparison: 'comparison', run: 'run', repeat: 'repeat', seed: 'seed' },
   latencies: { p50: 'p50', p99: 'p99', max: 'max' },
 
   /** the verdict, or why there is none */

@@ -9,5 +9,7 @@ export const exercise: typeof en.exercise = {
   noCallTo: (nodes) => `故障未被触发：故障前夕和故障期间都没有看到调用到达 ${listed(nodes)}`,
   noRequestTo: (service) => `故障未被触发：没有看到请求通向 ${service}，也没有请求反映它的工作`,
   onlyBackground: (link) => `故障未被触发：在 ${link} 上没有看到由请求引起的调用；健康检查和定时调用不算在内`,
+  notFelt:
+    '客户端没有观察到任何影响，而 Faultline 看不到在别处运行的服务之间的调用；如果你确知调用遇到了它，请把故障写进自己的故障日志',
   next: '添加一个会用到故障对象的请求，或删除这个故障，然后重新运行计划。',
 }

@@ -67,7 +67,7 @@ export const journals: typeof en.journals = {
       `它停止了 ${listed(services)} 的所有副本，但期间发往这些副本的 ${requests} 个请求全部立即得到了响应`,
     stillServed: (requests) => `它应使所有节点停止，但其间的 ${requests} 个请求都立即得到了响应`,
   },
-  servicesUnseen: '这次实验在别处运行：无法得知服务之间的调用是否遇到了故障，实验也没有应用计划中的设置。',
+  settingsUnchecked: (settings) => `Faultline 无法确认服务运行时是否使用了 ${listed(settings)}。`,
   clientIsProgram: '这个系统的客户端是一个程序，只能连接本机的集群。',
   describeRequests: '请改为描述客户端的请求。',
 }

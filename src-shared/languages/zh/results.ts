@@ -31,7 +31,7 @@ export const results: typeof en.results = {
     records: '完整记录',
   },
 
-  facts: { elsewhere: '别处的集群', comparison: '对比', run: '运行', repeat: '重复运行', seed: '种子' },
+  facts: { elsewhere: '别处的系统', comparison: '对比', run: '运行', repeat: '重复运行', seed: '种子' },
   latencies: { p50: 'p50', p99: 'p99', max: '最大' },
 
   headlines: {

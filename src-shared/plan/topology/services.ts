@@ -26,8 +26,10 @@ export const replicaIds = (service: string, count: number): string[] =>
   count === 1 ? [service] : Array.from({ length: count }, (_, index) => `${service}${index + 1}`)
 
 /** Returns the service of a node, or of a role such as `leader`. */
-export const serviceOf = ({ services }: Cluster, node: string): PlanService | undefined =>
-  services.find(({ nodes, isLed }) => nodes.includes(node) || (isLed && isRole(node)))
+export const serviceOf = <S extends PlanService>(
+  { services }: { services: readonly S[] },
+  node: string,
+): S | undefined => services.find(({ nodes, isLed }) => nodes.includes(node) || (isLed && isRole(node)))
 
 /** Returns the links from each node of a service to each node of those that it calls. */
 export const callLinks = ({ services }: Cluster): Link[] =>

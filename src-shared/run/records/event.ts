@@ -146,6 +146,8 @@ export type RunEvent = { atNs: number } & (
       size?: FaultSize
       /** only in the stage `observed` of a power cut: unsynced bytes that its targets have lost */
       droppedBytes?: number
+      /** only in the stage `observed`: it ran elsewhere, and the user vouches for its effect */
+      isStated?: true
       /** only in the stage `acknowledged`: the fault drops data, but new connections still open */
       connectionsOpen?: true
       /** only in the stage `undone`: why no call of a service has met this fault on its links */

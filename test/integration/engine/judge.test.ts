@@ -182,14 +182,24 @@ expect:
   - { metric: calls, link: gateway->stock, is: "<= 2" }
 `
   const history = historyOf({}).replaceAll(/"key":"k","op":"put","value":"\d+"/g, '"op":"browse"')
-  const { code, stdout } = await sandbox.run(
-    ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan)],
-    ...['--history', sandbox.file('named.jsonl', history)],
-    ...['--journal', sandbox.file('journal.json', JSON.stringify({ faults: [stated(6, 9, 'errors')] }))],
-  )
-  expect({ code, ...JSON.parse(stdout) }).toMatchObject({
+  const judgedWith = async (journal: object) => {
+    const { code, stdout } = await sandbox.run(
+      ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan)],
+      ...['--history', sandbox.file('named.jsonl', history)],
+      ...['--journal', sandbox.file('journal.json', JSON.stringify(journal))],
+    )
+    return { code, ...JSON.parse(stdout) }
+  }
+  const errors = { ...step, spec: { ...step.spec, templateName: 'errors-fault' } }
+  expect(
+    await judgedWith({ items: [errors, event('Applied', 'Successfully apply chaos for qa/stock-0')] }),
+  ).toMatchObject({
     code: 98,
-    summary: expect.stringMatching(/met a fault is unknown, and the experiment did not apply the plan's settings/),
+    summary: expect.stringMatching(/clients saw no effect, and Faultline sees no calls between services/),
+  })
+  expect(await judgedWith({ faults: [stated(6, 9, 'errors')] })).toMatchObject({
+    code: 98,
+    summary: expect.not.stringMatching(/no effect|could not check/),
     expectations: [{ held: true }, { observed: null, held: null }],
   })
   expect((await judged({ faults: [stated(6, 9)] })).said).not.toContain('settings')

@@ -173,6 +173,10 @@ describe('the journal of Chaos Mesh', () => {
         endedMs: START_MS + 8_000,
       },
     ])
+    const early = event('Recovered', 'qa/web-0', 5.75, 'crash-1--1-x7k2p-b4n8q')
+    expect(read({ items: [parallel, first, second, onWeb, onApi, early] })).toMatchObject([
+      { firstEndedMs: expect.closeTo(START_MS + 5_750, 1), endedMs: START_MS + 8_000 },
+    ])
     expect(evidenceOf(parallel, first, second, onWeb).kind).toBe('scheduled')
     expect(evidenceOf(parallel, first, second, onWeb, { ...onApi, reason: 'Failed' }).kind).toBe('failed')
     expect(evidenceOf(parallel, first, onWeb)).toEqual({

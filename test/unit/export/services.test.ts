@@ -1,7 +1,7 @@
 /** Exports of plans on services: what each fault becomes, and that every difference is named. */
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { expand } from '@shared/plan/expand'
+import { expand, inOrder } from '@shared/plan/expand'
 import { chaosMeshWorkflow } from '../../../src-main/export/chaos-mesh'
 import { chaosToolkitExperiment } from '../../../src-main/export/chaos-toolkit'
 import { type Exported, noteLines } from '../../../src-main/export/exported'
@@ -13,11 +13,11 @@ const saidOf = ({ notes }: Exported, what = 'f1'): string =>
   noteLines(notes.filter((note) => note.what === what)).join('\n')
 
 /** @param target default: the first `target.yaml` */
-function inChaosMesh(faults: string | string[], target?: string) {
+function inChaosMesh(faults: string | string[], target?: string, seed = 1) {
   const plan = planOnServices(...[faults].flat())
   const exported = chaosMeshWorkflow(
     plan,
-    1,
+    seed,
     parseKubernetesTarget(target ?? newKubernetesTarget(plan), plan).value!,
     null,
   )
@@ -82,6 +82,20 @@ describe('a fault on links in Chaos Mesh', () => {
     expect(said).toContain('calls to cache are affected only if they are addressed to its pods')
   })
 
+  it('delays the calls of a named pod on their way to a Service', () => {
+    expect(inChaosMesh('latency, latency: 80ms, target: web1<->api', MIXED_TARGET).objects).toMatchObject([
+      { ...named('web-0'), externalTargets: ['api.back.svc'] },
+      { target: named('web-0') },
+    ])
+  })
+
+  it('on a client path says that it misses the requests, and which calls it also acts on', () => {
+    const onClients = (fault: string): string => inChaosMesh(`${fault}, path: client, target: web`).said
+    expect(onClients('latency, latency: 80ms')).toContain('only on the answers')
+    expect(onClients('latency, latency: 80ms, stream: down')).not.toContain('answers')
+    expect(onClients('partition, mode: drop')).toContain('the calls from web to api and pay')
+  })
+
   it('cuts a service off from each of its neighbours', () => {
     const { objects, said } = inChaosMesh('partition, mode: drop, target: api')
     const cut = (other: string) => ({ ...all('api'), target: all(other), direction: 'both', action: 'partition' })
@@ -116,10 +130,25 @@ describe('a fault on pods in Chaos Mesh', () => {
     expect(inChaosMesh('crash, target: web').objects).toEqual([{ ...all('web'), action: 'pod-failure' }])
     const chosen = inChaosMesh('crash, target: web2', MIXED_TARGET)
     expect(chosen.objects).toEqual([{ ...named('web-1'), containerNames: ['app'], action: 'pod-failure' }])
-    expect(chosen.said).not.toMatch(/draws|leader/)
+    expect(chosen.said).not.toMatch(/picks|leader/)
     const drawn = inChaosMesh('crash, target: web2')
     expect(drawn.objects).toMatchObject([{ ...all('web'), mode: 'fixed', value: '1' }])
-    expect(drawn.said).toContain('Chaos Mesh draws the pods of web')
+    expect(drawn.said).toContain('Chaos Mesh picks the pods of web')
+  })
+
+  it.each(['any', '1 of all'])('acts on one pod if %s draws the only replica of a service', (target) => {
+    const plan = planOnServices(`crash, target: ${target}`)
+    const seed = Array.from({ length: 100 }, (_, index) => index).find(
+      (one) => inOrder(plan, one)[0]!.drawn.nodes[0] === 'api',
+    )!
+    const withPods = MIXED_TARGET.replace('host: api,', 'host: api, pods: { api: api-0 },')
+    expect(inChaosMesh(`crash, target: ${target}`, MIXED_TARGET, seed).objects).toMatchObject([
+      { ...all('api', 'back'), mode: 'fixed', value: '1' },
+    ])
+    expect(inChaosMesh(`crash, target: ${target}`, withPods, seed).objects).toMatchObject([
+      { mode: 'all', selector: { pods: { back: ['api-0'] } } },
+    ])
+    expect(inChaosMesh('crash, target: api', withPods, seed).objects).toMatchObject([all('api', 'back')])
   })
 
   it('acts on the members of a cluster as without other services', () => {
@@ -138,8 +167,10 @@ it.each<[string, RegExp, string?]>([
   ['http-error, target: api', /api has no port/, MIXED_TARGET.replace('host: api, port: 80', 'host: api')],
   ['crash, target: pay', /pay has no labels/, MIXED_TARGET],
   ['latency, latency: 1s, target: pay->api', /pay has no labels/, MIXED_TARGET],
-  ['partition, mode: drop, target: web1', /same pod of web twice/],
-  ['partition, mode: drop, target: follower', /same member twice/],
+  ['partition, mode: drop, target: web1', /different pod of web/],
+  ['latency, latency: 80ms, target: web1<->api', /different pod of web.*name its pods/],
+  ['latency, latency: 80ms, path: client, stream: up, target: web', /no stream: up/],
+  ['partition, mode: drop, target: follower', /different member/],
   ['pause, target: api', /no such fault/],
   ['dead-connections, target: api->pay', /only Faultline/],
 ])('Chaos Mesh does not get %s', (fault, why, target) => {
@@ -177,6 +208,22 @@ describe('the Chaos Toolkit', () => {
     expect(f1.steps[0].calls).toMatchObject([{ path: '/proxies/api-pay/toxics', body: { stream: 'downstream' } }])
     expect(target).toContain('#   api-pay\n')
     expect(target).not.toContain('pay-api')
+  })
+
+  it('names the file of Compose in each command, so that none acts on a project that it finds', () => {
+    const { leader: _, ...commands } = parseProxyTarget(target).value!.commands
+    expect(Object.values(commands)).toEqual(
+      Array(5).fill(expect.stringMatching(/^docker compose -f PATH\/compose.yaml /)),
+    )
+  })
+
+  it('says that there is a leader only if its probe asks for one', () => {
+    const titleOf = ({ files }: Exported): string => parse(files['experiment.yaml']!)['steady-state-hypothesis'].title
+    const onLeader = planOnServices('crash, target: leader')
+    expect(titleOf(exported)).toBe('Toxiproxy answers')
+    expect(titleOf(chaosToolkitExperiment(onLeader, 1, parseProxyTarget(target).value!, '', null))).toContain(
+      'a leader',
+    )
   })
 
   it("says that it can't answer calls, and that it doesn't apply the plan's settings", () => {
