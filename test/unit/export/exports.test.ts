@@ -292,3 +292,19 @@ it.each([workflowOf, experimentOf])('a power cut is not exported as a crash (%#)
   const { notes } = exported(withTimeline('  - { id: cut-1, at: 1s, for: 2s, fault: power-cut, target: n1 }'))
   expect(noteLines(notes)).toContainEqual(expect.stringMatching(/^not exported: cut-1: .*only Faultline can discard/))
 })
+
+it.each([
+  ['up', 'not on the requests as stream: up does'],
+  ['both', 'only on the answers'],
+])("a delay on a cluster's client path with stream: %s says that it acts on the answers", (stream, note) => {
+  const { faults, notes } = workflowOf(
+    planOf(`faultline: 1
+title: Slow clients
+cluster: { nodes: 3 }
+load: { rate: 20/s }
+phases: { warmup: 1s, baseline: 4s, faults: 4s, recovery: 9s }
+timeline: [{ id: slow, at: 0s, for: 3s, fault: latency, latency: 80ms, path: client, stream: ${stream}, target: n1 }]
+`),
+  )
+  expect([faults, noteLines(notes).join()]).toEqual([1, expect.stringContaining(note)])
+})
