@@ -4,7 +4,8 @@ import { grammar } from './grammar'
 export const drafts = {
   header: (files: string[]) => `Drafted from ${grammar.and(files)}. \`faultline handbook services\` explains the keys.`,
   resolve: (doubts: number) => `Check the ${doubts === 1 ? 'line' : `${doubts} lines`} marked TODO.`,
-  export: (variables: string[]) => `Set ${grammar.and(variables)} in your environment. Secrets were not copied.`,
+  export: (variables: string[]) =>
+    `Set ${grammar.and(variables)} in your environment. Other secrets may have been copied, so read the draft before you share it.`,
   paste: 'Paste the text, then press Ctrl-D.',
   input: 'standard input',
   problems: {

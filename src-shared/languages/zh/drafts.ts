@@ -5,7 +5,7 @@ import { grammar } from './grammar'
 export const drafts: typeof en.drafts = {
   header: (files) => `根据 ${grammar.and(files)} 生成的草稿。各个键的含义见 \`faultline handbook services\`。`,
   resolve: (doubts) => `检查标有 TODO 的 ${doubts} 行。`,
-  export: (variables) => `在环境中设置 ${grammar.and(variables)}。密钥没有被复制。`,
+  export: (variables) => `在环境中设置 ${grammar.and(variables)}。其他密钥可能已被复制，分享草稿前请先读一遍。`,
   paste: '请粘贴文本，然后按 Ctrl-D。',
   input: '标准输入',
   problems: {

@@ -1,14 +1,19 @@
 /** Turns command lines of a shell into the commands of a description. */
 import { quote, split } from 'shlex'
 import { isComplete, shellSyntaxIn } from '../texts/command'
-import { withVariables } from './variables'
+import { type Variables, withVariables } from './variables'
 
 /** Quotes words only where a shell needs it, so that placeholders and options stay readable. */
 export const joinWords = (words: readonly string[]): string =>
   words.map((word) => (/^(?:[\w@%+=:,./-]|\$\w|\$\{[\w.:-]*\})+$/.test(word) ? word : quote(word))).join(' ')
 
-/** Separates the variables before the program. A line that needs a shell gets one. */
-export function commandFrom(line: string): { run: string; env: Record<string, string> } {
+/**
+ * Separates the variables before the program. A line that needs a shell gets one.
+ * @param known the variables of its environment
+ */
+export function commandFrom(line: string, known: Variables = {}): { run: string; env: Record<string, string> } {
+  const all = { ...known, port: '${port}' }
+  const resolved = (text: string): string => withVariables(text, all)
   const env: Record<string, string> = {}
   let rest = line.replace(/\$PORT\b|\$\{PORT(?::?-\d+)?\}/g, '${port}').trim()
   const assignment = /^(?:env +)?([A-Za-z_]\w*)=((?:[^\s"'\\]|"[^"]*"|'[^']*')*) +/
@@ -17,5 +22,3 @@ export function commandFrom(line: string): { run: string; env: Record<string, st
   const run = resolved(rest)
   return { run: isComplete(run) && shellSyntaxIn(run) === null ? run : `sh -c ${quote(run)}`, env }
 }
-
-const resolved = (text: string): string => withVariables(text, { port: '${port}' })

@@ -6,7 +6,7 @@ import { ACCOUNT } from '../sections/known-as'
 import { commandFrom, joinWords } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { type DraftService, draftService, type DraftSource } from './types'
-import { pathIn, variablesIn, withVariables } from './variables'
+import { pathIn, type Variables, variablesIn, withVariables } from './variables'
 
 const say = message.drafts.doubts
 
@@ -58,7 +58,7 @@ export function servicesOfCompose(
       dependsOn: written.depends_on ?? [],
       doubts: written.extends === undefined ? [] : [say.extended],
     })
-    const env = { ...envOfFiles(written, source), ...envOf(written, resolved) }
+    const env = { ...envOfFiles(written, source, known), ...envOf(written, resolved) }
     const image = resolved(written.image ?? '')
     const part = written.build === undefined ? partKnownAs(parts, 'images', imageName(image)) : null
     if (part) return asPart(service, part, env, written)
@@ -149,8 +149,8 @@ function instructionsOf(dockerfile: string | null): Map<string, string> {
   )
 }
 
-const envOfFiles = ({ env_file = [] }: Container, source: DraftSource): Record<string, string> =>
-  Object.fromEntries([env_file].flat().flatMap((file) => Object.entries(variablesIn(source.read(file)))))
+const envOfFiles = ({ env_file = [] }: Container, source: DraftSource, known: Variables): Variables =>
+  Object.fromEntries([env_file].flat().flatMap((file) => Object.entries(variablesIn(source.read(file), known))))
 
 /** A name without a value takes it from outside. */
 function envOf({ environment = [] }: Container, resolved: (text: string) => string): Record<string, string> {

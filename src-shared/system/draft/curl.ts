@@ -5,8 +5,8 @@ import { jsonOf } from '../../text'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
+import { isSecret, secretFor, withoutSecret } from './secrets'
 import type { DraftRequest, DraftSource } from './types'
-import { isSecretName, secretFor, withoutSecret } from './variables'
 
 const { doubts: say, problems } = message.drafts
 
@@ -156,8 +156,10 @@ function bodyOf(data: string, headers: Record<string, string>, isJson: boolean):
   const type = headers[header] ?? (isJson ? 'application/json' : 'application/x-www-form-urlencoded')
   const fields = [...new URLSearchParams(data)]
   const isForm = /^[^\s={[]+=/.test(data) && new Set(fields.map(([name]) => name)).size === fields.length
-  const hidden = data.replace(/"([\w-]+)"(\s*:\s*)"(?!\$\{)(?:[^"\\]|\\.)+"/g, (whole, name: string, colon: string) =>
-    isSecretName(name) ? `"${name}"${colon}"${secretFor(name)}"` : whole,
+  const hidden = data.replace(
+    /"([\w-]+)"(\s*:\s*)"(?!\$\{)((?:[^"\\]|\\.)+)"/g,
+    (whole, name: string, colon: string, value: string) =>
+      isSecret(name, value) ? `"${name}"${colon}"${secretFor(name)}"` : whole,
   )
   delete headers[header]
   if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: hidden }

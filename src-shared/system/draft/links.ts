@@ -2,15 +2,15 @@
 import { message } from '../../languages/message'
 import { isReserved } from '../sections/services'
 import { type KnownPart, partKnownAs } from './known-parts'
+import { secretFor, withoutInnerSecrets, withoutSecret } from './secrets'
 import { type DraftService, draftService } from './types'
-import { secretFor, withoutSecret } from './variables'
 
 const say = message.drafts.doubts
 
 export const LOCAL_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0', '[::1]', 'host.docker.internal']
 /** the host of a URL, or a host with a port */
 const ADDRESS =
-  /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/@:]*)(?::([^\s/@]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
+  /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/@:]*)(?::([^\s/]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
 
 /** Returns the name of a service in a description, which allows fewer characters than other tools. */
 export function serviceName({ name }: Pick<DraftService, 'name'>): string {
@@ -64,8 +64,10 @@ function linkFrom(caller: DraftService, services: DraftService[], parts: readonl
     })
 
   const { env } = caller
-  for (const [name, value] of Object.entries(env)) env[name] = withoutSecret(name, linked(value))
-  if ('run' in caller.is && caller.is.run !== null) caller.is.run = linked(caller.is.run)
+  for (const [name, value] of Object.entries(env))
+    env[name] = withoutInnerSecrets(name, withoutSecret(name, linked(value)))
+  if ('run' in caller.is && caller.is.run !== null)
+    caller.is.run = withoutInnerSecrets(caller.name, linked(caller.is.run))
   for (const [name, value] of Object.entries(env)) {
     const prefix = /^(.+?)(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/.exec(name)?.[1]
     const to =

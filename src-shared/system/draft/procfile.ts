@@ -9,28 +9,39 @@ import { variablesIn } from './variables'
 const say = message.drafts.doubts
 
 const PROCESS = /^\s*([\w-]+):\s*(\S.*)$/
+/** foreman and honcho give the first process this `PORT`, and each further one 100 more. */
+const FIRST_PORT = 5_000
+const PORT_STEP = 100
 
 /** Returns null if the text is no Procfile. */
 export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPart[]): DraftService[] | null {
   const lines = source.text.split(/\r?\n/).filter((line) => !/^\s*(?:#|$)/.test(line))
   const processes = lines.map((line) => PROCESS.exec(line)).filter((found) => found !== null)
   if (processes.length === 0 || processes.length < lines.length) return null
-  const { PORT: _, ...common } = variablesIn(source.read('.env')) // each process gets a port of its own
+  const { PORT: first, ...common } = variablesIn(source.read('.env')) // each process gets a port of its own
+  const dialled = new Set(
+    [source.text, ...Object.values(common)]
+      .join('\n')
+      .match(/(?<=:)\d+/g)
+      ?.map(Number),
+  )
   const release = processes.find(([, name]) => name === 'release')
   return processes
     .filter((one) => one !== release)
-    .map(([, name, line], index) => {
-      const { run, env } = commandFrom(line!)
+    .map((process, index) => {
+      const [, name, line] = process
+      const { run, env } = commandFrom(line!, common)
       const numbers = [env['PORT'], ...(run.match(/(?<=[ =:])\d{4,5}(?![\w.])/g) ?? [])].map(Number).filter(Boolean)
       const doubts = release && index === 0 ? [say.release] : []
       const server = partKnownAs(parts, 'programs', (programOf(run) ?? '').split('/').at(-1)!)
       if (server)
         return draftService(name!, { is: { use: server.use }, published: numbers.concat(server.port ?? []), doubts })
       const named = Number(env['PORT'] ?? /(?:(?:--port|-p)[ =]|(?:--bind|-b)[ =]\S*:)(\d+)/.exec(run)?.[1])
+      const given = (Number(first) || FIRST_PORT) + PORT_STEP * processes.indexOf(process)
       return draftService(name!, {
         is: { run },
         ports: named > 0 ? [named] : [],
-        published: numbers,
+        published: named > 0 || !dialled.has(given) ? numbers : [...numbers, given],
         env: { ...common, ...env },
         more: source.folder === '.' ? {} : { cwd: source.folder },
         doubts,

@@ -1,22 +1,11 @@
-/** Turns the variables and the secrets of other tools' files into placeholders. */
+/** Reads the variables of other tools' files, and turns those without a known value into placeholders. */
+import { isSecret } from './secrets'
 
-const SECRET =
-  /pass(?:word|wd|phrase)?$|secret|token$|(?:api|access|private)[_-]?key|credential|^(?:authorization|cookie)$/i
+export type Variables = Readonly<Record<string, string>>
+
 const VARIABLE = /\$\$|\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)(?:(:?[-?])([^{}]*))?\}/g
-
-/** Whether a variable, header or field with this name probably has a secret. */
-export const isSecretName = (name: string): boolean => SECRET.test(name)
-
-/** Returns the placeholder of the variable that stands for a secret with this name. */
-export const secretFor = (name: string): string =>
-  `\${env.${name
-    .replace(/\W+/g, '_')
-    .replace(/^(?=\d)/, '_')
-    .toUpperCase()}}`
-
-/** Replaces a value if it is a secret, so that the draft can be shared. */
-export const withoutSecret = (name: string, value: string): string =>
-  isSecretName(name) && value !== '' && !value.includes('${') ? secretFor(name) : value
+/** A value in quotes can have several lines. */
+const LINE = /^[ \t]*(?:export +)?([A-Za-z_]\w*)[ \t]*=[ \t]*(?:'([^']*)'|"([^"\\]*(?:\\[^][^"\\]*)*)"|(.*))/gm
 
 /**
  * Resolves `$NAME`, `${NAME}` and `${NAME:-default}`. What has no known value, or is a secret, comes from the
@@ -24,21 +13,37 @@ export const withoutSecret = (name: string, value: string): string =>
  *
  * @param known the variables of a file such as `.env`
  */
-export const withVariables = (text: string, known: Readonly<Record<string, string>> = {}): string =>
+export const withVariables = (text: string, known: Variables = {}): string =>
   text.replace(VARIABLE, (_, bare?: string, braced?: string, operator?: string, otherwise?: string) => {
     const name = bare ?? braced
     if (name === undefined) return '$'
-    const value = Object.hasOwn(known, name) ? known[name] : operator?.endsWith('-') ? otherwise : undefined
-    return value === undefined || isSecretName(name) ? `\${env.${name}}` : value
+    const isSet = Object.hasOwn(known, name) && !(operator === ':-' && known[name] === '')
+    const value = isSet ? known[name] : operator?.endsWith('-') ? otherwise : undefined
+    return value === undefined || isSecret(name, value) ? `\${env.${name}}` : value
   })
 
-/** Reads the lines `NAME=value` of a file such as `.env`. */
-export function variablesIn(text: string | null): Record<string, string> {
-  const lines = (text ?? '').matchAll(/^[ \t]*(?:export +)?([A-Za-z_]\w*)[ \t]*=[ \t]*(.*)$/gm)
+/** Variables that name each other can double their length with each line. */
+const VALUE_CHARS_MAX = 4_096
+
+/**
+ * Reads the lines `NAME=value` of a file such as `.env`. A value can name earlier variables, unless it is in single quotes.
+ * @param outer the variables that are known before the first line
+ */
+export function variablesIn(text: string | null, outer: Variables = {}): Record<string, string> {
+  const known: Record<string, string> = { ...outer }
+  const lines = [...(text ?? '').replaceAll('\r\n', '\n').matchAll(LINE)]
   return Object.fromEntries(
-    [...lines].map(([, name, value]) => [name, /^(["'])(.*)\1/.exec(value!)?.[2] ?? value!.split(' #')[0]!.trim()]),
+    lines.map(([, name, literal, quoted, bare]) => {
+      const written = literal ?? quoted?.replace(/\\([n"\\])/g, unescaped) ?? bare!.split(' #')[0]!.trim()
+      // A part of a secret that looks like a variable must not show up as the name of a placeholder.
+      const value = literal !== undefined || isSecret(name!, written) ? written : withVariables(written, known)
+      if (value.length <= VALUE_CHARS_MAX) known[name!] = value
+      return [name, value]
+    }),
   )
 }
+
+const unescaped = (_: string, character: string): string => (character === 'n' ? '\n' : character)
 
 /** Joins two relative paths. */
 export const pathIn = (folder: string, path: string): string =>

@@ -140,9 +140,58 @@ describe('a draft from a Procfile', () => {
     })
   })
 
+  it('knows the ports that foreman gives, and passes .env to the commands', () => {
+    const env = 'STOCK=http://localhost:5100\nTAX=http://localhost:5200\nWORKERS=4'
+    const procfile = 'web: serve -w ${WORKERS:-2}\nstock: node stock.js\ntax: node tax.js'
+    const draft = drafted(source(procfile, { '.env': env }))
+    expect(Object.keys(draft.services)).toEqual(['web', 'stock', 'tax'])
+    expect(draft.services.web).toMatchObject({
+      run: 'serve -w 4',
+      env: { STOCK: 'http://${stock}', TAX: 'http://${tax}' },
+    })
+    expect(draft.requests.home.to).toBe('web')
+    expect(errorsIn(draft)).toEqual([])
+  })
+
   it('gives a line with operators to a shell', () => {
     expect(drafted(source('web: make && ./server -p $PORT')).services.web.run).toBe(
       "sh -c 'make && ./server -p ${port}'",
+    )
+  })
+})
+
+describe('secrets', () => {
+  const draftWith = (line, command = 'node web.js') =>
+    drafted(
+      source(`services:\n  web: { build: ., env_file: web.env, command: ${JSON.stringify(command)} }`, {
+        'web.env': `ACCOUNT=shop\n${line}`,
+      }),
+    )
+
+  it.each([
+    ['MAIL_KEY=hush', '${env.MAIL_KEY}'],
+    ['MAIL_PWD=hush$hush', '${env.MAIL_PWD}'],
+    ['TLS_PRIVATE_KEY="hush\nhush=="', '${env.TLS_PRIVATE_KEY}'],
+    ['DSN=https://hush@errors.example/1', 'https://${env.DSN_PASSWORD}@errors.example/1'],
+    ['DB=Host=a;Password=hush hush;User Id=b', 'Host=a;Password=${env.DB_PASSWORD};User Id=b'],
+    ['DB=jdbc:h2:mem:a?user=b&password=hush', 'jdbc:h2:mem:a?user=b&password=${env.DB_PASSWORD}'],
+    ['DB=shop:hush@hush@tcp(a:3306)/b', 'shop:${env.DB_PASSWORD}@tcp(a:3306)/b'],
+    ["DB=host=a password='hush hush' user=b", "host=a password='${env.DB_PASSWORD}' user=b"],
+    ['DB=postgres://${ACCOUNT}:hush@hush@a.example/b', 'postgres://shop:${env.A_EXAMPLE_PASSWORD}@a.example/b'],
+    ['DB=postgres://${WHO}:hush@${WHERE}/b', 'postgres://${env.WHO}:${env.DB_PASSWORD}@${env.WHERE}/b'],
+    ['BYPASS=cdn', 'cdn'],
+    ['USE_SECRETS=false', 'false'],
+    ['CACHE_KEY=v2', 'v2'],
+    ['OPTIONS=a=1;b=2 --c d', 'a=1;b=2 --c d'],
+  ])('%j becomes %s', (line, value) => {
+    const { text, services } = draftWith(line)
+    expect(services.web.env[line.split('=')[0]]).toBe(value)
+    expect(text).not.toMatch(/hush/i)
+  })
+
+  it('are found in a command', () => {
+    expect(draftWith('', 'serve --db-password hush --dsn="user=a pwd=hush" --mode fast').services.web.run).toBe(
+      'serve --db-password ${env.WEB_DB_PASSWORD} --dsn="user=a pwd=${env.WEB_PWD}" --mode fast',
     )
   })
 })
