@@ -2,7 +2,7 @@
  * Finds the credentials among the values that named requests send, and hides them. A value is one if it has a name such
  * as `token`, or is sent under a name such as `Authorization`. Ids and user names stay readable.
  */
-import { isSecretName } from '@shared/system/draft/secrets'
+import { isSecretName } from '@shared/system/texts/secret-names'
 import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf } from '@shared/system/named/request'
 import { namesIn } from '@shared/system/texts/placeholders'
 import type { Secrets } from '@shared/system/texts/secrets'

@@ -5,6 +5,7 @@ import { jsonOf } from '../../text'
 import { ACCOUNT } from '../sections/known-as'
 import { commandFrom, joinWords } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
+import { withoutSecretSettings } from './secrets'
 import { type DraftService, draftService, type DraftSource } from './types'
 import { pathIn, type Variables, variablesIn, withVariables } from './variables'
 
@@ -129,7 +130,7 @@ function asProgram(
     more: {
       ...(cwd !== '.' && { cwd }),
       ...(replicas > 1 && { replicas }),
-      ...(health && { ready: `GET ${health[2]}` }),
+      ...(health && { ready: `GET ${withoutSecretSettings(health[2]!, null)}` }),
     },
     doubts: [...service.doubts, command === '' ? say.noCommand : say.outsideContainer],
   }

@@ -5,7 +5,7 @@ import { jsonOf } from '../../text'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
-import { isSecret, secretFor, withoutSecret } from './secrets'
+import { hidden, isSecret, secretFor, withoutSecret } from './secrets'
 import type { DraftRequest, DraftSource } from './types'
 
 const { doubts: say, problems } = message.drafts
@@ -58,7 +58,7 @@ function commandsIn(source: DraftSource): { requests: DraftRequest[]; rest: stri
       const [url = '', ...others] = urlsIn(options)
       const request = requestOf(url, options, source)
       if (request === null) throw new FaultlineError('usage', problems.noUrl(source.name, number))
-      if (others.length > 0 || next >= 0 || /\bcurl\b/.test(command.tail)) request.doubts.push(say.moreRequests)
+      if (others.length > 0 || next >= 0 || /^[^#]*\bcurl\b/.test(command.tail)) request.doubts.push(say.moreRequests)
       return { requests: [request], rest: command.rest, restLine: lastLine - lineEndsIn(command.rest) }
     })
 }
@@ -103,7 +103,10 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
   const path = `${target.startsWith('/') ? '' : '/'}${target}${query}`
   const headers = withOwnHost(headersOf(options), origin)
   const body = isGet || data.length === 0 ? null : bodyOf(data.join('&'), headers, last('json') !== undefined)
-  const user = (last('user') ?? account)?.split(':')[0]
+  const [user, password] = (last('user') ?? account)?.split(':') ?? []
+  // Without a password, the name is a key.
+  const basicAuth =
+    user === undefined ? null : password === '' ? `${hidden('api_key', user)}:` : `${user}:${secretFor('password')}`
   if (/\/(?:\d+|[\da-f-]{32,36})(?:[/?]|$)/i.test(path)) doubts.push(say.fixedId)
   const implied = all(/^(?:head|upload-file|form.*)$/)[0]?.[0]
   return {
@@ -111,7 +114,7 @@ function requestOf(url: string, options: CurlOptions, source: DraftSource): Draf
     origin,
     path: withoutSecretFields(path),
     headers,
-    basicAuth: user === undefined ? null : `${user}:${secretFor('password')}`,
+    basicAuth,
     body,
     isInsecure: last('insecure') !== undefined,
     doubts,
@@ -156,17 +159,17 @@ function bodyOf(data: string, headers: Record<string, string>, isJson: boolean):
   const type = headers[header] ?? (isJson ? 'application/json' : 'application/x-www-form-urlencoded')
   const fields = [...new URLSearchParams(data)]
   const isForm = /^[^\s={[]+=/.test(data) && new Set(fields.map(([name]) => name)).size === fields.length
-  const hidden = data.replace(
+  const masked = data.replace(
     /"([\w-]+)"(\s*:\s*)"(?!\$\{)((?:[^"\\]|\\.)+)"/g,
     (whole, name: string, colon: string, value: string) =>
       isSecret(name, value) ? `"${name}"${colon}"${secretFor(name)}"` : whole,
   )
   delete headers[header]
-  if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: hidden }
+  if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: masked }
   if (type.includes('x-www-form-urlencoded') && isForm)
     return { form: Object.fromEntries(fields.map(([name, value]) => [name, withoutSecret(name, value)])) }
   headers[header] = type
-  return { body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(hidden) : hidden }
+  return { body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(masked) : masked }
 }
 
 /** Replaces the secrets among fields such as `a=1&b=2`, in a query or a form. */

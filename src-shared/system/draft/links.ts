@@ -2,7 +2,7 @@
 import { message } from '../../languages/message'
 import { isReserved } from '../sections/services'
 import { type KnownPart, partKnownAs } from './known-parts'
-import { secretFor, withoutInnerSecrets, withoutSecret } from './secrets'
+import { hidden, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
 import { type DraftService, draftService } from './types'
 
 const say = message.drafts.doubts
@@ -10,7 +10,7 @@ const say = message.drafts.doubts
 export const LOCAL_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0', '[::1]', 'host.docker.internal']
 /** the host of a URL, or a host with a port */
 const ADDRESS =
-  /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/@:]*)(?::([^\s/]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
+  /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/:?#]*)(?::([^\s/?#]*|(?!\d+[?#])[^\s/@]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
 
 /** Returns the name of a service in a description, which allows fewer characters than other tools. */
 export function serviceName({ name }: Pick<DraftService, 'name'>): string {
@@ -57,7 +57,7 @@ function linkFrom(caller: DraftService, services: DraftService[], parts: readonl
       const to = callee(host!, Number(port ?? part?.port ?? 0), part)
       if (!to && scheme !== undefined && !LOCAL_HOSTS.includes(host!)) caller.doubts.push(say.outside(host!))
       const isOpen = to !== undefined && 'use' in to.is // the parts that ship need no password
-      const secret = password?.includes('${') ? password : secretFor(`${to?.name ?? host}_password`)
+      const secret = hidden(`${to?.name ?? host}_password`, password ?? '')
       const account = [user ?? '', ...(password && !isOpen ? [secret] : [])].join(':')
       const address = to ? `\${${serviceName(to)}}` : [host, port].filter(Boolean).join(':')
       return `${scheme === undefined ? '' : `${scheme}://`}${account && `${account}@`}${address}`
@@ -65,9 +65,8 @@ function linkFrom(caller: DraftService, services: DraftService[], parts: readonl
 
   const { env } = caller
   for (const [name, value] of Object.entries(env))
-    env[name] = withoutInnerSecrets(name, withoutSecret(name, linked(value)))
-  if ('run' in caller.is && caller.is.run !== null)
-    caller.is.run = withoutInnerSecrets(caller.name, linked(caller.is.run))
+    env[name] = withoutSecretSettings(withoutPasswords(name, linked(withoutSecret(name, value))), name)
+  if ('run' in caller.is && caller.is.run !== null) caller.is.run = withoutPasswords(caller.name, linked(caller.is.run))
   for (const [name, value] of Object.entries(env)) {
     const prefix = /^(.+?)(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/.exec(name)?.[1]
     const to =

@@ -49,7 +49,7 @@ const CMD: Shell = {
 }
 const CMD_LINES = /^(?:.*\^[ \t]*\n\n?)*.*/
 /** What only browsers write for cmd.exe: carets before quotes and signs, or, in old versions, doubled quotes. */
-const CARETS = /(?:^|\s)\^"|\^\\\^"|"\^[{[]|\^%\^|[?&]\w+=[^\s=]*\^&\w+=/
+const CARETS = /(?:^|\s)\^"|\^\\\^"|\s"\^[{[]|\^%\^|[?&]\w+=[^\s=]*\^&\w+=/
 const DOUBLED_QUOTES = /\s"[[{]+"(?:"|\^\n")/
 
 /**
@@ -64,7 +64,7 @@ export function firstCommandIn(text: string): PastedCommand | null {
     const command = commandIn(withoutCarets(lines, CARETS.test(telling)), CMD)
     return command && { ...command, rest: text.slice(lines.length + 1) }
   }
-  const isPowerShellJson = text.includes('`":')
+  const isPowerShellJson = /\s"[{[]+`"/.test(text)
   return commandIn(isPowerShellJson ? text.replaceAll('`"', '\\"') : text, POSIX)
 }
 

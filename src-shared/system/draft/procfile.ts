@@ -28,20 +28,21 @@ export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPar
   const release = processes.find(([, name]) => name === 'release')
   return processes
     .filter((one) => one !== release)
-    .map((process, index) => {
-      const [, name, line] = process
+    .map((found, index) => {
+      const [, name, line] = found
       const { run, env } = commandFrom(line!, common)
-      const numbers = [env['PORT'], ...(run.match(/(?<=[ =:])\d{4,5}(?![\w.])/g) ?? [])].map(Number).filter(Boolean)
+      const written = commandFrom(line!).run // a port in `.env` is more probably that of another process
+      const numbers = [env['PORT'], ...(written.match(/(?<=[ =:])\d{4,5}(?![\w.])/g) ?? [])].map(Number).filter(Boolean)
       const doubts = release && index === 0 ? [say.release] : []
       const server = partKnownAs(parts, 'programs', (programOf(run) ?? '').split('/').at(-1)!)
       if (server)
         return draftService(name!, { is: { use: server.use }, published: numbers.concat(server.port ?? []), doubts })
       const named = Number(env['PORT'] ?? /(?:(?:--port|-p)[ =]|(?:--bind|-b)[ =]\S*:)(\d+)/.exec(run)?.[1])
-      const given = (Number(first) || FIRST_PORT) + PORT_STEP * processes.indexOf(process)
+      const given = (Number(first) || FIRST_PORT) + PORT_STEP * processes.indexOf(found)
       return draftService(name!, {
         is: { run },
         ports: named > 0 ? [named] : [],
-        published: named > 0 || !dialled.has(given) ? numbers : [...numbers, given],
+        published: [...numbers, ...(named > 0 ? [named] : dialled.has(given) ? [given] : [])],
         env: { ...common, ...env },
         more: source.folder === '.' ? {} : { cwd: source.folder },
         doubts,

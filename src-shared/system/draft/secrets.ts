@@ -1,49 +1,69 @@
-/** Recognizes the secrets in other tools' files, and replaces them with placeholders, so that a draft can be shared. */
+/** Replaces the secrets in other tools' files with placeholders, so that a draft can be shared. */
+import { PLACEHOLDER } from '../texts/names'
+import { isSecretName } from '../texts/secret-names'
 
-const SECRET =
-  /(?:(?<!by|com|over|sur)pass|password|passwd|passphrase|pwd|token)$|secret|credential|(?:api|access|account|private|signing|encryption|master)[_-]?key|^(?:authorization|cookie)$/i
-/** Any key in the environment, such as `STRIPE_KEY`. In a request, `projectKey` is only a name. */
-const KEY_VARIABLE = /^[A-Z\d_]+(?<!PUBLIC|PUBLISHABLE|CACHE|ROUTING|PARTITION|PRIMARY)_KEY$/
 /** `USE_SECRETS_MANAGER=false` only switches something off. */
 const SWITCH = /^(?:true|false|yes|no|on|off|)$/i
+/** `--no-password` has no value, and `SECRET_FILE` only says where a secret is. */
+const ABOUT_SECRET = /^no-|(?:file|path|name)$/i
 
 /** `scheme://user:password@`, `https://token@`, and Go's `user:password@tcp(` */
-const ACCOUNT =
-  /(?<=:\/\/[^\s/@:]{0,200}:)[^\s/]+(?=@)|(?<=https?:\/\/)[^\s/@:]+(?=@)|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)[^\s]{1,200}(?=@(?:tcp|unix)\()/g
-/** `;Password=a b;` of .NET, and elsewhere `password=a`, `password='a b'` or `--password a` */
-const FIELD =
-  /(?<=;)( ?[\w ]{1,60}=)([^;'"]+)|(?<![\w.-])(--[\w-]{1,60} (?!-)|[\w.-]{1,60}=)('[^']*'|"[^"]*"|[^\s;&?'"=]+=*)/g
+const PASSWORD_IN_ADDRESS =
+  /(?<=:\/\/[^\s/:]{0,200}:)(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
+/** `--password `, `password=`, or `"password": ` */
+const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|": ?(?=")))(?:(?:Bearer|Basic) )?/g
+const QUOTED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"/sy
+const WORD = /(?:(?!,[\w-]{1,60}=)[^\s;&'"])+/y
+/** A connection string of .NET ends each value with a semicolon, so a value can have blanks. */
+const UP_TO_SEMICOLON = /[^;]+/y
 
-/** Whether a variable, header or field with this name probably has a secret. */
-export const isSecretName = (name: string): boolean => SECRET.test(name) || KEY_VARIABLE.test(name)
-
-export const isSecret = (name: string, value: string): boolean => isSecretName(name) && !SWITCH.test(value)
+export const isSecret = (name: string, value: string): boolean =>
+  isSecretName(name) && !ABOUT_SECRET.test(name) && !SWITCH.test(value)
 
 /** Returns the placeholder of the variable that stands for a secret with this name. */
 export const secretFor = (name: string): string =>
   `\${env.${name
+    .replace(/^pwd$/i, 'password') // every shell sets PWD
     .replace(/\W+/g, '_')
     .replace(/^(?=\d)/, '_')
     .toUpperCase()}}`
 
+/**
+ * Returns the placeholder for a value that is known to be a secret. A value stays if it consists of variables, or uses
+ * what a request keeps. In `pa$word`, even the name of the variable is a part of the secret.
+ */
+export const hidden = (name: string, value: string): string =>
+  value.replace(PLACEHOLDER, '') === '' || /\$\{(?!env\.)/.test(value) ? value : secretFor(name)
+
 /** Replaces a value if its name shows that it is a secret. */
 export const withoutSecret = (name: string, value: string): string =>
-  isSecret(name, value) && !value.includes('${') ? secretFor(name) : value
+  isSecret(name, value) ? hidden(name, value) : value
+
+/** @param owner the variable or service that has this text; the placeholder is named after it */
+export const withoutPasswords = (owner: string, text: string): string =>
+  text.replace(PASSWORD_IN_ADDRESS, (password) => hidden(`${owner}_password`, password))
 
 /**
- * Replaces the secrets inside a connection string or a command.
- * @param owner the variable or service that has this text; the placeholders are named after it
+ * Replaces the secrets among the options of a command, or the fields of a connection string.
+ * @param variable that has this text, and after which the placeholders are named; null = the text is a command or a path
  */
-export function withoutInnerSecrets(owner: string, text: string): string {
-  const hidden = (value: string, what: string): string => (value.includes('${') ? value : secretFor(`${owner}_${what}`))
-  return text
-    .replace(ACCOUNT, (password) => hidden(password, 'password'))
-    .replace(FIELD, (whole, ...groups: (string | undefined)[]) => {
-      const [label, written] = groups[0] === undefined ? [groups[2]!, groups[3]!] : [groups[0], groups[1]!]
-      const name = label.slice(0, -1).replace(/^[ -]+/, '')
-      const quote = /^['"]?/.exec(written)![0]
-      const value = written.slice(quote.length, written.length - quote.length)
-      if (isSecret(name, value)) return `${label}${quote}${hidden(value, name)}${quote}`
-      return quote === '' ? whole : `${label}${quote}${withoutInnerSecrets(owner, value)}${quote}`
-    })
+export function withoutSecretSettings(text: string, variable: string | null): string {
+  const unquoted = variable !== null && /;[\w ]{1,60}=/.test(text) ? UP_TO_SEMICOLON : WORD
+  let [result, copied] = ['', 0]
+  for (const label of text.matchAll(LABEL)) {
+    const [name, at] = [(label[1] ?? label[2]!).replace(/^-+/, ''), label.index + label[0].length]
+    if (label.index < copied || !isSecretName(name)) continue
+    const quoted = matchAt(QUOTED, text, at)
+    const value = quoted?.slice(1, -1) ?? matchAt(unquoted, text, at) ?? ''
+    if (!isSecret(name, value)) continue
+    const from = quoted === undefined ? at : at + 1
+    result += text.slice(copied, from) + hidden(variable === null ? name : `${variable}_${name}`, value)
+    copied = from + value.length
+  }
+  return result + text.slice(copied)
+}
+
+function matchAt(sticky: RegExp, text: string, at: number): string | undefined {
+  sticky.lastIndex = at
+  return sticky.exec(text)?.[0]
 }

@@ -1,4 +1,5 @@
 /** Reads the variables of other tools' files, and turns those without a known value into placeholders. */
+import { isSecretName } from '../texts/secret-names'
 import { isSecret } from './secrets'
 
 export type Variables = Readonly<Record<string, string>>
@@ -19,11 +20,13 @@ export const withVariables = (text: string, known: Variables = {}): string =>
     if (name === undefined) return '$'
     const isSet = Object.hasOwn(known, name) && !(operator === ':-' && known[name] === '')
     const value = isSet ? known[name] : operator?.endsWith('-') ? otherwise : undefined
-    return value === undefined || isSecret(name, value) ? `\${env.${name}}` : value
+    const isUnknown = value === undefined || (value === '' && isSecretName(name))
+    return isUnknown || isSecret(name, value) ? `\${env.${name}}` : value
   })
 
-/** Variables that name each other can double their length with each line. */
+/** Variables that name each other can double their length with each line. Past these limits, they become placeholders. */
 const VALUE_CHARS_MAX = 4_096
+const REFERENCES_MAX = 500
 
 /**
  * Reads the lines `NAME=value` of a file such as `.env`. A value can name earlier variables, unless it is in single quotes.
@@ -32,11 +35,12 @@ const VALUE_CHARS_MAX = 4_096
 export function variablesIn(text: string | null, outer: Variables = {}): Record<string, string> {
   const known: Record<string, string> = { ...outer }
   const lines = [...(text ?? '').replaceAll('\r\n', '\n').matchAll(LINE)]
+  let references = 0
   return Object.fromEntries(
     lines.map(([, name, literal, quoted, bare]) => {
       const written = literal ?? quoted?.replace(/\\([n"\\])/g, unescaped) ?? bare!.split(' #')[0]!.trim()
-      // A part of a secret that looks like a variable must not show up as the name of a placeholder.
-      const value = literal !== undefined || isSecret(name!, written) ? written : withVariables(written, known)
+      references += written.split('$').length - 1
+      const value = literal ?? withVariables(written, references <= REFERENCES_MAX ? known : {})
       if (value.length <= VALUE_CHARS_MAX) known[name!] = value
       return [name, value]
     }),

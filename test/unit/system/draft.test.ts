@@ -153,6 +153,14 @@ describe('a draft from a Procfile', () => {
     expect(errorsIn(draft)).toEqual([])
   })
 
+  it('takes no port of .env for that of the process which is given it', () => {
+    const env = 'BROKER=redis://localhost:6379/0\nBROKER_PORT=6379'
+    const { services } = drafted(
+      source('web: serve\njobs: work -b $BROKER --broker-port $BROKER_PORT', { '.env': env }),
+    )
+    expect(services.web.env.BROKER).toBe('redis://${cache}/0')
+  })
+
   it('gives a line with operators to a shell', () => {
     expect(drafted(source('web: make && ./server -p $PORT')).services.web.run).toBe(
       "sh -c 'make && ./server -p ${port}'",
@@ -179,7 +187,18 @@ describe('secrets', () => {
     ["DB=host=a password='hush hush' user=b", "host=a password='${env.DB_PASSWORD}' user=b"],
     ['DB=postgres://${ACCOUNT}:hush@hush@a.example/b', 'postgres://shop:${env.A_EXAMPLE_PASSWORD}@a.example/b'],
     ['DB=postgres://${WHO}:hush@${WHERE}/b', 'postgres://${env.WHO}:${env.DB_PASSWORD}@${env.WHERE}/b'],
-    ['BYPASS=cdn', 'cdn'],
+    ['DB=postgres://u:pa$hush@a.example/b', 'postgres://u:${env.A_EXAMPLE_PASSWORD}@a.example/b'],
+    ['DB=postgres://u:ab/hush@a.example/b', 'postgres://u:${env.DB_PASSWORD}@a.example/b'],
+    ['DB=postgres://u:hush#1@a.example/b', 'postgres://u:${env.A_EXAMPLE_PASSWORD}@a.example/b'],
+    ['MAIL=smtp://me@a.example:hush@b:25?from=me@c', 'smtp://me@a.example:${env.B_PASSWORD}@b:25?from=me@c'],
+    ['DB=a:6380,ssl=True,password=hush,x=1', 'a:6380,ssl=True,password=${env.DB_PASSWORD},x=1'],
+    ['HEADERS=Authorization=Bearer hush', 'Authorization=Bearer ${env.HEADERS_AUTHORIZATION}'],
+    ['LOGIN={"user": "a", "private_key": "hush"}', '{"user": "a", "private_key": "${env.LOGIN_PRIVATE_KEY}"}'],
+    ['DB_PASSWORD_PROD=hush', '${env.DB_PASSWORD_PROD}'],
+    ['API_KEY=${API_KEY:-}', '${env.API_KEY}'],
+    ['SECRET_FILE=a.json', 'a.json'],
+    ['SITE=https://a.example:8443/b?to=me@c', 'https://a.example:8443/b?to=me@c'],
+    ['BYPASS=true', 'true'],
     ['USE_SECRETS=false', 'false'],
     ['CACHE_KEY=v2', 'v2'],
     ['OPTIONS=a=1;b=2 --c d', 'a=1;b=2 --c d'],
@@ -189,11 +208,14 @@ describe('secrets', () => {
     expect(text).not.toMatch(/hush/i)
   })
 
-  it('are found in a command', () => {
-    expect(draftWith('', 'serve --db-password hush --dsn="user=a pwd=hush" --mode fast').services.web.run).toBe(
-      'serve --db-password ${env.WEB_DB_PASSWORD} --dsn="user=a pwd=${env.WEB_PWD}" --mode fast',
-    )
-  })
+  it.each([
+    [
+      'a --db-password hush --dsn="user=a pwd=hush"',
+      'a --db-password ${env.DB_PASSWORD} --dsn="user=a pwd=${env.PASSWORD}"',
+    ],
+    ['cd x && TOKEN=hush a --token "hush b" c', `sh -c 'cd x && TOKEN=\${env.TOKEN} a --token "\${env.TOKEN}" c'`],
+    ['a --no-password b.js', 'a --no-password b.js'],
+  ])('the command %s becomes %s', (command, run) => expect(draftWith('', command).services.web.run).toBe(run))
 })
 
 describe('requests from curl commands', () => {
@@ -249,6 +271,8 @@ describe('requests from curl commands', () => {
     ],
     ['curl localhost/a -d "a=1&a=2&password=x"', expect.objectContaining({ body: 'a=1&a=2&password=${env.PASSWORD}' })],
     ['curl localhost/s --url-query +a=b%20c', { http: 'GET /s?a=b%20c' }],
+    ['curl -u sk_1: localhost', { http: 'GET /', basicAuth: '${env.API_KEY}:' }],
+    [String.raw`curl localhost --json "{\"q\":\"^[a-z]\"}"`, { http: 'POST /', json: { q: '^[a-z]' } }],
     ['curl -T notes.txt localhost/up', { http: 'PUT /up' }],
     [`curl localhost/a -H 'X-Form: ^"a^"' -d '#1'`, expect.objectContaining({ body: '#1' })],
     [
