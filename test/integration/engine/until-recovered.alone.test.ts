@@ -28,7 +28,7 @@ it('ends the run after the crashed leader is back, with the recovery and the cat
   expect(report.expectations.map(({ held }) => held)).toEqual([true, true])
   expect(recovered.atNs - back.atNs).toBeGreaterThanOrEqual(1e9)
   expect(report.goodput.stretches.at(-1)!.to_ms).toBeCloseTo(2_000 + report.ended_early!.recovery_ms)
-  expect(run.stderr).toContain('The recovery phase ends, because service has been steady')
+  expect(run.stderr).toMatch(/The recovery phase ends, because the requests sent over .* have shown steady service/)
   expectNothingLeft(run)
 })
 
