@@ -64,7 +64,8 @@ export interface Median {
   n: number
 }
 
-const Z95 = 1.96
+/** Two-sided 95 % quantile of the normal distribution. */
+export const Z95 = 1.96
 /** With six values, the range from the smallest to the largest first covers more than 95 %: 1 − 2·0.5⁶. */
 const VALUES_MIN = 6
 

@@ -10,7 +10,7 @@ import { faultOf } from '@shared/plan/faults'
 import { linksToCalled } from '@shared/plan/faults/single-calls'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import type { DrawnTarget } from '@shared/plan/schedule'
-import { dials, serviceOf } from '@shared/plan/topology/services'
+import { dials, reachedFrom, serviceOf } from '@shared/plan/topology/services'
 import type { FaultResult } from '@shared/run/report'
 import { binomialTail } from '@shared/stats/binomial'
 import { ascending, quantile } from '@shared/stats/quantiles'
@@ -45,11 +45,9 @@ export function withExerciseElsewhere(faults: readonly FaultFinding[], plan: Pla
 /** Returns the services that the plan's calls lead to from the requests that were sent. */
 function reachableServices({ cluster, workload }: Plan, { requests }: TimedRun): Set<string> {
   const sent = new Set(requests.map(({ op }) => op))
-  const names = new Set(workload.requests.flatMap(({ name, to }) => (to !== null && sent.has(name) ? to : [])))
-  // A set is iterated in the order of insertion, including what is added on the way.
-  for (const name of names)
-    for (const called of cluster.services.find((one) => one.name === name)!.calls) names.add(called)
-  return names
+  const asked = workload.requests.filter(({ name }) => sent.has(name))
+  const entries = cluster.services.filter(({ name }) => asked.some(({ to }) => to === name))
+  return new Set(Array.from(reachedFrom(cluster, entries), ({ name }) => name))
 }
 
 /**

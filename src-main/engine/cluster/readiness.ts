@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { PlanService } from '@shared/plan/plan'
+import { reachedFrom } from '@shared/plan/topology/services'
 import { ask } from '../processes/http'
 import { currentLeader, type NodeProcess } from './node-process'
 import type { Readiness } from './system'
@@ -18,13 +19,9 @@ export const httpReadiness = (path: string): Readiness => ({
 
 /** Returns the nodes of the services that a node depends on. Services that call each other in a cycle start together. */
 export function dependenciesOf(node: string, services: readonly PlanService[]): string[] {
-  const reachedFrom = (start: PlanService): Set<PlanService> => {
-    const reached = new Set([start])
-    for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)
-    return reached
-  }
+  const reachedBy = (start: PlanService): Set<PlanService> => reachedFrom({ services }, [start])
   const own = services.find(({ nodes }) => nodes.includes(node))
-  return own ? [...reachedFrom(own)].flatMap((other) => (reachedFrom(other).has(own) ? [] : other.nodes)) : []
+  return own ? [...reachedBy(own)].flatMap((other) => (reachedBy(other).has(own) ? [] : other.nodes)) : []
 }
 
 /**

@@ -109,7 +109,7 @@ export interface ServiceLinks {
 export interface PeerLinks {
   /** Returns the pid of that process by name. Its use of the processor is recorded. */
   processes(): Record<string, number | null>
-  /** Is told the new state of a link, such as `n1-n2`. A fault takes effect after this has resolved. */
+  /** Sets the state of a link, such as `n1-n2`. A fault takes effect after this has resolved. */
   set(link: string, state: LinkState): Promise<void>
   /** Returns how to measure a round trip from one node to another; null = with a probe of the peer port. */
   ping(from: NodeProcess, to: NodeProcess): PeerPing | null

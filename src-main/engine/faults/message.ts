@@ -6,6 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { messageFaults } from '@shared/plan/faults/message'
 import type { LinkSample } from '@shared/run/records/event'
+import { Z95 } from '@shared/stats/quantiles'
 import { compared, type FaultObserver, observableLinks, type Observation, type ObserversOf, samplesOf } from './fault'
 
 const { network: say, quantities } = message.effects
@@ -34,8 +35,6 @@ interface FrameCount {
 
 /** A frame that was held back can arrive up to this long after the fault has ended. */
 const LATE_NS = 100e6
-/** Two-sided 95 % quantile of the normal distribution. */
-const Z95 = 1.96
 
 function frameObserver(
   what: Message,

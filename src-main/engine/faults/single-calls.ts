@@ -2,12 +2,10 @@
 import { message } from '@shared/languages/message'
 import { type CallHook, selectionOf } from '@shared/plan/faults/call-hook'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
+import { Z95 } from '@shared/stats/quantiles'
 import type { Relay } from '../cluster/relay'
 import type { HookCounts } from '../relay/tap/messages'
 import type { FaultObserver, Observation, ObserversOf } from './fault'
-
-/** 97.5 % quantile of the normal distribution */
-const Z = 1.96
 
 export const singleCallObservers = Object.fromEntries(
   Object.entries(singleCallFaults).map(([kind, { hook }]) => [kind, hookObserver(hook!)]),
@@ -38,7 +36,7 @@ function hookObserver(hook: CallHook): FaultObserver {
       const { matched: n, hit } = hookCounts(cluster.relay, id, proxies)
       if (n === 0) return null
       const share = hit / n
-      const spread = n < 2 ? null : 100 * Z * Math.sqrt((share * (1 - share)) / n)
+      const spread = n < 2 ? null : 100 * Z95 * Math.sqrt((share * (1 - share)) / n)
       return { what: hook.sizeName, asked: 100 * selectionOf(values).share, seen: 100 * share, spread, n, unit: '%' }
     },
   }

@@ -40,6 +40,14 @@ export const callLinks = ({ services }: Cluster): Link[] =>
     ),
   )
 
+/** Returns these services, and all that their calls lead to, directly or through others. */
+export function reachedFrom({ services }: Cluster, starts: readonly PlanService[]): Set<PlanService> {
+  const reached = new Set(starts)
+  // A set is iterated in the order of insertion, including what is added on the way.
+  for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)
+  return reached
+}
+
 /** Returns the links between peers. */
 export const memberLinks = ({ services }: Cluster): Link[] =>
   services.flatMap(({ nodes, hasPeers }) => (hasPeers ? linksBetween(nodes, nodes) : []))

@@ -5,7 +5,7 @@ import { jsonOf } from '../../text'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
-import { hidden, isSecret, secretFor, withoutSecret } from './secrets'
+import { hidden, isSecret, secretFor, withoutSecret, withoutSecretFields } from './secrets'
 import type { DraftRequest, DraftSource } from './types'
 
 const { doubts: say, problems } = message.drafts
@@ -171,10 +171,3 @@ function bodyOf(data: string, headers: Record<string, string>, isJson: boolean):
   headers[header] = type
   return { body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(masked) : masked }
 }
-
-/** Replaces the secrets among fields such as `a=1&b=2`, in a query or a form. */
-const withoutSecretFields = (text: string): string =>
-  text.replace(
-    /(?<=^|[?&])([^=&?/]+)=([^&]*)/g,
-    (_, name: string, value: string) => `${name}=${withoutSecret(name, value)}`,
-  )

@@ -39,6 +39,13 @@ export const hidden = (name: string, value: string): string =>
 export const withoutSecret = (name: string, value: string): string =>
   isSecret(name, value) ? hidden(name, value) : value
 
+/** Replaces the secrets among fields such as `a=1&b=2`, in a query or a form. */
+export const withoutSecretFields = (text: string): string =>
+  text.replace(
+    /(?<=^|[?&])([^=&?/]+)=([^&]*)/g,
+    (_, name: string, value: string) => `${name}=${withoutSecret(name, value)}`,
+  )
+
 /** @param owner the variable or service that has this text; the placeholder is named after it */
 export const withoutPasswords = (owner: string, text: string): string =>
   text.replace(PASSWORD_IN_ADDRESS, (password) => hidden(`${owner}_password`, password))

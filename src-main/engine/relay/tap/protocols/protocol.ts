@@ -32,7 +32,7 @@ export interface MessageReader {
   close(): void
 }
 
-/** Is told of requests and of their answers, but of no other message. */
+/** A protocol reports requests and their answers here, but no other message. */
 export interface CallListener<R extends Request = Request> {
   requestBegan(request: R): void
   requestEnded(): void

@@ -20,7 +20,7 @@ export class CommandRunner implements Runner<RunningNode> {
   /** since the last start */
   private running: RunningNode | null = null
 
-  /** @param router is told which processes the node has, and when its ports refuse connections */
+  /** @param router needs the pids of the node, and closes its public ports while it is down */
   constructor(
     private readonly cluster: ClusterContext,
     private readonly node: NodeProcess,
