@@ -5,7 +5,7 @@ import { findOnPath, reasonOf, run } from './run.mjs'
 
 /**
  * The required libraries and programs with their Debian packages. Ubuntu renamed some; the first available one is used.
- * @type {Record<'libraries' | 'display' | 'tools' | 'witnesses', Record<string, string[]>>}
+ * @type {Record<'libraries' | 'display' | 'tools' | 'servers', Record<string, string[]>>}
  */
 export const needs = {
   libraries: {
@@ -17,7 +17,13 @@ export const needs = {
   },
   display: { 'xvfb-run': ['xvfb'], Xvfb: ['xvfb'], xauth: ['xauth'] },
   tools: { lsof: ['lsof'], ps: ['procps'] },
-  witnesses: { nginx: ['nginx-light'], gunicorn: ['gunicorn'], javac: ['default-jdk-headless'] },
+  servers: {
+    nginx: ['nginx-light'],
+    gunicorn: ['gunicorn'],
+    javac: ['default-jdk-headless'],
+    mariadbd: ['mariadb-server-core'],
+    mariadb: ['mariadb-client-core'],
+  },
 }
 
 /** @param {NodeJS.ProcessEnv} [env] @param {string} [platform] */
@@ -46,7 +52,7 @@ export async function missingPackages({ virtualDisplay }) {
 
 /**
  * Returns the missing packages of programs that the tests run.
- * @param {'tools' | 'witnesses'} group those for Faultline's code for macOS, or the servers that write down their calls
+ * @param {'tools' | 'servers'} group those for Faultline's code for macOS, or the servers of witnesses and parts
  * @returns {string[][]}
  */
 export function missingPrograms(group) {

@@ -2,6 +2,8 @@
  * `npm test`: prepares the checkout, runs all tests even if some fail, and ends with the line `N passed, N failed`.
  * `npm run test:unit PATH` runs `node src-main/setup/test.mjs unit PATH`: the unit tests whose path contains PATH.
  */
+import { delimiter } from 'node:path'
+import { condaFolders, installFromConda } from './conda.mjs'
 import { findElectron } from './electron.mjs'
 import { prepareEnvironment, withoutNodeSwitches } from './environment.mjs'
 import { findEtcd } from './etcd.mjs'
@@ -25,6 +27,7 @@ env['FAULTLINE_LANG'] = 'en' // whatever the language of this computer is
 env['NODE_COMPILE_CACHE'] ??= inRoot('node_modules', '.cache', 'node') // the tests start Faultline's programs some thousand times
 
 const results = level === 'unit' ? [] : await prepare()
+env['PATH'] = [env['PATH'], ...condaFolders()].join(delimiter)
 
 // Until here, a signal simply ends this process, and with it the steps of the set-up.
 const stop = new AbortController()
@@ -49,6 +52,7 @@ async function prepare() {
     makeReady(),
     findEtcd({ log: say }),
     preparePackages().then(async (failed) => [...failed, ...(level === 'integration' ? [] : await prepareWindows())]),
+    level === 'e2e' ? null : installFromConda(say),
   ])
   if (!isReady) problems.unshift('the app could not be built')
   if (!etcd.ok) say(`${etcd.message}\n${etcd.remedy}\nThe tests with real etcd members will be skipped.`)
@@ -61,7 +65,7 @@ async function preparePackages() {
   const ofWindows = level === 'integration' ? [] : await missingPackages({ virtualDisplay: !hasDisplay() })
   const remedy = await installPackages([...ofWindows, ...(level === 'e2e' ? [] : missingPrograms('tools'))], say)
   // One at a time, so that a package that can't be had doesn't keep the others away.
-  for (const packages of level === 'e2e' ? [] : missingPrograms('witnesses')) {
+  for (const packages of level === 'e2e' ? [] : missingPrograms('servers')) {
     const problem = await installPackages([packages], say)
     if (problem !== null) say(`${problem}\nThe test with ${packages[0]} will be skipped.`)
   }

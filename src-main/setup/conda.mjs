@@ -1,0 +1,80 @@
+/** Installs programs that the tests run from conda-forge, into the cache. That needs no root and starts no service. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { recentFailure, rememberFailure } from './download.mjs'
+import { exclusively } from './exclusive.mjs'
+import { cacheFolder } from './places.mjs'
+import { withProgress } from './progress.mjs'
+import { findOnPath, reasonOf, run } from './run.mjs'
+
+/**
+ * The packages of each program. Each program has an environment of its own, so that one that can't be had doesn't keep
+ * the others away.
+ * @type {Record<string, string[]>}
+ */
+const PACKAGES = {
+  'docker-compose': ['docker-compose'],
+  mongod: ['mongodb', 'mongo-tools'],
+  mysqld: ['mysql-server', 'mysql-client'],
+  'rabbitmq-server': ['rabbitmq-server'],
+}
+
+const installMs = 600_000
+const rememberMs = 10 * 60_000
+
+/** Returns the folder of a program and of those that come with it. @param {string} program */
+export const condaFolderOf = (program) => path.join(environmentOf(program), 'bin')
+
+/** Returns the folders of the programs that are installed, for the end of PATH. */
+export const condaFolders = () => Object.keys(PACKAGES).filter(isInstalled).map(condaFolderOf)
+
+/**
+ * Installs the programs that are missing. The tests of one that can't be installed are skipped.
+ * @param {(line: string) => void} log
+ */
+export async function installFromConda(log) {
+  for (const program of Object.keys(PACKAGES).filter((one) => !isInstalled(one))) {
+    const problem = await exclusively(`${environmentOf(program)}.lock`, () => install(program, log), {
+      timeoutMs: 2 * installMs,
+      onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${program}`),
+    })
+    if (problem !== null)
+      log(`${program} was not installed: ${problem}\nUnless it is in PATH, the tests with it will be skipped.`)
+  }
+}
+
+/** @param {string} program */
+const environmentOf = (program) => path.join(cacheFolder(), 'conda', program)
+
+/** An environment can't be moved, so this file says that it is complete, and what it has. @param {string} program */
+const receiptOf = (program) => path.join(environmentOf(program), 'installed.txt')
+
+/** @param {string} program */
+const isInstalled = (program) =>
+  fs.existsSync(receiptOf(program)) && fs.readFileSync(receiptOf(program), 'utf8') === PACKAGES[program]?.join(' ')
+
+/**
+ * @param {string} program
+ * @param {(line: string) => void} log
+ * @returns {Promise<import('./message.mjs').Text | null>} what went wrong
+ */
+async function install(program, log) {
+  if (isInstalled(program)) return null // by another process meanwhile
+  const micromamba = findOnPath('micromamba')
+  if (micromamba === null) return 'micromamba is not in PATH'
+  const failed = recentFailure(program, rememberMs)
+  if (failed !== null) return failed
+  const [folder, packages] = [environmentOf(program), PACKAGES[program] ?? []]
+  log(`installing from conda-forge (only once): ${packages.join(' ')}`)
+  fs.rmSync(folder, { recursive: true, force: true })
+  const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge']
+  const ended = await withProgress(`installing ${program}`, log, () =>
+    run(micromamba, [...args, ...packages], { timeoutMs: installMs, ownGroup: true }),
+  )
+  if (ended.code !== 0) {
+    rememberFailure(program, reasonOf(ended))
+    return reasonOf(ended)
+  }
+  fs.writeFileSync(receiptOf(program), packages.join(' '))
+  return null
+}
