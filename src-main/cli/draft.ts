@@ -1,7 +1,7 @@
 /** Drafts a description from the files that `faultline new --from` names, or from what is pasted. */
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
-import { type Draft, draftDescription, type DraftSource } from '@shared/system/draft/draft'
+import { type Draft, draftDescription, type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/draft'
 import { shippedParts } from '../engine/plans'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/loading/draft-source'
 import { note } from './output'
@@ -21,5 +21,5 @@ export function draftFrom(paths: readonly string[], file: string): Draft {
 
 function pasted(): string {
   if (process.stdin.isTTY) note(texts.drafts.paste)
-  return readText('-')
+  return readText('-', undefined, SOURCE_BYTES_MAX)
 }

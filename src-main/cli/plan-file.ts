@@ -119,10 +119,14 @@ export function readComparisonPlan(
  * @param wanted what it has to be; plans, descriptions and targets are checked by their parsers
  * @throws FaultlineError for a file that can't be read or decoded, or that is known to be something else
  */
-export function readText(file: string, wanted?: Wanted): string {
+export function readText(
+  file: string,
+  wanted?: Wanted,
+  bytesMax = wanted ? GENERATED_BYTES_MAX : WRITTEN_BYTES_MAX,
+): string {
   const variant = file === '-' ? null : variantTextAt(resolve(file))
   if (variant !== null) return variant
-  const decoded = decodeText(readBytes(file, wanted ? GENERATED_BYTES_MAX : WRITTEN_BYTES_MAX))
+  const decoded = decodeText(readBytes(file, bytesMax))
   if ('problem' in decoded) throw usageError(say.undecodable(inputName(file), decoded.problem), decoded.remedy)
   if (wanted) requireKind(inputName(file), decoded.text, wanted)
   return decoded.text

@@ -116,11 +116,11 @@ export const readPlanFile = remembered((file, text): PlanFile => {
 })
 
 /** @throws FileProblem for everything but a text file that can be decoded */
-export function readTextFile(file: string): string {
+export function readTextFile(file: string, bytesMax = WRITTEN_BYTES_MAX): string {
   const variant = variantTextAt(file)
   if (variant !== null) return variant
   try {
-    const decoded = decodeText(readRegularFile(file, WRITTEN_BYTES_MAX))
+    const decoded = decodeText(readRegularFile(file, bytesMax))
     if ('problem' in decoded)
       throw new FileProblem(file, message.archive.file.undecodable(decoded.problem, decoded.remedy))
     return decoded.text

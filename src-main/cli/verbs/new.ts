@@ -3,6 +3,7 @@ import { basename, dirname, relative, resolve } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { translated } from '@shared/languages/translated'
 import { asYaml } from '@shared/plan/editing/edit'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
@@ -74,11 +75,12 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
 
 function descriptionFile(from: readonly string[], name = 'system'): NewFile {
   const file = yamlFile(name)
-  const { text, doubts, variables } = draftFrom(from, file)
+  const { text, doubts, variables, leftOut } = draftFrom(from, file)
   return {
     file,
     text,
     next: [
+      ...leftOut.map(translated),
       ...(doubts > 0 ? [texts.drafts.resolve(doubts)] : []),
       ...(variables.length > 0 ? [texts.drafts.export(variables)] : []),
       `faultline system try ${shellWord(file)}`,

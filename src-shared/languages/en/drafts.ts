@@ -8,11 +8,16 @@ export const drafts = {
     `Set ${grammar.and(variables)} in your environment. Other secrets may have been copied, so read the draft before you share it.`,
   paste: 'Paste the text, then press Ctrl-D.',
   input: 'standard input',
+  destructive: 'It removes or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
+  leftOut: {
+    beyondLimit: (count: number, max: number) =>
+      `Left out the last ${count === 1 ? 'request' : `${count} requests`}: a description has at most ${max}.`,
+  },
   problems: {
     unknown: (file: string) => `${file} has no services and no curl commands.`,
     kinds: 'A draft needs a compose file, a Procfile, or a file with lines that begin with curl.',
     notYaml: (file: string, reason: string) => `${file} is not valid YAML: ${reason}`,
-    tooLarge: (file: string) => `${file} is larger than 256 KiB.`,
+    largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,
     twice: (service: string) => `The service ${service} is defined twice. Name only one compose file or Procfile.`,
     openQuote: (file: string, number: number) => `Command ${number} in ${file} has a quote that is not closed.`,

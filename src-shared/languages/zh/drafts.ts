@@ -8,11 +8,15 @@ export const drafts: typeof en.drafts = {
   export: (variables) => `在环境中设置 ${grammar.and(variables)}。其他密钥可能已被复制，分享草稿前请先读一遍。`,
   paste: '请粘贴文本，然后按 Ctrl-D。',
   input: '标准输入',
+  destructive: '它会删除或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
+  leftOut: {
+    beyondLimit: (count, max) => `已略去最后 ${count} 个请求：一份描述最多有 ${max} 个请求。`,
+  },
   problems: {
     unknown: (file) => `${file} 中既没有服务，也没有 curl 命令。`,
     kinds: '生成草稿需要 compose 文件、Procfile，或者含有以 curl 开头的行的文件。',
     notYaml: (file, reason) => `${file} 不是有效的 YAML：${reason}`,
-    tooLarge: (file) => `${file} 超过了 256 KiB。`,
+    largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,
     twice: (service) => `服务 ${service} 被定义了两次。请只指定一个 compose 文件或 Procfile。`,
     openQuote: (file, number) => `${file} 中的第 ${number} 条命令有未闭合的引号。`,

@@ -2,24 +2,52 @@
  * Drafts a description of services from the files that a team has: a compose file or a Procfile, and `curl` commands.
  * What these files don't say is marked with a comment that begins with TODO. Secrets become placeholders.
  */
-import { Document, isScalar, type Node, parse, parseDocument, visit, type YAMLMap } from 'yaml'
+import { Document, type Node, parse, type YAMLMap } from 'yaml'
 import { FaultlineError } from '../../failure'
-import { texts } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { translated } from '../../languages/translated'
+import { formatSize } from '../../plan/reading/units'
 import type { Parts } from '../sections/parts'
 import { composeFile, servicesOfCompose } from './compose'
 import { hasCurl, requestsOfCurl } from './curl'
 import { type KnownPart, knownPartsOf } from './known-parts'
 import { addService, linkServices, LOCAL_HOSTS, serviceName, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
-import type { DraftRequest, DraftService, DraftSource } from './types'
+import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
+import { commentOf, namesOf, remarksOn, requestOf, withinLimit } from './writing'
 
 export type { DraftSource }
 
 const { doubts: say, problems } = message.drafts
-const SOURCE_CHARS_MAX = 256 * 1024
+const WRITTEN_CHARS_MAX = 256 * 1024
+
+const servicesOnly = (services: DraftService[] | null): Findings | null =>
+  services?.length ? { services, requests: [], leftOut: [] } : null
+
+/** The first one that recognizes a file, and finds something in it, reads it. */
+const READERS: readonly Reader[] = [
+  {
+    recognizes: (text) => /^["']?services["']? *:/m.test(text) || /^\s*\{/.test(text),
+    charsMax: WRITTEN_CHARS_MAX,
+    read(source, parts) {
+      const compose = composeFile.safeParse(yamlOf(source))
+      return servicesOnly(compose.success ? servicesOfCompose(compose.data, source, parts) : null)
+    },
+  },
+  {
+    recognizes: hasCurl,
+    charsMax: WRITTEN_CHARS_MAX,
+    read: (source) => ({ services: [], requests: requestsOfCurl(source), leftOut: [] }),
+  },
+  {
+    recognizes: (text) => !/^(?:faultline|system|apiVersion):/m.test(text),
+    charsMax: WRITTEN_CHARS_MAX,
+    read: (source, parts) => servicesOnly(servicesOfProcfile(source, parts)),
+  },
+]
+
+/** No reader takes a larger file. */
+export const SOURCE_BYTES_MAX = Math.max(...READERS.map(({ charsMax }) => charsMax))
 
 export interface Draft {
   text: string
@@ -27,57 +55,74 @@ export interface Draft {
   doubts: number
   /** the variables that have to be in the environment */
   variables: string[]
+  /** what the files have and the draft lacks; its header says the same */
+  leftOut: Message[]
 }
 
 /** @throws FaultlineError `usage` if a source is none of these files */
 export function draftDescription(name: string, sources: readonly DraftSource[], parts: Parts): Draft {
   const known = knownPartsOf(parts)
-  const found = sources.map((source) => readSource(source, known))
+  const found = sources.map((source) => {
+    const findings = findingsOf(source, known)
+    if (findings) return findings
+    throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
+  })
   const services = found.flatMap((one) => one.services)
   const twice = services.find(
     (one, index) => services.findIndex((other) => serviceName(other) === serviceName(one)) < index,
   )
   if (twice) throw new FaultlineError('usage', problems.twice(twice.name))
   linkServices(services, known)
-  const requests = found.flatMap((one) => one.requests)
+  const { requests, leftOut } = withinLimit({
+    requests: found.flatMap((one) => one.requests),
+    leftOut: found.flatMap((one) => one.leftOut),
+  })
   const targets = requests.map((request) => targetOf(request, services))
 
   const document = new Document({ system: 1, name, services: {}, requests: {} })
   let doubts = 0
-  const add = (section: string, key: string, value: object, marks: readonly Message[]): void => {
+  const add = (section: string, key: string, value: object, marks: readonly Message[], remarks: Message[] = []) => {
     const pair = document.createPair(key, value)
-    const lines = [...new Set(marks.map(translated))].map((mark) => ` TODO ${mark}`)
+    const lines = commentOf(remarks, marks)
     if (lines.length > 0) (pair.key as Node).commentBefore = lines.join('\n')
     ;(document.get(section) as YAMLMap).add(pair)
-    doubts += lines.length
+    doubts += commentOf([], marks).length
   }
   for (const service of services) add('services', serviceName(service), entryOf(service), service.doubts)
   const names = namesOf(requests)
   requests.forEach((request, index) =>
-    add('requests', names[index]!, requestOf(request, serviceName(targets[index]!)), request.doubts),
+    add(
+      'requests',
+      names[index]!,
+      requestOf(request, serviceName(targets[index]!)),
+      request.doubts,
+      remarksOn(request),
+    ),
   )
   if (requests.length === 0)
     add('requests', 'home', { to: serviceName(entrance(services)), http: 'GET /' }, [say.noRequests])
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
-  document.commentBefore = ` ${texts.drafts.header(sources.map((source) => source.name))}`
+  document.commentBefore = commentOf([message.drafts.header(sources.map((source) => source.name)), ...leftOut]).join(
+    '\n',
+  )
   const text = document.toString({ lineWidth: 0 })
   const variables = [...new Set(text.replace(/^ *#.*/gm, '').match(/(?<=\$\{env\.)\w+/g))]
-  return { text, doubts, variables }
+  return { text, doubts, variables, leftOut }
 }
 
-function readSource(
-  source: DraftSource,
-  parts: readonly KnownPart[],
-): { services: DraftService[]; requests: DraftRequest[] } {
-  if (source.text.length > SOURCE_CHARS_MAX) throw new FaultlineError('usage', problems.tooLarge(source.name))
-  if (/^["']?services["']? *:/m.test(source.text) || /^\s*\{/.test(source.text)) {
-    const compose = composeFile.safeParse(yamlOf(source))
-    if (compose.success && Object.keys(compose.data.services).length > 0)
-      return { services: servicesOfCompose(compose.data, source, parts), requests: [] }
-  } else if (hasCurl(source.text)) return { services: [], requests: requestsOfCurl(source) }
-  const services = /^(?:faultline|system|apiVersion):/m.test(source.text) ? null : servicesOfProcfile(source, parts)
-  if (services?.length) return { services, requests: [] }
-  throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
+/**
+ * Returns what a file has; null = no reader knows its kind.
+ * @throws FaultlineError `usage` if it is too large, or can't be read
+ */
+export function findingsOf(source: DraftSource, parts: readonly KnownPart[]): Findings | null {
+  for (const { recognizes, charsMax, read } of READERS) {
+    if (!recognizes(source.text)) continue
+    if (source.text.length > charsMax)
+      throw new FaultlineError('usage', problems.largerThan(source.name, formatSize(charsMax)))
+    const findings = read(source, parts)
+    if (findings) return findings
+  }
+  return null
 }
 
 /** Reads every value as its text, so that `8080:80` and `1.10` stay as they are. */
@@ -121,39 +166,4 @@ function entryOf({ is, env, more, calls }: DraftService): object {
     ...(Object.keys(calls).length > 0 && { calls }),
     ...(Object.keys(env).length > 0 && { env }),
   }
-}
-
-/** Names requests by method and path, such as `post_orders`. */
-export function namesOf(requests: readonly DraftRequest[], taken: readonly string[] = []): string[] {
-  const used = new Set(taken)
-  const counts = new Map<string, number>()
-  return requests.map(({ method, path }) => {
-    const steps = path.split('?')[0]!.split('/')
-    const noun = steps.findLast((step) => /^[a-z][a-z_-]{0,25}$/i.test(step)) ?? 'home'
-    const word = `${method}_${noun}`.toLowerCase()
-    for (let number = counts.get(word) ?? 1; ; number++) {
-      const name = number === 1 ? word : `${word}_${number}`
-      if (used.has(name)) continue
-      used.add(name)
-      counts.set(word, number)
-      return name
-    }
-  })
-}
-
-export function requestOf({ method, path, headers, basicAuth, body }: DraftRequest, to: string | null): object {
-  return {
-    ...(to !== null && { to }),
-    http: `${method} ${path}`,
-    ...(Object.keys(headers).length > 0 && { headers }),
-    ...(basicAuth !== null && { basicAuth }),
-    ...(body && 'json' in body ? { json: nodeOf(body.json) } : body),
-  }
-}
-
-/** Returns JSON as YAML without needless quotes. Long integers keep their digits. */
-function nodeOf(json: string): unknown {
-  const document = parseDocument(json, { intAsBigInt: true, uniqueKeys: false })
-  visit(document, (_, node) => void (isScalar(node) && delete node.type))
-  return document.contents
 }

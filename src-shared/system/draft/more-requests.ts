@@ -1,41 +1,63 @@
-/** Adds requests to a description, from `curl` commands or from lines such as `POST /orders {"item": "tea"}`. */
+/** Adds requests to the text of a description: typed ones, those of a pasted file, or recorded ones. */
 import { Document, isCollection, isMap, Scalar, visit } from 'yaml'
 import { FaultlineError } from '../../failure'
 import { texts } from '../../languages'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { translated } from '../../languages/translated'
 import { applyEdit, type EditResult, removeValue, setValue, startOf } from '../../plan/editing/edit'
 import { KEYS_MAX } from '../../plan/reading/map'
 import { readYaml } from '../../plan/reading/yaml'
 import { requestsOfTyped } from './curl'
-import { namesOf, requestOf } from './draft'
-import type { DraftRequest } from './types'
+import { findingsOf } from './draft'
+import type { DraftRequest, FoundRequests } from './types'
+import { commentOf, namesOf, remarksOn, requestOf, withinLimit } from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
 const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
+/** JSON, or YAML with a key in its first line after the comments */
+const FILE_START = /^(?:\s|#.*\n|---)*(?:\{|["']?[\w-]+["']?:\s)/
 
 /**
+ * Adds the requests of a pasted file, or lines such as `POST /orders {"item": "tea"}`.
  * @param to the service that gets them; null for a cluster
  * @throws FaultlineError `usage` if the requests can't be read, or the description is not valid YAML
  */
 export function withRequests(text: string, typed: string, to: string | null): string {
   const source = { name: texts.ownSystems.typed, text: typed, folder: '.', read: () => null }
+  const file = FILE_START.test(typed) ? findingsOf(source, []) : null
+  if (file?.services.length === 0) return withDrafted(text, file, () => to).text
   const requests = requestsOfTyped(source)
-  const present = readYaml(text)?.get('requests')
-  const taken = isMap(present) ? present.items.map(({ key }) => String(key)) : []
-  if (taken.length + requests.length > KEYS_MAX)
+  if (requestNamesIn(text).length + requests.length > KEYS_MAX)
     throw new FaultlineError('usage', message.ownSystems.tooManyRequests(KEYS_MAX))
+  const keeping = requests.map((request) => ({ ...request, keep: keptBy(request, requests) }))
+  return withDrafted(text, { requests: keeping, leftOut: [] }, () => to).text
+}
+
+/**
+ * Adds drafted requests in place of the sample request. The comments stay, and a new one says what was left out.
+ * @param targetOf returns the service that gets a request; null for a cluster
+ * @returns the new text, the names of the added requests, and all that was left out
+ * @throws FaultlineError `usage` if the description is not valid YAML
+ */
+export function withDrafted(
+  text: string,
+  found: FoundRequests,
+  targetOf: (request: DraftRequest) => string | null,
+): { text: string; names: string[]; leftOut: Message[] } {
+  const taken = requestNamesIn(text)
+  const { requests, leftOut } = withinLimit(found, Math.max(0, KEYS_MAX - taken.length))
   const names = namesOf(requests, taken)
   const edits = requests.flatMap((request, index) => {
-    const keep = keptBy(request, requests)
-    const value = flowYaml({ ...requestOf(request, to), ...(keep !== undefined && { keep }) })
     const path = `requests.${names[index]}`
-    return [(now: string) => setValue(now, path, value), (now: string) => marked(now, path, request.doubts)]
+    const comment = commentOf([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
+    return [
+      (now: string) => setValue(now, path, flowYaml(requestOf(request, targetOf(request)))),
+      (now: string) => commented(now, path, comment),
+    ]
   })
   const hasStandIn = requests.length > 0 && STAND_IN.test(text)
   if (hasStandIn) edits.push((now) => removeValue(now, 'requests.home'))
-  return edits.reduce(
+  const edited = edits.reduce(
     (now, edit) => {
       const result = edit(now)
       if ('refused' in result) throw new FaultlineError('usage', result.refused)
@@ -43,21 +65,27 @@ export function withRequests(text: string, typed: string, to: string | null): st
     },
     hasStandIn ? text.replace(STAND_IN, '') : text,
   )
+  return { text: edited, names, leftOut }
 }
 
-/** Writes what is unknown about a request above its line. */
-function marked(text: string, path: string, doubts: readonly Message[]): EditResult {
+function requestNamesIn(text: string): string[] {
+  const requests = readYaml(text)?.get('requests')
+  return isMap(requests) ? requests.items.map(({ key }) => String(key)) : []
+}
+
+/** Writes a comment above the line of a request. */
+function commented(text: string, path: string, lines: readonly string[]): EditResult {
   const from = text.lastIndexOf('\n', startOf(text, path) ?? 0) + 1
   const indent = /^ */.exec(text.slice(from))![0]
-  const insert = doubts.map((doubt) => `${indent}# TODO ${translated(doubt).replace(/\s/g, ' ')}\n`).join('')
+  const insert = lines.map((line) => `${indent}#${line}\n`).join('')
   return { edit: { from, to: from, insert } }
 }
 
 /** Beside `GET /orders/${id}`, the request `POST /orders` keeps the `id` of its answer. */
-function keptBy({ method, path }: DraftRequest, all: readonly DraftRequest[]): string | undefined {
-  if (method !== 'POST') return undefined
-  const below = all.filter((other) => other.path.startsWith(`${path}/`))
-  return below.flatMap((other) => /^\/\$\{(\w+)\}/.exec(other.path.slice(path.length))?.[1] ?? [])[0]
+function keptBy({ method, path }: DraftRequest, all: readonly DraftRequest[]): Record<string, string> {
+  const below = all.filter((other) => method === 'POST' && other.path.startsWith(`${path}/`))
+  const [name] = below.flatMap((other) => /^\/\$\{(\w+)\}/.exec(other.path.slice(path.length))?.[1] ?? [])
+  return name === undefined ? {} : { [name]: name }
 }
 
 /** Writes a value in one line. */

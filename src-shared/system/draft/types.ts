@@ -1,5 +1,27 @@
 /** What the readers of other tools' files find, before it is joined and written as a description. */
 import type { Message } from '../../languages/text'
+import type { KnownPart } from './known-parts'
+
+/** Reads one kind of file. */
+export interface Reader {
+  /** Tells at a glance whether a text may be of its kind. It also gets texts beyond `charsMax`. */
+  recognizes(text: string): boolean
+  charsMax: number
+  /**
+   * Returns null if the file is of another kind after all.
+   * @throws FaultlineError `usage` for a file of its kind that can't be read
+   */
+  read(source: DraftSource, parts: readonly KnownPart[]): Findings | null
+}
+
+export interface Findings {
+  services: DraftService[]
+  requests: DraftRequest[]
+  /** whole sentences about what the file has and the draft lacks */
+  leftOut: Message[]
+}
+
+export type FoundRequests = Omit<Findings, 'services'>
 
 /** A file to draft from. */
 export interface DraftSource {
@@ -42,6 +64,15 @@ export interface DraftRequest {
   body: { json: string } | { form: Record<string, string> } | { body: string } | null
   isInsecure: boolean
   doubts: Message[]
+  /** any text, from which a valid name is made; absent = it is named by method and path */
+  name?: string
+  /** the good statuses, such as `201` or `3xx`; absent = 2xx */
+  ok?: (number | string)[]
+  /** by the name of the placeholder, as a description writes it: `order.id`, `{ header: 'Location' }` */
+  keep?: Record<string, string | Record<string, string>>
+  isSetup?: boolean
+  /** whether it stays out of the mix */
+  isDestructive?: boolean
 }
 
 export const draftService = (name: string, known: Pick<DraftService, 'is'> & Partial<DraftService>): DraftService => ({

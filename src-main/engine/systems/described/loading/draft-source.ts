@@ -2,7 +2,7 @@
 import { basename, dirname, relative, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { DraftSource } from '@shared/system/draft/draft'
+import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/draft'
 import { fileErrorText, readTextFile } from '../../../plans'
 
 /** A draft is named after the folder of its first source. */
@@ -27,7 +27,7 @@ export function draftSourceAt(path: string, home: string, text = textAt(path)): 
 
 function textAt(path: string): string {
   try {
-    return readTextFile(path)
+    return readTextFile(path, SOURCE_BYTES_MAX)
   } catch (error) {
     throw new FaultlineError('usage', message.drafts.problems.unreadable(path, fileErrorText(error)))
   }
