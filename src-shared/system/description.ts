@@ -51,23 +51,34 @@ export interface Description {
   remedies: Remedy[]
   /** as written (see `servicesOf`). If there are any, each describes its own nodes, and this one starts nothing */
   services: Service[]
+  /** the entries of `services` that run once. They have ended before the load begins, so plans don't know them */
+  steps: Service[]
 }
 
 export interface Service {
   name: string
+  /**
+   * A program of the user is a `server`, a `worker` that listens on no port, or a `step` that runs once. `nodes` is a
+   * part or a cluster, whose servers run in the folders of their nodes.
+   */
+  kind: 'server' | 'worker' | 'step' | 'nodes'
   /** how many nodes it has, unless a plan changes the setting `replicasFrom` */
   replicas: number
   replicasFrom: string | null
   speaks: 'http' | 'tcp'
   calls: ServiceCall[]
+  /** all services that have to be ready before it starts, and all steps that have to have ended */
+  after: string[]
+  /** a line that it prints when it is ready; null = its output isn't read */
+  readyLine: Pattern | null
   /** where it already runs; null = the lab starts it */
   at: Address | null
   /** the commands that stop and start it at that address */
   commands: { stop: string; start: string } | null
   /** the port on which it listens when the lab starts it; null = the lab chooses one */
   port: number | null
-  /** where its commands run, relative to the description; null = in the folder of the node */
-  cwd: string | null
+  /** where the commands of an application run, relative to the description */
+  cwd: string
   /** `settings` are as written, and may name those of the whole description */
   part: { name: string; home: string; settings: Record<string, string> } | null
   description: Description
@@ -160,18 +171,33 @@ export interface ClientRequests {
   elsewhere: Pattern | null
 }
 
-/** Returns the services that a description starts. A file without `services` describes the nodes of its only one. */
+/** Returns the services and steps that a description starts. A file without `services` describes the nodes of its only one. */
 export function servicesOf(description: Description): Service[] {
-  if (description.services.length > 0) return description.services
-  const fixed = { at: null, commands: null, port: null, cwd: null, part: null, replicasFrom: null }
-  return [{ ...fixed, name: UNNAMED, replicas: description.nodes.length, speaks: 'tcp', calls: [], description }]
+  if (description.services.length > 0) return [...description.services, ...description.steps]
+  return [serviceOfNodes(UNNAMED, description)]
 }
 
-/**
- * Whether a service is a program of the user: it runs in the user's folder, listens on `PORT`, and can name other
- * services. The others are servers that run in the folders of their nodes.
- */
-export const isApplication = (service: Service | undefined): boolean => service !== undefined && service.cwd !== null
+/** Returns a service whose nodes have a description of their own, and call no other service. */
+export const serviceOfNodes = (name: string, description: Description): Service => ({
+  name,
+  kind: 'nodes',
+  replicas: description.nodes.length,
+  replicasFrom: null,
+  speaks: 'tcp',
+  calls: [],
+  after: [],
+  readyLine: null,
+  at: null,
+  commands: null,
+  port: null,
+  cwd: '.',
+  part: null,
+  description,
+})
+
+/** Whether a service is a program of the user: it runs in the user's folder, gets `PORT`, and can name other services. */
+export const isApplication = (service: Service | undefined): boolean =>
+  service !== undefined && service.kind !== 'nodes'
 
 /** Returns the descriptions that say how nodes start. */
 export const groupsOf = (description: Description): Description[] =>

@@ -25,6 +25,7 @@ import { readPromises, readRemedies, USUAL_PROMISES } from './sections/promises'
 import { readClient, readReady, readStatus } from './sections/requests'
 import { readRules } from './sections/rules'
 import { MAIN_PORT, readServices } from './sections/services'
+import { needsNoPort } from './sections/workers'
 import { knownNames } from './texts/placeholders'
 import { type Names, readCommand } from './texts/texts'
 
@@ -105,6 +106,7 @@ function readCommon(root: PlanMap, ports: string[]): Description {
     promises: USUAL_PROMISES,
     remedies: [],
     services: [],
+    steps: [],
   }
 }
 
@@ -155,20 +157,26 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     source.error(key, message.services.description.besideServices(key), null, root.keyNode(key))
   const common = readCommon(root, [])
   const all = readServices(root, common, parts)
-  const nodes = all.flatMap(({ description }) => description.nodes)
+  if (!source.isBroken('services') && all.every(({ kind }) => kind === 'worker' || kind === 'step'))
+    source.error('services', message.workers.description.noServer, null, root.keyNode('services'))
   // Without the services, every request would have a second error.
   if (source.isBroken('services')) return common
-  const targets = all.map(({ name, calls }) => ({ name, calls: calls.map(({ to }) => to) }))
+  const targets = all.map(({ name, kind, calls }) => ({ name, kind, calls: calls.map(({ to }) => to) }))
   const client = readNamedRequests(root, { source, nodes: [], known: knownNames(common) }, targets)
-  const services = all.map((service) => {
+  const asked = client.requests.map(({ to }) => to)
+  const steps = all.filter(({ kind }) => kind === 'step')
+  const lasting = all.filter(({ kind }) => kind !== 'step')
+  const services = lasting.map((service) => {
     const isAsked = client.requests.some(({ to, http }) => to === service.name && http !== null)
     const isTls = service.at?.isTls || (isAsked && client.isHttps)
     // Single calls can't be seen inside TLS.
     const speaks = isTls ? 'tcp' : isAsked ? 'http' : service.speaks
     const description = isTls && isAsked ? withTrust(service.description, client) : service.description
-    return { ...service, speaks, description } satisfies Service
+    const kind = needsNoPort(service, all, asked) ? 'worker' : service.kind
+    return { ...service, kind, speaks, description } satisfies Service
   })
-  return { ...common, nodes, services, client }
+  const nodes = services.flatMap(({ description }) => description.nodes)
+  return { ...common, nodes, services, steps, client }
 }
 
 /** Lets `ready` use HTTPS, and accept the same certificates as the clients. */

@@ -10,8 +10,9 @@ services:
     env: { NAME: a }
     files: { NAME: a }
     children: [a]
-    ready: &ready { port: NAME, http: GET /, headers: { NAME: a }, body: a, ok: a }
-  NAME3: { run: a, ports: [NAME], replicas: '${NAME1}', env: [A=a], ready: [{ send: a, ok: a }, { http: GET / }] }
+    ready: &ready { port: NAME, http: GET /, headers: { NAME: a }, body: a, ok: a, logs: a }
+    after: NAME4
+  NAME3: { run: a, after: [NAME4], ports: [NAME], replicas: '${NAME1}', env: [A=a], ready: [{ send: a, ok: a }, { http: GET / }] }
   NAME4: { use: postgresql, settings: {}, user: a, database: a }
   NAME5: { at: '127.0.0.1:1', calls: { NAME4: 2 }, stop: a, start: a, ready: GET / }
 client: { headers: { NAME: a }, basicAuth: a }

@@ -67,6 +67,7 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
+import { workers } from './workers'
 import { window } from './window'
 
 /** The texts in the files that ship. Other languages have them by their English form. */
@@ -145,5 +146,6 @@ export const texts = {
   usage,
   versions,
   warming,
+  workers,
   window,
 }

@@ -10,7 +10,7 @@ export const services = {
       run: 'the command that starts the service; or use for a part that ships; or at for one that already runs',
       use: 'a part that ships with Faultline',
       replicas: 'how many copies of the service run',
-      port: 'the port on which the service always listens',
+      port: 'the port on which the service always listens; none for a worker, which listens on no port',
       speaks: 'the protocol of the service',
       cwd: 'the folder in which its commands run, relative to the description',
       stop: 'the command that stops the service',

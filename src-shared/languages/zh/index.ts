@@ -69,6 +69,7 @@ import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
+import { workers } from './workers'
 import { window } from './window'
 
 export const texts: typeof en.texts = {
@@ -144,5 +145,6 @@ export const texts: typeof en.texts = {
   usage,
   versions,
   warming,
+  workers,
   window,
 }

@@ -11,7 +11,7 @@ export const services: typeof en.services = {
       run: '启动服务的命令；内置组件用 use，已在运行的服务用 at',
       use: 'Faultline 内置的组件',
       replicas: '服务的副本数',
-      port: '服务固定监听的端口',
+      port: '服务固定监听的端口；不监听端口的 worker 写 none',
       speaks: '服务使用的协议',
       cwd: '命令的工作目录，相对于描述文件',
       stop: '停止服务的命令',

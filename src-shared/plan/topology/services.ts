@@ -41,7 +41,10 @@ export const callLinks = ({ services }: Cluster): Link[] =>
   )
 
 /** Returns these services, and all that their calls lead to, directly or through others. */
-export function reachedFrom({ services }: Cluster, starts: readonly PlanService[]): Set<PlanService> {
+export function reachedFrom<S extends Pick<PlanService, 'name' | 'calls'>>(
+  { services }: { services: readonly S[] },
+  starts: readonly S[],
+): Set<S> {
   const reached = new Set(starts)
   // A set is iterated in the order of insertion, including what is added on the way.
   for (const { calls } of reached) for (const next of services) if (calls.includes(next.name)) reached.add(next)

@@ -6,6 +6,7 @@ import type { Source } from '../../plan/reading/source'
 
 const { top, service, request } = message.ownSystems.help
 const { nodes, port, because } = message.descriptions.help
+const { after, logs } = message.workers.description
 const help = message.keyHelp.description
 
 const { http, headers, body, basicAuth } = request
@@ -15,10 +16,10 @@ const { children, unprivileged, offers, knownAs, promises, remedies, write, read
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, promises, remedies }],
-  [/^services\.\w+$/, service],
+  [/^services\.\w+$/, { ...service, after }],
   [/^requests\.[\w-]+$/, request],
   [/^requests\.[\w-]+\.keep\.\w+$/, { header: help.header, cookie: help.cookie }],
-  [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok }],
+  [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok, logs }],
   [/^client\.read$/, { ...ask, ok: help.value, absent: help.absent }],
   [/^status$/, { ...ask, leader: help.leader, follower: help.follower, term: help.term }],
   [/^client$/, { write, read, elsewhere, program, headers, basicAuth }],

@@ -5,6 +5,7 @@ import { choice, flag, text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
 import { PlanMap } from '../../plan/reading/map'
 import { writtenText } from '../../plan/reading/source'
+import type { Service } from '../description'
 import { keptNamesIn, oneOrMore, readContains, readHas, readKeep, readStatuses } from '../named/expected'
 import { namesOfLists, readLists } from '../named/lists'
 import { BUILT_IN, inOrderOfNeeds, keptValuesOf, type NamedClient, type NamedRequest } from '../named/request'
@@ -19,6 +20,7 @@ export type { Endpoint, NamedClient, NamedRequest, NamedWorkload } from '../name
 /** A service, as far as requests are concerned. */
 export interface RequestTarget {
   name: string
+  kind: Service['kind']
   /** names of the services that it calls */
   calls: readonly string[]
 }
@@ -149,15 +151,24 @@ function checkForProgram(map: PlanMap, keep: NamedRequest['keep']): void {
     if (kind === 'header' || kind === 'cookie') map.source.error(`${map.at('keep')}.${name}`, say.onlyForHttp(kind))
 }
 
-/** Without `to`, a request goes to the service that no other one calls. */
-function readService(map: PlanMap, services: readonly RequestTarget[]): string | null {
-  if (services.length === 0) {
+/** Without `to`, a request goes to the server that no other one calls. Workers and steps get no requests. */
+function readService(map: PlanMap, targets: readonly RequestTarget[]): string | null {
+  if (targets.length === 0) {
     if (map.has('to')) map.source.error(map.at('to'), say.noServices, null, map.keyNode('to'))
     return null
   }
+  const services = targets.filter(({ kind }) => kind !== 'worker' && kind !== 'step')
   const all = services.map(({ name }) => name)
+  const named = targets.find(({ name }) => name === writtenText(map.node('to')))
+  if (named?.kind === 'worker' || named?.kind === 'step') {
+    map.source.error(map.at('to'), message.workers.description.noRequests[named.kind](named.name), null, map.node('to'))
+    return named.name
+  }
   if (map.has('to')) return map.read('to', choice({ help: help.to, options: all })) ?? all[0]!
-  const entries = all.filter((name) => !services.some((other) => other.name !== name && other.calls.includes(name)))
+  // A worker or a step may call the service that users call too, but a part that it uses is hardly that one.
+  const entries = services.flatMap(({ name, kind }) =>
+    (kind === 'nodes' ? targets : services).some(({ calls }) => calls.includes(name)) ? [] : name,
+  )
   const callers = entries.filter((name) => services.some((one) => one.name === name && one.calls.length > 0))
   const candidates = [callers, entries, all].find((some) => some.length > 0)!
   if (candidates.length > 1) map.source.error(map.at('to'), say.whichService(candidates), `to: ${candidates[0]}`)

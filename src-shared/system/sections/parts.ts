@@ -3,7 +3,7 @@ import { message } from '../../languages/message'
 import { choice, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { replicaIds } from '../../plan/topology/services'
-import { type ByNode, type Description, forAll, type Service } from '../description'
+import { type ByNode, type Description, forAll, type Service, serviceOfNodes } from '../description'
 import { fill, knownNames } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { ACCOUNT } from './known-as'
@@ -44,19 +44,7 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
   )
   const names = { source: map.source, nodes: [], known }
   const settings = Object.fromEntries(given.keys.map((key) => [key, readText(given.at(key), given.node(key), names)]))
-  const service: Service = {
-    name,
-    replicas: description.nodes.length,
-    replicasFrom: null,
-    speaks: 'tcp',
-    calls: [],
-    at: null,
-    port: null,
-    cwd: null,
-    commands: null,
-    part: { name: partName, home: part.home, settings },
-    description,
-  }
+  const service: Service = { ...serviceOfNodes(name, description), part: { name: partName, home: part.home, settings } }
   if (!map.source.isBroken(given.path))
     for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
       map.source.error(key === null ? given.path : given.at(key), problem, suggestion)

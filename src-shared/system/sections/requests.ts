@@ -12,23 +12,41 @@ import { type Names, readCommand, readText } from '../texts/texts'
 
 const ASK_KEYS = ['port', 'http', 'headers', 'body', 'send']
 const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)$/
+const READY_KEYS = ['on', ...ASK_KEYS, 'ok']
 
-export function readReady(root: PlanMap, names: Names, ports: readonly string[]): ReadyCheck[] {
+export const readReady = (root: PlanMap, names: Names, ports: readonly string[]): ReadyCheck[] =>
+  openReady(root, READY_KEYS).map((map) => readCheck(map, names, ports))
+
+/** A service can also wait for a line of its output, instead of a request or beside it. */
+export function readReadyOfService(
+  service: PlanMap,
+  names: Names,
+  ports: readonly string[],
+): { ready: ReadyCheck[]; readyLine: Pattern | null } {
+  const { logsOfOthers, logsTwice } = message.workers.description
+  const maps = openReady(service, [...READY_KEYS, 'logs'])
+  const [withLogs, second] = maps.filter((map) => map.has('logs'))
+  if (withLogs && service.has('at')) names.source.error(withLogs.at('logs'), logsOfOthers, 'ready: GET /health')
+  if (second) names.source.error(second.at('logs'), logsTwice)
+  return {
+    ready: maps.filter(({ keys }) => keys.join() !== 'logs').map((map) => readCheck(map, names, ports)),
+    readyLine: withLogs ? readPattern(withLogs, 'logs', names) : null,
+  }
+}
+
+function openReady(root: PlanMap, known: readonly string[]): PlanMap[] {
   if (!root.has('ready')) return []
-  const [node, known] = [root.node('ready'), ['on', ...ASK_KEYS, 'ok']]
+  const node = root.node('ready')
   // `ready: GET /health` is short for a list with this request.
-  const maps =
-    writtenText(node) !== null
-      ? [new PlanMap(names.source, root.at('ready'), new Map([['http', node]]))]
-      : isMap(node)
-        ? [root.map('ready', { known })]
-        : root.maps('ready', known)
-  return maps.map((map) => {
-    const on = map.readOptional('on', choice({ help: message.descriptions.help.on, options: ['all', ...names.nodes] }))
-    const ask = readAsk(map, names, ports)
-    const ok = ask.kind === 'http' && !map.has('ok') ? '^2' : readPattern(map, 'ok', names)
-    return { node: on === 'all' ? null : on, ask, ok }
-  })
+  if (writtenText(node) !== null) return [new PlanMap(root.source, root.at('ready'), new Map([['http', node]]))]
+  return isMap(node) ? [root.map('ready', { known })] : root.maps('ready', known)
+}
+
+function readCheck(map: PlanMap, names: Names, ports: readonly string[]): ReadyCheck {
+  const on = map.readOptional('on', choice({ help: message.descriptions.help.on, options: ['all', ...names.nodes] }))
+  const ask = readAsk(map, names, ports)
+  const ok = ask.kind === 'http' && !map.has('ok') ? '^2' : readPattern(map, 'ok', names)
+  return { node: on === 'all' ? null : on, ask, ok }
 }
 
 export function readStatus(root: PlanMap, names: Names, ports: readonly string[]): Status | null {

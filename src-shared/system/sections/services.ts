@@ -16,7 +16,9 @@ import { readAddress, readFixedPorts } from './addresses'
 import { ACCOUNT } from './known-as'
 import { fields as common, readChildren, readNames, readTexts } from './nodes'
 import { type Parts, readPart } from './parts'
-import { readReady } from './requests'
+import { readReadyOfService } from './requests'
+import { orderStart } from './start-order'
+import { readKind } from './workers'
 
 const say = message.services.description
 
@@ -31,7 +33,21 @@ const PLACEHOLDERS = ['id', 'number', 'dir', 'home', 'env', 'address', MAIN_PORT
 export const isReserved = (name: string): boolean => [...reservedNames, ...PLACEHOLDERS, 'client'].includes(name)
 
 const KEYS = {
-  run: ['replicas', 'env', 'cwd', 'port', 'ports', 'files', 'children', 'calls', 'speaks', 'ready', 'readyWithin'],
+  run: [
+    'replicas',
+    'env',
+    'cwd',
+    'port',
+    'ports',
+    'files',
+    'children',
+    'calls',
+    'speaks',
+    'ready',
+    'readyWithin',
+    'once',
+    'after',
+  ],
   use: ['settings', 'user', 'database'],
   at: ['stop', 'start', 'env', 'cwd', 'calls', 'speaks', 'ready', 'readyWithin'],
 } as const
@@ -41,12 +57,15 @@ const ALL_KEYS = [...new Set([...KINDS, ...Object.values(KEYS).flat()])]
 
 const fields = {
   replicas: { ...integer({ help: say.help.replicas, min: 1, max: REPLICAS_MAX }), initial: 1 },
-  port: integer({ help: say.help.port, min: 1, max: 65_535 }),
   speaks: choice<Service['speaks']>({ help: say.help.speaks, options: ['http', 'tcp'], synonyms: { grpc: 'tcp' } }),
   cwd: text({ help: say.help.cwd, maxLength: 1_000 }),
 }
 
-/** @param whole the description so far, whose settings and programs apply to all services */
+/**
+ * Returns the services and the steps.
+ *
+ * @param whole the description so far, whose settings and programs apply to all services
+ */
 export function readServices(root: PlanMap, whole: Description, parts: Parts): Service[] {
   const maps = openServices(root, whole)
   const used = new Map(
@@ -70,6 +89,7 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts): S
     if (map.has('use')) useAccountOfCallers(service, services, map)
   }
   checkTogether(root, services)
+  orderStart(services, maps)
   return services
 }
 
@@ -166,9 +186,10 @@ function readOwn(
   }
   const run = map.has('run') ? { [name]: forAll(command('run')) } : {}
   const env = readEnv(map, names)
-  const ready = readReady(map, names, [MAIN_PORT, ...more])
+  const { ready, readyLine } = readReadyOfService(map, names, [MAIN_PORT, ...more])
   const { at, scheme } = map.has('at') ? readAddress(map) : { at: null, scheme: null }
-  const port = map.readOptional('port', fields.port) ?? portIn(run[name], env)
+  const { kind, port: written } = readKind(map, ready)
+  const port = written ?? (kind === 'server' ? portIn(run[name], env) : null)
   if (port !== null && at === null && (replicas > 1 || replicasFrom !== null))
     source.error(map.at('replicas'), say.replicasOnOnePort(port), 'PORT: ${port}')
   for (const [key, other] of [
@@ -179,10 +200,13 @@ function readOwn(
   const isHttp = scheme === 'http' || scheme === 'https' || ready.some(({ ask }) => ask.kind === 'http')
   return {
     name,
+    kind,
     replicas,
     replicasFrom,
     speaks: map.readOptional('speaks', fields.speaks) ?? (isHttp ? 'http' : 'tcp'),
     calls: [],
+    after: [],
+    readyLine,
     at,
     port: at === null ? port : null,
     cwd: map.readOptional('cwd', fields.cwd) ?? '.',
@@ -260,9 +284,13 @@ function callsOf(
   map: PlanMap,
 ): ServiceCall[] {
   const named = caller.part ? [] : textsOf(caller).flatMap(namesIn)
-  return services.flatMap(({ name, description }) => {
+  return services.flatMap(({ name, kind, description }) => {
     const forms = named.flatMap((word) => (word.split('.')[0] === name ? [word.slice(name.length + 1)] : []))
     if (name === caller.name || (forms.length === 0 && !fixed.has(name))) return []
+    if (kind === 'worker' || kind === 'step') {
+      map.source.error(map.path, message.workers.description.noAddress[kind](name))
+      return []
+    }
     if (caller.at && !fixed.has(name) && !map.source.isBroken(map.at('calls')))
       map.source.error(map.at('calls'), say.needsFixedPort(caller.name, name), `calls: { ${name}: 15432 }`)
     const each = [...new Set(forms.flatMap((form) => portsBehind(form, description)))]

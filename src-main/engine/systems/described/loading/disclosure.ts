@@ -53,7 +53,7 @@ function sectionsOfService(scene: Scene): Disclosure {
     if (part)
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
     if (section === 'commands')
-      return { section, items: own.map((item) => ({ note: say.runsIn(visible(resolve(scene.home, cwd!))), ...item })) }
+      return { section, items: own.map((item) => ({ note: say.runsIn(visible(resolve(scene.home, cwd))), ...item })) }
     if (section !== 'requests') return { section, items: own }
     const addresses = [
       ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),

@@ -128,7 +128,7 @@ function commandsIn({ description: { run, programs }, places, service }: Scene):
 
 function programsIn(scene: Scene, commands: readonly string[]): [string, string][] {
   const { service, places } = scene
-  if (service?.cwd && !statSync(folderOf(scene), { throwIfNoEntry: false })?.isDirectory())
+  if (service && isApplication(service) && !statSync(folderOf(scene), { throwIfNoEntry: false })?.isDirectory())
     throw new FaultlineError('missing', message.services.run.noFolder(service.name, folderOf(scene)))
   return [...new Set(commands.flatMap((text) => programOf(text) ?? []))]
     .filter((word) => !/\$\{(?:dir|env\.\w+)\}/.test(word)) // the node's folder is still empty

@@ -1,0 +1,32 @@
+/** Workers, which listen on no port, and steps, which run once. */
+import { listed } from './grammar'
+
+export const workers = {
+  description: {
+    once: 'true for a step that runs to its end before the services that need it, such as a migration',
+    after: 'the steps that must have ended, and the services that must be ready, before this one starts',
+    logs: 'a regular expression for the line that the service prints when it is ready',
+    notOfStep: (key: string) => `a step runs once and ends, so it can't have ${key}`,
+    notOfWorker: (key: string) => `a worker listens on no port, so it can't have ${key}`,
+    readyWithoutPort:
+      'a worker listens on no port, so it answers no request. Remove ready, or name a line of its output',
+    logsOfOthers: "Faultline doesn't see the output of a service that already runs",
+    logsTwice: 'ready can wait for only one line of the output',
+    noAddress: {
+      worker: (name: string) =>
+        `${name} is a worker (port: none), so it has no address to call. Name the queue or database that it reads instead`,
+      step: (name: string) =>
+        `${name} is a step (once: true), so it has no address to call. To wait for it, write after: [${name}]`,
+    },
+    noRequests: {
+      worker: (name: string) =>
+        `${name} is a worker (port: none), so it gets no requests. Send the request to the service that creates its jobs`,
+      step: (name: string) => `${name} is a step (once: true), so it gets no requests`,
+    },
+    noServer: 'all services are workers or steps, but requests need one that listens on a port',
+    unknownAfter: (value: string, others: readonly string[]) =>
+      `${value} is not another service or step${others.length === 0 ? '' : `; there ${others.length === 1 ? 'is' : 'are'} ${listed(others)}`}`,
+    cycle: (name: string, chain: readonly string[]) =>
+      `${name} would never start: it waits for ${chain.join(', which waits for ')}. A service also waits for all that it calls`,
+  },
+}

@@ -1,0 +1,142 @@
+/** Descriptions with workers, which listen on no port, and with steps, which run once. */
+import { describe, expect, it } from 'vitest'
+import { type Description, namedRequestsOf, servicesOf } from '@shared/system/description'
+import { parseSystem } from '../../../src-main/engine/plans'
+
+const textOf = (services: string, home = '{ to: web, http: GET / }'): string =>
+  `system: 1\nname: Shop\nrequests: { home: ${home} }\nservices:${services}\n`
+
+const problemsOf = (services: string, home?: string): string[] =>
+  parseSystem(textOf(services, home)).problems.map(
+    ({ path, message, suggestion }) => `${path}: ${String(message)}${suggestion ? ` → ${suggestion}` : ''}`,
+  )
+
+function described(services: string, home?: string): Description {
+  expect(problemsOf(services, home)).toEqual([])
+  return parseSystem(textOf(services, home)).description!
+}
+
+const WEB = '\n  web: { run: "web ${queue}" }\n  queue: { use: valkey }'
+const kindOf = (jobs: string): string => described(`${WEB}\n  jobs: ${jobs}`).services.at(-1)!.kind
+
+describe('a worker', () => {
+  it('is a service with port: none, also if its variables have a PORT', () => {
+    const { services } = described(`${WEB}\n  jobs: { run: work, port: none, replicas: 2, env: { PORT: 8000 } }`)
+    expect(services.at(-1)).toMatchObject({ kind: 'worker', port: null, replicas: 2 })
+  })
+
+  it('need not say so if nobody could connect to it', () => {
+    expect(kindOf('{ run: "work ${queue.port}" }')).toBe('worker')
+    expect(kindOf('{ run: work, ready: [] }')).toBe('worker')
+    expect(kindOf('{ run: work, ready: { logs: up } }')).toBe('worker')
+    for (const key of ['port: 81', 'ready: GET /', 'ports: [admin]', 'speaks: http', 'env: { A: "${jobs.port}" }'])
+      expect(kindOf(`{ run: work, ${key} }`)).toBe('server')
+    for (const jobs of ['{ run: work $PORT }', '{ run: "work ${port}" }', '{ at: "localhost:81" }'])
+      expect(kindOf(jobs)).toBe('server')
+  })
+
+  it.each([
+    ['calls what the server calls', `${WEB}\n  jobs: { run: "work \${queue}", port: none }`],
+    ['calls the server', `${WEB}\n  jobs: { run: "work \${web}", port: none }`],
+    ['alone has a dependency', '\n  jobs: { run: "work ${db}", port: none }\n  db: { use: valkey }\n  web: { run: a }'],
+  ])('is not the default target of requests if it %s', (_, services) => {
+    expect(namedRequestsOf(described(services, 'GET /'))[0]!.to).toBe('web')
+  })
+
+  it.each([
+    ['web: { run: "a ${jobs.url}" }', /^services.web: jobs is a worker \(port: none\), so it has no address/],
+    ['web: { run: a, calls: { jobs: 81 } }', /^services.web: jobs is a worker/],
+    ['web: { run: a }\n  b: { run: a, port: none, ready: GET / }', /^services.b.ready: .* answers no request/],
+    ['web: { run: a }\n  b: { run: a, port: none, speaks: http }', /can't have speaks$/],
+    ['web: { run: a, port: false }', /^services.web.port: .* → none$/],
+    ['web: { run: a, port: none }', /^services: all services are workers or steps/],
+  ])('is refused with a reason in %s', (services, problem) => {
+    expect(problemsOf(`\n  jobs: { run: a, port: none }\n  ${services}`)).toEqual([expect.stringMatching(problem)])
+  })
+
+  it('gets no request', () => {
+    expect(problemsOf(`${WEB}\n  jobs: { run: a, port: none }`, '{ to: jobs, http: GET / }')).toEqual([
+      expect.stringMatching(/^requests.home.to: jobs is a worker \(port: none\), so it gets no requests/),
+    ])
+  })
+})
+
+describe('ready by a line of the output', () => {
+  it.each([
+    ['{ logs: up$ }', 0],
+    ['{ logs: up$, http: GET / }', 1],
+    ['[{ http: GET / }, { logs: up$ }]', 1],
+  ])('is read from %s', (ready, requests) => {
+    const [web] = described(`\n  web: { run: a, ready: ${ready} }`).services
+    expect([web!.readyLine, web!.description.ready.length]).toEqual(['up$', requests])
+  })
+
+  it.each([
+    ['run: a, ready: { logs: "(" }', /^services.web.ready.logs: /],
+    ['run: a, ready: [{ logs: a }, { logs: b }]', /only one line/],
+    ['at: "localhost:81", ready: { logs: a }', /doesn't see the output/],
+  ])('is refused in %s', (web, problem) => {
+    expect(problemsOf(`\n  web: { ${web} }`)).toEqual([expect.stringMatching(problem)])
+  })
+})
+
+describe('a step', () => {
+  const orderOf = (services: string): Record<string, string> =>
+    Object.fromEntries(servicesOf(described(services)).map(({ name, after }) => [name, after.join(' ')]))
+  const MIGRATE = '\n  migrate: { run: "migrate ${queue}", once: true }'
+
+  it('is not among the services', () => {
+    const { services, steps, nodes } = described(WEB + MIGRATE, 'GET /')
+    expect([services, steps].map((all) => all.map(({ name }) => name))).toEqual([['web', 'queue'], ['migrate']])
+    expect(nodes).toEqual(['web', 'queue'])
+  })
+
+  it('runs after what it calls, and before the services that the user starts', () => {
+    const others = '\n  jobs: { run: a, port: none }\n  mail: { at: "localhost:25" }'
+    expect(orderOf(WEB + others + MIGRATE)).toEqual({
+      web: 'queue migrate',
+      queue: '',
+      jobs: 'migrate',
+      mail: '',
+      migrate: 'queue',
+    })
+  })
+
+  it('runs after a service that it calls, and after all that this one calls', () => {
+    const services = '\n  web: { run: "a ${pay}" }\n  pay: { run: a }\n  seed: { run: "a ${web}", once: true }'
+    expect(orderOf(services)).toEqual({ web: 'pay', pay: '', seed: 'web pay' })
+  })
+
+  it('delays only the services that name it, if any does', () => {
+    const order = orderOf(`${WEB + MIGRATE}\n  jobs: { run: a, port: none, after: migrate }`)
+    expect(order).toMatchObject({ web: 'queue', jobs: 'migrate' })
+  })
+
+  it('runs after the steps above it, unless after says otherwise', () => {
+    const steps = (first: string): string => `${WEB}\n  a: { run: a, once: true${first} }\n  b: { run: a, once: true }`
+    expect(orderOf(steps(''))).toMatchObject({ a: '', b: 'a', web: 'queue a b' })
+    expect(orderOf(steps(', after: [b]'))).toMatchObject({ a: 'b', b: '', web: 'queue a b' })
+  })
+
+  it('lets after choose the order of services that call each other', () => {
+    expect(orderOf('\n  web: { run: "a ${b}", after: b }\n  b: { run: "b ${web}" }')).toEqual({ web: 'b', b: '' })
+  })
+
+  it.each([
+    [
+      'web: { run: a, after: [seed] }',
+      /^services.web.after\[0\]: web would never start: it waits for seed, which waits for web\./,
+    ],
+    ['web: { run: a, after: [sead] }', /"sead" is not another service or step; there is seed → seed$/],
+    ['web: { run: a, after: web }', /"web" is not another service or step/],
+    ['web: { run: "a ${seed}" }', /seed is a step \(once: true\), so it has no address to call/],
+    [
+      'web: { run: a }\n  b: { run: a, once: true, replicas: 2 }',
+      /a step runs once and ends, so it can't have replicas/,
+    ],
+    ['web: { run: a }\n  b: { use: valkey, once: true }', /a service with use can't have once/],
+  ])('is refused with a reason in %s', (services, problem) => {
+    const seed = '\n  seed: { run: "a ${web}", once: true }'
+    expect(problemsOf(`${seed}\n  ${services}`)).toEqual([expect.stringMatching(problem)])
+  })
+})
