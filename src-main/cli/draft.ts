@@ -1,14 +1,30 @@
-/** Drafts a description from the files that `faultline new --from` names, or from what is pasted. */
+/** Drafts a description from the files and commands that `faultline new` is given, or from what is pasted. */
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
+import { message } from '@shared/languages/message'
 import { type Draft, draftDescription, type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/draft'
 import { shippedParts } from '../engine/plans'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/loading/draft-source'
 import { note } from './output'
 import { readText } from './plan-file'
+import { usageError, type ValueType } from './values'
 
-/** @param paths `-` is standard input @param file where the description will be */
-export function draftFrom(paths: readonly string[], file: string): Draft {
+/** Reads `NAME=COMMAND` as a line of a Procfile. */
+export const namedCommand: ValueType<string> = {
+  placeholder: 'NAME=COMMAND',
+  read(typed) {
+    const [, name, command] = /^([\w-]+)=\s*(\S.*)$/.exec(typed.trim()) ?? []
+    if (name === undefined) throw usageError(message.drafts.problems.notCommand, message.drafts.problems.commandLike)
+    return `${name}: ${command}`
+  },
+}
+
+/**
+ * @param paths `-` is standard input
+ * @param commands as `namedCommand` reads them
+ * @param file where the description will be
+ */
+export function draftFrom(paths: readonly string[], commands: readonly string[], file: string): Draft {
   const sources: DraftSource[] = []
   for (const path of paths)
     sources.push(
@@ -16,7 +32,8 @@ export function draftFrom(paths: readonly string[], file: string): Draft {
         ? { ...draftSourceAt(path, dirname(file), pasted()), name: texts.drafts.input }
         : draftSourceAt(path, dirname(file)),
     )
-  return draftDescription(draftNameOf(dirname(paths[0]!)), sources, shippedParts)
+  const named = commands.length > 0 ? draftSourceAt('--run', dirname(file), commands.join('\n')) : undefined
+  return draftDescription(draftNameOf(dirname(paths[0] ?? '.')), sources, shippedParts, named)
 }
 
 function pasted(): string {

@@ -13,7 +13,7 @@ import { systemFileNamed } from '../../engine/shipped'
 import { unusedLinksOf } from '../../engine/systems/described/links/unused-links'
 import { createFile } from '../../output/write'
 import { inRoot } from '../../setup/places.mjs'
-import { draftFrom } from '../draft'
+import { draftFrom, namedCommand } from '../draft'
 import { shellWord } from '../layout'
 import { optional, optionalWord, repeatable } from '../options'
 import { BadPlan } from '../output'
@@ -42,14 +42,18 @@ export const newPlan = verb({
   argument: optionalWord('FILE', help.file),
   options: {
     from: repeatable({ ...path('FILE'), read: (typed) => (typed === '-' ? typed : resolve(typed)) }, help.from),
+    run: repeatable(namedCommand, help.run),
     system: optional(path('FILE'), texts.services.firstPlan.help),
     ci: optional(choice('KIND', PIPELINES), help.ci),
   },
-  async run({ argument: name, options: { from, system, ci }, out }) {
-    if (system !== undefined && (ci !== undefined || from.length > 0))
-      throw usageError(message.services.firstPlan.alone)
-    const created =
-      from.length > 0 ? descriptionFile(from, name) : ci === undefined ? planFile(name, system) : pipelineFile(ci, name)
+  async run({ argument: name, options: { from, run, system, ci }, out }) {
+    const isDraft = from.length + run.length > 0
+    if (system !== undefined && (ci !== undefined || isDraft)) throw usageError(message.services.firstPlan.alone)
+    const created = isDraft
+      ? descriptionFile(from, run, name)
+      : ci === undefined
+        ? planFile(name, system)
+        : pipelineFile(ci, name)
     if (!createFile(created.file, created.text)) throw usageError(exists(created.file), created.remedy)
     out.line([say.written(created.file), ...created.next].join('\n  '))
     out.document({ file: resolve(created.file) })
@@ -73,9 +77,9 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
   }
 }
 
-function descriptionFile(from: readonly string[], name = 'system'): NewFile {
+function descriptionFile(from: readonly string[], commands: readonly string[], name = 'system'): NewFile {
   const file = yamlFile(name)
-  const { text, doubts, variables, leftOut } = draftFrom(from, file)
+  const { text, doubts, variables, leftOut } = draftFrom(from, commands, file)
   return {
     file,
     text,

@@ -20,6 +20,8 @@ export const drafts = {
     largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,
     twice: (service: string) => `The service ${service} is defined twice. Name only one compose file or Procfile.`,
+    notCommand: '--run needs the name of a service and its command, on one line.',
+    commandLike: "Write it like this: --run 'web=npm start'",
     openQuote: (file: string, number: number) => `Command ${number} in ${file} has a quote that is not closed.`,
     notRequest: (line: number) => `Line ${line} is not a request. Write a method and a path, such as GET /orders.`,
     notJson: (line: number) => `The body in line ${line} is not valid JSON. Put names and texts in double quotes.`,

@@ -91,8 +91,9 @@ export const help = {
     },
     new: {
       summary: 'create a first plan, a description of your services, or a CI pipeline',
-      file: 'the file to create; optional with --from and --ci',
+      file: 'the file to create; optional with --from, --run and --ci',
       from: 'draft a description of services from a compose file, a Procfile or curl commands; - reads what you paste',
+      run: "in a draft, set the command of a service, or add the service: --run 'web=npm start'",
       ci: 'create a pipeline instead of a plan',
       notes:
         '--ci github writes .github/workflows/faultline.yml, and --ci gitlab writes .gitlab-ci.yml. Both run a gate for each pull or merge request. --ci container writes a Containerfile for an image that needs neither root nor a display.',

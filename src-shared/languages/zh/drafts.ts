@@ -19,6 +19,8 @@ export const drafts: typeof en.drafts = {
     largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,
     twice: (service) => `服务 ${service} 被定义了两次。请只指定一个 compose 文件或 Procfile。`,
+    notCommand: '--run 需要服务的名称及其命令，且写在一行内。',
+    commandLike: "请这样写：--run 'web=npm start'",
     openQuote: (file, number) => `${file} 中的第 ${number} 条命令有未闭合的引号。`,
     notRequest: (line) => `第 ${line} 行不是请求。请写出方法和路径，例如 GET /orders。`,
     notJson: (line) => `第 ${line} 行的请求体不是有效的 JSON。名称和文本需要加双引号。`,

@@ -86,8 +86,9 @@ export const help: typeof en.help = {
     },
     new: {
       summary: '新建第一份计划、服务描述或 CI 流水线',
-      file: '要创建的文件；使用 --from 或 --ci 时可省略',
+      file: '要创建的文件；使用 --from、--run 或 --ci 时可省略',
       from: '根据 compose 文件、Procfile 或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
+      run: "在草稿中设置某个服务的命令，或添加该服务：--run 'web=npm start'",
       ci: '创建流水线而不是计划',
       notes:
         '--ci github 生成 .github/workflows/faultline.yml，--ci gitlab 生成 .gitlab-ci.yml，两者都会为每个 PR 或合并请求运行门禁。--ci container 生成 Containerfile，镜像不需要 root 和图形界面。',

@@ -10,6 +10,7 @@ import { formatSize } from '../../plan/reading/units'
 import type { Parts } from '../sections/parts'
 import { composeFile, servicesOfCompose } from './compose'
 import { hasCurl, requestsOfCurl } from './curl'
+import { joinServices } from './join'
 import { type KnownPart, knownPartsOf } from './known-parts'
 import { addService, linkServices, LOCAL_HOSTS, serviceName, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
@@ -59,19 +60,26 @@ export interface Draft {
   leftOut: Message[]
 }
 
-/** @throws FaultlineError `usage` if a source is none of these files */
-export function draftDescription(name: string, sources: readonly DraftSource[], parts: Parts): Draft {
+/**
+ * @param commands that the user has named, as a Procfile in the current folder
+ * @throws FaultlineError `usage` if a source is none of these files
+ */
+export function draftDescription(
+  name: string,
+  sources: readonly DraftSource[],
+  parts: Parts,
+  commands?: DraftSource,
+): Draft {
   const known = knownPartsOf(parts)
   const found = sources.map((source) => {
     const findings = findingsOf(source, known)
     if (findings) return findings
     throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
   })
-  const services = found.flatMap((one) => one.services)
-  const twice = services.find(
-    (one, index) => services.findIndex((other) => serviceName(other) === serviceName(one)) < index,
+  const services = joinServices(
+    found.flatMap((one) => one.services),
+    (commands && servicesOfProcfile(commands, known)) ?? [],
   )
-  if (twice) throw new FaultlineError('usage', problems.twice(twice.name))
   linkServices(services, known)
   const { requests, leftOut } = withinLimit({
     requests: found.flatMap((one) => one.requests),
@@ -102,9 +110,10 @@ export function draftDescription(name: string, sources: readonly DraftSource[], 
   if (requests.length === 0)
     add('requests', 'home', { to: serviceName(entrance(services)), http: 'GET /' }, [say.noRequests])
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
-  document.commentBefore = commentOf([message.drafts.header(sources.map((source) => source.name)), ...leftOut]).join(
-    '\n',
-  )
+  document.commentBefore = commentOf([
+    message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
+    ...leftOut,
+  ]).join('\n')
   const text = document.toString({ lineWidth: 0 })
   const variables = [...new Set(text.replace(/^ *#.*/gm, '').match(/(?<=\$\{env\.)\w+/g))]
   return { text, doubts, variables, leftOut }
