@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { type FailureCode, FaultlineError, errorText } from '@shared/failure'
 import { texts } from '@shared/languages'
+import { ownWords } from '@shared/languages/language'
 import { message } from '@shared/languages/message'
 import { VERSION } from '@shared/version'
 import { logError, logUncaught } from '../engine/processes/error-log'
@@ -25,7 +26,8 @@ async function main([name, ...rest]: string[]): Promise<number> {
   if (name === '--version') return print(VERSION)
   if (name === 'help' && rest.length > 0) return main([...rest, '--help'])
   if (name === '--help' || name === '-h' || name === 'help') return print(overview())
-  if (name === '--json' && rest.some((word) => word !== name)) return main([...rest, name])
+  if (name === '--json' && rest.some((word) => word !== name))
+    return main(rest.toSpliced(ownWords(rest).length, 0, name))
   const command = await commandOf([name, ...rest])
   return (await command()) ?? EXIT.held
 }
@@ -45,7 +47,7 @@ async function wantsQuickRun(): Promise<boolean> {
  * @throws FaultlineError for an unknown language
  */
 function withoutLanguage(words: string[]): string[] {
-  const at = words.findIndex((word) => word === '--lang' || word.startsWith('--lang='))
+  const at = ownWords(words).findIndex((word) => word === '--lang' || word.startsWith('--lang='))
   if (at < 0) return words
   const isApart = words[at] === '--lang'
   const wanted = isApart ? (words[at + 1] ?? '') : words[at]!.slice('--lang='.length)
@@ -106,7 +108,7 @@ const lostOutput = surviveLostReaders()
 const args = process.argv.slice(2)
 Promise.resolve(args)
   .then((words) => main(withoutLanguage(words)))
-  .catch((error: unknown) => reportFailure(error, args.includes('--json')))
+  .catch((error: unknown) => reportFailure(error, ownWords(args).includes('--json')))
   .then((code) => {
     // Exits explicitly, because a leftover handle could keep the process alive. A failed write is reported after its
     // callback.

@@ -9,15 +9,19 @@ import { visibleLines, withoutControls } from '@shared/visible'
 import { terminal } from './log-commands'
 
 export interface Output {
-  /** prints text for people: on stdout, or on stderr with `--json` */
+  /** where text for people goes: stdout, or stderr with `--json` */
+  stream: NodeJS.WriteStream
+  /** prints text for people */
   line(text: string): void
   /** prints the JSON document; does nothing without `--json` */
   document(value: unknown): void
 }
 
 export function outputOf(json: boolean): Output {
+  const stream = json ? process.stderr : process.stdout
   return {
-    line: (text) => void (json ? process.stderr : process.stdout).write(`${text}\n`),
+    stream,
+    line: (text) => void stream.write(`${text}\n`),
     document: (value) => void (json && process.stdout.write(`${JSON.stringify(value, null, 2)}\n`)),
   }
 }

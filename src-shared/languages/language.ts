@@ -26,7 +26,8 @@ export const locale = language === 'en' ? 'en-GB' : language
  * `--lang` comes first, then FAULTLINE_LANG, then the system's language. Scripts, which use `--json`, get English
  * unless they name a language.
  */
-export function ofProcess(argv: readonly string[], env: Readonly<Record<string, string | undefined>>): Language {
+export function ofProcess(words: readonly string[], env: Readonly<Record<string, string | undefined>>): Language {
+  const argv = ownWords(words)
   const named = argv
     .flatMap((word, i) => (word === '--lang' ? [argv[i + 1] ?? ''] : word.startsWith('--lang=') ? [word.slice(7)] : []))
     .at(-1)
@@ -34,4 +35,9 @@ export function ofProcess(argv: readonly string[], env: Readonly<Record<string, 
   if (argv.includes('--json')) return 'en'
   const system = env['LC_ALL'] || env['LC_MESSAGES'] || env['LANG'] || Intl.DateTimeFormat().resolvedOptions().locale
   return languageOf(env['FAULTLINE_LANG'] || system) ?? 'en'
+}
+
+/** Returns the words of a command line that can be options. Those after `--` may belong to a command of the user. */
+export function ownWords(words: readonly string[]): readonly string[] {
+  return words.includes('--') ? words.slice(0, words.indexOf('--')) : words
 }

@@ -14,6 +14,7 @@ const groups = {
   },
   write: {
     new: async () => (await import('./new')).newPlan,
+    record: async () => (await import('./record')).record,
     plan: async () => (await import('./plan')).plan,
     faults: async () => (await import('./faults')).faults,
     system: async () => (await import('./system')).system,

@@ -1,6 +1,4 @@
 import { texts } from '@shared/languages'
-import { translated } from '@shared/languages/translated'
-import { padded, widthOf } from '@shared/result/words/width'
 import { addressText } from '@shared/system/sections/addresses'
 import { type TrialStep, unusedLinksIn } from '@shared/system/trial'
 import { dataFolder } from '../../engine/processes/paths'
@@ -10,33 +8,22 @@ import { trySystem } from '../../engine/systems/described/trial/trial'
 import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
-import { oneWord, repeatable } from '../options'
+import { oneWord } from '../options'
+import { descriptionToTry, stepLines, trialOptions } from '../trial'
 import { trustedDescription, trustOption } from '../trust'
-import { takeTurn, waitOption } from '../turn'
-import type { ValueType } from '../values'
+import { takeTurn } from '../turn'
 import { form, type Verb } from '../verb'
 
 const help = texts.help.verbs.system
 const say = texts.commands.system
 
-const assignment: ValueType<[string, string]> = {
-  placeholder: 'SETTING=VALUE',
-  read: (text) => [text.split('=')[0]!, text.slice(text.indexOf('=') + 1)],
-}
-
 const trial = form({
   action: 'try',
   help: help.try,
   argument: oneWord('NAME|FILE', help.argument),
-  options: { set: repeatable(assignment, help.set), wait: waitOption, trust: trustOption },
+  options: trialOptions,
   async run({ argument: name, options, out }) {
-    const use = { nodes: [], settings: Object.fromEntries(options.set) }
-    const { description, home, settings, file, text } = await trustedDescription(
-      name,
-      options.trust,
-      use,
-      (setting) => `--set ${setting}`,
-    )
+    const { description, home, settings, file, text } = await descriptionToTry(name, options)
     using _turn = options.wait ? await takeTurn(description.name, options) : null
     const data = dataFolder()
     await sweepAll(data.root)
@@ -53,7 +40,7 @@ const trial = form({
       isAborted: () => isAborted,
       onStep: (step) => {
         steps.push(step)
-        out.line(linesOf(step))
+        out.line(stepLines(step))
       },
     })
     if (!isAborted) out.line(!ok ? say.fails : steps.every((step) => step.ok) ? say.works : say.worksInPart)
@@ -92,15 +79,3 @@ const links = form({
 })
 
 export const system: Verb = { example: 'faultline system try http-service', notes: help.notes, forms: [trial, links] }
-
-function linesOf({ step, node, request, answer, pattern, ok, warning, remedy }: TrialStep): string {
-  const labelWidth = Math.max(...Object.values(say.details).map(widthOf)) + 1
-  const detail = (label: string, text: string | null): string[] =>
-    (text?.trimEnd().split('\n') ?? []).map((line, i) => `      ${padded(i === 0 ? label : '', labelWidth)} ${line}`)
-  return [
-    `${padded(warning ? say.warning : ok ? say.ok : say.failed, 6)} ${[texts.systems.trial.steps[step], node, request].filter(Boolean).join('  ')}`,
-    ...detail(say.details.answer, answer && translated(answer)),
-    ...detail(say.details.pattern, pattern),
-    ...detail(ok ? say.details.note : say.details.fix, remedy && translated(remedy)),
-  ].join('\n')
-}

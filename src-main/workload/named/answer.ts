@@ -1,7 +1,7 @@
 /** The content of an answer to a named request. Each part is decoded only if a check asks for it. */
-import * as zlib from 'node:zlib'
 import type { FieldPath } from '@shared/system/named/request'
-import { ANSWER_CHARS_MAX, type Attempt } from '../attempt'
+import type { Attempt } from '../attempt'
+import { bodyText } from './body-text'
 import { Json, type Value } from './template'
 
 type Answered = Extract<Attempt, { kind: 'answer' }>
@@ -64,50 +64,10 @@ export class Answer {
   }
 
   private decode({ head, bytes }: NonNullable<Answered['raw']>): string {
-    let plain = bytes
-    const codings =
-      bytes.length === 0
-        ? []
-        : (head
-            .header('content-encoding')
-            ?.toLowerCase()
-            .split(/\s*,\s*/) ?? [])
-    for (const coding of codings.toReversed()) {
-      try {
-        plain = decompressed(plain, coding)
-      } catch {
-        this.problem = `the body can't be decompressed as ${coding.slice(0, 20)}`
-        return ''
-      }
-    }
-    const charset = /charset="?([\w-]+)/i.exec(head.header('content-type') ?? '')?.[1]
-    return textIn(charset, plain).replace(/^\uFEFF/, '')
-  }
-}
-
-function decompressed(bytes: Buffer, coding: string): Buffer {
-  const limit = { maxOutputLength: ANSWER_CHARS_MAX }
-  switch (coding) {
-    case 'gzip':
-    case 'x-gzip':
-      return zlib.gunzipSync(bytes, limit)
-    case 'deflate': // some servers leave out the zlib header
-      return (bytes[0]! & 0x0f) === 8 ? zlib.inflateSync(bytes, limit) : zlib.inflateRawSync(bytes, limit)
-    case 'br':
-      return zlib.brotliDecompressSync(bytes, limit)
-    case 'zstd': // from Node 22.15
-      return (Reflect.get(zlib, 'zstdDecompressSync') as typeof zlib.gunzipSync)(bytes, limit)
-    default: // such as `identity`, or the name of a charset
-      return bytes
-  }
-}
-
-function textIn(charset: string | undefined, bytes: Buffer): string {
-  if (charset === undefined || /^utf-?8$/i.test(charset)) return bytes.toString()
-  try {
-    return new TextDecoder(charset).decode(bytes)
-  } catch {
-    return bytes.toString() // an unknown charset
+    const read = bodyText(bytes, head.header('content-encoding') ?? '', head.header('content-type') ?? '')
+    if ('text' in read) return read.text
+    this.problem = `the body can't be decompressed as ${read.brokenCoding.slice(0, 20)}`
+    return ''
   }
 }
 

@@ -3,6 +3,7 @@
  * added to it.
  */
 import { checkups } from './checkups'
+import { recording } from './recording'
 import { listed } from './grammar'
 
 export const help = {
@@ -110,6 +111,7 @@ export const help = {
       argument: 'a fault to describe with its parameters, or everyday words to search for',
     },
     checkup: { summary: checkups.verb.summary },
+    record: { summary: recording.verb.summary },
     system: {
       summary: 'test the description of your own system, or hold its links',
       try: 'start the system once, and compare its answers with the description',

@@ -50,6 +50,7 @@ import { platform } from './platform'
 import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
+import { recording } from './recording'
 import { recovering } from './recovering'
 import { repeats } from './repeats'
 import { requests } from './requests'
@@ -125,6 +126,7 @@ export const texts = {
   powerCut,
   processes,
   reading,
+  recording,
   recovering,
   remedies,
   remediesAfterwards,

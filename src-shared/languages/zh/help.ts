@@ -1,6 +1,7 @@
 /** The help of the command line. */
 import type * as en from '../en/help'
 import { checkups } from './checkups'
+import { recording } from './recording'
 import { listed } from './grammar'
 
 export const help: typeof en.help = {
@@ -105,6 +106,7 @@ export const help: typeof en.help = {
       argument: '故障名称，用来查看它的参数；也可以用日常说法搜索',
     },
     checkup: { summary: checkups.verb.summary },
+    record: { summary: recording.verb.summary },
     system: {
       summary: '验证自己编写的系统描述，或保持它的链路',
       try: '启动一次系统，核对它的响应与描述是否一致',

@@ -51,6 +51,7 @@ import { platform } from './platform'
 import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
+import { recording } from './recording'
 import { recovering } from './recovering'
 import { repeats } from './repeats'
 import { requests } from './requests'
@@ -124,6 +125,7 @@ export const texts: typeof en.texts = {
   powerCut,
   processes,
   reading,
+  recording,
   recovering,
   remedies,
   remediesAfterwards,

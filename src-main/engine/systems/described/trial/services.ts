@@ -109,12 +109,9 @@ class ServicesTrial {
     try {
       await cluster.start()
       if (await this.becomesReady()) {
-        const entries = entryNodes(this.plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
         await delay(REPORTED_WITHIN_MS)
         this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
-        await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
-          this.lookForBypasses(),
-        )
+        await this.sendRequests()
         if (!this.isAborted()) await this.checkLinks()
         const nodes = cluster.nodes.map(({ id }) => id)
         for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)
@@ -210,6 +207,20 @@ class ServicesTrial {
           : { answer, remedy: say.passPort(ports[0]!) }
         this.report({ step: 'ready', node, ...problem })
       }
+  }
+
+  private async sendRequests(): Promise<void> {
+    const { cluster, options, plan } = this
+    if (options.use) {
+      const firstNodeOf = (service: string): string =>
+        plan.cluster.services.find(({ name }) => name === service)!.nodes[0]!
+      await options.use((service) => cluster.node(firstNodeOf(service)).http)
+      return this.lookForBypasses()
+    }
+    const entries = entryNodes(plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
+    await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
+      this.lookForBypasses(),
+    )
   }
 
   private async lookForBypasses(): Promise<void> {

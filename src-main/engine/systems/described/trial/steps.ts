@@ -59,6 +59,8 @@ export interface TrialOptions extends Configured {
   /** gets the end of each node's output, again and again */
   onLogs?(logs: Record<string, string>): void
   isAborted(): boolean
+  /** for services: uses them when they are ready, in place of the description's requests */
+  use?(portOf: (service: string) => number): Promise<void>
 }
 
 /** Runs a trial in a lab of its own, and passes on what the nodes print. */
