@@ -26,11 +26,21 @@ requests:
     ok: 200
     contains: a
     has: a
-    keep: { NAME6: a, NAME7: { header: a }, NAME8: { cookie: a } }
+    keep:
+      NAME6: a
+      NAME7: { header: a }
+      NAME8: { cookie: a }
+      NAME12: { location: /* }
+      NAME13: { decodedCookie: a }
+      NAME14: { cookies: all }
+      NAME15: { input: a }
+      NAME16: { meta: a }
+      NAME17: { link: /* }
+      NAME18: { following: a }
     forget: []
   NAME2: { to: NAME2, http: POST /, json: a, ok: [200], contains: [a], keep: a }
-  NAME3: { to: NAME2, http: 'POST /${a}', form: { NAME1: a, NAME2: [a] }, keep: [b], forget: a }
-  NAME4: { to: NAME2, http: 'POST /${b}', forget: [b] }
+  NAME3: { to: NAME2, http: 'POST /${a}', form: { NAME1: a, NAME2: [a] }, keep: [b], forget: a, after: NAME1 }
+  NAME4: { to: NAME2, http: 'POST /${b}', forget: [b], after: [NAME1] }
 lists: { NAME9: a.csv, NAME10: [a], NAME11: [{ NAME: a }] }
 promises: { needs: { NAME1: NAME2, NAME2: [NAME2] } }
 remedies:

@@ -6,6 +6,7 @@ import { formatDuration } from '@shared/plan/reading/units'
 import { upToText } from '@shared/plan/sections/open-rate'
 import type { Report } from '@shared/run/report'
 import { type Description, namedRequestsOf } from '@shared/system/description'
+import { isMixed } from '@shared/system/named/request'
 import { type Promises, USUAL_PROMISES } from '@shared/system/sections/promises'
 
 /** A fault outlasts what is promised by this much, or a broken promise couldn't show. */
@@ -48,7 +49,7 @@ function loadOf(description: Description | null): object[] {
   const { withinMs, waitsMs } = promisesOf(description)
   const timeouts = (ms: number) => ({ connectTimeout: formatDuration(ms), readTimeout: formatDuration(ms) })
   if (description?.client.kind === 'named') {
-    const count = namedRequestsOf(description).filter(({ isSetup }) => !isSetup).length
+    const count = namedRequestsOf(description).filter(isMixed).length
     const rate = upToText(Math.min(RATE_MAX, Math.max(RATE_MIN, count * RATE_PER_REQUEST)))
     return [{ name: USERS, rate, arrivals: 'constant', client: timeouts(Math.max(waitsMs, withinMs) + MARGIN_MS / 2) }]
   }

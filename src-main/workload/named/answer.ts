@@ -1,5 +1,7 @@
 /** The content of an answer to a named request. Each part is decoded only if a check asks for it. */
-import type { FieldPath } from '@shared/system/named/request'
+import { cookiesIn, type SetCookie, setCookieOf } from '@shared/system/named/cookies'
+import { decoded, findInPage, starredIn, wordFollowing } from '@shared/system/named/pages'
+import type { FieldPath, KeptFrom } from '@shared/system/named/request'
 import type { Attempt } from '../attempt'
 import { bodyText } from './body-text'
 import { Json, type Value } from './template'
@@ -48,19 +50,53 @@ export class Answer {
     return value && Buffer.from(value, 'latin1').toString()
   }
 
-  /** Returns the value that the answer sets last. */
-  cookie(name: string): string | undefined {
-    const line = this.attempt.raw?.head.headers('set-cookie').findLast((one) => one.startsWith(`${name}=`))
-    return (
-      line &&
-      Buffer.from(
-        line
-          .slice(name.length + 1)
-          .split(';')[0]!
-          .trim(),
-        'latin1',
-      ).toString()
+  /**
+   * Returns the value at a place outside the JSON; undefined if there is none.
+   * @param sentCookies the Cookie header of the request
+   */
+  at({ kind, name }: Extract<KeptFrom, { name: string }>, sentCookies: string): string | undefined {
+    switch (kind) {
+      case 'header':
+        return this.header(name)
+      case 'location':
+        return starredIn(this.header('location') ?? '', name)
+      case 'cookie':
+        return this.cookie(name)
+      case 'decodedCookie':
+        return decoded(this.cookie(name) ?? '')
+      case 'cookies':
+        return this.cookiesAfter(sentCookies)
+      case 'input':
+      case 'meta':
+        return findInPage(this.text, (found) => found.kind === kind && found.name === name)?.value
+      case 'link': {
+        // Without a digit, it is a link such as /orders/new.
+        const link = findInPage(this.text, (one) => one.kind === kind && /\d/.test(starredIn(one.value, name) ?? ''))
+        return link && starredIn(link.value, name)
+      }
+      case 'following':
+        return wordFollowing(this.text, name)
+    }
+  }
+
+  private get setCookies(): SetCookie[] {
+    return (this.attempt.raw?.head.headers('set-cookie') ?? []).map((line) =>
+      setCookieOf(Buffer.from(line, 'latin1').toString()),
     )
+  }
+
+  /** Returns the value that the answer sets last. */
+  private cookie(name: string): string | undefined {
+    return this.setCookies.findLast((cookie) => cookie.name === name)?.value
+  }
+
+  /** Returns the Cookie header that a browser would send next. The paths and domains of cookies don't count. */
+  private cookiesAfter(sent: string): string {
+    const jar = cookiesIn(sent)
+    for (const { name, value, isCleared } of this.setCookies)
+      if (isCleared) jar.delete(name)
+      else jar.set(name, value)
+    return [...jar].map(([name, value]) => `${name}=${value}`).join('; ')
   }
 
   private decode({ head, bytes }: NonNullable<Answered['raw']>): string {

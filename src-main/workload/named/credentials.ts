@@ -60,8 +60,12 @@ export function keepsCredentials(requests: readonly NamedRequest[]): boolean {
 function credentialNamesIn(requests: readonly NamedRequest[]): Set<string> {
   const kept = requests.flatMap(({ keep, isSetup }) =>
     Object.entries(keep).flatMap(([name, from]) => {
+      if (from.kind === 'cookies') return name
       const names = [name, sourceOf(from)]
-      const isOfLogin = (isSetup || from.kind === 'cookie') && from.kind !== 'sent' && !names.some(isOrdinary)
+      const isOfLogin =
+        (isSetup || from.kind === 'cookie' || from.kind === 'decodedCookie') &&
+        from.kind !== 'sent' &&
+        !names.some(isOrdinary)
       return names.some(isCredential) || (isOfLogin && requests.some((one) => isSentBeside(one, name))) ? name : []
     }),
   )
@@ -112,8 +116,8 @@ const unquoted = (text: string): string => (jsonOf(`"${text}"`) as string | null
 /** A service may log a credential without its scheme, and a cookie without its name and its attributes. */
 function partsOf(text: string): string[] {
   const bare = text.replace(/^(?:Bearer|Basic|Token|JWT|Api-?Key|OAuth|Bot) +/i, '')
-  const cookie = /^[\w.-]+=([^;=][^;]{7,})/.exec(bare)?.[1]
-  return cookie === undefined ? [bare] : [bare, cookie]
+  const cookies = bare.matchAll(/(?:^|; (?!(?:path|domain|expires|max-age)=))[\w.-]+=([^;=][^;]{7,})/gi)
+  return [bare, ...Array.from(cookies, ([, value]) => value!)]
 }
 
 /** `X-Api-Key`, `apiKey` and `user.api_key` all end with `api_key`. */

@@ -101,10 +101,10 @@ export class NamedLoad implements Workload<NamedCall> {
 
   end(call: NamedCall, settled: Settled, record: Pick<OperationRecord, 'status'>): SessionFate {
     const { prepared, values, cells } = call
-    const { outcome, status, kept, error } = settled as Settled & NamedVerdict
+    const { outcome, status, kept, error, isLoggedOut } = settled as Settled & NamedVerdict
     if (status !== undefined) record.status = status
     for (const cell of cells.values()) cell.users--
-    if (status === 401 && outcome !== 'ok')
+    if (isLoggedOut)
       for (const name of prepared.credentials) {
         cells.get(name)!.isGone = true
         this.gateOf(name, prepared)?.refuse()

@@ -44,7 +44,7 @@ export interface PreparedRequest {
   endpoint: Endpoint
   /** the kept values that it needs. A value comes before those that were needed to get it */
   needs: string[]
-  /** those of them that a 401 shows to have expired */
+  /** those of them that a 401 or a redirect to the login shows to have expired */
   credentials: string[]
   /** Adds the values that are not kept ones, and that the request doesn't have yet. */
   draw(values: Map<string, Value>, key: string): void
@@ -107,7 +107,8 @@ export class NamedRequests {
     })
     const hasKey = placeholders.includes('key')
     const endpoint = this.workload.services[request.to ?? UNNAMED] ?? ANY_NODE
-    const judge = new Judge(request, this.fixed, this.secrets, this.credentials)
+    const loginPaths = ordered.flatMap(({ isSetup, http }) => (isSetup && http ? http.path.split('?')[0]! : []))
+    const judge = new Judge(request, loginPaths, this.fixed, this.secrets, this.credentials)
     return {
       request,
       endpoint,
@@ -217,6 +218,7 @@ function fixedValues(placeholders: readonly string[], constants: NamedWorkload['
     const isTyped = ['number', 'boolean'].includes(typeof jsonOf(written))
     fixed.set(name, { value: isTyped ? new Json(text) : text, isOwn: true })
   }
+  fixed.set('$', { value: '$', isOwn: false })
   // The only value that is not seeded: a service that keeps its data has seen the others in an earlier run.
   return fixed.set('run', { value: `r${randomBytes(4).toString('hex')}`, isOwn: false })
 }

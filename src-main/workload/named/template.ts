@@ -57,8 +57,11 @@ export function pathTemplate(text: string, fixed: Fixed): Template {
     asPath(start(values).replace(/^(?:(?:https?:)?\/\/[^/?]*)?\/?|#.*$/gs, '')).replace(/^/, '/') + tail(values)
 }
 
-export const headerTemplate = (name: string, text: string, fixed: Fixed): Template =>
-  template(text, fixed, name.toLowerCase() === 'cookie' ? (value) => inHeader(value).replaceAll(';', '%3B') : inHeader)
+/** The value of one cookie can't add another. A placeholder that is the whole header may have several. */
+export function headerTemplate(name: string, text: string, fixed: Fixed): Template {
+  const isInCookie = name.toLowerCase() === 'cookie' && text.includes('=')
+  return template(text, fixed, isInCookie ? (value) => inHeader(value).replaceAll(';', '%3B') : inHeader)
+}
 
 /** @param contentType decides how values are encoded in a body that is written as a text */
 export function bodyTemplate(body: Body, contentType: string, fixed: Fixed): Template {

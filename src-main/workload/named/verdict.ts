@@ -1,6 +1,7 @@
 /** Decides whether the answer to a named request is good, and says in a few words why it isn't. */
 import { STATUS_CODES } from 'node:http'
 import { wrongAnswerError } from '@shared/run/figures/wrong-answer'
+import { leadsTo } from '@shared/system/named/pages'
 import { type FieldPath, type KeptFrom, type NamedRequest, pathText } from '@shared/system/named/request'
 import { literally, namesIn } from '@shared/system/texts/placeholders'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -13,6 +14,8 @@ import { type Fixed, Json, template, type Template, valueText, type Value, type 
 export interface NamedVerdict extends Verdict {
   /** of a good answer: the values for later requests */
   kept?: Values
+  /** the service doesn't accept the credentials: it has answered 401, or redirected to the login */
+  isLoggedOut?: boolean
 }
 
 const ERROR_CHARS = 80
@@ -21,6 +24,8 @@ const SEARCHED_CHARS = 4_000
 /** Beyond so many different errors of a request, only the status is recorded. */
 const ERRORS_MAX = 100
 const KEPT_CHARS_MAX = 16 * 1024
+const PLACE_WORDS: Partial<Record<KeptFrom['kind'], string>> = { decodedCookie: 'cookie', following: 'word after' }
+const IN_BODY: readonly KeptFrom['kind'][] = ['field', 'input', 'meta', 'link', 'following']
 /** Where services put their message: plain, Google's and GraphQL's errors, and RFC 9457. */
 const MESSAGE_FIELDS: FieldPath[] = [
   ['error', 'message'],
@@ -45,20 +50,24 @@ export class Judge {
   private readonly keep: { name: string; from: KeptFrom; sent: Template }[]
   private readonly errors = new Set<string>()
 
+  /** @param loginPaths those of the requests for setup */
   constructor(
     private readonly request: NamedRequest,
+    private readonly loginPaths: readonly string[],
     fixed: Fixed,
     private readonly secrets: Secrets,
     private readonly credentials: Credentials,
   ) {
     this.contains = request.contains.map((text) => ({ text, filled: template(text, fixed) }))
     this.has = request.has.map(({ path, is }) => ({ path, is, filled: template(is ?? '', fixed) }))
+    const [, cookies = ''] = Object.entries(request.http?.headers ?? {}).find(([name]) => /^cookie$/i.test(name)) ?? []
     this.keep = Object.entries(request.keep).map(([name, from]) => ({
       name,
       from,
-      sent: template(from.kind === 'sent' ? from.text : '', fixed),
+      sent: template(from.kind === 'sent' ? from.text : from.kind === 'cookies' ? cookies : '', fixed),
     }))
-    this.readsBody = this.contains.length + this.has.length > 0 || this.keep.some(({ from }) => from.kind === 'field')
+    this.readsBody =
+      this.contains.length + this.has.length > 0 || this.keep.some(({ from }) => IN_BODY.includes(from.kind))
   }
 
   verdictOf(attempt: Attempt, values: Values): NamedVerdict {
@@ -71,24 +80,28 @@ export class Judge {
       return { outcome: ofProgram.outcome === 'fail' ? 'fail' : open, isTimedOut: false, error, isRequestError: false }
     }
     const answer = new Answer(attempt)
-    if (!ofProgram && !this.request.ok.some(([from, to]) => status >= from && status <= to))
+    const { ok, redirect } = this.request
+    const location = status >= 300 && status < 400 ? (answer.header('location') ?? '') : null
+    const isMisled = redirect !== null && location !== null && !leadsTo(location, redirect)
+    if (!ofProgram && (isMisled || !ok.some(([from, to]) => status >= from && status <= to)))
       return {
         outcome: isWithoutEffect(status) ? 'fail' : open,
         isTimedOut: false,
-        error: this.limited(this.errorOfStatus(status, answer, values), String(status)),
+        error: this.limited(this.errorOfStatus(status, location, answer, values), String(status)),
         isRequestError: status < 500 && status !== 408 && status !== 429,
+        isLoggedOut: status === 401 || (location !== null && this.loginPaths.some((path) => leadsTo(location, path))),
       }
     const found = this.keptFrom(answer, values) // first, because it hides the credentials even of a wrong answer
     const kept = this.wrongContent(answer, values) ?? found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }
     const errorOf = (why: string): string => wrongAnswerError(ofProgram ? null : status, why)
     const error = this.limited(errorOf(answer.problem ?? kept), errorOf('the content is wrong'))
-    return { outcome: isWithoutEffect(status) ? 'fail' : open, isTimedOut: false, error }
+    return { outcome: isWithoutEffect(status) ? 'fail' : open, isTimedOut: false, error, isLoggedOut: status === 401 }
   }
 
-  private errorOfStatus(status: number, answer: Answer, values: Values): string {
-    const location = status >= 300 && status < 400 ? answer.header('location') : undefined
+  private errorOfStatus(status: number, location: string | null, answer: Answer, values: Values): string {
     if (location) return `${status} redirect to ${this.quoted(location.split(/[?#]/)[0]!, values)}`
+    if (location !== null && this.request.redirect !== null) return wrongAnswerError(status, 'Location is missing')
     if (status < 400) return wrongAnswerError(status, `${this.request.ok.map(statusText).join(' or ')} was expected`)
     const said = this.quoted(messageIn(answer), values).replace(new RegExp(`^${status}\\b[ :-]*`), '')
     return `${status} ${said || (STATUS_CODES[status] ?? '')}`.trim()
@@ -119,10 +132,10 @@ export class Judge {
           ? sent(values)
           : from.kind === 'field'
             ? answer.field(from.path)
-            : answer[from.kind](from.name)
-      if (value === undefined || value === null || (value === '' && from.kind !== 'sent'))
+            : answer.at(from, sent(values))
+      if (value === undefined || value === null || (value === '' && from.kind !== 'sent' && from.kind !== 'cookies'))
         return 'name' in from
-          ? `the ${from.kind} ${from.name} is missing`
+          ? `the ${PLACE_WORDS[from.kind] ?? from.kind} ${from.name} is missing`
           : lacking(answer, 'path' in from ? from.path : [])
       this.credentials.note(name, value)
       if (valueText(value).length > KEPT_CHARS_MAX) return `${name} is too long to keep`

@@ -68,7 +68,16 @@ export const keyHelp = {
     write: 'the request that writes ${value} to ${key}',
     read: 'the request that reads ${key}',
     program: 'the command of a client program, which makes the requests',
+  },
+  keep: {
     header: 'keep the value of this header',
+    location: 'keep the segment of Location at the last * of this pattern, e.g. /orders/*',
     cookie: 'keep the value of this cookie',
+    decodedCookie: 'keep the value of this cookie without its percent-encoding',
+    cookies: 'with all: keep the cookies that a browser would send next, for a Cookie header',
+    input: 'keep the value of the first input with this name in the HTML',
+    meta: 'keep the content of the first meta tag with this name in the HTML',
+    link: 'keep the id at the last * of this pattern, from the first link or form in the HTML that has one',
+    following: 'keep the word that follows this text in the body',
   },
 }

@@ -91,6 +91,7 @@ requests:
       contains: 'a text that a good answer contains',
       has: 'the JSON fields of a good answer, e.g. { status: paid }',
       keep: 'a value of the answer for later requests: with keep: id, they can use ${id}',
+      after: 'requests that have to succeed before this one is sent',
       forget: 'kept values that this request uses up',
     },
     placeholders: {

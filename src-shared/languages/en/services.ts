@@ -96,6 +96,7 @@ export const services = {
     otherHost: (port: number) => `it listens on port ${port}, but not at 127.0.0.1`,
     listenOnLoopback: 'Let it listen at 127.0.0.1. On some computers, localhost means only ::1.',
     seeOwnLog: '(it runs outside the lab: see its own log)',
+    notSentAfter: (request: string) => `It was not sent, because ${request} has not succeeded.`,
     notSent: (value: string) => `It was not sent, because no request has kept \${${value}}.`,
     serviceFails: (node: string, output: string) =>
       `Check the addresses and settings that ${node} gets. Its output ends: ${output}`,

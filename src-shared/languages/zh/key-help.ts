@@ -69,7 +69,16 @@ export const keyHelp: typeof en.keyHelp = {
     write: '把 ${value} 写入 ${key} 的请求',
     read: '读取 ${key} 的请求',
     program: '客户端程序的命令，由它发出请求',
+  },
+  keep: {
     header: '保存这个响应头的值',
+    location: '保存 Location 中对应此模式最后一个 * 的那一段，例如 /orders/*',
     cookie: '保存这个 cookie 的值',
+    decodedCookie: '保存这个 cookie 经百分号解码后的值',
+    cookies: '写 all：保存浏览器接下来会发送的所有 cookie，用于 Cookie 请求头',
+    input: '保存 HTML 中第一个同名 input 的值',
+    meta: '保存 HTML 中第一个同名 meta 标签的内容',
+    link: '在 HTML 的链接和表单中找到第一个匹配此模式的地址，保存最后一个 * 处的 id',
+    following: '保存响应体中紧跟在这段文本之后的词',
   },
 }

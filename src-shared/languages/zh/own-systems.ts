@@ -92,6 +92,7 @@ requests:
       contains: '正常响应包含的文本',
       has: '正常响应的 JSON 字段，例如 { status: paid }',
       keep: '保留响应中的值供后续请求使用：写了 keep: id 就可以用 ${id}',
+      after: '必须先成功、才会发送这个请求的那些请求',
       forget: '这个请求会用掉的保留值',
     },
     placeholders: {

@@ -87,6 +87,7 @@ export const services: typeof en.services = {
     otherHost: (port) => `它监听了端口 ${port}，但地址不是 127.0.0.1`,
     listenOnLoopback: '请让它监听 127.0.0.1。在有些机器上，localhost 只表示 ::1。',
     seeOwnLog: '（它在实验环境之外运行，请查看它自己的日志）',
+    notSentAfter: (request) => `没有发送，因为 ${request} 没有成功。`,
     notSent: (value) => `没有发送，因为没有请求保存过 \${${value}}。`,
     serviceFails: (node, output) => `请检查传给 ${node} 的地址和设置。它的输出结尾：${output}`,
     needsCredentials: (name) =>

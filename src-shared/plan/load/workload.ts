@@ -13,6 +13,8 @@ export interface WorkloadRequest {
   to: string | null
   /** such as a login: it is not in the usual mix, and is sent when another request needs it */
   isSetup?: true | undefined
+  /** its share of the usual mix; absent = 1 */
+  weight?: number | undefined
 }
 
 /** Reads and writes of keys. */

@@ -1,6 +1,7 @@
 /** Reads `load`: the client groups, their requests and their client settings. */
 import { isSeq } from 'yaml'
 import { message } from '../../languages/message'
+import { isMixed } from '../../system/named/request'
 import type { ClientPolicies, ClientSettings } from '../load/client'
 import { REGISTER, type Workload } from '../load/workload'
 import type { LoadSettings } from '../plan'
@@ -63,17 +64,21 @@ function openNamed(
 }
 
 /**
- * Reads the weights of requests. Those that are left out have none. Without `mix`, named requests have equal weights,
+ * Reads the weights of requests. Those that are left out have none. Without `mix`, named requests have their own,
  * except those for setup. Of the register's, half are puts and half are gets.
  */
 function readMix(load: PlanMap, workload: Workload): LoadSettings['mix'] {
   const names = workload.requests.map(({ name }) => name)
-  const usual =
-    workload === REGISTER ? ['put', 'get'] : workload.requests.flatMap(({ name, isSetup }) => (isSetup ? [] : name))
-  if (!load.has('mix')) return Object.fromEntries(names.map((name) => [name, usual.includes(name) ? 50 : 0]))
+  const usual = workload.requests.filter((one) =>
+    workload === REGISTER ? ['put', 'get'].includes(one.name) : isMixed(one),
+  )
+  if (!load.has('mix'))
+    return Object.fromEntries(
+      workload.requests.map((one) => [one.name, usual.includes(one) ? 50 * (one.weight ?? 1) : 0]),
+    )
   const mix = load.group('mix', mixFields(names))
   if (Object.values(mix).every((share) => share === 0) && !load.source.isBroken(load.at('mix'))) {
-    const example = `{ ${usual.map((name) => `${name}: 50`).join(', ')} }`
+    const example = `{ ${usual.map(({ name }) => `${name}: 50`).join(', ')} }`
     load.source.error(load.at('mix'), message.planSections.load.noWeight, example)
   }
   return mix

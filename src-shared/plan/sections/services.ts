@@ -40,6 +40,7 @@ const outline = z.object({
         isRead: z.boolean(),
         to: z.string().nullable(),
         isSetup: z.literal(true).optional(),
+        weight: z.int().min(0).optional(),
       }),
     )
     .max(100),
@@ -64,6 +65,7 @@ export function outlineOfSystem(description: Description): Outline {
       isRead: request.isRead,
       to: request.to,
       ...(request.isSetup && { isSetup: true as const }),
+      ...(request.weight !== 1 && { weight: request.weight }),
     })),
   }
 }

@@ -1,6 +1,7 @@
 /** Writes a first plan for a described system, which its user then adapts. */
 import { texts } from '../../languages'
 import { type Description, namedRequestsOf } from '../../system/description'
+import { isMixed } from '../../system/named/request'
 import { has } from '../capabilities'
 import { asYaml } from '../editing/edit'
 import { outlineOf } from '../parse'
@@ -44,7 +45,7 @@ export function firstPlan(
   const faults = inUse.some(({ calls }) => calls.length > 0)
     ? faultsOfDependencies(inUse)
     : faultsOfEntry(services.find(({ name }) => name === entry) ?? services[0]!)
-  const named = namedRequestsOf(description).filter(({ isSetup }) => !isSetup)
+  const named = namedRequestsOf(description).filter(isMixed)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
   const lastS = (faults.length - 1) * (FAULT_S + PAUSE_S) + FAULT_S

@@ -18,7 +18,7 @@ const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, promises, remedies }],
   [/^services\.\w+$/, { ...service, after }],
   [/^requests\.[\w-]+$/, request],
-  [/^requests\.[\w-]+\.keep\.\w+$/, { header: help.header, cookie: help.cookie }],
+  [/^requests\.[\w-]+\.keep\.\w+$/, { ...message.keyHelp.keep }],
   [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok, logs }],
   [/^client\.read$/, { ...ask, ok: help.value, absent: help.absent }],
   [/^status$/, { ...ask, leader: help.leader, follower: help.follower, term: help.term }],

@@ -1,12 +1,13 @@
-/** Reads what a named request does with its answer: `ok`, `contains`, `has` and `keep`. */
+/** Reads what a named request does with its answer: `ok`, `redirect`, `contains`, `has` and `keep`. */
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
 import { message } from '../../languages/message'
-import { described } from '../../plan/reading/field'
+import { described, text } from '../../plan/reading/field'
 import { openAnyMap, openList, type PlanMap, valuesIn } from '../../plan/reading/map'
 import { type Source, writtenText } from '../../plan/reading/source'
 import { namesIn } from '../texts/placeholders'
 import { isFreeName } from './lists'
-import type { FieldCheck, FieldPath, KeptFrom, NamedRequest } from './request'
+import { piecesOf, targetOf } from './pages'
+import { type FieldCheck, type FieldPath, KEPT_PLACES, type KeptFrom, type NamedRequest } from './request'
 import { isNull } from './sent'
 import { readRequestText, type RequestNames } from './texts'
 
@@ -34,7 +35,13 @@ export function readStatuses(map: PlanMap): NamedRequest['ok'] {
       return [Number(from), Number(to)]
     }),
   )
-  return ranges.length > 0 ? ranges : [[200, 299]]
+  return ranges.length > 0 ? ranges : [map.has('redirect') ? [300, 399] : [200, 299]]
+}
+
+export function readRedirect(map: PlanMap): string | null {
+  const written = map.readOptional('redirect', text({ help: message.requests.help.redirect, maxLength: 1_000 }))
+  if (written !== null && namesIn(written).length > 0) map.source.error(map.at('redirect'), say.placeholderInPattern)
+  return written && targetOf(written)
 }
 
 export const readContains = (map: PlanMap, names: RequestNames): string[] =>
@@ -96,11 +103,15 @@ export function readKeep(map: PlanMap, names: RequestNames, taken: readonly stri
 function readKeptFrom(keep: PlanMap, name: string, names: RequestNames): KeptFrom {
   const [path, node] = [keep.at(name), keep.node(name)]
   if (isMap(node)) {
-    const from = keep.map(name, { known: ['header', 'cookie'] })
-    const kind = from.has('cookie') ? 'cookie' : 'header'
+    const from = keep.map(name, { known: KEPT_PLACES })
+    const kind = KEPT_PLACES.find((one) => from.has(one)) ?? 'header'
     const written = writtenText(from.node(kind))?.trim()
-    if ((!written || from.keys.length > 1) && !keep.source.isBroken(path))
-      keep.source.error(path, say.headerOrCookie, '{ header: Location }', node)
+    if (!written || from.keys.length > 1) {
+      if (!keep.source.isBroken(path)) keep.source.error(path, say.onePlace(KEPT_PLACES), '{ header: Location }', node)
+    } else if (kind === 'cookies' && written !== 'all')
+      keep.source.error(path, say.allCookies, '{ cookies: all }', node)
+    else if ((kind === 'link' || kind === 'location') && !piecesOf(written).includes('*'))
+      keep.source.error(path, say.noStar, `{ ${kind}: /orders/* }`, node)
     return { kind, name: written ?? '' }
   }
   if (namesIn(writtenText(node) ?? '').length > 0) return { kind: 'sent', text: readRequestText(path, node, names) }

@@ -33,11 +33,17 @@ export interface NamedRequest {
   isIdempotent: boolean
   /** such as a login: unless `mix` names it, it is sent only when another request needs a value that it keeps */
   isSetup: boolean
+  /** its share of a load without `mix`; 0 = it is sent only if a `mix` names it */
+  weight: number
+  /** requests that have to succeed before it is sent */
+  after: string[]
   /** null = the client program makes the request. The headers include those for all requests */
   http: { method: string; path: string; headers: Record<string, string>; basicAuth: string | null } | null
   body: Body | null
   /** the good statuses, each from and to */
   ok: [number, number][]
+  /** the path to which a good answer redirects, with `*` for a segment; null = any, or none */
+  redirect: string | null
   /** texts that a good answer contains */
   contains: string[]
   has: FieldCheck[]
@@ -62,9 +68,16 @@ export interface FieldCheck {
   is: string | null
 }
 
+/** Where an answer has a value, other than in its JSON. */
+export const KEPT_PLACES = [
+  ...(['header', 'location', 'cookie', 'decodedCookie', 'cookies'] as const),
+  ...(['input', 'meta', 'link', 'following'] as const),
+]
+
 export type KeptFrom =
   | { kind: 'field'; path: FieldPath }
-  | { kind: 'header' | 'cookie'; name: string }
+  /** `name` is a pattern for `location` and `link`, a text for `following`, and `all` for `cookies` */
+  | { kind: (typeof KEPT_PLACES)[number]; name: string }
   /** a text with placeholders of the request, such as the `${uuid}` that it has sent */
   | { kind: 'sent'; text: string }
 
@@ -74,7 +87,14 @@ export type Item = string | number | boolean
 export type List = { items: (Item | Record<string, Item>)[] } | { file: string }
 
 /** Placeholders that every request can have. */
-export const BUILT_IN = ['key', 'counter', 'uuid', 'run', 'now'] as const
+export const BUILT_IN = ['key', 'counter', 'uuid', 'run', 'now', '$'] as const
+
+/** A request that others come `after` keeps an empty value under this name, and they need it like any other. */
+export const successOf = (request: string): string => `after ${request}`
+
+/** Whether a load without `mix` sends a request for its own sake. */
+export const isMixed = ({ isSetup, weight }: { isSetup?: boolean | undefined; weight?: number | undefined }): boolean =>
+  !isSetup && weight !== 0
 
 /** What the load generator gets. It reads files and secrets itself, so that neither is part of its configuration. */
 export interface NamedWorkload extends Pick<NamedClient, 'kind' | 'requests' | 'isInsecure'> {
@@ -100,7 +120,7 @@ export interface Endpoint {
 }
 
 /** Returns the names of all placeholders in a request, such as `user.email`. */
-export function placeholdersOf({ http, body, contains, has, keep }: NamedRequest): string[] {
+export function placeholdersOf({ http, body, contains, has, keep, after }: NamedRequest): string[] {
   const ofBody =
     body?.kind === 'json'
       ? body.parts.filter((_, index) => index % 2 === 1)
@@ -116,7 +136,7 @@ export function placeholdersOf({ http, body, contains, has, keep }: NamedRequest
     ...has.map(({ is }) => is),
     ...Object.values(keep).map((from) => (from.kind === 'sent' ? from.text : null)),
   ]
-  return [...new Set(texts.flatMap((text) => namesIn(text ?? '')))]
+  return [...new Set([...texts.flatMap((text) => namesIn(text ?? '')), ...after.map(successOf)])]
 }
 
 /** Returns the kept values that a request needs. */
@@ -125,7 +145,7 @@ export const keptValuesOf = (request: NamedRequest, all: readonly NamedRequest[]
 
 /**
  * Returns the requests in an order in which each can be sent: after one that keeps each value that it needs. Those that
- * wait for each other are left out.
+ * wait for each other are left out. Those with the weight 0 come as late as possible, so that others keep the values.
  */
 export function inOrderOfNeeds(requests: readonly NamedRequest[]): NamedRequest[] {
   const ordered: NamedRequest[] = []
@@ -133,7 +153,7 @@ export function inOrderOfNeeds(requests: readonly NamedRequest[]): NamedRequest[
   for (;;) {
     const next = requests.filter((one) => !ordered.includes(one) && keptValuesOf(one, requests).every(isKept))
     if (next.length === 0) return ordered
-    ordered.push(...next)
+    ordered.push(...(next.some(({ weight }) => weight > 0) ? next.filter(({ weight }) => weight > 0) : next))
   }
 }
 

@@ -1,14 +1,23 @@
 /** Reads the named requests of a description: `requests`, `lists`, and what `client` says about all of them. */
 import { isMap } from 'yaml'
 import { message } from '../../languages/message'
-import { choice, flag, text } from '../../plan/reading/field'
+import { choice, flag, integer, text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
 import { PlanMap } from '../../plan/reading/map'
+import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import type { Service } from '../description'
-import { keptNamesIn, oneOrMore, readContains, readHas, readKeep, readStatuses } from '../named/expected'
+import { keptNamesIn, oneOrMore, readContains, readHas, readKeep, readRedirect, readStatuses } from '../named/expected'
 import { namesOfLists, readLists } from '../named/lists'
-import { BUILT_IN, inOrderOfNeeds, keptValuesOf, type NamedClient, type NamedRequest } from '../named/request'
+import {
+  BUILT_IN,
+  inOrderOfNeeds,
+  isMixed,
+  keptValuesOf,
+  type NamedClient,
+  type NamedRequest,
+  successOf,
+} from '../named/request'
 import { type Common, readBody, readCommon, readLine } from '../named/sent'
 import type { RequestNames } from '../named/texts'
 import { namesIn } from '../texts/placeholders'
@@ -29,10 +38,12 @@ const { help, read: say } = message.requests
 
 const CLIENT_KEYS = ['headers', 'basicAuth', 'https', 'ca', 'insecure', 'program', 'copies', 'atOnce']
 const SENT_KEYS = ['to', 'http', 'headers', 'basicAuth', 'body', 'json', 'form']
-const REQUEST_KEYS = [...SENT_KEYS, 'ok', 'contains', 'has', 'keep', 'forget', 'read', 'idempotent', 'setup']
+const ANSWER_KEYS = ['ok', 'redirect', 'contains', 'has', 'keep', 'forget']
+const REQUEST_KEYS = [...SENT_KEYS, ...ANSWER_KEYS, 'read', 'idempotent', 'setup', 'after', 'weight']
 /** They differ between the nodes, and a request is the same for all of them. So `id` is free for a kept value. */
 const OF_NODE = ['id', 'number', 'dir', 'port']
 const REQUEST_NAME = /^[A-Za-z][\w-]{0,39}$/
+const WEIGHT = integer({ help: help.weight, min: 0, max: 1_000 })
 const READS = ['GET', 'HEAD', 'OPTIONS']
 
 interface Context {
@@ -78,10 +89,13 @@ export function readNamedRequests(
     services,
     hasProgram: program !== null,
   }
-  const requests = written.keys.map((name) => readRequest(written, name, context))
+  const requests = withSuccesses(
+    written.keys.map((name) => readRequest(written, name, context)),
+    written,
+  )
   if (!source.isBroken('requests')) checkKeptValues(written, requests)
-  if (requests.length > 0 && requests.every(({ isSetup }) => isSetup) && !source.isBroken('requests'))
-    source.error('requests', say.onlySetup)
+  if (requests.length > 0 && !requests.some(isMixed) && !source.isBroken('requests'))
+    source.error('requests', requests.every(({ isSetup }) => isSetup) ? say.onlySetup : say.noWeight)
   if (client.has('ca') && client.has('insecure')) source.error(client.at('insecure'), say.caOrInsecure)
   return {
     kind: 'named',
@@ -118,21 +132,40 @@ function readRequest(requests: PlanMap, name: string, context: Context): NamedRe
     ['PUT', 'DELETE'].includes(line?.method ?? '') ||
     Object.keys(http?.headers ?? {}).some((header) => /^(?:x-)?idempotency-key$/i.test(header))
   const isSetup = map.readOptional('setup', flag({ help: help.setup })) ?? false
-  if (isSetup && !map.has('keep')) source.error(map.at('setup'), say.setupKeepsNothing)
+  if (isSetup && map.has('weight')) source.error(map.at('weight'), say.weightOfSetup, null, map.keyNode('weight'))
   return {
     name,
     to: readService(map, context.services),
     isRead,
     isIdempotent: isRead || (map.readOptional('idempotent', flag({ help: help.idempotent })) ?? isRepeatable),
     isSetup,
+    weight: map.readOptional('weight', WEIGHT) ?? 1,
+    after: oneOrMore(map, 'after').map(({ node }) => writtenText(node) ?? ''),
     http,
     body: readBody(map, names),
     ok: readStatuses(map),
+    redirect: readRedirect(map),
     contains: readContains(map, names),
     has: readHas(map, names),
     keep,
     forget: oneOrMore(map, 'forget').map(({ node }) => writtenText(node) ?? ''),
   }
+}
+
+/** Lets each request that others come `after` keep the sign of its success. */
+function withSuccesses(requests: readonly NamedRequest[], written: PlanMap): NamedRequest[] {
+  const { source, keys } = written
+  return requests.map((request) => {
+    const { name, after, isSetup, keep } = request
+    const path = written.at(name)
+    for (const other of after.filter((one) => !keys.includes(one)))
+      source.error(`${path}.after`, say.noSuchRequest(other), nearestWord(other, keys))
+    if (requests.some((other) => other.after.includes(name)))
+      return { ...request, keep: { ...keep, [successOf(name)]: { kind: 'sent', text: '' } } }
+    if (isSetup && Object.keys(keep).length === 0 && !source.isBroken(`${path}.keep`))
+      source.error(`${path}.setup`, say.setupKeepsNothing)
+    return request
+  })
 }
 
 /** A login can't send the token that it is about to get, so it goes without the common headers that contain it. */
@@ -145,10 +178,10 @@ function withoutOwnValues({ headers, basicAuth }: Common, keep: NamedRequest['ke
 }
 
 function checkForProgram(map: PlanMap, keep: NamedRequest['keep']): void {
-  for (const key of ['headers', 'basicAuth', 'body', 'form', 'ok'].filter((one) => map.has(one)))
+  for (const key of ['headers', 'basicAuth', 'body', 'form', 'ok', 'redirect'].filter((one) => map.has(one)))
     map.source.error(map.at(key), say.onlyForHttp(key), null, map.keyNode(key))
   for (const [name, { kind }] of Object.entries(keep))
-    if (kind === 'header' || kind === 'cookie') map.source.error(`${map.at('keep')}.${name}`, say.onlyForHttp(kind))
+    if (kind !== 'field' && kind !== 'sent') map.source.error(`${map.at('keep')}.${name}`, say.onlyForHttp(kind))
 }
 
 /** Without `to`, a request goes to the server that no other one calls. Workers and steps get no requests. */
@@ -178,10 +211,15 @@ function readService(map: PlanMap, targets: readonly RequestTarget[]): string | 
 function checkKeptValues(written: PlanMap, requests: readonly NamedRequest[]): void {
   const { source } = written
   const possible = inOrderOfNeeds(requests)
+  const sent = inOrderOfNeeds(requests.filter(({ weight }) => weight > 0))
   for (const request of requests) {
     const needs = keptValuesOf(request, requests)
-    const lacking = needs.find((name) => !possible.some(({ keep }) => Object.hasOwn(keep, name)))
-    if (lacking !== undefined) source.error(written.at(request.name), say.neverKept(lacking))
+    const lackingIn = (keepers: readonly NamedRequest[]): string | undefined =>
+      needs.find((name) => !keepers.some(({ keep }) => Object.hasOwn(keep, name)))
+    const lacking = lackingIn(possible) ?? (request.weight > 0 ? lackingIn(sent) : undefined)
+    const before = request.after.find((name) => successOf(name) === lacking)
+    if (lacking !== undefined)
+      source.error(written.at(request.name), before === undefined ? say.neverKept(lacking) : say.neverAfter(before))
     for (const name of request.forget.filter((one) => !needs.includes(one)))
       source.error(`${written.at(request.name)}.forget`, say.forgetsUnused(name), needs[0] ?? null)
   }

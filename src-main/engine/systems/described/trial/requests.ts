@@ -3,7 +3,13 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
 import { UNNAMED } from '@shared/plan/topology/service-names'
-import { inOrderOfNeeds, keptValuesOf, type NamedRequest, type NamedWorkload } from '@shared/system/named/request'
+import {
+  inOrderOfNeeds,
+  keptValuesOf,
+  type NamedRequest,
+  type NamedWorkload,
+  successOf,
+} from '@shared/system/named/request'
 import { NamedSender, type SentRequest } from '../../../../workload/named/sender'
 import { ASK_EVERY_MS, type TrialSteps } from './steps'
 
@@ -14,7 +20,8 @@ const ANSWER_WITHIN_MS = 5_000
 const REPEATED_FOR_MS = 1_500
 
 /**
- * Sends each request to each replica, in an order in which it has the values that it needs.
+ * Sends each request to each replica, in an order in which it has the values that it needs. Those with the
+ * weight 0 are not sent.
  *
  * @param nodes the port on which clients reach each node
  * @returns whether all answers were good
@@ -28,14 +35,22 @@ export async function checkNamedRequests(
   let broken: Message | null = null
   const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
   const good: NamedRequest[] = []
-  const ordered = inOrderOfNeeds(workload.requests)
+  const ordered = inOrderOfNeeds(workload.requests.filter(({ weight }) => weight > 0))
+  // A request that deletes what others need comes last, unless they need what it keeps.
+  const needed = ordered.flatMap((request) => keptValuesOf(request, ordered))
+  const isLast = ({ forget, keep }: NamedRequest): boolean =>
+    forget.length > 0 && !needed.some((name) => Object.hasOwn(keep, name))
   try {
-    // A request that deletes what others need comes last.
-    for (const request of ordered.toSorted((a, b) => Number(a.forget.length > 0) - Number(b.forget.length > 0))) {
+    for (const request of ordered.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))) {
       const { name, to } = request
       const lacking = keptValuesOf(request, ordered).find((value) => !good.some(({ keep }) => value in keep))
       if (lacking !== undefined) {
-        steps.report({ step: 'request', request: name, remedy: say.notSent(lacking) })
+        const before = request.after.find((other) => successOf(other) === lacking)
+        steps.report({
+          step: 'request',
+          request: name,
+          remedy: before ? say.notSentAfter(before) : say.notSent(lacking),
+        })
         continue
       }
       const replicas = workload.services[to ?? UNNAMED]?.nodes ?? [nodes[0]!.id]

@@ -1,0 +1,22 @@
+/** Reads the headers Cookie and Set-Cookie. Values stay as they are written, since a client sends them back so. */
+import { parseCookie, parseSetCookie } from 'cookie'
+
+export interface SetCookie {
+  name: string
+  value: string
+  /** whether the server wants the client to drop it */
+  isCleared: boolean
+}
+
+const AS_WRITTEN = { decode: (value: string) => value }
+/** Servers clear a cookie with a date long ago. The clock is not asked, because a recording may be old. */
+const LONG_AGO_MS = Date.UTC(2010, 0)
+
+export const cookiesIn = (header: string): Map<string, string> =>
+  new Map(Object.entries(parseCookie(header, AS_WRITTEN)).map(([name, value = '']) => [name, value]))
+
+export function setCookieOf(header: string): SetCookie {
+  const { name, value = '', maxAge, expires } = parseSetCookie(header, AS_WRITTEN)
+  const isExpired = maxAge === undefined ? (expires?.getTime() ?? Infinity) < LONG_AGO_MS : maxAge <= 0
+  return { name, value, isCleared: isExpired || value === '' }
+}
