@@ -14,7 +14,7 @@ import { type Fixed, Json, template, type Template, valueText, type Value, type 
 export interface NamedVerdict extends Verdict {
   /** of a good answer: the values for later requests */
   kept?: Values
-  /** the service doesn't accept the credentials: it has answered 401, or redirected to the login */
+  /** the service doesn't accept the credentials: it has answered 401, redirected to the login, or refused a login */
   isLoggedOut?: boolean
 }
 
@@ -80,17 +80,20 @@ export class Judge {
       return { outcome: ofProgram.outcome === 'fail' ? 'fail' : open, isTimedOut: false, error, isRequestError: false }
     }
     const answer = new Answer(attempt)
-    const { ok, redirect } = this.request
+    const { ok, redirect, isSetup } = this.request
     const location = status >= 300 && status < 400 ? (answer.header('location') ?? '') : null
     const isMisled = redirect !== null && location !== null && !leadsTo(location, redirect)
-    if (!ofProgram && (isMisled || !ok.some(([from, to]) => status >= from && status <= to)))
+    if (!ofProgram && (isMisled || !ok.some(([from, to]) => status >= from && status <= to))) {
+      const isRequestError = status < 500 && status !== 408 && status !== 429
+      const isToLogin = location !== null && this.loginPaths.some((path) => leadsTo(location, path))
       return {
         outcome: isWithoutEffect(status) ? 'fail' : open,
         isTimedOut: false,
         error: this.limited(this.errorOfStatus(status, location, answer, values), String(status)),
-        isRequestError: status < 500 && status !== 408 && status !== 429,
-        isLoggedOut: status === 401 || (location !== null && this.loginPaths.some((path) => leadsTo(location, path))),
+        isRequestError,
+        isLoggedOut: status === 401 || isToLogin || (isSetup && isRequestError),
       }
+    }
     const found = this.keptFrom(answer, values) // first, because it hides the credentials even of a wrong answer
     const kept = this.wrongContent(answer, values) ?? found
     if (typeof kept !== 'string') return { outcome: 'ok', isTimedOut: false, kept }

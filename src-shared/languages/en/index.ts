@@ -53,6 +53,7 @@ import { reading } from './reading'
 import { recording } from './recording'
 import { recovering } from './recovering'
 import { repeats } from './repeats'
+import { recordings } from './recordings'
 import { requests } from './requests'
 import { results } from './results'
 import { scenarios } from './scenarios'
@@ -87,6 +88,7 @@ export const texts = {
   descriptions,
   doctor,
   drafts,
+  recordings,
   effects,
   events,
   evidence,

@@ -20,6 +20,8 @@ const METHODS: Record<string, string> = { head: 'HEAD', 'upload-file': 'PUT', fo
 const NOISE =
   /^(?:sec-.*|accept-(?:language|encoding)|priority|dnt|te|connection|content-length|user-agent|referer|pragma|cache-control|upgrade-insecure-requests)$/i
 
+export const isNoise = (header: string, value: string): boolean => NOISE.test(header) || value === '*/*'
+
 export const hasCurl = (text: string): boolean => START.test(text)
 
 /** @throws FaultlineError `usage` for a command that can't be read */
@@ -131,7 +133,7 @@ const urlEncoded = (field: string): string =>
  * A check against CSRF compares `Origin` with `Host`. The lab reaches a service at another port than the browser did,
  * so a request that names its own origin keeps its host.
  */
-function withOwnHost(headers: Record<string, string>, { origin, host, hostname }: URL): Record<string, string> {
+export function withOwnHost(headers: Record<string, string>, { origin, host, hostname }: URL): Record<string, string> {
   const valueOf = (wanted: string) => Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1]
   const isAtRisk = LOCAL_HOSTS.includes(hostname) && valueOf('origin') === origin && valueOf('host') === undefined
   return isAtRisk ? { ...headers, Host: host } : headers
@@ -147,7 +149,7 @@ function headersOf(options: CurlOptions): Record<string, string> {
   return Object.fromEntries(
     lines.flatMap((line) => {
       const [, name, kind = '', value] = /^([\w-]+):\s*((?:Bearer|Basic|Token) +)?(\S.*)$/is.exec(line) ?? []
-      if (name === undefined || NOISE.test(name) || value === '*/*') return []
+      if (name === undefined || isNoise(name, value!)) return []
       return [[name, kind + withoutSecret(kind === '' ? name : 'token', value!)]]
     }),
   )

@@ -14,8 +14,9 @@ import { joinServices } from './join'
 import { type KnownPart, knownPartsOf } from './known-parts'
 import { addService, linkServices, LOCAL_HOSTS, serviceName, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
+import { harReader } from './recorded/har'
 import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
-import { commentOf, namesOf, remarksOn, requestOf, withinLimit } from './writing'
+import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
 export type { DraftSource }
 
@@ -27,6 +28,7 @@ const servicesOnly = (services: DraftService[] | null): Findings | null =>
 
 /** The first one that recognizes a file, and finds something in it, reads it. */
 const READERS: readonly Reader[] = [
+  harReader,
   {
     recognizes: (text) => /^["']?services["']? *:/m.test(text) || /^\s*\{/.test(text),
     charsMax: WRITTEN_CHARS_MAX,
@@ -81,8 +83,9 @@ export function draftDescription(
     (commands && servicesOfProcfile(commands, known)) ?? [],
   )
   linkServices(services, known)
+  const kept = new Set<string>()
   const { requests, leftOut } = withinLimit({
-    requests: found.flatMap((one) => one.requests),
+    requests: found.flatMap((one) => withOwnValues(one.requests, kept)),
     leftOut: found.flatMap((one) => one.leftOut),
   })
   const targets = requests.map((request) => targetOf(request, services))
@@ -102,12 +105,12 @@ export function draftDescription(
     add(
       'requests',
       names[index]!,
-      requestOf(request, serviceName(targets[index]!)),
+      requestOf(request, serviceName(targets[index]!), names[requests.indexOf(request.after!)]),
       request.doubts,
       remarksOn(request),
     ),
   )
-  if (requests.length === 0)
+  if (lackLoad(requests))
     add('requests', 'home', { to: serviceName(entrance(services)), http: 'GET /' }, [say.noRequests])
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
   document.commentBefore = commentOf([

@@ -1,5 +1,5 @@
 /** Adds requests to the text of a description: typed ones, those of a pasted file, or recorded ones. */
-import { Document, isCollection, isMap, Scalar, visit } from 'yaml'
+import { Document, isCollection, isMap, isSeq, Scalar, visit } from 'yaml'
 import { FaultlineError } from '../../failure'
 import { texts } from '../../languages'
 import { message } from '../../languages/message'
@@ -10,7 +10,7 @@ import { readYaml } from '../../plan/reading/yaml'
 import { requestsOfTyped } from './curl'
 import { findingsOf } from './draft'
 import type { DraftRequest, FoundRequests } from './types'
-import { commentOf, namesOf, remarksOn, requestOf, withinLimit } from './writing'
+import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
 const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
@@ -45,17 +45,19 @@ export function withDrafted(
   targetOf: (request: DraftRequest) => string | null,
 ): { text: string; names: string[]; leftOut: Message[] } {
   const taken = requestNamesIn(text)
-  const { requests, leftOut } = withinLimit(found, Math.max(0, KEYS_MAX - taken.length))
+  const renamed = { ...found, requests: withOwnValues(found.requests, valueNamesIn(text)) }
+  const { requests, leftOut } = withinLimit(renamed, Math.max(0, KEYS_MAX - taken.length))
   const names = namesOf(requests, taken)
   const edits = requests.flatMap((request, index) => {
     const path = `requests.${names[index]}`
     const comment = commentOf([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
     return [
-      (now: string) => setValue(now, path, flowYaml(requestOf(request, targetOf(request)))),
+      (now: string) =>
+        setValue(now, path, flowYaml(requestOf(request, targetOf(request), names[requests.indexOf(request.after!)]))),
       (now: string) => commented(now, path, comment),
     ]
   })
-  const hasStandIn = requests.length > 0 && STAND_IN.test(text)
+  const hasStandIn = !lackLoad(requests) && STAND_IN.test(text)
   if (hasStandIn) edits.push((now) => removeValue(now, 'requests.home'))
   const edited = edits.reduce(
     (now, edit) => {
@@ -68,9 +70,18 @@ export function withDrafted(
   return { text: edited, names, leftOut }
 }
 
-function requestNamesIn(text: string): string[] {
-  const requests = readYaml(text)?.get('requests')
-  return isMap(requests) ? requests.items.map(({ key }) => String(key)) : []
+const keysOf = (node: unknown): string[] => (isMap(node) ? node.items.map(({ key }) => String(key)) : [])
+
+const requestNamesIn = (text: string): string[] => keysOf(readYaml(text)?.get('requests'))
+
+/** Returns the names of the settings, the lists and the kept values. */
+function valueNamesIn(text: string): Set<string> {
+  const document = readYaml(text)
+  const kept = requestNamesIn(text).flatMap((name) => {
+    const keep = document!.getIn(['requests', name, 'keep'])
+    return isMap(keep) ? keysOf(keep) : (isSeq(keep) ? keep.items : [keep ?? '']).map(String)
+  })
+  return new Set([...keysOf(document?.get('settings')), ...keysOf(document?.get('lists')), ...kept])
 }
 
 /** Writes a comment above the line of a request. */

@@ -53,6 +53,9 @@ export interface DraftService {
   doubts: Message[]
 }
 
+/** Where an answer has a value, as a description writes it: `order.id`, `{ header: 'Location' }`. */
+export type KeptAs = string | Record<string, string>
+
 export interface DraftRequest {
   method: string
   /** scheme, host and port of its URL */
@@ -61,17 +64,24 @@ export interface DraftRequest {
   headers: Record<string, string>
   basicAuth: string | null
   /** `json` is a text of JSON, so that numbers keep their digits */
-  body: { json: string } | { form: Record<string, string> } | { body: string } | null
+  body: { json: string } | { form: Record<string, string | string[]> } | { body: string } | null
   isInsecure: boolean
   doubts: Message[]
   /** any text, from which a valid name is made; absent = it is named by method and path */
   name?: string
   /** the good statuses, such as `201` or `3xx`; absent = 2xx */
   ok?: (number | string)[]
-  /** by the name of the placeholder, as a description writes it: `order.id`, `{ header: 'Location' }` */
-  keep?: Record<string, string | Record<string, string>>
+  /** by the name of the placeholder */
+  keep?: Record<string, KeptAs>
+  forget?: string[]
+  /** the path to which a good answer leads */
+  redirect?: string | undefined
+  /** another request of the draft, which has to succeed first */
+  after?: DraftRequest
   isSetup?: boolean
-  /** whether it stays out of the mix */
+  /** whether it changes nothing, although its method says otherwise */
+  isRead?: boolean
+  /** whether it stays out of the mix; absent = method, path and body tell */
   isDestructive?: boolean
 }
 

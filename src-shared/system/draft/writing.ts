@@ -4,6 +4,9 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { KEYS_MAX } from '../../plan/reading/map'
+import { PLACEHOLDER } from '../texts/names'
+import { looksDestructive } from './destructive'
+import { placeholderName } from './imported'
 import type { DraftRequest, FoundRequests } from './types'
 
 /** Leaves out the requests that a description has no room for. */
@@ -11,6 +14,34 @@ export function withinLimit({ requests, leftOut }: FoundRequests, room = KEYS_MA
   if (requests.length <= room) return { requests, leftOut }
   const beyond = message.drafts.leftOut.beyondLimit(requests.length - room, KEYS_MAX)
   return { requests: requests.slice(0, room), leftOut: [...leftOut, beyond] }
+}
+
+/**
+ * Renames what the requests of one source keep, where others keep a value under that name too. Otherwise a request
+ * could get the id of one user and the session of another.
+ * @param taken gets the new names
+ */
+export function withOwnValues(requests: readonly DraftRequest[], taken: Set<string>): DraftRequest[] {
+  const kept = [...new Set(requests.flatMap(({ keep = {} }) => Object.keys(keep)))]
+  const clashing = kept.filter((name) => taken.has(name))
+  for (const name of kept) taken.add(name)
+  const names = new Map(clashing.map((name) => [name, placeholderName(name, taken)]))
+  const nameOf = (name: string): string => names.get(name) ?? name
+  const renamed = <T>(value: T): T =>
+    JSON.parse(JSON.stringify(value), (_, one: unknown) =>
+      typeof one === 'string' ? one.replace(PLACEHOLDER, (_whole, name: string) => `\${${nameOf(name)}}`) : one,
+    ) as T
+  const copies = requests.map((request): DraftRequest => {
+    const { path, headers, basicAuth, body, keep = {}, forget = [] } = request
+    return {
+      ...request,
+      ...renamed({ path, headers, basicAuth, body }),
+      keep: Object.fromEntries(Object.entries(renamed(keep)).map(([name, from]) => [nameOf(name), from])),
+      forget: forget.map(nameOf),
+    }
+  })
+  for (const copy of copies) if (copy.after) copy.after = copies[requests.indexOf(copy.after)]!
+  return copies
 }
 
 /** Returns a different name for each request: its own, or its method and path, such as `post_orders`. */
@@ -36,25 +67,38 @@ function wordFor({ name = '', method, path }: DraftRequest): string {
   return own ?? `${method}_${noun}`.toLowerCase()
 }
 
-export function requestOf(request: DraftRequest, to: string | null): object {
-  const { method, path, headers, basicAuth, body, ok = [], keep = {}, isSetup, isDestructive } = request
+/** @param after the name of `request.after`, if the description has that request */
+export function requestOf(request: DraftRequest, to: string | null, after?: string): object {
+  const { method, path, headers, basicAuth, body, ok = [], keep = {}, isRead, isSetup } = request
+  const { redirect, forget = [] } = request
   const kept = Object.entries(keep)
   return {
     ...(to !== null && { to }),
+    ...(after !== undefined && { after }),
     http: `${method} ${path}`,
     ...(Object.keys(headers).length > 0 && { headers }),
     ...(basicAuth !== null && { basicAuth }),
     ...(body && 'json' in body ? { json: nodeOf(body.json) } : body),
     ...(ok.length > 0 && { ok: ok.length === 1 ? ok[0] : ok }),
+    ...(redirect !== undefined && { redirect }),
     ...(kept.length > 0 && { keep: kept.length === 1 && kept[0]![0] === kept[0]![1] ? kept[0]![0] : keep }),
+    ...(forget.length > 0 && { forget: forget.length === 1 ? forget[0] : forget }),
+    ...(isRead && { read: true }),
     ...(isSetup && { setup: true }),
-    ...(isDestructive && { weight: 0 }),
+    ...(isWithheld(request) && { weight: 0 }),
   }
 }
 
+/** Whether a request gets the weight 0. One for setup is not in the mix anyway. */
+const isWithheld = (request: DraftRequest): boolean =>
+  !request.isSetup && (request.isDestructive ?? looksDestructive(request))
+
+/** Whether a load would send nothing, so that a description needs the sample request. */
+export const lackLoad = (requests: readonly DraftRequest[]): boolean =>
+  requests.every((request) => request.isSetup || isWithheld(request))
+
 /** Returns what a comment says about a request, beside its doubts. */
-export const remarksOn = ({ isDestructive }: DraftRequest): Message[] =>
-  isDestructive ? [message.drafts.destructive] : []
+export const remarksOn = (request: DraftRequest): Message[] => (isWithheld(request) ? [message.drafts.destructive] : [])
 
 /** Returns the lines of a comment, without their `#`. */
 export function commentOf(remarks: readonly Message[], doubts: readonly Message[] = []): string[] {

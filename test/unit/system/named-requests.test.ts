@@ -1,6 +1,8 @@
 /** The reader of `requests` and `lists`: defaults, and a message with a suggestion for each mistake. */
 import { describe, expect, it } from 'vitest'
-import { parsePlan } from '@shared/plan/parse'
+import { outlineOf, parsePlan } from '@shared/plan/parse'
+import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
+import { noDescriptions } from '@shared/system/in-plan'
 import { parseDescription } from '@shared/system/parse'
 import { read } from '../workload/named-setup'
 
@@ -53,12 +55,42 @@ it.each([
   ['a: { http: /, setup: true }', 'would never be sent', null],
   ['a: { http: "/${x}", keep: x }', 'can never be sent', null],
   ['a: { http: /, forget: x }', "can't forget", null],
+  ['a: { http: /, keep: { x: { link: /orders } } }', 'needs a *', '{ link: /orders/* }'],
+  ['a: { http: /, keep: { x: { cookies: sid } } }', 'keeps all of them', '{ cookies: all }'],
+  ['a: { http: /, keep: { x: { input: a, meta: a } } }', 'name one place', null],
+  ['a: { http: /, redirect: "/a/${uuid}" }', 'Write * for a segment', null],
+  ['a: { http: /, after: a }', 'it comes after a', null],
+  ['a: { http: /, keep: x, setup: true, weight: 2 }', "can't be used together", null],
   ['a b: /', 'not a valid name', null],
 ])('%s is a mistake', (request, problem, suggestion) => {
   const { value, problems } = read(`lists: { user: [{ email: a }] }\nrequests:\n  ${request}`)
   expect(value).toBeNull()
   expect(problems.map((one) => [one.line, String(one.message)])).toEqual([[4, expect.stringContaining(problem)]])
   if (suggestion !== null) expect(problems[0]!.suggestion).toBe(suggestion)
+})
+
+it.each([
+  ['a: { http: /, weight: 0 }', 'no request would be sent'],
+  ['a: { http: /, weight: 0, keep: x }, b: "/${x}"', 'can never be sent'],
+  ['first: /, b: { http: /, after: frist }', 'there is no request "frist"'],
+])('the requests %s are a mistake', (requests, problem) => {
+  expect(read(`requests: { ${requests} }`).problems.map((one) => String(one.message))).toEqual([
+    expect.stringContaining(problem),
+  ])
+})
+
+it('weights make the mix of a plan that has none, also when only its outline is left', () => {
+  const { description } = parseDescription(`system: 1
+name: Shop
+services: { web: { run: node web.mjs } }
+requests: { view: { http: /, weight: 3 }, order: POST /, wipe: { http: DELETE /, weight: 0 } }`)
+  const start = 'faultline: 1\ntitle: t\ncluster:\n  system: ./shop.yaml\n'
+  const mixOf = (text: string) => parsePlan(text, () => ({ description })).plan!.loads[0]!.mix
+  const mix = { view: 150, order: 50, wipe: 0 }
+  expect(mixOf(start)).toEqual(mix)
+  expect(mixOf(`${start}load: { mix: { wipe: 1 } }`)).toEqual({ view: 0, order: 0, wipe: 1 })
+  const stored = `${start}  outline: ${outlineText(outlineOfSystem(description))}`
+  expect(outlineOf(stored, noDescriptions).plan.loads[0].mix).toEqual(mix)
 })
 
 describe('a plan for named requests', () => {

@@ -21,3 +21,25 @@ export interface Answer {
   /** decompressed and decoded; null = it is not text, or was not recorded */
   body: string | null
 }
+
+/** An exchange that has succeeded. */
+export interface Answered extends Omit<Exchange, 'url'> {
+  url: URL
+  answer: Answer
+}
+
+type WithHeaders = Pick<Answer, 'headers'>
+
+/** @param name in lower case */
+export const headersOf = ({ headers }: WithHeaders, name: string): string[] =>
+  headers.flatMap(([other, value]) => (other.toLowerCase() === name ? value : []))
+
+export const headerOf = (message: WithHeaders, name: string): string | undefined => headersOf(message, name)[0]
+
+/** Returns the content type without its parameters. */
+export const typeOf = (message: WithHeaders): string =>
+  (headerOf(message, 'content-type') ?? '').split(';')[0]!.trim().toLowerCase()
+
+export const isPage = (answer: Answer): boolean => typeOf(answer).includes('html')
+
+export const locationOf = (answer: Answer): string | undefined => headerOf(answer, 'location')

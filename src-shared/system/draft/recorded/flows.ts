@@ -1,0 +1,168 @@
+/**
+ * Makes one request of the repeats of a route, and connects the requests by the values that they keep and need.
+ *
+ * A request only needs values of requests that were recorded before it, so no two can wait for each other.
+ */
+import type { KeptAs } from '../types'
+import type { Field } from './sent'
+import { placeOf, type Source, type Step } from './trace'
+
+/** A request of the draft. */
+export interface Flow {
+  step: Step
+  /** by the place of the value */
+  keeps: Map<string, Kept>
+  needs: Map<Field | 'cookies', Kept>
+  /** the request that creates what this one lists */
+  after: Flow | null
+}
+
+export interface Kept extends Pick<Source, 'name' | 'kind' | 'nouns' | 'isNumber' | 'hasScheme'> {
+  from: KeptAs
+  by: Flow
+}
+
+const COOKIES = { cookies: 'all' }
+
+/** @returns the requests in the order of the recording, and the number of routes beyond `routesMax` */
+export function flowsOf(steps: readonly Step[], routesMax: number): { flows: Flow[]; beyond: number } {
+  const routes = [...Map.groupBy(steps, ({ route }) => route).values()]
+  const chosen = routes
+    .slice(0, routesMax)
+    .map((same) => same.reduce((best, one) => (flawsOf(one) < flawsOf(best) ? one : best)))
+  const all = new Connections(steps, chosen).flows
+  const split = all.flatMap((flow) => [flow, ...afterCreation(flow, all)])
+  // A repeat that keeps something does the work of the chosen one too.
+  const keeping = new Set(
+    split.filter(({ keeps }) => keeps.size > 0).map(({ step }) => `${step.route} ${step.session}`),
+  )
+  const needed = new Set(split.map(({ after }) => after))
+  const flows = split.filter(
+    (flow) => flow.keeps.size > 0 || needed.has(flow) || !keeping.has(`${flow.step.route} ${flow.step.session}`),
+  )
+  return { flows: flows.toSorted((a, b) => a.step.index - b.step.index), beyond: routes.length - chosen.length }
+}
+
+/** Ranks the repeats of a route. The best one has the ids of what the recording has created, and a user who is logged in. */
+function flawsOf({ origins, role, exchange, session }: Step): number {
+  const all = [...origins.values()]
+  const unknown = all.filter(({ kind }) => kind === 'fixed' || kind === 'lost' || kind === 'secret').length
+  const isListed = all.some((origin) => origin.kind === 'kept' && origin.source.kind === 'listed')
+  const isRedirected = role === 'read' && exchange.answer.status >= 300 && exchange.answer.status !== 304
+  return 8 * unknown + 4 * Number(isRedirected) + 2 * Number(isListed) + Number(session === '')
+}
+
+class Connections {
+  /** It grows while it is read: a request can need a value that the chosen repeat of a route doesn't have. */
+  readonly flows: Flow[] = []
+  private readonly byStep = new Map<Step, Flow>()
+  private readonly chosen: Map<string, Step>
+  /** by route, session and place: the first request whose answer has a value there */
+  private readonly firsts = new Map<string, Step>()
+
+  constructor(steps: readonly Step[], chosen: readonly Step[]) {
+    this.chosen = new Map(chosen.map((step) => [step.route, step]))
+    for (const step of steps.toReversed())
+      for (const place of [...step.places, '']) this.firsts.set(keyOf(step, place), step)
+    for (const step of chosen) this.flowOf(step)
+    for (const flow of this.flows) this.connect(flow)
+  }
+
+  private flowOf(step: Step): Flow {
+    const flow = this.byStep.get(step) ?? { step, keeps: new Map(), needs: new Map(), after: null }
+    if (!this.byStep.has(step)) this.flows.push(flow)
+    this.byStep.set(step, flow)
+    return flow
+  }
+
+  private connect({ step, needs }: Flow): void {
+    const values = new Map<Kept, string>()
+    for (const [field, origin] of step.origins) {
+      if (origin.kind !== 'kept') continue
+      const { source } = origin
+      const usual = keptBy(this.keeperFor(step, source.step, source.kind === 'listed' ? '' : placeOf(source)), source)
+      // A transfer between two accounts needs two requests that create one.
+      const kept =
+        (values.get(usual) ?? source.value) === source.value ? usual : keptBy(this.flowOf(source.step), source)
+      values.set(kept, source.value)
+      needs.set(field, kept)
+    }
+    if (!step.hasCookies) return
+    // A token is valid only with the cookies of the page that had it.
+    const pages = [...needs.values()]
+      .filter(({ kind, by }) => kind === 'token' && by.step.role !== 'signUp')
+      .map(({ by }) => by)
+    const login = typeof step.cookiesOf === 'object' && step.cookiesOf ? [this.keeperFor(step, step.cookiesOf, '')] : []
+    const [last] = [...pages, ...login].toSorted((a, b) => b.step.index - a.step.index)
+    if (!last) return
+    const name = last.step.role === 'login' || last.step.role === 'signUp' ? 'session' : 'cookies'
+    needs.set('cookies', keptBy(last, { from: COOKIES, name, kind: 'token', nouns: [] }))
+  }
+
+  /** @param place '' = any repeat in the same session will do */
+  private keeperFor(needing: Step, recorded: Step, place: string): Flow {
+    const chosen = this.chosen.get(recorded.route)
+    const fits =
+      chosen &&
+      chosen.index < needing.index &&
+      chosen.session === recorded.session &&
+      (place === '' || chosen.places.has(place))
+    return this.flowOf(
+      fits ? chosen : (this.firsts.get(keyOf(recorded, place)) ?? this.firsts.get(keyOf(recorded, ''))!),
+    )
+  }
+}
+
+const keyOf = ({ route, session }: Step, place: string): string => `${route}\n${session}\n${place}`
+
+function keptBy(flow: Flow, offer: Omit<Kept, 'by'>): Kept {
+  const place = JSON.stringify(offer.from)
+  if (!flow.keeps.has(place)) flow.keeps.set(place, { ...offer, by: flow })
+  return flow.keeps.get(place)!
+}
+
+/**
+ * Lets a request that keeps an id from a list come after one that creates a row, since a run begins without any.
+ * @returns a second request that keeps the id, if the creation needs the list first, as when its form is on that page
+ */
+function afterCreation(flow: Flow, all: readonly Flow[]): Flow[] {
+  const listed = [...flow.keeps].filter(([, { kind }]) => kind === 'listed')
+  if (listed.length === 0) return []
+  const ids = listed.map(([, kept]) => kept)
+  const candidates = all.filter(
+    (one) =>
+      one.step.role !== 'read' &&
+      one.step.role !== 'login' &&
+      !one.step.isDestructive &&
+      !dependsOn(one, (kept) => ids.includes(kept)),
+  )
+  const isOfList = ({ step }: Flow): boolean => ids.some(({ nouns }) => nouns.includes(step.noun))
+  const creations = candidates.filter(({ step }) => step.role !== 'write')
+  const creation =
+    creations.find(isOfList) ??
+    candidates.find(isOfList) ??
+    creations.findLast(({ step }) => step.role === 'creation' && step.index < flow.step.index)
+  if (!creation) return []
+  const isNeededFirst = dependsOn(creation, ({ by }) => by === flow, flow)
+  const lister: Flow = isNeededFirst ? { ...flow, keeps: new Map(listed) } : flow
+  lister.after = creation
+  if (!isNeededFirst) return []
+  for (const [place, kept] of listed) {
+    flow.keeps.delete(place)
+    kept.by = lister
+  }
+  return [lister]
+}
+
+/** Whether a request, or one that has to be sent before it, needs a certain value, or is a certain request. */
+function dependsOn(flow: Flow, isMeant: (kept: Kept) => boolean, meant?: Flow): boolean {
+  const before = new Set([flow])
+  for (const { needs, after } of before) {
+    if (after) before.add(after)
+    for (const kept of needs.values()) {
+      if (isMeant(kept)) return true
+      before.add(kept.by)
+    }
+  }
+  return meant !== undefined && before.has(meant)
+}
