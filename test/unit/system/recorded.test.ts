@@ -256,10 +256,7 @@ describe('what a recording has sent', () => {
       }),
     )
     const service = await serviceOf()
-    const send = usersOf(
-      workloadOf(`requests: ${JSON.stringify(requests)}`.replaceAll('"api"', '"web"')),
-      [service],
-    )
+    const send = usersOf(workloadOf(`requests: ${JSON.stringify(requests)}`.replaceAll('"api"', '"web"')), [service])
     for (const name of Object.keys(requests)) await send(name)
     const [a, b, c] = service.calls
     expect([a.url, JSON.parse(a.body)]).toEqual(['/a?q=%24%7Bx%7D%20y&all', json])

@@ -34,6 +34,7 @@ export const harReader: Reader = {
     if (parsed === null) throw new FaultlineError('usage', problems.notJson(name))
     const { data, error } = harFile.safeParse(parsed)
     if (error) throw new FaultlineError('usage', problems.notHar(name, z.core.toDotPath(error.issues[0]!.path)))
+    // oxlint-disable-next-line no-restricted-globals -- it reads the time of the file, not the clock
     const startOf = ({ startedDateTime = '' }): number => Date.parse(startedDateTime) || 0
     const exchanges = data.log.entries.toSorted((a, b) => startOf(a) - startOf(b)).map(exchangeOf)
     const hasSensitive = (headers: HeaderList = []): boolean => headers.some(([header]) => SENSITIVE.test(header))
