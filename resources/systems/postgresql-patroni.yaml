@@ -6,6 +6,8 @@ ports: [pg, rest, etcd, etcdPeer]
 programs:
   patroni: "On Debian and Ubuntu: apt install postgresql patroni. On macOS: brew install postgresql@17, and pip install 'patroni[etcd3,psycopg2-binary]'"
   etcd: "On Debian and Ubuntu: apt install etcd-server. On macOS: brew install etcd"
+  psql: { for: [.sql, .sh], get: "It comes with PostgreSQL's server." }
+  pg_restore: { for: [.dump], get: "It comes with PostgreSQL's server." }
 settings:
   ttl: 30s                        # how long the lock of a silent primary lasts; at least 20s
   loopWait: 10s
@@ -16,7 +18,10 @@ rules:
 values:
   members: { all: "${id}=http://${etcdPeer.public}" }
   user: app                       # for services: it may do everything, and needs no password
+  password: faultline
   database: app
+  pgPorts: { all: "${pg.port}" }
+  pgHosts: { all: 127.0.0.1 }
   stores: { all: "${etcd.public}" }
 env:
   ETCD_ENABLE_V2: true            # see start.sh. As a flag, etcd 3.6 would refuse it
@@ -78,12 +83,15 @@ readyWithin: 120s
 ready:                            # both replicas have copied the database, and stream
   - { port: rest, http: GET /cluster, ok: '("role": "(sync_standby|replica)", "state": "(running|streaming)".*){2}' }
 status: { port: rest, http: GET /patroni, leader: '"state": "running".*"role": "(master|primary)"', follower: '"role"', term: '"timeline": (\d+)' }
+loaders:
+  .sql: &load sh "${home}/parts/postgresql-seed.sh" ${pgHosts} ${pgPorts} ${user} ${database} ${file}
+  .sh: *load
+  .dump: *load
 knownAs: { names: [patroni] }
 offers:                           # for services that use it
-  url: postgresql://${user}:faultline@${address}/${database}
-  password: faultline
+  url: postgresql://${user}:${password}@${address}/${database}
   servers: { all: "${pg}" }
-  multiHostUrl: postgresql://${user}:faultline@${servers}/${database}?target_session_attrs=read-write
+  multiHostUrl: postgresql://${user}:${password}@${servers}/${database}?target_session_attrs=read-write
 client:                           # in Patroni's own Python, which has a driver for PostgreSQL
   port: pg
   program: sh -c 'exec $(sed -n "1s/^#!//p" "$(command -v patroni)") "$0"' ${home}/postgresql-client.py

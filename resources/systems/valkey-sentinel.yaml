@@ -6,6 +6,7 @@ ports: [data, sentinel]
 programs:                         # or: a program that takes the same arguments
   valkey-server: { or: redis-server, get: "On Debian and Ubuntu: apt install redis-server redis-sentinel. On macOS: brew install valkey. Elsewhere: micromamba create -n valkey -c conda-forge valkey-server, then add the bin folder of that environment to PATH." }
   valkey-sentinel: { or: redis-sentinel, get: "On Debian and Ubuntu: apt install redis-sentinel. Elsewhere, it comes with valkey-server." }
+  valkey-cli: { or: redis-cli, for: [.redis, .txt], get: "On Debian and Ubuntu: apt install redis-tools. Elsewhere, it comes with the server." }
 settings:
   downAfter: 5s                   # a primary that is silent for so long is replaced
   failoverTimeout: 5s
@@ -51,6 +52,9 @@ status:                           # the server itself: it takes writes until Sen
   send: "INFO replication\r\n"
   leader: 'role:master\r'
   follower: 'role:slave\r'
+loaders:
+  .redis: &load sh "${home}/parts/valkey-seed.sh" ${data.port} ${file}
+  .txt: *load
 knownAs: { names: [sentinel, redis-sentinel] }
 offers:                           # for services that use it
   url: redis://${address}

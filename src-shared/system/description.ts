@@ -37,6 +37,10 @@ export interface Description {
   children: string[]
   readyWithinMs: number
   ready: ReadyCheck[]
+  /** the command that runs after each start, when a node has passed `ready`; null = there is none */
+  setup: string | null
+  /** by the ending of a seed file: the command that loads it */
+  loaders: Record<string, string>
   /** null = no node leads */
   status: Status | null
   /** names in `run` of the processes that refuse to run as root */
@@ -79,8 +83,8 @@ export interface Service {
   port: number | null
   /** where the commands of an application run, relative to the description */
   cwd: string
-  /** `settings` are as written, and may name those of the whole description */
-  part: { name: string; home: string; settings: Record<string, string> } | null
+  /** `settings` are as written, and may name those of the whole description. `seed` has paths relative to it */
+  part: { name: string; home: string; settings: Record<string, string>; seed: string[] } | null
   description: Description
 }
 
@@ -106,6 +110,8 @@ export interface Program {
   or: string | null
   /** by setting: the first version that takes another value than the default, such as `2.10` */
   since: Record<string, string>
+  /** endings of seed files, if only their loaders need it; empty = it is always needed */
+  for: string[]
 }
 
 /** A text for each node: its own one, or `others`. Null = this node has none. */

@@ -24,6 +24,7 @@ import type { Parts } from './sections/parts'
 import { readPromises, readRemedies, USUAL_PROMISES } from './sections/promises'
 import { readClient, readReady, readStatus } from './sections/requests'
 import { readRules } from './sections/rules'
+import { readPreparation } from './sections/seed'
 import { MAIN_PORT, readServices } from './sections/services'
 import { needsNoPort } from './sections/workers'
 import { knownNames } from './texts/placeholders'
@@ -32,7 +33,7 @@ import { type Names, readCommand } from './texts/texts'
 /** With `services`, each service has its own. */
 const OF_NODES = [
   ...['nodes', 'support', 'ports', 'values', 'env', 'files', 'run', 'children', 'unprivileged'],
-  ...['ready', 'status', 'offers', 'knownAs'],
+  ...['ready', 'status', 'offers', 'knownAs', 'setup', 'loaders'],
 ]
 
 const FORMAT: Format = {
@@ -98,6 +99,8 @@ function readCommon(root: PlanMap, ports: string[]): Description {
     children: [],
     readyWithinMs: root.readOr('readyWithin', fields.readyWithin),
     ready: [],
+    setup: null,
+    loaders: {},
     status: null,
     unprivileged: [],
     offers: {},
@@ -136,6 +139,7 @@ function readCluster(root: PlanMap): Description {
     run,
     children: readChildren(root, run),
     ready: readReady(root, names, ports),
+    ...readPreparation(root, names),
     status: readStatus(root, names, ports),
     unprivileged,
     offers: readValues(root, { ...names, known: [...names.known, 'address'] }, 'offers'),

@@ -13,7 +13,8 @@ services:
     ready: &ready { port: NAME, http: GET /, headers: { NAME: a }, body: a, ok: a, logs: a }
     after: NAME4
   NAME3: { run: a, after: [NAME4], ports: [NAME], replicas: '${NAME1}', env: [A=a], ready: [{ send: a, ok: a }, { http: GET / }] }
-  NAME4: { use: postgresql, settings: {}, user: a, database: a }
+  NAME4: { use: postgresql, settings: {}, user: a, database: a, password: a, seed: a }
+  NAME6: { use: postgresql, seed: [a] }
   NAME5: { at: '127.0.0.1:1', calls: { NAME4: 2 }, stop: a, start: a, ready: GET / }
 client: { headers: { NAME: a }, basicAuth: a }
 requests:
@@ -53,13 +54,15 @@ support: [NAME2]
 ports: [NAME]
 settings: { NAME3: 1, NAME4: [a, b] }
 rules: [nodes >= 1, { is: nodes >= 1, because: a }]
-programs: { NAME1: a, NAME2: { get: a, since: { NAME3: 1 } } }
+programs: { NAME1: a, NAME2: { get: a, since: { NAME3: 1 }, for: [.a] } }
 values: { NAME5: a, NAME6: { NAME1: a, else: a }, NAME7: { all: a, join: a }, NAME8: { others: a } }
 offers: { NAME9: a, NAME10: { NAME1: a, else: a }, NAME11: { all: a, join: a }, NAME12: { others: a } }
-knownAs: { names: [a], images: [a], programs: [a], schemes: [a], user: [a], database: [a], port: 1, service: a }
+knownAs: { names: [a], images: [a], programs: [a], schemes: [a], user: [a], database: [a], password: [a], port: 1, service: a }
 env: &byNode { NAME1: a, NAME2: { NAME1: a, else: a } }
 files: *byNode
 run: *byNode
+setup: a
+loaders: { NAME: a }
 children: [a]
 unprivileged: [NAME1]
 ready: { port: NAME, http: GET /, headers: { NAME: a }, body: a, ok: a }

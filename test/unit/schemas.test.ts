@@ -126,7 +126,7 @@ describe('the schema of descriptions', () => {
   it.each([
     ['a misspelt section', system('run: a', 'GET /', 'setings: {}'), 'setings'],
     ['a key of a compose file', system('run: a, depends_on: [db]'), 'depends_on'],
-    ['an unknown part', system('use: mysql'), '/services/web/use'],
+    ['an unknown part', system('use: oracle'), '/services/web/use'],
     ['a misspelt key of a request', system('run: a', '{ http: GET /, header: { A: b } }'), '"header"'],
     ['a word for a flag', system('run: a', 'GET /', 'promises: { keepsWrites: maybe }'), 'boolean'],
     ['a missing name', system('run: a').replace('name: S\n', ''), "required property 'name'"],

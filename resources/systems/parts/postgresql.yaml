@@ -6,11 +6,14 @@ ports: [pg]
 programs:
   postgres: "On Debian and Ubuntu: apt install postgresql. On macOS: brew install postgresql@17. Elsewhere: micromamba create -n postgresql -c conda-forge postgresql, then add the bin folder of that environment to PATH."
   initdb: "It comes with PostgreSQL's server."
+  psql: { for: [.sql, .sh], get: "It comes with PostgreSQL's server." }
+  pg_restore: { for: [.dump], get: "It comes with PostgreSQL's server." }
 settings:
   maxConnections: 100
   fsync: true
 values:
   user: app
+  password: faultline             # any other one works too
   database: app
 files:
   start.sh: |
@@ -30,9 +33,12 @@ run:
 unprivileged: [postgres]
 ready:                            # a login of the user x. A server that is still starting refuses it with the code 57P03
   - { send: "\0\0\0\x10\0\x03\0\0user\0x\0\0", ok: '^R' }
+loaders:
+  .sql: &load sh "${home}/postgresql-seed.sh" 127.0.0.1 ${pg.port} ${user} ${database} ${file}
+  .sh: *load
+  .dump: *load
 offers:
-  url: postgresql://${user}:faultline@${address}/${database}
-  password: faultline
+  url: postgresql://${user}:${password}@${address}/${database}
 knownAs:                          # in the files of other tools
   names: [postgres, pg]
   images: [postgres, postgresql]

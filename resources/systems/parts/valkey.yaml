@@ -5,6 +5,7 @@ nodes: 1
 ports: [data]
 programs:                         # or: a program that takes the same arguments
   valkey-server: { or: redis-server, get: "On Debian and Ubuntu: apt install redis-server. On macOS: brew install valkey. Elsewhere: micromamba create -n valkey -c conda-forge valkey-server, then add the bin folder of that environment to PATH." }
+  valkey-cli: { or: redis-cli, for: [.redis, .txt], get: "On Debian and Ubuntu: apt install redis-tools. Elsewhere, it comes with the server." }
 settings:
   persistent: [no, yes]           # no: a restart empties it, as it does a cache
   maxMemory: 256MiB
@@ -21,6 +22,9 @@ run:
   valkey: valkey-server valkey.conf
 ready:
   - { send: "PING\r\n", ok: '^\+PONG' }
+loaders:
+  .redis: &load sh "${home}/valkey-seed.sh" ${data.port} ${file}
+  .txt: *load
 offers:
   url: redis://${address}
 knownAs:                          # in the files of other tools

@@ -39,6 +39,7 @@ import { node } from './node'
 import { numbers } from './numbers'
 import { ownSystems } from './own-systems'
 import { output } from './output'
+import { parts } from './parts'
 import { pasting } from './pasting'
 import { planChecks } from './plan-checks'
 import { planFields } from './plan-fields'
@@ -116,6 +117,7 @@ export const texts = {
   node,
   numbers,
   output,
+  parts,
   ownSystems,
   pasting,
   planChecks,

@@ -38,6 +38,7 @@ export const keyHelp = {
     schemes: 'schemes of its URLs; postgres* stands for all that begin with postgres',
     user: 'variables of its image that name the user; the first one that is set counts',
     database: 'variables of its image that name the database; the first one that is set counts',
+    password: 'variables of its image that have the password; the first one that is set counts',
     port: 'the port on which it usually listens',
     service: 'the name of the service, where a file has only its URL',
   },

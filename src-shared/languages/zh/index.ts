@@ -40,6 +40,7 @@ import { node } from './node'
 import { numbers } from './numbers'
 import { ownSystems } from './own-systems'
 import { output } from './output'
+import { parts } from './parts'
 import { pasting } from './pasting'
 import { planChecks } from './plan-checks'
 import { planFields } from './plan-fields'
@@ -115,6 +116,7 @@ export const texts: typeof en.texts = {
   node,
   numbers,
   output,
+  parts,
   ownSystems,
   pasting,
   planChecks,

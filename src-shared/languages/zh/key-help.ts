@@ -39,6 +39,7 @@ export const keyHelp: typeof en.keyHelp = {
     schemes: '其 URL 的协议名；postgres* 表示所有以 postgres 开头的协议名',
     user: '其镜像中指定用户的变量；以第一个已设置的为准',
     database: '其镜像中指定数据库的变量；以第一个已设置的为准',
+    password: '其镜像中保存密码的变量；以第一个已设置的为准',
     port: '它通常监听的端口',
     service: '文件中只有其 URL 时，服务所用的名称',
   },

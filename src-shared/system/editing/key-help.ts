@@ -9,14 +9,15 @@ const { nodes, port, because } = message.descriptions.help
 const { after, logs } = message.workers.description
 const help = message.keyHelp.description
 
+const { setup, loaders, seed, password, neededFor } = message.parts.help
 const { http, headers, body, basicAuth } = request
 const ask = { port, http, headers, body, send: help.send }
 const { children, unprivileged, offers, knownAs, promises, remedies, write, read, elsewhere, program } = help
 
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
-  [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, promises, remedies }],
-  [/^services\.\w+$/, { ...service, after }],
+  [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, setup, loaders, promises, remedies }],
+  [/^services\.\w+$/, { ...service, after, password, seed }],
   [/^requests\.[\w-]+$/, request],
   [/^requests\.[\w-]+\.keep\.\w+$/, { ...message.keyHelp.keep }],
   [/^(services\.\w+\.)?ready$|^client\.write$/, { ...ask, ok: help.ok, logs }],
@@ -24,7 +25,7 @@ const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^status$/, { ...ask, leader: help.leader, follower: help.follower, term: help.term }],
   [/^client$/, { write, read, elsewhere, program, headers, basicAuth }],
   [/^rules$/, { is: help.rule, because }],
-  [/^programs\.[^.]+$/, { since: help.since }],
+  [/^programs\.[^.]+$/, { since: help.since, for: neededFor }],
   [/^(env|files|run)\./, { else: help.otherNodes }],
   [/^(values|offers)\./, { else: help.otherNodes, all: help.all, others: help.others, join: help.join }],
   [/^knownAs$/, { ...message.keyHelp.knownAs }],

@@ -5,10 +5,10 @@ import type { PlanMap } from '../../plan/reading/map'
 
 const help = message.keyHelp.knownAs
 
-/** The values of a part that a service can choose, and that its callers can name. */
+/** The names in an account of a part. Its password is a secret. */
 export const ACCOUNT = ['user', 'database'] as const
 
-const LISTS = ['names', 'images', 'programs', 'schemes', ...ACCOUNT] as const
+const LISTS = ['names', 'images', 'programs', 'schemes', ...ACCOUNT, 'password'] as const
 
 /** The lists are explained in `languages/en/key-help.ts`. */
 export type KnownAs = Record<(typeof LISTS)[number], string[]> & {

@@ -100,10 +100,11 @@ export function readPrograms(root: PlanMap, settings: Description['settings']): 
   const or = text({ help: message.descriptions.help.or, maxLength: 100 })
   return Object.fromEntries(
     (map?.keys ?? []).map((name) => {
-      if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null, since: {} }]
-      const program = map!.map(name, { known: ['get', 'or', 'since'] })
+      if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null, since: {}, for: [] }]
+      const program = map!.map(name, { known: ['get', 'or', 'since', 'for'] })
       const since = readVersions(program.map('since', { known: Object.keys(settings) }), Object.keys(settings))
-      return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or), since }]
+      const endings = program.items('for').map(({ node }) => writtenText(node) ?? '')
+      return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or), since, for: endings }]
     }),
   )
 }

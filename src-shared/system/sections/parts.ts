@@ -3,11 +3,12 @@ import { message } from '../../languages/message'
 import { choice, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { replicaIds } from '../../plan/topology/services'
-import { type ByNode, type Description, forAll, type Service, serviceOfNodes } from '../description'
+import { type ByNode, type Description, type Service, serviceOfNodes } from '../description'
 import { fill, knownNames } from '../texts/placeholders'
 import { readText } from '../texts/texts'
-import { ACCOUNT } from './known-as'
+import { readAccount } from './accounts'
 import { brokenRules } from './rules'
+import { readSeed } from './seed'
 import { readSetting, type SettingTexts, settingText, valuesOf } from './settings'
 
 const say = message.services.description
@@ -21,30 +22,23 @@ export interface Part {
 /** Returns all parts by name; null = its file has an error. It is called only where a part is needed. */
 export type Parts = () => Readonly<Record<string, Part | null>>
 
-const account = text({
-  help: say.help.account,
-  maxLength: 60,
-  pattern: /^[A-Za-z_][\w-]*$/,
-  like: say.help.accountLike,
-})
-
 /** Returns null after reporting a problem. */
 export function readPart(name: string, map: PlanMap, whole: Description, parts: Parts): Service | null {
   const found = findPart(map, parts)
   if (!found) return null
   const [partName, part] = found
   const description = renamed(part.description, name)
-  for (const key of ACCOUNT.filter((one) => map.has(one))) {
-    if (!Object.hasOwn(description.values, key)) map.source.error(map.at(key), say.notOfPart(key, partName))
-    description.values[key] = { kind: 'by-node', ...forAll(map.read(key, account) ?? '') }
-  }
+  readAccount(map, partName, description)
   const given = map.map('settings', { known: Object.keys(description.settings) })
   const known = knownNames({ ports: [], settings: whole.settings, values: {} }).filter((word) =>
     Object.hasOwn(whole.settings, word.split('.')[0]!),
   )
   const names = { source: map.source, nodes: [], known }
   const settings = Object.fromEntries(given.keys.map((key) => [key, readText(given.at(key), given.node(key), names)]))
-  const service: Service = { ...serviceOfNodes(name, description), part: { name: partName, home: part.home, settings } }
+  const service: Service = {
+    ...serviceOfNodes(name, description),
+    part: { name: partName, home: part.home, settings, seed: readSeed(map, partName, description) },
+  }
   if (!map.source.isBroken(given.path))
     for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
       map.source.error(key === null ? given.path : given.at(key), problem, suggestion)

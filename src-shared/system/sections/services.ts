@@ -4,7 +4,7 @@ import { message } from '../../languages/message'
 import { choice, described, integer, text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
 import { openMap, type PlanMap, valuesIn } from '../../plan/reading/map'
-import { anyOf, nearestWord } from '../../plan/reading/nearest'
+import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import { reservedNames } from '../../plan/targets/targets'
 import { replicaIds, REPLICAS_MAX } from '../../plan/topology/services'
@@ -12,8 +12,8 @@ import { type ByNode, type Description, forAll, type Service, type ServiceCall, 
 import { assignmentsOf } from '../texts/command'
 import { knownNames, namesIn } from '../texts/placeholders'
 import { type Names, readCommand, readText } from '../texts/texts'
+import { LOGIN, useAccountsOfCallers } from './accounts'
 import { readAddress, readFixedPorts } from './addresses'
-import { ACCOUNT } from './known-as'
 import { fields as common, readChildren, readNames, readTexts } from './nodes'
 import { type Parts, readPart } from './parts'
 import { readReadyOfService } from './requests'
@@ -48,7 +48,7 @@ const KEYS = {
     'once',
     'after',
   ],
-  use: ['settings', 'user', 'database'],
+  use: ['settings', ...LOGIN, 'seed'],
   at: ['stop', 'start', 'env', 'cwd', 'calls', 'speaks', 'ready', 'readyWithin'],
 } as const
 type Kind = keyof typeof KEYS
@@ -86,7 +86,7 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts): S
     service.calls = callsOf(service, readFixedPorts(map, service, [...maps.keys()]), services, map)
     if (!map.has('speaks') && !map.has('use') && isCalledOverHttp(service, services)) service.speaks = 'http'
     if (service.at?.isTls) service.description.offers['url'] = { kind: 'by-node', ...forAll('https://${address}') }
-    if (map.has('use')) useAccountOfCallers(service, services, map)
+    if (map.has('use')) useAccountsOfCallers(service, services, services.flatMap(textsOf), map)
   }
   checkTogether(root, services)
   orderStart(services, maps)
@@ -148,7 +148,7 @@ const ELSEWHERE: Record<string, string> = {
 function offersOf(part: Description | undefined): Description['offers'] {
   const each = `\${${part?.client.port ?? MAIN_PORT}}`
   const hosts: Value = { kind: 'joined', each, isWithItself: true, separator: ',' }
-  const account = Object.entries(part?.values ?? {}).filter(([name]) => ACCOUNT.some((key) => key === name))
+  const account = Object.entries(part?.values ?? {}).filter(([name]) => LOGIN.some((key) => key === name))
   return {
     hosts,
     ...Object.fromEntries(account),
@@ -310,18 +310,6 @@ const isCalledOverHttp = ({ name }: Service, services: readonly Service[]): bool
   services
     .flatMap(textsOf)
     .some((written) => new RegExp(`http://\\$\\{${name}[.}]|\\$\\{${name}\\.url\\}`).test(written))
-
-/** A database gets the user and the name that a caller's URL has, such as `postgres://shop@${db}/orders`. */
-function useAccountOfCallers({ name, description }: Service, services: readonly Service[], map: PlanMap): void {
-  const url = new RegExp(`://(?:([\\w-]+)(?::[^@/\\s]*)?@)?(?:\\$\\{${name}(?:\\.\\w+)?\\}:?)+(?:/([\\w-]+))?`)
-  const found = services.flatMap(textsOf).flatMap((written) => [url.exec(written) ?? []])
-  for (const [index, key] of ACCOUNT.entries()) {
-    const [first, ...others] = [...new Set(found.flatMap((match) => match[index + 1] ?? []))]
-    if (first === undefined || map.has(key) || !Object.hasOwn(description.values, key)) continue
-    if (others.length > 0) map.source.error(map.path, say.severalAccounts(name, key), anyOf([first, ...others]))
-    description.values = { ...description.values, [key]: { kind: 'by-node', ...forAll(first) } }
-  }
-}
 
 function checkTogether({ source }: PlanMap, services: readonly Service[]): void {
   const [led, second] = services.filter(({ description }) => description.status !== null)

@@ -5,7 +5,7 @@ import { fill, PLACEHOLDER, type Scene } from './placeholders'
 /** No argument can contain a NUL, so it marks the place of a value while the command is split. */
 const MARK = /\0(\d+)\0/g
 const SHELL = /(?:^|\/)(?:ba|da|k|z)?sh$/
-const FOLDER = /(?:^|\.)(?:dir|home)$/
+const PATH = /(?:^|\.)(?:dir|home)$|^file$/
 
 /**
  * Returns program and arguments of a command. Words are separated first and filled in afterwards, so a value never adds
@@ -24,8 +24,8 @@ export function commandOf(text: string, scene: Scene, node: string): string[] {
   return words.map((word, at) =>
     word.replace(MARK, (_, index: string, offset: number) => {
       const { name, value } = values[Number(index)]!
-      // The shell splits the script of `sh -c` again, and the author can't know whether a folder has blanks.
-      const isBare = at > 0 && at === scriptAt && FOLDER.test(name) && isComplete(word.slice(0, offset))
+      // The shell splits the script of `sh -c` again, and the author can't know whether a path has blanks.
+      const isBare = at > 0 && at === scriptAt && PATH.test(name) && isComplete(word.slice(0, offset))
       return isBare && !value.startsWith('${') ? quote(value) : value
     }),
   )

@@ -1,6 +1,7 @@
 /** Places a description: says what the placeholders stand for in each of its services. */
 import type { PlanService } from '../../plan/plan'
 import { type Description, isApplication, type Service, servicesOf } from '../description'
+import { LOGIN } from '../sections/accounts'
 import { addressText } from '../sections/addresses'
 import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
@@ -73,6 +74,12 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
   return scenes
 }
 
+/** Returns the scene of a loader, in which `${file}` is this path. */
+export const withFile = (scene: Scene, path: string): Scene => ({
+  ...scene,
+  given: (name, node) => (name === 'file' ? path : scene.given?.(name, node)),
+})
+
 const unplaced = (id: string, { ports }: Description): Place => ({
   id,
   dir: '',
@@ -100,7 +107,11 @@ function offered(form: string, called: Scene, caller: string, { portOf }: Pick<L
       dir: '',
       ports: Object.fromEntries(description.ports.map((name) => [name, seen(id, name)])),
     })),
-    given: (word) => (word === 'address' ? addressText(main) : undefined),
+    given: (word, node) => {
+      if (word === 'address') return addressText(main)
+      const isInUrl = /url$/i.test(form) && LOGIN.some((key) => key === word) && Object.hasOwn(description.values, word)
+      return isInUrl ? encodeURIComponent(fill(`\${${word}}`, called, node)) : undefined
+    },
   }
   return fill(`\${${form}}`, scene, places[0]!.id)
 }

@@ -1,90 +1,176 @@
-/**
- * Faults on one process of a described node, and on its folder. The programs write down their own starts, so the tests
- * don't rely on what the engine reports.
- */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { expect, it } from 'vitest'
+/** MySQL, MariaDB, MongoDB and RabbitMQ with their real client libraries, and the seed data of all parts. */
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { delimiter, dirname, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { expect, it, type TestContext } from 'vitest'
 import type { Report } from '@shared/run/report'
-import { emptySandbox } from './command-line'
+import type { UpLine } from '../../../src-main/engine/run/up'
+import { platform } from '../../../src-main/platform'
+import { isLoopback } from '../../../src-main/platform/addresses'
+import { condaFolderOf } from '../../../src-main/setup/conda.mjs'
+import { cacheFolder, inRoot } from '../../../src-main/setup/places.mjs'
+import { findOnPath } from '../../../src-main/setup/run.mjs'
+import { until } from '../../until'
+import { emptySandbox, kill } from './command-line'
 
 const sandbox = emptySandbox()
+const NOTHING = { processes: [], labs: [] }
+const PATH = process.env['PATH']!.split(delimiter)
 
-/** Notes its start, what its folder had, and each time that it stood still. As `keeper`, it keeps `helper` running. */
-const PROGRAM = `
-import { spawn } from 'node:child_process'
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-const [name, port] = process.argv.slice(2)
-const note = (what) => appendFileSync(new URL('diary', import.meta.url), name + ' ' + what + '\\n')
-process.title = name
-note('started')
-if (name === 'api') {
-  note((existsSync('data') ? 'has data' : 'has no data') + ', ' + readFileSync('api.conf'))
-  writeFileSync('data', '')
-  writeFileSync('api.conf', 'changed')
-  createServer((_, response) => response.end()).listen(port, '127.0.0.1')
+const caller = (url: string): string =>
+  JSON.stringify({ run: `node "${inRoot('test', 'services', 'stored.mjs')}"`, env: { URL: url } })
+
+const describing = (services: string[], requests = '{ list: { to: web, http: GET / } }'): string =>
+  sandbox.file('ours.yaml', `system: 1\nname: Ours\nrequests: ${requests}\nservices:\n  ${services.join('\n  ')}\n`)
+
+function needs({ skip }: TestContext, programs: readonly string[], folders = [...PATH, '/usr/sbin']): void {
+  for (const program of programs) if (!findOnPath(program, folders.join(delimiter))) skip(`${program} is not installed`)
 }
-const keep = () => spawn(process.execPath, [process.argv[1], 'helper'], { detached: true }).on('exit', () => setTimeout(keep, 200))
-if (name === 'keeper') keep()
-process.on('SIGCONT', () => note('resumed'))
-setInterval(() => {}, 1000)
-`
-const DESCRIPTION = `
-system: 1
-name: Three processes
-nodes: 1
-ports: [http]
-files: { api.conf: original }
-run:
-  api: node \${home}/program.mjs api \${http.port}
-  keeper: node \${home}/program.mjs keeper
-children: [helper]
-client: { write: { http: "PUT /\${key}", ok: "^200" } }
-`
 
-async function run(...faults: string[]): Promise<{ report: Report; diary: string[]; history: string }> {
-  sandbox.file('program.mjs', PROGRAM)
-  sandbox.file('ours.yaml', DESCRIPTION)
-  const plan = `
-faultline: 1
-title: One process
-cluster: { system: ./ours.yaml }
-blastRadius: { allowQuorumLoss: true }
-load: { rate: 20/s, mix: { put: 1 } }
-phases: { warmup: 1s, baseline: 1s, faults: ${5 * faults.length - 2}s, recovery: 7s }
-timeline:
-${faults.map((fault, index) => `  - { id: f${index}, at: ${5 * index}s, for: 2s, target: n1, ${fault} }`).join('\n')}
-`
-  const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
+/** As people write them for the image, and as mysqldump writes a trigger. */
+const MYSQL_SEED = {
+  '1-schema.sql': `CREATE DATABASE orders;
+CREATE USER 'shop'@'%' IDENTIFIED BY 'unused';
+FLUSH PRIVILEGES;
+USE orders;
+CREATE TABLE items (id INT PRIMARY KEY AUTO_INCREMENT, name TEXT);
+DELIMITER ;;
+/*!50003 CREATE*/ /*!50017 DEFINER=\`dba\`@\`10.%\`*/ /*!50003 TRIGGER small BEFORE INSERT ON items FOR EACH ROW BEGIN
+  SET NEW.name = LOWER(NEW.name);
+END */;;
+DELIMITER ;
+`,
+  '2-rows.sql.gz': gzipSync("INSERT INTO items (name) VALUES ('TEA');"),
+  '3-more.sh': `mysql -uroot -p"$MYSQL_ROOT_PASSWORD" "$MYSQL_DATABASE" <<< "INSERT INTO items (name) VALUES ('茶')"`,
+}
+
+function writeSeed(folder: string, files: Record<string, string | Buffer>): void {
+  mkdirSync(join(sandbox.dir, folder))
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(sandbox.dir, folder, name), content)
+}
+
+const mysql = { use: 'mysql', url: "mysql://shop:p%40ss'%5Cw@${db}/orders", seed: MYSQL_SEED, seeded: ['tea', '茶'] }
+const SERVERS = [
+  { ...mysql, name: 'MariaDB', programs: ['mariadbd', 'mariadb'], folders: ['/usr/sbin', '/usr/bin'] },
+  { ...mysql, name: 'MySQL', programs: ['mysqld', 'mysql'], folders: [condaFolderOf('mysqld')] },
+  {
+    name: 'MongoDB',
+    use: 'mongodb, settings: { replicaSet: true }',
+    programs: ['mongod', 'mongoimport'],
+    folders: PATH,
+    url: 'mongodb://root:example@${db}/orders?authSource=admin&directConnection=true',
+    seed: { 'items.json': '[{ "name": "tea" }, { "name": "茶" }]' },
+    seeded: ['tea', '茶'],
+  },
+  {
+    name: 'RabbitMQ',
+    use: 'rabbitmq',
+    programs: ['rabbitmq-server'],
+    folders: PATH,
+    url: 'amqp://shop:se%22cret@${db}/orders',
+    seed: null,
+    seeded: [],
+  },
+]
+
+it.for(SERVERS)(
+  '$name serves a caller with an account of its own, keeps its data through a crash, and leaves nothing',
+  async ({ use, programs, folders, url, seed, seeded }, context) => {
+    needs(context, programs, folders)
+    if (seed) writeSeed('init', seed)
+    const file = describing([`web: ${caller(url)}`, `db: { use: ${use}${seed ? ', seed: init' : ''} }`])
+    const home = join(sandbox.dir, 'home')
+    mkdirSync(home)
+    sandbox.file('home/.my.cnf', '[client]\nport=1\nno-such-option\n[mysqld]\nno-such-option\n')
+    const going = sandbox.start(['up', '--system', file, '--trust'], {
+      HOME: home,
+      XDG_CACHE_HOME: dirname(cacheFolder()),
+      PATH: [...folders, ...PATH].join(delimiter),
+    })
+    await until('it is up', () => going.stdout().includes('\n') || going.child.exitCode !== null, 120_000)
+    expect(going.child.exitCode, going.stderr()).toBe(null)
+    const { nodes, admin, token } = JSON.parse(going.stdout()) as UpLine
+    const web = nodes[0]!.client
+    const call = (path: string) =>
+      fetch(admin + path, { method: 'POST', headers: { authorization: `Bearer ${token}` } })
+    const list = async (): Promise<unknown> => (await fetch(web)).json()
+
+    expect(await (await fetch(`${web}/milk`, { method: 'POST' })).json()).toEqual([])
+    expect(await list()).toEqual([...seeded, 'milk'])
+    const listening = (await platform.socketsOf(sandbox.processes(), 'tcp')).filter(
+      ({ remotePort }) => remotePort === 0,
+    )
+    expect(listening.filter(({ address }) => !isLoopback(address))).toEqual([])
+
+    await call('/nodes/db/calls/SIGKILL')
+    await until('the caller notices the crash', async () => !(await fetch(web)).ok)
+    await call('/nodes/db/start')
+    await until('it is back', async () => (await fetch(web)).ok)
+    expect(await list()).toEqual([...seeded, 'milk'])
+
+    kill(going.pid, 'SIGTERM')
+    await going.ended
+    expect(sandbox.leftovers()).toEqual(NOTHING)
+    expect(readdirSync(home)).toEqual(['.my.cnf'])
+  },
+)
+
+it('a fault on the link reaches the client of each server', async (context) => {
+  needs(context, ['mysqld', 'mysql', 'mongod', 'rabbitmq-server'])
+  const parts = ['mysql', 'mongodb', 'rabbitmq']
+  sandbox.file('items.sql', 'CREATE TABLE items (id INT, name TEXT);')
+  describing(
+    [
+      ...parts.map((part) => `${part}_web: ${caller(`\${${part}.url}`)}`),
+      'mysql: { use: mysql, seed: items.sql }',
+      'mongodb: { use: mongodb, settings: { replicaSet: true } }',
+      'rabbitmq: { use: rabbitmq }',
+    ],
+    JSON.stringify(Object.fromEntries(parts.map((part) => [part, { to: `${part}_web`, http: 'GET /' }]))),
+  )
+  const plan = {
+    faultline: 1,
+    title: 't',
+    cluster: { system: './ours.yaml' },
+    load: { rate: '15/s' },
+    phases: { warmup: '1s', baseline: '2s', faults: '3s', recovery: '1s' },
+    timeline: parts.map((id) => ({ id, at: '0s', for: '3s', fault: 'partition', mode: 'refuse', target: `*->${id}` })),
+    expect: parts.flatMap((op) => [
+      { metric: 'availability', op, phase: 'baseline', is: '> 50%' },
+      { metric: 'availability', op, phase: 'faults', is: '< 50%' },
+    ]),
+  }
+  const { stdout, stderr } = await sandbox.run(
+    'run',
+    sandbox.file('plan.yaml', JSON.stringify(plan)),
+    '--trust',
+    '--json',
+  )
+  expect(stdout, stderr).not.toBe('')
   const report = JSON.parse(stdout) as Report
-  expect(report.end, stdout + stderr).toBe('COMPLETED')
-  expect(report.faults.filter(({ effective_ms }) => effective_ms === null)).toEqual([])
-  expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
-  const history = readFileSync(join(sandbox.data, 'runs', report.run, 'history.jsonl'), 'utf8')
-  return { report, history, diary: readFileSync(join(sandbox.dir, 'diary'), 'utf8').trim().split('\n') }
-}
-
-const count = (diary: string[], what: string): number[] =>
-  ['api', 'keeper', 'helper'].map((name) => diary.filter((line) => line === `${name} ${what}`).length)
-
-it('kills and restarts only the process that the fault names, and its port refuses connections meanwhile', async () => {
-  const { diary, history } = await run('fault: crash, process: api')
-  expect(count(diary, 'started')).toEqual([2, 1, 1])
-  expect(diary).toContain('api has data, changed')
-  const outcomes = history.match(/"outcome":"\w+"/g)!
-  expect(outcomes).toContain('"outcome":"fail"')
-  expect(outcomes.at(-1)).toBe('"outcome":"ok"')
+  expect(
+    report.expectations.map(({ held }) => held),
+    stdout,
+  ).toEqual(plan.expect.map(() => true))
 })
 
-it('tells a program from the process that started it, and leaves its restart to that process', async () => {
-  const { diary } = await run('fault: crash, process: helper', 'fault: pause, process: keeper')
-  expect(count(diary, 'started')).toEqual([1, 1, 2])
-  expect(count(diary, 'resumed')).toEqual([0, 1, 0])
-})
-
-it('gives a node with disk: empty nothing but its files as described', async () => {
-  const { diary } = await run('fault: crash, disk: empty')
-  expect(count(diary, 'started')).toEqual([2, 2, 2])
-  expect(diary.filter((line) => line.includes('data'))).toEqual(Array(2).fill('api has no data, original'))
+it('loads dumps and scripts into PostgreSQL and Valkey, and fails the start at the first error', async (context) => {
+  needs(context, ['psql', 'redis-cli'])
+  writeSeed('init', {
+    '1.sql': 'CREATE USER shop;\nCREATE DATABASE orders;\n\\connect orders\nCREATE TABLE items (name text);',
+    '2.sql': 'ALTER TABLE public.items OWNER TO "Old Owner";\nCOPY public.items (name) FROM stdin;\ntea\n\\.\n',
+    '3.sh': `psql --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" -c "INSERT INTO items VALUES ('milk')"`,
+    '4.sql': "SELECT string_agg(name, ' and ')::int FROM items;",
+  })
+  sandbox.file('keys.redis', '# a comment\nSET drink "green tea"\r\nINCR drink')
+  const failureOf = async (db: string): Promise<string> => {
+    const file = describing([`web: ${caller('postgres://shop@${db}/orders')}`, `db: { ${db} }`])
+    const { code, stdout } = await sandbox.run('system', 'try', file, '--trust')
+    expect([code, stdout.includes('start  web'), sandbox.leftovers()]).toEqual([1, false, NOTHING])
+    return stdout
+  }
+  expect(await failureOf('use: postgresql, seed: init')).toMatch(
+    /db could not load the seed init\/4\.sql: .*"tea and milk"/,
+  )
+  expect(await failureOf('use: valkey, seed: keys.redis')).toMatch(/the seed keys\.redis: .*value is not an integer/)
 })

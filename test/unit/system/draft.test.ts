@@ -90,7 +90,7 @@ describe('a draft from a compose file', () => {
   })
 
   it('leaves an unknown command and an unknown address as errors at their lines', () => {
-    const unknown = drafted(source('services:\n  web: { build: . }\n  queue: { image: rabbitmq }'))
+    const unknown = drafted(source('services:\n  web: { build: . }\n  queue: { image: activemq }'))
     expect(errorsIn(unknown)).toEqual(['services.web.run', 'services.queue.at'])
   })
 

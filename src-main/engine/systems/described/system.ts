@@ -39,6 +39,7 @@ import { givenPorts } from './nodes/commands'
 import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
 import { Roles, type WatchedNode } from './nodes/roles'
+import { seedFilesOf } from './nodes/seed-files'
 
 const GONE_WITHIN_MS = 3_000
 /** The end of an answer over TCP shows only by silence. */
@@ -143,9 +144,9 @@ export class Described implements System<WatchedNode> {
 
   createRunner(node: NodeProcess): Runner<WatchedNode> {
     const scene = sceneOf(this.scenes, node.id)
-    return scene.service?.at
-      ? new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
-      : new CommandRunner(this.cluster, node, scene, this.nodeProcesses, this.router)
+    if (scene.service?.at) return new AddressRunner(this.cluster, node, scene, () => this.readiness.waitsFor(node.id))
+    const seed = scene.places[0]!.id === node.id ? seedFilesOf(scene.service!, this.configured.home) : []
+    return new CommandRunner(this.cluster, node, scene, this.nodeProcesses, this.router, seed)
   }
 
   watch(node: NodeProcess, running: WatchedNode, report: (report: NodeReport) => void): void {

@@ -10,13 +10,22 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { UNNAMED } from '@shared/plan/topology/service-names'
-import { type Ask, type ByNode, clientProgramOf, type Description, forAll, textFor } from '@shared/system/description'
+import {
+  type Ask,
+  type ByNode,
+  clientProgramOf,
+  type Description,
+  forAll,
+  type Service,
+  textFor,
+} from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { commandOf, splitCommand } from '@shared/system/texts/command'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
-import { type Configured, scenesOf, wholeScene } from '@shared/system/texts/scenes'
+import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/texts/scenes'
 import { visible, visibleLines } from '@shared/visible'
 import { locate } from '../nodes/commands'
+import { seedFilesOf } from '../nodes/seed-files'
 
 /** Stands for a node that a plan may add. No real node can have this name. */
 const FURTHER = '…'
@@ -26,7 +35,11 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = []): 
   const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
   const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
   const whole = wholeScene(given, scenes)
-  const all = [...scenes.filter((scene) => scene !== whole).flatMap(sectionsOfService), ...sectionsOf(whole)]
+  const all: Disclosure = [
+    ...scenes.filter((scene) => scene !== whole).flatMap(sectionsOfService),
+    { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
+    ...sectionsOf(whole),
+  ]
   const names = [...new Set(all.map(({ section }) => section))]
   return names.flatMap((section) => {
     const items = distinct(all.flatMap((one) => (one.section === section ? one.items : [])))
@@ -74,6 +87,7 @@ function sectionsOf(scene: Scene): Disclosure {
     )
   const commands = [
     ...byNode(description.run, commandIn),
+    ...byNode(preparingCommands(description), (text, own, node) => commandIn(text, withFile(own, '${file}'), node)),
     ...(client ? byNode({ client: forAll(client.command) }, commandIn) : []),
   ]
   // A script in `run` can start any of them.
@@ -111,6 +125,22 @@ function sectionsOf(scene: Scene): Disclosure {
       ].map(oneLine),
     },
   ]
+}
+
+const preparingCommands = ({ setup, loaders }: Description): Record<string, ByNode> =>
+  Object.fromEntries(
+    Object.entries({ ...(setup && { setup }), ...loaders }).map(([name, text]) => [name, forAll(text)]),
+  )
+
+/** Returns the seed files that there are now, or the entries as written if one of them gives no file. */
+function seedItems(service: Service, home: string): DisclosedItem[] {
+  const item = (path: string) => ({ name: `${service.name} seed`, text: visible(path), note: message.parts.disclosed })
+  try {
+    return seedFilesOf(service, home).map(({ path }) => item(path))
+  } catch (error) {
+    if (error instanceof FaultlineError) return service.part!.seed.map((entry) => item(resolve(home, entry)))
+    throw error
+  }
 }
 
 function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {

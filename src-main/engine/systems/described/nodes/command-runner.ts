@@ -11,7 +11,9 @@ import type { RouterOrder } from '../links/router'
 import { commandsOf } from './commands'
 import { hasFolder, prepareFolder } from './folders'
 import type { NodeProcesses } from './node-processes'
+import { preparationOf } from './preparation'
 import { type Part, RunningNode } from './running-node'
+import type { SeedFile } from './seed-files'
 
 const say = message.systems
 
@@ -20,13 +22,17 @@ export class CommandRunner implements Runner<RunningNode> {
   /** since the last start */
   private running: RunningNode | null = null
 
-  /** @param router needs the pids of the node, and closes its public ports while it is down */
+  /**
+   * @param router needs the pids of the node, and closes its public ports while it is down
+   * @param seed the files that the node loads at its first start
+   */
   constructor(
     private readonly cluster: ClusterContext,
     private readonly node: NodeProcess,
     private readonly scene: Scene,
     private readonly processes: NodeProcesses,
     private readonly router: LinkProcess,
+    private readonly seed: readonly SeedFile[],
   ) {}
 
   get parts(): ReadonlyMap<string, Part> {
@@ -37,8 +43,9 @@ export class CommandRunner implements Runner<RunningNode> {
     const { lab, clock } = this.cluster
     const { scene } = this
     const { id, lives } = this.node
+    const isFirst = lives.list.length === 0
     // Programs such as Sentinel keep their state in their config files, so a restart must not write these again.
-    if (lives.list.length === 0 || !hasFolder(lab, id)) prepareFolder(lab, scene, id)
+    if (isFirst || !hasFolder(lab, id)) prepareFolder(lab, scene, id)
     const commands = commandsOf(scene, id)
     if (commands.length === 0) throw new FaultlineError('usage', say.noCommand(id), say.addCommand)
     const running: RunningNode = new RunningNode(
@@ -47,6 +54,7 @@ export class CommandRunner implements Runner<RunningNode> {
         processes: this.processes,
         nowNs: () => clock.nowNs(),
         beforeKill: (ports) => this.router.order<RouterOrder>({ type: 'exited', node: id, ports }),
+        preparation: preparationOf(lab, scene, id, this.processes, isFirst ? this.seed : []),
         onChange: (part) => this.partChanged(running, part),
       },
       commands,

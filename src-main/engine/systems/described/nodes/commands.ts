@@ -25,6 +25,7 @@ import { findOnPath } from '../../../../setup/run.mjs'
 import type { Lab } from '../../../lab'
 import { withoutSecrets } from '../../../processes/logs'
 import { nodeRuntime } from '../../../processes/processes'
+import { seedFilesOf } from './seed-files'
 
 export interface Command {
   node: string
@@ -87,9 +88,11 @@ function usualVariables(port: number): Record<string, string> {
 
 /** A script can start the programs of `programs` by name, also those that were found outside of PATH. */
 function pathOfPrograms({ description }: Scene): Record<string, string> {
-  const elsewhere = Object.keys(description.programs).flatMap((word) =>
-    word.includes('/') || findOnPath(word, process.env['PATH'] ?? '') ? [] : (find(word, '/') ?? []),
-  )
+  const elsewhere = Object.entries(description.programs)
+    .flatMap(([word, { or }]) => (or === null ? [word] : [word, or]))
+    .flatMap((word) =>
+      word.includes('/') || findOnPath(word, process.env['PATH'] ?? '') ? [] : (find(word, '/') ?? []),
+    )
   const folders = new Set(elsewhere.map((path) => dirname(path)))
   return folders.size === 0 ? {} : { PATH: [process.env['PATH'] ?? '', ...folders].join(delimiter) }
 }
@@ -111,19 +114,27 @@ export const ownPorts = ({ ports }: Place): number[] => Object.values(ports).map
  * Finds the programs of all nodes and of the client, so that nothing starts if one is missing.
  *
  * @returns their paths, by their names in the description
- * @throws FaultlineError `missing` that says how to get the first one that is not installed
+ * @throws FaultlineError `missing` that says how to get the first one that is not installed, or names a missing seed
  */
 export function findPrograms(configured: Configured, shape?: Shape): Map<string, string> {
   const scenes = scenesOf(configured, shape)
   const client = clientProgramOf(configured.description)
   const ofClient = client ? programsIn(wholeScene(configured, scenes), [client.command]) : []
-  return new Map([...scenes.flatMap((scene) => programsIn(scene, commandsIn(scene))), ...ofClient])
+  return new Map([...scenes.flatMap((scene) => programsIn(scene, commandsIn(scene, configured.home))), ...ofClient])
 }
 
-function commandsIn({ description: { run, programs }, places, service }: Scene): string[] {
+/** @param home the folder to which seeds are relative */
+function commandsIn(
+  { description: { run, programs, setup, loaders }, places, service }: Scene,
+  home: string,
+): string[] {
   const ofNodes = places.flatMap(({ id }) => Object.values(run).flatMap((by) => textFor(by, id) ?? []))
-  const named = Object.keys(programs).map((word) => quote(word)) // a script can start them
-  return [...named, ...ofNodes, ...Object.values(service?.commands ?? {})]
+  const endings = seedFilesOf(service!, home).map(({ ending }) => ending)
+  const named = Object.entries(programs) // a script can start them
+    .filter(([, program]) => program.for.length === 0 || program.for.some((ending) => endings.includes(ending)))
+    .map(([word]) => quote(word))
+  const preparing = [setup ?? '', ...endings.map((ending) => loaders[ending]!)]
+  return [...named, ...ofNodes, ...preparing, ...Object.values(service?.commands ?? {})]
 }
 
 function programsIn(scene: Scene, commands: readonly string[]): [string, string][] {
@@ -131,7 +142,7 @@ function programsIn(scene: Scene, commands: readonly string[]): [string, string]
   if (service && isApplication(service) && !statSync(folderOf(scene), { throwIfNoEntry: false })?.isDirectory())
     throw new FaultlineError('missing', message.services.run.noFolder(service.name, folderOf(scene)))
   return [...new Set(commands.flatMap((text) => programOf(text) ?? []))]
-    .filter((word) => !/\$\{(?:dir|env\.\w+)\}/.test(word)) // the node's folder is still empty
+    .filter((word) => !/\$\{(?:dir|file|env\.\w+)\}/.test(word)) // the node's folder is still empty
     .flatMap((word) => fill(word, scene, places[0]!.id) || [])
     .map((word) => [word, locate(word, scene).program])
 }

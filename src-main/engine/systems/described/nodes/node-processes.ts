@@ -46,11 +46,11 @@ export class NodeProcesses {
     return commands.map((command) => this.startOne(command))
   }
 
-  /** Starts one more process of a node. */
-  startOne({ node, name, program, args, env, dir, isUnprivileged }: Command): ChildProcess {
+  /** Starts one more process of a node. @param log the name of its log, if that isn't the node's */
+  startOne({ node, name, program, args, env, dir, isUnprivileged }: Command, log = node): ChildProcess {
     const user = isUnprivileged ? platform.unprivilegedUser() : null
     const mark = commandMark(this.lab.token, node, name)
-    const child = this.lab.launchProgram(program, args, `${node} ${name}`, node, {
+    const child = this.lab.launchProgram(program, args, `${node} ${name}`, log, {
       env: {
         ...(user && { HOME: dir, USER: USER_NAME, LOGNAME: USER_NAME }),
         ...env,

@@ -20,7 +20,11 @@ interface Status {
 }
 
 /** A node from one start to its exit. It emits `change` when a fault has stopped or started one of its processes. */
-export type WatchedNode = Running & { readonly isEnding: boolean }
+export interface WatchedNode extends Running {
+  readonly isEnding: boolean
+  /** gives it its accounts and its first data; absent = the lab doesn't start it */
+  prepare?(onStep: (doing: Message) => void): Promise<void>
+}
 
 /** What the system knows of each node. */
 export interface Nodes {
@@ -53,7 +57,7 @@ export class Roles {
     child.once('exit', () => this.statuses.delete(node.id))
     const isOver = (): boolean => child.isEnding
     let state = 'starting' as 'starting' | 'checked' | 'ready'
-    const checked = this.untilChecked(node.id, isOver).then(() => (state = 'checked'))
+    const checked = this.untilChecked(node.id, child).then(() => (state = 'checked'))
     // A restarted node can lead long before it passes `ready`: Valkey does, while its Sentinel looks for the replicas.
     if (node.lives.list.length === 0 || isLeaderless) await checked
     let last: (Status & { leader: string | null }) | null = null
@@ -90,12 +94,13 @@ export class Roles {
     }
   }
 
-  /** Resolves when a node passes all checks of `ready`, or has ended. */
-  private async untilChecked(id: string, isOver: () => boolean): Promise<void> {
-    for (let unmet; !isOver() && (unmet = await unmetCheck(this.nodes.sceneOf(id), id)) !== null;) {
+  /** Resolves when a node passes all checks of `ready` and is prepared, or has ended. */
+  private async untilChecked(id: string, child: WatchedNode): Promise<void> {
+    for (let unmet; !child.isEnding && (unmet = await unmetCheck(this.nodes.sceneOf(id), id)) !== null;) {
       this.unmet.set(id, unmet)
       await delay(STATUS_EVERY_MS)
     }
+    await child.prepare?.((doing) => this.unmet.set(id, doing))
     this.unmet.delete(id)
   }
 

@@ -18,6 +18,7 @@ import { isAccepting } from '../../../processes/ports'
 import { hasExited, type Running } from '../../../processes/processes'
 import type { Command } from './commands'
 import type { NodeProcesses } from './node-processes'
+import type { PreparationStep } from './preparation'
 
 const EXIT_EVERY_MS = 5
 const START_EVERY_MS = 50
@@ -27,6 +28,8 @@ export interface NodeSetting {
   place: Place
   processes: NodeProcesses
   nowNs(): number
+  /** follows when the node has passed `ready` */
+  preparation: readonly PreparationStep[]
   /** closes the public ports with these names, which would otherwise accept connections until the exit is noticed */
   beforeKill(ports: string[]): Promise<void>
   /** a fault has changed the state of a process, or the process is back */
@@ -70,6 +73,19 @@ export class RunningNode extends EventEmitter implements Running {
 
   get isEnding(): boolean {
     return this.ending !== null
+  }
+
+  /** Runs the steps of its preparation. If one fails, the node ends with that explanation. */
+  async prepare(onStep: (doing: Message) => void): Promise<void> {
+    const isOver = (): boolean => this.isEnding || this.isStopping
+    for (const { doing, run } of this.setting.preparation) {
+      if (isOver()) return
+      onStep(doing)
+      const problem = await run()
+      if (problem === null || isOver()) continue
+      this.explanation = problem
+      this.end(1, null)
+    }
   }
 
   /** Signals all processes of the node. */
