@@ -166,7 +166,7 @@ it('loads dumps and scripts into PostgreSQL and Valkey, and fails the start at t
   const failureOf = async (db: string): Promise<string> => {
     const file = describing([`web: ${caller('postgres://shop@${db}/orders')}`, `db: { ${db} }`])
     const { code, stdout } = await sandbox.run('system', 'try', file, '--trust')
-    expect([code, stdout.includes('start  web'), sandbox.leftovers()]).toEqual([1, false, NOTHING])
+    expect([code, stdout.includes('start  web'), sandbox.leftovers()]).toEqual([99, false, NOTHING])
     return stdout
   }
   expect(await failureOf('use: postgresql, seed: init')).toMatch(
