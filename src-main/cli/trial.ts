@@ -1,11 +1,16 @@
-/** What `system try` and `record` share: their options, and how they print a step. */
+/** What `system try` and `record` share: their options, their preparation, and how they print a step. */
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { padded, widthOf } from '@shared/result/words/width'
 import type { TrialStep } from '@shared/system/trial'
+import { dataFolder } from '../engine/processes/paths'
+import type { TrialOptions } from '../engine/systems/described/trial/steps'
+import { sweepAll } from '../janitor/sweep'
+import { onInterrupt } from './interrupt'
 import { repeatable, type ValuesOf } from './options'
+import type { Output } from './output'
 import { trustedDescription, trustOption } from './trust'
-import { waitOption } from './turn'
+import { takeTurn, waitOption } from './turn'
 import type { ValueType } from './values'
 
 const say = texts.commands.system
@@ -21,10 +26,33 @@ export const trialOptions = {
   trust: trustOption,
 }
 
-export const descriptionToTry = (name: string, { set, trust }: ValuesOf<typeof trialOptions>) =>
-  trustedDescription(name, trust, { nodes: [], settings: Object.fromEntries(set) }, (setting) => `--set ${setting}`)
+/**
+ * Reads a trusted description, waits for its turn if it should, and listens for Ctrl-C until the end of the block.
+ * `options` are those of a trial that prints its steps.
+ */
+export async function prepareTrial(name: string, given: ValuesOf<typeof trialOptions>, out: Output) {
+  const use = { nodes: [], settings: Object.fromEntries(given.set) }
+  const { file, text, ...system } = await trustedDescription(name, given.trust, use, (setting) => `--set ${setting}`)
+  const data = dataFolder()
+  await sweepAll(data.root)
+  const turn = given.wait ? await takeTurn(system.description.name, given) : null
+  const interrupt = new AbortController()
+  const handlers = onInterrupt(() => interrupt.abort())
+  const steps: TrialStep[] = []
+  const options: TrialOptions = {
+    ...system,
+    data,
+    isAborted: () => interrupt.signal.aborted,
+    onStep(step) {
+      steps.push(step)
+      out.line(stepLines(step))
+    },
+  }
+  const end = (): void => [handlers, turn].forEach((one) => one?.[Symbol.dispose]())
+  return { file, text, options, steps, interrupt: interrupt.signal, [Symbol.dispose]: end }
+}
 
-export function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }: TrialStep): string {
+function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }: TrialStep): string {
   const labelWidth = Math.max(...Object.values(say.details).map(widthOf)) + 1
   const detail = (label: string, text: string | null): string[] =>
     (text?.trimEnd().split('\n') ?? []).map((line, i) => `      ${padded(i === 0 ? label : '', labelWidth)} ${line}`)

@@ -23,17 +23,20 @@ export const STOPPED_WITHIN_MS = 30_000
 const LOOK_EVERY_MS = 100
 const OF_LAB = /^(?:FAULTLINE_(?:TOKEN|NODE|PROCESS|\w+_CONFIG)|ELECTRON_RUN_AS_NODE|NODE_CHANNEL_\w+)$/
 
+/** Returns the environment of this process without what Faultline has added to it. */
+export const userEnvironment = (): NodeJS.ProcessEnv =>
+  Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_LAB.test(name))) as NodeJS.ProcessEnv
+
 /** Its `pid` is undefined if the command could not be started. @param output an open file */
 export function runUserCommand({ program, args, env, dir }: UserCommand, output: number | 'ignore'): ChildProcess {
   const filled = (text: string): string =>
     text.replace(/\$\{env\.(\w+)\}/g, (_, name: string) => process.env[name] ?? '')
-  const inherited = Object.entries(process.env).filter(([name]) => !OF_LAB.test(name))
   const given = Object.entries(env).map(([name, value]) => [name, filled(value)])
   const child = spawn(program, args.map(filled), {
     detached: true,
     cwd: dir,
     stdio: ['ignore', output, output],
-    env: Object.fromEntries([...inherited, ...given]) as NodeJS.ProcessEnv,
+    env: { ...userEnvironment(), ...Object.fromEntries(given) },
   })
   child.on('error', () => undefined).unref()
   return child

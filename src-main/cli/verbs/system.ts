@@ -1,17 +1,14 @@
 import { texts } from '@shared/languages'
 import { addressText } from '@shared/system/sections/addresses'
-import { type TrialStep, unusedLinksIn } from '@shared/system/trial'
-import { dataFolder } from '../../engine/processes/paths'
+import { unusedLinksIn } from '@shared/system/trial'
 import { fixedLinksOf, holdLinks } from '../../engine/systems/described/links/held-links'
 import { rememberUnusedLinks } from '../../engine/systems/described/links/unused-links'
 import { trySystem } from '../../engine/systems/described/trial/trial'
-import { sweepAll } from '../../janitor/sweep'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { onInterrupt } from '../interrupt'
 import { oneWord } from '../options'
-import { descriptionToTry, stepLines, trialOptions } from '../trial'
+import { prepareTrial, trialOptions } from '../trial'
 import { trustedDescription, trustOption } from '../trust'
-import { takeTurn } from '../turn'
 import { form, type Verb } from '../verb'
 
 const help = texts.help.verbs.system
@@ -23,26 +20,13 @@ const trial = form({
   argument: oneWord('NAME|FILE', help.argument),
   options: trialOptions,
   async run({ argument: name, options, out }) {
-    const { description, home, settings, file, text } = await descriptionToTry(name, options)
-    using _turn = options.wait ? await takeTurn(description.name, options) : null
-    const data = dataFolder()
-    await sweepAll(data.root)
-    const steps: TrialStep[] = []
-    let isAborted = false
-    using _ = onInterrupt(() => (isAborted = true))
+    using prepared = await prepareTrial(name, options, out)
+    const { file, text, steps, interrupt } = prepared
+    const { description, data } = prepared.options
     const { name: title, nodes, services } = description
     out.line(services.length > 0 ? texts.services.trial.start(title, services.length) : say.start(title, nodes.length))
-    const ok = await trySystem({
-      data,
-      description,
-      home,
-      settings,
-      isAborted: () => isAborted,
-      onStep: (step) => {
-        steps.push(step)
-        out.line(stepLines(step))
-      },
-    })
+    const ok = await trySystem(prepared.options)
+    const isAborted = interrupt.aborted
     if (!isAborted) out.line(!ok ? say.fails : steps.every((step) => step.ok) ? say.works : say.worksInPart)
     if (ok && options.set.length === 0) rememberUnusedLinks(data, file, text, unusedLinksIn(steps))
     out.document({ ok, name: description.name, steps })

@@ -8,7 +8,7 @@ export const recording = {
     summary: 'start your system, and draft its requests from what you click or test',
     argument:
       'the description that gets the requests, and optionally a command that sends them. It finds the address in BASE_URL, and in place of {url}',
-    to: "give this service an address, on this port; by default those that the description's requests go to",
+    to: 'record this service, optionally on a fixed port, instead of those that the requests go to. A command gets the first address',
     notes:
       'Without a command, use the application in your browser, then press Enter or Ctrl-C. `faultline handbook drafts` explains what is kept. Exit codes: 0 if requests were added, 99 if none were, or if the system or the command failed.',
   },
@@ -21,7 +21,12 @@ export const recording = {
   nothing:
     'No request arrived, so nothing was added. Send them to the address above; a test command finds it in BASE_URL.',
   noneUsable: (count: number) => `Recorded ${requests(count)}, but none could be added.`,
-  full: (count: number) => `Left out ${requests(count)} that came after the recording was full.`,
+  copied: (problem: string) => `This is a copy, because the description could not be changed: ${problem}`,
+  wouldBreak: (line: number, problem: string) => `with the requests, line ${line} would have an error: ${problem}`,
+  notFound: (program: string) => `The program ${program} was not found.`,
+  separateWords: 'Write the command after --, without quotes around all of it: faultline record FILE -- npm test',
+  full: 'The recording is full. Further requests pass, but are not kept.',
+  missed: (count: number) => `Left out ${requests(count)} that came after the recording was full.`,
   noAnswer: (reason: string) => `Faultline got no answer from the service: ${reason}`,
   otherHost: (url: string) => `Faultline records only requests to ${url}.`,
   shipped: (name: string) => `${name} is built in, so no requests can be added to it.`,

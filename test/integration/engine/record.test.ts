@@ -3,6 +3,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { freePorts } from '../../../src-main/engine/processes/ports'
+import { EXIT } from '../../../src-main/setup/exit-codes.mjs'
 import { until } from '../../until'
 import { Sandbox } from './command-line'
 
@@ -71,10 +72,10 @@ it('records two services by hand until Ctrl-C, and keeps an edit that was made m
 it('saves the recording in a copy if the description has been broken meanwhile', async () => {
   const { child, urls, ended } = await startRecording()
   await fetch(`${urls[0]}/orders`)
-  writeFileSync(file, 'services: [')
+  writeFileSync(file, '')
   child.kill('SIGINT')
   expect((await ended).stdout).toContain('ours-recorded.yaml')
-  expect(readFileSync(file, 'utf8')).toBe('services: [')
+  expect(readFileSync(file, 'utf8')).toBe('')
   expect(readFileSync(join(sandbox.dir, 'ours-recorded.yaml'), 'utf8')).toContain('GET /orders')
 })
 
@@ -83,6 +84,14 @@ it('leaves the file alone and exits 99 if the command fails before it sends anyt
   expect(code).toBe(99)
   expect(stdout).toMatch(/failed \(exit code 3\).*No request arrived/s)
   expect(readFileSync(file, 'utf8')).toBe(DESCRIPTION)
+})
+
+it('ends all processes of an interrupted command, and saves nothing', async () => {
+  const going = sandbox.start(['record', file, '--trust', '--', 'sh', '-c', 'sleep 600 & echo begun; wait'])
+  await until('the command runs', () => going.stdout().includes('begun'))
+  going.child.kill('SIGTERM')
+  expect((await going.ended).code).toBe(EXIT.canceled)
+  expect([sandbox.processes(), readFileSync(file, 'utf8')]).toEqual([[], DESCRIPTION])
 })
 
 it('refuses a built-in description and an unknown service before it starts anything', async () => {

@@ -11,31 +11,34 @@ import { requestsOfExchanges } from '@shared/system/draft/recorded/requests'
 import type { NamedClient } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { freePorts, isFree } from '../../../processes/ports'
-import type { TrialOptions } from '../trial/steps'
+import type { RunningServices, SentTo, TrialOptions } from '../trial/steps'
 import { trySystem } from '../trial/trial'
+import { isLocalUrl } from './headers'
 import { Recorder, type Upstream } from './recorder'
 import { Recording } from './recording'
 
 const say = message.recording
 
-export interface RecordOptions extends Omit<TrialOptions, 'use'> {
-  /** the services that get an address; empty = those that the description's requests go to */
-  wanted: readonly WantedAddress[]
-  /** @param path without its query, which may have a secret @param status null = the service gave no answer */
-  onAnswer(service: string, method: string, path: string, status: number | null): void
-  /** Resolves when the user has finished. @param urls by service */
-  whileRecording(urls: ReadonlyMap<string, string>): Promise<void>
+export interface RecordOptions extends Omit<TrialOptions, 'sendRequests'> {
+  /** empty = the services that the description's requests go to */
+  targets: readonly Target[]
+  /** @param route without the query, which may have a secret @param status null = the service gave no answer */
+  onAnswer(service: string, route: string, status: number | null): void
+  onFull(): void
+  /** Resolves when the user has finished. @param urls by service @param token see `RunningServices` */
+  whileRecording(urls: ReadonlyMap<string, string>, token: string): Promise<void>
+  /** is called before the system is stopped, so that no later failure loses the recording */
+  onRecorded(recorded: Recorded): void
 }
 
-export interface WantedAddress {
-  service: string
-  /** null = any free one */
+/** A service to record. */
+export interface Target<S = string> {
+  service: S
+  /** the recorder's; null = any free one */
   port: number | null
 }
 
 export interface Recorded {
-  /** whether no step of the system has failed */
-  hasWorked: boolean
   /** the number of requests that were recorded */
   count: number
   /** Returns the text of a description with the recorded requests. @throws FaultlineError if it is not valid YAML */
@@ -43,69 +46,69 @@ export interface Recorded {
 }
 
 /**
- * @returns null if the system never became ready
+ * @returns whether no step of the system has failed
  * @throws FaultlineError `usage` if a service can't be recorded or a port is taken, `missing` for a missing program
  */
-export async function recordSystem(options: RecordOptions): Promise<Recorded | null> {
-  const wanted = await checked(options.wanted, options.description)
-  const recording = new Recording()
-  const recorders = new Map<string, Recorder>()
-  const hasWorked = await trySystem({
-    ...options,
-    async use(portOf) {
-      try {
-        for (const { service, port } of wanted) {
-          const recorder = new Recorder(
-            upstreamOf(service, portOf(service.name), options),
-            recording,
-            (asked, status) => options.onAnswer(service.name, asked.method!, asked.url!.split('?')[0]!, status),
-          )
-          await recorder.listen(port ?? (await freePorts(1))[0]!)
-          recorders.set(service.name, recorder)
-        }
-        await options.whileRecording(new Map([...recorders].map(([service, { url }]) => [service, url])))
-      } finally {
-        for (const recorder of recorders.values()) recorder.close()
-      }
-    },
-  })
-  if (recorders.size === 0) return null
-  const { requests, leftOut } = requestsOfExchanges(recording.exchanges)
-  if (recording.missed > 0) leftOut.push(say.full(recording.missed))
-  const serviceAt = ({ origin }: URL): string => [...recorders].find(([, recorder]) => recorder.serves(origin))![0]
-  return {
-    hasWorked,
-    count: recording.exchanges.length,
-    addTo: (text) => withDrafted(text, { requests, leftOut }, ({ origin }) => serviceAt(origin)),
-  }
+export async function recordSystem(options: RecordOptions): Promise<boolean> {
+  const targets = resolveTargets(options.targets, options.description)
+  for (const { port } of targets) if (port !== null && !(await isFree(port))) throw portTaken(port)
+  return trySystem({ ...options, sendRequests: (running) => record(targets, running, options) })
 }
 
-async function checked(
-  given: readonly WantedAddress[],
-  description: Description,
-): Promise<{ service: Service; port: number | null }[]> {
-  const possible = description.services.filter(({ kind }) => kind === 'server')
-  if (possible.length === 0) throw new FaultlineError('usage', say.needsServices, say.draftOne)
-  const usual = entryServices(possible, namedRequestsOf(description)).map((service) => ({ service, port: null }))
-  const wanted = given.length > 0 ? given : usual.length > 0 ? usual : [{ service: possible[0]!.name, port: null }]
-  const names = possible.map(({ name }) => name)
-  for (const [index, { service, port }] of wanted.entries()) {
-    const before = wanted.slice(0, index)
+async function record(targets: Target<Service>[], running: RunningServices, options: RecordOptions): Promise<SentTo[]> {
+  const recording = new Recording(options.onFull)
+  const recorders = new Map<string, Recorder>()
+  try {
+    for (const { service, port: fixed } of targets) {
+      const upstream = upstreamOf(service, running.portOf(service.name), options)
+      const recorder = new Recorder(upstream, recording, ({ method, url }, status) =>
+        options.onAnswer(service.name, `${method} ${url!.split('?')[0]}`, status),
+      )
+      const port = fixed ?? (await freePorts(1))[0]!
+      await recorder.listen(port).catch(() => Promise.reject(portTaken(port)))
+      recorders.set(service.name, recorder)
+    }
+    await options.whileRecording(new Map([...recorders].map(([service, { url }]) => [service, url])), running.token)
+  } finally {
+    for (const recorder of recorders.values()) recorder.close()
+  }
+  const { exchanges, missed } = recording
+  const serviceAt = (url: URL): string => [...recorders].find(([, recorder]) => recorder.serves(url))![0]
+  const { requests, leftOut } = requestsOfExchanges(exchanges)
+  const found = { requests, leftOut: missed > 0 ? [...leftOut, say.missed(missed)] : leftOut }
+  options.onRecorded({
+    count: exchanges.length,
+    addTo: (text) => withDrafted(text, found, ({ origin }) => serviceAt(origin)),
+  })
+  return exchanges.map(({ method, url }) => ({
+    to: serviceAt(new URL(url)),
+    route: `${method} ${new URL(url).pathname}`,
+  }))
+}
+
+function resolveTargets(given: readonly Target[], description: Description): Target<Service>[] {
+  const servers = description.services.filter(({ kind }) => kind === 'server')
+  const names = servers.map(({ name }) => name)
+  if (servers.length === 0) throw new FaultlineError('usage', say.needsServices, say.draftOne)
+  const entries = entryServices(servers, namedRequestsOf(description))
+  const defaults = (entries.length > 0 ? entries : names.slice(0, 1)).map((service) => ({ service, port: null }))
+  return (given.length > 0 ? given : defaults).map(({ service, port }, index, all) => {
     if (!names.includes(service))
       throw new FaultlineError('usage', say.unknownService(service, nearestWord(service, names)), say.choose(names))
+    const before = all.slice(0, index)
     if (before.some((other) => other.service === service)) throw new FaultlineError('usage', say.twice(service))
-    if (port !== null && (before.some((other) => other.port === port) || !(await isFree(port))))
-      throw new FaultlineError('usage', say.portTaken(port), say.otherPort)
-  }
-  return wanted.map(({ service, port }) => ({ service: possible[names.indexOf(service)]!, port }))
+    if (port !== null && before.some((other) => other.port === port)) throw portTaken(port)
+    return { service: servers[names.indexOf(service)]!, port }
+  })
 }
 
-/** A service that the lab has started is asked by the recorder's name, so that its links and redirects lead there. */
+const portTaken = (port: number): FaultlineError => new FaultlineError('usage', say.portTaken(port), say.otherPort)
+
+/** A service on this computer gets the recorder's Host header, so that its links and redirects lead to the recorder. */
 function upstreamOf({ at }: Service, port: number, { description, home }: RecordOptions): Upstream {
   const { ca, isHttps, isInsecure } = description.client as NamedClient
-  const isTls = isHttps || at?.isTls === true
-  const host = at?.host ?? '127.0.0.1'
-  const isLocal = /^(?:localhost|127\.0\.0\.1|::1)$/.test(host)
-  const name = isLocal && !isTls ? null : new URL(`${isTls ? 'https' : 'http'}://${addressText({ host, port })}`).host
-  return { host, port, isTls, name, isInsecure, ca: ca === null ? undefined : readFileSync(resolve(home, ca)) }
+  const [host, isTls] = [at?.host ?? '127.0.0.1', isHttps || at?.isTls === true]
+  const url = new URL(`${isTls ? 'https' : 'http'}://${addressText({ host, port })}`)
+  const origin = isLocalUrl(url) && !isTls ? null : url.origin
+  return { host, port, isTls, origin, isInsecure, ca: ca === null ? undefined : readFileSync(resolve(home, ca)) }
 }

@@ -3,11 +3,13 @@ import type { IncomingMessage } from 'node:http'
 import type { Exchange, HeaderList } from '@shared/system/draft/recorded/exchange'
 import { bodyText } from '../../../../workload/named/body-text'
 
-export const RECORDED_MAX = { exchanges: 20_000, bytes: 128 * 2 ** 20 }
+const RECORDED_MAX = { exchanges: 20_000, bytes: 128 * 2 ** 20 }
 /** A larger body passes, but is not kept. */
 const BODY_BYTES_MAX = 4 * 2 ** 20
 /** No later request takes a value from such a body. */
 const STATIC_TYPE = /^(?:image|font|audio|video)\/|^text\/css|javascript|wasm/i
+/** Bytes that are not valid in their charset are decoded as U+FFFD. */
+const isText = (text: string): boolean => !text.includes('\uFFFD') && !text.includes('\0')
 
 export class Recording {
   /** in the order in which the requests began */
@@ -16,10 +18,16 @@ export class Recording {
   missed = 0
   private bytes = 0
 
+  /** @param onFull is called for the first request that is missed */
+  constructor(
+    private readonly onFull: () => void,
+    private readonly limits = RECORDED_MAX,
+  ) {}
+
   /** Begins an exchange. @param headers as the service gets them @returns what takes its answer */
   add(request: IncomingMessage, url: string, headers: HeaderList): (answer: IncomingMessage) => void {
-    if (this.exchanges.length >= RECORDED_MAX.exchanges || this.bytes >= RECORDED_MAX.bytes) {
-      this.missed++
+    if (this.exchanges.length >= this.limits.exchanges || this.bytes >= this.limits.bytes) {
+      if (this.missed++ === 0) this.onFull()
       return () => undefined
     }
     const exchange: Exchange = { method: request.method!, url, headers, body: null, answer: null }
@@ -31,7 +39,7 @@ export class Recording {
     }
   }
 
-  /** Sets `body` when all of it has arrived. It stays null for an empty one, and for one that is too large. */
+  /** Sets `body` when all of it has arrived. It stays null for one that is empty, too large or not text. */
   private keepBody(from: IncomingMessage, into: { body: string | null }): void {
     const chunks: Buffer[] = []
     let size = 0
@@ -45,7 +53,7 @@ export class Recording {
       if (chunks.length === 0) return
       const { 'content-encoding': encoding, 'content-type': type } = from.headers
       const read = bodyText(Buffer.concat(chunks), encoding, type)
-      into.body = 'text' in read ? read.text : null
+      into.body = 'text' in read && isText(read.text) ? read.text : null
       this.bytes += into.body?.length ?? 0
     })
   }

@@ -35,6 +35,7 @@ import {
   inLab,
   LOG_LINES,
   openPortSteps,
+  type SentTo,
   startStep,
   stepOf,
   stopStep,
@@ -49,6 +50,7 @@ const USED_WITHIN_MS = 1_500
 const REPORTED_WITHIN_MS = 300
 /** A service that listens elsewhere for so long will hardly open the right port. */
 const WRONG_PORT_FOR_MS = 10_000
+const BYPASSES_EVERY_MS = 500
 const GROUP = 'client'
 
 /** @returns whether no step failed. @throws FaultlineError `missing` for a program that is not installed */
@@ -79,6 +81,7 @@ class ServicesTrial {
   /** what has passed the links since the first request */
   private use = new LinkUse()
   private readonly bypasses = new Map<string, Bypass>()
+  private sent: SentTo[] = []
   private hasFailed = false
 
   constructor(
@@ -111,7 +114,7 @@ class ServicesTrial {
       if (await this.becomesReady()) {
         await delay(REPORTED_WITHIN_MS)
         this.use = new LinkUse() // without migrations, and connections that a pool opens at its start
-        await this.sendRequests()
+        this.sent = await this.sendRequests()
         if (!this.isAborted()) await this.checkLinks()
         const nodes = cluster.nodes.map(({ id }) => id)
         for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)
@@ -209,18 +212,25 @@ class ServicesTrial {
       }
   }
 
-  private async sendRequests(): Promise<void> {
+  private async sendRequests(): Promise<SentTo[]> {
     const { cluster, options, plan } = this
-    if (options.use) {
-      const firstNodeOf = (service: string): string =>
-        plan.cluster.services.find(({ name }) => name === service)!.nodes[0]!
-      await options.use((service) => cluster.node(firstNodeOf(service)).http)
-      return this.lookForBypasses()
+    if (options.sendRequests) {
+      const portOf = (service: string): number =>
+        cluster.node(plan.cluster.services.find(({ name }) => name === service)!.nodes[0]!).http
+      return this.watchingBypasses(options.sendRequests({ portOf, token: this.lab.token }))
     }
     const entries = entryNodes(plan).map((id) => ({ id, port: cluster.clientPort(GROUP, id) }))
     await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
       this.lookForBypasses(),
     )
+    return namedRequestsOf(options.description).map(({ to, http }) => ({ to, route: `${http?.method} ${http?.path}` }))
+  }
+
+  private async watchingBypasses<T>(work: Promise<T>): Promise<T> {
+    const ended = Promise.allSettled([work]).then(() => true)
+    for (let hasEnded = false; !hasEnded; await this.lookForBypasses())
+      hasEnded = await Promise.race([ended, delay(BYPASSES_EVERY_MS, false)])
+    return work
   }
 
   private async lookForBypasses(): Promise<void> {
@@ -251,9 +261,8 @@ class ServicesTrial {
     for (const { link, isDescribed, what, remedy } of this.bypasses.values())
       this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
     const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
-    const asked = this.plan.workload.requests.map(({ to }) => to)
     for (const { name, nodes } of this.plan.cluster.services)
-      if (!linked.includes(name) && !asked.includes(name))
+      if (!linked.includes(name) && !this.sent.some(({ to }) => to === name))
         this.report({
           step: 'link',
           node: nodes[0]!,
@@ -266,7 +275,7 @@ class ServicesTrial {
   /** Health checks don't count, unless a request asks for that route itself. */
   private isUsedByRequests(link: string): boolean {
     const { routes, bytes } = this.use.of(link)
-    const asked = namedRequestsOf(this.options.description).map(({ http }) => `${http?.method} ${http?.path}`)
-    return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || asked.includes(route))
+    const isSent = (route: string): boolean => this.sent.some((one) => one.route === route)
+    return routes.size === 0 ? bytes > 0 : [...routes].some((route) => !isNamedAsCheck(route) || isSent(route))
   }
 }

@@ -59,8 +59,21 @@ export interface TrialOptions extends Configured {
   /** gets the end of each node's output, again and again */
   onLogs?(logs: Record<string, string>): void
   isAborted(): boolean
-  /** for services: uses them when they are ready, in place of the description's requests */
-  use?(portOf: (service: string) => number): Promise<void>
+  /** for services: sends requests when they are ready, in place of those of the description */
+  sendRequests?(running: RunningServices): Promise<SentTo[]>
+}
+
+export interface RunningServices {
+  /** Returns the port on which the first replica listens. */
+  portOf(service: string): number
+  /** the lab's. The cleanup after a crash ends the processes that have it in their environment */
+  token: string
+}
+
+export interface SentTo {
+  to: string | null
+  /** such as `GET /health` */
+  route: string
 }
 
 /** Runs a trial in a lab of its own, and passes on what the nodes print. */
