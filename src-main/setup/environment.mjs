@@ -10,7 +10,7 @@ export function prepareEnvironment() {
   enterFolderOfUser(process.env)
 }
 
-const loopback = ['127.0.0.1', 'localhost', '::1']
+export const LOOPBACK = ['127.0.0.1', 'localhost', '::1']
 
 /**
  * Excludes this computer from the user's HTTP proxy. Faultline's processes call each other on 127.0.0.1, some with a
@@ -21,7 +21,7 @@ export function bypassProxyForLoopback(env) {
   const excluded = [env['no_proxy'], env['NO_PROXY']]
     .flatMap((list) => (list ?? '').split(/[\s,]+/))
     .filter((host) => host !== '')
-  const hosts = excluded.includes('*') ? '*' : [...new Set([...excluded, ...loopback])].join(',')
+  const hosts = excluded.includes('*') ? '*' : [...new Set([...excluded, ...LOOPBACK])].join(',')
   env['no_proxy'] = hosts // programs differ in which of the two they read first
   env['NO_PROXY'] = hosts
 }

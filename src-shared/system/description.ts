@@ -4,7 +4,7 @@
  */
 import { UNNAMED } from '../plan/topology/service-names'
 import type { ClientProgram } from './client/program'
-import type { NamedClient, NamedRequest, Trust } from './named/request'
+import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
 import type { KnownAs } from './sections/known-as'
 import type { Promises, Remedy } from './sections/promises'
 import type { Rule } from './sections/rules'
@@ -85,7 +85,19 @@ export interface Service {
   cwd: string
   /** `settings` are as written, and may name those of the whole description. `seed` has paths relative to it */
   part: { name: string; home: string; settings: Record<string, string>; seed: string[] } | null
+  /** present if it consists of canned answers. `host`: the HTTPS address that they stand in for */
+  canned?: { answers: CannedAnswer[]; host: Address | null }
   description: Description
+}
+
+export interface CannedAnswer {
+  /** the calls that get it, such as `GET /charges/:id` */
+  route: string
+  status: number
+  headers: Record<string, string>
+  body: Body | null
+  /** ms, or the name of a setting */
+  delay: number | { setting: string }
 }
 
 export interface ServiceCall {
@@ -95,6 +107,8 @@ export interface ServiceCall {
   port: number | null
   /** names of the ports for which the caller also gets an address of each node */
   each: string[]
+  /** the caller uses the service's own HTTPS address, which the lab's HTTPS proxy leads into the link */
+  isByName: boolean
 }
 
 export interface Address {

@@ -26,7 +26,9 @@ export function fidelity({ plan, sendLags, notSent, labSamples }, { fromMs, toMs
   const stallMs = (name) =>
     underLoad(name).length === 0 ? null : Math.max(...underLoad(name).map(({ loopLagMsMax }) => loopLagMsMax))
   const [engineMs, generatorMs] = [stallMs('engine'), stallMs('generator')]
-  const linksMs = ['router', 'links', 'relay'].flatMap(underLoad).flatMap(({ loopLagMsMax }) => loopLagMsMax ?? [])
+  const linksMs = ['router', 'links', 'relay', 'https']
+    .flatMap(underLoad)
+    .flatMap(({ loopLagMsMax }) => loopLagMsMax ?? [])
   const withinMs = plan.slos[0]?.withinMs ?? 0
   return {
     send_lag_ms_p99: lagMs(99),

@@ -16,6 +16,11 @@ services:
   NAME4: { use: postgresql, settings: {}, user: a, database: a, password: a, seed: a }
   NAME6: { use: postgresql, seed: [a] }
   NAME5: { at: '127.0.0.1:1', calls: { NAME4: 2 }, stop: a, start: a, ready: GET / }
+  NAME20:
+    host: a
+    delay: 1s
+    answers: { /NAME1: { headers: { NAME: a }, body: a }, /NAME2: { json: a }, /NAME3: 204 }
+  NAME21: { run: a, calls: [NAME20] }
 client: { headers: { NAME: a }, basicAuth: a }
 requests:
   NAME1:

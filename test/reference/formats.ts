@@ -85,6 +85,8 @@ const readyRemarks = (path: string): Record<string, Remark> => ({
   [`${path}.ok`]: { initial: '`^2` with `http`; required with `send`' },
 })
 
+const DELAY: Remark = { type: ['duration, or a setting', TEXT], initial: '`0s`' }
+
 const descriptions: Format = {
   specimens: 'descriptions.yaml',
   read: (text) => outlineOfDescription(text, shippedParts)!.source,
@@ -112,6 +114,9 @@ const descriptions: Format = {
     'services.NAME.port': { initial: 'a free port' },
     'services.NAME.speaks': { initial: '`http` if it is called or checked over HTTP, otherwise `tcp`' },
     'services.NAME.readyWithin': { initial: 'that of the description' },
+    'services.NAME.delay': DELAY,
+    'services.NAME.answers.NAME.delay': { ...DELAY, initial: 'that of the service' },
+    'services.NAME.answers.NAME.json': { type: ['any value', {}] },
     'requests.NAME.to': { initial: 'the service that no other one calls' },
     'requests.NAME.http': { initial: 'required without `client.program`' },
     'requests.NAME.json': { type: ['any value', {}] },

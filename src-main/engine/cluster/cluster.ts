@@ -181,6 +181,7 @@ export class Cluster implements ClusterContext {
       toxiproxy: this.toxiproxy?.child.pid ?? null,
       ...this.relay.processes(),
       ...this.system.peerLinks?.processes(),
+      ...this.system.serviceLinks?.processes(),
     }
   }
 
@@ -355,6 +356,7 @@ export class Cluster implements ClusterContext {
         this.system.serviceLinks?.wiring.fixed[id]?.isOutside ? [peer] : [http, peer, ...extra],
       ),
       ...this.planned.proxyPorts.values(),
+      ...this.planned.httpsProxies.values(),
       ...Object.values(this.planned.relayed).map(({ proxy }) => proxy),
       ...[...this.planned.tapped.values()].flatMap(({ proxy, end, probe }) => [proxy, end, probe]),
       ...this.relay.ownPorts(),

@@ -35,6 +35,8 @@ export interface Mesh {
   tapped: Map<string, RoutePorts>
   /** of links between services, and of their client paths; empty in a cluster. Without proxies, a service's own port */
   addresses: LinkAddress[]
+  /** by node: the port of its HTTPS proxy */
+  httpsProxies: Map<string, number>
   direct: boolean
 }
 
@@ -51,6 +53,8 @@ export interface Wiring {
   /** the nodes that have client paths */
   entries: readonly string[]
   addresses: readonly WantedAddress[]
+  /** the nodes whose HTTPS calls pass a proxy of the lab */
+  proxied: readonly string[]
   /** by node: where it listens, if the user has said that. `isOutside`: the lab didn't start it */
   fixed: Readonly<Record<string, { host: string; port: number; isOutside: boolean }>>
 }
@@ -144,7 +148,8 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
     port: direct ? nodes.find(({ id }) => id === wanted.nodes[0])!.http : (wanted.port ?? take()),
   }))
   for (const { name, link, port } of addresses) if (link === null) proxyPorts.set(name, port)
-  return { nodes, proxies, proxyPorts, relayed, tapped, addresses, direct }
+  const httpsProxies = new Map(wiring?.proxied.map((node) => [node, take()]))
+  return { nodes, proxies, proxyPorts, relayed, tapped, addresses, httpsProxies, direct }
 }
 
 const proxyOf = (name: string, port: number, upstream: number): Proxy => ({

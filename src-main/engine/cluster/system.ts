@@ -101,6 +101,8 @@ export interface ServiceLinks {
   readonly wiring: Wiring
   /** Returns the port with this name on which a node listens. It is known as soon as `open` has been called. */
   portOf(node: string, name: string): number
+  /** Returns the pid of the HTTPS proxy by name, if there is one. */
+  processes(): Record<string, number | null>
   /** Reports links that their services don't use. It is called once, when the load has run for a while. */
   check(use: LinkUse): Promise<void>
 }

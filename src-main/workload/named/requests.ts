@@ -207,7 +207,11 @@ export function secretsOf(workload: NamedWorkload, onCredential?: Secrets['onHid
 
 const listOf = (placeholder: string): string => placeholder.split('.')[0]!
 
-function fixedValues(placeholders: readonly string[], constants: NamedWorkload['constants'], secrets: Secrets): Fixed {
+export function fixedValues(
+  placeholders: readonly string[],
+  constants: NamedWorkload['constants'],
+  secrets: Secrets,
+): Fixed {
   const fixed = new Map<string, { value: Value; isOwn: boolean }>()
   for (const name of placeholders) {
     const variable = variableOf(name)
@@ -224,7 +228,7 @@ function fixedValues(placeholders: readonly string[], constants: NamedWorkload['
 }
 
 /** A text that looks like JSON is sent as JSON. */
-function contentTypeOf(body: NamedRequest['body']): Record<string, string> {
+export function contentTypeOf(body: NamedRequest['body']): Record<string, string> {
   if (body === null) return {}
   const isJson = body.kind === 'json' || (body.kind === 'text' && /^\s*(?:\{\s*["}]|\[)/.test(body.text))
   const other = body.kind === 'form' ? 'application/x-www-form-urlencoded' : 'text/plain; charset=utf-8'

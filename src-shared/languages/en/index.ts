@@ -66,6 +66,7 @@ import { simulator } from './simulator'
 import { story } from './story'
 import { studies } from './studies'
 import { systems } from './systems'
+import { thirdParties } from './third-parties'
 import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
@@ -148,6 +149,7 @@ export const texts = {
   story,
   studies,
   systems,
+  thirdParties,
   training,
   usage,
   versions,

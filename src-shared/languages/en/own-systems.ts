@@ -46,7 +46,7 @@ requests:
   help: {
     top: {
       system: 'the version of this format, which is 1',
-      services: 'your services and their dependencies, each with run, use or at',
+      services: 'your services and their dependencies, each with run, use, at or answers',
       requests: 'the requests of users, each with a name, e.g. view: GET /orders/1',
       settings: 'values that a plan can change, each with its default, e.g. payTimeout: 1s',
       rules: 'conditions that the settings have to meet',
@@ -69,7 +69,8 @@ requests:
       replicas: 'how many copies of the service run',
       env: 'environment variables; the placeholder of another service, such as ${db}, creates a link to it',
       ready: 'a request that succeeds once the service has started, e.g. GET /health',
-      calls: 'a fixed port for each link, for a service that already runs, e.g. { db: 15432 }',
+      calls:
+        'a fixed port for each link, for a service that already runs, e.g. { db: 15432 }; or the services whose HTTPS host stands in its code, e.g. [api]',
       ports: 'names of further free ports: with [admin], write ${admin.port}',
       files: 'config files with placeholders, written to ${dir}',
       children: 'programs that the service starts, if a fault should name them',

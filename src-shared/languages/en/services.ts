@@ -26,7 +26,7 @@ export const services = {
     reserved: (name: string) => `"${name}" has a meaning in targets or placeholders, so no service can have this name`,
     takenBySetting: (name: string) => `"${name}" is already the name of a setting`,
     takenByReplica: (name: string, service: string) => `"${name}" is also the name of a replica of ${service}`,
-    notService: (value: string) => `${value} is not a service: write a map with run, use or at`,
+    notService: (value: string) => `${value} is not a service: write a map with run, use, at or answers`,
     oneKind: (first: string, second: string) => `${first} and ${second} can't be used together`,
     notWith: (key: string, kind: string) => `a service with ${kind} can't have ${key}`,
     besideServices: (key: string) => `with services, ${key} can't stand at the top: each service has its own keys`,
@@ -39,7 +39,7 @@ export const services = {
     replicasWithFixedPorts:
       'each replica needs its own address for a link, so replicas take placeholders instead of fixed ports',
     callsNeedPorts: (value: string) =>
-      `${value} gives no ports. A placeholder such as \${db} in run, env or files creates a link; calls is for a service that was told a fixed port`,
+      `${value} gives no ports. A placeholder such as \${db} in run, env or files creates a link; calls is for a service that was told a fixed port. Only a service with run can list HTTPS services there`,
     unknownService: (name: string, others: readonly string[]) =>
       `"${name}" is not another service${others.length === 0 ? '' : `; there ${others.length === 1 ? 'is' : 'are'} ${listed(others)}`}`,
     needsFixedPort: (caller: string, called: string) =>

@@ -68,6 +68,7 @@ import { simulator } from './simulator'
 import { story } from './story'
 import { studies } from './studies'
 import { systems } from './systems'
+import { thirdParties } from './third-parties'
 import { training } from './training'
 import { usage } from './usage'
 import { versions } from './versions'
@@ -147,6 +148,7 @@ export const texts: typeof en.texts = {
   story,
   studies,
   systems,
+  thirdParties,
   training,
   usage,
   versions,

@@ -47,7 +47,7 @@ requests:
   help: {
     top: {
       system: '格式的版本，目前是 1',
-      services: '你的服务及其依赖，每个都要有 run、use 或 at',
+      services: '你的服务及其依赖，每个都要有 run、use、at 或 answers',
       requests: '用户的请求，每个都有名称，例如 view: GET /orders/1',
       settings: '计划可以修改的值及其默认值，例如 payTimeout: 1s',
       rules: '设置必须满足的条件',
@@ -70,7 +70,8 @@ requests:
       replicas: '服务的副本数',
       env: '环境变量；写上另一个服务的占位符（例如 ${db}）就会建立链路',
       ready: '服务启动后就会成功的请求，例如 GET /health',
-      calls: '已在运行的服务为每条链路使用的固定端口，例如 { db: 15432 }',
+      calls:
+        '已在运行的服务为每条链路使用的固定端口，例如 { db: 15432 }；或者 HTTPS 主机名写在代码里的那些服务，例如 [api]',
       ports: '其他空闲端口的名称：写了 [admin] 就可以用 ${admin.port}',
       files: '带占位符的配置文件，会写入 ${dir}',
       children: '服务启动的程序，供故障点名',

@@ -27,7 +27,7 @@ export const services: typeof en.services = {
     reserved: (name) => `“${name}”在目标或占位符中有特殊含义，不能作为服务名`,
     takenBySetting: (name) => `“${name}”已是设置的名称`,
     takenByReplica: (name, service) => `“${name}”也是 ${service} 的一个副本的名称`,
-    notService: (value) => `${value} 不是服务：请写成含有 run、use 或 at 的映射`,
+    notService: (value) => `${value} 不是服务：请写成含有 run、use、at 或 answers 的映射`,
     oneKind: (first, second) => `${first} 和 ${second} 不能同时使用`,
     notWith: (key, kind) => `使用 ${kind} 的服务不能有 ${key}`,
     besideServices: (key) => `使用 services 时，${key} 不能写在顶层：每个服务有自己的键`,
@@ -39,7 +39,7 @@ export const services: typeof en.services = {
     replicasOnOnePort: (port) => `多个副本不能都监听端口 ${port}`,
     replicasWithFixedPorts: '每个副本的链路都需要自己的地址，所以多副本要用占位符，不能用固定端口',
     callsNeedPorts: (value) =>
-      `${value} 没有给出端口。在 run、env 或 files 中写 \${db} 这样的占位符就会创建链路；calls 用于已配置了固定端口的服务`,
+      `${value} 没有给出端口。在 run、env 或 files 中写 \${db} 这样的占位符就会创建链路；calls 用于已配置了固定端口的服务。只有带 run 的服务才能在其中列出 HTTPS 服务`,
     unknownService: (name, others) => `“${name}”不是其他服务${others.length === 0 ? '' : `，现有 ${listed(others)}`}`,
     needsFixedPort: (caller, called) => `${caller} 已在运行，所以它到 ${called} 的链路需要固定端口`,
     portTwice: (port, first, second) =>

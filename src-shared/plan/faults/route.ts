@@ -39,10 +39,24 @@ export function parseRoute(written: string): { method: string | null; segments: 
  */
 export function routeMatcher(written: string | null): (name: string) => boolean {
   if (written === null) return () => true
+  const read = routeReader(written)
+  return (name) => read(name) !== null
+}
+
+/** The same, but a call that matches gives the name and the segment of each placeholder, and any other null. */
+export function routeReader(written: string): (name: string) => [string, string][] | null {
+  const names = parameterNamesOf(written)
   const { method, segments } = parseRoute(written)
   const source = segments.map(
-    (segment) => segment?.replace(/[.+^${}()|[\]\\]/g, '\\$&').replace(/\*+/g, '.*') ?? '[^/]+',
+    (segment) => segment?.replace(/[.+^${}()|[\]\\]/g, '\\$&').replace(/\*+/g, '.*') ?? '([^/]+)',
   )
   const pattern = new RegExp(`^${method ?? '[^ ]+'} ${source.join('/').replace(/\/$/, '')}/?$`)
-  return (name) => pattern.test(name)
+  return (name) => {
+    const found = pattern.exec(name)
+    return found && names.map((parameter, index) => [parameter, found[index + 1]!])
+  }
 }
+
+/** Returns the names of the placeholders in a valid route: `id` for `/orders/:id`. */
+export const parameterNamesOf = (written: string): string[] =>
+  written.split('/').flatMap((segment) => (PLACEHOLDER.test(segment) ? segment.replace(/[:${}]/g, '') : []))

@@ -262,7 +262,7 @@ export interface LinkSample {
 /** A sample of one of the lab's own processes, taken every second. The fidelity checks use its CPU time and stalls. */
 export interface LabSample {
   atNs: number
-  /** engine, generator, toxiproxy, janitor, relay, links, router */
+  /** engine, generator, toxiproxy, janitor, relay, links, router, https */
   process: string
   cpuMs: number
   rssBytes: number

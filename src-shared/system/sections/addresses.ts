@@ -1,13 +1,15 @@
-/** Reads the addresses and ports that a user writes for services: `at`, and `calls`. */
+/** Reads the addresses and ports that a user writes for services: `at`, `host` and `calls`. */
 import { isSeq } from 'yaml'
 import { message } from '../../languages/message'
-import { described, integer } from '../../plan/reading/field'
+import { described, integer, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import type { Address, Service } from '../description'
+import { oneOrMore } from '../named/expected'
 
 const say = message.services.description
+const ofThirdParties = message.thirdParties.description
 
 const ADDRESS = /^(?:([a-z][a-z\d+]*):\/\/)?([\w.-]+|\[[\da-f:.]+\])(?::(\d{1,5}))?\/?$/i
 const USUAL_PORTS: Record<string, number> = { http: 80, https: 443 }
@@ -20,11 +22,8 @@ export const addressText = ({ host, port }: Pick<Address, 'host' | 'port'>): str
 export function readAddress(map: PlanMap): { at: Address; scheme: string | null } {
   const node = map.node('at')
   const written = writtenText(node)?.trim() ?? ''
-  const [, word, host, number] = ADDRESS.exec(written) ?? []
-  const scheme = word?.toLowerCase() ?? null
-  const port = number === undefined ? USUAL_PORTS[scheme ?? ''] : Number(number)
-  if (host !== undefined && port !== undefined && port > 0 && port < 2 ** 16)
-    return { at: { host: host.replace(/^\[|\]$/g, ''), port, isTls: scheme === 'https' }, scheme }
+  const { at, scheme } = parseAddress(written)
+  if (at) return { at, scheme }
   const meant = /^:?\d+$/.test(written)
     ? `127.0.0.1:${written.replace(':', '')}`
     : (/(?:@|\/\/)([\w.-]+:\d+)(?:\/|$)/.exec(written)?.[1] ?? '127.0.0.1:8080')
@@ -33,20 +32,60 @@ export function readAddress(map: PlanMap): { at: Address; scheme: string | null 
   return { at: { host: '', port: 0, isTls: false }, scheme }
 }
 
+/** Reads `host`, with or without `https://`. */
+export function readHost(map: PlanMap): Address | null {
+  const written = map.readOptional('host', hostText)?.trim().toLowerCase()
+  if (written === undefined) return null
+  const { at } = parseAddress(written.includes('://') ? written : `https://${written}`)
+  if (at?.isTls) return at
+  const meant = /^(?:\w+:\/\/)?(?:[^/]*@)?([\w.-]+)(?:[:/]|$)/.exec(written)?.[1] ?? 'api.provider.example'
+  map.source.error(map.at('host'), ofThirdParties.notHost, meant, map.node('host'))
+  return null
+}
+
+/** `at` is null if the text is not an address. */
+function parseAddress(written: string): { at: Address | null; scheme: string | null } {
+  const [, word, host, number] = ADDRESS.exec(written) ?? []
+  const scheme = word?.toLowerCase() ?? null
+  const port = number === undefined ? USUAL_PORTS[scheme ?? ''] : Number(number)
+  if (host === undefined || port === undefined || port < 1 || port >= 2 ** 16) return { at: null, scheme }
+  return { at: { host: host.replace(/^\[|\]$/g, ''), port, isTls: scheme === 'https' }, scheme }
+}
+
+const hostText = text({ help: ofThirdParties.help.host, maxLength: 300 })
 const fixedPort = integer({ help: say.help.fixedPort, min: 1, max: 65_535 })
 
-/** Reads `calls`: the port at which a service was told to reach each of the others. */
-export function readFixedPorts(map: PlanMap, caller: Service, services: readonly string[]): Map<string, number> {
+/**
+ * Reads `calls`: the port at which a service was told to reach each of the others. A list names services that it calls by
+ * their own HTTPS address, and their port is null.
+ *
+ * @param withOrigin the services that have such an address
+ */
+export function readCalls(
+  map: PlanMap,
+  caller: Service,
+  services: readonly string[],
+  withOrigin: readonly string[],
+): Map<string, number | null> {
+  const others = services.filter((name) => name !== caller.name)
+  const node = map.node('calls')
+  if (!isSeq(node) && writtenText(node) === null) return readFixedPorts(map, caller, others)
+  const names = oneOrMore(map, 'calls').flatMap((item) => {
+    const name = writtenText(item.node)
+    if (name !== null && withOrigin.includes(name) && !caller.at) return [name]
+    const example = `{ ${name ?? 'db'}: 15432 }`
+    if (name === null || others.includes(name))
+      map.source.error(map.at('calls'), say.callsNeedPorts(described(node)), example, node)
+    else map.source.error(item.path, say.unknownService(name, others), nearestWord(name, others), item.node)
+    return []
+  })
+  return new Map(names.map((name) => [name, null]))
+}
+
+function readFixedPorts(map: PlanMap, caller: Service, others: readonly string[]): Map<string, number> {
   const { source } = map
   const ports = new Map<string, number>()
-  if (isSeq(map.node('calls')) || writtenText(map.node('calls')) !== null) {
-    const first = isSeq(map.node('calls')) ? (map.items('calls')[0]?.node ?? null) : map.node('calls')
-    const example = `{ ${writtenText(first) ?? 'db'}: 15432 }`
-    source.error(map.at('calls'), say.callsNeedPorts(described(map.node('calls'))), example, map.node('calls'))
-    return ports
-  }
   const calls = map.openMap('calls')
-  const others = services.filter((name) => name !== caller.name)
   for (const name of calls?.keys ?? []) {
     const port = calls!.read(name, fixedPort)
     if (!others.includes(name))

@@ -13,8 +13,10 @@ import { assignmentsOf } from '../texts/command'
 import { knownNames, namesIn } from '../texts/placeholders'
 import { type Names, readCommand, readText } from '../texts/texts'
 import { LOGIN, useAccountsOfCallers } from './accounts'
-import { readAddress, readFixedPorts } from './addresses'
+import { readAddress, readCalls, readHost } from './addresses'
+import { readAnswers } from './answers'
 import { fields as common, readChildren, readNames, readTexts } from './nodes'
+import { linkOrigins, ORIGIN, originFormsOf, originOf } from './origins'
 import { type Parts, readPart } from './parts'
 import { readReadyOfService } from './requests'
 import { orderStart } from './start-order'
@@ -50,6 +52,7 @@ const KEYS = {
   ],
   use: ['settings', ...LOGIN, 'seed'],
   at: ['stop', 'start', 'env', 'cwd', 'calls', 'speaks', 'ready', 'readyWithin'],
+  answers: ['host', 'delay'],
 } as const
 type Kind = keyof typeof KEYS
 const KINDS = Object.keys(KEYS) as Kind[]
@@ -74,26 +77,28 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts): S
   const offers = new Map([...maps.keys()].map((name) => [name, offersOf(used.get(name)?.description)]))
   const addresses = [...offers].flatMap(([name, own]) => [
     name,
-    ...['host', 'port', ...Object.keys(own)].map((form) => `${name}.${form}`),
+    ...['host', 'port', ...Object.keys(own), ...originFormsOf(maps.get(name)!)].map((form) => `${name}.${form}`),
   ])
   const unknown = [...used].flatMap(([name, part]) => (part === null ? [name] : []))
   const services = [...maps].flatMap(([name, map]) => {
     const service = used.has(name) ? used.get(name) : readOwn(name, map, whole, addresses, unknown)
     return service ? [{ ...service, description: { ...service.description, offers: offers.get(name)! } }] : []
   })
+  const withOrigin = services.filter(originOf).map(({ name }) => name)
   for (const service of services) {
     const map = maps.get(service.name)!
-    service.calls = callsOf(service, readFixedPorts(map, service, [...maps.keys()]), services, map)
+    service.calls = callsOf(service, readCalls(map, service, [...maps.keys()], withOrigin), services, map)
     if (!map.has('speaks') && !map.has('use') && isCalledOverHttp(service, services)) service.speaks = 'http'
     if (service.at?.isTls) service.description.offers['url'] = { kind: 'by-node', ...forAll('https://${address}') }
     if (map.has('use')) useAccountsOfCallers(service, services, services.flatMap(textsOf), map)
   }
+  linkOrigins(services, maps)
   checkTogether(root, services)
   orderStart(services, maps)
   return services
 }
 
-/** Opens the map of each service that has a valid name, and one of `run`, `use` and `at`. */
+/** Opens the map of each service that has a valid name, and one of `run`, `use`, `at` and `answers`. */
 function openServices(root: PlanMap, { settings }: Description): Map<string, PlanMap> {
   const { source } = root
   const all = root.openMap('services')
@@ -157,7 +162,7 @@ function offersOf(part: Description | undefined): Description['offers'] {
 }
 
 /**
- * Reads a service that the lab starts, or that already runs.
+ * Reads a service that the lab starts, that already runs, or that consists of canned answers.
  *
  * @param addresses the placeholders of all services
  * @param unknown services with an error, whose placeholders aren't known
@@ -197,7 +202,8 @@ function readOwn(
     ['start', 'stop'],
   ] as const)
     if (map.has('at') && map.has(key) && !map.has(other)) missing(map, other, say.help[other], `${other}: …`)
-  const isHttp = scheme === 'http' || scheme === 'https' || ready.some(({ ask }) => ask.kind === 'http')
+  const canned = map.has('answers') && { answers: readAnswers(map, whole), host: readHost(map) }
+  const isHttp = canned || scheme === 'http' || scheme === 'https' || ready.some(({ ask }) => ask.kind === 'http')
   return {
     name,
     kind,
@@ -212,6 +218,7 @@ function readOwn(
     cwd: map.readOptional('cwd', fields.cwd) ?? '.',
     commands: map.has('stop') && map.has('start') ? { stop: command('stop'), start: command('start') } : null,
     part: null,
+    ...(canned && { canned }),
     description: {
       ...whole,
       nodes: replicaIds(name, replicas),
@@ -276,10 +283,10 @@ export const textsOf = ({ description: { run, env, files }, commands }: Service)
   ...Object.values(commands ?? {}),
 ]
 
-/** Returns the services that a service names, or for which it has a fixed port. */
+/** Returns the services that a service names, or that it has under `calls`. */
 function callsOf(
   caller: Service,
-  fixed: ReadonlyMap<string, number>,
+  fixed: ReadonlyMap<string, number | null>,
   services: readonly Service[],
   map: PlanMap,
 ): ServiceCall[] {
@@ -294,7 +301,8 @@ function callsOf(
     if (caller.at && !fixed.has(name) && !map.source.isBroken(map.at('calls')))
       map.source.error(map.at('calls'), say.needsFixedPort(caller.name, name), `calls: { ${name}: 15432 }`)
     const each = [...new Set(forms.flatMap((form) => portsBehind(form, description)))]
-    return [{ to: name, port: fixed.get(name) ?? null, each }]
+    const isByName = fixed.get(name) === null || forms.includes(ORIGIN)
+    return [{ to: name, port: fixed.get(name) ?? null, each, isByName }]
   })
 }
 

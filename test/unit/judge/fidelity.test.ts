@@ -81,13 +81,16 @@ describe('a run is valid', () => {
       fidelity: { engine_stall_ms_max: 250, generator_stall_ms_max: 250 },
     })
   })
-  it.each(['router', 'links', 'relay'])('only if the %s has held up no connection for more than 250 ms', (process) => {
-    expect(gate({ labSamples: [stall(process, -200, 900), stall(process, 9_000, 250)] }).valid).toBe(true)
-    expect(gate({ labSamples: [stall(process, 9_000, 2_300)] })).toMatchObject({
-      valid: false,
-      invalid: [expect.stringContaining('held up connections of the cluster for 2300 ms')],
-    })
-  })
+  it.each(['router', 'links', 'relay', 'https'])(
+    'only if the %s has held up no connection for more than 250 ms',
+    (process) => {
+      expect(gate({ labSamples: [stall(process, -200, 900), stall(process, 9_000, 250)] }).valid).toBe(true)
+      expect(gate({ labSamples: [stall(process, 9_000, 2_300)] })).toMatchObject({
+        valid: false,
+        invalid: [expect.stringContaining('held up connections of the cluster for 2300 ms')],
+      })
+    },
+  )
   it('with the send lag of an idle machine, or of one with a busy browser', () => {
     const intervals = [interval(10, 8_200)]
     expect([{}, { slos: [within(50)] }].map((more) => gate({ intervals }, more).valid)).toEqual([true, true])

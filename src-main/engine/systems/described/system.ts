@@ -40,6 +40,8 @@ import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
 import { Roles, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
+import { noteOf, unansweredCalls } from './third-parties/findings'
+import { HttpsProxy } from './third-parties/https-proxy'
 
 const GONE_WITHIN_MS = 3_000
 /** The end of an answer over TCP shows only by silence. */
@@ -62,6 +64,7 @@ export class Described implements System<WatchedNode> {
     ping: () => null,
   }
   readonly nodeProcesses: NodeProcesses
+  readonly httpsProxy: HttpsProxy
   /** one for each group of nodes; known once the system is open */
   scenes: Scene[] = []
   private opened: Clients | null = null
@@ -93,12 +96,15 @@ export class Described implements System<WatchedNode> {
       this.serviceLinks = {
         wiring,
         portOf: (node, name) => this.placeOf(node).ports[name]!.own,
+        processes: () => (this.httpsProxy.child ? this.httpsProxy.processes() : {}),
         check: (use) => this.checkLinks(use),
       }
     }
+    this.httpsProxy = new HttpsProxy(cluster)
     this.nodeProcesses = new NodeProcesses(
       cluster.lab,
       groups.flatMap(({ children }) => children),
+      (command) => this.httpsProxy.variablesFor(command),
     )
     this.router = new LinkProcess(cluster, 'router')
     this.roles = new Roles(cluster, {
@@ -112,12 +118,16 @@ export class Described implements System<WatchedNode> {
     return this.opened!
   }
 
-  /** Starts the router, if there is a cluster. Without proxies there is none, and the nodes dial each other directly. */
+  /**
+   * Starts the HTTPS proxy if a service needs it, and the router if there is a cluster. Without proxies there is no router,
+   * and the nodes dial each other directly.
+   */
   async open(): Promise<void> {
     const { mesh, settings } = this.cluster
     const layout = this.layout()
     this.scenes = scenesOf(this.configured, settings.services, layout)
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes))
+    await this.httpsProxy.start(this.scenes)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
     const nodes = members.map(({ id, peer }): RoutedNode => ({
@@ -156,7 +166,8 @@ export class Described implements System<WatchedNode> {
   async close(): Promise<Text[]> {
     this.opened?.close()
     const left = await this.nodeProcesses.killAll(GONE_WITHIN_MS)
-    return [...left.map((pid) => message.processes.process(pid)), ...(await this.router.close())]
+    const forwarders = await Promise.all([this.router.close(), this.httpsProxy.close()])
+    return [...left.map((pid) => message.processes.process(pid)), ...forwarders.flat()]
   }
 
   /** Returns the open connections between services that pass no link. */
@@ -193,14 +204,14 @@ export class Described implements System<WatchedNode> {
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar
     for (const { what, remedy } of bypasses) this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
-    for (const service of this.configured.description.services.filter(({ at }) => at))
-      for (const call of service.calls) {
+    const { services } = this.configured.description
+    for (const finding of unansweredCalls(services, use)) this.cluster.note('error', noteOf(finding))
+    for (const service of services)
+      for (const call of service.calls.filter(({ isByName }) => service.at || isByName)) {
         const link = `${service.name}->${call.to}`
         if (use.isUsed(link) || bypasses.some((bypass) => bypass.link === link)) continue
-        this.cluster.note(
-          'error',
-          sentences([message.services.run.linkUnused(link), howToLink(service, call.to, call)]),
-        )
+        const called = services.find(({ name }) => name === call.to)!
+        this.cluster.note('error', sentences([message.services.run.linkUnused(link), howToLink(service, called, call)]))
       }
   }
 

@@ -52,4 +52,4 @@ const requestOf = (head: HttpHead): HttpRequest => ({
 })
 
 /** Returns the path of a request's target, without the host and the query, which may hold credentials. */
-const pathOf = (target: string): string => target.replace(/^https?:\/\/[^/?#]*|[?#;].*$/gi, '') || '/'
+export const pathOf = (target: string): string => target.replace(/^https?:\/\/[^/?#]*|[?#;].*$/gi, '') || '/'

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Service, ServiceCall } from '@shared/system/description'
+import { originOf, originText } from '@shared/system/sections/origins'
 import type { Scene } from '@shared/system/texts/placeholders'
 import { platform } from '../../../../platform'
 import { endsHere } from '../../../../platform/addresses'
@@ -9,7 +10,9 @@ import { endsHere } from '../../../../platform/addresses'
 const say = message.services.trial
 
 /** Says how a service gets the address of its link. @param call absent = the description has no such link */
-export function howToLink({ name, at }: Service, to: string, call?: ServiceCall): Message {
+export function howToLink({ name, at }: Service, called: Service, call?: ServiceCall): Message {
+  const to = called.name
+  if (call?.isByName) return message.thirdParties.run.mayBypass(name, originText(originOf(called)!))
   if (call?.port) return say.useFixedPort(name, to, call.port)
   return at ? say.addFixedPort(name, to) : say.usePlaceholder(name, to)
 }
@@ -55,7 +58,7 @@ export async function findBypasses(
         link: `${service.name}->${to}`,
         isDescribed: call !== undefined,
         what,
-        remedy: howToLink(service, to, call),
+        remedy: howToLink(service, called.service!, call),
       }
     })
   })

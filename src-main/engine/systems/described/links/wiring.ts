@@ -1,7 +1,8 @@
 /** Derives from a description of services what the lab has to connect. */
 import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/topology/services'
-import { type Description, namedRequestsOf, type ServiceCall } from '@shared/system/description'
+import { type Description, namedRequestsOf, type ServiceCall, servicesOf } from '@shared/system/description'
+import { getsHttpsProxy } from '@shared/system/sections/origins'
 import { addressName } from '@shared/system/texts/scenes'
 import type { WantedAddress, Wiring } from '../../../cluster/mesh'
 
@@ -31,6 +32,9 @@ export function wiringOf(description: Description, services: readonly PlanServic
     addresses: description.services.flatMap(({ name, calls }) =>
       planned(name).nodes.flatMap((from) => calls.flatMap((call) => addressesOf(name, from, call))),
     ),
+    proxied: servicesOf(description)
+      .filter((caller) => getsHttpsProxy(caller, description.services))
+      .flatMap(({ name, kind }) => (kind === 'step' ? [name] : planned(name).nodes)),
     fixed: Object.fromEntries(
       description.services.flatMap(({ name, at, port }) => {
         const address = at ?? (port === null ? null : { host: '127.0.0.1', port })

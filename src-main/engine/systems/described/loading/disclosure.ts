@@ -20,15 +20,18 @@ import {
   textFor,
 } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
+import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
 import { commandOf, splitCommand } from '@shared/system/texts/command'
 import { fill, type Scene } from '@shared/system/texts/placeholders'
 import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/texts/scenes'
+import { variablesIn } from '@shared/system/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
 import { locate } from '../nodes/commands'
 import { seedFilesOf } from '../nodes/seed-files'
 
 /** Stands for a node that a plan may add. No real node can have this name. */
 const FURTHER = '…'
+const ofThirdParties = message.thirdParties.disclosure
 
 /** @param nodes those of the plan, in addition to the description's own */
 export function disclosureOf(given: Configured, nodes: readonly string[] = []): Disclosure {
@@ -36,7 +39,9 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = []): 
   const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
   const whole = wholeScene(given, scenes)
   const all: Disclosure = [
-    ...scenes.filter((scene) => scene !== whole).flatMap(sectionsOfService),
+    ...scenes
+      .filter((scene) => scene !== whole)
+      .flatMap((scene) => sectionsOfService(scene, given.description.services)),
     { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
     ...sectionsOf(whole),
   ]
@@ -52,8 +57,8 @@ const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
 ]
 
 /** A part ships with Faultline, so its name, its settings and its programs are enough. */
-function sectionsOfService(scene: Scene): Disclosure {
-  const { name: service, part, at, cwd, commands, calls } = scene.service!
+function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
+  const { name: service, part, at, cwd, commands, calls, canned } = scene.service!
   const { disclosure: say } = message.services
   const run = {
     ...scene.description.run,
@@ -65,17 +70,30 @@ function sectionsOfService(scene: Scene): Disclosure {
     if (section === 'settings') return { section, items: part ? own : [] }
     if (part)
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
+    if (section === 'commands' && canned) return { section, items: [cannedItem(service, canned)] }
     if (section === 'commands')
       return { section, items: own.map((item) => ({ note: say.runsIn(visible(resolve(scene.home, cwd))), ...item })) }
     if (section !== 'requests') return { section, items: own }
     const addresses = [
       ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),
+      ...(getsHttpsProxy(scene.service!, all)
+        ? [{ name: service, text: 'HTTPS_PROXY', note: ofThirdParties.proxy }]
+        : []),
       ...calls.flatMap(({ to, port }) =>
         port ? { name: `${service}->${to}`, text: `127.0.0.1:${port}`, note: say.listens } : [],
       ),
     ]
     return { section, items: [...addresses, ...own] }
   })
+}
+
+/** Canned answers run no code of the description, so their routes and the secrets that they give away are enough. */
+function cannedItem(name: string, { answers, host }: NonNullable<Service['canned']>): DisclosedItem {
+  const routes = answers.map((answer) =>
+    [answer.route, ...variablesIn(answer).map((one) => `\${env.${one}}`)].join(' '),
+  )
+  const note = host ? ofThirdParties.standsIn(originText(host)) : ofThirdParties.canned
+  return { name, text: visible(routes.join(', ')), note }
 }
 
 function sectionsOf(scene: Scene): Disclosure {

@@ -25,6 +25,7 @@ import { findOnPath } from '../../../../setup/run.mjs'
 import type { Lab } from '../../../lab'
 import { withoutSecrets } from '../../../processes/logs'
 import { nodeRuntime } from '../../../processes/processes'
+import { cannedProgram } from '../third-parties/canned'
 import { seedFilesOf } from './seed-files'
 
 export interface Command {
@@ -45,6 +46,9 @@ export interface Command {
  * @throws FaultlineError `missing` for a program that is not installed
  */
 export function commandsOf(scene: Scene, node: string): Command[] {
+  const { dir } = scene.places.find(({ id }) => id === node)!
+  if (scene.service?.canned)
+    return [{ node, name: scene.service.name, ...cannedProgram(dir), dir, isUnprivileged: false }]
   return Object.entries(scene.description.run).flatMap(([name, by]) => {
     const text = textFor(by, node)
     return (text !== null && commandFrom(name, text, scene, node)) || []

@@ -7,6 +7,7 @@ import { removeOwnFolder } from '../../../../janitor/own-folder'
 import { OPEN_PARENT, openFolderOf } from '../../../../janitor/unprivileged'
 import { platform } from '../../../../platform'
 import type { Lab } from '../../../lab'
+import { cannedFiles } from '../third-parties/canned'
 
 /** Returns the user that owns the folders of these nodes; null = the engine's. */
 const ownerOf = ({ unprivileged }: Description) => (unprivileged.length > 0 ? platform.unprivilegedUser() : null)
@@ -32,8 +33,10 @@ export function prepareFolder(lab: Lab, scene: Scene, node: string): void {
     symlinkSync(dir, join(lab.nodesDir, node))
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 })
-  for (const [name, by] of Object.entries(scene.description.files)) {
-    const text = filledTextFor(by, scene, node)
+  const files = Object.entries(scene.description.files).map(
+    ([name, by]) => [name, filledTextFor(by, scene, node)] as const,
+  )
+  for (const [name, text] of [...files, ...cannedFiles(scene, node)]) {
     if (text === null) continue
     writeFileSync(join(dir, name), text, { mode: 0o600, flush: true }) // a power cut must not take it
     if (owner) chownSync(join(dir, name), owner.uid, owner.gid)

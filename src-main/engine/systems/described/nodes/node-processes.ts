@@ -32,10 +32,14 @@ export class NodeProcesses {
   /** null = the processes have changed since the last look */
   private last: { atMs: number; pids: Map<string, number[]> } | null = null
 
-  /** @param children programs that count as processes of their own, whichever process has started them */
+  /**
+   * @param children programs that count as processes of their own, whichever process has started them
+   * @param variablesFor returns variables that the lab adds to those of a command
+   */
   constructor(
     private readonly lab: Lab,
     private readonly children: readonly string[] = [],
+    private readonly variablesFor: (command: Command) => Record<string, string> = () => ({}),
   ) {
     this.finder = new NodeFinder(lab.token, lab.nodesDir)
   }
@@ -47,13 +51,15 @@ export class NodeProcesses {
   }
 
   /** Starts one more process of a node. @param log the name of its log, if that isn't the node's */
-  startOne({ node, name, program, args, env, dir, isUnprivileged }: Command, log = node): ChildProcess {
+  startOne(command: Command, log = command.node): ChildProcess {
+    const { node, name, program, args, env, dir, isUnprivileged } = command
     const user = isUnprivileged ? platform.unprivilegedUser() : null
     const mark = commandMark(this.lab.token, node, name)
     const child = this.lab.launchProgram(program, args, `${node} ${name}`, log, {
       env: {
         ...(user && { HOME: dir, USER: USER_NAME, LOGNAME: USER_NAME }),
         ...env,
+        ...this.variablesFor(command),
         [NODE_ENV]: node,
         [PROCESS_ENV]: name,
       },

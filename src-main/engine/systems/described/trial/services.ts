@@ -12,9 +12,10 @@ import { entryNodes } from '@shared/plan/topology/services'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
-import { namedRequestsOf, textFor } from '@shared/system/description'
+import { namedRequestsOf, type Service, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
+import { originOf, originText } from '@shared/system/sections/origins'
 import { withPort } from '@shared/system/texts/command'
 import { type Configured, sceneOf } from '@shared/system/texts/scenes'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -29,6 +30,7 @@ import { type Bypass, howToLink } from '../links/bypasses'
 import { askedText } from '../nodes/ask'
 import { commandsOf, findPrograms } from '../nodes/commands'
 import { type Described, describedSystem } from '../system'
+import { certificateHint, unansweredCalls } from '../third-parties/findings'
 import { checkNamedRequests } from './requests'
 import {
   ASK_EVERY_MS,
@@ -80,6 +82,7 @@ class ServicesTrial {
   private readonly system: Described
   /** what has passed the links since the first request */
   private use = new LinkUse()
+  private readonly useSinceStart = new LinkUse()
   private readonly bypasses = new Map<string, Bypass>()
   private sent: SentTo[] = []
   private hasFailed = false
@@ -100,7 +103,7 @@ class ServicesTrial {
       { system, nodes, services, raft, baseToxics: [], groups: [GROUP], direct: false, ...observed },
       {
         event: (event) => this.show(event),
-        linkRecords: (calls, traffic) => this.use.add(calls, traffic),
+        linkRecords: (calls, traffic) => [this.use, this.useSinceStart].forEach((use) => use.add(calls, traffic)),
         broken: (what) => this.report({ step: 'start', remedy: asMessage(what) }),
       },
     )
@@ -119,6 +122,7 @@ class ServicesTrial {
         const nodes = cluster.nodes.map(({ id }) => id)
         for (const step of await openPortSteps(this.system.nodeProcesses, nodes)) this.report(step)
       }
+      await this.checkThirdParties()
     } finally {
       const left = await cluster.stop()
       await cluster.stopProxies()
@@ -163,7 +167,8 @@ class ServicesTrial {
 
   private showStart(node: string): void {
     const scene = sceneOf(this.system.scenes, node)
-    const { at } = scene.service!
+    const { at, canned } = scene.service!
+    if (canned) return this.report({ step: 'start', node, ok: true })
     if (at) return this.report({ step: 'running', node, request: addressText(at), ok: true })
     for (const command of commandsOf({ ...scene, secrets: undefined }, node))
       this.report(startStep(command, withPort(textFor(scene.description.run[command.name]!, node)!)))
@@ -238,7 +243,9 @@ class ServicesTrial {
   }
 
   private async checkLinks(): Promise<void> {
-    const links = this.options.description.services.flatMap((service) =>
+    const { services } = this.options.description
+    const named = (wanted: string): Service => services.find(({ name }) => name === wanted)!
+    const links = services.flatMap((service) =>
       service.calls.map((call) => ({ service, call, link: `${service.name}->${call.to}` })),
     )
     const untilMs = performance.now() + USED_WITHIN_MS
@@ -248,28 +255,46 @@ class ServicesTrial {
     for (const { service, call, link } of links.filter((one) => !this.bypasses.has(one.link))) {
       const { calls, connections, bytes } = this.use.of(link)
       const step = { step: 'link', request: link } as const
-      if (this.isUsedByRequests(link)) this.report({ ...step, answer: say.used(calls, connections, bytes), ok: true })
+      const called = named(call.to)
+      const remedy = howToLink(service, called, call)
+      if (this.isUsedByRequests(link))
+        this.report({
+          ...step,
+          answer: say.used(calls, connections, bytes),
+          ok: true,
+          remedy: certificateHint(service, called, call),
+        })
       else
         this.report({
           ...step,
           answer: calls > 0 ? say.onlyChecks : say.unused,
           warning: true,
           unused: true,
-          remedy: say.ifItShould(howToLink(service, call.to, call)),
+          remedy: call.isByName ? remedy : say.ifItShould(remedy),
         })
     }
     for (const { link, isDescribed, what, remedy } of this.bypasses.values())
       this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
     const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
-    for (const { name, nodes } of this.plan.cluster.services)
+    for (const { name, nodes } of this.plan.cluster.services) {
+      const origin = originOf(named(name))
       if (!linked.includes(name) && !this.sent.some(({ to }) => to === name))
         this.report({
           step: 'link',
           node: nodes[0]!,
           answer: say.unreached(name),
           warning: true,
-          remedy: say.linkOrRemove(name),
+          remedy: origin ? message.thirdParties.run.listUnderCalls(name, originText(origin)) : say.linkOrRemove(name),
         })
+    }
+  }
+
+  /** Also after a start that has failed, since such a call may be the cause. */
+  private async checkThirdParties(): Promise<void> {
+    await this.cluster.relay.finish()
+    const unanswered = unansweredCalls(this.options.description.services, this.useSinceStart)
+    for (const { service, what, remedy } of [...this.system.httpsProxy.findings, ...unanswered])
+      this.report({ step: 'link', node: service, answer: what, warning: true, remedy })
   }
 
   /** Health checks don't count, unless a request asks for that route itself. */

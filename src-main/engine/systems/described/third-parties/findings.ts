@@ -1,0 +1,60 @@
+/** Says what went wrong with calls to third parties, and how to correct it. `system try` and runs show the same. */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import { routeMatcher } from '@shared/plan/faults/route'
+import type { Service, ServiceCall } from '@shared/system/description'
+import { addressText } from '@shared/system/sections/addresses'
+import { originOf, originText } from '@shared/system/sections/origins'
+import { visible } from '@shared/visible'
+import type { LinkUse } from '../../../cluster/link-use'
+import { withoutSecrets } from '../../../processes/logs'
+import type { Miss } from './tunnels'
+
+const say = message.thirdParties.run
+
+const CALLS_SHOWN_MAX = 5
+const SHOWN_CHARS_MAX = 300
+
+export interface Finding {
+  /** the service whose description needs a change */
+  service: string
+  what: Message
+  remedy: Message
+}
+
+export const noteOf = ({ what, remedy }: Finding): Message => message.grammar.sentences([what, remedy])
+
+/** Explains a call that the HTTPS proxy has led to no link. */
+export function findingOf({ why, target }: Miss, { name: caller }: Service, services: readonly Service[]): Finding {
+  const url = shown(`https://${target.replace(/:443$/, '')}`)
+  const called = services.find((one) => originOf(one) && addressText(originOf(one)!).toLowerCase() === target)?.name
+  if (why === 'distrusted') return { service: caller, what: say.distrusted(caller, url), remedy: say.trustIt(called!) }
+  const remedy = called ? say.addCall(caller, called) : say.nameHost(caller, url)
+  return { service: caller, what: say.refused(caller, url), remedy }
+}
+
+/** Returns a finding for each service of canned answers that got calls for which it has none. */
+export function unansweredCalls(services: readonly Service[], use: LinkUse): Finding[] {
+  return services.flatMap(({ name, canned }) => {
+    if (!canned) return []
+    const matchers = canned.answers.map(({ route }) => routeMatcher(route))
+    const calls = new Set(services.flatMap((caller) => [...use.of(`${caller.name}->${name}`).routes]))
+    const unanswered = [...calls].filter((call) => !matchers.some((matches) => matches(call))).map(shown)
+    if (unanswered.length === 0) return []
+    const what = say.unanswered(
+      name,
+      unanswered.slice(0, CALLS_SHOWN_MAX),
+      Math.max(0, unanswered.length - CALLS_SHOWN_MAX),
+    )
+    return { service: name, what, remedy: say.addAnswer(name, unanswered[0]!) }
+  })
+}
+
+/** Returns a hint for a link to an HTTPS service on which the name in its certificate can't match; else null. */
+export function certificateHint(caller: Service, { at }: Service, { to, isByName }: ServiceCall): Message | null {
+  if (!at?.isTls || at.host === '127.0.0.1' || isByName || caller.at) return null
+  return say.wrongName(caller.name, to, originText(at))
+}
+
+/** A caller can send any text. */
+const shown = (text: string): string => visible(withoutSecrets(text).slice(0, SHOWN_CHARS_MAX))
