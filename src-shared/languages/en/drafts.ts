@@ -10,6 +10,19 @@ export const drafts = {
   input: 'standard input',
   destructive: 'It removes or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
   leftOut: {
+    profiles: (services: string[], profiles: string[]) =>
+      `Left out ${grammar.and(services)}, whose profile is not active. To include a profile, draft again with COMPOSE_PROFILES=${profiles.join(',')}.`,
+    file: (path: string) => `Left out ${path}, which could not be read.`,
+    remoteFile: (url: string) => `Left out ${url}: a draft contacts no other host.`,
+    unnamedFile: (path: string) =>
+      `Left out ${path}, which Compose reads by default. To merge it, name it with --from.`,
+    noBase: (service: string) =>
+      `Left out what is inherited from ${service}: \`extends\` names a service that doesn't exist.`,
+    keys: (keys: string[]) => `Left out keys that only apply to containers: ${keys.join(', ')}.`,
+    images: (services: string[]) =>
+      `Left out ${grammar.and(services)}. Faultline starts no images, so a draft has only those that your services are seen to use. To run such a service, name its command with --run.`,
+    tooMany: (count: number, max: number) =>
+      `The draft has ${count} services, and a description can have ${max}. Delete those that you don't need.`,
     beyondLimit: (count: number, max: number) =>
       `Left out the last ${count === 1 ? 'request' : `${count} requests`}: a description has at most ${max}.`,
   },
@@ -19,7 +32,14 @@ export const drafts = {
     notYaml: (file: string, reason: string) => `${file} is not valid YAML: ${reason}`,
     largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,
-    twice: (service: string) => `The service ${service} is defined twice. Name only one compose file or Procfile.`,
+    twice: (service: string) => `The service ${service} is defined twice. Rename one of the two.`,
+    tooMany: (max: number) => `The files have more than ${max} services, which is too many for a draft.`,
+    noAnchor: (name: string) => `no anchor &${name} comes before its alias`,
+    keyTwice: (key: string) => `a map has the key ${key} twice`,
+    notCompose: (file: string, path: string) => `${file} is not a valid compose file. Check ${path}.`,
+    cycle: (file: string) =>
+      `In ${file}, \`include\` or \`extends\` leads in a circle, or through more than 20 levels.`,
+    expands: (file: string) => `The aliases, variables and included files of ${file} expand to more than 4 MiB.`,
     notCommand: '--run needs the name of a service and its command, on one line.',
     commandLike: "Write it like this: --run 'web=npm start'",
     openQuote: (file: string, number: number) => `Command ${number} in ${file} has a quote that is not closed.`,
@@ -29,16 +49,25 @@ export const drafts = {
       `Command ${number} in ${file} has no URL with a host, such as http://localhost:8080/orders.`,
   },
   doubts: {
-    noCommand: 'Write the command that starts this service. No command was found in the compose file or a Dockerfile.',
+    nameCommand: (service: string) =>
+      `No command was found in the compose file or a Dockerfile. Write it here, or draft again with --run '${service}=COMMAND'.`,
     outsideContainer:
       'This command runs on your computer, not in a container. Check its paths, and install what it needs.',
-    extended: '`extends` was not followed. Add the command and the variables that it inherits.',
+    containerPaths: (variables: string[]) =>
+      `Not copied, because their paths exist only in the container: ${variables.join(', ')}.`,
+    initScripts: (files: string[]) => `These scripts of the container are not loaded: ${files.join(', ')}.`,
+    guessedStep: 'Its name suggests that it runs once and exits. If it keeps running, remove `once`.',
+    otherPort: (service: string, port: number) =>
+      `It also uses port ${port} of ${service}. Links lead to only one port of a service, so no fault reaches these calls.`,
+    publishedPort: (service: string, port: number) =>
+      `No variable has the address of ${service}, so its link listens at localhost:${port}, in place of the container. Stop that container before a run.`,
+    noEntrance: 'No service seems to speak HTTP. Add your application with --run, or write the service in `to`.',
     container: (image: string, service: string) =>
       `Faultline doesn't start containers. Start ${image} with \`docker compose up -d ${service}\`, or replace \`at\` with \`run\`.`,
     unpublished: (image: string) =>
       `Faultline doesn't start containers. Publish a port of ${image} and write its address, or replace \`at\` with \`run\`.`,
-    partOptions: (part: string) => `The options of its command were not copied: ${part} starts with its own settings.`,
-    release: 'The process `release` was left out. If it prepares the database, run it in the command of a service.',
+    partOptions: (part: string) =>
+      `Its options and config files were not copied: ${part} starts with its own settings.`,
     ownPort: (port: number) =>
       `Faultline passes a free port in PORT. If this service always listens on ${port}, add \`port: ${port}\`.`,
     guessedPort: (variable: string, service: string) =>

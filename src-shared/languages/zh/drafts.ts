@@ -10,6 +10,16 @@ export const drafts: typeof en.drafts = {
   input: '标准输入',
   destructive: '它会删除或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
   leftOut: {
+    profiles: (services, profiles) =>
+      `已略去 ${grammar.and(services)}，因为其 profile 未启用。要包含某个 profile，请设置 COMPOSE_PROFILES=${profiles.join(',')} 后重新生成草稿。`,
+    file: (path) => `已略去 ${path}：无法读取该文件。`,
+    remoteFile: (url) => `已略去 ${url}：生成草稿时不会访问其他主机。`,
+    unnamedFile: (path) => `已略去 ${path}，而 Compose 默认会读取它。要合并它，请用 --from 指定。`,
+    noBase: (service) => `已略去从 ${service} 继承的内容：\`extends\` 指定的服务不存在。`,
+    keys: (keys) => `已略去只适用于容器的键：${keys.join('、')}。`,
+    images: (services) =>
+      `已略去 ${grammar.and(services)}。Faultline 不启动镜像，所以草稿只保留已发现被你的服务使用的镜像。要运行这样的服务，请用 --run 指定它的命令。`,
+    tooMany: (count, max) => `草稿中有 ${count} 个服务，而一份描述最多只能有 ${max} 个。请删除不需要的服务。`,
     beyondLimit: (count, max) => `已略去最后 ${count} 个请求：一份描述最多有 ${max} 个请求。`,
   },
   problems: {
@@ -18,7 +28,13 @@ export const drafts: typeof en.drafts = {
     notYaml: (file, reason) => `${file} 不是有效的 YAML：${reason}`,
     largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,
-    twice: (service) => `服务 ${service} 被定义了两次。请只指定一个 compose 文件或 Procfile。`,
+    twice: (service) => `服务 ${service} 被定义了两次。请为其中一个改名。`,
+    tooMany: (max) => `这些文件中的服务超过 ${max} 个，无法生成草稿。`,
+    noAnchor: (name) => `别名之前没有锚点 &${name}`,
+    keyTwice: (key) => `同一个映射中出现了两次键 ${key}`,
+    notCompose: (file, path) => `${file} 不是有效的 compose 文件。请检查 ${path}。`,
+    cycle: (file) => `${file} 中的 \`include\` 或 \`extends\` 形成了循环，或嵌套超过 20 层。`,
+    expands: (file) => `${file} 的别名、变量和引入的文件展开后超过了 4 MiB。`,
     notCommand: '--run 需要服务的名称及其命令，且写在一行内。',
     commandLike: "请这样写：--run 'web=npm start'",
     openQuote: (file, number) => `${file} 中的第 ${number} 条命令有未闭合的引号。`,
@@ -27,14 +43,21 @@ export const drafts: typeof en.drafts = {
     noUrl: (file, number) => `${file} 中的第 ${number} 条命令没有带主机名的 URL，例如 http://localhost:8080/orders。`,
   },
   doubts: {
-    noCommand: '请写出启动此服务的命令。compose 文件和 Dockerfile 中都没有找到命令。',
+    nameCommand: (service) =>
+      `compose 文件和 Dockerfile 中都没有找到命令。请在此处填写，或用 --run '${service}=COMMAND' 重新生成草稿。`,
     outsideContainer: '此命令在你的电脑上运行，而不是在容器中。请检查其中的路径，并安装它的依赖。',
-    extended: '没有展开 `extends`。请补上它继承的命令和变量。',
+    containerPaths: (variables) => `以下变量的路径只存在于容器中，因此没有复制：${variables.join('、')}。`,
+    initScripts: (files) => `不会加载容器的这些脚本：${files.join('、')}。`,
+    guessedStep: '从名称看，它只运行一次就会退出。如果它会持续运行，请删除 `once`。',
+    otherPort: (service, port) =>
+      `它还使用 ${service} 的 ${port} 端口。链路只通向服务的一个端口，所以故障不会作用于这些调用。`,
+    publishedPort: (service, port) =>
+      `没有变量包含 ${service} 的地址，所以它的链路代替容器监听 localhost:${port}。运行前请先停止该容器。`,
+    noEntrance: '没有发现使用 HTTP 的服务。请用 --run 添加你的应用，或在 `to` 中填写服务。',
     container: (image, service) =>
       `Faultline 不启动容器。请用 \`docker compose up -d ${service}\` 启动 ${image}，或把 \`at\` 换成 \`run\`。`,
     unpublished: (image) => `Faultline 不启动容器。请发布 ${image} 的端口并填写地址，或把 \`at\` 换成 \`run\`。`,
-    partOptions: (part) => `没有复制其命令中的选项：${part} 使用自己的设置启动。`,
-    release: '进程 `release` 已被略去。如果它负责准备数据库，请在某个服务的命令中运行它。',
+    partOptions: (part) => `没有复制它的选项和配置文件：${part} 使用自己的设置启动。`,
     ownPort: (port) => `Faultline 通过 PORT 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
     guessedPort: (variable, service) =>
       `${variable} 是猜测的。${service} 不使用默认端口，所以此服务必须从变量中读取它的端口。`,

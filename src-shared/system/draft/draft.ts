@@ -2,19 +2,23 @@
  * Drafts a description of services from the files that a team has: a compose file or a Procfile, and `curl` commands.
  * What these files don't say is marked with a comment that begins with TODO. Secrets become placeholders.
  */
-import { Document, type Node, parse, type YAMLMap } from 'yaml'
+import { Document, type Node, type YAMLMap } from 'yaml'
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { formatSize } from '../../plan/reading/units'
 import type { Parts } from '../sections/parts'
-import { composeFile, servicesOfCompose } from './compose'
+import { isCompose, withComposeFilesJoined } from './compose/load'
+import { readCompose } from './compose/services'
+import { COMPOSE_CHARS_MAX } from './compose/values'
 import { hasCurl, requestsOfCurl } from './curl'
 import { joinServices } from './join'
 import { type KnownPart, knownPartsOf } from './known-parts'
-import { addService, linkServices, LOCAL_HOSTS, serviceName, serviceAt } from './links'
+import { addService, LOCAL_HOSTS, serviceName, serviceAt } from './links'
 import { servicesOfProcfile } from './procfile'
 import { harReader } from './recorded/har'
+import { entrance } from './roles'
+import { connectServices } from './services'
 import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
 import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
@@ -29,14 +33,7 @@ const servicesOnly = (services: DraftService[] | null): Findings | null =>
 /** The first one that recognizes a file, and finds something in it, reads it. */
 const READERS: readonly Reader[] = [
   harReader,
-  {
-    recognizes: (text) => /^["']?services["']? *:/m.test(text) || /^\s*\{/.test(text),
-    charsMax: WRITTEN_CHARS_MAX,
-    read(source, parts) {
-      const compose = composeFile.safeParse(yamlOf(source))
-      return servicesOnly(compose.success ? servicesOfCompose(compose.data, source, parts) : null)
-    },
-  },
+  { recognizes: isCompose, charsMax: COMPOSE_CHARS_MAX, read: readCompose },
   {
     recognizes: hasCurl,
     charsMax: WRITTEN_CHARS_MAX,
@@ -73,20 +70,21 @@ export function draftDescription(
   commands?: DraftSource,
 ): Draft {
   const known = knownPartsOf(parts)
-  const found = sources.map((source) => {
+  const found = withComposeFilesJoined(sources).map((source) => {
     const findings = findingsOf(source, known)
     if (findings) return findings
     throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
   })
-  const services = joinServices(
+  const joined = joinServices(
     found.flatMap((one) => one.services),
     (commands && servicesOfProcfile(commands, known)) ?? [],
   )
-  linkServices(services, known)
+  const origins = found.flatMap((one) => one.requests.map(({ origin }) => origin))
+  const { services, ...connected } = connectServices(joined, known, origins)
   const kept = new Set<string>()
   const { requests, leftOut } = withinLimit({
     requests: found.flatMap((one) => withOwnValues(one.requests, kept)),
-    leftOut: found.flatMap((one) => one.leftOut),
+    leftOut: [...found, connected].flatMap((one) => one.leftOut),
   })
   const targets = requests.map((request) => targetOf(request, services))
 
@@ -110,8 +108,10 @@ export function draftDescription(
       remarksOn(request),
     ),
   )
-  if (lackLoad(requests))
-    add('requests', 'home', { to: serviceName(entrance(services)), http: 'GET /' }, [say.noRequests])
+  if (lackLoad(requests)) {
+    const to = entrance(services)
+    add('requests', 'home', { to: to ? serviceName(to) : '', http: 'GET /' }, [to ? say.noRequests : say.noEntrance])
+  }
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })
   document.commentBefore = commentOf([
     message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
@@ -137,33 +137,16 @@ export function findingsOf(source: DraftSource, parts: readonly KnownPart[]): Fi
   return null
 }
 
-/** Reads every value as its text, so that `8080:80` and `1.10` stay as they are. */
-function yamlOf({ name, text }: DraftSource): unknown {
-  try {
-    return parse(text, { schema: 'failsafe', customTags: ['null'], merge: true, logLevel: 'error' })
-  } catch (error) {
-    throw new FaultlineError('usage', problems.notYaml(name, (error as Error).message.split(/:?\n/)[0]!))
-  }
-}
-
-/** Returns the service that users most probably talk to. */
-function entrance(services: readonly DraftService[]): DraftService {
-  const isCalled = (service: DraftService): boolean =>
-    new RegExp(`\\$\\{${serviceName(service)}[.}]`).test(JSON.stringify(services.map(({ is, env }) => [is, env])))
-  const open = services.filter(({ is, name, published }) => 'run' in is && (published.length > 0 || name === 'web'))
-  const callers = services.filter(({ calls }) => Object.keys(calls).length > 0)
-  return [...open, ...callers].find((service) => !isCalled(service)) ?? open[0] ?? services[0]!
-}
-
 /** A request to this computer goes to a service of the files. Other hosts are services that already run. */
 function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): DraftService {
   const port = Number(origin.port || (origin.protocol === 'https:' ? 443 : 80))
   const known =
     serviceAt(services, origin.hostname, port) ?? services.find(({ is }) => 'at' in is && is.at === origin.origin)
   if (known) return known
-  if (services.some(({ is }) => 'run' in is)) {
+  const own = entrance(services.filter(({ is }) => 'run' in is))
+  if (own) {
     doubts.push(say.otherTarget(origin.host))
-    return entrance(services)
+    return own
   }
   const isLocal = LOCAL_HOSTS.includes(origin.hostname)
   return addService(services, 'api', { is: { at: origin.origin }, doubts: isLocal ? [] : [say.remote(origin.host)] })

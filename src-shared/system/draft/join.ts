@@ -2,15 +2,16 @@
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { serviceName } from './links'
-import type { DraftService } from './types'
+import { DRAFTED_MAX, type DraftService } from './types'
 
 /**
  * A process takes the place of the container with its name, and a command of the user that of any service.
- * @throws FaultlineError `usage` for other services with the same name
+ * @throws FaultlineError `usage` for other services with the same name, and for too many
  */
 export function joinServices(found: readonly DraftService[], commands: readonly DraftService[]): DraftService[] {
+  if (found.length > DRAFTED_MAX) throw new FaultlineError('usage', message.drafts.problems.tooMany(DRAFTED_MAX))
   const joined = new Map<string, DraftService>()
-  const isContainer = ({ hosts }: DraftService): boolean => hosts.length > 0
+  const isContainer = ({ image }: DraftService): boolean => image !== null
   for (const service of [...found, ...commands]) {
     const earlier = joined.get(serviceName(service))
     const [replaced, process] = earlier && isContainer(service) ? [service, earlier] : [earlier, service]
@@ -22,11 +23,14 @@ export function joinServices(found: readonly DraftService[], commands: readonly 
 }
 
 /** The service keeps its variables, its addresses and what it depends on. A program also keeps its folder. */
-const withCommand = (service: DraftService, process: DraftService): DraftService => ({
-  ...service,
-  is: process.is,
-  ports: [...process.ports, ...service.ports],
-  published: [...process.published, ...service.published],
-  more: 'run' in service.is && 'run' in process.is ? service.more : process.more,
-  doubts: process.doubts,
-})
+function withCommand(service: DraftService, process: DraftService): DraftService {
+  if ('use' in service.is && 'use' in process.is) return service
+  const isPart = 'use' in service.is || 'use' in process.is
+  return {
+    ...service,
+    is: process.is,
+    published: service.image === null ? process.published : service.published,
+    more: isPart ? process.more : 'run' in service.is ? service.more : { ...process.more, ...service.more },
+    doubts: [],
+  }
+}

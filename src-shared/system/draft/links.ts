@@ -1,31 +1,30 @@
-/** Finds the addresses of other services in a draft's commands and variables, and turns them into placeholders. */
+/** Turns the addresses in a draft's commands and variables into links between its services, and hides its secrets. */
 import { message } from '../../languages/message'
 import { isReserved } from '../sections/services'
-import { type KnownPart, partKnownAs } from './known-parts'
-import { hidden, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
-import { type DraftService, draftService } from './types'
+import { companionsOf, type Link, withLinkedFields, withLinkedOptions, withLinkedUrls } from './addresses'
+import { filledLine } from './commands'
+import { type KnownPart, partKnownAs, partOf } from './known-parts'
+import { isSecret, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
+import { DRAFTED_MAX, type DraftService, draftService } from './types'
 
 const say = message.drafts.doubts
 
 export const LOCAL_HOSTS = ['localhost', '127.0.0.1', '0.0.0.0', '[::1]', 'host.docker.internal']
-/** the host of a URL, or a host with a port */
-const ADDRESS =
-  /(?<![\w.-])(?:([a-z][a-z\d+]*):\/\/(?:([^\s/:?#]*)(?::([^\s/?#]*|(?!\d+[?#])[^\s/@]*))?@)?)?([a-z\d][\w.-]*)(?::(\d{2,5})\b)?/gi
+/** Such a variable has an address that browsers use, so no server has to listen there. */
+const FOR_BROWSERS = /^(?:APP|BASE|ROOT|SITE|WEB|NEXTAUTH)_URL$|PUBLIC|ORIGIN|CORS|FRONTEND|REDIRECT|CALLBACK/
 
 /** Returns the name of a service in a description, which allows fewer characters than other tools. */
 export function serviceName({ name }: Pick<DraftService, 'name'>): string {
   const word = name
     .replace(/\W+/g, '_')
     .replace(/^(?![A-Za-z])/, 's')
-    .slice(0, 22)
+    .replace(/^(.{10}).{2,}(.{19})$/, '$1_$2') // long names often differ only at their ends
   return isReserved(word) ? `${word}_service` : word
 }
 
 /** Returns the service at an address, as a container or as this computer sees it. */
 export const serviceAt = (services: readonly DraftService[], host: string, port: number): DraftService | undefined =>
-  services.find(
-    ({ hosts, published }) => hosts.includes(host) || (LOCAL_HOSTS.includes(host) && published.includes(port)),
-  )
+  services.find(({ hosts, published }) => hosts.includes(host) || (LOCAL_HOSTS.includes(host) && published.has(port)))
 
 /** Adds a service that the files name only by its address. */
 export function addService(services: DraftService[], wanted: string, known: Parameters<typeof draftService>[1]) {
@@ -35,100 +34,115 @@ export function addService(services: DraftService[], wanted: string, known: Para
   return services.at(-1)!
 }
 
-/** Changes the services in place, and adds those that only an address names. */
-export function linkServices(services: DraftService[], parts: readonly KnownPart[]): void {
-  for (const service of services) linkFrom(service, services, parts)
-  for (const service of services) useOwnPort(service)
-}
+/** Changes a service in place, adds the services that only its addresses name, and returns those that it calls. */
+export const linkFrom = (caller: DraftService, services: DraftService[], parts: readonly KnownPart[]) =>
+  new Caller(caller, services, parts).link()
 
-function linkFrom(caller: DraftService, services: DraftService[], parts: readonly KnownPart[]): void {
-  const called = new Set<DraftService>()
-  const callee = (host: string, port: number, part: KnownPart | null = null): DraftService | undefined => {
-    const found = serviceAt(services, host, port) ?? unlistedAt(services, caller, host, port, part)
-    if (found === undefined || found === caller) return undefined
-    if (port > 0 && !found.ports.includes(port)) found.ports.push(port)
-    called.add(found)
-    return found
+class Caller {
+  private readonly called = new Set<DraftService>()
+
+  constructor(
+    private readonly caller: DraftService,
+    private readonly services: DraftService[],
+    private readonly parts: readonly KnownPart[],
+  ) {}
+
+  link(): Set<DraftService> {
+    const { env, is } = this.caller
+    const names = Object.keys(env)
+    const passwords = Object.entries(env).filter(([name, value]) => /pass|pwd/i.test(name) && isSecret(name, value))
+    for (const name of names) this.linkVariable(name)
+    for (const to of this.called) {
+      const [{ password }, ofContainer] = [linkOf(to, partOf(to, this.parts)), new Set(Object.values(to.env))]
+      for (const [name, value] of passwords) if (password !== null && ofContainer.has(value)) env[name] = password
+    }
+    for (const name of names) env[name] = withoutSecretSettings(withoutPasswords(name, env[name]!), name)
+    if ('run' in is && is.run !== null) {
+      const withUrls = withLinkedUrls(filledLine(is.run, env), (...address) => this.linkTo(true, ...address))
+      const linked = withLinkedOptions(withUrls, (...address) => this.linkTo(false, ...address))
+      is.run = withoutPasswords(this.caller.name, withoutSecretSettings(linked, null))
+    }
+    return this.called
   }
-  const linked = (text: string): string =>
-    text.replace(ADDRESS, (whole: string, ...[scheme, user, password, host, port]: (string | undefined)[]) => {
-      if (scheme === undefined && port === undefined) return whole
-      const part = partKnownAs(parts, 'schemes', scheme ?? '')
-      const to = callee(host!, Number(port ?? part?.port ?? 0), part)
-      if (!to && scheme !== undefined && !LOCAL_HOSTS.includes(host!)) caller.doubts.push(say.outside(host!))
-      const isOpen = to !== undefined && 'use' in to.is // the parts that ship need no password
-      const secret = hidden(`${to?.name ?? host}_password`, password ?? '')
-      const account = [user ?? '', ...(password && !isOpen ? [secret] : [])].join(':')
-      const address = to ? `\${${serviceName(to)}}` : [host, port].filter(Boolean).join(':')
-      return `${scheme === undefined ? '' : `${scheme}://`}${account && `${account}@`}${address}`
+
+  private linkVariable(name: string): void {
+    const { env, doubts } = this.caller
+    const links: Link[] = []
+    const link = (host: string, port: number | null, scheme?: string): Link | null => {
+      const found = this.linkTo(!FOR_BROWSERS.test(name), host, port, scheme)
+      if (found) links.push(found)
+      return found
+    }
+    const value = withLinkedFields(withLinkedUrls(withoutSecret(name, env[name]!), link), link)
+    env[name] = value
+    const companions = /^[\w.-]+$/.test(value) || links.length > 0 ? companionsOf(name, env) : null
+    if (!companions) return
+    if (links.length === 0) {
+      const hint = this.parts.find(({ use, names: others }) =>
+        [use, ...others].some((word) => companions.prefix.toLowerCase().startsWith(word)),
+      )
+      const to = link(value, Number(env[companions.port]) || (LOCAL_HOSTS.includes(value) && hint?.port) || null)
+      if (!to) return
+      if (!Object.hasOwn(env, companions.port)) doubts.push(say.guessedPort(companions.port, to.name))
+      Object.assign(env, { [name]: to.host, [companions.port]: to.port })
+    }
+    const to = links[0]!
+    if (companions.password !== undefined && to.password !== null) env[companions.password] = to.password
+  }
+
+  /** @param mayAdd whether a server of this computer that no file starts becomes a service */
+  private linkTo(mayAdd: boolean, host: string, written: number | null, scheme?: string): Link | null {
+    const { caller, services, parts } = this
+    const isLocal = LOCAL_HOSTS.includes(host)
+    const ofScheme = partKnownAs(parts, 'schemes', scheme?.split('+')[0] ?? '')
+    const dialled = written ?? ofScheme?.port ?? 0
+    const isOwn = isLocal && (caller.port === dialled || host === '0.0.0.0')
+    const others = services.filter((one) => one !== caller && !one.isStep)
+    const to = isOwn
+      ? caller
+      : (serviceAt([...others, caller], host, dialled) ?? (mayAdd ? this.unlistedAt(host, dialled, ofScheme) : null))
+    if (!to && scheme !== undefined && !isLocal) caller.doubts.push(say.outside(host))
+    if (!to || to === caller) return null
+    const [part, port] = [partOf(to, parts), isLocal ? to.published.get(dialled)! : written]
+    if (!part) to.port ??= port
+    // A part has one port for all clients of its protocol, where its container can have several, and a web console.
+    const isLinked = part ? port === part.port || !scheme?.startsWith('http') : port === null || port === to.port
+    if (!isLinked) {
+      caller.doubts.push(say.otherPort(serviceName(to), port ?? 80))
+      return directLink(to, port ?? 80)
+    }
+    this.called.add(to)
+    return linkOf(to, part)
+  }
+
+  /** Adds the server that a process of this computer expects at a port, although no file starts it. */
+  private unlistedAt(host: string, port: number, ofScheme: KnownPart | null): DraftService | null {
+    const isOfThisComputer = host === 'host.docker.internal' || (!this.caller.isIsolated && LOCAL_HOSTS.includes(host))
+    if (!isOfThisComputer || port === 0 || this.services.length >= DRAFTED_MAX) return null
+    const part = ofScheme ?? this.parts.find((one) => one.port === port)
+    const at = `127.0.0.1:${port}`
+    return addService(this.services, part ? (part.service ?? part.use) : `port_${port}`, {
+      is: part ? { use: part.use } : { at },
+      published: new Map([[port, port]]),
+      doubts: [part ? say.freshPart(at) : say.unlisted(at)],
     })
-
-  const { env } = caller
-  for (const [name, value] of Object.entries(env))
-    env[name] = withoutSecretSettings(withoutPasswords(name, linked(withoutSecret(name, value))), name)
-  if ('run' in caller.is && caller.is.run !== null) caller.is.run = withoutPasswords(caller.name, linked(caller.is.run))
-  for (const [name, value] of Object.entries(env)) {
-    const prefix = /^(.+?)(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/.exec(name)?.[1]
-    const to =
-      prefix === undefined || value.includes('$') ? undefined : callee(value, Number(env[`${prefix}PORT`] ?? 0))
-    if (to === undefined) continue
-    if (!Object.hasOwn(env, `${prefix}PORT`)) caller.doubts.push(say.guessedPort(`${prefix}PORT`, to.name))
-    Object.assign(env, { [name]: `\${${serviceName(to)}.host}`, [`${prefix}PORT`]: `\${${serviceName(to)}.port}` })
-  }
-  const unlinked = services.filter((one) => caller.dependsOn.includes(one.name) && !called.has(one))
-  if ('at' in caller.is) useFixedPorts(caller, [...called, ...unlinked], services)
-  else caller.doubts.push(...unlinked.map((one) => say.noAddress(serviceName(one))))
-}
-
-/** Below the ports that Linux gives to outgoing connections. */
-const FIRST_FIXED_PORT = 15_001
-
-/**
- * A service that already runs can't be given addresses, so each of its links gets a fixed port. Its variables stay only
- * if it calls another service: they show what to start it with.
- */
-function useFixedPorts(caller: DraftService, called: readonly DraftService[], services: readonly DraftService[]): void {
-  if (called.length === 0) caller.env = {}
-  for (const to of called) {
-    const taken = services.flatMap(({ published, calls }) => [...published, ...Object.values(calls)])
-    let port = FIRST_FIXED_PORT
-    while (taken.includes(port)) port++
-    caller.calls[serviceName(to)] = port
-    caller.doubts.push(say.fixedPort(serviceName(to), port))
   }
 }
 
-/** Adds the server that a process of this computer expects at a port, although no file starts it. */
-function unlistedAt(
-  services: DraftService[],
-  caller: DraftService,
-  host: string,
-  port: number,
-  part: KnownPart | null,
-) {
-  const isOfThisComputer = host === 'host.docker.internal' || (caller.hosts.length === 0 && LOCAL_HOSTS.includes(host))
-  if (!isOfThisComputer || port === 0 || host === '0.0.0.0') return undefined
-  const at = `127.0.0.1:${port}`
-  return addService(services, part ? (part.service ?? part.use) : `port_${port}`, {
-    is: part ? { use: part.use } : { at },
-    published: [port],
-    doubts: [part ? say.freshPart(at) : say.unlisted(at)],
-  })
+function linkOf(to: DraftService, part: KnownPart | null): Link {
+  const name = serviceName(to)
+  return {
+    name,
+    address: `\${${name}}`,
+    host: `\${${name}.host}`,
+    port: `\${${name}.port}`,
+    password: part && (part.offered.includes('password') ? `\${${name}.password}` : ''),
+  }
 }
 
-/** Lets a program listen on a port that Faultline chooses, and only for this computer. */
-function useOwnPort(service: DraftService): void {
-  const { is, env, ports } = service
-  if (!('run' in is)) return
-  const [port] = ports
-  const own = (text: string): string =>
-    text
-      .replace(new RegExp(`(?<=^|[ =:])${port ?? '(?!)'}(?![\\w.])`, 'g'), '${port}')
-      .replaceAll('0.0.0.0', '127.0.0.1')
-  is.run &&= own(is.run)
-  for (const name of Object.keys(env).filter((one) => /^(?:\w+_)?(?:PORT|HOST|ADDR|BIND|LISTEN|URLS)$/.test(one)))
-    env[name] = own(env[name]!)
-  const isTold = [is.run ?? '', ...Object.values(env)].some((text) => text.includes('${port}'))
-  if (!isTold && port !== undefined) service.doubts.push(say.ownPort(port))
-  if (env['PORT'] === '${port}') delete env['PORT'] // every service gets it
+/** Returns the address at which this computer reaches a port that has no link. */
+function directLink(to: DraftService, own: number): Link {
+  const published = 'at' in to.is ? [...to.published].find(([, target]) => target === own)?.[0] : undefined
+  const [host, port] = ['127.0.0.1', String(published ?? own)]
+  return { name: serviceName(to), address: `${host}:${port}`, host, port, password: null }
 }

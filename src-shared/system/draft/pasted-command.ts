@@ -1,6 +1,6 @@
 /** Splits a pasted command into words, for whichever shell it was written. Nothing runs it. */
 import { split } from 'shlex'
-import { withVariables } from './variables'
+import { interpolate } from './variables'
 
 export interface PastedCommand {
   words: string[]
@@ -92,4 +92,5 @@ const withoutCarets = (lines: string, areEscapes: boolean): string =>
     inWord ? LINE_END : goesOn ? ' ' : areEscapes ? found.slice(1) : found,
   )
 
-const expanded = (text: string): string => text.replace(VARIABLE, (variable) => withVariables(variable))
+const expanded = (text: string): string =>
+  text.replace(VARIABLE, (variable) => interpolate(variable, (name) => `\${env.${name}}`))

@@ -33,7 +33,7 @@ export const secretFor = (name: string): string =>
  * what a request keeps. In `pa$word`, even the name of the variable is a part of the secret.
  */
 export const hidden = (name: string, value: string): string =>
-  value.replace(PLACEHOLDER, '') === '' || /\$\{(?!env\.)/.test(value) ? value : secretFor(name)
+  value.replace(PLACEHOLDER, '') === '' || /\$\{(?!env\.|\$)/.test(value) ? value : secretFor(name)
 
 /** Replaces a value if its name shows that it is a secret. */
 export const withoutSecret = (name: string, value: string): string =>

@@ -1,6 +1,7 @@
 /** What the readers of other tools' files find, before it is joined and written as a description. */
 import type { Message } from '../../languages/text'
 import type { KnownPart } from './known-parts'
+import type { Variables } from './variables'
 
 /** Reads one kind of file. */
 export interface Reader {
@@ -31,23 +32,52 @@ export interface DraftSource {
   folder: string
   /** Reads a file by its path from that folder; null if that is not possible. */
   read(path: string): string | null
+  /** Returns the names in a folder, by its path from that folder; null if it is none. */
+  list?(path: string): string[] | null
+  /** absolute; absent = the text is not that of a file */
+  path?: string
+  compose?: InstalledCompose
+  /** of a compose file: those that are merged into it */
+  further?: DraftSource[]
 }
+
+/** Docker Compose on this computer. */
+export interface InstalledCompose {
+  /** COMPOSE_PROFILES of the user's shell */
+  profiles: string | undefined
+  /**
+   * Returns what `config --format json` prints; null = Compose is not installed, or refuses the project.
+   * @param variables all that it gets of an environment
+   */
+  config(files: readonly string[], variables: Variables): string | null
+}
+
+/** More services than a description can have, so that the user can choose among those of a large project. */
+export const DRAFTED_MAX = 200
 
 export interface DraftService {
   /** as in its file */
   name: string
-  /** the host names by which others reach it; empty if they use a port of this computer */
+  /** the image of its container; null = it is a process */
+  image: string | null
+  /** the host names by which containers reach it */
   hosts: string[]
-  /** the ports on which it listens, and those at which this computer reaches it */
+  /** whether `localhost` means its container, and not this computer */
+  isIsolated: boolean
+  /** the ports that its file declares */
   ports: number[]
-  published: number[]
-  /** how it runs; `run: null` and `at: null` = that isn't known */
+  /** the one that links lead to, once its command or a caller has named it */
+  port: number | null
+  /** by each port at which this computer reaches it: its own */
+  published: Map<number, number>
+  /** how it runs; `run: null` and `at: null` = that isn't known. Until it is linked, `run` is a line of a shell */
   is: { run: string | null } | { use: string } | { at: string | null }
+  isStep: boolean
   env: Record<string, string>
   /** further keys of the service, such as `ready` */
-  more: Record<string, string | number>
+  more: Record<string, string | number | boolean | string[]>
   dependsOn: string[]
-  /** for a service that already runs: the fixed port of its link to each service that it calls */
+  /** by the service that it calls: the port of a link that needs a fixed one */
   calls: Record<string, number>
   /** what the draft couldn't know */
   doubts: Message[]
@@ -87,9 +117,13 @@ export interface DraftRequest {
 
 export const draftService = (name: string, known: Pick<DraftService, 'is'> & Partial<DraftService>): DraftService => ({
   name,
+  image: null,
   hosts: [],
+  isIsolated: false,
   ports: [],
-  published: [],
+  port: null,
+  published: new Map(),
+  isStep: false,
   env: {},
   more: {},
   dependsOn: [],

@@ -1,56 +1,117 @@
-/** Reads the variables of other tools' files, and turns those without a known value into placeholders. */
+/**
+ * Resolves variables as Compose does, in texts and in files such as `.env`. A secret, or a variable without a value,
+ * gets a stand-in, which becomes a placeholder in the draft.
+ */
+import { FaultlineError } from '../../failure'
+import { message } from '../../languages/message'
 import { isSecretName } from '../texts/secret-names'
 import { isSecret } from './secrets'
 
 export type Variables = Readonly<Record<string, string>>
 
-const VARIABLE = /\$\$|\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)(?:(:?[-?])([^{}]*))?\}/g
-/** A value in quotes can have several lines. */
-const LINE = /^[ \t]*(?:export +)?([A-Za-z_]\w*)[ \t]*=[ \t]*(?:'([^']*)'|"([^"\\]*(?:\\[^][^"\\]*)*)"|(.*))/gm
+/** Returns the value of a variable. @param operator that of `${NAME:-default}`, without the colon; empty = none */
+export type Lookup = (name: string, operator: string) => string | undefined
+
+/** Is told of each variable that a text uses, and of its value. */
+export type OnUse = (name: string, operator: string, value: string | undefined) => void
+
+const PIECE = /\$\$|\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)(?:\}|(:?)([-+?]))|[{}]|[^${}]+|\$/g
 
 /**
- * Resolves `$NAME`, `${NAME}` and `${NAME:-default}`. What has no known value, or is a secret, comes from the
- * environment of Faultline.
- *
- * @param known the variables of a file such as `.env`
+ * Resolves `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}` and `$$`, nested to any depth.
+ * A variable without a value is empty.
  */
-export const withVariables = (text: string, known: Variables = {}): string =>
-  text.replace(VARIABLE, (_, bare?: string, braced?: string, operator?: string, otherwise?: string) => {
+export function interpolate(text: string, lookup: Lookup): string {
+  /** for each open brace: what its end adds, and whether the text around it is used */
+  const open: { end: string; isUsed: boolean }[] = []
+  let [result, isUsed] = ['', true]
+  for (const [piece, bare, braced, colon, operator = ''] of text.matchAll(PIECE)) {
     const name = bare ?? braced
-    if (name === undefined) return '$'
-    const isSet = Object.hasOwn(known, name) && !(operator === ':-' && known[name] === '')
-    const value = isSet ? known[name] : operator?.endsWith('-') ? otherwise : undefined
-    const isUnknown = value === undefined || (value === '' && isSecretName(name))
-    return isUnknown || isSecret(name, value) ? `\${env.${name}}` : value
-  })
-
-/** Variables that name each other can double their length with each line. Past these limits, they become placeholders. */
-const VALUE_CHARS_MAX = 4_096
-const REFERENCES_MAX = 500
-
-/**
- * Reads the lines `NAME=value` of a file such as `.env`. A value can name earlier variables, unless it is in single quotes.
- * @param outer the variables that are known before the first line
- */
-export function variablesIn(text: string | null, outer: Variables = {}): Record<string, string> {
-  const known: Record<string, string> = { ...outer }
-  const lines = [...(text ?? '').replaceAll('\r\n', '\n').matchAll(LINE)]
-  let references = 0
-  return Object.fromEntries(
-    lines.map(([, name, literal, quoted, bare]) => {
-      const written = literal ?? quoted?.replace(/\\([n"\\])/g, unescaped) ?? bare!.split(' #')[0]!.trim()
-      references += written.split('$').length - 1
-      const value = literal ?? withVariables(written, references <= REFERENCES_MAX ? known : {})
-      if (value.length <= VALUE_CHARS_MAX) known[name!] = value
-      return [name, value]
-    }),
-  )
+    const value = name !== undefined && isUsed ? lookup(name, operator) : undefined
+    let added = name !== undefined ? (value ?? '') : piece === '$$' ? '$' : piece
+    if (operator !== '') {
+      const isSet = value !== undefined && (colon === '' || value !== '')
+      const isInnerUsed = operator === (isSet ? '+' : '-')
+      open.push({ end: isInnerUsed ? '' : added, isUsed })
+      isUsed &&= isInnerUsed
+      continue
+    }
+    if (piece === '{') open.push({ end: '}', isUsed })
+    else if (piece === '}' && open.length > 0) ({ end: added, isUsed } = open.pop()!)
+    if (isUsed) result += added
+  }
+  return result
 }
 
-const unescaped = (_: string, character: string): string => (character === 'n' ? '\n' : character)
+/** A value in quotes can have several lines. A name alone takes its value from outside. */
+const LINE =
+  /^[ \t]*(?:export[ \t]+)?([\w.[\]-]+)[ \t]*(?:$|[=:][ \t]*(?:'([^'\\]*(?:\\[^][^'\\]*)*)'|"([^"\\]*(?:\\[^][^"\\]*)*)"|(.*)))/gm
+const ESCAPES: Variables = { n: '\n', r: '\r', t: '\t', $: '$$', '"': '"', '\\': '\\' }
 
-/** Joins two relative paths. */
-export const pathIn = (folder: string, path: string): string =>
-  path.startsWith('/')
-    ? path
-    : [...folder.split('/'), ...path.split('/')].filter((step) => !/^\.?$/.test(step)).join('/') || '.'
+/**
+ * Reads the lines `NAME=value` of a file such as `.env`. A value can use variables, unless it is in single quotes.
+ * @param lookupWith returns the lookup for a line, given the variables of the lines before it
+ */
+export function variablesIn(text: string | null, lookupWith: (earlier: Variables) => Lookup): Variables {
+  const found: Record<string, string> = Object.create(null)
+  const lookup = lookupWith(found)
+  for (const [, name, literal, quoted, bare] of (text ?? '').replaceAll('\r\n', '\n').matchAll(LINE)) {
+    const written =
+      quoted?.replace(/\\(.)/g, (pair, char: string) => ESCAPES[char] ?? pair) ?? bare?.split(' #')[0]!.trim()
+    const value =
+      literal?.replaceAll("\\'", "'") ?? (written === undefined ? lookup(name!, '+') : interpolate(written, lookup))
+    if (value !== undefined) found[name!] = value
+  }
+  return found
+}
+
+/** Returns a lookup in which the first scope that has a variable decides. @param count of `expansionLimit` */
+export const lookupIn =
+  (scopes: readonly Readonly<Record<string, string | null>>[], onUse: OnUse, count: (chars: number) => void): Lookup =>
+  (name, operator) => {
+    const value = scopes.find((scope) => Object.hasOwn(scope, name) && scope[name] !== null)?.[name] ?? undefined
+    count(value?.length ?? 0)
+    onUse(name, operator, value)
+    return value
+  }
+
+/** Aliases, includes and variables can each double a text with every line. */
+const EXPANDED_CHARS_MAX = 4 * 1024 * 1024
+
+/** Returns a function that counts the characters to which a file expands, and throws when they pass the limit. */
+export function expansionLimit(file: string): (chars: number) => void {
+  let total = 0
+  return (chars) => {
+    total += chars
+    if (total > EXPANDED_CHARS_MAX) throw new FaultlineError('usage', message.drafts.problems.expands(file))
+  }
+}
+
+/** The characters around the name are reserved for private use, so no file has them. */
+export const standIn = (name: string): string => `\uE000${name}\uE001`
+const STAND_IN = /\uE000(\w+)\uE001/g
+
+/**
+ * Returns the stand-ins with which files are read a second time: one for each secret that they use, and one for each
+ * variable that has neither a value nor a default.
+ *
+ * @param read reads the files a first time
+ */
+export function standInsFor(read: (onUse: OnUse) => void): Variables {
+  const [needed, unset, known] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  read((name, operator, value) => {
+    if (operator === '+') return
+    const isHidden = value ? isSecret(name, value) : isSecretName(name) && isSecret(name, name)
+    if (isHidden || (operator === '?' && !value)) needed.add(name)
+    else (value === undefined && operator === '' ? unset : known).add(name)
+  })
+  const names = [...needed, ...[...unset].filter((name) => !known.has(name))]
+  return Object.fromEntries(names.map((name) => [name, standIn(name)]))
+}
+
+/** Returns a value as a description writes it: stand-ins become placeholders, and `${` stays text. */
+export const asDescribed = (value: string): string =>
+  value.replaceAll('${', () => '${$}{').replace(STAND_IN, (_, name: string) => `\${env.${name}}`)
+
+export const describedVariables = (variables: Variables): Record<string, string> =>
+  Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, asDescribed(value)]))

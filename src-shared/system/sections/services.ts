@@ -24,7 +24,7 @@ import { readKind } from './workers'
 
 const say = message.services.description
 
-const SERVICES_MAX = 20
+export const SERVICES_MAX = 20
 /** A link is named `web->db`, and its proxy `web1-db`, so names have no dashes. */
 const NAME = /^[A-Za-z]\w{0,29}$/
 /** The port of a service that is no part. */

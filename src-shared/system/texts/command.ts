@@ -63,12 +63,12 @@ export function isComplete(text: string): boolean {
 }
 
 /**
- * Returns the first word that only a shell would understand, such as `>log`, `&&` or `$HOME`. The program gets it as
+ * Returns the first word that only a shell would understand, such as `>log`, `&&`, `web;` or `$HOME`. The program gets it as
  * an argument.
  */
 export function shellSyntaxIn(text: string): string | null {
   const plain = text.replace(PLACEHOLDER, 'x')
-  const found = [...plain.matchAll(/(?<=^|\s)(?:\d?[<>]|[|&;]|\$[A-Z(]|`|~\/)\S*/g)]
+  const found = [...plain.matchAll(/(?<=^|\s)(?:\d?[<>]|[|&;]|\$[A-Z(]|`|~\/|[^\s'"\\;]+;(?!\S))\S*/g)]
   return found.find(({ index }) => isComplete(plain.slice(0, index)))?.[0] ?? null
 }
 

@@ -8,6 +8,8 @@ import { namesIn, PLACEHOLDER } from './names'
 export { namesIn, PLACEHOLDER }
 
 export const SECRET = /^env\.[A-Za-z_]\w*$/
+/** `${$}{HOME}` is the text `${HOME}`. */
+export const DOLLAR = '$'
 /** Values can contain each other, so a short description can have a text of any length. */
 const FILLED_CHARS_MAX = 16 * 1024 * 1024
 const TOO_LONG = message.systems.tooLong
@@ -132,6 +134,8 @@ function valueOf(name: string, scene: Scene, node: string): string {
       return place.dir
     case 'home':
       return home
+    case DOLLAR:
+      return '$'
     default:
       throw new Error(`\${${name}} has no value`) // the parser refuses unknown names; a node of the description can be absent from a plan
   }

@@ -5,7 +5,7 @@ import { described } from '../../plan/reading/field'
 import { nearestWord } from '../../plan/reading/nearest'
 import { type Source, writtenText } from '../../plan/reading/source'
 import { argumentsOf, isComplete, shellSyntaxIn, withPort } from './command'
-import { namesIn, SECRET } from './placeholders'
+import { DOLLAR, namesIn, SECRET } from './placeholders'
 import { variablesIn } from './secrets'
 
 /** The names that placeholders can have, and the source that gets the problems. */
@@ -29,7 +29,7 @@ export function readText(path: string, node: Node | null, names: Names): string 
     )
     return ''
   }
-  for (const name of namesIn(written)) {
+  for (const name of namesIn(written).filter((one) => one !== DOLLAR)) {
     const [head = '', ...rest] = name.split('.')
     const isOfNode = rest.length > 0 && names.nodes.includes(head)
     const [prefix, word] = isOfNode ? [`${head}.`, rest.join('.')] : ['', name]

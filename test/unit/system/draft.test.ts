@@ -57,7 +57,7 @@ describe('a draft from a compose file', () => {
         ready: 'GET /healthz',
         env: {
           LOG: 'info',
-          DATABASE_URL: 'postgres://app@${db}/orders?sslmode=disable',
+          DATABASE_URL: 'postgres://app:${db.password}@${db}/orders?sslmode=disable',
           REDIS_HOST: '${cache.host}',
           REDIS_PORT: '${cache.port}',
           BILLING: '${billing}',
@@ -90,7 +90,9 @@ describe('a draft from a compose file', () => {
   })
 
   it('leaves an unknown command and an unknown address as errors at their lines', () => {
-    const unknown = drafted(source('services:\n  web: { build: . }\n  queue: { image: activemq }'))
+    const unknown = drafted(
+      source('services:\n  web: { build: ., environment: [A=queue:80] }\n  queue: { image: own }'),
+    )
     expect(errorsIn(unknown)).toEqual(['services.web.run', 'services.queue.at'])
   })
 
@@ -120,7 +122,9 @@ describe('a draft from a Procfile', () => {
     const env =
       'export REDIS_URL="redis://localhost" # cache\nPORT=5000\nSEARCH=http://127.0.0.1:9200/a\nSECRET_KEY=abc'
     const draft = drafted(source('release: ./migrate\nweb: gunicorn app:app -b 0.0.0.0:$PORT', { '.env': env }, 'app'))
-    expect(draft.services).toEqual({
+    const { release, ...others } = draft.services
+    expect(release).toMatchObject({ run: './migrate', once: true, env: { REDIS_URL: 'redis://${cache}' } })
+    expect(others).toEqual({
       web: {
         run: 'gunicorn app:app -b 127.0.0.1:${port}',
         cwd: 'app',
@@ -129,7 +133,6 @@ describe('a draft from a Procfile', () => {
       cache: { use: 'valkey' },
       port_9200: { at: '127.0.0.1:9200' },
     })
-    expect(draft.text).toContain('`release` was left out')
   })
 
   it('finds the port of a script from the address that another process has', () => {
@@ -169,9 +172,9 @@ describe('a draft from a Procfile', () => {
 })
 
 describe('secrets', () => {
-  const draftWith = (line, command = 'node web.js') =>
+  const draftWith = (line) =>
     drafted(
-      source(`services:\n  web: { build: ., env_file: web.env, command: ${JSON.stringify(command)} }`, {
+      source(`services:\n  web: { build: ., env_file: web.env, command: node web.js }`, {
         'web.env': `ACCOUNT=shop\n${line}`,
       }),
     )
@@ -215,7 +218,9 @@ describe('secrets', () => {
     ],
     ['cd x && TOKEN=hush a --token "hush b" c', `sh -c 'cd x && TOKEN=\${env.TOKEN} a --token "\${env.TOKEN}" c'`],
     ['a --no-password b.js', 'a --no-password b.js'],
-  ])('the command %s becomes %s', (command, run) => expect(draftWith('', command).services.web.run).toBe(run))
+  ])('the command %s becomes %s', (command, run) =>
+    expect(drafted(source(`web: ${command}`)).services.web.run).toBe(run),
+  )
 })
 
 describe('requests from curl commands', () => {

@@ -1,0 +1,71 @@
+/**
+ * Resolves the project of a compose file for a draft: by Compose where it is installed, and else by `resolve.ts`. Both
+ * get the same variables: stand-ins for secrets and for what has no value, and nothing else of the user's shell.
+ */
+import { message } from '../../../languages/message'
+import type { Message } from '../../../languages/text'
+import { jsonOf } from '../../../text'
+import { folderOf, nameOf } from '../paths'
+import type { DraftSource } from '../types'
+import { standInsFor, type Variables } from '../variables'
+import { type ComposeProject, projectOf } from './project'
+import { type ComposeFile, resolveProject } from './resolve'
+
+const say = message.drafts.leftOut
+
+const USUAL_NAME = /^(?:docker-)?compose\.ya?ml$/
+/** in the order in which Compose looks for them */
+const OVERRIDES = ['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`])
+
+export const isCompose = (text: string): boolean =>
+  /^\s*\{/.test(text)
+    ? /"services"\s*:/.test(text) && Object.hasOwn(jsonOf(text) ?? { services: null }, 'services')
+    : /^["']?(?:services|include)["']? *:/m.test(text)
+
+/** Gives the first compose file the further ones, which are merged into it. */
+export function withComposeFilesJoined(sources: readonly DraftSource[]): DraftSource[] {
+  const [first, ...further] = sources.filter(({ text }) => isCompose(text))
+  return sources.filter((one) => !further.includes(one)).map((one) => (one === first ? { ...one, further } : one))
+}
+
+/** @throws FaultlineError `usage` for a file that is not valid, or that expands beyond the limit */
+export function loadProject(source: DraftSource): { project: ComposeProject; leftOut: Message[] } {
+  const { further = [], compose } = source
+  const beside = USUAL_NAME.test(source.name) ? overrideBeside(source) : null
+  const files: (ComposeFile & { path?: string | undefined })[] = [source, ...further]
+  if (beside && further.length === 0) files.push(beside)
+  const input = { files, name: nameOf(folderOf(source.path ?? 'project/file')), read: source.read }
+  const fixed = { PWD: '.', ...(compose?.profiles && { COMPOSE_PROFILES: compose.profiles }) }
+  const given = { ...standInsFor((onUse) => resolveProject(input, fixed, onUse)), ...fixed }
+  const own = resolveProject(input, given)
+  const paths = files.map(({ path }) => path)
+  const canAsk = !own.hasRemoteFiles && paths.every((path) => path !== undefined)
+  const project = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
+  const order = new Map(own.project.map(({ name }, index) => [name, index]))
+  return {
+    // Compose sorts the services by name.
+    project:
+      project?.toSorted((one, other) => (order.get(one.name) ?? 0) - (order.get(other.name) ?? 0)) ?? own.project,
+    leftOut: [...unreadFiles(files, beside, own.variables), ...own.leftOut],
+  }
+}
+
+function overrideBeside(source: DraftSource): (ComposeFile & { path: string }) | null {
+  for (const name of OVERRIDES) {
+    const text = source.read(name)
+    if (text !== null) return { name, text, path: name }
+  }
+  return null
+}
+
+/** Names the files that `docker compose up` would read, and the draft hasn't. */
+function unreadFiles(files: readonly ComposeFile[], beside: ComposeFile | null, variables: Variables): Message[] {
+  const usual = variables['COMPOSE_FILE']?.split(':') ?? (beside ? [beside.name] : [])
+  return usual.filter((path) => !files.some(({ name }) => name === nameOf(path))).map((path) => say.unnamedFile(path))
+}
+
+/** Reads what Compose has printed, in which each `$` is doubled. */
+export function projectIn(printed: string | null): ComposeProject | null {
+  const read = projectOf(jsonOf(printed?.replaceAll('$$', '$') ?? ''))
+  return 'project' in read ? read.project : null
+}

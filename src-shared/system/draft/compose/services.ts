@@ -1,0 +1,199 @@
+/** Drafts services from a compose project. Faultline starts no containers, so it looks for the commands inside them. */
+import { message } from '../../../languages/message'
+import type { Message } from '../../../languages/text'
+import { ACCOUNT } from '../../sections/known-as'
+import { lineOf, needsShell } from '../commands'
+import { type KnownPart, partKnownAs } from '../known-parts'
+import { isOutside, isRemote, nameOf, pathBelow, pathIn } from '../paths'
+import { withoutSecretSettings } from '../secrets'
+import { type DraftService, draftService, type DraftSource, type Findings } from '../types'
+import { asDescribed, describedVariables, expansionLimit } from '../variables'
+import { type Command, type Image, imageOf } from './dockerfile'
+import { ContainerFiles, isInitScript } from './files'
+import { loadProject } from './load'
+import type { ComposeProject, Container } from './project'
+
+const { doubts: say, leftOut: omitted } = message.drafts
+
+/** With a command, such an image runs the user's own code. */
+const LANGUAGE =
+  /^(?:node|bun|deno|python|pypy|golang|ruby|php|elixir|rust|openjdk|eclipse-temurin|amazoncorretto|maven|gradle)$/
+const PROXY = /^(?:nginx|httpd|haproxy|traefik|caddy|envoy)$/
+/** These keys don't change what a program does. */
+const HARMLESS_KEY = /^(?:restart|profiles|labels|logging|tty|stdin_open|init|platform|pull_policy|develop|stop_\w+)$/
+/** An init process only passes signals on. */
+const INIT_PROCESS = /^(?:\S*\/)?(?:tini|dumb-init)(?: -\w)*(?: --)?(?: |$)/
+const HEALTH_URL =
+  /(?<=http:\/\/| )(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+)|:\$\{?PORT\}?)?(\/[^\s"'|;)$]*)(?![^\s"'|;)])/
+
+/** Returns null if the file has no services. */
+export function readCompose(source: DraftSource, parts: readonly KnownPart[]): Findings | null {
+  const { project, leftOut } = loadProject(source)
+  if (project.length === 0 && leftOut.length === 0) return null
+  const count = expansionLimit(source.name)
+  const builds = new Map(project.flatMap(({ image, build }) => (image && build ? [[image, build]] : [])))
+  const steps = new Set(
+    project.flatMap(({ dependsOn }) => dependsOn.flatMap((one) => (one.mustComplete ? one.name : []))),
+  )
+  const services = project.map((written) => {
+    const container = { ...written, build: written.build ?? builds.get(written.image ?? '') ?? null }
+    const image = imageBuiltFor(container, source, count)
+    const inside = { container, image, files: new ContainerFiles(container, image, source), source }
+    const service = serviceOf(inside, steps.has(container.name))
+    const part = service.isStep ? null : partFor(inside, project, parts)
+    if (part) return asPart(service, part, inside)
+    return isProgram(inside) ? asProgram(service, inside) : service
+  })
+  const ignored = project.flatMap(({ otherKeys }, index) => ('at' in services[index]!.is ? [] : otherKeys))
+  const keys = [...new Set(ignored)].filter((key) => !HARMLESS_KEY.test(key))
+  return { services, requests: [], leftOut: [...leftOut, ...(keys.length > 0 ? [omitted.keys(keys)] : [])] }
+}
+
+/** What is known about the inside of a container. */
+interface Inside {
+  container: Container
+  /** null = it isn't built here, or its Dockerfile can't be read */
+  image: Image | null
+  files: ContainerFiles
+  source: DraftSource
+}
+
+function imageBuiltFor({ build }: Container, source: DraftSource, count: (chars: number) => void): Image | null {
+  if (!build || isRemote(build.context)) return null
+  const { context, dockerfile } = build
+  const text = 'text' in dockerfile ? dockerfile.text : source.read(pathIn(context, dockerfile.path))
+  count(text?.length ?? 0)
+  return text === null ? null : imageOf(text, build, count)
+}
+
+/** Returns `redis` for `docker.io/library/redis:7`. */
+const imageName = (image: string | null): string => nameOf(image ?? '').split(/[:@]/)[0]!
+
+/** Returns a service that already runs, with all that holds however it runs. */
+function serviceOf({ container, image }: Inside, isStep: boolean): DraftService {
+  const { name, hosts, ports, isOnHostNetwork } = container
+  const [, healthPort, path] = HEALTH_URL.exec(container.healthcheck.join(' ')) ?? []
+  const own = [
+    ...ports.map(({ target }) => target),
+    ...(image?.ports ?? []),
+    ...(healthPort ? [Number(healthPort)] : []),
+  ]
+  const published = isOnHostNetwork
+    ? own.map((port) => [port, port] as const)
+    : ports.flatMap(({ target, published: outer }) => (outer === null ? [] : [[outer, target] as const]))
+  const isMainPort = healthPort === undefined || Number(healthPort) === own[0]
+  return draftService(name, {
+    is: { at: null },
+    image: asDescribed(container.image ?? name),
+    isStep,
+    hosts,
+    isIsolated: !isOnHostNetwork,
+    ports: own,
+    published: new Map(published),
+    dependsOn: container.dependsOn.map((one) => one.name),
+    env: describedVariables(container.environment),
+    more: path !== undefined && isMainPort ? { ready: `GET ${withoutSecretSettings(asDescribed(path), null)}` } : {},
+  })
+}
+
+/** Whether it runs the user's own code. A proxy is often built only to add its configuration. */
+function isProgram(inside: Inside): boolean {
+  const { container, image } = inside
+  if (container.build === null) return LANGUAGE.test(imageName(container.image)) && commandLineOf(inside) !== ''
+  return !PROXY.test(imageName(image?.base ?? null))
+}
+
+/** A container with a command that depends on another of its image is a client, such as one that creates topics. */
+function partFor({ container, image }: Inside, project: ComposeProject, parts: readonly KnownPart[]): KnownPart | null {
+  const name = imageName(container.build ? (image?.base ?? null) : container.image)
+  const isClient =
+    (container.command ?? container.entrypoint) !== null &&
+    container.ports.length === 0 &&
+    container.dependsOn.some((one) => project.find((other) => other.name === one.name)?.image === container.image)
+  return isClient ? null : partKnownAs(parts, 'images', name)
+}
+
+function asPart(found: DraftService, part: KnownPart, { container, image, files, source }: Inside): DraftService {
+  const env = describedVariables({ ...image?.env, ...container.environment })
+  const service: DraftService = { ...found, is: { use: part.use }, env, more: {} }
+  for (const key of ACCOUNT) {
+    const value = part[key].map((name) => env[name]).find(Boolean)
+    if (value !== undefined && /^[A-Za-z_][\w-]*$/.test(value)) service.more[key] = value
+  }
+  const scripts = files.initScripts().map((path) => pathIn(source.folder, path))
+  const seed = scripts.filter((path) => part.seeds.some((ending) => path.replace(/\.gz$/, '').endsWith(ending)))
+  if (seed.length > 0) service.more['seed'] = seed.length === 1 ? seed[0]! : seed
+  const unread = scripts.filter((path) => !seed.includes(path))
+  const isFile = (path: string): boolean => !isOutside(path) && source.read(path) !== null
+  const hasConfig = container.mounts.some(
+    (mount) => !isInitScript(mount) && mount.target.startsWith('/etc/') && isFile(mount.source),
+  )
+  service.doubts = [
+    ...(unread.length > 0 ? [say.initScripts(unread)] : []),
+    ...(container.command !== null || hasConfig ? [say.partOptions(part.use)] : []),
+  ]
+  return service
+}
+
+function asProgram(service: DraftService, inside: Inside): DraftService {
+  const { container, image, files, source } = inside
+  const context = container.build && !isRemote(container.build.context) ? container.build.context : '.'
+  const workingDir = container.workingDir ?? image?.workingDir
+  const folder =
+    workingDir === undefined ? context : (files.pathOf(workingDir) ?? files.folderFilledInto(workingDir) ?? context)
+  /** Returns how the description reaches a path of the container; null = it doesn't. */
+  const onThisComputer = (path: string): string | null => {
+    const found = /^\/[\w./-]{0,500}$/.test(path) ? files.pathOf(path) : null
+    const fromHome = found && pathIn(source.folder, found)
+    return fromHome && (isOutside(fromHome) ? fromHome : pathIn('${home}', fromHome).replace(/^(?!\$)/, '${home}/'))
+  }
+  const line = commandLineOf(inside).replace(/(?<=^|[ ='"])\/[\w./-]{1,500}(?![^\s'";])/g, (path) => {
+    const found = files.pathOf(path)
+    const below = found && pathBelow(folder, found)
+    return below ? `./${below}`.replace(/\/\.$/, '') : path
+  })
+  const { env, unknown } = variablesOf(inside, onThisComputer)
+  const cwd = pathIn(source.folder, folder)
+  const doubts: Message[] = [line === '' ? say.nameCommand(container.name) : say.outsideContainer]
+  if (unknown.length > 0) doubts.push(say.containerPaths(unknown))
+  return {
+    ...service,
+    is: { run: line || null },
+    env,
+    more: {
+      ...(cwd !== '.' && { cwd }),
+      ...(container.replicas > 1 && { replicas: container.replicas }),
+      ...service.more,
+    },
+    doubts,
+  }
+}
+
+/** Returns the entry point and the command as one line of a shell; empty = there are none. */
+function commandLineOf({ container, image }: Inside): string {
+  const entrypoint: Command = container.entrypoint ?? image?.entrypoint ?? []
+  const command: Command = container.command ?? (container.entrypoint ? null : image?.command) ?? []
+  if (typeof entrypoint === 'string') return entrypoint // Docker then ignores the command
+  const program = lineOf(entrypoint).replace(INIT_PROCESS, '')
+  const first = program === '' ? [] : entrypoint
+  if (Array.isArray(command)) return lineOf([...first, ...command]).replace(INIT_PROCESS, '')
+  const isScript = program !== '' && needsShell(command.replaceAll('$', ''))
+  return isScript ? lineOf([...first, 'sh', '-c', command]) : `${program} ${command}`.trim()
+}
+
+/**
+ * Returns the variables of the image and the container. The image's are left out if they have a path that exists only
+ * there, such as PATH, and are then listed in `unknown`.
+ */
+function variablesOf({ container, image }: Inside, onThisComputer: (path: string) => string | null) {
+  const env: Record<string, string> = {}
+  const unknown: string[] = []
+  for (const [name, value] of Object.entries({ ...image?.env, ...container.environment })) {
+    const isOfSystem = name === 'PATH' || name === 'HOME'
+    const path = isOfSystem ? null : onThisComputer(value)
+    const isOfImage = !Object.hasOwn(container.environment, name)
+    if (path === null && (isOfSystem || (isOfImage && /^:?\//.test(value)))) unknown.push(name)
+    else env[name] = path ?? asDescribed(value)
+  }
+  return { env, unknown }
+}
