@@ -85,7 +85,8 @@ export function companionsOf(name: string, env: Variables) {
   if (!prefix) return null
   const rest = name.slice(prefix.length)
   const cased = (word: string): string =>
-    prefix + (rest === rest.toUpperCase() ? word.toUpperCase() : rest === rest.toLowerCase() ? word.toLowerCase() : word)
+    prefix +
+    (rest === rest.toUpperCase() ? word.toUpperCase() : rest === rest.toLowerCase() ? word.toLowerCase() : word)
   const password = ['Password', 'Passwd', 'Pass', 'Pwd'].map(cased).find((one) => Object.hasOwn(env, one))
   return { prefix, port: cased('Port'), password }
 }

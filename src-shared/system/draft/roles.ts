@@ -35,8 +35,7 @@ const namesPort = (service: DraftService): boolean =>
 export function workersAmong(services: readonly DraftService[], called: ReadonlySet<DraftService>): DraftService[] {
   const programs = services.filter(({ is, isStep }) => 'run' in is && !isStep)
   const isPublished = ({ hosts, published }: DraftService): boolean => hosts.length > 0 && published.size > 0
-  const mayListen = (one: DraftService): boolean =>
-    one.port !== null || one.ports.length > 0 || WEB.test(wordsOf(one))
+  const mayListen = (one: DraftService): boolean => one.port !== null || one.ports.length > 0 || WEB.test(wordsOf(one))
   const workers = programs.filter(
     (one) =>
       !called.has(one) &&
@@ -53,7 +52,10 @@ export function workersAmong(services: readonly DraftService[], called: Readonly
 /** Returns the service that users most probably talk to; undefined = none seems to speak HTTP. */
 export function entrance(services: readonly DraftService[]): DraftService | undefined {
   const texts = JSON.stringify(services.map(({ is, env }) => [is, env]))
-  const called = new Set([...(texts.match(/(?<=\$\{)\w+/g) ?? []), ...services.flatMap(({ calls }) => Object.keys(calls))])
+  const called = new Set([
+    ...(texts.match(/(?<=\$\{)\w+/g) ?? []),
+    ...services.flatMap(({ calls }) => Object.keys(calls)),
+  ])
   const signsOf = (service: DraftService): boolean[] => [
     'run' in service.is,
     service.name === 'web',
