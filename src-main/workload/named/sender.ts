@@ -11,7 +11,7 @@ import { ClientPrograms } from '../client-programs'
 import { Answer } from './answer'
 import { type NamedCall, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
-import type { Value } from './template'
+import { type Value, valueText } from './template'
 import { type NamedVerdict, withPlaceholders } from './verdict'
 
 const SHOWN_CHARS = 300
@@ -99,7 +99,9 @@ export class NamedSender {
 
   private shown(text: string, values: [string, Value][]): string {
     const { all, secrets } = this.requests
-    const hidden = values.filter(([name]) => all.some(({ credentials }) => credentials.includes(name)))
+    // A user's id such as 1 would replace every other 1.
+    const long = values.filter(([, value]) => valueText(value).length >= 4)
+    const hidden = long.filter(([name]) => all.some(({ credentials }) => credentials.includes(name)))
     const safe = withPlaceholders(secrets.scrub(text), new Map(hidden)).trim()
     return safe.length > SHOWN_CHARS ? `${safe.slice(0, SHOWN_CHARS)}…` : safe
   }

@@ -117,7 +117,7 @@ export function draftDescription(
     message.drafts.header([...sources, ...(commands ? [commands] : [])].map((source) => source.name)),
     ...leftOut,
   ]).join('\n')
-  const text = document.toString({ lineWidth: 0 })
+  const text = document.toString({ lineWidth: 0, doubleQuotedMinMultiLineLength: Infinity })
   const variables = [...new Set(text.replace(/^ *#.*/gm, '').match(/(?<=\$\{env\.)\w+/g))]
   return { text, doubts, variables, leftOut }
 }
@@ -143,12 +143,14 @@ function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): D
   const known =
     serviceAt(services, origin.hostname, port) ?? services.find(({ is }) => 'at' in is && is.at === origin.origin)
   if (known) return known
-  const own = entrance(services.filter(({ is }) => 'run' in is))
+  const isLocal = LOCAL_HOSTS.includes(origin.hostname)
+  const started = services.filter(({ is }) => 'run' in is)
+  const own = entrance(started)
   if (own) {
-    doubts.push(say.otherTarget(origin.host))
+    const servers = started.filter(({ more }) => more['port'] !== 'none' && !more['once'])
+    if (servers.length > 1 || !isLocal) doubts.push(say.otherTarget(origin.host))
     return own
   }
-  const isLocal = LOCAL_HOSTS.includes(origin.hostname)
   return addService(services, 'api', { is: { at: origin.origin }, doubts: isLocal ? [] : [say.remote(origin.host)] })
 }
 

@@ -83,7 +83,7 @@ describe('a HAR file', () => {
       { ...order, startedDateTime: '2025-01-01T11:00:00+01:00' },
     )
     expect(requests.post_orders).toMatchObject({ form: { item: '茶 1' }, keep: { order_id: 'id' } })
-    expect(requests.get_orders.http).toBe('GET /orders/${order_id}')
+    expect(requests.get_order.http).toBe('GET /orders/${order_id}')
   })
 
   it('says that it has no cookies and no content, and still logs in', () => {
@@ -128,7 +128,7 @@ describe('values of earlier answers', () => {
       entry('POST /notes', { json: { order_id: '1' } }),
     )
     expect(requests.post_orders).toMatchObject({ json: { qty: 1 }, keep: { order_id: 'id' } })
-    expect(requests.get_orders.http).toBe('GET /orders/${order_id}?page=1')
+    expect(requests.get_order.http).toBe('GET /orders/${order_id}?page=1')
     expect(text).toMatch(/TODO No recorded answer has the id.*\n.*\n.*\n *http: GET \/products\/1\n/)
     expect(requests.post_payments.json).toEqual({ orderId: '${order_id}', amount: 1 })
     expect(requests.post_notes.body).toBe('{"order_id":"${order_id}"}')
@@ -215,7 +215,29 @@ describe('what a recording has sent', () => {
       },
       keep: { team_id: '${uuid}' },
     })
-    expect(requests.get_teams.http).toBe('GET /teams/${team_id}')
+    expect(requests.get_team.http).toBe('GET /teams/${team_id}')
+  })
+
+  it('gives an edited row a title of its own, if its id comes from a list', () => {
+    const note = (title) => entry('POST /notes', { json: { title }, status: 201 })
+    const { requests } = drafted(
+      note('Milk'),
+      note('Rice'),
+      entry('GET /notes', { answer: [{ id: 1 }, { id: 2 }] }),
+      entry('PUT /notes/2', { json: { title: 'Rice' } }),
+      entry('GET /search?q=Rice'),
+    )
+    expect(Object.keys(requests)).toEqual(['post_notes', 'get_notes', 'put_note', 'get_search'])
+    expect(requests.get_notes).toMatchObject({ after: 'post_notes', keep: { note_id: '[0].id' } })
+    expect(requests.put_note.json).toEqual({ title: 'Rice${run}${counter}' })
+  })
+
+  it('makes up a password only for the account that it has created', () => {
+    const signUp = entry('POST /register', { json: { username: 'tester', password: 'tester' }, status: 201 })
+    const loginOf = (username) =>
+      drafted(signUp, entry('POST /login', { json: { username, password: 'tester' } })).requests.post_login.json
+    expect(loginOf('tester')).toEqual({ username: '${username}', password: '${password}' })
+    expect(loginOf('admin')).toEqual({ username: 'admin', password: '${env.PASSWORD}' })
   })
 
   it('has no password and no value of a session', () => {

@@ -3,9 +3,9 @@
  *
  * A request only needs values of requests that were recorded before it, so no two can wait for each other.
  */
-import type { KeptAs } from '../types'
+import type { Offer } from './offers'
 import type { Field } from './sent'
-import { placeOf, type Source, type Step } from './trace'
+import { placeOf, type Step } from './trace'
 
 /** A request of the draft. */
 export interface Flow {
@@ -17,8 +17,7 @@ export interface Flow {
   after: Flow | null
 }
 
-export interface Kept extends Pick<Source, 'name' | 'kind' | 'nouns' | 'isNumber' | 'hasScheme'> {
-  from: KeptAs
+export interface Kept extends Omit<Offer, 'value'> {
   by: Flow
 }
 
@@ -63,7 +62,7 @@ class Connections {
   constructor(steps: readonly Step[], chosen: readonly Step[]) {
     this.chosen = new Map(chosen.map((step) => [step.route, step]))
     for (const step of steps.toReversed())
-      for (const place of [...step.places, '']) this.firsts.set(keyOf(step, place), step)
+      for (const place of [...step.places.keys(), '']) this.firsts.set(keyOf(step, place), step)
     for (const step of chosen) this.flowOf(step)
     for (const flow of this.flows) this.connect(flow)
   }
@@ -116,8 +115,9 @@ class Connections {
 const keyOf = ({ route, session }: Step, place: string): string => `${route}\n${session}\n${place}`
 
 function keptBy(flow: Flow, offer: Omit<Kept, 'by'>): Kept {
-  const place = JSON.stringify(offer.from)
-  if (!flow.keeps.has(place)) flow.keeps.set(place, { ...offer, by: flow })
+  const place = placeOf(offer)
+  const { from } = flow.step.places.get(place) ?? offer
+  if (!flow.keeps.has(place)) flow.keeps.set(place, { ...offer, from, by: flow })
   return flow.keeps.get(place)!
 }
 
@@ -134,7 +134,7 @@ function afterCreation(flow: Flow, all: readonly Flow[]): Flow[] {
       one.step.role !== 'read' &&
       one.step.role !== 'login' &&
       !one.step.isDestructive &&
-      !dependsOn(one, (kept) => ids.includes(kept)),
+      !flowsBefore(one).some(({ needs }) => [...needs.values()].some((kept) => ids.includes(kept))),
   )
   const isOfList = ({ step }: Flow): boolean => ids.some(({ nouns }) => nouns.includes(step.noun))
   const creations = candidates.filter(({ step }) => step.role !== 'write')
@@ -143,7 +143,7 @@ function afterCreation(flow: Flow, all: readonly Flow[]): Flow[] {
     candidates.find(isOfList) ??
     creations.findLast(({ step }) => step.role === 'creation' && step.index < flow.step.index)
   if (!creation) return []
-  const isNeededFirst = dependsOn(creation, ({ by }) => by === flow, flow)
+  const isNeededFirst = flowsBefore(creation).includes(flow)
   const lister: Flow = isNeededFirst ? { ...flow, keeps: new Map(listed) } : flow
   lister.after = creation
   if (!isNeededFirst) return []
@@ -154,15 +154,12 @@ function afterCreation(flow: Flow, all: readonly Flow[]): Flow[] {
   return [lister]
 }
 
-/** Whether a request, or one that has to be sent before it, needs a certain value, or is a certain request. */
-function dependsOn(flow: Flow, isMeant: (kept: Kept) => boolean, meant?: Flow): boolean {
+/** Returns a request and all that have to be sent before it. */
+function flowsBefore(flow: Flow): Flow[] {
   const before = new Set([flow])
   for (const { needs, after } of before) {
     if (after) before.add(after)
-    for (const kept of needs.values()) {
-      if (isMeant(kept)) return true
-      before.add(kept.by)
-    }
+    for (const { by } of needs.values()) before.add(by)
   }
-  return meant !== undefined && before.has(meant)
+  return [...before]
 }

@@ -15,28 +15,32 @@ export interface Making {
   role: 'read' | 'write' | 'creation' | 'signUp' | 'login'
   /** what the path of the request is about */
   noun: string
-  /** the end of the path, if the request creates what it names */
-  named: Field | undefined
+  method: string
+  /** the end of its path, which a PUT creates */
+  last: Field | undefined
 }
 
 /** Returns what to send in place of a value; undefined if the recorded one can be sent again. */
-export function madeFor(field: Field, { role, noun, named }: Making): Filling | undefined {
+export function madeFor(field: Field, { role, noun, method, last }: Making): Filling | undefined {
   const { place, name, value, isNumber } = field
   const isUuid = UUID.test(value)
   if (value === '' || place === 'text') return undefined
   if (place !== 'path' && ONCE.test(name) && value.length >= 8) return { text: isUuid ? '${uuid}' : '${run}-${uuid}' }
   if (role === 'read' || role === 'login') return undefined
   const isOwnId = place === 'body' && isIdName(name) && [noun, ''].includes(nounOf(name) || nounOf(field.parent ?? ''))
-  if (isUuid) return isOwnId || field === named ? { text: '${uuid}' } : undefined
-  if (role === 'write' || place !== 'body') return undefined
+  if (isUuid) return isOwnId || (method === 'PUT' && field === last) ? { text: '${uuid}' } : undefined
+  if (place !== 'body') return undefined
+  const word = wordsOf(name.replace(/^.*\[/, '')).join('')
+  const isTitle = !isNumber && (word === 'name' || word === 'title')
+  const extended = { text: `${withoutPlaceholders(value)}${value.includes(' ') ? ' ' : ''}${UNIQUE}` }
+  // An update goes to many rows, which may not get the same title.
+  if (role === 'write') return isTitle && method !== 'POST' ? extended : undefined
   if (role === 'signUp' && isPasswordName(name)) return { text: PASSWORD }
   if (isOwnId && /^\d+$/.test(value)) return value === '0' ? undefined : { text: '${counter}', isNumber: true }
   if (isNumber) return undefined
 
   const [, domain] = /^[^\s@]+(@[\w.-]+)$/.exec(value) ?? []
-  const word = wordsOf(name.replace(/^.*\[/, '')).join('')
   const isLoginName = (role === 'signUp' || PERSON.test(noun)) && LOGIN_NAME.test(word)
   if (domain || isLoginName) return { text: `${/^[a-z]{0,6}/i.exec(value)![0].toLowerCase()}${UNIQUE}${domain ?? ''}` }
-  if (!isOwnId && word !== 'name' && word !== 'title') return undefined
-  return { text: `${withoutPlaceholders(value)}${value.includes(' ') ? ' ' : ''}${UNIQUE}` }
+  return isOwnId || isTitle ? extended : undefined
 }

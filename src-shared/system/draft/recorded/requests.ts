@@ -13,6 +13,7 @@ import { relevantOf } from './relevant'
 import { operationOf } from './roles'
 import type { Field, Filling } from './sent'
 import { Trace } from './trace'
+import { isVerb, looksLikeId, nounOf } from './words'
 
 const { doubts: say, leftOut: sayLeftOut } = message.recordings
 
@@ -96,11 +97,10 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
   if (needs.has('cookies')) written.headers['Cookie'] = `\${${names.get(needs.get('cookies')!)}}`
   else if (isOfEarlierLogin) written.headers['Cookie'] = secretFor('cookie')
   const location = answer.status >= 300 ? locationOf(answer) : undefined
-  const operation = operationOf(step.sent.fields)
   return {
     ...written,
     doubts: [...doubtsAbout(flow, context), ...(isOfEarlierLogin ? [say.earlierLogin] : [])],
-    ...(operation !== '' && !/^(?:put|patch|delete)$/i.test(operation) && { name: operation }),
+    name: nameOf(written, operationOf(step.sent.fields)),
     ...(location !== undefined && {
       ok: [answer.status],
       redirect: patternOf(piecesOf(targetOf(location).split('?')[0]!), slugs) || undefined,
@@ -113,6 +113,20 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
     isSetup,
     isDestructive: step.isDestructive,
   }
+}
+
+/** Returns the operation, or names such as `get_notes`, `get_note`, `post_notes_new` and `post_note_like`. */
+function nameOf({ method, path }: DraftRequest, operation: string): string {
+  if (!/^(?:|put|patch|delete)$/i.test(operation)) return operation
+  const segments = path.split('?')[0]!.split('/').filter(Boolean)
+  const isValue = (segment = ''): boolean => segment.includes('${') || looksLikeId(segment)
+  const words = segments.flatMap((segment, index) =>
+    isValue(segment) ? [] : isValue(segments[index + 1]) ? nounOf(segment) : segment,
+  )
+  const isAboutOwner = isValue(segments.at(-2)) || isVerb(segments.at(-1) ?? '')
+  return [operation || method, ...(words.length > 0 ? words.slice(isAboutOwner ? -2 : -1) : ['home'])]
+    .join('_')
+    .toLowerCase()
 }
 
 /** A login uses up its form, since many frameworks end the session of the form. A payment uses up its order. */

@@ -3,7 +3,7 @@ import { cookiesIn, setCookieOf } from '../../named/cookies'
 import { looksDestructive } from '../destructive'
 import { isSecret, secretFor } from '../secrets'
 import { type Answered, headersOf, isPage } from './exchange'
-import { madeFor } from './made'
+import { madeFor, type Making } from './made'
 import { type Offer, offersOf } from './offers'
 import { operationOf, type Role, roleOf } from './roles'
 import { type Field, type Filling, type Sent, sentOf } from './sent'
@@ -39,8 +39,8 @@ export interface Step {
   hasCookies: boolean
   /** the request whose answer has completed those cookies; `earlier` = a login before the recording */
   cookiesOf: Step | 'earlier' | null
-  /** the places at which its answer has values, as `placeOf` names them */
-  places: Set<string>
+  /** what its answer has, by `placeOf` */
+  places: Map<string, Offer>
 }
 
 export type Source = Offer & { step: Step }
@@ -52,7 +52,9 @@ export type Origin =
   /** an id that no recorded answer has */
   | { kind: 'fixed' }
 
-export const placeOf = ({ from }: Offer): string => JSON.stringify(from)
+/** Names the place of a value, which is the same in the repeats of a route. Their made-up texts differ. */
+export const placeOf = ({ from, name }: Pick<Offer, 'from' | 'name'>): string =>
+  typeof from === 'string' && from.includes('${') ? `made ${name}` : JSON.stringify(from)
 
 /** Who else a user is called in the name of a field. */
 const USER = /^(?:author|owner|assignee|creator|sender|recipient|customer|account|member)$/
@@ -104,7 +106,7 @@ export class Trace {
       origins: new Map(),
       hasCookies: cookies.size > 0 || this.lacksCookies,
       cookiesOf: this.cookiesOf ?? (isOfEarlierLogin ? 'earlier' : null),
-      places: new Set(),
+      places: new Map(),
     }
     this.steps.push(step)
     this.findOrigins(step)
@@ -116,19 +118,22 @@ export class Trace {
   private findOrigins(step: Step): void {
     const { fields } = step.sent
     for (const { name, value } of fields) if (isPasswordName(name) && value.length >= 4) this.secrets.set(value, name)
-    const last = fields.findLast(({ place }) => place === 'path')
-    const making = { role: step.role, noun: step.noun, named: step.exchange.method === 'PUT' ? last : undefined }
-    // Another account can have the same password as one that was created.
-    const isOwnAccount =
-      step.role !== 'login' ||
-      fields.some(({ name, value }) => !isPasswordName(name) && this.made.get(value)?.step.role === 'signUp')
+    const { role, noun, exchange } = step
+    const making: Making = {
+      role,
+      noun,
+      method: exchange.method,
+      last: fields.findLast(({ place }) => place === 'path'),
+    }
     const madeHere = new Map<string, Filling>()
+    const mayReuse = this.reuseIn(step)
     for (const field of fields.filter(({ value }) => value !== '')) {
-      const isNew = step.role === 'signUp' || (isPasswordName(field.name) && !isOwnAccount)
+      const before = this.madeBefore(field)
       const source =
-        this.sourceOf(field, step) ?? (isNew ? undefined : this.madeBefore(field)) ?? this.csrfTokenFor(field)
-      const filling = source ? undefined : (madeHere.get(field.value) ?? madeFor(field, making))
-      if (filling && (field.value.length >= 6 || step.role === 'signUp')) madeHere.set(field.value, filling)
+        this.sourceOf(field, step) ?? (before && mayReuse(field, before) ? before : this.csrfTokenFor(field))
+      const filling = source ? undefined : (madeHere.get(madeKeyOf(field)) ?? madeFor(field, making))
+      // A short value may be in another field by chance.
+      if (filling && field.value.length >= 6) madeHere.set(madeKeyOf(field), filling)
       const origin: Origin | undefined = source
         ? { kind: 'kept', source }
         : filling
@@ -138,6 +143,20 @@ export class Trace {
     }
   }
 
+  /** Returns a test for whether a field means the value that an earlier request has made up. */
+  private reuseIn(step: Step): (field: Field, made: Source) => boolean {
+    const { role, sent } = step
+    if (role === 'signUp') return () => false
+    // Another account can have the same password as one that was created.
+    if (role === 'login') {
+      const isOwn = sent.fields.some((one) => !isPasswordName(one.name) && this.madeBefore(one)?.step.role === 'signUp')
+      return () => isOwn
+    }
+    // An id from a list may be that of another row, which can't have the same title.
+    const isOfList = sent.fields.some((one) => one.place === 'path' && this.sourceOf(one, step)?.kind === 'listed')
+    return ({ place }, made) => !isOfList || place !== 'body' || made.step.role === 'signUp'
+  }
+
   private sourceOf(field: Field, step: Step): Source | undefined {
     return keysOf(field, step)
       .map((key) => this.sources.get(key))
@@ -145,13 +164,13 @@ export class Trace {
   }
 
   /** A user may be called `admin` or `orders`, so a segment of a path counts only after one such as `users`. */
-  private madeBefore({ place, name, value }: Field): Source | undefined {
-    const source = this.made.get(value)
+  private madeBefore(field: Field): Source | undefined {
+    const { place, name } = field
     const isInPath = place === 'path' || place === 'text'
     const fits = isInPath
       ? /^(?:\w+s|user|u|profile|author)$/.test(name)
       : place !== 'header' || /^(?:username|password)$/.test(name)
-    return source && fits && (source.kind === 'token') === isPasswordName(name) ? source : undefined
+    return fits ? this.made.get(madeKeyOf(field)) : undefined
   }
 
   /** A page can have a token for each form, or may be missing from the recording. */
@@ -206,7 +225,7 @@ export class Trace {
     const repeated = new Set(sent.fields.flatMap((field) => keysOf(field, step)))
     const offers = offersOf(exchange.answer, { noun, isRead: role === 'read', slugs: this.slugs })
     for (const offer of offers) {
-      step.places.add(placeOf(offer))
+      step.places.set(placeOf(offer), offer)
       for (const key of offer.nouns.map((one) => `${one}:${offer.value}`))
         if (!repeated.has(key) && (this.sources.get(key)?.step.isDestructive ?? true))
           this.sources.set(key, { ...offer, step })
@@ -226,14 +245,16 @@ export class Trace {
     const isId = field.place === 'path' || isIdName(field.name)
     const name = isPassword ? 'password' : isId ? `${step.noun}_id` : wordsOf(field.name).join('_')
     const source: Source = { value: field.value, from: text, name, nouns: [], kind: isPassword ? 'token' : 'id', step }
-    step.places.add(placeOf(source))
+    if (!step.places.has(placeOf(source))) step.places.set(placeOf(source), source)
     if (field.place === 'header' || step.isDestructive) return
     if (isId) for (const key of keysOf(field, step).filter((one) => !/^:\d+$/.test(one))) this.sources.set(key, source)
-    else if (!this.made.has(field.value) || this.made.get(field.value)!.step !== step)
-      this.made.set(field.value, source)
-    if (!isPassword) this.slugs.add(slugOf(field.value))
+    else if (this.made.get(madeKeyOf(field))?.step !== step) this.made.set(madeKeyOf(field), source)
+    if (!isPassword && slugOf(field.value) !== '') this.slugs.add(slugOf(field.value))
   }
 }
+
+/** A test user often has its name as its password. */
+const madeKeyOf = ({ name, value }: Field): string => `${isPasswordName(name)}:${value}`
 
 /** Returns the keys under which an answer would have offered the value of a field. */
 function keysOf({ place, name, parent, value }: Field, step: Step): string[] {
@@ -244,8 +265,8 @@ function keysOf({ place, name, parent, value }: Field, step: Step): string[] {
   return [...nouns, ''].map((one) => `${one}:${value}`)
 }
 
-function routeOf({ exchange: { method, url }, sent, origins }: Step): string {
+function routeOf({ exchange: { method, url }, sent, origins, isDestructive }: Step): string {
   const { path } = sent.write((field) => (origins.has(field) ? { text: '*' } : undefined))
   const query = [...new Set(url.searchParams.keys())].toSorted()
-  return [method, url.origin + path.split('?')[0]!, ...query, operationOf(sent.fields)].join(' ')
+  return [method, url.origin + path.split('?')[0]!, ...query, operationOf(sent.fields), isDestructive].join(' ')
 }

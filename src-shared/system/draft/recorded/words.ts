@@ -5,8 +5,6 @@ export const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
 const ID_WORD = /^(?:ids?|uuid|guid|uid|pk|slug|sku)$/
 /** These name a thing too, but a request that has one may well mean something else. */
 const KEY_WORD = /^(?:key|code|number|ref|reference|hash)$/
-/** In `/orders/new`, they say what is done, and not to what. */
-const VERB = /^(?:new|create|add|edit|update|save|list|search|index|all)$/
 const EXTENSION = /\.[a-z]{2,5}$/i
 
 /** `orderId`, `order_id` and `Order-ID` are `order` and `id`. */
@@ -22,10 +20,14 @@ export function nounOf(name: string): string {
   return word.replace(/ies$/, 'y').replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, '')
 }
 
+/** Whether a segment says what is done, and not to what, as in `/orders/new`. */
+export const isVerb = (segment: string): boolean =>
+  /^(?:new|create|add|edit|update|save|list|search|index|all)$/.test(segment)
+
 /** Returns what a path is about: `order` for `/api/orders/7/edit`. */
 export function nounOfPath(path: string): string {
   const segments = path.split('/').map((segment) => segment.replace(EXTENSION, ''))
-  const word = segments.findLast((segment) => /^[a-z_-]+$/i.test(segment) && !VERB.test(segment)) ?? ''
+  const word = segments.findLast((segment) => /^[a-z_-]+$/i.test(segment) && !isVerb(segment)) ?? ''
   return word === 'me' ? 'user' : nounOf(word)
 }
 
