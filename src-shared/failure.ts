@@ -24,7 +24,7 @@ export type FailureCode =
 /** With the code `untrusted`: the path of the description, and the nodes and settings with which it was to run. */
 export interface Untrusted {
   file: string
-  use?: { nodes: string[]; settings: Record<string, string> }
+  use?: { nodes: string[]; settings: Record<string, string>; env?: Record<string, Record<string, string>> | undefined }
 }
 
 /** An expected failure: `text` says what happened, `remedy` what to do (null = nothing in particular). */

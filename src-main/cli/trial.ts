@@ -1,4 +1,5 @@
 /** What `system try` and `record` share: their options, their preparation, and how they print a step. */
+import type { SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { padded, widthOf } from '@shared/result/words/width'
@@ -31,7 +32,7 @@ export const trialOptions = {
  * `options` are those of a trial that prints its steps.
  */
 export async function prepareTrial(name: string, given: ValuesOf<typeof trialOptions>, out: Output) {
-  const use = { nodes: [], settings: Object.fromEntries(given.set) }
+  const use = useOf(given.set)
   const { file, text, ...system } = await trustedDescription(name, given.trust, use, (setting) => `--set ${setting}`)
   const data = dataFolder()
   await sweepAll(data.root)
@@ -62,4 +63,15 @@ function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }
     ...detail(say.details.pattern, pattern),
     ...detail(ok ? say.details.note : say.details.fix, remedy && translated(remedy)),
   ].join('\n')
+}
+
+/** A name such as `web.PAY_TIMEOUT_MS` is the variable of a service. Any other one is a setting. */
+function useOf(assignments: readonly [string, string][]): SystemUse {
+  const [settings, env] = [new Map<string, string>(), new Map<string, Record<string, string>>()]
+  for (const [name, value] of assignments) {
+    const [, service, variable] = /^(\w+)\.(.+)$/.exec(name) ?? []
+    if (service === undefined) settings.set(name, value)
+    else env.set(service, { ...env.get(service), [variable!]: value })
+  }
+  return { nodes: [], settings: Object.fromEntries(settings), env: Object.fromEntries(env) }
 }

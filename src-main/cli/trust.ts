@@ -1,5 +1,4 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
-import { dirname, resolve } from 'node:path'
 import type { Disclosure, SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
@@ -12,8 +11,8 @@ import { parseSystem } from '../engine/plans'
 import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
 import { disclosureOf } from '../engine/systems/described/loading/disclosure'
-import { settingsOf, useOf } from '../engine/systems/described/loading/located'
-import { isTrusted, trust } from '../engine/systems/described/loading/trust'
+import { configure, useOf } from '../engine/systems/described/loading/located'
+import { mayRun, trust } from '../engine/systems/described/loading/trust'
 import { flag } from './options'
 import { answerTo, BadPlan, note as printNote } from './output'
 import { readText } from './plan-file'
@@ -34,21 +33,17 @@ export async function trustedDescription(
   name: string,
   isAccepted: boolean,
   use: SystemUse,
-  settingLabel: (setting: string) => string,
+  settingLabel?: (setting: string) => string,
 ): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
   const { description, problems } = parseSystem(text)
   if (!description) throw new BadPlan(name, problems, 'description')
-  const found = {
-    description,
-    home: dirname(resolve(file)),
-    settings: settingsOf(description, use.settings, settingLabel),
-  }
+  const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)
   const data = dataFolder()
-  if (!isShipped && !isTrusted(data, file, text)) {
-    if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes), visible(name))
-    trust(data, file, text)
+  if (!mayRun(data, reviewed)) {
+    if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes, use.env), visible(name))
+    trust(data, file, reviewed.text)
   }
   return { ...found, file, text }
 }
@@ -56,12 +51,7 @@ export async function trustedDescription(
 /** The same for the system that a plan names, if a file describes it. */
 export async function trustSystemOf({ cluster }: Plan, isAccepted: boolean): Promise<void> {
   if (!cluster.described) return
-  await trustedDescription(
-    cluster.described.reference,
-    isAccepted,
-    useOf(cluster),
-    (name) => `cluster.settings.${name}`,
-  )
+  await trustedDescription(cluster.described.reference, isAccepted, useOf(cluster))
 }
 
 /**

@@ -113,7 +113,7 @@ function boot(): void {
     'systems:list': () => shippedSystems(archive.data),
     'system:find': ({ reference, plan, use }) =>
       systemEntryOf(reference, plan === null ? homedir() : library.folderOf(plan), archive.data, use),
-    'system:trust': ({ file, version }) => trustVersion(file, version, archive.data),
+    'system:trust': ({ file, version, use }) => trustVersion(file, version, archive.data, use),
     'systems:parts': shippedParts,
     'own-systems:list': () => systems.list(),
     'own-system:read': ({ id }) => systems.read(id),

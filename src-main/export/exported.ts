@@ -8,6 +8,7 @@ import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import type { FaultSpec, Plan } from '@shared/plan/plan'
 import { faultDurationMs } from '@shared/plan/time/phases'
+import { byShortPath } from '@shared/system/plan-env'
 
 export interface Note {
   /** id of a fault, or a section of the plan */
@@ -50,9 +51,12 @@ export function unusedSections(plan: Plan, engine: string): Note[] {
 }
 
 function unappliedSettings(plan: Plan, engine: string): Note[] {
-  const settings = Object.entries(plan.cluster.described?.settings ?? {}).map(([name, value]) => `${name}: ${value}`)
-  if (!has(plan, 'services') || settings.length === 0) return []
-  return [{ what: 'cluster.settings', isLost: false, why: message.exporting.settingsNotApplied(engine, settings) }]
+  if (!has(plan, 'services')) return []
+  const { settings, env } = plan.cluster.described!
+  return Object.entries({ 'cluster.settings': settings, 'cluster.env': byShortPath(env) }).flatMap(([what, values]) => {
+    const lines = Object.entries(values).map(([name, value]) => `${name}: ${value}`)
+    return lines.length > 0 ? { what, isLost: false, why: message.exporting.settingsNotApplied(engine, lines) } : []
+  })
 }
 
 /** Leaves out texts that say the same as an earlier one. */

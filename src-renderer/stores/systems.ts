@@ -88,7 +88,7 @@ export const systems = createStore('systems', () => {
     const isAccepted = await new Promise<boolean>((answer) => (asked.value = { entry, answer }))
     asked.value = null
     if (!isAccepted) return result
-    const accepted = await call('system:trust', { file: entry.file, version: entry.version })
+    const accepted = await call('system:trust', { file: entry.file, version: entry.version, use })
     return accepted.ok || accepted.error.code === 'untrusted' ? trusted(send) : accepted
   }
 

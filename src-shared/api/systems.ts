@@ -9,8 +9,8 @@ const reference = z.string().min(1).max(4_096)
 /** id of an own plan, to whose folder a path is relative; null = the user's home folder */
 const plan = z.string().max(120).nullable()
 
-/** What a plan adds to a description: its nodes, and its settings as they are written. */
-const systemUse = z.object({ nodes: z.array(z.string()), settings: z.record(z.string(), z.string()) })
+/** What a plan adds to a description: its nodes, its settings as they are written, and variables by service. */
+const systemUse = z.object({ nodes: z.array(z.string()), settings: z.record(z.string(), z.string()), env: z.record(z.string(), z.record(z.string(), z.string())).optional() })
 export type SystemUse = z.infer<typeof systemUse>
 
 /** All texts are filled in and escaped. */
@@ -49,7 +49,7 @@ export const systemEntry = z.object({
   runs: disclosure,
   /** whether a person has accepted these commands, or the description ships */
   isTrusted: z.boolean(),
-  /** changes with every change of the file, and with its place */
+  /** changes with the file, its place, its own parts, and the free texts of `use` */
   version: z.string(),
   /** the first program that is missing, and how to get it; null = all are there */
   missing: z.object({ message: textSchema, remedy: textSchema.nullable() }).nullable(),
@@ -85,7 +85,7 @@ export const systemChannels = {
   /**
    * accepts the commands of a description. Fails with the code 'untrusted' if the file has changed since this version
    */
-  'system:trust': { by: 'files', request: z.object({ file: reference, version: z.string() }), response: z.void() },
+  'system:trust': { by: 'files', request: z.object({ file: reference, version: z.string(), use: systemUse.optional() }), response: z.void() },
   /** asks for a description in a dialog and returns its path; null = the dialog was canceled */
   'system:choose': { by: 'shell', request: z.object({}), response: z.object({ path: z.string().nullable() }) },
   /** what a service can `use`, so that the window can check a description while it is typed */

@@ -226,8 +226,12 @@ export interface Plan {
   seed: number
   cluster: {
     system: PlanSystem
-    /** the name or the file of the description, and the settings as written; null for other systems */
-    described: { reference: string; settings: Record<string, string> } | null
+    /** the name or the file of the description, its settings as written, and variables by service; null for other systems */
+    described: {
+      reference: string
+      settings: Record<string, string>
+      env?: Record<string, Record<string, string>>
+    } | null
     etcd: EtcdSettings
     nodes: PlanNode[]
     /** at least one; each node belongs to exactly one of them */

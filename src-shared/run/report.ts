@@ -200,7 +200,7 @@ export interface Report extends Interventions, CheckResults {
   links?: LinkResult[]
   /** those of them that carried no data in the measured time, or only calls that no request had caused */
   unused_links?: string[]
-  /** the plan's `cluster.settings`, if it has any and the services ran elsewhere */
+  /** the plan's `cluster.settings` and `cluster.env`, if it has any and the services ran elsewhere */
   unchecked_settings?: Record<string, string>
   /** for services: what each one did after each fault; absent if they ran elsewhere, and in reports of earlier versions */
   service_facts?: ServiceFacts[]

@@ -11,6 +11,7 @@ import { holdMsOf } from '@shared/plan/time/phases'
 import { summaryOf } from '@shared/result/outcome'
 import { verdictOfRun } from '@shared/run/evidence'
 import { ranElsewhere, type Report, type ReportModel } from '@shared/run/report'
+import { byShortPath } from '@shared/system/plan-env'
 import type { LongRecords } from '../../store/records'
 import { judgeAlerts, silentObjectives } from './alerts'
 import { unavailability, uptimeWindows, userSegments } from './availability'
@@ -205,7 +206,10 @@ function withOnsetsOf(faults: readonly FaultFinding[], onsets: readonly number[]
 /** The parsed plan also has the defaults of its description, so the text says which settings are its own. */
 function uncheckedSettings({ cluster }: Plan, planText: string): Pick<Report, 'unchecked_settings'> {
   const all = Object.entries(cluster.described?.settings ?? {})
-  const own = all.filter(([name]) => startOf(planText, `cluster.settings.${name}`) !== null)
+  const own = [
+    ...all.filter(([name]) => startOf(planText, `cluster.settings.${name}`) !== null),
+    ...Object.entries(byShortPath(cluster.described?.env)),
+  ]
   return own.length > 0 ? { unchecked_settings: Object.fromEntries(own) } : {}
 }
 

@@ -5,6 +5,7 @@ import { translated } from '@shared/languages/translated'
 import { valuesIn, withComparison, withSituations } from '@shared/plan/editing/compare-edit'
 import { valueAt } from '@shared/plan/editing/edit'
 import { fewestTrials, limitsOf, TRIALS_MAX } from '@shared/plan/variants/comparison'
+import { wholePath } from '@shared/plan/variants/set'
 import { COMPARED_MAX } from '@shared/result/charts/chart'
 import { blocksOf } from '@shared/result/document'
 import { documentFormatNames } from '@shared/result/formats'
@@ -145,7 +146,9 @@ async function comparePlan({ argument, options, out }: Request): Promise<number>
 
 /** Returns the plan with what the options ask for. Trials keep their text, so that they can continue with more. */
 function asked(text: string, options: Request['options'], systems: Systems): string {
-  const { vary, by, against, find, between, difference, trials } = options
+  const { by, against, between, difference, trials } = options
+  const vary = options.vary.map(([typed, values]) => [wholePath(typed, text, systems), values] as const)
+  const find = options.find && wholePath(options.find, text, systems)
   const question = withComparison(text, { vary, by, against, find, between, difference })
   const isOfRuns = ['by', 'find'].some((key) => valueAt(question, `compare.${key}`) !== null)
   const edited = isOfRuns ? withComparison(question, { trials }) : question

@@ -116,7 +116,7 @@ export const help = {
       summary: 'test the description of your own system, or hold its links',
       try: 'start the system once, and compare its answers with the description',
       argument: 'the name of a built-in description, or a file',
-      set: 'override a setting of the description, e.g. timeout=5s',
+      set: 'override a setting of the description or a variable of a service, e.g. timeout=5s or web.POOL_SIZE=10',
       notes:
         '`faultline handbook systems` explains how to describe a system. Exit codes: 0 if it works, 99 if it does not, 3 if a program is missing.',
     },
@@ -151,7 +151,7 @@ export const help = {
         'Without `by` and `find`, trials crash the leader of an idle cluster. With them, the plan itself runs. `faultline handbook compare` has examples.',
       argument: (most: number) =>
         `a plan, with a \`compare\` section or the options that replace it; or the ids of 2 to ${most} runs, or of 2 repeats or check-ups`,
-      vary: 'compare these values of the plan; several paths give every combination',
+      vary: 'compare these values of the plan, or of a service’s variable such as web.POOL_SIZE; several paths give every combination',
       by: 'run the plan for each configuration, and rank them by this metric; with a scope: "{ metric: availability, fault: crash-1 }"',
       against: 'the metric that shows the price of the first; by default response.p99 or availability',
       addMissing: 'add what a comparison of timeouts lacks: something dead, and something merely slow',

@@ -42,6 +42,7 @@ import { output } from './output'
 import { parts } from './parts'
 import { pasting } from './pasting'
 import { planChecks } from './plan-checks'
+import { planEnv } from './plan-env'
 import { planFields } from './plan-fields'
 import { planSections } from './plan-sections'
 import { planSyntax } from './plan-syntax'
@@ -122,6 +123,7 @@ export const texts = {
   ownSystems,
   pasting,
   planChecks,
+  planEnv,
   planFields,
   planSections,
   planSyntax,

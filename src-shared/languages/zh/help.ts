@@ -111,7 +111,7 @@ export const help: typeof en.help = {
       summary: '验证自己编写的系统描述，或保持它的链路',
       try: '启动一次系统，核对它的响应与描述是否一致',
       argument: '内置描述的名称，或描述文件',
-      set: '覆盖描述中的某个参数，例如 timeout=5s',
+      set: '覆盖描述中的某个参数或服务的变量，例如 timeout=5s 或 web.POOL_SIZE=10',
       notes: '`faultline handbook systems` 介绍了怎样描述一个系统。退出码：0 表示正常，99 表示不正常，3 表示缺少程序。',
     },
     runs: {
@@ -143,7 +143,7 @@ export const help: typeof en.help = {
       notes:
         '不写 `by` 和 `find` 时，每次试验杀掉空闲集群的 leader；写了它们，就运行计划本身。示例见 `faultline handbook compare`。',
       argument: (most) => `一个计划，带 \`compare\` 一节或用选项代替；或者 2 到 ${most} 次运行的 ID、2 组重复运行的 ID`,
-      vary: '对比计划中某个参数的这些取值；写多个路径则对比所有组合',
+      vary: '对比计划中某个参数或服务的某个变量（如 web.POOL_SIZE）的这些取值；写多个路径则对比所有组合',
       by: '为每组配置运行计划，并按这个指标排名；可限定范围："{ metric: availability, fault: crash-1 }"',
       against: '用来衡量代价的另一个指标；默认为 response.p99 或 availability',
       addMissing: '补上对比超时所缺的情形：对端彻底无响应，以及对端只是变慢',

@@ -43,6 +43,7 @@ import { output } from './output'
 import { parts } from './parts'
 import { pasting } from './pasting'
 import { planChecks } from './plan-checks'
+import { planEnv } from './plan-env'
 import { planFields } from './plan-fields'
 import { planSections } from './plan-sections'
 import { planSyntax } from './plan-syntax'
@@ -121,6 +122,7 @@ export const texts: typeof en.texts = {
   ownSystems,
   pasting,
   planChecks,
+  planEnv,
   planFields,
   planSections,
   planSyntax,

@@ -28,7 +28,7 @@ export function withSystem(text: string, system: string, systems: Systems): stri
   const isKnown = (name: string): boolean => SYSTEMS.some((known) => known === name)
   const former = (valueAt(text, 'cluster.system') ?? 'faultline').replace(/^["']|["']$/g, '')
   const outdated = [
-    ...['cluster.settings', 'cluster.outline'],
+    ...['cluster.settings', 'cluster.env', 'cluster.outline'],
     ...(system === 'etcd' ? [] : ['cluster.etcd']),
     ...(isKnown(system) ? [] : ['cluster.raft']),
     ...(isKnown(system) && isKnown(former) ? [] : ['cluster.nodes']),

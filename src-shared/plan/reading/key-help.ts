@@ -20,6 +20,7 @@ const OTHER_KEYS: Record<string, Text> = {
   'cluster.network': sections.network,
   'cluster.system': message.planFields.cluster.system,
   'cluster.settings': help.settings,
+  'cluster.env': message.planEnv.section,
   'cluster.etcd': help.etcd,
   'cluster.etcd.flags': help.flags,
   zones: sections.zones,

@@ -5,6 +5,7 @@
 import { message } from '../../languages/message'
 import { type RaftSettings, SNAPSHOT_DEFAULTS } from '../../raft'
 import { descriptionFor, isFileReference, readSettings, type Systems } from '../../system/in-plan'
+import { readPlanEnv } from '../../system/plan-env'
 import { SHIPPED_SYSTEMS, type ShippedSystem } from '../../system/shipped'
 import { has } from '../capabilities'
 import { jitterConflict, LATENCY_MS_MAX } from '../faults/slow-link'
@@ -51,7 +52,7 @@ const networkFields = {
   },
 }
 
-export const CLUSTER_KEYS = ['nodes', 'raft', 'network', 'system', 'settings', 'etcd']
+export const CLUSTER_KEYS = ['nodes', 'raft', 'network', 'system', 'settings', 'env', 'etcd']
 
 /** Also returns the workload, because it follows from the system. */
 export function readCluster(plan: PlanMap, systems: Systems): Pick<Plan, 'cluster' | 'workload'> {
@@ -107,6 +108,11 @@ function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], '
   const settings = system === 'described' ? readSettings(cluster, systems(named)) : {}
   if (cluster.has('settings') && system !== 'described')
     cluster.source.error(cluster.at('settings'), message.planSections.cluster.onlyDescribed, 'raft')
+  const described = system === 'described' ? { reference: named, settings } : null
+  const description = descriptionFor({ cluster: { described } }, systems)
+  const hasServices = described !== null && description?.services.length !== 0
+  const env = hasServices ? readPlanEnv(cluster, description) : {}
+  if (cluster.has('env') && !hasServices) cluster.source.error(cluster.at('env'), message.planEnv.onlyServices)
   if (cluster.has('raft') && system === 'described')
     cluster.source.error(cluster.at('raft'), message.planSections.cluster.onlyBuiltIn, 'settings')
   const etcd = cluster.map('etcd', { known: ['flags'] })
@@ -124,7 +130,7 @@ function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], '
   })
   if (cluster.has('etcd') && system !== 'etcd')
     cluster.source.error(etcd.path, message.planSections.cluster.onlyEtcd, 'system: etcd')
-  return { system, described: system === 'described' ? { reference: named, settings } : null, etcd: { flags } }
+  return { system, described: described && { ...described, ...(Object.keys(env).length > 0 && { env }) }, etcd: { flags } }
 }
 
 function insteadOf(flag: string): string | null {

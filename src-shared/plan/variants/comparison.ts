@@ -257,10 +257,10 @@ function valueName({ path, value }: Setting): string {
   return `${shortPath(path)} ${text}`.slice(0, NAME_LENGTH_MAX)
 }
 
-/** Returns the end of a path, with the fault or the client policy that it belongs to: `preVote`, `retry.times`. */
+/** Returns the end of a path, with the fault, service or client policy that it belongs to: `preVote`, `retry.times`. */
 export function shortPath(path: string): string {
   const parts = path.split('.')
-  const hasOwner = path.startsWith('timeline') || parts.at(-3) === 'client'
+  const hasOwner = /^(timeline|cluster\.env\.)/.test(path) || parts.at(-3) === 'client'
   return parts.slice(hasOwner ? -2 : -1).join('.')
 }
 

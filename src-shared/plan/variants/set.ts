@@ -30,7 +30,8 @@ export function setValues(text: string, settings: readonly string[], systems: Sy
   if (wrongKindOf(text, 'plan') !== null) return { text } // reading it says what it is
   let now = masked(text)
   for (const setting of settings) {
-    const [, path = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
+    const [, typed = '', value = ''] = /^((?:\[[^\]]*\]|"[^"]*"|'[^']*'|[^="'[])+)=([^]*)$/.exec(setting) ?? []
+    const path = wholePath(typed, now, systems)
     if (path === '') return { refused: message.planSyntax.set.incomplete(setting), suggestion: '--set cluster.nodes=3' }
     const changed = withValue(now, path.trim(), asYaml(value.trim()), systems)
     if (typeof changed !== 'string')
@@ -43,6 +44,15 @@ export function setValues(text: string, settings: readonly string[], systems: Sy
     now = changed
   }
   return { text: unmasked(now) }
+}
+
+/** Returns the path that a command line means: `web.PAY_TIMEOUT_MS` is short for `cluster.env.web.PAY_TIMEOUT_MS`. */
+export function wholePath(typed: string, text: string, systems: Systems): string {
+  const [, head, name] = /^(\w+)\.(\w+)$/.exec(typed.trim()) ?? []
+  const source = head === undefined ? null : outlineOf(text, systems)?.source
+  if (!source || source.maps.get('')?.known.includes(head!)) return typed
+  const whole = `cluster.env.${head!}.${name!}`
+  return source.values.has(whole) || /^[A-Z][A-Z\d_]+$/.test(name!) ? whole : typed
 }
 
 /**

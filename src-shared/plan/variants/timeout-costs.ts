@@ -37,7 +37,7 @@ export function timeoutsOf(configurations: readonly Pick<Configuration, 'setting
   const lastKeyOf = (path: string): string => path.split('.').at(-1)!
   const found = [...new Set(all.flatMap((leaves) => [...leaves.keys()]))]
     .filter((path) => SETTING.test(path) && TIMEOUT.test(lastKeyOf(path)))
-    .map((path) => ({ path, times: all.map((leaves) => durationsIn(leaves.get(path))) }))
+    .map((path) => ({ path, times: all.map((leaves) => durationsIn(leaves.get(path), unitOf(path))) }))
     .filter(({ times }) => new Set(times.map(String)).size > 1)
   const times = found.flatMap((one) => one.times.flat()).filter((ms) => ms > 0) // 0 turns a timeout off
   if (times.length === 0) return null
@@ -115,8 +115,13 @@ function leavesOf(path: string, value: unknown): [string, unknown][] {
   return Object.entries(value).flatMap(([key, inner]) => leavesOf(path === '' ? key : `${path}.${key}`, inner))
 }
 
-const durationsIn = (value: unknown): number[] =>
+/** A variable often has its unit in its name, as in `PAY_TIMEOUT_MS`. */
+const unitOf = (path: string): string =>
+  /_(MS|MILLIS|MILLISECONDS)$/.test(path) ? 'ms' : /_(S|SECS?|SECONDS)$/.test(path) ? 's' : ''
+
+/** @param unit of a number without one */
+const durationsIn = (value: unknown, unit: string): number[] =>
   [value].flat().flatMap((one) => {
-    const read = parseDuration(String(one))
+    const read = parseDuration(String(one).replace(/(?<=\d)$/, unit))
     return read.ok ? [read.value] : []
   })

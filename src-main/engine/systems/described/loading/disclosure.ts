@@ -19,6 +19,7 @@ import {
   type Service,
   textFor,
 } from '@shared/system/description'
+import { entriesOf, type PlanEnv } from '@shared/system/plan-env'
 import { addressText } from '@shared/system/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
 import { commandOf, splitCommand } from '@shared/system/texts/command'
@@ -33,8 +34,14 @@ import { seedFilesOf } from '../nodes/seed-files'
 const FURTHER = '…'
 const ofThirdParties = message.thirdParties.disclosure
 
-/** @param nodes those of the plan, in addition to the description's own */
-export function disclosureOf(given: Configured, nodes: readonly string[] = []): Disclosure {
+/**
+ * @param nodes those of the plan, in addition to the description's own
+ * @param env the variables that the plan has set, which get a note
+ */
+export function disclosureOf(given: Configured, nodes: readonly string[] = [], env?: PlanEnv): Disclosure {
+  const ofPlan = entriesOf(env).map(([service, name]) => `${service} ${name}`)
+  const noted = (item: DisclosedItem): DisclosedItem =>
+    ofPlan.includes(item.name) ? { ...item, note: message.planEnv.setByPlan } : item
   const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
   const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
   const whole = wholeScene(given, scenes)
@@ -48,7 +55,7 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = []): 
   const names = [...new Set(all.map(({ section }) => section))]
   return names.flatMap((section) => {
     const items = distinct(all.flatMap((one) => (one.section === section ? one.items : [])))
-    return items.length > 0 ? { section, items } : []
+    return items.length > 0 ? { section, items: section === 'env' ? items.map(noted) : items } : []
   })
 }
 

@@ -1,24 +1,26 @@
 /** Finds the description that a plan names, and checks that it can run here. */
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { nearestWord } from '@shared/plan/reading/nearest'
 import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
+import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
 import { readSetting, type SettingTexts, settingText } from '@shared/system/sections/settings'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { type Configured, scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
 import type { SystemFactory } from '../../../cluster/system'
-import { readSystem, readTextFile, systemPath } from '../../../plans'
+import { readSystem } from '../../../plans'
 import { dataFolder, type DataFolder } from '../../../processes/paths'
 import { findPrograms, provideEtcd, replacementsIn } from '../nodes/commands'
 import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
 import { disclosureOf } from './disclosure'
-import { isTrusted, trust, versionOf } from './trust'
+import { mayRun, type Reviewed, reviewedOf, trust, versionOf } from './trust'
 import { expectVersions } from './versions'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
@@ -33,11 +35,11 @@ export async function locateDescribed({
   otherFolders: string[]
 }> {
   const { reference } = described!
-  const { text, isShipped, ...options } = descriptionFor(described!)
+  const { text, reviewed, ...options } = descriptionFor(described!)
   const { description } = options
-  if (!isShipped && !isTrusted(dataFolder(), systemPath(reference, '.'), text))
+  if (!mayRun(dataFolder(), reviewed))
     throw new FaultlineError('untrusted', message.systems.untrusted(reference), message.systems.howToTrust(reference), {
-      file: systemPath(reference, '.'),
+      file: reviewed.file,
       use: useOf({ described, nodes }),
     })
   if (description.client.kind === 'none')
@@ -56,27 +58,48 @@ export async function locateDescribed({
 export const useOf = ({ described, nodes }: Pick<Plan['cluster'], 'described' | 'nodes'>): SystemUse => ({
   nodes: nodes.map(({ id }) => id),
   settings: described?.settings ?? {},
+  ...(described?.env && { env: described.env }),
 })
 
 /**
- * Reads the description that a plan names, and the plan's settings.
+ * Reads the description that a plan names, with the plan's settings and variables.
  * @throws FaultlineError that says what to correct
  */
 export function descriptionFor({
   reference,
-  settings: written,
-}: NonNullable<Plan['cluster']['described']>): Configured & { text: string; isShipped: boolean } {
+  ...use
+}: NonNullable<Plan['cluster']['described']>): Configured & { text: string; reviewed: Reviewed } {
   const { file, text, found } = readSystem(reference, '.')
-  if ('problem' in found)
-    throw new FaultlineError(
-      'usage',
-      message.systems.sentence(found.problem),
-      found.suggestion ? message.systems.didYouMean(found.suggestion) : null,
-    )
-  const { description } = found
-  const settings = settingsOf(description, written, (name) => `cluster.settings.${name}`)
-  return { description, home: dirname(file), settings, text, isShipped: !isFileReference(reference) }
+  if ('problem' in found) throw mistake(found.problem, found.suggestion)
+  return { ...configure({ file, text, isShipped: !isFileReference(reference) }, found.description, use), text }
 }
+
+/**
+ * Applies the choices of a plan to a description. Also returns what a person has to accept before it runs.
+ *
+ * @param settingLabel how a message names a setting
+ * @throws FaultlineError for an unknown setting or variable, or a wrong value
+ */
+export function configure(
+  own: Reviewed,
+  description: Description,
+  { settings, env }: Omit<SystemUse, 'nodes'>,
+  settingLabel = (name: string): string => `cluster.settings.${name}`,
+): Configured & { reviewed: Reviewed } {
+  for (const [service, name, value] of entriesOf(env)) {
+    const wrong = problemWith(description, service, name, value)
+    if (wrong) throw mistake(message.grammar.labelled(`${service}.${name}`, wrong.problem), wrong.suggestion)
+  }
+  return {
+    description: withEnv(description, env),
+    home: dirname(resolve(own.file)),
+    settings: settingsOf(description, settings, settingLabel),
+    reviewed: reviewedOf(own, description, env),
+  }
+}
+
+const mistake = (problem: Message, suggestion: string | null): FaultlineError =>
+  new FaultlineError('usage', message.systems.sentence(problem), suggestion ? message.systems.didYouMean(suggestion) : null)
 
 /**
  * Returns the paths of the programs that a system runs.
@@ -111,12 +134,7 @@ export function settingsOf(
       )
     }
     const reading = readSetting(name, setting, value)
-    if (!reading.ok)
-      throw new FaultlineError(
-        'usage',
-        message.systems.sentence(message.grammar.labelled(settingLabel(name), reading.message)),
-        reading.suggestion ? message.systems.didYouMean(reading.suggestion) : null,
-      )
+    if (!reading.ok) throw mistake(message.grammar.labelled(settingLabel(name), reading.message), reading.suggestion)
     texts[name] = settingText(setting, value, reading.value)
   }
   return texts
@@ -131,24 +149,17 @@ export function settingsOf(
 export function systemEntryOf(reference: string, folder: string, data: DataFolder, use?: SystemUse): SystemEntry {
   const { file, text, found } = readSystem(reference, folder)
   const description = 'description' in found ? found.description : null
+  const own = { file, text, isShipped: !isFileReference(reference) }
+  const configured = description && configure(own, description, use ?? { settings: {} })
+  const reviewed = configured?.reviewed ?? own
   return {
     reference,
     file,
     name: description?.name ?? null,
     found,
-    runs:
-      description && use
-        ? disclosureOf(
-            {
-              description,
-              home: dirname(file),
-              settings: settingsOf(description, use.settings, (name) => `cluster.settings.${name}`),
-            },
-            use.nodes,
-          )
-        : [],
-    isTrusted: !isFileReference(reference) || isTrusted(data, file, text),
-    version: versionOf(file, text),
+    runs: configured && use ? disclosureOf(configured, use.nodes, use.env) : [],
+    isTrusted: mayRun(data, reviewed),
+    version: versionOf(file, reviewed.text),
     missing: description === null ? null : missingProgram(isFileReference(reference) ? file : reference),
   }
 }
@@ -157,8 +168,10 @@ export const shippedSystems = (data: DataFolder): SystemEntry[] =>
   SHIPPED_SYSTEMS.map((name) => systemEntryOf(name, '', data))
 
 /** Accepts the commands of a description. @throws FaultlineError if the file isn't the one that a person has seen */
-export function trustVersion(file: string, version: string, data: DataFolder): void {
-  const text = readTextFile(file)
+export function trustVersion(file: string, version: string, data: DataFolder, use?: SystemUse): void {
+  const { text: written, found } = readSystem(file, '.')
+  const own = { file, text: written, isShipped: false }
+  const { text } = 'description' in found ? configure(own, found.description, use ?? { settings: {} }).reviewed : own
   if (versionOf(file, text) !== version)
     throw new FaultlineError('untrusted', message.systems.changedMeanwhile(file), message.systems.reviewAgain, { file })
   trust(data, file, text)

@@ -4,11 +4,30 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
+import { freeTextsIn, type PlanEnv } from '@shared/system/plan-env'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
 import { sha256Of } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
+
+/** What a person accepts. */
+export interface Reviewed {
+  file: string
+  text: string
+  /** all of it ships with Faultline, so nobody is asked */
+  isShipped: boolean
+}
+
+/** Adds to the text of a description what else decides which code runs: the free texts that a plan gives to variables. */
+export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
+  const more = Object.entries(freeTextsIn(description, env))
+  return more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
+}
+
+export const mayRun = (data: DataFolder, { file, text, isShipped }: Reviewed): boolean =>
+  isShipped || isTrusted(data, file, text)
 
 /** Identifies a text at its place. */
 export const versionOf = (file: string, text: string): string => sha256Of(`${placeOf(file)}\0${text}`)

@@ -6,7 +6,7 @@ import type { TrialState } from '@shared/system/trial'
 import { reserveMeasuring } from '../../../../janitor/measuring'
 import type { DataFolder } from '../../../processes/paths'
 import { descriptionFor } from '../loading/located'
-import { isTrusted } from '../loading/trust'
+import { mayRun } from '../loading/trust'
 import { trySystem } from './trial'
 
 export class WindowTrial {
@@ -19,8 +19,8 @@ export class WindowTrial {
    * @throws FaultlineError `untrusted` until a person has accepted the commands, and `busy` during a run
    */
   constructor(file: string, data: DataFolder) {
-    const { text, isShipped, ...configured } = descriptionFor({ reference: file, settings: {} })
-    if (!isShipped && !isTrusted(data, file, text))
+    const { text: _, reviewed, ...configured } = descriptionFor({ reference: file, settings: {} })
+    if (!mayRun(data, reviewed))
       throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
     const measuring = reserveMeasuring()
     const { state } = this

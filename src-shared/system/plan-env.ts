@@ -1,0 +1,150 @@
+/**
+ * The variables that a plan gives to services: `cluster: { env: { web: { PAY_TIMEOUT_MS: 300 } } }`.
+ *
+ * Nobody has accepted the commands of a plan, and a variable such as NODE_OPTIONS runs code. So a plan replaces only
+ * variables that the description has. An amount in place of an amount is harmless. Any other text needs a person's trust.
+ */
+import { message } from '../languages/message'
+import type { Message } from '../languages/text'
+import { described } from '../plan/reading/field'
+import type { PlanMap } from '../plan/reading/map'
+import { nearestWord } from '../plan/reading/nearest'
+import { type ValueHelp, writtenText } from '../plan/reading/source'
+import { parseDuration } from '../plan/reading/units'
+import { type Description, forAll, isApplication, type Service } from './description'
+import { withoutPasswords, withoutSecret, withoutSecretSettings } from './draft/secrets'
+import { assignmentsOf } from './texts/command'
+import { fill, namesIn } from './texts/placeholders'
+
+const say = message.planEnv
+
+/** Values by service and variable. */
+export type PlanEnv = Record<string, Record<string, string>>
+
+const VALUE_LENGTH_MAX = 2_000
+/** `300`, `1.5s`, `64MiB`, `10%`, or a switch */
+const AMOUNT = /^(?:-?\d+(?:\.\d+)?(?:[a-z]{1,3}|%)?|true|false|yes|no|on|off)$/i
+
+export const entriesOf = (env: PlanEnv = {}): [service: string, name: string, value: string][] =>
+  Object.entries(env).flatMap(([service, own]) =>
+    Object.entries(own).map(([name, value]): [string, string, string] => [service, name, value]),
+  )
+
+/** Returns the values by the short form of their paths, such as `web.PAY_TIMEOUT_MS`. */
+export const byShortPath = (env?: PlanEnv): Record<string, string> =>
+  Object.fromEntries(entriesOf(env).map(([service, name, value]) => [`${service}.${name}`, value]))
+
+/** Returns the variables of the services that the lab starts with the user's command, as the description has them. */
+export const variablesOf = ({ services }: Description): PlanEnv =>
+  Object.fromEntries(
+    services
+      .filter((service) => isApplication(service) && service.at === null)
+      .map(({ name, description }) => [
+        name,
+        Object.fromEntries(Object.entries(description.env).map(([variable, { others }]) => [variable, others ?? ''])),
+      ]),
+  )
+
+/** Reads `cluster.env`. @param description null = it can't be looked up, so the values are checked when the run starts */
+export function readPlanEnv(cluster: PlanMap, description: Description | null): PlanEnv {
+  const declared = description && variablesOf(description)
+  const all = cluster.openMap('env')
+  const env: PlanEnv = {}
+  for (const service of new Set([...Object.keys(declared ?? {}), ...(all?.keys ?? [])])) {
+    const own = declared && Object.hasOwn(declared, service) ? declared[service]! : {}
+    for (const name of Object.keys(own))
+      if (!isFixed(description!, service, name))
+        cluster.source.values.set(`${cluster.at('env')}.${service}.${name}`, fieldOf(description!, service, name))
+    const map = all?.openMap(service)
+    for (const name of map?.keys ?? []) {
+      const value = writtenText(map!.node(name))
+      const wrong = description && problemWith(description, service, name, value ?? '')
+      if (wrong) {
+        const node = { service: all!.keyNode(service), name: map!.keyNode(name), value: map!.node(name) }[wrong.place]
+        cluster.source.error(map!.at(name), wrong.problem, wrong.suggestion, node)
+      } else if (value === null) cluster.source.error(map!.at(name), say.notText(described(map!.node(name))), '""')
+      else env[service] = { ...env[service], [name]: value }
+    }
+  }
+  return env
+}
+
+export interface EnvProblem {
+  problem: Message
+  suggestion: string | null
+  place: 'service' | 'name' | 'value'
+}
+
+/** Returns why a plan can't give this value to a variable; null = it can. */
+export function problemWith(description: Description, service: string, name: string, value: string): EnvProblem | null {
+  const declared = variablesOf(description)
+  const services = Object.keys(declared)
+  if (!services.includes(service))
+    return { problem: say.noService(service, services), suggestion: nearestWord(service, services), place: 'service' }
+  const names = Object.keys(declared[service]!)
+  if (!names.includes(name))
+    return { problem: say.noVariable(service, name), suggestion: nearestWord(name, names), place: 'name' }
+  if (isFixed(description, service, name)) return { problem: say.fixed(service, name), suggestion: null, place: 'name' }
+  const problem = problemOfValue(description, service, name, value)
+  return problem && { problem, suggestion: null, place: 'value' }
+}
+
+/** The description decides which links and secrets a service has, so a value keeps theirs and adds no placeholder. */
+function problemOfValue(description: Description, service: string, name: string, value: string): Message | null {
+  if (value.length > VALUE_LENGTH_MAX || value.includes('\0')) return say.unusable(VALUE_LENGTH_MAX)
+  const written = variablesOf(description)[service]![name]!
+  const [before, now] = [namesIn(written), namesIn(value)]
+  const added = now.find((word) => !before.includes(word))
+  if (added !== undefined) return say.newPlaceholder(name, added)
+  const lost = before.filter((word) => !now.includes(word))
+  const link = lost.find((word) => serviceNamed(description, service).calls.some(({ to }) => to === word.split('.')[0]))
+  if (link !== undefined) return say.losesLink(name, `${service}->${link.split('.')[0]!}`, link)
+  if (isHarmless(description, service, name, value)) return null
+  const masked = withoutSecretSettings(withoutPasswords(name, withoutSecret(name, value)), name)
+  return masked !== value || lost.some((word) => word.startsWith('env.')) ? say.secret(name) : null
+}
+
+/** Returns the values that a person has to accept, because they could run other code. All must be valid. */
+export const freeTextsIn = (description: Description, env?: PlanEnv): Record<string, string> =>
+  Object.fromEntries(
+    entriesOf(env)
+      .filter(([service, name, value]) => !isHarmless(description, service, name, value))
+      .map(([service, name, value]) => [`${service}.${name}`, value]),
+  )
+
+/** Returns the description with the plan's values in place of its own. */
+export function withEnv(description: Description, env: PlanEnv = {}): Description {
+  const services = description.services.map((service) => {
+    const given = Object.entries(Object.hasOwn(env, service.name) ? env[service.name]! : {})
+    const own = { ...service.description.env, ...Object.fromEntries(given.map(([name, text]) => [name, forAll(text)])) }
+    return { ...service, description: { ...service.description, env: own } }
+  })
+  return { ...description, services }
+}
+
+const serviceNamed = ({ services }: Description, name: string): Service => services.find((one) => one.name === name)!
+
+/** The lab has to know the port before the start, and an assignment in the command wins over `env`. */
+const isFixed = (description: Description, service: string, name: string): boolean =>
+  name === 'PORT' ||
+  Object.hasOwn(assignmentsOf(serviceNamed(description, service).description.run[service]?.others ?? ''), name)
+
+function isHarmless(description: Description, service: string, name: string, value: string): boolean {
+  const usual = defaultOf(description, service, name)
+  return value === usual || (AMOUNT.test(value) && AMOUNT.test(usual))
+}
+
+/** Returns the description's value, with the defaults of the settings that it names. */
+function defaultOf(description: Description, service: string, name: string): string {
+  const settings = Object.fromEntries(Object.entries(description.settings).map(([key, { text }]) => [key, text]))
+  const given = (word: string) => (Object.hasOwn(settings, word.split('.')[0]!) ? undefined : `\${${word}}`)
+  const scene = { description, home: '', places: [{ id: '', dir: '', ports: {} }], settings, given }
+  return fill(variablesOf(description)[service]![name]!, scene, '')
+}
+
+/** Describes a variable for the editor and for the forms of Compare. */
+function fieldOf(description: Description, service: string, name: string): ValueHelp {
+  const initial = defaultOf(description, service, name)
+  const kind = /^-?[\d.]+$/.test(initial) ? 'integer' : parseDuration(initial).ok ? 'duration' : 'text'
+  return { kind, help: say.help(service, name), initial, format: String }
+}
