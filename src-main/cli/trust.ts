@@ -1,4 +1,5 @@
 /** Asks before the commands of a system description run for the first time, after a change, or at another place. */
+import { dirname } from 'node:path'
 import type { Disclosure, SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
@@ -37,7 +38,7 @@ export async function trustedDescription(
 ): Promise<{ description: Description; home: string; settings: SettingTexts; file: string; text: string }> {
   const { file, isShipped } = systemFileNamed(name)
   const text = readText(file)
-  const { description, problems } = parseSystem(text)
+  const { description, problems } = parseSystem(text, dirname(file))
   if (!description) throw new BadPlan(name, problems, 'description')
   const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)
   const data = dataFolder()

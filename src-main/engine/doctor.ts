@@ -103,6 +103,16 @@ function checkSystem(name: string): Check {
   }
 }
 
+/** Finds the programs of the user's description, and those of its parts. */
+export function checkDescription(name: string, file: string): Check {
+  try {
+    return { name, ok: true, problem: null, found: programsOf(file).join(', '), remedy: null, needed: true }
+  } catch (error) {
+    if (!(error instanceof FaultlineError) || error.code !== 'missing') throw error
+    return { name, ok: false, problem: error.text, found: error.text, remedy: error.remedy, needed: true }
+  }
+}
+
 /** A check fails if the operating system refuses something, such as writing to the data folder. */
 async function findingOf(name: CheckName, data: DataFolder): Promise<Omit<Check, 'name' | 'ok'> | null> {
   const { problems, names, refused } = message.doctor

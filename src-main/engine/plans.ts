@@ -3,7 +3,7 @@
  * the others.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { UnreadableFile } from '@shared/api/contract'
@@ -17,8 +17,9 @@ import { nearestWord } from '@shared/plan/reading/nearest'
 import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
 import { planDurationMs } from '@shared/plan/time/phases'
 import { descriptionFor, type FoundSystem, isFileReference, type Systems, withReferences } from '@shared/system/in-plan'
-import { type ParsedDescription, parseDescription } from '@shared/system/parse'
-import type { Part, Parts } from '@shared/system/sections/parts'
+import { type ParsedDescription, parseDescription, parsePart } from '@shared/system/parse'
+import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
+import { type Part, type Parts, withOwnParts } from '@shared/system/sections/parts'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { decodeText } from '@shared/text'
 import { readRegularFile, WRITTEN_BYTES_MAX } from '../output/read'
@@ -236,12 +237,38 @@ export const shippedParts: Parts = () => {
 }
 
 const readPartFile = remembered((file, text): Part | null => {
-  const { description } = parseDescription(text)
+  const { description } = parsePart(text)
   return description && { description, home: dirname(file) }
 })
 
-/** Parses a description, whose services may use the parts that ship. */
-export const parseSystem = (text: string): ParsedDescription => parseDescription(text, shippedParts)
+/** Reads a part of the team's own. Never throws. @param folder of the description that uses it */
+export function readOwnPart(reference: string, folder: string): FoundPart {
+  const file = systemPath(reference, folder)
+  try {
+    const text = readTextFile(file)
+    const { description, problems } = parsePart(text)
+    const version = sha256Of(`${realpathSync(dirname(file))}\0${text}`)
+    if (description) return { description, home: dirname(file), own: { file, version } }
+    const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
+    const { line, column, message: problem, suggestion } = first!
+    return { problem: message.ownParts.wrong(reference, line, column, problem, suggestion, more.length), suggestion: null }
+  } catch (error) {
+    return {
+      problem: message.ownParts.unreadable(reference, fileErrorText(error)),
+      suggestion: nearestFile(reference, file),
+    }
+  }
+}
+
+/**
+ * Parses a description, whose services may use parts.
+ * @param folder of its file, to which the paths of the team's own parts are relative; absent = it can't use any
+ */
+export function parseSystem(text: string, folder?: string): ParsedDescription {
+  if (folder === undefined) return parseDescription(text, shippedParts)
+  const own: OwnParts = (reference) => readOwnPart(reference, folder)
+  return parseDescription(text, withOwnParts(shippedParts, own))
+}
 
 export interface SystemFile {
   file: string
@@ -255,7 +282,7 @@ export function readSystem(reference: string, folder: string): SystemFile {
   const file = systemPath(reference, folder)
   try {
     const text = readTextFile(file)
-    const { description, problems } = parseSystem(text)
+    const { description, problems } = parseSystem(text, dirname(file))
     const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
@@ -268,17 +295,18 @@ export function readSystem(reference: string, folder: string): SystemFile {
     )
     return { file, text: '', found: { problem, suggestion: null } }
   } catch (error) {
-    const near = existsSync(dirname(file))
-      ? nearestWord(
-          basename(file),
-          readdirSync(dirname(file)).filter((name) => /\.ya?ml$/.test(name)),
-        )
-      : null
-    const suggestion = near && near !== basename(file) ? reference.slice(0, -basename(file).length) + near : null
+    const suggestion = nearestFile(reference, file)
     return {
       file,
       text: '',
       found: { problem: message.archive.file.unreadableDescription(reference, fileErrorText(error)), suggestion },
     }
   }
+}
+
+/** Returns the reference that was probably meant: that of a YAML file with a similar name in the same folder. */
+function nearestFile(reference: string, file: string): string | null {
+  const { found } = readFolder(dirname(file), (name) => /\.ya?ml$/.test(name), String)
+  const near = nearestWord(basename(file), found)
+  return near && near !== basename(file) ? reference.slice(0, -basename(file).length) + near : null
 }

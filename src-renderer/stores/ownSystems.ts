@@ -12,7 +12,8 @@ import { problemAt } from '@shared/plan/reading/syntax'
 import type { Description } from '@shared/system/description'
 import { completionsInDescription, helpInDescription } from '@shared/system/editing/assist'
 import { parseDescription } from '@shared/system/parse'
-import type { Parts } from '@shared/system/sections/parts'
+import type { FoundPart } from '@shared/system/sections/own-parts'
+import { withOwnParts } from '@shared/system/sections/parts'
 import { jsonOf } from '@shared/text'
 import { t } from '../i18n'
 import { call, loadable } from './engine'
@@ -38,7 +39,12 @@ export const ownSystems = createStore('ownSystems', () => {
   const listing = loadable('own-systems:list')
   const all = computed(() => listing.value.value ?? [])
   const shippedParts = loadable('systems:parts')
-  const parts: Parts = () => shippedParts.value.value ?? {}
+  /** those that the text uses, as the engine has read them last */
+  const ownParts = shallowRef<Record<string, FoundPart>>({})
+  const parts = withOwnParts(
+    () => shippedParts.value.value ?? {},
+    (reference) => ownParts.value[reference] ?? null,
+  )
 
   /** the open description, as it was read or saved last */
   const file = shallowRef<OwnSystemText | null>(null)
@@ -83,6 +89,7 @@ export const ownSystems = createStore('ownSystems', () => {
   function check(): void {
     clearTimeout(timer)
     if (!file.value) return
+    if (checkedText.value !== text.value) void readParts()
     checkedText.value = text.value
     valid.value = parsed.value.description ?? valid.value
     const { id, version } = file.value
@@ -95,6 +102,20 @@ export const ownSystems = createStore('ownSystems', () => {
   }
   // Text that was typed just before the window closes has not been checked yet.
   addEventListener('pagehide', check)
+
+  /** Reads the team's own parts again, and checks the text with them if they have changed. */
+  async function readParts(): Promise<void> {
+    if (!file.value) return
+    const asked = { id: file.value.id, text: text.value }
+    const result = await call('own-system:parts', asked)
+    if (!result.ok || file.value?.id !== asked.id || text.value !== asked.text) return
+    if (JSON.stringify(result.value) === JSON.stringify(ownParts.value)) return
+    ownParts.value = result.value
+    check()
+    dispatch(state.value!.update({})) // the editor checks it too
+  }
+  // They are edited in another program.
+  addEventListener('focus', () => void readParts())
 
   function dispatch(transaction: Transaction): void {
     last.value = markRaw(transaction)
@@ -127,6 +148,7 @@ export const ownSystems = createStore('ownSystems', () => {
     file.value = { ...opened, version: unsaved?.version ?? opened.version }
     state.value = markRaw(EditorState.create({ doc: withLf(opened.text), extensions: editor() }))
     change(unsaved?.text ?? text.value)
+    await readParts()
     return true
   }
 
@@ -175,6 +197,7 @@ export const ownSystems = createStore('ownSystems', () => {
    */
   async function settle(): Promise<{ path: string; description: Description } | null> {
     if (!(await (isChanged.value ? save() : reload()))) return null
+    await readParts()
     const { description } = parsed.value
     return description && file.value && !isChanged.value ? { path: file.value.file, description } : null
   }

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import type { FoundSystem } from '../system/in-plan'
+import type { FoundPart } from '../system/sections/own-parts'
 import type { Part } from '../system/sections/parts'
 import type { TrialState } from '../system/trial'
 
@@ -93,6 +94,12 @@ export const systemChannels = {
     by: 'files',
     request: z.object({}),
     response: z.record(z.string(), z.custom<Part | null>()),
+  },
+  /** the team's own parts that a text of this description uses, by their paths as written */
+  'own-system:parts': {
+    by: 'files',
+    request: z.object({ id, text: z.string().max(1024 * 1024) }),
+    response: z.record(z.string(), z.custom<FoundPart>()),
   },
   'own-systems:list': { by: 'files', request: z.object({}), response: z.array(ownSystem) },
   'own-system:read': { by: 'files', request: z.object({ id }), response: ownSystemText },

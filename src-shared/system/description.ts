@@ -84,7 +84,9 @@ export interface Service {
   /** where the commands of an application run, relative to the description */
   cwd: string
   /** `settings` are as written, and may name those of the whole description. `seed` has paths relative to it */
-  part: { name: string; home: string; settings: Record<string, string>; seed: string[] } | null
+  part: { name: string; home: string;
+/** absent for a part that ships */
+own?: { file: string; version: string }; settings: Record<string, string>; seed: string[] } | null
   /** present if it consists of canned answers. `host`: the HTTPS address that they stand in for */
   canned?: { answers: CannedAnswer[]; host: Address | null }
   description: Description
@@ -134,9 +136,10 @@ export interface ByNode {
   others: string | null
 }
 
-/** A value of the description: a text for each node, or one text for several nodes, joined. */
+/** A value of the description: a text for each node, or one text for several nodes or for all callers, joined. */
 export type Value =
   ({ kind: 'by-node' } & ByNode) | { kind: 'joined'; each: string; isWithItself: boolean; separator: string }
+| { kind: 'callers'; each: string; separator: string }
 
 /** A request and the port that it goes to. */
 export type Ask = {

@@ -61,6 +61,16 @@ export function parseDescription(written: string, parts: Parts = () => ({})): Pa
   return { description: value, problems }
 }
 
+/** Reads a description that services use. It has no services of its own, and needs no client. */
+export function parsePart(written: string): ParsedDescription {
+  const { value, problems } = readFormat(written, FORMAT, (root) => {
+    if (!root.has('services')) return readCluster(root, true)
+    root.source.error('services', message.ownParts.hasServices, null, root.keyNode('services'))
+    return readCommon(root, [])
+  })
+  return { description: value, problems }
+}
+
 /** Returns the keys and values that were looked for, also in a text with errors; null = it is not valid YAML. */
 export function outlineOfDescription(written: string, parts: Parts): ReadText | null {
   let outline: ReadText | null = null
@@ -113,7 +123,7 @@ function readCommon(root: PlanMap, ports: string[]): Description {
   }
 }
 
-function readCluster(root: PlanMap): Description {
+function readCluster(root: PlanMap, isPart = root.has('offers')): Description {
   const { source } = root
   const support = root.has('support') ? readNames(root, 'support', []) : []
   const nodes = [...readNodes(root, support), ...support]
@@ -144,14 +154,14 @@ function readCluster(root: PlanMap): Description {
     unprivileged,
     offers: readValues(root, { ...names, known: [...names.known, 'address'] }, 'offers'),
     knownAs: root.has('knownAs') ? readKnownAs(root) : null,
-    client: readUse(root, names, ports),
+    client: readUse(root, names, ports, isPart),
   }
 }
 
 /** A part that only serves other services needs no client. */
-function readUse(root: PlanMap, names: Names, ports: string[]): Description['client'] {
+function readUse(root: PlanMap, names: Names, ports: string[], isPart: boolean): Description['client'] {
   if (root.has('requests')) return readNamedRequests(root, names, [], ports)
-  if (root.has('offers') && !root.has('client')) return { kind: 'none', node: null, port: ports[0] ?? '' }
+  if (isPart && !root.has('client')) return { kind: 'none', node: null, port: ports[0] ?? '' }
   return readClient(root, names, ports)
 }
 

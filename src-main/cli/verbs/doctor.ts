@@ -1,9 +1,9 @@
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { translated } from '@shared/languages/translated'
-import { examine } from '../../engine/doctor'
+import { checkDescription, examine } from '../../engine/doctor'
 import { loggedErrors } from '../../engine/processes/error-log'
 import { dataFolder } from '../../engine/processes/paths'
 import { writeNew } from '../../output/write'
@@ -15,7 +15,7 @@ import { reasonOf, run } from '../../setup/run.mjs'
 import { say } from '../../setup/say.mjs'
 import { bugReport, signOf } from '../bug-report'
 import { aligned } from '../layout'
-import { flag } from '../options'
+import { flag, optionalWord } from '../options'
 import { temporaryFolder } from '../temporary-folder'
 import { verb } from '../verb'
 
@@ -23,8 +23,9 @@ const REPORT_FILE = 'faultline-bug-report.md'
 
 export const doctor = verb({
   example: 'faultline doctor',
+  argument: optionalWord('FILE', texts.help.verbs.doctor.argument),
   options: { smoke: flag(texts.help.verbs.doctor.smoke), report: flag(texts.help.verbs.doctor.report) },
-  async run({ options, out }) {
+  async run({ argument: file, options, out }) {
     if (options.smoke) {
       if (options.report) throw new FaultlineError('usage', message.commands.doctor.smokeOrReport)
       const result = await smoke()
@@ -32,7 +33,8 @@ export const doctor = verb({
       return result.ok ? EXIT.held : EXIT.missing
     }
     const data = dataFolder()
-    const checks = await examine(data)
+    const own = file === undefined ? [] : [checkDescription(file, resolve(file))]
+    const checks = [...(await examine(data)), ...own]
     const ok = checks.every((check) => check.ok || !check.needed)
     const lines = aligned(
       checks.map((check) => [
@@ -43,7 +45,7 @@ export const doctor = verb({
     for (const [i, { remedy }] of checks.entries())
       out.line(remedy ? `${lines[i]}\n  → ${translated(remedy)}` : lines[i]!)
     out.line(ok ? texts.commands.doctor.ready : texts.commands.doctor.notReady)
-    const report = options.report && writeNew(REPORT_FILE, await bugReport(checks, loggedErrors(data.root)))
+    const report = options.report && writeNew(REPORT_FILE, await bugReport(checks.filter((check) => !own.includes(check)), loggedErrors(data.root)))
     if (report) out.line(texts.commands.doctor.wroteReport(report))
     out.document({
       ok,

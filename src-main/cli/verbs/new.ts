@@ -99,7 +99,7 @@ const yamlFile = (name: string): string => (/\.ya?ml$/i.test(name) ? name : `${n
 function planOn(system: string, file: string): { text: string; notes: string[] } {
   const { file: found, isShipped } = systemFileNamed(system)
   const written = readText(found)
-  const { description, problems } = parseSystem(written)
+  const { description, problems } = parseSystem(written, dirname(found))
   if (!description) throw new BadPlan(system, problems, 'description')
   const way = relative(dirname(resolve(file)), resolve(found))
   const reference = isShipped ? system : way.startsWith('../') ? way : `./${way}`

@@ -27,7 +27,7 @@ import type { Store } from '../../store/store'
 import type { Disks } from '../cluster/disks'
 import { cutsPower, expectPowerCuts } from '../faults/power-cut'
 import { Lab } from '../lab'
-import { parseSystem, sha256Of } from '../plans'
+import { sha256Of } from '../plans'
 import { RunClock } from '../processes/clock'
 import { logError } from '../processes/error-log'
 import { logRecordsOf } from '../processes/log-records'
@@ -134,7 +134,7 @@ export class Run {
     const system = await locateSystem(this.request.plan.cluster)
     await expectPowerCuts(this.request.plan, [this.request.data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
-    const description = system.description === undefined ? null : parseSystem(system.description).description
+    const description = system.described?.description
     if (description) this.systems = () => ({ description })
     const measuring =
       this.request.measuring ??
@@ -223,7 +223,7 @@ export class Run {
       measuring.release()
       await lab.close() // still open only if the cluster could not even be created
     }
-    return { model, htmlPath: writeRunFiles(model, store, plan, dir, system.description) }
+    return { model, htmlPath: writeRunFiles(model, store, plan, dir, system.described?.text) }
   }
 
   /** A run that a person controls goes on without power cuts if they can't be simulated. */

@@ -8,6 +8,7 @@ import { problemsWithSeed } from '@shared/plan/validation/check'
 import { planDifferences } from '@shared/plan/variants/difference'
 import type { StudyRecord } from '@shared/run/studies/study'
 import { noDescriptions } from '@shared/system/in-plan'
+import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { readSystem, sha256Of } from '../plans'
 import { locateToxiproxy } from '../processes/toxiproxy'
 import { hostWith } from '../run/host'
@@ -52,14 +53,15 @@ export async function conditionsOf(
   const described = plans.flatMap(({ cluster }) =>
     cluster.described ? readSystem(cluster.described.reference, '.').file : [],
   )
-  const descriptions = distinct(systems.flatMap(({ description }) => description ?? []))
+  const parts = systems.flatMap((system) => (system.described ? ownFilesOf(system.described.description) : []))
+  const descriptions = distinct([...systems.flatMap((system) => system.described?.text ?? []), ...parts.map(({ version }) => version)])
   return {
     conditions: {
       ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),
       ...(descriptions.length > 0 && { description: sha256Of(descriptions.join('\n')) }),
       programs: programs.hash,
     },
-    watched: [programs, await Programs.read(distinct(described))],
+    watched: [programs, await Programs.read(distinct([...described, ...parts.map(({ file }) => file)]))],
   }
 }
 

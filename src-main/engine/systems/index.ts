@@ -1,6 +1,7 @@
 /** The systems that plans can run on. To add one, write a folder that implements `System`, and list it here. */
 import { FaultlineError } from '@shared/failure'
 import type { Plan } from '@shared/plan/plan'
+import type { Description } from '@shared/system/description'
 import { VERSION } from '@shared/version'
 import { findEtcd } from '../../setup/etcd.mjs'
 import type { SystemFactory } from '../cluster/system'
@@ -13,8 +14,8 @@ export interface LocatedSystem {
   /** with its version, as reports name it: `etcd 3.6.17` */
   name: string
   create: SystemFactory
-  /** text of the file that describes it, if one does */
-  description?: string
+  /** the file that describes it, if one does: its text, and what it says with the plan's variables */
+  described?: { text: string; description: Description }
   /** the file that its nodes run; absent for a described system, which may have many */
   program?: string
   /** folders beside the lab's in which nodes keep their data; absent = none */

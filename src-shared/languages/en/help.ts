@@ -256,6 +256,7 @@ export const help = {
     },
     doctor: {
       summary: 'check whether experiments can run here, and how to get what is missing',
+      argument: 'a description: also look for its programs, and those of its parts',
       smoke: 'test the installation: open the window, run for five seconds, and print one line of JSON',
       report: 'also write versions, checks and the last errors into a file for a bug report, without your data',
     },

@@ -37,6 +37,7 @@ import { metricHelp } from './metric-help'
 import { needs } from './needs'
 import { node } from './node'
 import { numbers } from './numbers'
+import { ownParts } from './own-parts'
 import { ownSystems } from './own-systems'
 import { output } from './output'
 import { parts } from './parts'
@@ -119,6 +120,7 @@ export const texts = {
   node,
   numbers,
   output,
+  ownParts,
   parts,
   ownSystems,
   pasting,

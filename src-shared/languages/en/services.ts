@@ -8,7 +8,7 @@ export const services = {
   description: {
     help: {
       run: 'the command that starts the service; or use for a part that ships; or at for one that already runs',
-      use: 'a part that ships with Faultline',
+      use: 'a part that ships with Faultline, or the path of one of your own',
       replicas: 'how many copies of the service run',
       port: 'the port on which the service always listens; none for a worker, which listens on no port',
       speaks: 'the protocol of the service',

@@ -244,6 +244,7 @@ export const help: typeof en.help = {
     },
     doctor: {
       summary: '检查本机能否做实验，以及怎样补齐缺少的组件',
+      argument: '描述文件：同时查找它和它的组件所需的程序',
       smoke: '验证安装：打开窗口，运行 5 秒，并输出一行 JSON',
       report: '同时把版本、检查结果和最近的错误写入一个文件，用于报告问题，不含你的数据',
     },

@@ -38,6 +38,7 @@ import { metricHelp } from './metric-help'
 import { needs } from './needs'
 import { node } from './node'
 import { numbers } from './numbers'
+import { ownParts } from './own-parts'
 import { ownSystems } from './own-systems'
 import { output } from './output'
 import { parts } from './parts'
@@ -118,6 +119,7 @@ export const texts: typeof en.texts = {
   node,
   numbers,
   output,
+  ownParts,
   parts,
   ownSystems,
   pasting,

@@ -9,7 +9,7 @@ export const services: typeof en.services = {
   description: {
     help: {
       run: '启动服务的命令；内置组件用 use，已在运行的服务用 at',
-      use: 'Faultline 内置的组件',
+      use: 'Faultline 内置的组件，或自定义组件的路径',
       replicas: '服务的副本数',
       port: '服务固定监听的端口；不监听端口的 worker 写 none',
       speaks: '服务使用的协议',

@@ -1,26 +1,31 @@
-/** Reads a service that is a part which ships, such as `use: valkey`. A part is a description of its own. */
+/** Reads a service that is a part, such as `use: valkey`. A part is a description of its own. */
 import { message } from '../../languages/message'
 import { choice, text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
+import { writtenText } from '../../plan/reading/source'
 import { replicaIds } from '../../plan/topology/services'
 import { type ByNode, type Description, type Service, serviceOfNodes } from '../description'
+import { isFileReference } from '../in-plan'
 import { fill, knownNames } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { readAccount } from './accounts'
+import { findOwnPart, type OwnParts, type Part } from './own-parts'
 import { brokenRules } from './rules'
 import { readSeed } from './seed'
 import { readSetting, type SettingTexts, settingText, valuesOf } from './settings'
 
 const say = message.services.description
 
-export interface Part {
-  description: Description
-  /** the folder of its file */
-  home: string
+export type { Part }
+
+export interface Parts {
+  /** Returns the parts that ship, by name; null = its file has an error. It is called only where a part is needed. */
+  (): Readonly<Record<string, Part | null>>
+  /** absent = the description has no folder */
+  own?: OwnParts
 }
 
-/** Returns all parts by name; null = its file has an error. It is called only where a part is needed. */
-export type Parts = () => Readonly<Record<string, Part | null>>
+export const withOwnParts = (shipped: Parts, own: OwnParts): Parts => Object.assign(() => shipped(), { own })
 
 /** Returns null after reporting a problem. */
 export function readPart(name: string, map: PlanMap, whole: Description, parts: Parts): Service | null {
@@ -37,7 +42,7 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
   const settings = Object.fromEntries(given.keys.map((key) => [key, readText(given.at(key), given.node(key), names)]))
   const service: Service = {
     ...serviceOfNodes(name, description),
-    part: { name: partName, home: part.home, settings, seed: readSeed(map, partName, description) },
+    part: { name: partName, home: part.home, ...(part.own && { own: part.own }), settings, seed: readSeed(map, partName, description) },
   }
   if (!map.source.isBroken(given.path))
     for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
@@ -47,6 +52,11 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
 
 /** Reads `use`. Returns null after reporting a problem. */
 function findPart(map: PlanMap, parts: Parts): [name: string, Part] | null {
+  const written = writtenText(map.node('use')) ?? ''
+  if (isFileReference(written)) {
+    const own = findOwnPart(written, map, parts.own)
+    return own && [written, own]
+  }
   const all = parts()
   const options = Object.keys(all)
   const synonyms = Object.fromEntries(

@@ -3,7 +3,7 @@ export const systems = {
   file: 'A description…',
   trust: {
     title: (name: string) => `Run the commands of ${name}?`,
-    text: (file: string) => `${file} is new here, or has changed. It runs all of this on your computer:`,
+    text: (file: string) => `${file} is new here, or what it runs has changed. It runs all of this on your computer:`,
     sections: {
       commands: 'Commands',
       programs: 'Programs',

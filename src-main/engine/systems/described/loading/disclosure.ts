@@ -63,10 +63,12 @@ const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
 
-/** A part ships with Faultline, so its name, its settings and its programs are enough. */
+/** For a part that ships with Faultline, its name, its settings and its programs are enough. */
 function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
   const { name: service, part, at, cwd, commands, calls, canned } = scene.service!
   const { disclosure: say } = message.services
+  const origin = (): Message =>
+    part?.own ? message.ownParts.from(visible(part.own.file)) : say.runsIn(visible(resolve(scene.home, cwd)))
   const run = {
     ...scene.description.run,
     ...(commands && { stop: forAll(commands.stop), start: forAll(commands.start) }),
@@ -75,11 +77,12 @@ function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
     const own = items.map((item) => ({ ...item, name: item.name === service ? service : `${service} ${item.name}` }))
     if (section === 'programs') return { section, items }
     if (section === 'settings') return { section, items: part ? own : [] }
-    if (part)
+    if (part && !part.own)
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
     if (section === 'commands' && canned) return { section, items: [cannedItem(service, canned)] }
     if (section === 'commands')
-      return { section, items: own.map((item) => ({ note: say.runsIn(visible(resolve(scene.home, cwd))), ...item })) }
+      return { section, items: own.map((item) => ({ note: origin(), ...item })) }
+    if (section === 'values' && part) return { section, items: [...own, ...offersOf(scene)] }
     if (section !== 'requests') return { section, items: own }
     const addresses = [
       ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),
@@ -102,6 +105,17 @@ function cannedItem(name: string, { answers, host }: NonNullable<Service['canned
   const note = host ? ofThirdParties.standsIn(originText(host)) : ofThirdParties.canned
   return { name, text: visible(routes.join(', ')), note }
 }
+
+/** What a part offers becomes a part of its callers' commands and variables. */
+const offersOf = ({ description, service }: Scene): DisclosedItem[] =>
+  Object.entries(description.offers).map(([name, value]) => ({
+    name: `\${${service!.name}.${name}}`,
+    text: visible(
+      value.kind === 'by-node'
+        ? [...Object.values(value.own), value.others ?? ''].join(' ').trim()
+        : `${value.each}${value.separator}…`,
+    ),
+  }))
 
 function sectionsOf(scene: Scene): Disclosure {
   const { description, settings } = scene

@@ -12,10 +12,13 @@ import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { asYaml, valueAt } from '@shared/plan/editing/edit'
 import { draftDescription } from '@shared/system/draft/draft'
+import { parseDescription } from '@shared/system/parse'
+import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
+import { withOwnParts } from '@shared/system/sections/parts'
 import { jsonOf } from '@shared/text'
 import { textOrNothing, WRITTEN_BYTES_MAX } from '../../../../output/read'
 import { replaceFile, unusedPath, writeNew } from '../../../../output/write'
-import { fileErrorText, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
+import { fileErrorText, readOwnPart, readTextFile, sha256Of, shippedParts, systemPath } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
 import { draftNameOf, draftSourceAt } from './draft-source'
 
@@ -44,6 +47,14 @@ export class SystemLibrary {
 
   read(id: string): OwnSystemText {
     return withText(this.pathOf(id))
+  }
+
+  /** Reads the team's own parts that a text uses, as if it were the text of this description. */
+  partsOf(id: string, text: string): Record<string, FoundPart> {
+    const [folder, found] = [dirname(this.pathOf(id)), {} as Record<string, FoundPart>]
+    const own: OwnParts = (reference) => (found[reference] ??= readOwnPart(reference, folder))
+    parseDescription(text, withOwnParts(shippedParts, own))
+    return found
   }
 
   /** Adds a description to the list, where it is. */

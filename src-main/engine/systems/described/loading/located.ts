@@ -31,7 +31,7 @@ export async function locateDescribed({
 }: Pick<Plan['cluster'], 'described' | 'nodes' | 'services'>): Promise<{
   name: string
   create: SystemFactory
-  description: string
+  described: { text: string; description: Description }
   otherFolders: string[]
 }> {
   const { reference } = described!
@@ -50,7 +50,7 @@ export async function locateDescribed({
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
     create: describedSystem(options, Secrets.of(description, process.env)),
-    description: text,
+    described: { text, description },
     otherFolders: otherFoldersOf(description),
   }
 }

@@ -7,6 +7,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
 import { freeTextsIn, type PlanEnv } from '@shared/system/plan-env'
+import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
 import { sha256Of } from '../../../plans'
@@ -20,9 +21,9 @@ export interface Reviewed {
   isShipped: boolean
 }
 
-/** Adds to the text of a description what else decides which code runs: the free texts that a plan gives to variables. */
+/** Adds to the text of a description what else decides which code runs: its own parts, and a plan's free texts for variables. */
 export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
-  const more = Object.entries(freeTextsIn(description, env))
+  const more = [...ownFilesOf(description).map(({ version }) => version), ...Object.entries(freeTextsIn(description, env))]
   return more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
 }
 
