@@ -251,7 +251,10 @@ export function readOwnPart(reference: string, folder: string): FoundPart {
     if (description) return { description, home: dirname(file), own: { file, version } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
     const { line, column, message: problem, suggestion } = first!
-    return { problem: message.ownParts.wrong(reference, line, column, problem, suggestion, more.length), suggestion: null }
+    return {
+      problem: message.ownParts.wrong(reference, line, column, problem, suggestion, more.length),
+      suggestion: null,
+    }
   } catch (error) {
     return {
       problem: message.ownParts.unreadable(reference, fileErrorText(error)),

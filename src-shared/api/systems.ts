@@ -11,7 +11,11 @@ const reference = z.string().min(1).max(4_096)
 const plan = z.string().max(120).nullable()
 
 /** What a plan adds to a description: its nodes, its settings as they are written, and variables by service. */
-const systemUse = z.object({ nodes: z.array(z.string()), settings: z.record(z.string(), z.string()), env: z.record(z.string(), z.record(z.string(), z.string())).optional() })
+const systemUse = z.object({
+  nodes: z.array(z.string()),
+  settings: z.record(z.string(), z.string()),
+  env: z.record(z.string(), z.record(z.string(), z.string())).optional(),
+})
 export type SystemUse = z.infer<typeof systemUse>
 
 /** All texts are filled in and escaped. */
@@ -86,7 +90,11 @@ export const systemChannels = {
   /**
    * accepts the commands of a description. Fails with the code 'untrusted' if the file has changed since this version
    */
-  'system:trust': { by: 'files', request: z.object({ file: reference, version: z.string(), use: systemUse.optional() }), response: z.void() },
+  'system:trust': {
+    by: 'files',
+    request: z.object({ file: reference, version: z.string(), use: systemUse.optional() }),
+    response: z.void(),
+  },
   /** asks for a description in a dialog and returns its path; null = the dialog was canceled */
   'system:choose': { by: 'shell', request: z.object({}), response: z.object({ path: z.string().nullable() }) },
   /** what a service can `use`, so that the window can check a description while it is typed */

@@ -138,8 +138,9 @@ export interface ByNode {
 
 /** A value of the description: a text for each node, or one text for several nodes or for all callers, joined. */
 export type Value =
-  ({ kind: 'by-node' } & ByNode) | { kind: 'joined'; each: string; isWithItself: boolean; separator: string }
-| { kind: 'callers'; each: string; separator: string }
+  | ({ kind: 'by-node' } & ByNode)
+  | { kind: 'joined'; each: string; isWithItself: boolean; separator: string }
+  | { kind: 'callers'; each: string; separator: string }
 
 /** A request and the port that it goes to. */
 export type Ask = {

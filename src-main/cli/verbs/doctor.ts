@@ -45,7 +45,15 @@ export const doctor = verb({
     for (const [i, { remedy }] of checks.entries())
       out.line(remedy ? `${lines[i]}\n  → ${translated(remedy)}` : lines[i]!)
     out.line(ok ? texts.commands.doctor.ready : texts.commands.doctor.notReady)
-    const report = options.report && writeNew(REPORT_FILE, await bugReport(checks.filter((check) => !own.includes(check)), loggedErrors(data.root)))
+    const report =
+      options.report &&
+      writeNew(
+        REPORT_FILE,
+        await bugReport(
+          checks.filter((check) => !own.includes(check)),
+          loggedErrors(data.root),
+        ),
+      )
     if (report) out.line(texts.commands.doctor.wroteReport(report))
     out.document({
       ok,

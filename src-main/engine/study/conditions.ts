@@ -54,7 +54,10 @@ export async function conditionsOf(
     cluster.described ? readSystem(cluster.described.reference, '.').file : [],
   )
   const parts = systems.flatMap((system) => (system.described ? ownFilesOf(system.described.description) : []))
-  const descriptions = distinct([...systems.flatMap((system) => system.described?.text ?? []), ...parts.map(({ version }) => version)])
+  const descriptions = distinct([
+    ...systems.flatMap((system) => system.described?.text ?? []),
+    ...parts.map(({ version }) => version),
+  ])
   return {
     conditions: {
       ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),

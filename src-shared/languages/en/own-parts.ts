@@ -5,5 +5,4 @@ export const ownParts = {
     `the part ${reference} has an error in line ${line}, column ${column}: ${problem}${suggestion === null ? '' : ` → ${suggestion}`}${more === 0 ? '' : ` (and ${more} more)`}`,
   hasServices: "a part describes one server with ports and run, so it can't have services",
   from: (file: string) => `from the part ${file}`,
-  callersAlone: "a value with callers can't also have all or others, and can't be offered",
 }

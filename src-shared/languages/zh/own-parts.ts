@@ -7,5 +7,4 @@ export const ownParts: typeof en.ownParts = {
     `组件 ${reference} 第 ${line} 行第 ${column} 列有错误：${problem}${suggestion === null ? '' : ` → ${suggestion}`}${more === 0 ? '' : `（还有 ${more} 处）`}`,
   hasServices: '组件用 ports 和 run 描述一个服务器，不能有 services',
   from: (file) => `来自组件 ${file}`,
-  callersAlone: '使用 callers 的值不能同时有 all 或 others，也不能写在 offers 中',
 }

@@ -130,7 +130,11 @@ function readSystem(cluster: PlanMap, systems: Systems): Pick<Plan['cluster'], '
   })
   if (cluster.has('etcd') && system !== 'etcd')
     cluster.source.error(etcd.path, message.planSections.cluster.onlyEtcd, 'system: etcd')
-  return { system, described: described && { ...described, ...(Object.keys(env).length > 0 && { env }) }, etcd: { flags } }
+  return {
+    system,
+    described: described && { ...described, ...(Object.keys(env).length > 0 && { env }) },
+    etcd: { flags },
+  }
 }
 
 function insteadOf(flag: string): string | null {

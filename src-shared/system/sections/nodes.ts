@@ -7,6 +7,7 @@ import { openMap, type PlanMap } from '../../plan/reading/map'
 import { type Source, writtenText } from '../../plan/reading/source'
 import { NAME, NAME_RULE } from '../../plan/sections/fields'
 import type { ByNode, Description, Value } from '../description'
+import { CALLER_NAMES } from '../texts/callers'
 import { type Names, readText } from '../texts/texts'
 import { settingFrom } from './settings'
 
@@ -131,9 +132,10 @@ export function readValues(root: PlanMap, names: Names, key = 'values'): Descrip
     if (!isNewName(name, path, names.known, root.source)) continue
     const node = map!.node(name)
     const isJoined = isMap(node) && (node.has('all') || node.has('others'))
-    values[name] = isJoined
-      ? readJoined(path, node, { ...names, known })
-      : { kind: 'by-node', ...readByNode(path, node, { ...names, known }) }
+    if (key === 'values' && isMap(node) && node.has('callers'))
+      values[name] = readForCallers(path, node, { ...names, known })
+    else if (isJoined) values[name] = readJoined(path, node, { ...names, known })
+    else values[name] = { kind: 'by-node', ...readByNode(path, node, { ...names, known }) }
   }
   return values
 }
@@ -146,9 +148,17 @@ function readJoined(path: string, node: Node, names: Names): Value {
     kind: 'joined',
     each: readText(map.at(isWithItself ? 'all' : 'others'), map.node(isWithItself ? 'all' : 'others'), names),
     isWithItself,
-    separator: map.has('join') ? (writtenText(map.node('join')) ?? '') : ',',
+    separator: separatorOf(map),
   }
 }
+
+function readForCallers(path: string, node: Node, names: Names): Value {
+  const map = openMap(names.source, path, node, { known: ['callers', 'join'] })!
+  const each = readText(map.at('callers'), map.node('callers'), { ...names, known: [...names.known, ...CALLER_NAMES] })
+  return { kind: 'callers', each, separator: separatorOf(map) }
+}
+
+const separatorOf = (map: PlanMap): string => (map.has('join') ? (writtenText(map.node('join')) ?? '') : ',')
 
 export function readTexts(root: PlanMap, key: string, names: Names, read = readText): Record<string, ByNode> {
   const map = root.openMap(key)

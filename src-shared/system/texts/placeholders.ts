@@ -3,6 +3,7 @@ import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { type Address, type ByNode, type Description, type Service, textFor } from '../description'
 import { type SettingTexts, settingValue } from '../sections/settings'
+import { type Caller, CALLER_NAMES, callerValues, portFor } from './callers'
 import { namesIn, PLACEHOLDER } from './names'
 
 export { namesIn, PLACEHOLDER }
@@ -34,6 +35,8 @@ export interface Scene {
   settings: SettingTexts
   /** the service that the nodes belong to; absent where the client is the only place */
   service?: Service
+  /** the nodes that call this part; absent = it has none, or nothing runs yet */
+  callers?: readonly Caller[]
   /** Returns the value of a name that the description of the nodes doesn't define, such as another service. */
   given?(name: string, node: string): string | undefined
   /** the values of `${env.NAME}`; absent = these placeholders stay, so that no secret is shown */
@@ -120,6 +123,18 @@ function valueOf(name: string, scene: Scene, node: string): string {
   }
   const value = description.values[head]
   if (value?.kind === 'by-node') return filledTextFor(value, scene, node) ?? ''
+  if (value?.kind === 'callers') {
+    // Before the start, the text stands for all callers.
+    if (!scene.callers && beforeStart)
+      return (
+        fill(value.each, scene, node, Object.fromEntries(CALLER_NAMES.map((word) => [word, `\${${word}}`]))) +
+        value.separator
+      )
+    const portOf = ({ id }: Caller): number => place.ports[portFor(id, description) ?? description.client.port]!.own
+    return (scene.callers ?? [])
+      .map((caller, index) => fill(value.each, scene, node, callerValues(caller, index, portOf(caller))))
+      .join(value.separator)
+  }
   if (value)
     return places
       .filter(({ id }) => value.isWithItself || id !== node)

@@ -6,6 +6,7 @@ import { addressText } from '../sections/addresses'
 import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
+import { callersOf, withPortsFor } from './callers'
 import { fill, type Place, type Scene } from './placeholders'
 import type { Secrets } from './secrets'
 
@@ -54,11 +55,19 @@ export function wholeScene(configured: Configured, scenes: readonly Scene[]): Sc
 export function scenesOf(configured: Configured, shape: Shape = [], layout?: Layout): Scene[] {
   const { description: whole, home, settings } = configured
   const scenes = servicesOf(whole).map((service): Scene => {
-    const { name, description, part } = service
+    const { name, part } = service
+    const callers = callersOf(service, whole, shape)
+    const description = withPortsFor(callers, service.description)
     const ids = shape.find((one) => one.name === name)?.nodes ?? description.nodes
     const places = ids.map((id) => layout?.placeOf(id, description, service) ?? unplaced(id, description))
     const scene = { description, home, settings, places, service, secrets: layout?.secrets }
-    if (part) return { ...scene, home: part.home, settings: settingsOfPart(service, whole, settings).settings }
+    if (part)
+      return {
+        ...scene,
+        home: part.home,
+        settings: settingsOfPart(service, whole, settings).settings,
+        ...(layout && { callers: callers.map((id) => ({ id, linkPort: layout.portOf(addressName(id, name)) })) }),
+      }
     const given = (word: string, node: string): string | undefined => {
       const isPort = word === MAIN_PORT || word === 'PORT'
       const [head, form = ''] = isPort ? [name, 'port'] : word.split('.')

@@ -6,7 +6,6 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
 import { serviceOf } from '@shared/plan/topology/services'
-import { groupsOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { processesOf } from '@shared/system/sections/processes'
 import type { Place, Scene } from '@shared/system/texts/placeholders'
@@ -79,7 +78,7 @@ export class Described implements System<WatchedNode> {
     const { description } = configured
     const { services, nodes, direct } = cluster.settings
     hide(variablesIn(description), secrets)
-    const groups = groupsOf(description)
+    const groups = scenesOf(configured, services).map((scene) => scene.description)
     this.extraPorts = 2 * Math.max(...groups.map(({ ports }) => ports.length)) - 1
     this.commands = {
       hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),

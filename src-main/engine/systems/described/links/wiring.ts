@@ -3,6 +3,7 @@ import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/topology/services'
 import { type Description, namedRequestsOf, type ServiceCall, servicesOf } from '@shared/system/description'
 import { getsHttpsProxy } from '@shared/system/sections/origins'
+import { portFor } from '@shared/system/texts/callers'
 import { addressName } from '@shared/system/texts/scenes'
 import type { WantedAddress, Wiring } from '../../../cluster/mesh'
 
@@ -16,10 +17,18 @@ export function wiringOf(description: Description, services: readonly PlanServic
   function addressesOf(caller: string, from: string, { to, port, each }: ServiceCall): WantedAddress[] {
     const { nodes, isLed, speaks } = planned(to)
     const common = { link: `${caller}->${to}`, speaks, from, followsLeader: false, port: null }
+    const called = description.services.find(({ name }) => name === to)!.description
+    const own = portFor(from, called)
+    const leadingTo = (portName: string): string => (portName === called.client.port ? (own ?? portName) : portName)
     return [
-      { ...common, name: addressName(from, to), nodes, followsLeader: isLed, port },
+      { ...common, name: addressName(from, to), nodes, followsLeader: isLed, port, ...(own && { portName: own }) },
       ...nodes.flatMap((node) => [
-        ...each.map((portName) => ({ ...common, name: addressName(from, node, portName), nodes: [node], portName })),
+        ...each.map((portName) => ({
+          ...common,
+          name: addressName(from, node, portName),
+          nodes: [node],
+          portName: leadingTo(portName),
+        })),
         ...(isLed ? [{ ...common, name: routedAddress(from, node), nodes: [node], speaks: 'routed' as const }] : []),
       ]),
     ]

@@ -80,8 +80,7 @@ function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
     if (part && !part.own)
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
     if (section === 'commands' && canned) return { section, items: [cannedItem(service, canned)] }
-    if (section === 'commands')
-      return { section, items: own.map((item) => ({ note: origin(), ...item })) }
+    if (section === 'commands') return { section, items: own.map((item) => ({ note: origin(), ...item })) }
     if (section === 'values' && part) return { section, items: [...own, ...offersOf(scene)] }
     if (section !== 'requests') return { section, items: own }
     const addresses = [

@@ -99,7 +99,11 @@ export function configure(
 }
 
 const mistake = (problem: Message, suggestion: string | null): FaultlineError =>
-  new FaultlineError('usage', message.systems.sentence(problem), suggestion ? message.systems.didYouMean(suggestion) : null)
+  new FaultlineError(
+    'usage',
+    message.systems.sentence(problem),
+    suggestion ? message.systems.didYouMean(suggestion) : null,
+  )
 
 /**
  * Returns the paths of the programs that a system runs.

@@ -23,7 +23,10 @@ export interface Reviewed {
 
 /** Adds to the text of a description what else decides which code runs: its own parts, and a plan's free texts for variables. */
 export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
-  const more = [...ownFilesOf(description).map(({ version }) => version), ...Object.entries(freeTextsIn(description, env))]
+  const more = [
+    ...ownFilesOf(description).map(({ version }) => version),
+    ...Object.entries(freeTextsIn(description, env)),
+  ]
   return more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
 }
 

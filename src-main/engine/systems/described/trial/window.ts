@@ -20,8 +20,7 @@ export class WindowTrial {
    */
   constructor(file: string, data: DataFolder) {
     const { text: _, reviewed, ...configured } = descriptionFor({ reference: file, settings: {} })
-    if (!mayRun(data, reviewed))
-      throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
+    if (!mayRun(data, reviewed)) throw new FaultlineError('untrusted', message.systems.untrusted(file), null, { file })
     const measuring = reserveMeasuring()
     const { state } = this
     this.ended = trySystem({
