@@ -21,6 +21,7 @@ export const needs = {
     nginx: ['nginx-light'],
     gunicorn: ['gunicorn'],
     javac: ['default-jdk-headless'],
+    mvn: ['maven'],
     mariadbd: ['mariadb-server-core'],
     mariadb: ['mariadb-client-core'],
   },

@@ -2,11 +2,12 @@
  * `npm test`: prepares the checkout, runs all tests even if some fail, and ends with the line `N passed, N failed`.
  * `npm run test:unit PATH` runs `node src-main/setup/test.mjs unit PATH`: the unit tests whose path contains PATH.
  */
-import { delimiter } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { condaFolders, installFromConda } from './conda.mjs'
 import { findElectron } from './electron.mjs'
 import { prepareEnvironment, withoutNodeSwitches } from './environment.mjs'
 import { findEtcd } from './etcd.mjs'
+import { installKafka, kafkaFolder } from './kafka.mjs'
 import { EXIT } from './exit-codes.mjs'
 import { underRightNode } from './node-version.mjs'
 import { hasDisplay, installPackages, missingPackages, missingPrograms } from './packages.mjs'
@@ -27,7 +28,7 @@ env['FAULTLINE_LANG'] = 'en' // whatever the language of this computer is
 env['NODE_COMPILE_CACHE'] ??= inRoot('node_modules', '.cache', 'node') // the tests start Faultline's programs some thousand times
 
 const results = level === 'unit' ? [] : await prepare()
-env['PATH'] = [env['PATH'], ...condaFolders()].join(delimiter)
+env['PATH'] = [env['PATH'], ...condaFolders(), join(kafkaFolder(), 'bin')].join(delimiter)
 
 // Until here, a signal simply ends this process, and with it the steps of the set-up.
 const stop = new AbortController()
@@ -54,6 +55,7 @@ async function prepare() {
     preparePackages().then(async (failed) => [...failed, ...(level === 'integration' ? [] : await prepareWindows())]),
     level === 'e2e' ? null : installFromConda(say),
   ])
+  if (level !== 'e2e') await installKafka(say) // Maven may be one of the packages
   if (!isReady) problems.unshift('the app could not be built')
   if (!etcd.ok) say(`${etcd.message}\n${etcd.remedy}\nThe tests with real etcd members will be skipped.`)
   say(`set-up finished in ${lasted(sinceMs)}`)

@@ -60,7 +60,7 @@ ports: [NAME]
 settings: { NAME3: 1, NAME4: [a, b] }
 rules: [nodes >= 1, { is: nodes >= 1, because: a }]
 programs: { NAME1: a, NAME2: { get: a, since: { NAME3: 1 }, for: [.a] } }
-values: { NAME5: a, NAME6: { NAME1: a, else: a }, NAME7: { all: a, join: a }, NAME8: { others: a } }
+values: { NAME5: a, NAME6: { NAME1: a, else: a }, NAME7: { all: a, join: a }, NAME8: { others: a }, NAME99: { callers: a } }
 offers: { NAME9: a, NAME10: { NAME1: a, else: a }, NAME11: { all: a, join: a }, NAME12: { others: a } }
 knownAs: { names: [a], images: [a], programs: [a], schemes: [a], user: [a], database: [a], password: [a], port: 1, service: a }
 env: &byNode { NAME1: a, NAME2: { NAME1: a, else: a } }

@@ -24,6 +24,7 @@ const FIGURE: Remark['type'] = [
 const PAIR = { type: 'array', items: QUANTITY, minItems: 2, maxItems: 2 }
 const SPAN: Remark = { type: ['duration, or `[shortest, longest]`', { anyOf: [QUANTITY, PAIR] }] }
 const systems = [...new Set([...SYSTEMS, ...SHIPPED_SYSTEMS])]
+const parts = Object.keys(shippedParts())
 const FILE = { type: 'string', pattern: String.raw`[\\/.]` }
 
 const entryRemarks = (path: string): Record<string, Remark> => ({
@@ -50,6 +51,13 @@ const plans: Format = {
     'cluster.system': { type: [`${choices(systems)}, or a path`, { anyOf: [{ enum: systems }, FILE] }] },
     'cluster.nodes': { initial: '`5`, or the nodes of the description' },
     'cluster.settings': { ...SETTINGS, initial: 'those of the description' },
+    'cluster.env': {
+      type: [
+        'map of services to maps of variables',
+        { ...MAP, additionalProperties: { ...MAP, additionalProperties: TEXT } },
+      ],
+      initial: 'those of the description',
+    },
     'cluster.raft.electionTimeout': { type: ['two durations', PAIR] },
     'cluster.raft.timers': { initial: '`fixed`' },
     'blastRadius.nodes': {
@@ -109,6 +117,7 @@ const descriptions: Format = {
     'client.https': { initial: '`false`' },
     'client.insecure': { initial: '`false`' },
     'services.NAME': { ignored: '^x-' },
+    'services.NAME.use': { type: [`${choices(parts)}, or a path`, { anyOf: [{ enum: parts }, FILE] }] },
     'services.NAME.settings': { ...SETTINGS, initial: 'those of the part' },
     'services.NAME.cwd': { initial: '`.`' },
     'services.NAME.port': { initial: 'a free port' },

@@ -69,6 +69,7 @@ title: A described system with named requests
 cluster:
   system: ./ours.yaml
   settings: { NAME: 1 }
+  env: {}
   outline: { services: [], requests: [{ name: NAME, isRead: true, to: null }] }
 load: { mix: { NAME: 1 } }
 expect: [{ metric: availability, is: '>= 99%' }]

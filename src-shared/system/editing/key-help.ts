@@ -29,7 +29,10 @@ const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^rules$/, { is: help.rule, because }],
   [/^programs\.[^.]+$/, { since: help.since, for: neededFor }],
   [/^(env|files|run)\./, { else: help.otherNodes }],
-  [/^(values|offers)\./, { else: help.otherNodes, all: help.all, others: help.others, join: help.join }],
+  [
+    /^(values|offers)\./,
+    { else: help.otherNodes, all: help.all, others: help.others, callers: help.callers, join: help.join },
+  ],
   [/^knownAs$/, { ...message.keyHelp.knownAs }],
   [/^promises$/, { needs: help.needs }],
   [/^remedies$/, { settings: help.remedySettings }],

@@ -5,7 +5,7 @@ export const systems: typeof en.systems = {
   file: '从描述文件…',
   trust: {
     title: (name) => `允许 ${name} 执行命令吗？`,
-    text: (file) => `${file} 是第一次使用，或者内容有变。它会在本机执行以下全部内容：`,
+    text: (file) => `${file} 是第一次使用，或者要执行的内容有变。它会在本机执行以下全部内容：`,
     sections: {
       commands: '命令',
       programs: '程序',
