@@ -23,7 +23,7 @@ export function syntaxProblems(document: Document, lines: LineCounter): Problem[
  * Looks for mistakes of typing in the lines with errors. One such mistake can cause errors in many places, so the
  * others are left out.
  *
- * @param hasPlaceholders whether `${…}` is part of the format, as in system descriptions
+ * @param hasPlaceholders whether `${…}` is part of the format, as in system descriptions and `cluster.env`
  * @returns null if there are none
  */
 export function causesOf(planText: string, problems: readonly Problem[], hasPlaceholders = false): Problem[] | null {
@@ -36,7 +36,7 @@ export function causesOf(planText: string, problems: readonly Problem[], hasPlac
   )
   const found = [...byLine.values()].toReversed().flatMap(({ line, path }) => {
     const row = (rows[line - 1] ?? '').slice(0, ROW_MAX)
-    const cause = [hasPlaceholders ? unquotedPlaceholder : placeholder, ...causes]
+    const cause = [hasPlaceholders || path.startsWith('cluster.env.') ? unquotedPlaceholder : placeholder, ...causes]
       .map((find) => find(row))
       .find((one) => one !== null)
     if (!cause) return []

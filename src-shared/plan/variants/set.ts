@@ -83,7 +83,9 @@ function withValue(text: string, path: string, value: string, systems: Systems):
 /** As `parsePlan`, but names placeholders as the cause of what is wrong with them. */
 export function parseTemplate(text: string, systems: Systems, capacityPerS?: number): ParsedPlan {
   const parsed = parsePlan(text, systems, capacityPerS)
-  const places = parsed.plan ? [] : [...text.matchAll(PLACEHOLDER)]
+  if (parsed.plan) return parsed
+  const kept = placeholdersOfVariables(text, systems)
+  const places = [...text.matchAll(PLACEHOLDER)].filter(([placeholder]) => !kept.includes(placeholder))
   if (places.length === 0 || wrongKindOf(text, 'plan') !== null) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
     const before = text.slice(0, index).split('\n')
@@ -94,7 +96,7 @@ export function parseTemplate(text: string, systems: Systems, capacityPerS?: num
       message.planSyntax.set.fillIn,
     )
   })
-  const others = parsePlan(masked(text), systems, capacityPerS).problems.filter(({ line, column }) =>
+  const others = parsePlan(masked(text, kept), systems, capacityPerS).problems.filter(({ line, column }) =>
     problems.every((one) => one.line !== line || one.column !== column),
   )
   return { ...parsed, problems: inOrder([...problems, ...others]) }
@@ -102,11 +104,18 @@ export function parseTemplate(text: string, systems: Systems, capacityPerS?: num
 
 const PLACEHOLDER = /\$\{(\w+)\}/g
 
+/** Returns those that a value in `cluster.env` has to keep, such as `${db}`. They are no part of a template. */
+const placeholdersOfVariables = (text: string, systems: Systems): string[] =>
+  [...(outlineOf(masked(text), systems)?.source.values ?? [])].flatMap(([path, { initial }]) =>
+    path.startsWith('cluster.env.') ? (String(initial).match(PLACEHOLDER) ?? []) : [],
+  )
+
 /**
  * YAML reads `${X}` as the start of a map in some places. These private characters replace its signs one by one, so
  * that positions stay.
  */
-const masked = (text: string): string => text.replace(PLACEHOLDER, '\uE000\uE001$1\uE002')
+const masked = (text: string, kept: readonly string[] = []): string =>
+  text.replace(PLACEHOLDER, (whole, name: string) => (kept.includes(whole) ? whole : `\uE000\uE001${name}\uE002`))
 const unmasked = (text: string): string => text.replace(/\uE000\uE001(\w+)\uE002/g, '${$1}')
 
 /** Whether the plan has an unknown key on the way to this value. */

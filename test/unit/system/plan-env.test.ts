@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withComparison } from '@shared/plan/editing/compare-edit'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
-import { setValues, wholePath } from '@shared/plan/variants/set'
+import { parseTemplate, setValues, wholePath } from '@shared/plan/variants/set'
 import { timeoutsOf } from '@shared/plan/variants/timeout-costs'
 import { noDescriptions } from '@shared/system/in-plan'
 import type { PlanEnv } from '@shared/system/plan-env'
@@ -83,6 +83,12 @@ it('stays in the plan that a run stores, and an export says that it is not appli
   expect(String(note!.why)).toContain('web.PAY_TIMEOUT_MS: 300')
 })
 
+it('does not take the address of a link for the placeholder of a template', () => {
+  const text = `${planWith({ web: { PAYMENTS_URL: 'http://${payments}/v2' } })}seed: \${SEED}\n`
+  const errors = parseTemplate(text, shop().systems).problems.filter(({ severity }) => severity === 'error')
+  expect(errors.map(({ message }) => String(message))).toEqual([expect.stringContaining('${SEED}')])
+})
+
 describe('trust', () => {
   const use = (web: Record<string, string>) => ({ nodes: [], settings: {}, env: { web } })
 
@@ -117,7 +123,8 @@ describe('paths', () => {
     const { systems } = shop()
     const problemsOf = (assignment: string) => {
       const set = setValues(planWith(), [assignment], systems)
-      return 'text' in set ? parsePlan(set.text, systems).problems.map(({ suggestion }) => suggestion) : set.suggestion
+      if (!('text' in set)) return set.suggestion
+      return parsePlan(set.text, systems).problems.flatMap((one) => (one.severity === 'error' ? [one.suggestion] : []))
     }
     expect(wholePath('web.PAY_TIMEOUT_MS', planWith(), systems)).toBe('cluster.env.web.PAY_TIMEOUT_MS')
     expect(problemsOf('web.PAY_TIMEOUT_MS=300')).toEqual([])
