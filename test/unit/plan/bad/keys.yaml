@@ -29,7 +29,7 @@ seed: 5
 #    ^ error: this is a special space character, which YAML reads as a letter → an ordinary space
 ---
 cluster: 5
-#        ^ error: expected a map (nodes, raft, network, system, settings, etcd), but found "5"
+#        ^ error: expected a map (nodes, raft, network, system, settings, env, …), but found "5"
 ---
 timeline: { id: a }
 #         ^ error: expected a list, but found a map
