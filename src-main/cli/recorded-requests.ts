@@ -1,4 +1,5 @@
 /** Saves the requests of `faultline record` in their description, and says what was saved. */
+import { dirname } from 'node:path'
 import { relative } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
@@ -8,7 +9,7 @@ import { translated } from '@shared/languages/translated'
 import { variablesIn } from '@shared/system/texts/secrets'
 import { parseSystem } from '../engine/plans'
 import { dataFolder } from '../engine/processes/paths'
-import { isTrusted, trust } from '../engine/systems/described/loading/trust'
+import { passTrustOn } from '../engine/systems/described/loading/trust'
 import type { Recorded } from '../engine/systems/described/recording/record'
 import { replaceFile, writeNew } from '../output/write'
 import { shellWord } from './layout'
@@ -40,12 +41,10 @@ export function saveRequests({ count, addTo }: Recorded, file: string, started: 
   try {
     const now = readText(file)
     const added = addTo(now)
-    const [error] = parseSystem(added.text).problems.filter(({ severity }) => severity === 'error')
+    const [error] = parseSystem(added.text, dirname(file)).problems.filter(({ severity }) => severity === 'error')
     if (error) throw new FaultlineError('usage', message.recording.wouldBreak(error.line, error.message))
-    const data = dataFolder()
-    const wasTrusted = isTrusted(data, file, now)
     replaceFile(file, added.text)
-    if (wasTrusted) trust(data, file, added.text) // it runs the same commands
+    passTrustOn(dataFolder(), file, now, added.text)
     return { ...added, count, file, problem: null }
   } catch (error) {
     if (!(error instanceof FaultlineError)) throw error

@@ -118,8 +118,11 @@ export const readPlanFile = remembered((file, text): PlanFile => {
 
 /** @throws FileProblem for everything but a text file that can be decoded */
 export function readTextFile(file: string, bytesMax = WRITTEN_BYTES_MAX): string {
-  const variant = variantTextAt(file)
-  if (variant !== null) return variant
+  return variantTextAt(file) ?? readDecoded(file, bytesMax)
+}
+
+/** For the files that a plan names. Looking for a variant in their place would read that plan again, without end. */
+function readDecoded(file: string, bytesMax = WRITTEN_BYTES_MAX): string {
   try {
     const decoded = decodeText(readRegularFile(file, bytesMax))
     if ('problem' in decoded)
@@ -245,7 +248,7 @@ const readPartFile = remembered((file, text): Part | null => {
 export function readOwnPart(reference: string, folder: string): FoundPart {
   const file = systemPath(reference, folder)
   try {
-    const text = readTextFile(file)
+    const text = readDecoded(file)
     const { description, problems } = parsePart(text)
     const version = sha256Of(`${realpathSync(dirname(file))}\0${text}`)
     if (description) return { description, home: dirname(file), own: { file, version } }
@@ -284,7 +287,7 @@ export interface SystemFile {
 export function readSystem(reference: string, folder: string): SystemFile {
   const file = systemPath(reference, folder)
   try {
-    const text = readTextFile(file)
+    const text = readDecoded(file)
     const { description, problems } = parseSystem(text, dirname(file))
     const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }

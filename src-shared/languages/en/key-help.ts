@@ -46,7 +46,7 @@ export const keyHelp = {
   description: {
     children: 'programs that the processes start, if a fault should name them',
     unprivileged: 'processes of `run` that refuse root; under root, they run as the user nobody',
-    offers: 'for a part that ships: the values that its callers can name, such as url',
+    offers: 'for a part: the values that its callers can name, such as url',
     knownAs: 'for a part that ships: what other tools call it, so that drafts recognize it',
     promises: 'what a check-up holds the system to',
     needs: 'for each request, the services without which it may fail',

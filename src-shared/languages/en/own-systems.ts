@@ -64,7 +64,7 @@ requests:
     },
     service: {
       run: 'the command that starts the service; it gets a free port in PORT',
-      use: 'a part that ships with Faultline, such as postgresql or valkey',
+      use: 'a part that ships with Faultline, such as postgresql or valkey, or the path of one of your own',
       at: 'the address of a service that already runs, e.g. 127.0.0.1:8080',
       replicas: 'how many copies of the service run',
       env: 'environment variables; the placeholder of another service, such as ${db}, creates a link to it',

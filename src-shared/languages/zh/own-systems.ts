@@ -65,7 +65,7 @@ requests:
     },
     service: {
       run: '启动服务的命令；服务从 PORT 获得一个空闲端口',
-      use: 'Faultline 的内置组件，例如 postgresql 或 valkey',
+      use: 'Faultline 的内置组件，例如 postgresql 或 valkey；也可以是自定义组件的路径',
       at: '已在运行的服务的地址，例如 127.0.0.1:8080',
       replicas: '服务的副本数',
       env: '环境变量；写上另一个服务的占位符（例如 ${db}）就会建立链路',

@@ -70,6 +70,13 @@ it('suggests the file that was meant', () => {
   expect(problems).toMatchObject([{ line: 7, suggestion: './parts/burrow.yaml' }])
 })
 
+it('is reported as missing also beside a plan that uses it', () => {
+  const { folder, file } = team()
+  writeFileSync(file, DESCRIPTION.replace('parts/burrow', 'burrow'))
+  writeFileSync(join(folder, 'plan.yaml'), PLAN)
+  expect(String(parsePlan(PLAN, systemsFrom(folder)).problems[0]!.message)).toContain("burrow.yaml can't be read")
+})
+
 it('is shown in the question, and a change to it asks again', () => {
   const { file, partFile, data } = team()
   const entry = () => systemEntryOf(file, '', data, { nodes: [], settings: {} })

@@ -10,7 +10,7 @@ import { freeTextsIn, type PlanEnv } from '@shared/system/plan-env'
 import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
-import { sha256Of } from '../../../plans'
+import { parseSystem, sha256Of } from '../../../plans'
 import type { DataFolder } from '../../../processes/paths'
 
 /** What a person accepts. */
@@ -43,6 +43,13 @@ export const isTrusted = (data: DataFolder, file: string, text: string): boolean
 export function trust(data: DataFolder, file: string, text: string): void {
   mkdirSync(dirname(recordOf(data, '-')), { recursive: true, mode: 0o700 })
   replaceFile(recordOf(data, versionOf(file, text)), `${placeOf(file)}\n`)
+}
+
+/** Lets the answer for a description count for another text of it, which runs the same commands. */
+export function passTrustOn(data: DataFolder, file: string, before: string, after: string): void {
+  const { description } = parseSystem(before, dirname(file))
+  const reviewed = (text: string): string => reviewedOf({ file, text, isShipped: false }, description!).text
+  if (description && isTrusted(data, file, reviewed(before))) trust(data, file, reviewed(after))
 }
 
 const recordOf = (data: DataFolder, hash: string): string => join(data.root, 'trusted-systems', hash)
