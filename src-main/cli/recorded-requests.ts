@@ -1,6 +1,5 @@
 /** Saves the requests of `faultline record` in their description, and says what was saved. */
-import { dirname } from 'node:path'
-import { relative } from 'node:path'
+import { dirname, relative } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'

@@ -84,9 +84,14 @@ export interface Service {
   /** where the commands of an application run, relative to the description */
   cwd: string
   /** `settings` are as written, and may name those of the whole description. `seed` has paths relative to it */
-  part: { name: string; home: string;
-/** absent for a part that ships */
-own?: { file: string; version: string }; settings: Record<string, string>; seed: string[] } | null
+  part: {
+    name: string
+    home: string
+    /** absent for a part that ships */
+    own?: { file: string; version: string }
+    settings: Record<string, string>
+    seed: string[]
+  } | null
   /** present if it consists of canned answers. `host`: the HTTPS address that they stand in for */
   canned?: { answers: CannedAnswer[]; host: Address | null }
   description: Description

@@ -38,7 +38,7 @@ export const byShortPath = (env?: PlanEnv): Record<string, string> =>
 export const variablesOf = ({ services }: Description): PlanEnv =>
   Object.fromEntries(
     services
-      .filter((service) => isApplication(service) && service.at === null)
+      .filter((service) => isApplication(service) && service.at === null && !service.canned)
       .map(({ name, description }) => [
         name,
         Object.fromEntries(Object.entries(description.env).map(([variable, { others }]) => [variable, others ?? ''])),

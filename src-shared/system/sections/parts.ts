@@ -42,7 +42,13 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
   const settings = Object.fromEntries(given.keys.map((key) => [key, readText(given.at(key), given.node(key), names)]))
   const service: Service = {
     ...serviceOfNodes(name, description),
-    part: { name: partName, home: part.home, ...(part.own && { own: part.own }), settings, seed: readSeed(map, partName, description) },
+    part: {
+      name: partName,
+      home: part.home,
+      ...(part.own && { own: part.own }),
+      settings,
+      seed: readSeed(map, partName, description),
+    },
   }
   if (!map.source.isBroken(given.path))
     for (const { key, problem, suggestion } of settingsOfPart(service, whole, {}).problems)
