@@ -66,8 +66,12 @@ export const drafts = {
       `Faultline doesn't start containers. Start ${image} with \`docker compose up -d ${service}\`, or replace \`at\` with \`run\`.`,
     unpublished: (image: string) =>
       `Faultline doesn't start containers. Publish a port of ${image} and write its address, or replace \`at\` with \`run\`.`,
-    partOptions: (part: string) =>
-      `Its options and config files were not copied: ${part} starts with its own settings.`,
+    partSettings: (part: string, ignored: string[]) =>
+      `${part} starts with its own settings and data. These were not copied: ${ignored.join(', ')}.`,
+    noDockerfile:
+      'Its Dockerfile could not be read, or lacks the stage in `target`. Add the variables that the image sets.',
+    mounts: (paths: string[]) =>
+      `Its container mounts ${grammar.and(paths)}. Check that the program finds these files, and that a run may change them.`,
     ownPort: (port: number) =>
       `Faultline passes a free port in PORT. If this service always listens on ${port}, add \`port: ${port}\`.`,
     guessedPort: (variable: string, service: string) =>

@@ -57,7 +57,9 @@ export const drafts: typeof en.drafts = {
     container: (image, service) =>
       `Faultline 不启动容器。请用 \`docker compose up -d ${service}\` 启动 ${image}，或把 \`at\` 换成 \`run\`。`,
     unpublished: (image) => `Faultline 不启动容器。请发布 ${image} 的端口并填写地址，或把 \`at\` 换成 \`run\`。`,
-    partOptions: (part) => `没有复制它的选项和配置文件：${part} 使用自己的设置启动。`,
+    partSettings: (part, ignored) => `${part} 使用自己的设置和数据启动。以下内容没有复制：${ignored.join('、')}。`,
+    noDockerfile: '无法读取它的 Dockerfile，或其中没有 `target` 指定的阶段。请补上镜像设置的变量。',
+    mounts: (paths) => `它的容器挂载了 ${grammar.and(paths)}。请确认程序能找到这些文件，并且允许运行修改它们。`,
     ownPort: (port) => `Faultline 通过 PORT 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
     guessedPort: (variable, service) =>
       `${variable} 是猜测的。${service} 不使用默认端口，所以此服务必须从变量中读取它的端口。`,

@@ -63,8 +63,8 @@ export function isComplete(text: string): boolean {
 }
 
 /**
- * Returns the first word that only a shell would understand, such as `>log`, `&&`, `web;` or `$HOME`. The program gets it as
- * an argument.
+ * Returns the first word that only a shell would understand, such as `>log`, `&&`, `web;` or `$HOME`. The program
+ * gets it as an argument.
  */
 export function shellSyntaxIn(text: string): string | null {
   const plain = text.replace(PLACEHOLDER, 'x')

@@ -79,6 +79,15 @@ services: { web: { build: ., env_file: gone.env, extends: nobody, extra_hosts: [
       expect(said).toContain(words)
   })
 
+  it('marks the mounts, settings and Dockerfiles that a service goes without', () => {
+    const { text, services } = ofCompose(`
+  web: { build: ., command: a, volumes: ["./data:/data"], environment: [DATA=/data/db, PREFIX=/] }
+  db: { image: postgres, command: -c a=b, volumes: ["./pg:/pg"], environment: [POSTGRES_DB=a, TZ=UTC] }`)
+    expect(services.web.env).toEqual({ DATA: '${home}/data/db', PREFIX: '/' })
+    for (const words of ['container mounts data', 'Dockerfile could not be read', 'not copied: command, TZ, pg'])
+      expect(text).toMatch(new RegExp(`# TODO .*${words}`))
+  })
+
   it('may use an anchor in more than a hundred services', () => {
     const common = `x-env: &env { ${Array.from({ length: 10 }, (_, n) => `V${n}: x`).join(', ')} }
 x-app: &app { build: ., command: run, environment: { <<: *env } }`

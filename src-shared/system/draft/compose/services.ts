@@ -2,6 +2,7 @@
 import { message } from '../../../languages/message'
 import type { Message } from '../../../languages/text'
 import { ACCOUNT } from '../../sections/known-as'
+import { isSecretName } from '../../texts/secret-names'
 import { lineOf, needsShell } from '../commands'
 import { type KnownPart, partKnownAs } from '../known-parts'
 import { isOutside, isRemote, nameOf, pathBelow, pathIn } from '../paths'
@@ -124,13 +125,15 @@ function asPart(found: DraftService, part: KnownPart, { container, image, files,
   const seed = scripts.filter((path) => part.seeds.some((ending) => path.replace(/\.gz$/, '').endsWith(ending)))
   if (seed.length > 0) service.more['seed'] = seed.length === 1 ? seed[0]! : seed
   const unread = scripts.filter((path) => !seed.includes(path))
-  const isFile = (path: string): boolean => !isOutside(path) && source.read(path) !== null
-  const hasConfig = container.mounts.some(
-    (mount) => !isInitScript(mount) && mount.target.startsWith('/etc/') && isFile(mount.source),
-  )
+  const ofAccount = [...part.user, ...part.database]
+  const ignored = [
+    ...(container.command === null ? [] : ['command']),
+    ...Object.keys(env).filter((name) => !ofAccount.includes(name) && !isSecretName(name)),
+    ...container.mounts.filter((mount) => !isInitScript(mount)).map((mount) => mount.source),
+  ]
   service.doubts = [
     ...(unread.length > 0 ? [say.initScripts(unread)] : []),
-    ...(container.command !== null || hasConfig ? [say.partOptions(part.use)] : []),
+    ...(ignored.length > 0 ? [say.partSettings(part.use, ignored)] : []),
   ]
   return service
 }
@@ -143,9 +146,9 @@ function asProgram(service: DraftService, inside: Inside): DraftService {
     workingDir === undefined ? context : (files.pathOf(workingDir) ?? files.folderFilledInto(workingDir) ?? context)
   /** Returns how the description reaches a path of the container; null = it doesn't. */
   const onThisComputer = (path: string): string | null => {
-    const found = /^\/[\w./-]{0,500}$/.test(path) ? files.pathOf(path) : null
-    const fromHome = found && pathIn(source.folder, found)
-    return fromHome && (isOutside(fromHome) ? fromHome : pathIn('${home}', fromHome).replace(/^(?!\$)/, '${home}/'))
+    const found = /^\/[\w./-]{1,500}$/.test(path) ? files.pathOf(path) : null
+    const fromHome = found === null ? null : pathIn(source.folder, found)
+    return fromHome === null || isOutside(fromHome) ? fromHome : `\${home}/${fromHome}`
   }
   const line = commandLineOf(inside).replace(/(?<=^|[ ='"])\/[\w./-]{1,500}(?![^\s'";])/g, (path) => {
     const found = files.pathOf(path)
@@ -156,6 +159,9 @@ function asProgram(service: DraftService, inside: Inside): DraftService {
   const cwd = pathIn(source.folder, folder)
   const doubts: Message[] = [line === '' ? say.nameCommand(container.name) : say.outsideContainer]
   if (unknown.length > 0) doubts.push(say.containerPaths(unknown))
+  if (container.build && !image) doubts.push(say.noDockerfile)
+  const mounted = container.mounts.filter((mount) => mount.source !== folder).map((mount) => mount.source)
+  if (mounted.length > 0) doubts.push(say.mounts(mounted))
   return {
     ...service,
     is: { run: line || null },
