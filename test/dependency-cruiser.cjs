@@ -159,7 +159,7 @@ module.exports = {
       'shared-uses-pure-libraries',
       'src-shared uses only libraries without side effects',
       { path: '^src-shared/' },
-      { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js|shlex)/' },
+      { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js|shlex|htmlparser2|cookie)/' },
     ),
     forbid(
       'core-without-libraries',
