@@ -4,9 +4,9 @@
  *
  * That file has a limit. Lines that repeat are thinned first, so that a rare error survives in a busy access log.
  */
-import { appendFileSync, closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { patternOf } from '@shared/run/records/logs'
-import { bytesOf } from './log-limit'
+import { NewLines, sizeOf } from './new-lines'
 
 /** for all processes of a run, in equal shares */
 export const TIMED_BYTES_MAX = 16e6
@@ -17,7 +17,6 @@ const BURST_LINES = 300
 const LINES_PER_S = { first: 200, last: 0.2 }
 /** Further patterns count as one. */
 const PATTERNS_MAX = 5_000
-const NEWLINE = 10
 
 const timedFile = (log: string): string => `${log}.timed`
 
@@ -38,10 +37,7 @@ export function readTimedLines(log: string): TimedLine[] {
 }
 
 export class LogFollower {
-  /** of the first byte that was not read */
-  private offset = 0
-  /** the offset is inside a line whose start was not read */
-  private isInsideLine = false
+  private readonly lines: NewLines
   private spentBytes: number
   private gap: 'none' | 'found' | 'noted' = 'none'
   private readonly allowances = new Map<string, { lines: number; atS: number }>()
@@ -51,15 +47,14 @@ export class LogFollower {
     private readonly bytesMax: number,
   ) {
     this.spentBytes = sizeOf(timedFile(log))
-    if (this.spentBytes === 0) return
-    // A janitor before this one has ended. Nobody knows when the lines since then arrived.
-    this.offset = sizeOf(log)
-    this.gap = 'found'
+    // If a janitor before this one has ended, nobody knows when the lines since then arrived.
+    if (this.spentBytes > 0) this.gap = 'found'
+    this.lines = new NewLines(log, this.spentBytes > 0 ? sizeOf(log) : 0, () => this.leaveOut())
   }
 
   /** Notes the lines that have arrived since the last call. @param isLast a line without its end counts too */
   look(clock: () => bigint, isLast = false): void {
-    const lines = this.newLines(isLast)
+    const lines = this.lines.read(TURN_BYTES_MAX, isLast)
     const nowNs = clock()
     let rows = ''
     for (const line of lines) {
@@ -72,33 +67,6 @@ export class LogFollower {
     }
     if (this.gap === 'found') [rows, this.gap] = [`${rows}${nowNs}\n`, 'noted']
     if (rows !== '') appendFileSync(timedFile(this.log), rows)
-  }
-
-  /** Returns whole lines only, because a part of a secret could not be recognized later. */
-  private newLines(isLast: boolean): string[] {
-    const size = sizeOf(this.log)
-    if (size < this.offset) this.skipTo(0) // it was emptied
-    if (size - this.offset > TURN_BYTES_MAX) this.skipTo(size - TURN_BYTES_MAX)
-    if (size === this.offset) return []
-    const handle = openSync(this.log, 'r')
-    try {
-      const bytes = bytesOf(handle, this.offset, size - this.offset)
-      const end = isLast ? bytes.length : bytes.lastIndexOf(NEWLINE) + 1
-      if (end === 0) return []
-      const lines = bytes.toString('utf8', 0, end).split('\n')
-      if (this.isInsideLine) lines.shift()
-      this.offset += end
-      this.isInsideLine = false
-      return lines.filter((line) => line.trim() !== '')
-    } finally {
-      closeSync(handle)
-    }
-  }
-
-  private skipTo(offset: number): void {
-    this.offset = offset
-    this.isInsideLine = true
-    this.leaveOut()
   }
 
   private leaveOut(): void {
@@ -116,5 +84,3 @@ export class LogFollower {
     return lines >= 1
   }
 }
-
-const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0

@@ -202,6 +202,8 @@ export interface PlanService {
   hasPeers: boolean
   /** one of its nodes leads */
   isLed: boolean
+  /** it listens on no port, so neither requests nor links lead to it */
+  isWorker?: true | undefined
 }
 
 export interface EtcdSettings {

@@ -8,7 +8,7 @@ import { namesIn } from './texts/placeholders'
 export interface TrialStep {
   step:
     | ('start' | 'ready' | 'status' | 'write' | 'read' | 'restart' | 'links' | 'addresses' | 'stop')
-    | ('secrets' | 'running' | 'request' | 'link')
+    | ('secrets' | 'running' | 'once' | 'request' | 'link')
   node: string | null
   /** the command or the request */
   request: string | null
@@ -50,13 +50,13 @@ export function placeOfStep(text: string, description: Description, step: TrialS
 }
 
 /** The same for a failure before the first step. It is about the service that its message names first. */
-export function placeOfFailure(text: string, { services }: Description, message: Text): number | null {
-  const service = services.find(({ name }) => isMessage(message) && message.values[0] === name)
+export function placeOfFailure(text: string, { services, steps }: Description, message: Text): number | null {
+  const service = [...services, ...steps].find(({ name }) => isMessage(message) && message.values[0] === name)
   return service ? firstPlace(text, pathsIn(service.name, ['run', 'use', 'at'])) : null
 }
 
 /** Returns the paths that a step may be about, the most exact one first. */
-function pathsOf({ step, node, request, pattern }: TrialStep, { services }: Description): string[] {
+function pathsOf({ step, node, request, pattern }: TrialStep, { services, steps }: Description): string[] {
   if (step === 'request') return ['.http', ''].map((key) => `requests.${request?.split(':')[0]}${key}`)
   if (step === 'link' && request !== null) {
     const [from = '', to = ''] = request.split('->')
@@ -64,7 +64,7 @@ function pathsOf({ step, node, request, pattern }: TrialStep, { services }: Desc
     const naming = env.filter(([, { others }]) => namesIn(others ?? '').some((name) => name.split('.')[0] === to))
     return pathsIn(from, [`calls.${to}`, ...naming.map(([variable]) => `env.${variable}`), 'run'])
   }
-  const service = services.find(({ description }) => node !== null && description.nodes.includes(node))
+  const service = [...services, ...steps].find(({ description }) => node !== null && description.nodes.includes(node))
   if (service) return pathsIn(service.name, [...(step === 'ready' ? ['ready'] : []), 'run', 'use', 'at'])
   const section = { start: 'run', restart: 'run', write: 'client.write', read: 'client.read' }[step as string] ?? step
   return [...(pattern ? [pattern.split(' ')[0]!] : []), section]

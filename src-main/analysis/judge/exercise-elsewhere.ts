@@ -68,7 +68,7 @@ const canMissCalls = ({ fault }: FaultSpec, { links }: DrawnTarget, { cluster }:
   fault !== 'partition' && links.some(({ from, to }) => serviceOf(cluster, from) !== serviceOf(cluster, to))
 
 /** Whether requests began to fail, or were slower, while this fault alone was in force. */
-function wasFelt({ spec, result }: FaultFinding, faults: readonly FaultFinding[], run: TimedRun): boolean {
+export function wasFelt({ spec, result }: FaultFinding, faults: readonly FaultFinding[], run: TimedRun): boolean {
   const force = inForce(result, run.horizonMs)
   if (force === null) return false
   const others = faults.flatMap((other) =>

@@ -2,7 +2,7 @@
  * A fault that no request has met is not exercised, and the system has not survived it.
  *
  * A request has met a fault if traffic has met it (`engine/faults/exercise.ts` records that), and if this traffic comes
- * from requests. Health checks don't, and neither does the work of a service that no request leads to.
+ * from requests. Health checks don't, and neither does the work of a worker, unless requests show its fault.
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -13,7 +13,7 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
-import { withExerciseElsewhere } from './exercise-elsewhere'
+import { wasFelt, withExerciseElsewhere } from './exercise-elsewhere'
 import { type FaultFinding, inForce } from './faults'
 import type { Interval } from './intervals'
 import { countIn, LONG_MS, type SeenLink, unseenIn } from './links/seen'
@@ -55,8 +55,9 @@ interface Records {
   reach: Reach
 }
 
-function whyNotExercised({ spec, result }: FaultFinding, records: Records): Text | null {
-  const { run } = records
+function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
+  const { spec, result } = finding
+  const { plan, run, faults } = records
   const { takesOut, isRemedy, revives } = faultOf(spec.fault)
   const wasFailing = result.onset_ms !== null || result.good_before !== undefined
   const recorded = run.events.flatMap((event) =>
@@ -68,6 +69,9 @@ function whyNotExercised({ spec, result }: FaultFinding, records: Records): Text
   if (recorded !== undefined) return isUnseen ? null : recorded
   const force = inForce(result, run.horizonMs)
   if (wasFailing || force === null) return null
+  // No link leads to a worker. A request that waits for its job shows a fault by being slower.
+  const isOnWorker = result.targets.flatMap(endsOf).some((node) => serviceOf(plan.cluster, node)?.isWorker)
+  if (isOnWorker && wasFelt(finding, faults, run)) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)
 }
@@ -80,15 +84,28 @@ function isOnlyCause(own: FaultResult, { faults, run }: Records): boolean {
 }
 
 /** @param target a node, or a link between two. Any other target, such as a client path, is always reached */
-function whyUnreached(target: string, force: Interval, { plan, links, reach }: Records): Text | null {
+function whyUnreached(target: string, force: Interval, records: Records): Text | null {
+  const { plan, links, reach } = records
   const ends = target.split('->').map((node) => serviceOf(plan.cluster, node)?.name)
   const [first, second = first] = ends
   if (first === undefined) return null
-  if (first === second) return reach.services.has(first) ? null : say.noRequestTo(first)
+  if (first === second) return reach.services.has(first) ? null : whyNoRequest(first, records)
   const between = links.filter(({ link }) => endsOf(link).every((end) => ends.includes(end)))
   if (between.length === 0 || between.some((link) => reach.links.has(link) && mayHaveCalls(link, force))) return null
   const { link, caller } = between[0]!
-  return reach.services.has(caller.name) ? say.onlyBackground(link) : say.noRequestTo(caller.name)
+  return reach.services.has(caller.name) ? say.onlyBackground(link) : whyNoRequest(caller.name, records)
+}
+
+/** Says of a worker whether it has used its links. That doesn't show that it has finished its jobs. */
+function whyNoRequest(name: string, { plan, run, links }: Records): Text {
+  if (!plan.cluster.services.some((service) => service.name === name && service.isWorker)) return say.noRequestTo(name)
+  const used = links.filter((link) => link.caller.name === name && isUsedIn(link, run.measured))
+  return used.length > 0
+    ? say.workUnchecked(
+        name,
+        used.map(({ link }) => link),
+      )
+    : say.noRequestTo(name)
 }
 
 /** Whether a request may have caused a call during a fault, or one that was still open when it began. */

@@ -3,7 +3,6 @@
  * restarts and stops nodes, and forwards their reports. It knows nothing about timelines, faults or runs.
  */
 import { join } from 'node:path'
-import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -31,7 +30,7 @@ import { Disks } from './disks'
 import { portsBeside } from './fixed-ports'
 import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SERVICE_GRACE_MS, SUSPENDED } from './grace'
 import { applyNodeEvent, Members } from './members'
-import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded } from './mesh'
+import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded, portsOf } from './mesh'
 import {
   areFatal,
   currentLeader,
@@ -43,15 +42,14 @@ import {
   type StartChange,
 } from './node-process'
 import { Proxies } from './proxies'
-import { dependenciesOf, missingCondition } from './readiness'
 import { type OnLinkRecords, Relay } from './relay'
 import type { Runner } from './runner'
+import { Startup, type StepState } from './startup'
 import type { ClusterContext, ClusterSettings, System } from './system'
 
 const { cluster: say, states } = message.lab
 const { labelled } = message.grammar
 
-const CHECK_EVERY_MS = 20
 const STOP_GRACE_MS = 2_000
 
 export class Cluster implements ClusterContext {
@@ -69,6 +67,7 @@ export class Cluster implements ClusterContext {
   readonly gracePeriods = new GracePeriods()
   private readonly runners = new Map<string, Runner>()
   private planned: Mesh | null = null
+  private startup: Startup | null = null
   private stopping = false
   private proxies: Proxies | null = null
   private clientPaths: ClientPaths | null = null
@@ -90,7 +89,14 @@ export class Cluster implements ClusterContext {
     const relayed = CAN_DROP ? (this.settings.relayed ?? []) : []
     const extra = this.system.extraPorts
     const wiring = this.system.serviceLinks?.wiring
-    const shape = { ids: nodes.map(({ id }) => id), groups, direct, extra, relayed, wiring }
+    const shape = {
+      ids: [...nodes.map(({ id }) => id), ...(wiring?.steps ?? [])],
+      groups,
+      direct,
+      extra,
+      relayed,
+      wiring,
+    }
     const ports = await portsBeside(wiring, portsNeeded(shape) + (direct ? 0 : 1))
     const mesh = planMesh(shape, ports)
     this.planned = mesh
@@ -110,7 +116,7 @@ export class Cluster implements ClusterContext {
       if (!wiring) this.clientPaths = new ClientPaths(this.proxies, groups, this.disturbed)
     }
     const voters = votersOf(nodes)
-    for (const node of mesh.nodes) {
+    for (const node of mesh.nodes.filter(({ id }) => !wiring?.steps.includes(id))) {
       this.nodes.push(
         freshNode(
           node.id,
@@ -127,28 +133,18 @@ export class Cluster implements ClusterContext {
     ])
     for (const one of started) if (one.status === 'rejected') throw one.reason
     await this.proxies?.announceStanding()
+    // A spare node has ports and proxies, but no process until a fault or an operator starts it.
+    const isSpare = ({ id }: NodeProcess): boolean => nodes.some((node) => node.id === id && node.spare)
     for (const node of this.nodes) {
       this.runners.set(node.id, this.system.createRunner(node))
-      if (this.isSpare(node.id)) this.clientPortChanged(node, false)
+      if (isSpare(node)) this.clientPortChanged(node, false)
     }
-    this.startDue()
+    const first = this.nodes.filter((node) => !isSpare(node))
+    this.startup = new Startup(this, first, (name, state) => this.listener.step?.(name, state))
+    this.startup.startDue()
     this.prober.start(CONTROL, controlProbes(this.nodes, this.system.clients.healthRequest), (reading) =>
       this.listener.probe?.(controlReading(reading, (id) => this.node(id).pid)),
     )
-  }
-
-  /** Starts the nodes that have never run, and whose dependencies are ready. @returns whether there were any */
-  private startDue(): boolean {
-    const isReady = (id: string): boolean => {
-      const { state } = this.node(id)
-      return this.isSpare(id) || (state === 'running' && (!this.hasRole(id) || this.leader() !== null))
-    }
-    const due = this.nodes.filter(
-      ({ id, lives }) =>
-        lives.list.length === 0 && !this.isSpare(id) && dependenciesOf(id, this.settings.services).every(isReady),
-    )
-    for (const { id } of due) this.startNode(id)
-    return due.length > 0
   }
 
   /** Whether a node can lead or follow. */
@@ -227,11 +223,6 @@ export class Cluster implements ClusterContext {
 
   /** Returns the port on which a client group reaches a node. */
   readonly clientPort = (group: string, id: string): number => clientPort(this.mesh, group, this.node(id))
-
-  /** A spare node that has never been started: it has ports and proxies, but no process. */
-  private isSpare(id: string): boolean {
-    return this.settings.nodes.some((node) => node.id === id && node.spare) && this.node(id).lives.list.length === 0
-  }
 
   /** Sets what an operator has changed for a node that is down. It applies to the next start and every later one. */
   configure(id: string, change: StartChange): void {
@@ -351,44 +342,16 @@ export class Cluster implements ClusterContext {
   ports(): number[] {
     if (!this.planned) return []
     const api = this.toxiproxy ? [this.toxiproxy.port] : []
-    return [
-      ...this.planned.nodes.flatMap(({ id, http, peer, extra }) =>
-        this.system.serviceLinks?.wiring.fixed[id]?.isOutside ? [peer] : [http, peer, ...extra],
-      ),
-      ...this.planned.proxyPorts.values(),
-      ...this.planned.httpsProxies.values(),
-      ...Object.values(this.planned.relayed).map(({ proxy }) => proxy),
-      ...[...this.planned.tapped.values()].flatMap(({ proxy, end, probe }) => [proxy, end, probe]),
-      ...this.relay.ownPorts(),
-      ...api,
-    ]
+    return [...portsOf(this.planned, this.system.serviceLinks?.wiring), ...this.relay.ownPorts(), ...api]
   }
 
   leader(): NodeProcess | null {
     return currentLeader(this.nodes)
   }
 
-  /**
-   * Resolves when every node is healthy, all know the same leader, and each client path responds.
-   * @throws FaultlineError `missing` with the condition that was not met in time, or as soon as a node has exited
-   */
-  async ready(aborted: () => boolean): Promise<void> {
-    const nodes = this.nodes.filter((node) => !this.isSpare(node.id))
-    const { readiness } = this.system
-    let deadlineMs = Date.now() + readiness.withinMs
-    while (!aborted()) {
-      if (this.startDue()) deadlineMs = Date.now() + readiness.withinMs
-      const missing = await missingCondition(nodes, readiness, this.hasRole)
-      if (missing === null) return
-      const [failure] = nodes.flatMap(({ id }) => this.runnerOf(id).startFailure() ?? [])
-      if (failure) throw failure
-      const down = nodes.find(({ state, lives }) => state === 'down' && lives.list.length > 0)
-      if (down || Date.now() > deadlineMs) {
-        const why = down ? say.exitedAtStart(down.id, logTail(this.lab.logFile(down.id))) : say.notReady(missing)
-        throw new FaultlineError('missing', why)
-      }
-      await delay(CHECK_EVERY_MS)
-    }
+  /** Starts the remaining nodes, and resolves when the load can start. @throws FaultlineError `missing` if it can't */
+  ready(isAborted: () => boolean): Promise<void> {
+    return this.startup!.finish(isAborted)
   }
 
   /** Stops every process gracefully, and kills it if that takes too long. Returns the names of those still running. */
@@ -481,6 +444,8 @@ export class Cluster implements ClusterContext {
 /** Receives the reports of a cluster. Times are in ns since the run's origin. */
 export interface ClusterListener {
   event(event: RunEvent): void
+  /** a step that runs once has begun or ended */
+  step?: (name: string, state: StepState) => void
   ack?: (ack: QuorumAck) => void
   sample?: (sample: NodeSample) => void
   /** a control probe has ended, with or without an answer */

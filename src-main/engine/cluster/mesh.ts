@@ -50,6 +50,8 @@ export interface Wiring {
   members: readonly Link[]
   /** from each node of a caller to each node that it calls */
   calls: readonly Link[]
+  /** the steps that run once. They have ports and links as nodes do, but none that the run records */
+  steps: readonly string[]
   /** the nodes that have client paths */
   entries: readonly string[]
   addresses: readonly WantedAddress[]
@@ -62,7 +64,7 @@ export interface Wiring {
 /** An address at which one node reaches a service that it calls. */
 export interface WantedAddress {
   name: string
-  /** the link between the services, such as `web->db`; null = a client path */
+  /** the link between the services, such as `web->db`; null = it isn't recorded: a client path, or the link of a step */
   link: string | null
   /** `routed`: the router passes connections to this address, and gets them back at the node's `peer` port */
   speaks: 'http' | 'tcp' | 'routed'
@@ -101,6 +103,17 @@ export function portsNeeded(shape: MeshShape): number {
   meshWith(shape, () => ++count)
   return count
 }
+
+/** Returns all ports on which nodes, proxies and taps can listen, without those of services that already run. */
+export const portsOf = (mesh: Mesh, wiring: Wiring | undefined): number[] => [
+  ...mesh.nodes.flatMap(({ id, http, peer, extra }) =>
+    wiring?.fixed[id]?.isOutside ? [peer] : [http, peer, ...extra],
+  ),
+  ...mesh.proxyPorts.values(),
+  ...mesh.httpsProxies.values(),
+  ...Object.values(mesh.relayed).map(({ proxy }) => proxy),
+  ...[...mesh.tapped.values()].flatMap(({ proxy, end, probe }) => [proxy, end, probe]),
+]
 
 export function planMesh(shape: MeshShape, ports: number[]): Mesh {
   const pool = [...ports]
@@ -147,7 +160,8 @@ function meshWith({ ids, groups, direct, extra, relayed: relayedPaths, wiring }:
     ...wanted,
     port: direct ? nodes.find(({ id }) => id === wanted.nodes[0])!.http : (wanted.port ?? take()),
   }))
-  for (const { name, link, port } of addresses) if (link === null) proxyPorts.set(name, port)
+  for (const { name, link, from, port } of addresses)
+    if (link === null && groups.includes(from)) proxyPorts.set(name, port)
   const httpsProxies = new Map(wiring?.proxied.map((node) => [node, take()]))
   return { nodes, proxies, proxyPorts, relayed, tapped, addresses, httpsProxies, direct }
 }

@@ -1,8 +1,6 @@
-/** Decides in which order nodes start, and whether they are ready for load. */
+/** Decides whether the nodes are ready for load. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import type { PlanService } from '@shared/plan/plan'
-import { reachedFrom } from '@shared/plan/topology/services'
 import { ask } from '../processes/http'
 import { currentLeader, type NodeProcess } from './node-process'
 import type { Readiness } from './system'
@@ -16,13 +14,6 @@ export const httpReadiness = (path: string): Readiness => ({
   waitsFor: () => null,
   isServing: async ({ client }) => (await ask(client, path, 1_000)).status === 200,
 })
-
-/** Returns the nodes of the services that a node depends on. Services that call each other in a cycle start together. */
-export function dependenciesOf(node: string, services: readonly PlanService[]): string[] {
-  const reachedBy = (start: PlanService): Set<PlanService> => reachedFrom({ services }, [start])
-  const own = services.find(({ nodes }) => nodes.includes(node))
-  return own ? [...reachedBy(own)].flatMap((other) => (reachedBy(other).has(own) ? [] : other.nodes)) : []
-}
 
 /**
  * Returns the first condition that is not met. Null if every node is healthy, all know the leader (if the

@@ -160,7 +160,7 @@ export class Relay {
   private async tapFor(address: TapAddress): Promise<Tap> {
     const holder = holderOf(address.port)
     if (!holder) {
-      if (!(await isFree(address.port))) throw portTaken(address)
+      if (!(await isFree(address.port))) throw portTaken({ ...address, link: address.link ?? address.routes[0]!.proxy })
       return this.own
     }
     const known = this.borrowed.find((ports) => ports.holder.token === holder.token)

@@ -43,6 +43,8 @@ export interface System<R extends Running = Running> {
   /** Ends what `open` has started, after all nodes. Returns the names of the processes that are still running. */
   close(): Promise<Text[]>
 
+  /** absent = all nodes start at once. It is known as soon as `open` has been called */
+  readonly startOrder?: StartOrder | undefined
   /** with the capability `operators` */
   readonly operators?: Operators
   /** with the capability `failpoints` */
@@ -63,6 +65,20 @@ export interface Readiness {
   waitsFor(node: string): Text | null
   /** Whether a client can use the node. */
   isServing(node: NodeProcess): Promise<boolean>
+}
+
+/** What has to happen before a node starts for the first time. A restart waits for nothing. */
+export interface StartOrder {
+  readonly steps: readonly OneTimeStep[]
+  /** Returns the nodes that have to be ready, and the steps that have to have ended, before a node or a step starts. */
+  before(name: string): string[]
+}
+
+/** A command that runs once before the load, such as a migration. */
+export interface OneTimeStep {
+  readonly name: string
+  /** Resolves when it has succeeded. @throws FaultlineError if it fails, or doesn't end in time */
+  run(): Promise<void>
 }
 
 /** How clients use the system. */

@@ -10,6 +10,7 @@ import { asMessage, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
 import { addressText } from '@shared/system/sections/addresses'
 import { addressName } from '@shared/system/texts/scenes'
 import { VERSION } from '@shared/version'
@@ -29,8 +30,8 @@ import { type CleanupItem, clusterStep, labStep, performSteps, type Step, undoSt
 /** The line that `up` prints as JSON when the cluster is ready. Its keys are public. */
 export interface UpLine {
   pid: number
-  /** `pid` is null for a service that the lab didn't start */
-  nodes: { id: string; pid: number | null; http: string; client: string }[]
+  /** `pid` is null for a service that the lab didn't start. A `worker` needn't listen at its addresses */
+  nodes: { id: string; pid: number | null; http: string; client: string; worker?: true }[]
   /** only for services: the address at which each caller reaches a service */
   links?: { link: string; from: string; address: string }[]
   toxiproxy: string | null
@@ -125,6 +126,7 @@ export class UpSession {
         pid: node.pid,
         http: urlOf(node, node.http),
         client: urlOf(node, node.client),
+        ...(serviceOf(cluster.settings, node.id)!.isWorker && { worker: true as const }),
       })),
       ...(wiring && { links }),
       toxiproxy: cluster.toxiproxy?.api.url ?? null,

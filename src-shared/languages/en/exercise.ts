@@ -8,6 +8,8 @@ export const exercise = {
   noCallTo: (nodes: readonly string[]) =>
     `Not exercised: no call to ${listed(nodes)} was seen just before the fault or during it`,
   noRequestTo: (service: string) => `Not exercised: no request was seen to lead to ${service}, and none shows its work`,
+  workUnchecked: (worker: string, links: readonly string[]) =>
+    `Not exercised: no request was seen to notice it. ${worker} sent data on ${listed(links)} during the run, but that doesn’t show whether its jobs got done`,
   onlyBackground: (link: string) =>
     `Not exercised: no call on ${link} was seen to come from a request. Health checks and calls at fixed intervals don’t count`,
   notFelt:

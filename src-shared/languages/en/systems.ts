@@ -15,6 +15,7 @@ export const systems = {
       stop: 'stop',
       secrets: 'secrets',
       running: 'already runs',
+      once: 'runs once',
       request: 'request',
       link: 'link',
     },

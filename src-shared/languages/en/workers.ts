@@ -1,5 +1,6 @@
 /** Workers, which listen on no port, and steps, which run once. */
 import { listed } from './grammar'
+import { duration } from './numbers'
 
 export const workers = {
   description: {
@@ -29,4 +30,35 @@ export const workers = {
     cycle: (name: string, chain: readonly string[]) =>
       `${name} would never start: it waits for ${chain.join(', which waits for ')}. A service also waits for all that it calls`,
   },
+
+  ready: {
+    noLine: (pattern: string) => `no line of its output matches ${pattern}`,
+    justStarted: (ms: number) => `it has not run for ${duration(ms)} yet`,
+    ifWorker: 'for a worker, which listens on no port, write port: none',
+  },
+
+  step: {
+    runsOnceIn: (folder: string) => `runs once at each start of the system, in ${folder}`,
+    failed: (name: string, how: string, output: string) =>
+      `The step ${name} failed (${how}). Its output ends: ${output}`,
+    notEnded: (name: string, ms: number, output: string) =>
+      `The step ${name} did not end within ${duration(ms)}. Its output ends: ${output}`,
+    allowMore: (name: string) =>
+      `Allow more time with readyWithin. If ${name} is meant to keep running, remove once: true.`,
+  },
+
+  trial: {
+    ended: (ms: number) => `exit code 0 after ${duration(ms)}`,
+    readyAsItRuns:
+      'This worker counts as ready because it keeps running. To wait until it takes jobs, write ready: { logs: PATTERN }.',
+    noLine: (node: string, output: string) =>
+      `Correct ready.logs, or allow more time with readyWithin. Check the log level, and that ${node} doesn't buffer its output (for Python, set PYTHONUNBUFFERED=1). Its output ends: ${output}`,
+    workUnchecked: (worker: string) =>
+      `This doesn't show whether ${worker} gets its jobs done. A fault on it counts only if a request notices it.`,
+    linkWorker: (name: string) =>
+      `If ${name} is a worker, pass it the address of its queue, such as \${queue.url}. Otherwise pass \${${name}} to the service that uses it, or remove it.`,
+  },
+
+  firstPlan: (workers: readonly string[]) =>
+    `This plan has no fault on ${listed(workers, 'or')}. Add one if a request waits for a worker's jobs, or checks that they got done.`,
 }

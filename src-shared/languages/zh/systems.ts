@@ -16,6 +16,7 @@ export const systems: typeof en.systems = {
       stop: '停止',
       secrets: '密钥',
       running: '已在运行',
+      once: '一次性步骤',
       request: '请求',
       link: '链路',
     },

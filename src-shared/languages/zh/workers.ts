@@ -1,5 +1,6 @@
 /** Workers, which listen on no port, and steps, which run once. */
 import type * as en from '../en/workers'
+import { duration } from './numbers'
 
 export const workers: typeof en.workers = {
   description: {
@@ -24,4 +25,30 @@ export const workers: typeof en.workers = {
       `${value} 不是其他服务或步骤${others.length === 0 ? '' : `，现有 ${others.join('、')}`}`,
     cycle: (name, chain) => `${name} 永远无法启动：它等待 ${chain.join('，后者又等待 ')}。服务还会等待它调用的所有服务`,
   },
+
+  ready: {
+    noLine: (pattern) => `它的输出中没有一行匹配 ${pattern}`,
+    justStarted: (ms) => `它运行还不到 ${duration(ms)}`,
+    ifWorker: '如果它是不监听端口的 worker，请写 port: none',
+  },
+
+  step: {
+    runsOnceIn: (folder) => `系统每次启动时在 ${folder} 中运行一次`,
+    failed: (name, how, output) => `步骤 ${name} 失败（${how}）。输出的结尾：${output}`,
+    notEnded: (name, ms, output) => `步骤 ${name} 没有在 ${duration(ms)} 内结束。输出的结尾：${output}`,
+    allowMore: (name) => `请用 readyWithin 延长等待时间。如果 ${name} 本来就应该持续运行，请删除 once: true。`,
+  },
+
+  trial: {
+    ended: (ms) => `${duration(ms)} 后结束，退出码为 0`,
+    readyAsItRuns: '这个 worker 持续运行，因此视为就绪。要等到它开始接收任务，请写 ready: { logs: PATTERN }。',
+    noLine: (node, output) =>
+      `请改正 ready.logs，或用 readyWithin 延长等待时间。请检查日志级别，并确认 ${node} 没有缓冲输出（Python 可设置 PYTHONUNBUFFERED=1）。输出的结尾：${output}`,
+    workUnchecked: (worker) => `这不能说明 ${worker} 是否完成了任务。只有请求受到影响，它上面的故障才算被触发。`,
+    linkWorker: (name) =>
+      `如果 ${name} 是 worker，请把队列的地址传给它，例如 \${queue.url}。否则请把 \${${name}} 传给用到它的服务，或者删除它。`,
+  },
+
+  firstPlan: (names) =>
+    `这个计划没有对 ${names.join('、')} 注入故障。如果有请求会等待 worker 的任务，或检查任务是否完成，可以自行添加。`,
 }

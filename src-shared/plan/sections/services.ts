@@ -30,6 +30,7 @@ const outline = z.object({
         calls: z.array(name),
         control: z.enum(['signals', 'commands', 'none']),
         isLed: z.boolean(),
+        isWorker: z.literal(true).optional(),
       }),
     )
     .max(100),
@@ -59,6 +60,7 @@ export function outlineOfSystem(description: Description): Outline {
       calls: service.calls.map(({ to }) => to),
       control: service.at === null ? 'signals' : service.commands ? 'commands' : 'none',
       isLed: service.description.status !== null,
+      ...(service.kind === 'worker' && { isWorker: true as const }),
     })),
     requests: namedRequestsOf(description).map((request) => ({
       name: request.name,

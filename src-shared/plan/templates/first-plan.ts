@@ -8,7 +8,7 @@ import { outlineOf } from '../parse'
 import type { PlanService } from '../plan'
 import { upToText } from '../sections/open-rate'
 import { votersOf } from '../targets/outage'
-import { entryServices } from '../topology/services'
+import { entryServices, reachedFrom } from '../topology/services'
 
 const say = texts.services.firstPlan
 
@@ -37,14 +37,16 @@ export function firstPlan(
   const system = `cluster: { system: ${asYaml(reference)} }`
   const plan = outlineOf(`faultline: 1\n${system}`, () => ({ description }))!.plan!
   const { services, nodes } = plan.cluster
-  const [entry] = entryServices(services, plan.workload.requests)
   const inUse = services.map((one) => ({
     ...one,
     calls: one.calls.filter((to) => !unused.includes(`${one.name}->${to}`)),
   }))
-  const faults = inUse.some(({ calls }) => calls.length > 0)
-    ? faultsOfDependencies(inUse)
-    : faultsOfEntry(services.find(({ name }) => name === entry) ?? services[0]!)
+  // A fault that only a worker meets is not exercised, unless a request waits for its jobs or checks them.
+  const workers = services.filter(({ isWorker }) => isWorker)
+  const entries = services.filter((service) => entryServices([service], plan.workload.requests).length > 0)
+  const reached = Array.from(reachedFrom(plan.cluster, entries), ({ name }) => name)
+  const called = inUse.filter(({ name }) => inUse.some((one) => reached.includes(one.name) && one.calls.includes(name)))
+  const faults = called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entries[0] ?? services[0]!)
   const named = namedRequestsOf(description).filter(isMixed)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
@@ -71,6 +73,7 @@ export function firstPlan(
     ...faults.map(
       ({ id, fault }, index) => `  - { id: ${id}, at: ${index * (FAULT_S + PAUSE_S)}s, for: ${FAULT_S}s, ${fault} }`,
     ),
+    ...(workers.length > 0 ? [`# ${texts.workers.firstPlan(workers.map(({ name }) => name))}`] : []),
     `expect: # ${say.expect}`,
     ...faults.flatMap(expectations),
     '',
@@ -81,8 +84,7 @@ export function firstPlan(
  * Each dependency is slow once, and gone once. To keep the plan short, only one of them also hangs and answers with
  * errors: the last one that speaks HTTP, if any does.
  */
-function faultsOfDependencies(services: readonly PlanService[]): FirstFault[] {
-  const called = services.filter(({ name }) => services.some(({ calls }) => calls.includes(name)))
+function faultsOfDependencies(called: readonly PlanService[], services: readonly PlanService[]): FirstFault[] {
   const closer = called.findLast(({ speaks }) => speaks === 'http') ?? called.at(-1)!
   return called.flatMap(({ name, control, isLed, speaks }) => {
     const callers = services.filter(({ calls }) => calls.includes(name))

@@ -45,8 +45,10 @@ function placeholdersAt(text: string, from: number): Completions | null {
   const document = readYaml(text)
   const [section, own] = ((document && pathAt(document, from)) ?? '').split('.')
   if (!document || section !== 'services') return null
+  const hasAddress = (name: string): boolean =>
+    document.getIn(['services', name, 'port']) !== 'none' && document.getIn(['services', name, 'once']) !== true
   const links = keysOf(document, 'services')
-    .filter((name) => name !== own)
+    .filter((name) => name !== own && hasAddress(name))
     .flatMap((name): [string, Text][] => [
       [name, placeholders.address(name)],
       [`${name}.host`, placeholders.host(name)],

@@ -11,7 +11,6 @@ import { noDescriptions } from '@shared/system/in-plan'
 import { SHIPPED_SYSTEMS } from '@shared/system/shipped'
 import { scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
-import { dependenciesOf } from '../../../src-main/engine/cluster/readiness'
 import { parseSystem, portable, systemsFrom } from '../../../src-main/engine/plans'
 import { disclosureOf } from '../../../src-main/engine/systems/described/loading/disclosure'
 import { commandsOf } from '../../../src-main/engine/systems/described/nodes/commands'
@@ -212,8 +211,7 @@ describe('a plan', () => {
 
   it('starts a service after all that it depends on, and a cycle together', () => {
     const cycle = '  web: { run: "a ${b}" }\n  b: { run: "b ${c}" }\n  c: { run: "c ${b} ${d}" }\n  d: { run: d }'
-    const { services } = planOn(cycle, planText('fault: crash, target: d')).plan!.cluster
-    expect(['web', 'b', 'c', 'd'].map((node) => dependenciesOf(node, services).join())).toEqual(['b,c,d', 'd', 'd', ''])
+    expect(described(cycle).services.map(({ after }) => after.join())).toEqual(['b,c,d', 'd', 'd', ''])
   })
 
   it.each([SHOP, ON_SENTINEL, '  web: { run: a }', '  web: { at: "localhost:1" }'])(

@@ -6,6 +6,7 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
 import { serviceOf } from '@shared/plan/topology/services'
+import { servicesOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { processesOf } from '@shared/system/sections/processes'
 import type { Place, Scene } from '@shared/system/texts/placeholders'
@@ -22,6 +23,7 @@ import type {
   PeerLinks,
   Readiness,
   ServiceLinks,
+  StartOrder,
   System,
   SystemFactory,
 } from '../../cluster/system'
@@ -37,6 +39,7 @@ import { CommandRunner } from './nodes/command-runner'
 import { givenPorts } from './nodes/commands'
 import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
+import { startOrderOf } from './nodes/one-time-steps'
 import { Roles, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
 import { noteOf, unansweredCalls } from './third-parties/findings'
@@ -66,6 +69,7 @@ export class Described implements System<WatchedNode> {
   readonly httpsProxy: HttpsProxy
   /** one for each group of nodes; known once the system is open */
   scenes: Scene[] = []
+  startOrder: StartOrder | undefined
   private opened: Clients | null = null
   private readonly router: LinkProcess
   private readonly roles: Roles
@@ -84,8 +88,9 @@ export class Described implements System<WatchedNode> {
       hasSeveralProcesses: groups.some((group) => nodes.some(({ id }) => processesOf(group, id).length > 1)),
       status: (node) => this.status(node),
     }
+    const lasting = servicesOf(description).filter(({ kind }) => kind !== 'step')
     this.readiness = {
-      withinMs: Math.max(...groups.map(({ readyWithinMs }) => readyWithinMs)),
+      withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
       waitsFor: (node) => this.roles.unmet.get(node) ?? null,
       isServing: ({ id }) => this.clients.isServing(id, this.roles.leads(id)),
     }
@@ -122,9 +127,10 @@ export class Described implements System<WatchedNode> {
    * and the nodes dial each other directly.
    */
   async open(): Promise<void> {
-    const { mesh, settings } = this.cluster
+    const { lab, mesh, settings } = this.cluster
     const layout = this.layout()
     this.scenes = scenesOf(this.configured, settings.services, layout)
+    this.startOrder = startOrderOf(this.scenes, lab, this.nodeProcesses)
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes))
     await this.httpsProxy.start(this.scenes)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
@@ -195,7 +201,7 @@ export class Described implements System<WatchedNode> {
 
   /** Whether a node belongs to a cluster. */
   private isMember(node: string): boolean {
-    return serviceOf(this.cluster.settings, node)!.hasPeers
+    return serviceOf(this.cluster.settings, node)?.hasPeers ?? false
   }
 
   private async checkLinks(use: LinkUse): Promise<void> {

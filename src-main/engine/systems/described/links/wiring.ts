@@ -1,7 +1,14 @@
 /** Derives from a description of services what the lab has to connect. */
+import { linksBetween } from '@shared/plan/faults/shapes'
 import type { PlanService } from '@shared/plan/plan'
 import { callLinks, memberLinks } from '@shared/plan/topology/services'
-import { type Description, namedRequestsOf, type ServiceCall, servicesOf } from '@shared/system/description'
+import {
+  type Description,
+  namedRequestsOf,
+  type Service,
+  type ServiceCall,
+  servicesOf,
+} from '@shared/system/description'
 import { getsHttpsProxy } from '@shared/system/sections/origins'
 import { portFor } from '@shared/system/texts/callers'
 import { addressName } from '@shared/system/texts/scenes'
@@ -14,9 +21,14 @@ export function wiringOf(description: Description, services: readonly PlanServic
   const planned = (name: string): PlanService => services.find((service) => service.name === name)!
   const asked = new Set(namedRequestsOf(description).map(({ to }) => to))
 
-  function addressesOf(caller: string, from: string, { to, port, each }: ServiceCall): WantedAddress[] {
+  function addressesOf(
+    { name: caller, kind }: Service,
+    from: string,
+    { to, port, each }: ServiceCall,
+  ): WantedAddress[] {
     const { nodes, isLed, speaks } = planned(to)
-    const common = { link: `${caller}->${to}`, speaks, from, followsLeader: false, port: null }
+    const link = kind === 'step' ? null : `${caller}->${to}`
+    const common = { link, speaks, from, followsLeader: false, port: null }
     const called = description.services.find(({ name }) => name === to)!.description
     const own = portFor(from, called)
     const leadingTo = (portName: string): string => (portName === called.client.port ? (own ?? portName) : portName)
@@ -36,10 +48,18 @@ export function wiringOf(description: Description, services: readonly PlanServic
 
   return {
     members: memberLinks({ services }),
-    calls: callLinks({ services }),
+    calls: [
+      ...callLinks({ services }),
+      ...description.steps.flatMap(({ name, calls }) =>
+        calls.flatMap(({ to }) => linksBetween([name], planned(to).nodes)),
+      ),
+    ],
+    steps: description.steps.map(({ name }) => name),
     entries: services.flatMap(({ name, nodes }) => (asked.has(name) ? nodes : [])),
-    addresses: description.services.flatMap(({ name, calls }) =>
-      planned(name).nodes.flatMap((from) => calls.flatMap((call) => addressesOf(name, from, call))),
+    addresses: servicesOf(description).flatMap((caller) =>
+      (caller.kind === 'step' ? [caller.name] : planned(caller.name).nodes).flatMap((from) =>
+        caller.calls.flatMap((call) => addressesOf(caller, from, call)),
+      ),
     ),
     proxied: servicesOf(description)
       .filter((caller) => getsHttpsProxy(caller, description.services))

@@ -65,10 +65,11 @@ const distinct = (items: readonly DisclosedItem[]): DisclosedItem[] => [
 
 /** For a part that ships with Faultline, its name, its settings and its programs are enough. */
 function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
-  const { name: service, part, at, cwd, commands, calls, canned } = scene.service!
+  const { name: service, kind, part, at, cwd, commands, calls, canned } = scene.service!
   const { disclosure: say } = message.services
+  const runsIn = kind === 'step' ? message.workers.step.runsOnceIn : say.runsIn
   const origin = (): Message =>
-    part?.own ? message.ownParts.from(visible(part.own.file)) : say.runsIn(visible(resolve(scene.home, cwd)))
+    part?.own ? message.ownParts.from(visible(part.own.file)) : runsIn(visible(resolve(scene.home, cwd)))
   const run = {
     ...scene.description.run,
     ...(commands && { stop: forAll(commands.stop), start: forAll(commands.start) }),

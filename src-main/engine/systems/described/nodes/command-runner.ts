@@ -2,6 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Scene } from '@shared/system/texts/placeholders'
+import { NewLines } from '../../../../janitor/new-lines'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { Runner } from '../../../cluster/runner'
 import type { ClusterContext } from '../../../cluster/system'
@@ -52,6 +53,7 @@ export class CommandRunner implements Runner<RunningNode> {
       {
         place: scene.places.find((place) => place.id === id)!,
         processes: this.processes,
+        output: new NewLines(lab.logFile(id)),
         nowNs: () => clock.nowNs(),
         beforeKill: (ports) => this.router.order<RouterOrder>({ type: 'exited', node: id, ports }),
         preparation: preparationOf(lab, scene, id, this.processes, isFirst ? this.seed : []),

@@ -1,14 +1,41 @@
 /** Decides whether a node of a described system has finished starting. */
+import { stripVTControlCharacters } from 'node:util'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { isApplication } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
 import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import { CUT_ABOVE_BYTES } from '../../../../janitor/log-limit'
+import type { NewLines } from '../../../../janitor/new-lines'
 import { isAccepting, isAcceptingAt } from '../../../processes/ports'
 import { answerText, ask, askedText } from './ask'
 import { givenPorts, ownPorts } from './commands'
 
+const say = message.workers.ready
+
 const ANSWER_WITHIN_MS = 1_000
+/** A worker with a wrong argument or a missing variable exits at once. supervisord waits as long (`startsecs`). */
+const RUNS_FOR_MS = 1_000
+
+/**
+ * Follows one start of a node, which has just begun.
+ *
+ * @returns a function that says what the node has not done yet; null = it is ready
+ */
+export function readinessOf(scene: Scene, id: string, output?: NewLines): () => Promise<Message | null> {
+  const { kind, readyLine = null } = scene.service ?? {}
+  const startedMs = performance.now()
+  const pattern = readyLine === null ? null : patternFor(readyLine, scene, id)
+  let isPrinted = false
+  return async () => {
+    if (pattern) {
+      isPrinted ||= output!.read(CUT_ABOVE_BYTES).some((line) => pattern.test(stripVTControlCharacters(line).trimEnd()))
+      if (!isPrinted) return say.noLine(readyLine!)
+    }
+    if (kind !== 'worker') return unmetCheck(scene, id)
+    return pattern || performance.now() - startedMs >= RUNS_FOR_MS ? null : say.justStarted(RUNS_FOR_MS)
+  }
+}
 
 /**
  * Returns the first check of `ready` that a node doesn't pass; null if it is ready. A node without checks is ready
@@ -24,7 +51,9 @@ export async function unmetCheck(scene: Scene, id: string): Promise<Message | nu
       : givenPorts(scene, id)
     const ports = ownPorts(place).filter((port) => given.includes(port))
     const accepting = await Promise.all(ports.map(isAccepting))
-    return ports.length === 0 || accepting.includes(true) ? null : message.systems.node.notListening(ports.join(', '))
+    if (ports.length === 0 || accepting.includes(true)) return null
+    const notListening = message.systems.node.notListening(ports.join(', '))
+    return isApplication(scene.service) ? message.grammar.noted(notListening, say.ifWorker) : notListening
   }
   const unmet = await Promise.all(
     checks.map(async ({ ask: asked, ok }) => {

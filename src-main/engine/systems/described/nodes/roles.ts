@@ -3,13 +3,14 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Message } from '@shared/languages/text'
 import type { LinkSample, NodeSample, Role } from '@shared/run/records/event'
 import { patternFor, type Scene } from '@shared/system/texts/placeholders'
+import type { NewLines } from '../../../../janitor/new-lines'
 import type { NodeReport } from '../../../../node/protocol'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { ClusterContext } from '../../../cluster/system'
 import type { Running } from '../../../processes/processes'
 import { ask } from './ask'
 import { CountedTerms } from './counted-terms'
-import { unmetCheck } from './ready'
+import { readinessOf } from './ready'
 
 const STATUS_EVERY_MS = 50
 const ANSWER_WITHIN_MS = 1_000
@@ -22,6 +23,8 @@ interface Status {
 /** A node from one start to its exit. It emits `change` when a fault has stopped or started one of its processes. */
 export interface WatchedNode extends Running {
   readonly isEnding: boolean
+  /** what it prints since this start; absent = the lab doesn't see that */
+  readonly output?: NewLines
   /** gives it its accounts and its first data; absent = the lab doesn't start it */
   prepare?(onStep: (doing: Message) => void): Promise<void>
 }
@@ -96,7 +99,8 @@ export class Roles {
 
   /** Resolves when a node passes all checks of `ready` and is prepared, or has ended. */
   private async untilChecked(id: string, child: WatchedNode): Promise<void> {
-    for (let unmet; !child.isEnding && (unmet = await unmetCheck(this.nodes.sceneOf(id), id)) !== null;) {
+    const unmetCondition = readinessOf(this.nodes.sceneOf(id), id, child.output)
+    for (let unmet; !child.isEnding && (unmet = await unmetCondition()) !== null;) {
       this.unmet.set(id, unmet)
       await delay(STATUS_EVERY_MS)
     }

@@ -10,6 +10,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Kill } from '@shared/run/figures/interventions'
 import type { Place } from '@shared/system/texts/placeholders'
+import type { NewLines } from '../../../../janitor/new-lines'
 import { platform } from '../../../../platform'
 import { type GracePeriod, SUSPENDED } from '../../../cluster/grace'
 import { Lives, type ProcessState } from '../../../cluster/node-process'
@@ -27,6 +28,8 @@ const KILLED_WITHIN_MS = 2_000
 export interface NodeSetting {
   place: Place
   processes: NodeProcesses
+  /** its log, without what earlier starts have printed */
+  output: NewLines
   nowNs(): number
   /** follows when the node has passed `ready` */
   preparation: readonly PreparationStep[]
@@ -65,6 +68,10 @@ export class RunningNode extends EventEmitter implements Running {
   /** the processes that the engine has started, and that are still there */
   get children(): ChildProcess[] {
     return [...this.parts.values()].flatMap(({ child }) => (child && !hasExited(child) ? [child] : []))
+  }
+
+  get output(): NewLines {
+    return this.setting.output
   }
 
   get pid(): number | undefined {

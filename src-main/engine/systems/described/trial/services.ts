@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
-import { asMessage, message } from '@shared/languages/message'
+import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
@@ -21,6 +21,7 @@ import { type Configured, sceneOf } from '@shared/system/texts/scenes'
 import type { Secrets } from '@shared/system/texts/secrets'
 import { Cluster } from '../../../cluster/cluster'
 import { LinkUse } from '../../../cluster/link-use'
+import type { StepState } from '../../../cluster/startup'
 import { monitoringOf } from '../../../cluster/system'
 import type { Lab } from '../../../lab'
 import { RunClock } from '../../../processes/clock'
@@ -46,9 +47,12 @@ import {
 } from './steps'
 
 const say = message.services.trial
+const ofWorkers = message.workers.trial
 
 /** Links report several times a second, and a service may call another one after it has answered. */
 const USED_WITHIN_MS = 1_500
+/** A worker may still be loading, or may ask for jobs only every few seconds. */
+const USED_BY_WORKER_WITHIN_MS = 5_000
 const REPORTED_WITHIN_MS = 300
 /** A service that listens elsewhere for so long will hardly open the right port. */
 const WRONG_PORT_FOR_MS = 10_000
@@ -59,8 +63,8 @@ const GROUP = 'client'
 export async function tryServices(options: TrialOptions, secrets: Secrets): Promise<boolean> {
   const plan = planFor(options)
   findPrograms(options, plan.cluster.services)
-  const nodes = plan.cluster.nodes.map(({ id }) => id)
-  return inLab(options, nodes, (lab) => new ServicesTrial(options, plan, secrets, lab).run())
+  const logs = [...plan.cluster.nodes.map(({ id }) => id), ...options.description.steps.map(({ name }) => name)]
+  return inLab(options, logs, (lab) => new ServicesTrial(options, plan, secrets, lab).run())
 }
 
 /** Returns a plan without faults, which gives the nodes for these settings. */
@@ -103,6 +107,7 @@ class ServicesTrial {
       { system, nodes, services, raft, baseToxics: [], groups: [GROUP], direct: false, ...observed },
       {
         event: (event) => this.show(event),
+        step: (name, state) => this.showStep(name, state),
         linkRecords: (calls, traffic) => [this.use, this.useSinceStart].forEach((use) => use.add(calls, traffic)),
         broken: (what) => this.report({ step: 'start', remedy: asMessage(what) }),
       },
@@ -153,8 +158,11 @@ class ServicesTrial {
     if (event.kind === 'node-ready') {
       const scene = sceneOf(this.system.scenes, event.node)
       const [check] = scene.service!.part ? [] : scene.description.ready
+      const { kind, readyLine } = scene.service!
       const request = check ? askedText(check.ask, scene, event.node, {}) : null
-      this.report({ step: 'ready', node: event.node, request, ok: true })
+      const pattern = readyLine === null ? null : `ready.logs ${readyLine}`
+      const remedy = kind === 'worker' && pattern === null ? ofWorkers.readyAsItRuns : null
+      this.report({ step: 'ready', node: event.node, request, pattern, remedy, ok: true })
     }
     if (event.kind === 'node-exited' && !event.expected) {
       const { node, code, signal } = event
@@ -163,6 +171,15 @@ class ServicesTrial {
       const remedy = failure ? asMessage(failure.text) : say.exited(node, how, this.outputOf(node))
       this.report({ step: 'start', node, remedy })
     }
+  }
+
+  private showStep(node: string, state: StepState): void {
+    if (state.is === 'running') return this.showStart(node)
+    if (state.is === 'done') return this.report({ step: 'once', node, answer: ofWorkers.ended(state.tookMs), ok: true })
+    // The end of a trial that has failed or was stopped also ends its step.
+    if (this.hasFailed || this.isAborted() || !(state.error instanceof FaultlineError)) return
+    const { text, remedy } = state.error
+    this.report({ step: 'once', node, remedy: remedy ? message.grammar.sentences([text, remedy]) : asMessage(text) })
   }
 
   private showStart(node: string): void {
@@ -195,7 +212,8 @@ class ServicesTrial {
       return this.report({ step: 'ready', answer: text, remedy: remedy === null ? null : asMessage(remedy) })
     for (const { id: node } of waiting) {
       const answer = this.system.readiness.waitsFor(node)
-      this.report({ step: 'ready', node, answer, remedy: say.notReady(node, this.outputOf(node)) })
+      const advice = isAbout(answer ?? '', 'workers.ready.noLine') ? ofWorkers.noLine : say.notReady
+      this.report({ step: 'ready', node, answer, remedy: advice(node, this.outputOf(node)) })
     }
   }
 
@@ -204,7 +222,7 @@ class ServicesTrial {
     const sinceMs = new Map<string, number>()
     while (await delay(5 * ASK_EVERY_MS, true, { signal }).catch(() => false))
       for (const { id: node, http } of this.cluster.nodes.filter(({ state }) => state === 'starting')) {
-        if (sceneOf(this.system.scenes, node).service!.part) continue
+        if (sceneOf(this.system.scenes, node).service!.kind !== 'server') continue
         const ports = (await this.system.nodeProcesses.listenersOf(node)).map(({ port }) => port)
         if (ports.length === 0 || (await isAccepting(http))) continue
         if (!sinceMs.has(node)) sinceMs.set(node, performance.now())
@@ -248,21 +266,24 @@ class ServicesTrial {
     const links = services.flatMap((service) =>
       service.calls.map((call) => ({ service, call, link: `${service.name}->${call.to}` })),
     )
-    const untilMs = performance.now() + USED_WITHIN_MS
-    while (!links.every(({ link }) => this.isUsedByRequests(link)) && performance.now() < untilMs)
-      await delay(ASK_EVERY_MS)
+    const sinceMs = performance.now()
+    const isAwaited = ({ service, link }: { service: Service; link: string }): boolean =>
+      !this.isUsedByRequests(link) &&
+      performance.now() - sinceMs < (service.kind === 'worker' ? USED_BY_WORKER_WITHIN_MS : USED_WITHIN_MS)
+    while (links.some(isAwaited) && !this.isAborted()) await delay(ASK_EVERY_MS)
     await this.cluster.relay.finish()
     for (const { service, call, link } of links.filter((one) => !this.bypasses.has(one.link))) {
       const { calls, connections, bytes } = this.use.of(link)
       const step = { step: 'link', request: link } as const
       const called = named(call.to)
       const remedy = howToLink(service, called, call)
+      const note = service.kind === 'worker' ? ofWorkers.workUnchecked(service.name) : null
       if (this.isUsedByRequests(link))
         this.report({
           ...step,
           answer: say.used(calls, connections, bytes),
           ok: true,
-          remedy: certificateHint(service, called, call),
+          remedy: certificateHint(service, called, call) ?? note,
         })
       else
         this.report({
@@ -276,15 +297,16 @@ class ServicesTrial {
     for (const { link, isDescribed, what, remedy } of this.bypasses.values())
       this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
     const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
-    for (const { name, nodes } of this.plan.cluster.services) {
+    for (const { name, nodes, isWorker } of this.plan.cluster.services) {
       const origin = originOf(named(name))
+      const advice = isWorker ? ofWorkers.linkWorker : say.linkOrRemove
       if (!linked.includes(name) && !this.sent.some(({ to }) => to === name))
         this.report({
           step: 'link',
           node: nodes[0]!,
           answer: say.unreached(name),
           warning: true,
-          remedy: origin ? message.thirdParties.run.listUnderCalls(name, originText(origin)) : say.linkOrRemove(name),
+          remedy: origin ? message.thirdParties.run.listUnderCalls(name, originText(origin)) : advice(name),
         })
     }
   }
