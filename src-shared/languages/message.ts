@@ -16,5 +16,7 @@ type Id<T> = {
 /** Whether a text is the message with this id. Code asks this, and never reads the words. */
 export const isAbout = (
   text: Text,
-  id: Id<Pick<typeof english, 'planSyntax' | 'processes' | 'recovering' | 'systems' | 'services' | 'warming' | 'workers'>>,
+  id: Id<
+    Pick<typeof english, 'planSyntax' | 'processes' | 'recovering' | 'systems' | 'services' | 'warming' | 'workers'>
+  >,
 ): boolean => isMessage(text) && text.$message === id

@@ -69,6 +69,29 @@ it.each<[string, Shop, RegExp]>([
   expect(verdict).toBe('INCONCLUSIVE')
 })
 
+describe('a fault on a worker without a port', () => {
+  const services = SERVICES.map((one) => (one.name === 'worker' ? { ...one, isWorker: true as const } : one))
+  const faultIn = (shop: Shop) => judged({ services, moreCalls: ownWork, ...shop }).report.faults[0]!
+
+  it.each([crash('worker'), { fault: { link: 'worker->payments' } }])(
+    'is not exercised by its own calls (%#)',
+    (shop) => {
+      expect(`${faultIn(shop).not_shown}`).toMatch(/worker sent data on worker->payments .* whether its jobs got done/)
+    },
+  )
+
+  it('is not said to have met traffic if the worker sent nothing', () => {
+    expect(`${faultIn({ ...crash('worker'), moreCalls: [] }).not_shown}`).toMatch(
+      /no request was seen to lead to worker/,
+    )
+  })
+
+  it('is exercised if requests that wait for its jobs are slower', () => {
+    const fault = { link: 'worker->payments', values: { latency: 50 } }
+    expect(faultIn({ fault, course: ofOrders(() => ({ tookMs: 54 })) })).not.toHaveProperty('not_shown')
+  })
+})
+
 describe('an expectation about a fault that was not exercised', () => {
   it('keeps its value, but is not met', () => {
     const model = judged(crash('db'))

@@ -1,7 +1,17 @@
 /** Descriptions with workers, which listen on no port, and with steps, which run once. */
+import { appendFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { parsePlan } from '@shared/plan/parse'
+import { firstPlan } from '@shared/plan/templates/first-plan'
 import { type Description, namedRequestsOf, servicesOf } from '@shared/system/description'
+import { scenesOf } from '@shared/system/texts/scenes'
+import { batteryOf } from '../../../src-main/analysis/checkup/battery'
 import { parseSystem } from '../../../src-main/engine/plans'
+import { disclosureOf } from '../../../src-main/engine/systems/described/loading/disclosure'
+import { readinessOf } from '../../../src-main/engine/systems/described/nodes/ready'
+import { NewLines } from '../../../src-main/janitor/new-lines'
+import { newFolder } from '../../folder'
 
 const textOf = (services: string, home = '{ to: web, http: GET / }'): string =>
   `system: 1\nname: Shop\nrequests: { home: ${home} }\nservices:${services}\n`
@@ -71,6 +81,17 @@ describe('ready by a line of the output', () => {
     expect([web!.readyLine, web!.description.ready.length]).toEqual(['up$', requests])
   })
 
+  it('counts only what was printed since the start, without colours', async () => {
+    const description = described(`${WEB}\n  jobs: { run: a, ready: { logs: "^\${id} is up$" } }`)
+    const log = join(newFolder(), 'jobs.log')
+    appendFileSync(log, 'jobs is up\n')
+    const unmet = readinessOf(scenesOf({ description, home: '/', settings: {} }).at(-1)!, 'jobs', new NewLines(log))
+    appendFileSync(log, 'loading\n\x1b[32mjobs is')
+    expect(String(await unmet())).toBe('no line of its output matches ^${id} is up$')
+    appendFileSync(log, ' up\x1b[0m\r\nmore\n')
+    expect([await unmet(), await unmet()]).toEqual([null, null])
+  })
+
   it.each([
     ['run: a, ready: { logs: "(" }', /^services.web.ready.logs: /],
     ['run: a, ready: [{ logs: a }, { logs: b }]', /only one line/],
@@ -138,5 +159,41 @@ describe('a step', () => {
   ])('is refused with a reason in %s', (services, problem) => {
     const seed = '\n  seed: { run: "a ${web}", once: true }'
     expect(problemsOf(`${seed}\n  ${services}`)).toEqual([expect.stringMatching(problem)])
+  })
+})
+
+describe('a system with a worker and a step', () => {
+  const description = described(`${WEB}
+  jobs: { run: "work \${queue} \${mail}", port: none }
+  mail: { run: mail }
+  migrate: { run: "migrate \${queue}", once: true }`)
+  const planned = (timeline: string) =>
+    parsePlan(`faultline: 1\ntitle: t\ncluster: { system: ./a.yaml }\ntimeline: [${timeline}]`, () => ({ description }))
+
+  it('gets a first plan without the faults that only the worker would meet', () => {
+    const text = firstPlan(description, './a.yaml', 't')
+    const { timeline } = parsePlan(text, () => ({ description })).plan!
+    expect(timeline.map(({ target }) => target.text)).toEqual(['*->queue', 'queue', '*->queue'])
+    expect(text).toContain('# This plan has no fault on jobs.')
+  })
+
+  it('gets a check-up that kills the worker, and knows no step', () => {
+    const battery = batteryOf(planned('').plan!)
+    expect(battery.map(({ id }) => id)).toContain('jobs-dies')
+    expect(JSON.stringify(battery)).not.toContain('migrate')
+  })
+
+  it.each([
+    ['fault: crash, target: migrate', /"migrate"/],
+    ['fault: latency, latency: 1s, target: migrate->queue', /"migrate"/],
+    ['fault: latency, latency: 1s, target: jobs, path: client', /no request goes to jobs/],
+  ])('refuses %s', (fault, why) => {
+    expect(String(planned(`{ at: 0s, for: 1s, ${fault} }`).problems[0]?.message)).toMatch(why)
+  })
+
+  it('shows the step in the trust question', () => {
+    const [commands] = disclosureOf({ description, home: '/shop', settings: {} })
+    const { text, note } = commands!.items.find(({ name }) => name === 'migrate')!
+    expect([text, String(note)]).toEqual(['migrate ${queue}', 'runs once at each start of the system, in /shop'])
   })
 })
