@@ -188,7 +188,8 @@ describe('a system with a worker and a step', () => {
     ['fault: latency, latency: 1s, target: migrate->queue', /"migrate"/],
     ['fault: latency, latency: 1s, target: jobs, path: client', /no request goes to jobs/],
   ])('refuses %s', (fault, why) => {
-    expect(String(planned(`{ at: 0s, for: 1s, ${fault} }`).problems[0]?.message)).toMatch(why)
+    const { problems } = planned(`{ id: f, at: 0s, for: 1s, ${fault} }`)
+    expect(String(problems.find(({ severity }) => severity === 'error')?.message)).toMatch(why)
   })
 
   it('shows the step in the trust question', () => {
