@@ -69,9 +69,10 @@ function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
   if (recorded !== undefined) return isUnseen ? null : recorded
   const force = inForce(result, run.horizonMs)
   if (wasFailing || force === null) return null
-  // No link leads to a worker. A request that waits for its job shows a fault by being slower.
+  // No link leads to a worker, but a request that waits for its job shows a delay on the worker's links. Under other
+  // faults, slower requests prove nothing: a worker that starts takes processor time from all services.
   const isOnWorker = result.targets.flatMap(endsOf).some((node) => serviceOf(plan.cluster, node)?.isWorker)
-  if (isOnWorker && wasFelt(finding, faults, run)) return null
+  if (isOnWorker && typeof spec.values['latency'] === 'number' && wasFelt(finding, faults, run)) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)
 }

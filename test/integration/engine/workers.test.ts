@@ -67,16 +67,20 @@ it('keeps steps out of the result, and does not call a worker’s faults survive
   const plan = sandbox.file(
     'plan.yaml',
     `faultline: 1\ntitle: t\ncluster: { system: ./ours.yaml }\nload: { rate: 10/s }
-phases: { warmup: 0s, baseline: 1s, faults: 3s, recovery: 2s }
+phases: { warmup: 2s, baseline: 1s, faults: 4s, recovery: 1s }
+slos: [{ name: good, objective: 99%, good: { within: 5s } }]
 timeline:
   - { id: down, at: 0s, for: 1s, fault: crash, target: jobs1 }
   - { id: cut, at: 1s, for: 1s, fault: partition, mode: stall, target: jobs2->queue }
-  - { id: web, at: 2500ms, for: 500ms, fault: crash, target: web }`,
+  - { id: web, at: 3s, for: 1s, fault: crash, target: web }`,
   )
   const { stdout } = await sandbox.run('run', plan, '--trust', '--json')
   const report = JSON.parse(stdout) as Report
   expect(report.end).toBe('COMPLETED')
-  expect(report.faults.map(({ unexercised }) => unexercised)).toEqual([true, true, undefined])
+  expect(
+    report.faults.map(({ unexercised }) => unexercised),
+    JSON.stringify(report.faults),
+  ).toEqual([true, true, undefined])
   expect(report.faults[0]!.not_shown).toMatch(/jobs sent data on jobs->queue .* whether its jobs got done/)
   expect(stdout).not.toContain('migrate')
   expect(readFileSync(join(sandbox.data, 'runs', report.run, 'logs', 'migrate.log'), 'utf8')).toBe('{"ok":true}\n')

@@ -86,6 +86,10 @@ describe('a fault on a worker without a port', () => {
     )
   })
 
+  it('is not exercised by requests that are only slower while it is down', () => {
+    expect(faultIn({ ...crash('worker'), course: ofOrders(() => ({ tookMs: 54 })) }).unexercised).toBe(true)
+  })
+
   it('is exercised if requests that wait for its jobs are slower', () => {
     const fault = { link: 'worker->payments', values: { latency: 50 } }
     expect(faultIn({ fault, course: ofOrders(() => ({ tookMs: 54 })) })).not.toHaveProperty('not_shown')
