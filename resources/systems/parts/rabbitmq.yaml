@@ -28,7 +28,7 @@ env:                              # all files are in its folder, and it shares n
   RABBITMQ_MNESIA_BASE: ${dir}/data
   RABBITMQ_LOG_BASE: ${dir}
   RABBITMQ_LOGS: "-"
-  RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none
+  RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -kernel inet_dist_use_interface {127,0,0,1} +S 1 +sbwt none +sbwtdcpu none +sbwtdio none
 files:
   plugins: "[]."
   rabbitmq.conf: |
@@ -51,6 +51,7 @@ files:
     exec "$server"
 run:
   rabbitmq: sh start.sh
+readyWithin: 180s                 # its first start needs much processor time
 ready:                            # the broker begins the handshake. It listens only when it has started
   - { send: "AMQP\0\0\x09\x01", ok: 'RabbitMQ' }
 offers:

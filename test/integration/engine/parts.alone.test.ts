@@ -105,7 +105,7 @@ it.for(SERVERS)(
     await call('/nodes/db/calls/SIGKILL')
     await until('the caller notices the crash', async () => !(await fetch(web)).ok)
     await call('/nodes/db/start')
-    await until('it is back', async () => (await fetch(web)).ok)
+    await until('it is back', async () => (await fetch(web)).ok, 120_000)
     expect(await list()).toEqual([...seeded, 'milk'])
 
     kill(going.pid, 'SIGTERM')
