@@ -8,7 +8,7 @@ import type { PlanMap } from '../../plan/reading/map'
 import { anyOf } from '../../plan/reading/nearest'
 import { type Description, forAll, type Service, type Value } from '../description'
 import { assignmentsOf } from '../texts/command'
-import { namesIn, PLACEHOLDER, SECRET } from '../texts/placeholders'
+import { literally, namesIn, PLACEHOLDER, SECRET } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { ACCOUNT } from './known-as'
 
@@ -22,10 +22,10 @@ type Account = Partial<Record<Key, string>>
 /** A part with this value checks passwords. It is the text for one account, and gets a line for each. */
 const ALL = 'accounts'
 
-/** What connection strings and the names of variables call each of them. */
+/** What connection strings and variables call each of them. `DB_NAME` names a database, but `QUEUE_NAME` doesn't. */
 const WORDS: Record<Key, string> = {
   user: 'user(?:[_ ]?(?:name|id))?|uid',
-  database: 'database(?:_?name)?|db(?:_?name)?|name|v(?:irtual_?)?host',
+  database: 'database(?:_?name)?|db(?:_?name)?|(?<=db_?|database_?)name|v(?:irtual_?)?host',
   password: 'pass(?:word|wd)?|pwd',
 }
 /** Scripts can put such a name in quotes. A virtual host of RabbitMQ can have slashes. */
@@ -122,8 +122,8 @@ function inVariables({ name: caller, description }: Service, part: Service): Acc
   const plain = (variable: string): string => variable.replace(/[._-]+/g, '_').toLowerCase()
   const among = (pairs: readonly (readonly [string, string])[], prefix: string): Account => {
     const valueOf = (key: Key): string | undefined => {
-      const word = new RegExp(`^_?(?:${WORDS[key]})$`)
-      return pairs.find(([one]) => plain(one).startsWith(prefix) && word.test(plain(one).slice(prefix.length)))?.[1]
+      const word = new RegExp(`^${literally(prefix)}_?(?:${WORDS[key]})$`)
+      return pairs.find(([one]) => word.test(plain(one)))?.[1]
     }
     return usable(Object.fromEntries(LOGIN.map((key) => [key, valueOf(key)])), part.name)
   }

@@ -68,6 +68,10 @@ describe('a server that checks passwords', () => {
     expect(accountsOf('use: mysql', ...urls)).toEqual(['a x 1', 'b y 2', 'a z 1'])
   })
 
+  it('does not take the name of a queue for a virtual host', () => {
+    expect(accountsOf('use: rabbitmq', { QUEUE_URL: 'amqp://${db}', QUEUE_NAME: 'jobs' })).toEqual(['guest / guest'])
+  })
+
   it('takes no name that a script could mistake for code', () => {
     const env = { DB_HOST: '${db.host}', DB_USER: "a'; rm x", DB_NAME: '`b`' }
     expect(accountsOf('use: mysql', env)).toEqual(['app app faultline'])
