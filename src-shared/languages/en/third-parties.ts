@@ -45,6 +45,6 @@ export const thirdParties = {
     wrongName: (caller: string, service: string, url: string) =>
       `${caller} reaches ${url} at 127.0.0.1, so a client that checks the name in the certificate refuses it. For such a client, pass \${${service}.origin} instead of \${${service}.url}.`,
     listUnderCalls: (service: string, url: string) =>
-      `Add calls: [${service}] to the service that calls ${url}. Until then, its calls go straight to that host.`,
+      `Add calls: [${service}] to the service that calls ${url}, so that these calls pass a link.`,
   },
 }

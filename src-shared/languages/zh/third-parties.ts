@@ -42,7 +42,6 @@ export const thirdParties: typeof en.thirdParties = {
       `如果 ${caller} 确实调用了 ${url}，说明它的客户端忽略了 HTTPS_PROXY，这些调用会直接发往真实主机。运行计划之前，请先让客户端使用该代理。`,
     wrongName: (caller, service, url) =>
       `${caller} 通过 127.0.0.1 访问 ${url}，校验证书主机名的客户端会拒绝连接。对于这样的客户端，请传入 \${${service}.origin}，而不是 \${${service}.url}。`,
-    listUnderCalls: (service, url) =>
-      `请给调用 ${url} 的服务添加 calls: [${service}]。在此之前，它的调用会直接发往该主机。`,
+    listUnderCalls: (service, url) => `请给调用 ${url} 的服务添加 calls: [${service}]，让这些调用经过链路。`,
   },
 }
