@@ -34,7 +34,7 @@ run:
 setup: node "${home}/mongodb-setup.mjs" ${data.port} ${replicaSet}
 loaders:
   .js: mongosh --quiet --norc ${seedUrl} ${file}
-  .json: sh -c 'case "$(tr -d " \t\r\n" < "$0" | head -c 1)" in "[") set -- --jsonArray ;; esac; exec mongoimport --stopOnError --uri "${seedUrl}" --file "$0" "$@"' ${file}
+  .json: sh -c 'case "$(tr -d " \t\r\n" < "$0" | head -c 1)" in "[") set -- --jsonArray ;; esac; exec mongoimport --maintainInsertionOrder --uri "${seedUrl}" --file "$0" "$@"' ${file}
   .archive: mongorestore --stopOnError --host ${data} --archive=${file}
 offers:                           # without directConnection, a client would leave its link for the address of the replica set
   url: mongodb://${user}:${password}@${address}/${database}?directConnection=true

@@ -6,7 +6,7 @@ import { NewLines } from '../../../../janitor/new-lines'
 import type { NodeProcess } from '../../../cluster/node-process'
 import type { Runner } from '../../../cluster/runner'
 import type { ClusterContext } from '../../../cluster/system'
-import { tell } from '../../../processes/processes'
+import { hasExited, tell } from '../../../processes/processes'
 import type { LinkProcess } from '../../links/link-process'
 import type { RouterOrder } from '../links/router'
 import { commandsOf } from './commands'
@@ -73,7 +73,8 @@ export class CommandRunner implements Runner<RunningNode> {
 
   /** The node has ended because one of its commands has a mistake. */
   startFailure(): FaultlineError | null {
-    return this.running?.explanation ? new FaultlineError('missing', this.running.explanation) : null
+    const { running } = this
+    return running?.explanation && hasExited(running) ? new FaultlineError('missing', running.explanation) : null
   }
 
   shutDown(running: RunningNode): void {
