@@ -159,7 +159,11 @@ module.exports = {
       'shared-uses-pure-libraries',
       'src-shared uses only libraries without side effects',
       { path: '^src-shared/' },
-      { dependencyTypes: libraries, pathNot: 'node_modules/(zod|yaml|hdr-histogram-js|shlex|htmlparser2|cookie)/' },
+      {
+        dependencyTypes: libraries,
+        pathNot:
+          'node_modules/(zod|yaml|hdr-histogram-js|shlex|htmlparser2|cookie|acorn|acorn-walk|openapi-sampler|@scalar/openapi-upgrader)/',
+      },
     ),
     forbid(
       'core-without-libraries',

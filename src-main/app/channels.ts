@@ -20,7 +20,7 @@ import { replaceFile } from '../output/write'
 import { type Printer, render, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
 import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save'
 import type { Backend } from './backend'
-import { chooseFile, choosePath, openFile, openResults } from './dialogs'
+import { chooseFile, choosePath, openFile, openResults, openSources } from './dialogs'
 import type { ShellHandlers } from './ipc'
 import { paperIn, printPdf } from './pdf'
 import { SavedFiles } from './saved-files'
@@ -119,8 +119,12 @@ export function shellHandlers(
       return {}
     },
     'own-system:choose': async ({ from }) => {
-      const path = await (from === 'description' || from === 'source'
-        ? openFile(window(), from === 'source' ? 'source' : 'system')
+      if (from === 'source') {
+        const paths = await openSources(window())
+        return paths.length === 0 ? null : ask('own-system:draft', { paths })
+      }
+      const path = await (from === 'description'
+        ? openFile(window(), 'system')
         : choosePath(window(), 'openDirectory', texts.ownSystems.dialogs.folder))
       return path === null ? null : ask('own-system:open', { from, path })
     },

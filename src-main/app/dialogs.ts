@@ -105,14 +105,16 @@ const opened = {
     title: say.chooseDescription,
     filters: [{ name: say.descriptions, extensions: ['yaml', 'yml'] }],
   },
-  /** A Procfile has no extension, so no filter finds it. */
-  source: { title: texts.ownSystems.dialogs.source },
 } satisfies Record<string, OpenDialogOptions>
 export type OpenedKind = keyof typeof opened
 
 /** Asks for a plan or a sealed drill. @returns null when the dialog was canceled */
 export const openFile = (window: BrowserWindow | null, kind: OpenedKind): Promise<string | null> =>
   open(window, { ...opened[kind], properties: ['openFile'] })
+
+/** Asks for the files to draft from. A Procfile has no extension, so no filter would find it. */
+export const openSources = (window: BrowserWindow | null): Promise<string[]> =>
+  openAll(window, { title: texts.ownSystems.dialogs.source, properties: ['openFile', 'multiSelections'] })
 
 /** Asks for the result files of trainees. @returns none when the dialog was canceled */
 export const openResults = (window: BrowserWindow | null): Promise<string[]> =>

@@ -2,7 +2,8 @@
 import { dirname } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { type Draft, draftDescription, type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/draft'
+import type { Draft } from '@shared/system/draft/draft'
+import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/types'
 import { shippedParts } from '../engine/plans'
 import { draftNameOf, draftSourceAt } from '../engine/systems/described/loading/draft-source'
 import { note } from './output'
@@ -24,7 +25,8 @@ export const namedCommand: ValueType<string> = {
  * @param commands as `namedCommand` reads them
  * @param file where the description will be
  */
-export function draftFrom(paths: readonly string[], commands: readonly string[], file: string): Draft {
+export async function draftFrom(paths: readonly string[], commands: readonly string[], file: string): Promise<Draft> {
+  const { draftDescription } = await import('@shared/system/draft/draft') // its parsers take time to load
   const sources: DraftSource[] = []
   for (const path of paths)
     sources.push(

@@ -122,11 +122,8 @@ function boot(): void {
     'own-system:forget': ({ id }) => systems.forget(id),
     'own-system:copy': ({ example }) => systems.fromExample(example),
     'own-system:open': ({ from, path }) =>
-      from === 'description'
-        ? systems.open(path)
-        : from === 'source'
-          ? systems.draft(path)
-          : systems.fromTemplate(from, path),
+      from === 'description' ? systems.open(path) : systems.fromTemplate(from, path),
+    'own-system:draft': ({ paths }) => systems.draft(paths),
     'runs:list': () => {
       void completeList()
       return archive.entries()

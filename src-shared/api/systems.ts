@@ -125,7 +125,13 @@ export const systemChannels = {
   'own-system:open': {
     by: 'files',
     isPrivate: true,
-    request: z.object({ from, path: reference }),
+    request: z.object({ from: from.exclude(['source']), path: reference }),
+    response: ownSystemText,
+  },
+  'own-system:draft': {
+    by: 'files',
+    isPrivate: true,
+    request: z.object({ paths: z.array(reference).min(1).max(100) }),
     response: ownSystemText,
   },
   /** starts `system try`. Fails with the code 'untrusted' until the commands of the description are accepted */

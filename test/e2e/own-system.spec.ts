@@ -7,11 +7,10 @@ import { expectAccessible } from './axe'
 import { expect, type Lab, newestResult, shoot, testInChinese, testInSharedWindow as test } from './lab'
 import { expectToFit } from './layout'
 
-/** Lets every dialog for opening return this path. */
-const answerWith = ({ app }: Lab, chosen: string): Promise<void> =>
-  app.evaluate(({ dialog }, path) => {
-    dialog.showOpenDialog = (() =>
-      Promise.resolve({ canceled: false, filePaths: [path] })) as typeof dialog.showOpenDialog
+/** Lets every dialog for opening return these paths. */
+const answerWith = ({ app }: Lab, ...chosen: string[]): Promise<void> =>
+  app.evaluate(({ dialog }, filePaths) => {
+    dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths })) as typeof dialog.showOpenDialog
   }, chosen)
 
 /** Replaces the text of the editor. */
@@ -40,7 +39,7 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
 
   await page.getByRole('button', { name: 'Describe your system' }).click()
   await answerWith(lab, join(shop, 'Procfile'))
-  await page.getByRole('button', { name: 'Choose a compose file or Procfile…' }).click()
+  await page.getByRole('button', { name: 'Choose files…' }).click()
   await expect(page.locator('[data-service]')).toHaveCount(5)
   await expect(page.locator('[data-link="orders->payments"]')).toBeAttached()
   await expect(problems).toContainText('TODO Replace this with the requests')
@@ -173,4 +172,33 @@ testInChinese('the copy of an example works at once, and starts the playground',
   await expect
     .poll(() => page.evaluate(() => window.faultline.call('run:current', {})))
     .toMatchObject({ value: { run: null } })
+})
+
+test('a draft takes a Procfile with an OpenAPI file, and Add requests a collection with its environment', async ({
+  lab,
+}) => {
+  const { page, data } = lab
+  const file = (name: string, content: string | object): string => {
+    writeFileSync(join(data, name), typeof content === 'string' ? content : JSON.stringify(content))
+    return join(data, name)
+  }
+  const api = { openapi: '3.1.0', paths: { '/pets': { get: { operationId: 'listPets' } } } }
+  await page.getByRole('button', { name: 'Describe your system' }).click()
+  await answerWith(lab, file('Procfile', 'web: node web.js\n'), file('openapi.json', api))
+  await page.getByRole('button', { name: 'Choose files…' }).click()
+  await expect(page.locator('.cm-content')).toContainText('listPets')
+
+  await page.getByRole('button', { name: 'Add requests…' }).click()
+  const choose = async (...paths: string[]): Promise<void> => {
+    const chooser = page.waitForEvent('filechooser')
+    await page.getByRole('button', { name: 'Add from files…' }).click()
+    await (await chooser).setFiles(paths)
+  }
+  const environment = file('local.json', { values: [{ key: 'base', value: 'http://localhost:3000/v2' }] })
+  await choose(environment)
+  await expect(page.getByRole('alert')).toContainText('Name its collection too')
+  await shoot(page, 'own-files')
+  await choose(file('shop.json', { info: {}, item: [{ name: 'View', request: '{{base}}/orders' }] }), environment)
+  await expect(page.locator('.cm-content')).toContainText('GET /v2/orders')
+  await expect(page.getByRole('list', { name: 'Problems' })).toBeHidden()
 })

@@ -50,7 +50,7 @@ export const newPlan = verb({
     const isDraft = from.length + run.length > 0
     if (system !== undefined && (ci !== undefined || isDraft)) throw usageError(message.services.firstPlan.alone)
     const created = isDraft
-      ? descriptionFile(from, run, name)
+      ? await descriptionFile(from, run, name)
       : ci === undefined
         ? planFile(name, system)
         : pipelineFile(ci, name)
@@ -77,9 +77,13 @@ function planFile(given: string | undefined, system: string | undefined): NewFil
   }
 }
 
-function descriptionFile(from: readonly string[], commands: readonly string[], name = 'system'): NewFile {
+async function descriptionFile(
+  from: readonly string[],
+  commands: readonly string[],
+  name = 'system',
+): Promise<NewFile> {
   const file = yamlFile(name)
-  const { text, doubts, variables, leftOut } = draftFrom(from, commands, file)
+  const { text, doubts, variables, leftOut } = await draftFrom(from, commands, file)
   return {
     file,
     text,

@@ -1,11 +1,15 @@
-<!-- A button, and its dialog that adds typed requests or curl commands to the open description. -->
+<!-- A button, and its dialog that adds typed requests, curl commands or the requests of files to the open description. -->
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import { failureOf } from '@shared/api/contract'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
+import { formatSize } from '@shared/plan/reading/units'
 import { namedRequestsOf } from '@shared/system/description'
-import { withRequests } from '@shared/system/draft/more-requests'
+import { SOURCE_BYTES_MAX } from '@shared/system/draft/types'
+import { decodeText } from '@shared/text'
 import { t } from '../../i18n'
 import DialogBox from '../../parts/DialogBox.vue'
 import { ownSystems } from '../../stores/ownSystems'
@@ -16,6 +20,7 @@ const say = t.ownSystems.requests
 const isOpen = ref(false)
 const typed = ref('')
 const to = ref<string | null>(null)
+const chooser = useTemplateRef('chooser')
 const problem = shallowRef<Text | null>(null)
 
 const services = computed(() => ownSystems.valid?.services.filter(({ part }) => part === null) ?? [])
@@ -26,14 +31,39 @@ function open(): void {
   isOpen.value = true
 }
 
-function add(): void {
+/** @param files empty = add what is typed */
+async function add(files: readonly File[] = []): Promise<void> {
   try {
-    ownSystems.change(withRequests(ownSystems.text, typed.value, to.value))
-    typed.value = ''
+    // Its parsers would slow down the start of the window.
+    const { withRequests, withRequestsOf } = await import('@shared/system/draft/more-requests')
+    const chosen = await Promise.all(files.map(textOf))
+    const { text } = ownSystems
+    ownSystems.change(
+      files.length > 0 ? withRequestsOf(text, chosen, to.value) : withRequests(text, typed.value, to.value),
+    )
+    if (files.length === 0) typed.value = ''
     isOpen.value = false
   } catch (error) {
     problem.value = failureOf(error).message
   }
+}
+
+async function addChosen(): Promise<void> {
+  const files = [...chooser.value!.files!]
+  chooser.value!.value = '' // so that the same file can be chosen again
+  if (files.length > 0) await add(files)
+}
+
+async function textOf(file: File): Promise<{ name: string; text: string }> {
+  const { largerThan, unreadable } = message.drafts.problems
+  if (file.size > SOURCE_BYTES_MAX)
+    throw new FaultlineError('usage', largerThan(file.name, formatSize(SOURCE_BYTES_MAX)))
+  const decoded = decodeText(new Uint8Array(await file.arrayBuffer()))
+  if ('text' in decoded) return { name: file.name, text: decoded.text }
+  throw new FaultlineError(
+    'usage',
+    unreadable(file.name, message.archive.file.undecodable(decoded.problem, decoded.remedy)),
+  )
 }
 </script>
 
@@ -55,10 +85,15 @@ function add(): void {
         <option v-for="{ name } in services" :key="name" :value="name">{{ name }}</option>
       </select>
     </label>
+    <div class="in-row gap-2">
+      <button type="button" class="action" @click="chooser!.click()">{{ say.files }}</button>
+      <span class="soft small">{{ say.filesHint }}</span>
+      <input ref="chooser" type="file" multiple hidden @change="addChosen" />
+    </div>
     <p v-if="problem" class="caution" role="alert">{{ translated(problem) }}</p>
     <template #buttons>
       <button type="button" class="action" @click="isOpen = false">{{ t.systems.trust.cancel }}</button>
-      <button type="button" class="action primary" :disabled="typed.trim() === ''" @click="add">
+      <button type="button" class="action primary" :disabled="typed.trim() === ''" @click="add()">
         {{ say.confirm }}
       </button>
     </template>

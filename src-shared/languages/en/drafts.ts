@@ -8,7 +8,8 @@ export const drafts = {
     `Set ${grammar.and(variables)} in your environment. Other secrets may have been copied, so read the draft before you share it.`,
   paste: 'Paste the text, then press Ctrl-D.',
   input: 'standard input',
-  destructive: 'It removes or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
+  destructive:
+    'It removes, overwrites or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
   leftOut: {
     profiles: (services: string[], profiles: string[]) =>
       `Left out ${grammar.and(services)}, whose profile is not active. To include a profile, draft again with COMPOSE_PROFILES=${profiles.join(',')}.`,
@@ -24,11 +25,12 @@ export const drafts = {
     tooMany: (count: number, max: number) =>
       `The draft has ${count} services, and a description can have ${max}. Delete those that you don't need.`,
     beyondLimit: (count: number, max: number) =>
-      `Left out the last ${count === 1 ? 'request' : `${count} requests`}: a description has at most ${max}.`,
+      `Left out ${count === 1 ? '1 request' : `${count} requests`}: a description has room for at most ${max}, and for fewer large ones.`,
   },
   problems: {
     unknown: (file: string) => `${file} has no services and no curl commands.`,
-    kinds: 'A draft needs a compose file, a Procfile, or a file with lines that begin with curl.',
+    kinds:
+      'A draft needs a compose file, a Procfile, an OpenAPI file, a Postman collection, or a file with lines that begin with curl.',
     notYaml: (file: string, reason: string) => `${file} is not valid YAML: ${reason}`,
     largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,

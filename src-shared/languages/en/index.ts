@@ -11,6 +11,7 @@ import { debriefs } from './debriefs'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
+import { importers } from './importers'
 import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
@@ -93,6 +94,7 @@ export const texts = {
   doctor,
   drafts,
   recordings,
+  importers,
   effects,
   events,
   evidence,

@@ -1,7 +1,10 @@
 /** Describing one's own system in the window: templates, help for the keys, and what can go wrong. */
 
 export const ownSystems = {
-  dialogs: { source: 'Choose a compose file or a Procfile', folder: 'Choose the folder of your project' },
+  dialogs: {
+    source: 'Choose the files of your services and their requests',
+    folder: 'Choose the folder of your project',
+  },
   typed: 'the requests',
   tooManyRequests: (most: number) => `A description can have at most ${most} requests.`,
   chooseVersion: 'Overwrite it with your text, or load the file. After loading, Ctrl+Z brings your text back.',

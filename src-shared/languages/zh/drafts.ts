@@ -8,7 +8,7 @@ export const drafts: typeof en.drafts = {
   export: (variables) => `在环境中设置 ${grammar.and(variables)}。其他密钥可能已被复制，分享草稿前请先读一遍。`,
   paste: '请粘贴文本，然后按 Ctrl-D。',
   input: '标准输入',
-  destructive: '它会删除或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
+  destructive: '它会删除、覆盖或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
   leftOut: {
     profiles: (services, profiles) =>
       `已略去 ${grammar.and(services)}，因为其 profile 未启用。要包含某个 profile，请设置 COMPOSE_PROFILES=${profiles.join(',')} 后重新生成草稿。`,
@@ -20,11 +20,11 @@ export const drafts: typeof en.drafts = {
     images: (services) =>
       `已略去 ${grammar.and(services)}。Faultline 不启动镜像，所以草稿只保留已发现被你的服务使用的镜像。要运行这样的服务，请用 --run 指定它的命令。`,
     tooMany: (count, max) => `草稿中有 ${count} 个服务，而一份描述最多只能有 ${max} 个。请删除不需要的服务。`,
-    beyondLimit: (count, max) => `已略去最后 ${count} 个请求：一份描述最多有 ${max} 个请求。`,
+    beyondLimit: (count, max) => `已略去 ${count} 个请求：一份描述最多容纳 ${max} 个请求，请求很大时则更少。`,
   },
   problems: {
     unknown: (file) => `${file} 中既没有服务，也没有 curl 命令。`,
-    kinds: '生成草稿需要 compose 文件、Procfile，或者含有以 curl 开头的行的文件。',
+    kinds: '生成草稿需要 compose 文件、Procfile、OpenAPI 文件、Postman 集合，或者含有以 curl 开头的行的文件。',
     notYaml: (file, reason) => `${file} 不是有效的 YAML：${reason}`,
     largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,

@@ -12,6 +12,7 @@ import { debriefs } from './debriefs'
 import { descriptions } from './descriptions'
 import { doctor } from './doctor'
 import { drafts } from './drafts'
+import { importers } from './importers'
 import { effects } from './effects'
 import { events } from './events'
 import { evidence } from './evidence'
@@ -92,6 +93,7 @@ export const texts: typeof en.texts = {
   doctor,
   drafts,
   recordings,
+  importers,
   effects,
   events,
   evidence,

@@ -2,7 +2,7 @@
 import type * as en from '../en/own-systems'
 
 export const ownSystems: typeof en.ownSystems = {
-  dialogs: { source: '选择 compose 文件或 Procfile', folder: '选择项目目录' },
+  dialogs: { source: '选择描述服务及其请求的文件', folder: '选择项目目录' },
   typed: '输入的请求',
   tooManyRequests: (most) => `一个描述文件最多有 ${most} 个请求。`,
   chooseVersion: '可以用你的文本覆盖它，也可以载入文件。载入后按 Ctrl+Z 可以找回你的文本。',

@@ -6,7 +6,7 @@ import { nearestWord } from './nearest'
 import { joinPath, writtenText, type Source } from './source'
 
 /** Limits against generated input. */
-const ITEMS_MAX = 500
+export const ITEMS_MAX = 500
 export const KEYS_MAX = 100
 
 export interface Keys {

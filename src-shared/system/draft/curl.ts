@@ -139,7 +139,7 @@ export function withOwnHost(headers: Record<string, string>, { origin, host, hos
   return isAtRisk ? { ...headers, Host: host } : headers
 }
 
-function headersOf(options: CurlOptions): Record<string, string> {
+export function headersOf(options: CurlOptions): Record<string, string> {
   const lines = options.flatMap(([name, value]) => {
     if (name === 'header') return [value]
     if (name === 'cookie') return [`Cookie: ${value}`]
@@ -156,7 +156,7 @@ function headersOf(options: CurlOptions): Record<string, string> {
 }
 
 /** `json` and `form` set the content type themselves, so it is removed from the headers. */
-function bodyOf(data: string, headers: Record<string, string>, isJson: boolean): DraftRequest['body'] {
+export function bodyOf(data: string, headers: Record<string, string>, isJson: boolean): DraftRequest['body'] {
   const header = Object.keys(headers).find((name) => name.toLowerCase() === 'content-type') ?? 'Content-Type'
   const type = headers[header] ?? (isJson ? 'application/json' : 'application/x-www-form-urlencoded')
   const fields = [...new URLSearchParams(data)]

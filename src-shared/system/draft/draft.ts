@@ -13,8 +13,11 @@ import { readCompose } from './compose/services'
 import { COMPOSE_CHARS_MAX } from './compose/values'
 import { hasCurl, requestsOfCurl } from './curl'
 import { joinServices } from './join'
+import { IMPORTED_CHARS_MAX } from './imported'
 import { type KnownPart, knownPartsOf } from './known-parts'
 import { addService, LOCAL_HOSTS, serviceName, serviceAt } from './links'
+import { looksLikeOpenApi, readOpenApi } from './openapi/requests'
+import { looksLikePostman, readPostman } from './postman/requests'
 import { servicesOfProcfile } from './procfile'
 import { harReader } from './recorded/har'
 import { entrance } from './roles'
@@ -33,6 +36,8 @@ const servicesOnly = (services: DraftService[] | null): Findings | null =>
 /** The first one that recognizes a file, and finds something in it, reads it. */
 const READERS: readonly Reader[] = [
   harReader,
+  { recognizes: looksLikeOpenApi, charsMax: IMPORTED_CHARS_MAX, read: readOpenApi },
+  { recognizes: looksLikePostman, charsMax: IMPORTED_CHARS_MAX, read: (source, _, all) => readPostman(source, all) },
   { recognizes: isCompose, charsMax: COMPOSE_CHARS_MAX, read: readCompose },
   {
     recognizes: hasCurl,
@@ -45,9 +50,6 @@ const READERS: readonly Reader[] = [
     read: (source, parts) => servicesOnly(servicesOfProcfile(source, parts)),
   },
 ]
-
-/** No reader takes a larger file. */
-export const SOURCE_BYTES_MAX = Math.max(...READERS.map(({ charsMax }) => charsMax))
 
 export interface Draft {
   text: string
@@ -71,7 +73,7 @@ export function draftDescription(
 ): Draft {
   const known = knownPartsOf(parts)
   const found = withComposeFilesJoined(sources).map((source) => {
-    const findings = findingsOf(source, known)
+    const findings = findingsOf(source, known, sources)
     if (findings) return findings
     throw new FaultlineError('usage', problems.unknown(source.name), problems.kinds)
   })
@@ -79,7 +81,7 @@ export function draftDescription(
     found.flatMap((one) => one.services),
     (commands && servicesOfProcfile(commands, known)) ?? [],
   )
-  const origins = found.flatMap((one) => one.requests.map(({ origin }) => origin))
+  const origins = found.flatMap((one) => one.requests.flatMap(({ origin }) => origin ?? []))
   const { services, ...connected } = connectServices(joined, known, origins)
   const kept = new Set<string>()
   const { requests, leftOut } = withinLimit({
@@ -126,12 +128,16 @@ export function draftDescription(
  * Returns what a file has; null = no reader knows its kind.
  * @throws FaultlineError `usage` if it is too large, or can't be read
  */
-export function findingsOf(source: DraftSource, parts: readonly KnownPart[]): Findings | null {
+export function findingsOf(
+  source: DraftSource,
+  parts: readonly KnownPart[],
+  all: readonly DraftSource[] = [],
+): Findings | null {
   for (const { recognizes, charsMax, read } of READERS) {
     if (!recognizes(source.text)) continue
     if (source.text.length > charsMax)
       throw new FaultlineError('usage', problems.largerThan(source.name, formatSize(charsMax)))
-    const findings = read(source, parts)
+    const findings = read(source, parts, all)
     if (findings) return findings
   }
   return null
@@ -139,6 +145,7 @@ export function findingsOf(source: DraftSource, parts: readonly KnownPart[]): Fi
 
 /** A request to this computer goes to a service of the files. Other hosts are services that already run. */
 function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): DraftService {
+  if (origin === null) return unnamedTarget(services)
   const port = Number(origin.port || (origin.protocol === 'https:' ? 443 : 80))
   const known =
     serviceAt(services, origin.hostname, port) ?? services.find(({ is }) => 'at' in is && is.at === origin.origin)
@@ -152,6 +159,16 @@ function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): D
     return own
   }
   return addService(services, 'api', { is: { at: origin.origin }, doubts: isLocal ? [] : [say.remote(origin.host)] })
+}
+
+/** No address is assumed, so the user has to write one unless the files have a service. */
+function unnamedTarget(services: DraftService[]): DraftService {
+  const { address, target } = message.importers.doubts
+  const own = services.filter(({ is, isStep }) => !('use' in is) && !isStep)
+  const service = entrance(services) ?? own.find(({ is }) => 'at' in is)
+  if (!service) return addService(services, 'api', { is: { at: null }, doubts: [address] })
+  if (own.length > 1 || ('at' in service.is && service.is.at !== null)) service.doubts.push(target)
+  return service
 }
 
 /** An unknown command or address is left empty, so that `system try` points at its line. */

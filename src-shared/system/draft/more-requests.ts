@@ -9,7 +9,7 @@ import { KEYS_MAX } from '../../plan/reading/map'
 import { readYaml } from '../../plan/reading/yaml'
 import { requestsOfTyped } from './curl'
 import { findingsOf } from './draft'
-import type { DraftRequest, FoundRequests } from './types'
+import type { DraftRequest, DraftSource, FoundRequests } from './types'
 import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
@@ -31,6 +31,25 @@ export function withRequests(text: string, typed: string, to: string | null): st
     throw new FaultlineError('usage', message.ownSystems.tooManyRequests(KEYS_MAX))
   const keeping = requests.map((request) => ({ ...request, keep: keptBy(request, requests) }))
   return withDrafted(text, { requests: keeping, leftOut: [] }, () => to).text
+}
+
+/**
+ * Adds the requests of files that the user has chosen.
+ * @param to the service that gets them; null for a cluster
+ * @throws FaultlineError `usage` if the files can't be read or have no requests, or the description is not valid YAML
+ */
+export function withRequestsOf(
+  text: string,
+  files: readonly Pick<DraftSource, 'name' | 'text'>[],
+  to: string | null,
+): string {
+  const sources = files.map((file) => ({ ...file, folder: '.', read: () => null }))
+  const found = sources.map((source) => {
+    const findings = findingsOf(source, [], sources)
+    if (findings?.services.length === 0) return findings
+    throw new FaultlineError('usage', message.importers.problems.noRequests(source.name))
+  })
+  return found.reduce((now, findings) => withDrafted(now, findings, () => to).text, text)
 }
 
 /**

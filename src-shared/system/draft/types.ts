@@ -3,6 +3,9 @@ import type { Message } from '../../languages/text'
 import type { KnownPart } from './known-parts'
 import type { Variables } from './variables'
 
+/** No reader takes a larger file. */
+export const SOURCE_BYTES_MAX = 128 * 1024 * 1024
+
 /** Reads one kind of file. */
 export interface Reader {
   /** Tells at a glance whether a text may be of its kind. It also gets texts beyond `charsMax`. */
@@ -10,9 +13,10 @@ export interface Reader {
   charsMax: number
   /**
    * Returns null if the file is of another kind after all.
+   * @param all the files of the draft
    * @throws FaultlineError `usage` for a file of its kind that can't be read
    */
-  read(source: DraftSource, parts: readonly KnownPart[]): Findings | null
+  read(source: DraftSource, parts: readonly KnownPart[], all: readonly DraftSource[]): Findings | null
 }
 
 export interface Findings {
@@ -88,8 +92,8 @@ export type KeptAs = string | Record<string, string>
 
 export interface DraftRequest {
   method: string
-  /** scheme, host and port of its URL */
-  origin: URL
+  /** scheme, host and port of its URL; null = the file names no server that may get the load */
+  origin: URL | null
   path: string
   headers: Record<string, string>
   basicAuth: string | null

@@ -1,19 +1,45 @@
 /** Writes drafted requests and their comments as a description has them. */
-import { isScalar, parseDocument, visit } from 'yaml'
+import { isMap, isScalar, isSeq, parseDocument, visit } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
-import { KEYS_MAX } from '../../plan/reading/map'
-import { PLACEHOLDER } from '../texts/names'
+import { ITEMS_MAX, KEYS_MAX } from '../../plan/reading/map'
+import { DEPTH_MAX } from '../../plan/reading/yaml'
+import { namesIn, PLACEHOLDER } from '../texts/names'
 import { looksDestructive } from './destructive'
 import { placeholderName } from './imported'
 import type { DraftRequest, FoundRequests } from './types'
 
-/** Leaves out the requests that a description has no room for. */
+/** All requests together. A description may have 1 MiB, and YAML takes more room than JSON. */
+const SENT_CHARS_MAX = 300_000
+
+/**
+ * Leaves out the requests that a description has no room for, first those that stay out of the mix. A request comes
+ * with those that keep its values.
+ */
 export function withinLimit({ requests, leftOut }: FoundRequests, room = KEYS_MAX): FoundRequests {
-  if (requests.length <= room) return { requests, leftOut }
-  const beyond = message.drafts.leftOut.beyondLimit(requests.length - room, KEYS_MAX)
-  return { requests: requests.slice(0, room), leftOut: [...leftOut, beyond] }
+  const sent = new Map(
+    requests.map((one) => [one, JSON.stringify([one.path, one.headers, one.basicAuth, one.body, one.keep])]),
+  )
+  const keepers = new Map(
+    requests.toReversed().flatMap((one) => Object.keys(one.keep ?? {}).map((name) => [name, one] as const)),
+  )
+  const chosen = new Set<DraftRequest>()
+  let charsLeft = SENT_CHARS_MAX
+  for (const request of [...requests.filter((one) => !isWithheld(one)), ...requests.filter(isWithheld)]) {
+    if (chosen.has(request) || chosen.size === room) continue
+    const added = new Set([request])
+    for (const one of added)
+      for (const needed of [one.after, ...namesIn(sent.get(one)!).map((name) => keepers.get(name))])
+        if (needed && sent.has(needed) && !chosen.has(needed)) added.add(needed)
+    const chars = [...added].reduce((sum, one) => sum + sent.get(one)!.length, 0)
+    if (chosen.size + added.size > room || chars > charsLeft) continue
+    for (const one of added) chosen.add(one)
+    charsLeft -= chars
+  }
+  if (chosen.size === requests.length) return { requests, leftOut }
+  const beyond = message.drafts.leftOut.beyondLimit(requests.length - chosen.size, KEYS_MAX)
+  return { requests: requests.filter((one) => chosen.has(one)), leftOut: [...leftOut, beyond] }
 }
 
 /**
@@ -69,16 +95,20 @@ function wordFor({ name = '', method, path }: DraftRequest): string {
 
 /** @param after the name of `request.after`, if the description has that request */
 export function requestOf(request: DraftRequest, to: string | null, after?: string): object {
-  const { method, path, headers, basicAuth, body, ok = [], keep = {}, isRead, isSetup } = request
+  const { method, path, basicAuth, body, ok = [], keep = {}, isRead, isSetup } = request
   const { redirect, forget = [] } = request
   const kept = Object.entries(keep)
+  const json = body && 'json' in body ? body.json : null
+  const node = json === null ? null : nodeOf(json)
+  const isText = json !== null && node === null
+  const headers = isText ? { 'Content-Type': 'application/json', ...request.headers } : request.headers
   return {
     ...(to !== null && { to }),
     ...(after !== undefined && { after }),
     http: `${method} ${path}`,
     ...(Object.keys(headers).length > 0 && { headers }),
     ...(basicAuth !== null && { basicAuth }),
-    ...(body && 'json' in body ? { json: nodeOf(body.json) } : body),
+    ...(isText ? { body: json } : node ? { json: node } : body),
     ...(ok.length > 0 && { ok: ok.length === 1 ? ok[0] : ok }),
     ...(redirect !== undefined && { redirect }),
     ...(kept.length > 0 && { keep: kept.length === 1 && kept[0]![0] === kept[0]![1] ? kept[0]![0] : keep }),
@@ -106,9 +136,17 @@ export function commentOf(remarks: readonly Message[], doubts: readonly Message[
   return [...new Set(lines)].map((line) => ` ${line.replace(/[\s\p{Cc}]/gu, ' ')}`)
 }
 
-/** Returns JSON as YAML without needless quotes. Long integers keep their digits. */
+/** Returns JSON as YAML without needless quotes. Long integers keep their digits. null = `json` can't hold it. */
 function nodeOf(json: string): unknown {
   const document = parseDocument(json, { intAsBigInt: true, uniqueKeys: false })
-  visit(document, (_, node) => void (isScalar(node) && delete node.type))
-  return document.contents
+  let isHeld = document.errors.length === 0
+  visit(document, (_, node, above) => {
+    if (isScalar(node)) delete node.type
+    const keys = isMap(node) ? node.items.map(({ key }) => String(key)) : []
+    const hasOddKeys =
+      keys.length > KEYS_MAX || new Set(keys).size < keys.length || keys.some((key) => key.includes('${'))
+    if (hasOddKeys || (isSeq(node) && node.items.length > ITEMS_MAX) || above.length > DEPTH_MAX - 10) isHeld = false
+    return isHeld ? undefined : visit.BREAK
+  })
+  return isHeld ? document.contents : null
 }

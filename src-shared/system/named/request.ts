@@ -159,4 +159,10 @@ export function inOrderOfNeeds(requests: readonly NamedRequest[]): NamedRequest[
 
 /** Returns a path as people write it. */
 export const pathText = (path: FieldPath): string =>
-  path.map((step, index) => (/^\d+$/.test(step) ? `[${step}]` : index === 0 ? step : `.${step}`)).join('')
+  path
+    .map((step, index) => {
+      if (/^\d+$/.test(step)) return `[${step}]`
+      if (/^\$?$|[.[\]]/.test(step)) return `["${step}"]`
+      return index === 0 ? step : `.${step}`
+    })
+    .join('')

@@ -12,7 +12,7 @@ import { readRequestText, type RequestNames } from './texts'
 const say = message.requests.read
 
 export const BODY_KEYS = ['body', 'json', 'form'] as const
-const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']
+export const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']
 /** The client sets them from the body. */
 const FRAMING = /^(?:content-length|transfer-encoding)$/i
 const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i

@@ -37,13 +37,13 @@ describe('the library of descriptions', () => {
   })
   afterEach(() => rmSync(folder, { recursive: true }))
 
-  it('writes a draft beside its source once, and never over another file', () => {
+  it('writes a draft beside its source once, and never over another file', async () => {
     cpSync(inRoot('resources', 'systems', 'shop', 'Procfile'), join(folder, 'Procfile'))
-    const first = library.draft(join(folder, 'Procfile'))
+    const first = await library.draft([join(folder, 'Procfile')])
     expect(first.file).toBe(join(folder, 'system.yaml'))
-    expect(library.draft(join(folder, 'Procfile')).file).toBe(first.file)
+    expect((await library.draft([join(folder, 'Procfile')])).file).toBe(first.file)
     library.save(first.id, '# mine\n', first.version)
-    expect(library.draft(join(folder, 'Procfile')).file).toBe(join(folder, 'system-2.yaml'))
+    expect((await library.draft([join(folder, 'Procfile')])).file).toBe(join(folder, 'system-2.yaml'))
     expect(readFileSync(first.file, 'utf8')).toBe('# mine\n')
   })
 

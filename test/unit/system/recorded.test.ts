@@ -114,7 +114,7 @@ describe('a HAR file', () => {
     ])
     const { requests, leftOut } = drafted(entry('GET /', { answer: page }), ...orders.flat())
     expect(Object.keys(requests)).toHaveLength(100)
-    expect(leftOut).toEqual(['Left out the last 46 requests: a description has at most 100.'])
+    expect(leftOut).toEqual(['Left out 46 requests: a description has room for at most 100, and for fewer large ones.'])
   })
 })
 

@@ -8,8 +8,8 @@ export const ownSystems = {
   starts: {
     source: {
       title: 'From the files that you have',
-      text: 'Faultline drafts the description from a compose file or a Procfile, and saves it beside that file.',
-      choose: 'Choose a compose file or Procfile…',
+      text: 'Faultline drafts the description from a compose file or a Procfile, and its requests from an OpenAPI file or a Postman collection. It saves the draft beside them.',
+      choose: 'Choose files…',
     },
     template: {
       title: 'From a template',
@@ -41,6 +41,8 @@ export const ownSystems = {
     field: 'Requests',
     hint: 'A path with ${id} gets the id from the answers of the POST to the same collection.',
     to: 'Service',
+    files: 'Add from files…',
+    filesHint: 'An OpenAPI file, a HAR file, or a Postman collection with its environment.',
     confirm: 'Add',
   },
   trial: {

@@ -10,8 +10,8 @@ export const ownSystems: typeof en.ownSystems = {
   starts: {
     source: {
       title: '从现有文件开始',
-      text: 'Faultline 根据 compose 文件或 Procfile 生成草稿，并保存在该文件旁边。',
-      choose: '选择 compose 文件或 Procfile…',
+      text: 'Faultline 根据 compose 文件或 Procfile 生成草稿，根据 OpenAPI 文件或 Postman 集合生成其中的请求，并把草稿保存在这些文件旁边。',
+      choose: '选择文件…',
     },
     template: {
       title: '从模板开始',
@@ -43,6 +43,8 @@ export const ownSystems: typeof en.ownSystems = {
     field: '请求',
     hint: '路径中的 ${id} 取自向同一集合发送的 POST 的响应。',
     to: '服务',
+    files: '从文件添加…',
+    filesHint: 'OpenAPI 文件、HAR 文件，或 Postman 集合及其环境文件。',
     confirm: '添加',
   },
   trial: {

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { FaultlineError } from '../../../failure'
 import { message } from '../../../languages/message'
 import { jsonOf } from '../../../text'
-import type { Reader } from '../types'
+import { type Reader, SOURCE_BYTES_MAX } from '../types'
 import { type Exchange, type HeaderList, headerOf, isPage } from './exchange'
 import { requestsOfExchanges } from './requests'
 
@@ -28,7 +28,7 @@ const SENSITIVE = /^(?:cookie|set-cookie|authorization)$/i
 
 export const harReader: Reader = {
   recognizes: (start) => /^\s*\{\s*"log"\s*:/.test(start),
-  charsMax: 128 * 1024 * 1024,
+  charsMax: SOURCE_BYTES_MAX,
   read({ name, text: json }) {
     const parsed = jsonOf(json)
     if (parsed === null) throw new FaultlineError('usage', problems.notJson(name))

@@ -4,9 +4,9 @@ import type { Field, Filling } from './sent'
 import { isIdName, isPasswordName, nounOf, UUID, wordsOf } from './words'
 
 /** Letters and digits, different for each request and each run. A UUID is too long for most names. */
-const UNIQUE = '${run}${counter}'
+export const UNIQUE = '${run}${counter}'
 /** 20 characters of all four classes, with little resemblance to a name that has `${run}` too. */
-const PASSWORD = 'Qz!-${run}-Xj7qZw'
+export const PASSWORD = 'Qz!-${run}-Xj7qZw'
 const ONCE = /idempoten|(?:request|correlation|trace|message|event|transaction|mutation)[_-]?id$|nonce$/i
 const PERSON = /^(?:user|account|member|customer|profile)$/
 const LOGIN_NAME = /^(?:user|username|login|handle|nickname|account)$/

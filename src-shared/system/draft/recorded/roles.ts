@@ -6,8 +6,8 @@ import { isPasswordName, looksLikeId, nounOfPath } from './words'
 
 export type Role = Making['role']
 
-const SIGN_UP = /sign.?up|regist|join|create.?(?:user|account)/i
-const LOGIN = /(?:log|sign).?[io]n|session|auth|token|verify|otp|2fa/i
+export const SIGN_UP = /sign.?up|regist|join|create.?(?:user|account)/i
+export const LOGIN = /(?:log|sign).?[io]n|session|auth|token|verify|otp|2fa/i
 
 /** Returns what tells apart the requests to one path: the operation of GraphQL or JSON-RPC, or a form's method. */
 export function operationOf(fields: readonly Field[]): string {

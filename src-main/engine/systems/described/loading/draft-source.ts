@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { basename, dirname, relative, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/draft'
+import { type DraftSource, SOURCE_BYTES_MAX } from '@shared/system/draft/types'
 import { fileErrorText, readTextFile } from '../../../plans'
 import { installedCompose } from './installed-compose'
 

@@ -11,7 +11,6 @@ import { FaultlineError, writingTo } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { asYaml, valueAt } from '@shared/plan/editing/edit'
-import { draftDescription } from '@shared/system/draft/draft'
 import { parseDescription } from '@shared/system/parse'
 import type { FoundPart, OwnParts } from '@shared/system/sections/own-parts'
 import { withOwnParts } from '@shared/system/sections/parts'
@@ -64,13 +63,12 @@ export class SystemLibrary {
     return opened
   }
 
-  /** Drafts a description from a compose file or a Procfile, and writes it beside that file. */
-  draft(source: string): OwnSystemText {
-    const folder = dirname(source)
-    return this.create(
-      folder,
-      draftDescription(draftNameOf(folder), [draftSourceAt(source, folder)], shippedParts).text,
-    )
+  /** Drafts a description from other tools' files, and writes it beside the first one. */
+  async draft(paths: readonly string[]): Promise<OwnSystemText> {
+    const { draftDescription } = await import('@shared/system/draft/draft') // its parsers take time to load
+    const folder = dirname(paths[0]!)
+    const sources = paths.map((path) => draftSourceAt(path, folder))
+    return this.create(folder, draftDescription(draftNameOf(folder), sources, shippedParts).text)
   }
 
   /** Writes a template into the folder in which its commands will run. */

@@ -78,7 +78,7 @@ async function record(targets: Target<Service>[], running: RunningServices, opti
   const found = { requests, leftOut: missed > 0 ? [...leftOut, say.missed(missed)] : leftOut }
   options.onRecorded({
     count: exchanges.length,
-    addTo: (text) => withDrafted(text, found, ({ origin }) => serviceAt(origin)),
+    addTo: (text) => withDrafted(text, found, ({ origin }) => serviceAt(origin!)),
   })
   return exchanges.map(({ method, url }) => ({
     to: serviceAt(new URL(url)),
