@@ -58,13 +58,15 @@ export function tablesOf(name: VerbName, verb: Verb, common: Options = {}): { he
   const forms = listedForms(verb)
   const [first, ...others] = forms.map((form) => ({ action: form.action, rows: optionRows(form) }))
   const isInFirst = (row: Row): boolean => first!.rows.some((one) => one.join() === row.join())
-  const argumentsOfAll = [...new Set(forms.flatMap(({ argument }) => argument ?? []))]
+  const argumentsOfAll = new Map(
+    forms.flatMap(({ argument }) => (argument ? [[argument.placeholder, argument.help]] : [])),
+  )
   return [
     {
       heading: say.headings.actions,
       rows: forms.flatMap(({ action, help }): Row[] => (action && help ? [[action, help]] : [])),
     },
-    { heading: say.headings.arguments, rows: argumentsOfAll.map(({ placeholder, help }): Row => [placeholder, help]) },
+    { heading: say.headings.arguments, rows: [...argumentsOfAll] },
     { heading: say.headings.options, rows: [...first!.rows, ...optionRows({ options: common })] },
     ...others.map(({ action, rows }) => ({
       heading: say.headings.optionsOf(`${name} ${action}`),

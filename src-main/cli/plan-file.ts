@@ -64,13 +64,24 @@ export function readPlan(file: string, sets: readonly string[], variant?: string
   } = readPortable(file, sets)
   if (!plan) throw new BadPlan(file, problems)
   for (const problem of problems) note(problemLine(file, problem))
+  if (variant === undefined && variants.length > 0)
+    note(
+      texts.input.hasVariants(
+        file,
+        variants.map(({ name }) => name),
+      ),
+    )
+  return variantNamed(file, variants, variant) ?? { text, plan }
+}
+
+/** Returns the variant that `--variant` names, if it is given. @throws FaultlineError for an unknown name */
+export function variantNamed<V extends { name: string }>(
+  file: string,
+  variants: readonly V[],
+  variant?: string,
+): V | undefined {
   const names = variants.map(({ name }) => name)
-  if (variant === undefined) {
-    if (names.length > 0) note(texts.input.hasVariants(file, names))
-    return { text, plan }
-  }
-  const chosen = variants.find(({ name }) => name === variant)
-  if (chosen) return chosen
+  if (variant === undefined || names.includes(variant)) return variants.find(({ name }) => name === variant)
   throw usageError(say.noVariant(file, variant), names.length > 0 ? say.variants(names) : say.addVariants)
 }
 

@@ -50,7 +50,7 @@ export const drill = verb({
   example: 'faultline drill 01-carts',
   argument: optionalWord('NAME|FILE|RUN', help.argument, 'plan', 'run'),
   options: {
-    set: planOptions.set,
+    set: { ...planOptions.set, help: help.set },
     seed: optional(integer(0), help.seed),
     name: optional(trainee, texts.training.help.nameOfDrill),
     measure: flag(help.measure),

@@ -14,7 +14,7 @@ import type { Systems } from '@shared/system/in-plan'
 import { capacityPerS } from '../../engine/probes/capacity'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { problemLine } from '../output'
-import { planArgument, planOptions, readPlan, readPlanText, seedFor, systemsOf } from '../plan-file'
+import { planArgument, planOptions, readPlan, readPlanText, seedFor, systemsOf, variantNamed } from '../plan-file'
 import { type Call, form, type Verb } from '../verb'
 
 /** Up to this rate the capacity of the computer is not estimated: every computer that can run a cluster achieves it. */
@@ -41,7 +41,8 @@ export const plan: Verb = {
 
 async function check({ argument: file, options, out }: Request): Promise<number> {
   const [text, systems] = [readPlanText(file, options.set), systemsOf(file)]
-  const { plan: parsed, problems: found } = await checkedPlan(text, systems)
+  const { plan: parsed, problems: found, variants } = await checkedPlan(text, systems)
+  if (parsed) variantNamed(file, variants, options.variant)
   const problems = parsed ? inOrder([...found, ...hintsOf(text, systems)]) : found
   for (const problem of problems) out.line(problemLine(file, problem))
   if (parsed) out.line(problems.length === 0 ? say.valid(file) : say.validWithWarnings(file))

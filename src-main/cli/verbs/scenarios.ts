@@ -66,7 +66,7 @@ export const scenarios: Verb = {
   example: 'faultline scenarios run 1,7',
   notes: help.notes,
   forms: [
-    form({ options: declared, run: async ({ out }) => list(out) }),
+    form({ options: declared, run: async ({ options, out }) => list(options, out) }),
     form({
       action: 'run',
       help: help.run,
@@ -79,7 +79,9 @@ export const scenarios: Verb = {
   ],
 }
 
-function list(out: Output): number {
+function list(options: ValuesOf<typeof declared>, out: Output): number {
+  const ignored = (Object.keys(declared) as (keyof typeof declared)[]).filter((name) => options[name])
+  if (ignored.length > 0) note(translated(say.onlyList(ignored.map((name) => `--${name}`))))
   const all = readableScenarios()
   const rows = all.map(({ number, title, plans, incident }) => {
     const seconds = configurations.map((which) => planDurationMs(plans[which].plan) / 1000)
@@ -251,7 +253,7 @@ function saveTable<R extends Pick<ReportModel, 'report'>>(
   if (out !== undefined) writeOutputFile(out, 'table', `${table('', runs)}\n`)
   if (!update) return
   const conclusive = runs.filter(isConclusive)
-  if (conclusive.length < runs.length) note('The handbook keeps its figures where a run was invalid or ended early.\n')
+  if (conclusive.length < runs.length) note(translated(say.keptFigures))
   if (conclusive.length === 0) return
   const file = resourcePath('handbook', 'evidence', 'scenarios.md')
   const page = readFileSync(file, 'utf8')

@@ -265,6 +265,9 @@ export const commands = {
     noTable: (system: string) => `There is no recovery table for ${system}.`,
     notRecorded: (title: string) => `There is no completed run of the current plan "${title}".`,
     runOnce: 'Run it once without --recorded.',
+    onlyList: (options: string[]) =>
+      `Ignored ${options.join(', ')}: only \`scenarios run\` and \`scenarios recovery\` use these options.`,
+    keptFigures: 'The handbook keeps its figures where a run was invalid or ended early.',
   },
   show: {
     notJudgedAgain: 'This is the result as it was first reported. `--judge-again` checks it against the current rules.',

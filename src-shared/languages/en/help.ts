@@ -92,8 +92,8 @@ export const help = {
     },
     new: {
       summary: 'create a first plan, a description of your services, or a CI pipeline',
-      file: 'the file to create; optional with --from, --run and --ci',
-      from: 'draft a description of services from a compose file, a Procfile or curl commands; - reads what you paste',
+      file: 'the file to create; optional with --from, --run, --system and --ci',
+      from: 'draft a description of services from a compose file, a Procfile, an OpenAPI file, a Postman collection or curl commands; - reads what you paste',
       run: "in a draft, set the command of a service, or add the service: --run 'web=npm start'",
       ci: 'create a pipeline instead of a plan',
       notes:
@@ -180,6 +180,7 @@ export const help = {
     drill: {
       summary: 'practice an incident: find and fix a hidden fault in a real cluster',
       argument: 'a built-in drill, a sealed drill file, any plan, or a recorded run; without it, the drills are listed',
+      set: 'override a value of a plan or a recorded run, e.g. cluster.nodes=3; built-in and sealed drills stay as they are',
       seed: 'replay the drill with this seed instead of a new one',
       measure: 'measure the two references for the debrief: nobody acts, and the known remedy is applied',
       out: 'with --measure: store the references in FILE instead of the data folder',

@@ -87,8 +87,8 @@ export const help: typeof en.help = {
     },
     new: {
       summary: '新建第一份计划、服务描述或 CI 流水线',
-      file: '要创建的文件；使用 --from、--run 或 --ci 时可省略',
-      from: '根据 compose 文件、Procfile 或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
+      file: '要创建的文件；使用 --from、--run、--system 或 --ci 时可省略',
+      from: '根据 compose 文件、Procfile、OpenAPI 文件、Postman 集合或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
       run: "在草稿中设置某个服务的命令，或添加该服务：--run 'web=npm start'",
       ci: '创建流水线而不是计划',
       notes:
@@ -171,6 +171,7 @@ export const help: typeof en.help = {
     drill: {
       summary: '故障演练：在真实集群中定位并修复未知故障',
       argument: '内置演练、盲演文件、任意计划或某次运行；省略时列出全部演练',
+      set: '覆盖计划或某次运行中的值，例如 cluster.nodes=3；内置演练和盲演文件保持不变',
       seed: '用这个种子重做同一场演练；不指定时使用新种子',
       measure: '测量复盘用的两个参照：无人处理，以及按标准做法处理',
       out: '配合 --measure：把参照存到 FILE，而不是数据目录',

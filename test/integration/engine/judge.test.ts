@@ -1,5 +1,5 @@
 /** `faultline judge` says HELD only for faults that were shown to act within the history. No cluster runs here. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { emptySandbox } from './command-line'
@@ -203,4 +203,17 @@ expect:
     expectations: [{ held: true }, { observed: null, held: null }],
   })
   expect((await judged({ faults: [stated(6, 9)] })).said).not.toContain('settings')
+})
+
+it('judges the variant, the values and the seed that are given, in a Workflow that was renamed', async () => {
+  const plan = `${planOf(3)}variants: { strict: { "expect[0].is": "<= 1s" } }\n`
+  const renamed = { ...step, spec: { ...step.spec, workflowName: 'renamed' } }
+  const { code, stdout } = await sandbox.run(
+    ...['judge', '--json', '--plan', sandbox.file('plan.yaml', plan), '--workflow', 'renamed'],
+    ...['--history', sandbox.file('history.jsonl', historyOf({ failing: [6, 8] }))],
+    ...['--journal', sandbox.file('journal.json', JSON.stringify({ items: [renamed] }))],
+    ...['--variant', 'strict', '--set', 'title=Changed', '--seed', '4711', '--format', 'md', '--out', sandbox.dir],
+  )
+  expect([code, JSON.parse(stdout).plan]).toMatchObject([99, { title: expect.stringContaining('Changed'), seed: 4711 }])
+  expect(readdirSync(sandbox.dir)).toContainEqual(expect.stringMatching(/\.md$/))
 })

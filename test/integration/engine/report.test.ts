@@ -40,6 +40,21 @@ it.skipIf(!electron.ok)(`a PDF has them too${electron.ok ? '' : ' (skipped: no E
   expect(await figuresIn('pdf')).toEqual([figures])
 })
 
+it.skipIf(!electron.ok)('a PDF has the size of paper that --paper names', async () => {
+  const { stdout } = await sandbox.run(
+    'report',
+    RUN,
+    '--format',
+    'pdf',
+    '--paper',
+    'letter',
+    '--out',
+    sandbox.dir,
+    '--json',
+  )
+  expect(readFileSync(JSON.parse(stdout).files[0], 'latin1')).toMatch(/\/MediaBox \[0 0 612 792\]/)
+})
+
 it('a missing Electron is reported with a remedy, before anything is written', async () => {
   const ended = await sandbox.start(['report', RUN, '--format', 'html,pdf', '--out', sandbox.dir], {
     ELECTRON_OVERRIDE_DIST_PATH: join(sandbox.dir, 'none'),

@@ -79,3 +79,8 @@ it('two runs are compared, and the comparison is exported', async () => {
   expect(JSON.parse(readFileSync(join(sandbox.dir, 'comparison.json'), 'utf8'))).toEqual(JSON.parse(ended.stdout))
   expect(readFileSync(join(sandbox.dir, 'comparison.html'), 'utf8')).toContain('103 → 0 elections')
 })
+
+it('--plan finds the runs of a plan by its title', async () => {
+  const [{ title }] = await listed()
+  expect([await listed('--plan', title), await listed('--plan', 'Another')]).toMatchObject([[{}, {}], []])
+})
