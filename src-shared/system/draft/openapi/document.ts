@@ -53,7 +53,12 @@ export class OpenApiDocument {
 
   private targetOf(reference: string, from: string): Fields {
     const [path = '', pointer = ''] = decoded(reference).split('#')
-    const file = path === '' ? this.files.get(from) : LOCAL_FILE.test(path) ? this.file(pathIn(folderOf(from || this.source.name), path)) : null
+    const file =
+      path === ''
+        ? this.files.get(from)
+        : LOCAL_FILE.test(path)
+          ? this.file(pathIn(folderOf(from || this.source.name), path))
+          : null
     const steps = pointer.split('/').slice(1)
     const target = steps.reduce<unknown>(
       (inner, step) => (inner as Fields | null | undefined)?.[step.replaceAll('~1', '/').replaceAll('~0', '~')],

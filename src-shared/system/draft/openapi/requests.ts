@@ -20,6 +20,8 @@ import { credentialsOf, type Login, loginOf, TOKEN, usesLogin } from './security
 
 const { doubts: say, leftOut: omitted } = message.importers
 
+/** A run hides its credentials wherever they appear, so this differs from all other samples. */
+const SAMPLE_SECRET = 'made-up-secret'
 /** OpenAPI ignores parameters with the first three names, and the client sets the others. */
 const OWN_HEADER = /^(?:accept|content-type|authorization|content-length|host)$/i
 
@@ -285,8 +287,11 @@ class Drafter {
     if (made) doubts.push(say.notUnique(name))
     if (typeof value !== 'string') return value
     if (!isMadeUp) return withoutSecret(name, value)
-    if (isSecret(name, value)) doubts.push(say.sampleSecret(name))
-    else if (!fits(value, schema)) doubts.push(say.pattern(name))
+    if (isSecret(name, value)) {
+      doubts.push(say.sampleSecret(name))
+      return SAMPLE_SECRET
+    }
+    if (!fits(value, schema)) doubts.push(say.pattern(name))
     return value
   }
 }
