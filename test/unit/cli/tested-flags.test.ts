@@ -27,7 +27,9 @@ const isVerb = (word: string | undefined): boolean => (verbNames as (string | un
  * constants that it spreads. One in a function of the file has the flags of that function's calls.
  */
 function commandLinesIn(file: string): string[][] {
-  const source = ts.createSourceFile(file, readFileSync(inRoot(file), 'utf8'), ts.ScriptTarget.Latest, true)
+  const text = readFileSync(inRoot(file), 'utf8')
+  if (!/command-line'|cli\.js/.test(text)) return []
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true)
   const nodes: ts.Node[] = [source]
   for (const node of nodes) node.forEachChild((child) => void nodes.push(child))
   const constants = Map.groupBy(nodes.filter(ts.isVariableDeclaration), ({ name }) => name.getText())
