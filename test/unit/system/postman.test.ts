@@ -7,7 +7,7 @@ const pairs = (values) => Object.entries(values).map(([key, value]) => ({ key, v
 const raw = (text) => ({ mode: 'raw', raw: text, options: { raw: { language: 'json' } } })
 const bearer = (token) => ({ type: 'bearer', bearer: pairs({ token }) })
 
-function item(name, line, { test = '', prerequest = '', ...more } = {} as any) {
+function item(name, line, { test = '', prerequest = '', ...more } = {}) {
   const [method, path] = line.split(' ')
   const event = Object.entries({ test, prerequest }).map(([listen, text]) => ({ listen, script: { exec: [text] } }))
   return { name, event, request: { method, url: path.startsWith('/') ? `{{base}}${path}` : path, ...more } }

@@ -281,7 +281,7 @@ class Drafter {
     }
     const made = madeFor(
       { ...field, place: depth > 0 ? 'body' : 'query' },
-      { role, noun: nounOfPath(operation.path), named: undefined },
+      { role, noun: nounOfPath(operation.path), method: operation.method, last: undefined },
     )
     if (made && (field.isNumber || schema.format === 'uuid' || fits(filled(made.text), schema))) return made.text
     if (made) doubts.push(say.notUnique(name))
