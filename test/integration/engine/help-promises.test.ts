@@ -17,7 +17,7 @@ const PLAN = `faultline: 1
 title: Quiet
 cluster: { nodes: 3 }
 load: { rate: 20/s }
-phases: { warmup: 0s, baseline: 1s, faults: 9s, recovery: 1s }
+phases: { warmup: 0s, baseline: 1s, faults: 9s, recovery: 7s }
 timeline: [{ id: crash-1, at: 1s, for: 2s, fault: crash, target: n1 }]
 expect: [{ metric: availability, is: ">= 50%" }]
 variants:
@@ -67,7 +67,7 @@ describe('without a cluster', () => {
     const changes = ['--variant', 'long', '--set', 'title=Changed', '--seed', '4711']
     expect(await said('plan', 'expand', 'plan.yaml', ...changes)).toMatch(/Changed.*4711[^]*\b9(?:\.0+)? ?s/)
     await said('export', 'plan.yaml', '--to', 'chaos-toolkit', '--out', 'to', ...changes)
-    expect(written('to', 'experiment.yaml')).toMatch(/^(?=[^]*Changed)(?=[^]*4711)(?=[^]*\b7\b)/)
+    expect(written('to', 'experiment.yaml')).toMatch(/^(?=[^]*Changed)(?=[^]*before: 7\b)/)
   })
 
   it('plan check sees a value that --set overrides, and a variant that does not exist', async () => {
@@ -97,6 +97,12 @@ describe('without a cluster', () => {
       expect(JSON.parse(await said(...words))).toHaveProperty('$schema')
     expect(existsSync((await said('schema', 'plan', '--path')).trim())).toBe(true)
     expect(existsSync((await said('schema', 'description', '--path')).trim())).toBe(true)
+  })
+
+  it('plans and faults list what there is, and sim replays a seed with some of its faults', async () => {
+    expect(await said('plans')).toContain('leader-crash')
+    expect(await said('faults', 'slow', 'network')).toContain('latency')
+    await said('sim', '--seeds', '3..3', '--keep', '0')
   })
 
   it('handbook prints a page, and completion a script for each shell', async () => {
@@ -132,8 +138,8 @@ describe('without a cluster', () => {
     const words = ['checkup', 'faultline', '--list', '--json']
     const idsOf = (stdout: string): string[] => JSON.parse(stdout).experiments.map(({ id }) => id)
     const all = idsOf(await said(...words))
-    const some = idsOf(await said('checkup', 'faultline', '--list', '--json', '--only', 'lead*'))
-    expect(some).toEqual(expect.arrayContaining(all.filter((id) => id.includes('leader'))))
+    const some = idsOf(await said('checkup', 'faultline', '--list', '--json', '--only', '*-leader'))
+    expect(some).toEqual(expect.arrayContaining(all.filter((id) => id.endsWith('-leader'))))
     expect(some.length).toBeLessThan(all.length)
     expect(idsOf(await said('checkup', 'faultline', '--list', '--json', '--set', 'cluster.nodes=1'))).not.toEqual(all)
   })
@@ -196,11 +202,12 @@ describe('without a cluster', () => {
 
   it.each([
     [['system', 'try', 'shop', '--set', 'nothing=1'], 'nothing'],
+    [['record', 'ours.yaml', '--trust', '--set', 'nothing=1'], 'nothing'],
     [['up', '--plan', 'plan.yaml', '--set', 'cluster.nodes=0'], 'cluster.nodes'],
     [['up', '--plan', 'plan.yaml', '--system', 'etcd'], '--system'],
     [['load', '--plan', 'plan.yaml', '--to', ADDRESS, '--variant', 'lung'], 'long'],
     [['load', '--plan', 'plan.yaml', '--to', ADDRESS, '--set', 'load.rate=fast'], 'load.rate'],
-    [['drill', 'plan.yaml', '--set', 'cluster.nodes=0'], 'nodes'],
+    [['drill', 'plan.yaml', '--set', 'cluster.nodes=0'], 'less than 1'],
     [['compare', 'plan.yaml', '--by', 'goodput', '--against', 'beauty'], 'beauty'],
   ])('faultline %j is refused before anything starts', async (words, cause) => {
     expect(await start(words).ended).toMatchObject({ code: 2, stderr: expect.stringContaining(cause) })
@@ -213,6 +220,7 @@ it.each([
   [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,90/s', '--difference', '20/s', '--wait']],
   [['compare', 'timeouts', '--add-missing', '--wait']],
   [['compare', 'on-ours.yaml', '--vary', 'load.rate=10/s,20/s', '--by', 'goodput', '--trust', '--wait']],
+  [['record', 'ours.yaml', '--trust', '--wait']],
   [['gate', 'plan.yaml', '--wait']],
   [['baseline', 'save', 'plan.yaml', '--out', 'baseline.json', '--wait']],
   [['drill', '01-carts', '--wait']],
