@@ -111,7 +111,7 @@ export function draftDescription(
     ),
   )
   if (lackLoad(requests)) {
-    const to = entrance(services)
+    const to = entrance(services) ?? targets[0]
     add('requests', 'home', { to: to ? serviceName(to) : '', http: 'GET /' }, [to ? say.noRequests : say.noEntrance])
   }
   if (requests.some(({ isInsecure }) => isInsecure)) document.set('client', { insecure: true })

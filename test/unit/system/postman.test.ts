@@ -90,6 +90,12 @@ describe('a collection', () => {
     expect(leftOut).toMatch(/shop.example.com is not on this computer.*\n.*other hosts were left out: c/)
   })
 
+  it('has one service for each port, also if all its requests stay out of the mix', () => {
+    const deleting = (...hosts) => drafted(source(collection(hosts.map((host) => item('a', `DELETE ${host}/a`)))))
+    expect(deleting('localhost:4000', '127.0.0.1:4000').services).toEqual({ api: { at: 'http://localhost:4000' } })
+    expect(deleting('example.com').requests.home.to).toBe('api')
+  })
+
   it('is read in format 2.0, and by the parts of its URLs', () => {
     const query = [...pairs({ a: '1' }), { key: 'b', value: '2', disabled: true }]
     const url = { raw: 'old', host: ['{{base}}'], path: ['users', ':name'], query, variable: pairs({ name: 'ann' }) }

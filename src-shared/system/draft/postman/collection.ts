@@ -48,7 +48,7 @@ const RAW_TYPES = new Map([
 
 /** Postman's API wraps what its export writes bare. */
 export const collectionIn = (file: Fields): Fields | null =>
-  [file, fieldsOf(file.collection)].find(({ item, info }) => Array.isArray(item) && isFields(info)) ?? null
+  [file, fieldsOf(file.collection)].find(({ item }) => Array.isArray(item)) ?? null
 
 /** Returns the variables of an environment or of globals; null = the file is something else. */
 export function environmentIn(file: Fields): Variable[] | null {

@@ -46,9 +46,13 @@ export function readPostman(source: DraftSource, sources: readonly DraftSource[]
   const reasons = items.map((item) => reasonToLeaveOut(item, servers.get(item)!, main))
   const drafted = items.filter((_, index) => reasons[index] === null)
   renewAccount(drafted)
+  // `localhost` and `127.0.0.1` with the same port are one service.
+  const origins = new Map<string, URL>()
   const requests = new Chain(drafted, variables).requests().map((request, index) => {
     const url = URL.parse(servers.get(drafted[index]!)!)
-    return { ...request, origin: isLocal(url) ? new URL(url!.origin) : null }
+    if (url === null || !isLocal(url)) return request
+    if (!origins.has(url.port)) origins.set(url.port, new URL(url.origin))
+    return { ...request, origin: origins.get(url.port)! }
   })
   const unknown = namesIn(main).map((name) => name.replace('env.', ''))
   const leftOut = [
