@@ -117,6 +117,7 @@ describe('the image of a server', () => {
     ['mysql:8', 'mysql'],
     ['mariadb', 'mysql'],
     ['mongo:7', 'mongodb'],
+    ['confluentinc/cp-kafka:7.6.0', 'kafka'],
     ['rabbitmq:3-management', 'rabbitmq'],
   ])('%s becomes the part %s', (image, use) =>
     expect(ofCompose(`db: { image: "${image}" }`).services.db).toEqual({ use }),
