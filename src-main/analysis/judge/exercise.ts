@@ -68,10 +68,13 @@ function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
     isRemedy || revives ? wasFailing : takesOut(spec.values) !== 'nothing' && isOnlyCause(result, records)
   if (recorded !== undefined) return isUnseen ? null : recorded
   const force = inForce(result, run.horizonMs)
-  if (wasFailing || force === null) return null
+  if (force === null) return null
+  const isOnWorker = result.targets.flatMap(endsOf).some((node) => serviceOf(plan.cluster, node)?.isWorker)
+  // Faults that follow each other closely share an onset. Failures that begin under a later one say nothing of a worker.
+  const isOfLaterFault = (result.onset_ms ?? 0) > force.toMs && !isOnlyCause(result, records)
+  if (wasFailing && !(isOnWorker && isOfLaterFault)) return null
   // No link leads to a worker, but a request that waits for its job shows a delay on the worker's links. Under other
   // faults, slower requests prove nothing: a worker that starts takes processor time from all services.
-  const isOnWorker = result.targets.flatMap(endsOf).some((node) => serviceOf(plan.cluster, node)?.isWorker)
   if (isOnWorker && typeof spec.values['latency'] === 'number' && wasFelt(finding, faults, run)) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)

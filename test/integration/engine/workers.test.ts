@@ -77,10 +77,7 @@ timeline:
   const { stdout } = await sandbox.run('run', plan, '--trust', '--json')
   const report = JSON.parse(stdout) as Report
   expect(report.end).toBe('COMPLETED')
-  expect(
-    report.faults.map(({ unexercised }) => unexercised),
-    JSON.stringify(report.faults),
-  ).toEqual([true, true, undefined])
+  expect(report.faults.map(({ unexercised }) => unexercised)).toEqual([true, true, undefined])
   expect(report.faults[0]!.not_shown).toMatch(/jobs sent data on jobs->queue .* whether its jobs got done/)
   expect(stdout).not.toContain('migrate')
   expect(readFileSync(join(sandbox.data, 'runs', report.run, 'logs', 'migrate.log'), 'utf8')).toBe('{"ok":true}\n')
