@@ -35,7 +35,7 @@ export async function draftFrom(paths: readonly string[], commands: readonly str
         : draftSourceAt(path, dirname(file)),
     )
   const named = commands.length > 0 ? draftSourceAt('--run', dirname(file), commands.join('\n')) : undefined
-  return draftDescription(draftNameOf(dirname(paths[0] ?? '.')), sources, shippedParts, named)
+  return draftDescription(draftNameOf(dirname(file)), sources, shippedParts, named)
 }
 
 function pasted(): string {

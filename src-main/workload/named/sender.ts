@@ -22,7 +22,7 @@ export interface SentRequest {
   name: string
   /** such as `GET /orders/17` */
   asked: string
-  /** the status and the start of the body; empty without an answer */
+  /** the status and the start of the body, or the title of a page; empty without an answer */
   answer: string
   outcome: Outcome
   status?: number | undefined
@@ -85,7 +85,7 @@ export class NamedSender {
     return {
       name: call.op,
       asked: shown(input ? `${input.op} ${input.input}` : `${method} ${path}`),
-      answer: last?.kind === 'answer' ? shown(last.raw ? `${status} ${new Answer(last).text}` : last.body) : '',
+      answer: last?.kind === 'answer' ? shown(last.raw ? `${status} ${gistOf(new Answer(last))}` : last.body) : '',
       outcome,
       status,
       error,
@@ -105,4 +105,11 @@ export class NamedSender {
     const safe = withPlaceholders(secrets.scrub(text), new Map(hidden)).trim()
     return safe.length > SHOWN_CHARS ? `${safe.slice(0, SHOWN_CHARS)}…` : safe
   }
+}
+
+/** All pages of an application begin alike, so a page is shown by its title. */
+function gistOf(answer: Answer): string {
+  const isPage = answer.header('content-type')?.includes('text/html')
+  const title = isPage ? /<title[^<>]*>([^<]*)<\/title>/i.exec(answer.text)?.[1]?.trim() : undefined
+  return title ? `<title>${title.replace(/\s+/g, ' ')}</title>` : answer.text
 }

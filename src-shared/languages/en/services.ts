@@ -106,9 +106,11 @@ export const services = {
     notExpected: (name: string, error: string) =>
       `The answer is not a good one (${error}). Correct requests.${name}, or what it expects: ok, contains, has and keep.`,
     used: (calls: number, connections: number, bytes: number) =>
-      [...(calls > 0 ? [plural(calls, 'call')] : []), plural(connections, 'connection'), plural(bytes, 'byte')].join(
-        ', ',
-      ),
+      [
+        ...(calls > 0 ? [plural(calls, 'call')] : []),
+        ...(connections > 0 ? [plural(connections, 'connection')] : []),
+        plural(bytes, 'byte'),
+      ].join(', '),
     unused: 'no request has used this link, so a fault on it may reach nothing',
     onlyChecks: 'only health checks have used this link, so a fault on it may reach no request',
     unreached: (service: string) =>

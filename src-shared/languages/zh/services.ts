@@ -95,7 +95,8 @@ export const services: typeof en.services = {
     wrongPath: (name) => `请检查 requests.${name} 的方法、路径，以及它发往的服务。`,
     notExpected: (name, error) =>
       `响应不合格（${error}）。请改正 requests.${name}，或它的预期：ok、contains、has 和 keep。`,
-    used: (calls, connections, bytes) => `${calls > 0 ? `${calls} 次调用，` : ''}${connections} 个连接，${bytes} 字节`,
+    used: (calls, connections, bytes) =>
+      `${calls > 0 ? `${calls} 次调用，` : ''}${connections > 0 ? `${connections} 个连接，` : ''}${bytes} 字节`,
     unused: '没有请求用到这条链路，其上的故障可能不起作用',
     onlyChecks: '这条链路上只有健康检查，所以它上面的故障可能影响不到任何请求',
     unreached: (service) => `没有请求发往 ${service}，也没有服务调用它，所以它的故障不会影响任何人`,
