@@ -43,6 +43,7 @@ export function connectServices(
     else if ('run' in service.is) describeProgram(service, unlinked, services)
   }
   keepPublishedPorts(services, calls, parts)
+  keepPasswords(services, calls, parts)
   for (const service of services) if ('use' in service.is) service.env = {}
   return {
     services,
@@ -142,8 +143,19 @@ function keepPublishedPorts(services: readonly DraftService[], calls: Calls, par
     const isOfOthers = services.some((other) => other.isIsolated && calls.get(other)?.has(service))
     if (!part || service.image === null || outer === undefined || isOfOthers) continue
     application.calls[serviceName(service)] = outer
-    const password = part.password.find((name) => service.env[name]) // the application has that one too
-    if (password !== undefined) service.more['password'] = hidden(password, service.env[password]!)
     application.doubts.push(say.publishedPort(serviceName(service), outer))
+  }
+}
+
+/** A caller that the draft doesn't give the password of a part has the container's one in its own configuration. */
+function keepPasswords(services: readonly DraftService[], calls: Calls, parts: readonly KnownPart[]): void {
+  for (const service of services) {
+    const name = serviceName(service)
+    const variable = partOf(service, parts)?.password.find((one) => service.env[one])
+    const callers = services.filter((one) => calls.get(one)?.has(service) || Object.hasOwn(one.calls, name))
+    const hasItsOwn = ({ is, env }: DraftService): boolean =>
+      !JSON.stringify([is, env]).includes(`\${${name}.password}`)
+    if (variable !== undefined && callers.some(hasItsOwn))
+      service.more['password'] = hidden(variable, service.env[variable]!)
   }
 }

@@ -29,6 +29,15 @@ const ofCompose = (services, files = {}, run?) =>
 const ofProcfile = (text, env = '') => drafted({ Procfile: text, '.env': env }, ['Procfile'])
 
 describe('a compose project', () => {
+  it('keeps the password of a database for a caller that has it in its own configuration', () => {
+    const db = 'db: { image: mysql, ports: ["3306:3306"], environment: { MYSQL_USER: shop, MYSQL_PASSWORD: hunter2 } }'
+    const own = ofCompose(db, {}, 'web: ./shop --url=jdbc:mysql://localhost:3306/shop')
+    expect(own.services.db.password).toBe('${env.MYSQL_PASSWORD}')
+    const given = ofCompose(db, {}, 'web: ./shop --url=mysql://shop:hunter2@localhost:3306/shop')
+    expect(given.services.db.password).toBeUndefined()
+    expect(own.text + given.text).not.toContain('hunter2')
+  })
+
   it('has its variables resolved as Compose does', () => {
     const { services, errors, text } = drafted(PROJECTS['variables'])
     expect(services.web.run).toBe("node web.js --greeting 'hello db' 'a\\b'")
