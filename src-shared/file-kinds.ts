@@ -6,7 +6,7 @@ import { parseAllDocuments } from 'yaml'
 import { FaultlineError } from './failure'
 import { message } from './languages/message'
 import type { Message, Text } from './languages/text'
-import { jsonOf } from './text'
+import { type Fields, isFields, jsonOf } from './text'
 
 /** What a reader expects. */
 export type Wanted = keyof typeof wantedNames
@@ -20,8 +20,6 @@ const wantedNames = {
   baseline: message.reading.kinds.baseline,
   cluster: message.reading.kinds.cluster,
 }
-
-type Fields = Record<string, unknown>
 
 interface Sample {
   /** the beginning of the file */
@@ -46,8 +44,8 @@ interface FileKind {
 
 const has = (fields: Fields, ...keys: string[]): boolean => keys.every((key) => Object.hasOwn(fields, key))
 const hasAny = (fields: Fields, ...keys: string[]): boolean => keys.some((key) => Object.hasOwn(fields, key))
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null
-const fieldsIn = (value: unknown): Fields[] => (isFields(value) ? Object.values(value).filter(isFields) : [])
+const fieldsIn = (value: unknown): Fields[] =>
+  typeof value === 'object' ? Object.values(value ?? {}).filter(isFields) : []
 
 /** Also finds the line in a Helm template, which is not valid YAML. */
 const hasApi =
@@ -278,7 +276,7 @@ export function requireKind(file: Text, text: string, wanted: Wanted): void {
 function sampleOf(whole: string): Sample {
   const text = whole.slice(0, SAMPLE_CHARS)
   const json = jsonOf(whole) ?? jsonOf(text.trimStart().split('\n', 1)[0]!)
-  const documents = (isFields(json) ? [json] : yamlIn(text)).flat().filter(isFields)
+  const documents = (isFields(json) || Array.isArray(json) ? [json] : yamlIn(text)).flat().filter(isFields)
   const objects = documents.flatMap((one) => [one, ...fieldsIn(one['items'])])
   return { text, top: objects[0] ?? {}, objects }
 }

@@ -14,6 +14,12 @@ export function jsonOf(text: string): unknown {
   }
 }
 
+/** An object of JSON or YAML, in which any value can have a type that nobody expects. */
+export type Fields = Record<string, unknown>
+
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
 export type DecodedText = { text: string } | { problem: Message; remedy: Message | null }
 
 const NOT_TEXT: DecodedText = { problem: message.reading.notText, remedy: null }

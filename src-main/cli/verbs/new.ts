@@ -24,6 +24,8 @@ import { verb } from '../verb'
 interface NewFile {
   file: string
   text: string
+  /** what the user should know about it, one a line */
+  remarks?: string[]
   /** steps for the user, one a line */
   next: string[]
   /** what to do if there is such a file already */
@@ -55,6 +57,7 @@ export const newPlan = verb({
         ? planFile(name, system)
         : pipelineFile(ci, name)
     if (!createFile(created.file, created.text)) throw usageError(exists(created.file), created.remedy)
+    for (const remark of created.remarks ?? []) out.line(remark)
     out.line([say.written(created.file), ...created.next].join('\n  '))
     out.document({ file: resolve(created.file) })
   },
@@ -87,8 +90,8 @@ async function descriptionFile(
   return {
     file,
     text,
+    remarks: leftOut.map(translated),
     next: [
-      ...leftOut.map(translated),
       ...(doubts > 0 ? [texts.drafts.resolve(doubts)] : []),
       ...(variables.length > 0 ? [texts.drafts.export(variables)] : []),
       `faultline system try ${shellWord(file)}`,

@@ -42,7 +42,7 @@ export const plan: Verb = {
 async function check({ argument: file, options, out }: Request): Promise<number> {
   const [text, systems] = [readPlanText(file, options.set), systemsOf(file)]
   const { plan: parsed, problems: found, variants } = await checkedPlan(text, systems)
-  if (parsed) variantNamed(file, variants, options.variant)
+  if (parsed) seedFor(variantNamed(file, variants, options.variant)?.plan ?? parsed, options.seed)
   const problems = parsed ? inOrder([...found, ...hintsOf(text, systems)]) : found
   for (const problem of problems) out.line(problemLine(file, problem))
   if (parsed) out.line(problems.length === 0 ? say.valid(file) : say.validWithWarnings(file))

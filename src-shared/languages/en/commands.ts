@@ -266,7 +266,7 @@ export const commands = {
     notRecorded: (title: string) => `There is no completed run of the current plan "${title}".`,
     runOnce: 'Run it once without --recorded.',
     onlyList: (options: string[]) =>
-      `Ignored ${options.join(', ')}: only \`scenarios run\` and \`scenarios recovery\` use these options.`,
+      `Ignored ${options.join(', ')}: only \`scenarios run\` and \`scenarios recovery\` use ${options.length === 1 ? 'this option' : 'these options'}.`,
     keptFigures: 'The handbook keeps its figures where a run was invalid or ended early.',
   },
   show: {

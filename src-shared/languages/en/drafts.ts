@@ -28,9 +28,9 @@ export const drafts = {
       `Left out ${count === 1 ? '1 request' : `${count} requests`}: a description has room for at most ${max}, and for fewer large ones.`,
   },
   problems: {
-    unknown: (file: string) => `${file} has no services and no curl commands.`,
+    unknown: (file: string) => `${file} has no services and no requests.`,
     kinds:
-      'A draft needs a compose file, a Procfile, an OpenAPI file, a Postman collection, or a file with lines that begin with curl.',
+      'A draft needs a compose file, a Procfile, an OpenAPI file, a Postman collection, a HAR file, or a file with lines that begin with curl.',
     notYaml: (file: string, reason: string) => `${file} is not valid YAML: ${reason}`,
     largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,

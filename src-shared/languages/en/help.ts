@@ -93,7 +93,7 @@ export const help = {
     new: {
       summary: 'create a first plan, a description of your services, or a CI pipeline',
       file: 'the file to create; optional with --from, --run, --system and --ci',
-      from: 'draft a description of services from a compose file, a Procfile, an OpenAPI file, a Postman collection or curl commands; - reads what you paste',
+      from: 'draft a description of services from a compose file, a Procfile, an OpenAPI file, a Postman collection, a HAR file or curl commands; - reads what you paste',
       run: "in a draft, set the command of a service, or add the service: --run 'web=npm start'",
       ci: 'create a pipeline instead of a plan',
       notes:
@@ -104,7 +104,7 @@ export const help = {
       check: 'list each error with its position and a suggested fix',
       expand: 'dry run: show when each fault is injected, and with which calls',
       variant: 'expand this variant of the plan',
-      seed: "expand with this seed instead of the plan's",
+      seed: "check or expand with this seed instead of the plan's",
     },
     faults: {
       summary: 'list or search the faults that a plan can inject',

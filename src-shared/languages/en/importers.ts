@@ -19,7 +19,7 @@ export const importers = {
   leftOut: {
     server: (host: string) => `The server ${host} is not on this computer, so it was not made the target of the load.`,
     unknownServer: (variables: string[]) =>
-      `The server's address depends on ${grammar.and(variables)}, for which there is no value. The paths may lack a prefix such as /api. Name the Postman environment too.`,
+      `The server's address depends on ${grammar.and(variables)}, for which there is no value. The paths may lack a prefix such as /api. Add the Postman environment file too.`,
     deprecated: (names: string[], more: number) => `Left out as deprecated: ${some(names, more)}.`,
     disabled: (names: string[], more: number) => `Left out as disabled: ${some(names, more)}.`,
     upload: (names: string[], more: number) => `Uploads of files were left out: ${some(names, more)}.`,
@@ -28,17 +28,19 @@ export const importers = {
     otherMethod: (names: string[], more: number) =>
       `Requests with a method that Faultline can't send were left out: ${some(names, more)}.`,
     otherHost: (names: string[], more: number) => `Requests to other hosts were left out: ${some(names, more)}.`,
+    unknownHost: (names: string[], more: number) =>
+      `Requests whose server depends on a variable without a value were left out: ${some(names, more)}.`,
     unread: (count: number, limit: number) =>
       `Only the first ${limit} requests of the file were read, and ${count} were not.`,
     references: (names: string[], more: number) =>
       `These references were not followed, because they are URLs or could not be read: ${some(names, more)}.`,
-    dynamic: (names: string[], more: number) => `A counter or a sample stands in for ${some(names, more)}.`,
+    dynamic: (names: string[], more: number) => `Replaced ${some(names, more)} with a counter or a sample value.`,
     scripts: 'Scripts were read, not run. Of their checks, only those of the status were copied.',
   },
   doubts: {
     address:
       'Write the address of the service that gets the load, such as http://localhost:8080, or replace `at` with `run`.',
-    target: 'The file names no server on this computer, so its requests go to this service. Check their `to`.',
+    target: 'Some requests name no server on this computer, so they go to this service. Check their `to`.',
     otherAuth: (kind: string) => `The authentication "${kind}" was not copied. Add the credentials by hand.`,
     guessedField: (field: string) => `The file doesn't describe the answer. Check that it has the field ${field}.`,
     firstOfList: (name: string) =>

@@ -247,7 +247,8 @@ export const commands: typeof en.commands = {
     noTable: (system) => `没有 ${system} 的恢复时间表。`,
     notRecorded: (title) => `当前的计划“${title}”还没有完整的运行记录。`,
     runOnce: '请去掉 --recorded 先运行一次。',
-    onlyList: (options) => `已忽略 ${options.join('、')}：这些选项只用于 \`scenarios run\` 和 \`scenarios recovery\`。`,
+    onlyList: (options) =>
+      `已忽略 ${options.join('、')}：${options.length === 1 ? '该选项' : '这些选项'}只用于 \`scenarios run\` 和 \`scenarios recovery\`。`,
     keptFigures: '运行无效或提前结束时，手册中原有的数据保持不变。',
   },
   show: {

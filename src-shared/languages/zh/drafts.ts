@@ -23,8 +23,9 @@ export const drafts: typeof en.drafts = {
     beyondLimit: (count, max) => `已略去 ${count} 个请求：一份描述最多容纳 ${max} 个请求，请求很大时则更少。`,
   },
   problems: {
-    unknown: (file) => `${file} 中既没有服务，也没有 curl 命令。`,
-    kinds: '生成草稿需要 compose 文件、Procfile、OpenAPI 文件、Postman 集合，或者含有以 curl 开头的行的文件。',
+    unknown: (file) => `${file} 中既没有服务，也没有请求。`,
+    kinds:
+      '生成草稿需要 compose 文件、Procfile、OpenAPI 文件、Postman 集合、HAR 文件，或者含有以 curl 开头的行的文件。',
     notYaml: (file, reason) => `${file} 不是有效的 YAML：${reason}`,
     largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,

@@ -88,7 +88,7 @@ export const help: typeof en.help = {
     new: {
       summary: '新建第一份计划、服务描述或 CI 流水线',
       file: '要创建的文件；使用 --from、--run、--system 或 --ci 时可省略',
-      from: '根据 compose 文件、Procfile、OpenAPI 文件、Postman 集合或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
+      from: '根据 compose 文件、Procfile、OpenAPI 文件、Postman 集合、HAR 文件或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
       run: "在草稿中设置某个服务的命令，或添加该服务：--run 'web=npm start'",
       ci: '创建流水线而不是计划',
       notes:
@@ -99,7 +99,7 @@ export const help: typeof en.help = {
       check: '列出每处错误的位置和修改建议',
       expand: '试运行：列出每个故障何时注入、发出哪些调用',
       variant: '展开计划的这个变体',
-      seed: '用这个种子代替计划中的种子来展开',
+      seed: '用这个种子代替计划中的种子来检查或展开',
     },
     faults: {
       summary: '列出或搜索可以注入的故障',

@@ -19,13 +19,14 @@ export const importers: typeof en.importers = {
   leftOut: {
     server: (host) => `服务器 ${host} 不在本机，因此没有把它设为负载的目标。`,
     unknownServer: (variables) =>
-      `服务器地址取决于 ${grammar.and(variables)}，但没有找到对应的值。路径可能缺少 /api 之类的前缀。请同时指定 Postman 环境文件。`,
+      `服务器地址取决于 ${grammar.and(variables)}，但没有找到对应的值。路径可能缺少 /api 之类的前缀。请同时添加 Postman 环境文件。`,
     deprecated: (names, more) => `已略去弃用的操作：${some(names, more)}。`,
     disabled: (names, more) => `已略去禁用的项：${some(names, more)}。`,
     upload: (names, more) => `已略去上传文件的请求：${some(names, more)}。`,
     otherBody: (names, more) => `已略去请求体为 XML 或 YAML 且没有示例的请求：${some(names, more)}。`,
     otherMethod: (names, more) => `已略去 Faultline 不支持其方法的请求：${some(names, more)}。`,
     otherHost: (names, more) => `已略去发往其他主机的请求：${some(names, more)}。`,
+    unknownHost: (names, more) => `已略去服务器地址中的变量没有值的请求：${some(names, more)}。`,
     unread: (count, limit) => `只读取了文件中的前 ${limit} 个请求，其余 ${count} 个未读取。`,
     references: (names, more) => `以下引用是 URL 或无法读取，因此没有解析：${some(names, more)}。`,
     dynamic: (names, more) => `已用计数器或示例值代替 ${some(names, more)}。`,
@@ -33,7 +34,7 @@ export const importers: typeof en.importers = {
   },
   doubts: {
     address: '请填写接收负载的服务的地址，例如 http://localhost:8080，或者把 `at` 换成 `run`。',
-    target: '文件中没有本机上的服务器，因此其中的请求都发往这个服务。请检查它们的 `to`。',
+    target: '有些请求没有指定本机上的服务器，因此发往这个服务。请检查它们的 `to`。',
     otherAuth: (kind) => `没有复制“${kind}”认证。请手动添加凭据。`,
     guessedField: (field) => `文件没有描述响应。请确认响应中有字段 ${field}。`,
     firstOfList: (name) => `\${${name}} 取自响应中的第一项，因此列表不能为空。`,

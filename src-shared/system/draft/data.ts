@@ -2,9 +2,10 @@
 import { parse } from 'yaml'
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
+import { type Fields, isFields } from '../../text'
 import type { DraftSource } from './types'
 
-export type Fields = Record<string, unknown>
+export { type Fields, isFields }
 
 /** @throws FaultlineError `usage` for a text that is neither */
 export function dataOf({ name, text }: Pick<DraftSource, 'name' | 'text'>): unknown {
@@ -18,9 +19,6 @@ export function dataOf({ name, text }: Pick<DraftSource, 'name' | 'text'>): unkn
     throw new FaultlineError('usage', problem(name, (error as Error).message.split(/:?\n|, (?:\.{3})?"/)[0]!))
   }
 }
-
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {})
 

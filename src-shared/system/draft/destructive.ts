@@ -31,6 +31,6 @@ export function looksDestructive({ method, path, body }: Pick<DraftRequest, 'met
 function isDestructiveName(name: string, isWrite: boolean): boolean {
   const words = wordsOf(name.replace(/\.[a-z]{2,4}$/, ''))
   if (words.length > 3) return false
-  const isAboutPassword = isWrite && words.includes('password') && !/log|sign|verify/i.test(name)
+  const isAboutPassword = isWrite && words.includes('password') && !/log|sign|verify|with/i.test(name)
   return isAboutPassword || [words[0], words.at(-1), words.join('')].some((word) => VERB.test(word ?? ''))
 }

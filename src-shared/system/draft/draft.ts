@@ -1,5 +1,5 @@
 /**
- * Drafts a description of services from the files that a team has: a compose file or a Procfile, and `curl` commands.
+ * Drafts a description of services from the files that a team has: those that name services, and those with requests.
  * What these files don't say is marked with a comment that begins with TODO. Secrets become placeholders.
  */
 import { Document, type Node, type YAMLMap } from 'yaml'
@@ -158,7 +158,9 @@ function targetOf({ origin, doubts }: DraftRequest, services: DraftService[]): D
     if (servers.length > 1 || !isLocal) doubts.push(say.otherTarget(origin.host))
     return own
   }
-  return addService(services, 'api', { is: { at: origin.origin }, doubts: isLocal ? [] : [say.remote(origin.host)] })
+  // With its port published, it is found under every name of this computer.
+  const where = isLocal ? { published: new Map([[port, port]]) } : { doubts: [say.remote(origin.host)] }
+  return addService(services, 'api', { is: { at: origin.origin }, ...where })
 }
 
 /** No address is assumed, so the user has to write one unless the files have a service. */

@@ -15,7 +15,7 @@ import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOw
 /** The request of a draft or a template that only stands for real ones. */
 const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
 /** JSON, or YAML with a key in its first line after the comments */
-const FILE_START = /^(?:\s|#.*\n|---)*(?:\{|["']?[\w-]+["']?:\s)/
+const FILE_START = /^\s*(?:(?:#[^\n]*\n|---\s)\s*)*(?:\{|["']?[\w-]+["']?:\s)/
 
 /**
  * Adds the requests of a pasted file, or lines such as `POST /orders {"item": "tea"}`.

@@ -88,9 +88,13 @@ export function namesOf(requests: readonly DraftRequest[], taken: readonly strin
 
 function wordFor({ name = '', method, path }: DraftRequest): string {
   const own = /[a-z].{0,34}/i.exec(name.replace(/[^\w-]+/g, '_'))?.[0].replace(/_$/, '')
+  return own ?? nameByPath(method, path)
+}
+
+export function nameByPath(method: string, path: string): string {
   const steps = path.split('?')[0]!.split('/')
   const noun = steps.findLast((step) => /^[a-z][a-z_-]{0,25}$/i.test(step)) ?? 'home'
-  return own ?? `${method}_${noun}`.toLowerCase()
+  return `${method}_${noun}`.toLowerCase()
 }
 
 /** @param after the name of `request.after`, if the description has that request */

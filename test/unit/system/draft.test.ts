@@ -347,8 +347,8 @@ describe('requests from curl commands', () => {
 })
 
 it.each([
-  ['', 'has no services and no curl commands'],
-  ['faultline: 1\ntitle: A plan', 'has no services and no curl commands'],
+  ['', 'has no services and no requests'],
+  ['faultline: 1\ntitle: A plan', 'has no services and no requests'],
   ['services:\n  web: [', 'is not valid YAML'],
   ["curl 'localhost", 'Command 1 in input has a quote that is not closed'],
   [`curl localhost -d '${'"k": 1,\n'.repeat(30_000)}`, 'has a quote that is not closed'],

@@ -124,6 +124,39 @@ describe('the server of a public API', () => {
   })
 })
 
+describe('an operation with a server of its own', () => {
+  const at = (url) => ({ servers: [{ url }] })
+
+  it.each([[at('http://localhost:3000')], [at('https://api.example.com')], [{}]])(
+    'is left out if that is another host than %j',
+    (more) => {
+      const { requests, leftOut } = drafted(
+        source(api({ '/a': reads(), '/b': reads({}, at('https://files.other.com')) }, more)),
+      )
+      expect(Object.keys(requests)).toEqual(['get_a'])
+      expect(leftOut).toContain('other hosts were left out: GET /b')
+    },
+  )
+
+  it('goes to the same service if that is the same port, or only a path', () => {
+    const paths = { '/a': reads(), '/b': reads({}, at('http://127.0.0.1:3000')), '/c': reads({}, at('/v2')) }
+    const { services, doubts } = drafted(source(api(paths, at('http://localhost:3000'))))
+    expect([services, doubts]).toEqual([{ api: { at: 'http://localhost:3000' } }, 0])
+  })
+})
+
+describe('parameters', () => {
+  it('with content are sent as JSON', () => {
+    const parameters = [{ in: 'query', name: 'f', required: true, ...json(object({ n: { example: 1 } })) }]
+    expect(requestsOf({ '/a': reads({}, { parameters }) }).get_a.http).toBe('GET /a?f=%7B%22n%22%3A1%7D')
+  })
+
+  it("don't name the request", () => {
+    const parameters = [{ in: 'path', name: 'name', example: 'a' }]
+    expect(Object.keys(requestsOf({ '/files/{name}': reads({}, { parameters }) }))).toEqual(['get_files'])
+  })
+})
+
 describe('ids', () => {
   it('come from a link before any guess', () => {
     const links = { show: { operationId: 'show', parameters: { ref: '$response.body#/order/number' } } }
@@ -160,6 +193,9 @@ describe('ids', () => {
     ])
   })
 
+  it('never come from a request that is not sent', () =>
+    expect(requestsOf({ '/purge': creates(object({})), '/jobs/{purgeId}': reads() }).get_jobs.http).not.toContain('${'))
+
   it('without a source are marked', () => {
     const { requests, text: draft } = drafted(
       source(api({ '/a/{code}': reads({}, { parameters: [{ in: 'path', name: 'code', example: 'x/y' }] }) })),
@@ -193,6 +229,27 @@ describe('security', () => {
       keep: { token: 'access_token' },
       setup: true,
     })
+  })
+
+  it.each([
+    ['/auth/reset-password', object({ token: text })],
+    ['/auth/confirm', object({ token: text })],
+    ['/auth/verify', object({ token: text })],
+    ['/admin/login', {}],
+  ])('comes from the login, and not from %s before it', (path, answer) => {
+    const requests = secured({ type: 'http', scheme: 'bearer' }, { [path]: creates(account, answer), ...login })
+    const setup = Object.values<{ setup?: true; http: string }>(requests).filter((one) => one.setup)
+    expect(setup.map(({ http }) => http)).toEqual(['POST /login'])
+  })
+
+  it('comes from a login that has the password in its name', () =>
+    expect(secured({ type: 'oauth2' }, { '/auth-with-password': login['/login'] }).get_me.headers).toEqual({
+      Authorization: 'Bearer ${token}',
+    }))
+
+  it('never comes from the reset of a password', () => {
+    const reset = { '/auth/reset-password': creates(account, object({ token: text })) }
+    expect(secured({ type: 'http', scheme: 'bearer' }, reset)['post_reset-password'].weight).toBe(0)
   })
 
   it('needs no variable if the run can sign up, and keeps the password as it is', () => {
@@ -233,6 +290,13 @@ describe('bodies', () => {
     ])
     expect(body.more).toEqual({ note: 'Hi ${$}{env.HOME}', api_key: '${env.API_KEY}' })
   })
+
+  it('have no password of an address, and a made-up secret differs from other samples', () =>
+    expect(bodyFor(object({ dsn: { example: 'postgres://u:hunter2@h/db' }, token: text, note: text }))).toEqual({
+      dsn: 'postgres://u:${env.DSN_PASSWORD}@h/db',
+      token: 'made-up-secret',
+      note: 'string',
+    }))
 
   it('are bounded for schemas that contain themselves or explode', () => {
     const self = { $ref: '#/components/schemas/Self' }

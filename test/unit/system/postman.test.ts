@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withRequestsOf } from '../../../src-shared/system/draft/more-requests'
+import { withRequests, withRequestsOf } from '../../../src-shared/system/draft/more-requests'
 import { readScript } from '../../../src-shared/system/draft/postman/scripts'
 import { drafted, expectAnyChangeToBeHandled, source } from './imported'
 
@@ -119,6 +119,105 @@ describe('a collection', () => {
     expect(withRequestsOf(text, files, 'web')).toContain('Health: { to: web, http: GET /v2/health }')
     expect(() => withRequestsOf(text, [source('web: node a.js')], 'web')).toThrow('has no requests')
   })
+})
+
+describe('servers', () => {
+  const sending = (urls, base) =>
+    drafted(
+      source(
+        collection(
+          urls.map((url, index) => item(`r${index}`, `POST ${url}`)),
+          { variable: pairs({ base }) },
+        ),
+      ),
+    )
+
+  it.each([
+    ['{{slack_webhook}}', '{{slack_webhook}}'],
+    ['{{stripe}}/v1/charges', '{{stripe}}'],
+    ['https://{{tenant}}.auth0.com/oauth/token', '{{tenant}}'],
+    ['localhost:{{port}}/a', '{{port}}'],
+  ])('%s is left out, and its variable is named', (url, variable) => {
+    for (const base of ['http://localhost:3000', '']) {
+      const { requests, leftOut } = sending([url, '/a', '/b'], base)
+      expect(Object.keys(requests)).toEqual(['r1', 'r2'])
+      expect(leftOut).toContain(`without a value were left out: r0 (${variable}).`)
+    }
+  })
+
+  it('the variable of the main one is named if it has no value', () =>
+    expect(sending(['localhost:{{port}}/a'], '').leftOut).toContain('depends on {{port}}'))
+
+  it('the main one has the most requests', () => {
+    const { services, requests, leftOut } = sending(['localhost:8025/mail', '/a', '/b'], 'https://api.example.com')
+    expect([services, Object.keys(requests)]).toEqual([{ api: { at: '' } }, ['r1', 'r2']])
+    expect(leftOut).toContain('other hosts were left out: r0')
+  })
+
+  it('a URL from an answer goes to the main one, without a doubt', () => {
+    const test = 'pm.environment.set("next", pm.response.headers.get("Location"))'
+    const { requests, doubts } = drafted(
+      source(collection([item('a', 'POST /a', { test }), item('b', 'GET {{next}}')])),
+    )
+    expect([requests.b, doubts]).toEqual([{ to: 'api', http: 'GET ${next}' }, 0])
+  })
+
+  it('an @ in a query does not end an account', () => {
+    const { services, requests } = sending(['http://localhost:3000?email=a@b.com'], '')
+    expect([services.api.at, requests.r0]).toEqual([
+      'http://localhost:3000',
+      { to: 'api', http: 'POST /?email=a@b.com' },
+    ])
+  })
+})
+
+describe('what exists already', () => {
+  const account = () => raw('{"email": "ann@example.com", "password": "x"}')
+  const keeps = (name) => `pm.environment.set("${name}", pm.response.json().${name})`
+
+  it.each([
+    ['GET /users', 'PUT /users/{{id}}', 0],
+    ['POST /login', 'PUT /users/{{id}}', 0],
+    ['POST /orders', 'PUT /orders/{{other}}', 0],
+    ['POST /orders', 'PATCH /orders/7', 0],
+    ['POST /login', 'PUT /me', 0],
+    ['POST /register', 'PUT /me', undefined],
+    ['POST /orders', 'PUT /orders/{{id}}/state', undefined],
+    ['POST /orders', 'PUT /orders?id={{id}}', undefined],
+  ])('is not overwritten: after %s, %s has the weight %s', (first, line, weight) =>
+    expect(requestsOf([item('a', first, { body: account(), test: keeps('id') }), item('b', line)]).b.weight).toBe(
+      weight,
+    ),
+  )
+
+  it('keeps its password, also if the reset answers with a token', () => {
+    const reset = item('a', 'POST /auth/reset-password', { body: account(), test: keeps('token') })
+    const { a, b } = requestsOf([reset, item('b', 'GET /me', { auth: bearer('{{token}}') })])
+    expect([a.setup, a.weight, b.headers.Authorization]).toEqual([undefined, 0, 'Bearer ${env.TOKEN}'])
+  })
+
+  it.each([
+    ['POST /users', { auth: bearer('{{admin}}') }, 'ann@example.com'],
+    ['POST /users', {}, 'ann@example.com'],
+    ['POST /register', { header: pairs({ Authorization: '{{admin}}' }) }, 'ann@example.com'],
+    ['POST /users', { auth: { type: 'noauth' } }, '${email}'],
+    ['POST /register', {}, '${email}'],
+  ])('logs in unless the sign-up needs no credentials: %s %j', (line, more, email) => {
+    const items = [item('a', line, { body: account(), ...more }), item('b', 'POST /login', { body: account() })]
+    expect(requestsOf(items, { auth: bearer('{{token}}') }).b.json.email).toBe(email)
+  })
+})
+
+it('a secret in a path is not copied', () => {
+  const url = { host: ['{{base}}'], path: ['invites', ':token'], variable: pairs({ token: 'abc123' }) }
+  expect(sentWith({ url }).http).toBe('POST /api/invites/${env.TOKEN}')
+})
+
+it('a pasted file may have comments and CRLF, and a line of dashes is none', () => {
+  const text = 'system: 1\nservices: { web: { run: a } }\nrequests:\n  home: GET /\n'
+  const pasted = '# Ours\r\n---\r\nopenapi: 3.0.0\r\npaths: { /a: { get: {} } }\r\n'
+  expect(withRequests(text, pasted, 'web')).toContain('get_a:')
+  expect(() => withRequests(text, '-'.repeat(200_000), 'web')).toThrow()
 })
 
 describe('bodies', () => {

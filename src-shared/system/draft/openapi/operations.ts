@@ -10,6 +10,7 @@ export interface Operation {
   method: string
   /** as written, such as `/pets/{petId}` */
   path: string
+  /** one with `content` also has the schema and the examples of that */
   parameters: Fields[]
   /** the kind of body that suits a draft best, with its Media Type Object */
   body: { type: string; media: Fields; isRequired: boolean } | null
@@ -30,14 +31,13 @@ const METHOD = /^(?:get|put|post|delete|options|head|patch|trace|query)$/
 /** in the order of preference */
 const BODY_TYPES = [/^application\/json/, /json|^\*\/\*/, /x-www-form-urlencoded/, /^multipart\/form-data/, /./]
 
-/** Yields them one by one, so that a caller with a limit reads no more files than it needs. */
-export function* operationsOf(document: OpenApiDocument): Generator<() => Operation> {
-  for (const [path, written] of Object.entries(document.at(document.root.paths))) {
+/** Each is read on demand, so that a caller with a limit opens no more files than it needs. */
+export const operationsOf = (document: OpenApiDocument): (() => Operation)[] =>
+  Object.entries(document.at(document.root.paths)).flatMap(([path, written]) => {
     const item = path.startsWith('/') ? document.at(written) : {}
-    for (const method of Object.keys(item).filter((key) => METHOD.test(key)))
-      yield () => operationOf(document, path, method, item)
-  }
-}
+    const methods = Object.keys(item).filter((key) => METHOD.test(key))
+    return methods.map((method) => () => operationOf(document, path, method, item))
+  })
 
 /** Returns the example of a parameter or a media type; undefined = it has none. */
 export const exampleOf = (document: OpenApiDocument, holder: Fields): unknown =>
@@ -47,7 +47,9 @@ export const lineOf = ({ method, path }: Operation): string => `${method} ${path
 
 function operationOf(document: OpenApiDocument, path: string, method: string, item: Fields): Operation {
   const own = document.at(item[method])
-  const parameters = [...listOf(item.parameters), ...listOf(own.parameters)].map((one) => document.at(one))
+  const parameters = [...listOf(item.parameters), ...listOf(own.parameters)]
+    .map((one) => document.at(one))
+    .map((one): Fields => ({ ...bestOf(one.content)?.media, ...one }))
   const requestBody = document.at(own.requestBody)
   const body = bestOf(requestBody.content)
   const responses = document.at(own.responses)
@@ -68,7 +70,7 @@ function operationOf(document: OpenApiDocument, path: string, method: string, it
     answer: described.length > 0 ? described : pathsInExample(exampleOf(document, media)),
     links: Object.values(fieldsOf(response.links)).map((link) => document.at(link)),
     security: listOf(own.security ?? document.root.security).map((one) => Object.keys(fieldsOf(one))),
-    servers: (servers ?? []).map((server) => urlOf(fieldsOf(server))),
+    servers: urlsOf(servers),
     isDeprecated: own.deprecated === true,
   }
 }
@@ -78,6 +80,8 @@ function bestOf(content: unknown): { type: string; media: Fields } | null {
   const type = BODY_TYPES.flatMap((pattern) => types.filter((one) => pattern.test(one)))[0]
   return type === undefined ? null : { type, media: fieldsOf(fieldsOf(content)[type]) }
 }
+
+export const urlsOf = (servers: unknown): string[] => listOf(servers).map((server) => urlOf(fieldsOf(server)))
 
 const urlOf = ({ url, variables }: Fields): string =>
   textOf(url).replace(/\{([^{}]*)\}/g, (_, name: string) => textOf(fieldsOf(fieldsOf(variables)[name]).default) || name)

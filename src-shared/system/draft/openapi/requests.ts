@@ -3,16 +3,27 @@ import { message } from '../../../languages/message'
 import { pathText } from '../../named/request'
 import { accountRoleOf, USER_FIELD } from '../accounts'
 import { dataOf, fieldsOf, textOf } from '../data'
-import { emptyRequest, findingsIn, IMPORTED_MAX, isLocal, named, placeholderName, queryOf } from '../imported'
+import { looksDestructive } from '../destructive'
+import {
+  emptyRequest,
+  findingsIn,
+  IMPORTED_MAX,
+  named,
+  overwritesExisting,
+  placeholderName,
+  queryOf,
+} from '../imported'
 import { Needs } from '../needs'
-import { isSecret, secretFor, withoutSecret } from '../secrets'
+import { isSecret, secretFor, withoutPasswords, withoutSecret } from '../secrets'
+import { isLocal, isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
 import type { DraftRequest, DraftSource, Findings } from '../types'
+import { nameByPath } from '../writing'
 import { withoutPlaceholders } from '../../texts/names'
 import { madeFor, PASSWORD } from '../recorded/made'
 import { isPasswordName, nounOfPath } from '../recorded/words'
 import { OpenApiDocument } from './document'
 import { type IdSource, IdSources, isCreating, plain } from './ids'
-import { exampleOf, lineOf, type Operation, operationsOf } from './operations'
+import { exampleOf, lineOf, type Operation, operationsOf, urlsOf } from './operations'
 import { fits, type Leaf, Sampler } from './samples'
 import { schemaOf } from './schemas'
 import { addBody, put, serialized } from './sent'
@@ -33,19 +44,20 @@ export function readOpenApi(source: DraftSource): Findings | null {
   const written = fieldsOf(dataOf(source))
   if (textOf(written.openapi ?? written.swagger) === '') return null
   const document = new OpenApiDocument(source, written)
-  const all = [...operationsOf(document)]
+  const all = operationsOf(document)
   const operations = all.slice(0, IMPORTED_MAX).map((read) => read())
-  const reasons = operations.map((operation) => reasonToLeaveOut(document, operation))
-  const requests = new Drafter(
-    document,
-    operations.filter((_, index) => reasons[index] === null),
-  ).requests()
-  const remote = operations.flatMap(({ servers }) =>
-    localOf(servers) ? [] : servers.filter((url) => URL.canParse(url)),
+  const { servers, main } = serversOf(document, operations)
+  const reasons = operations.map((operation) =>
+    isOtherServer(servers.get(operation)!, main) ? 'otherHost' : reasonToLeaveOut(document, operation),
   )
+  const drafted = operations.filter((_, index) => reasons[index] === null)
+  const requests = new Drafter(document, drafted)
+    .requests()
+    .map((request, index) => ({ ...request, origin: originOf(servers.get(drafted[index]!)!, main) }))
+  const remote = remoteHostOf(main)
   const leftOut = [
-    ...(remote.length > 0 ? [omitted.server(new URL(remote[0]!).host)] : []),
-    ...(['deprecated', 'upload', 'otherBody', 'otherMethod'] as const).flatMap((reason) =>
+    ...(remote === null ? [] : [omitted.server(remote)]),
+    ...(['deprecated', 'otherHost', 'upload', 'otherBody', 'otherMethod'] as const).flatMap((reason) =>
       named(omitted[reason], operations.filter((_, index) => reasons[index] === reason).map(lineOf)),
     ),
     ...(all.length > IMPORTED_MAX ? [omitted.unread(all.length - IMPORTED_MAX, IMPORTED_MAX)] : []),
@@ -71,7 +83,19 @@ function isFile(document: OpenApiDocument, written: unknown): boolean {
   return format === 'binary' || contentMediaType !== undefined
 }
 
-const localOf = (servers: readonly string[]): string | undefined => servers.find((url) => isLocal(URL.parse(url)))
+/** The main server is that of the whole file, unless all operations have their own. */
+function serversOf(document: OpenApiDocument, operations: readonly Operation[]) {
+  const serverIn = (url: string): string => URL.parse(url)?.origin ?? ''
+  const urls = urlsOf(document.root.servers)
+  const [ofFile, alternatives] = [serverIn(bestOf(urls)), new Set(urls.map(serverIn))]
+  const serverOf = (own: string): string => (!isLocal(own) && alternatives.has(own) ? ofFile : own)
+  const servers = new Map(operations.map((one) => [one, serverOf(serverIn(bestOf(one.servers)))]))
+  const all = [...servers.values()]
+  return { servers, main: all.includes(ofFile) ? ofFile : mainServerOf(all) }
+}
+
+/** Of the URLs of servers, one on this computer is the best. */
+const bestOf = (urls: readonly string[]): string => urls.find(isLocal) ?? urls[0] ?? '/'
 
 class Drafter {
   private readonly drafts: Map<Operation, DraftRequest>
@@ -96,7 +120,11 @@ class Drafter {
   ) {
     this.drafts = new Map(operations.map((one) => [one, { ...emptyRequest(one.method), keep: {} }]))
     this.fields = new Map(operations.filter(isCreating).map((one) => [one, this.fieldsSentBy(one)]))
-    this.ids = new IdSources(operations, (one) => this.fields.get(one) ?? [])
+    // A request that may never be sent can't give an id.
+    const givers = operations.filter(
+      ({ method, path }) => /^(?:GET|POST)$/.test(method) && !looksDestructive({ method, path, body: null }),
+    )
+    this.ids = new IdSources(givers, (one) => this.fields.get(one) ?? [])
     const login = loginOf(document, operations, (one) => this.fields.get(one) ?? [])
     const isNeeded = operations.some((one) => credentialsOf(document, one, true).some(usesLogin))
     this.login = isNeeded ? login : null
@@ -166,24 +194,13 @@ class Drafter {
     }
     if (sampler.isCut) request.doubts.push(say.cutBody)
 
-    const local = localOf(operation.servers)
-    const base = URL.parse(local ?? operation.servers[0] ?? '/', 'http://localhost')?.pathname ?? ''
+    const base = URL.parse(bestOf(operation.servers), 'http://localhost')?.pathname ?? ''
     request.path = `${base.replace(/\/+$/, '')}${path}${request.path}`
-    request.origin = local === undefined ? null : new URL(new URL(local).origin)
     request.name = nameOf(operation)
     request.ok = operation.statuses.includes('2xx') ? [] : operation.statuses.map((one) => Number(one) || one)
-    if (/^(?:PUT|PATCH)$/.test(operation.method) && !this.isAboutOwn(operation)) request.isDestructive = true
-  }
-
-  /** Whether the run has created what an operation is about: a thing with an id, or the user who has logged in. */
-  private isAboutOwn(operation: Operation): boolean {
     const source = this.subjects.get(operation)
-    if (source) return isCreating(source.operation)
-    return (
-      Boolean(this.login?.signUp) &&
-      !operation.path.includes('{') &&
-      /^(?:user|account|profile)$/.test(nounOfPath(operation.path))
-    )
+    const isCreated = source ? isCreating(source.operation) : operation.path.includes('{') ? false : null
+    if (overwritesExisting(operation, isCreated, Boolean(this.login?.signUp))) request.isDestructive = true
   }
 
   /** @param values gets the value of each parameter, by its plain name; `id` is the last one */
@@ -213,7 +230,7 @@ class Drafter {
   private fixedValue(operation: Operation, name: string): string {
     const parameter = operation.parameters.find((one) => one.in === 'path' && one.name === name) ?? {}
     const sampler = new Sampler(this.document, false, ({ value, isMadeUp }) =>
-      isMadeUp ? value : withoutSecret(name, textOf(value)),
+      isMadeUp ? value : withoutSecrets(name, textOf(value)),
     )
     const value = textOf(sampler.valueOf(parameter.schema, name, exampleOf(this.document, parameter)))
     if (schemaOf(this.document, parameter.schema).enum === undefined)
@@ -286,7 +303,7 @@ class Drafter {
     if (made && (field.isNumber || schema.format === 'uuid' || fits(filled(made.text), schema))) return made.text
     if (made) doubts.push(say.notUnique(name))
     if (typeof value !== 'string') return value
-    if (!isMadeUp) return withoutSecret(name, value)
+    if (!isMadeUp) return withoutSecrets(name, value)
     if (isSecret(name, value)) {
       doubts.push(say.sampleSecret(name))
       return SAMPLE_SECRET
@@ -296,10 +313,13 @@ class Drafter {
   }
 }
 
+const withoutSecrets = (name: string, example: string): string => withoutPasswords(name, withoutSecret(name, example))
+
 /** FastAPI appends the path and the method to the name of the function. */
 function nameOf({ id, method, path }: Operation): string {
   const suffix = `${path.replace(/\W/g, '_')}_${method.toLowerCase()}`
-  return id.endsWith(suffix) ? id.slice(0, -suffix.length) : id
+  const own = id.endsWith(suffix) ? id.slice(0, -suffix.length) : id
+  return /[a-z]/i.test(own) ? own : nameByPath(method, path)
 }
 
 /** Returns a text of the length that it has when it is sent. */

@@ -2,7 +2,7 @@
 import type { Message } from '../../../languages/text'
 import { message } from '../../../languages/message'
 import type { FieldPath } from '../../named/request'
-import { accountRoleOf, USER_FIELD } from '../accounts'
+import { accountRoleOf, loginRankOf, USER_FIELD } from '../accounts'
 import { type Fields, fieldsOf, textOf } from '../data'
 import { secretFor } from '../secrets'
 import type { OpenApiDocument } from './document'
@@ -42,18 +42,23 @@ export function loginOf(
   const signUp = operations.find((one) => isPublic(one) && roleOf(one) === 'signUp')
   const usersOf = (one: Operation): string[] => sentFieldsOf(one).filter((name) => USER_FIELD.test(name))
   const tokenUrls = Object.values(schemesOf(document)).map((one) => fieldsOf(fieldsOf(document.at(one).flows).password))
-  for (const operation of operations.filter((one) => roleOf(one) === 'login')) {
-    // RFC 6749, 5.1 gives the answer of a token URL.
-    const isOAuth = tokenUrls.some(({ tokenUrl }) => `/${textOf(tokenUrl)}`.endsWith(operation.path))
-    const fields = TOKEN_FIELDS.flatMap((name) => operation.answer.filter((path) => plain(path.at(-1)!) === name))
-    const token = fields[0] ?? (isOAuth ? ['access_token'] : operation.answer.length === 0 ? ['token'] : null)
-    if (token === null) continue
-    const user = usersOf(operation)[0]!
-    const named = signUp && (usersOf(signUp).find((name) => plain(name) === plain(user)) ?? usersOf(signUp)[0]!)
-    const isGuessed = fields.length === 0 && !isOAuth
-    return { operation, token, isGuessed, user, signUp: signUp ? { operation: signUp, user: named! } : null }
-  }
-  return null
+  const logins = operations
+    .filter((one) => roleOf(one) === 'login')
+    .flatMap((operation) => {
+      // RFC 6749, 5.1 gives the answer of a token URL.
+      const isOAuth = tokenUrls.some(({ tokenUrl }) => `/${textOf(tokenUrl)}`.endsWith(operation.path))
+      const fields = TOKEN_FIELDS.flatMap((name) => operation.answer.filter((path) => plain(path.at(-1)!) === name))
+      const token = fields[0] ?? (isOAuth ? ['access_token'] : operation.answer.length === 0 ? ['token'] : null)
+      return token === null ? [] : [{ operation, token, isGuessed: fields.length === 0 && !isOAuth }]
+    })
+  // A described token outweighs one step in the plainness of the name.
+  const rankOf = ({ operation, isGuessed }: (typeof logins)[number]): number =>
+    loginRankOf(operation.path) + (isGuessed ? 0 : 1.5)
+  const [login] = logins.toSorted((a, b) => rankOf(b) - rankOf(a))
+  if (!login) return null
+  const user = usersOf(login.operation)[0]!
+  const named = signUp && (usersOf(signUp).find((name) => plain(name) === plain(user)) ?? usersOf(signUp)[0]!)
+  return { ...login, user, signUp: signUp ? { operation: signUp, user: named! } : null }
 }
 
 /** Of the alternatives, one that the login serves is the best. An operation that also works without gets none. */

@@ -17,13 +17,14 @@ export function put(request: DraftRequest, place: 'header' | 'query' | 'cookie',
   else headers.Cookie = `${headers.Cookie ? `${headers.Cookie}; ` : ''}${name}=${line}`
 }
 
-/** Returns the fields of a query or a form for a value, by `style` and `explode`. */
+/** Returns the fields of a query or a form for a value, by `style` and `explode`. `content` makes it one field of JSON. */
 export function serialized(
   name: string,
   value: unknown,
-  { style, explode, in: place = 'query' }: Fields,
+  { style, explode, content, in: place = 'query' }: Fields,
 ): [string, string][] {
   const text = (one: unknown): string => (typeof one === 'object' && one !== null ? JSON.stringify(one) : textOf(one))
+  if (content !== undefined) return [[name, text(value)]]
   if (isFields(value))
     return Object.entries(value).map(([key, one]) => [style === 'deepObject' ? `${name}[${key}]` : key, text(one)])
   if (!Array.isArray(value)) return [[name, text(value)]]

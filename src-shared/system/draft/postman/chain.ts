@@ -2,20 +2,24 @@
 import { message } from '../../../languages/message'
 import { pathText } from '../../named/request'
 import { isSecretName } from '../../texts/secret-names'
-import { placeholderName } from '../imported'
+import { looksDestructive } from '../destructive'
+import { overwritesExisting, placeholderName } from '../imported'
 import { Needs } from '../needs'
+import { looksLikeId } from '../recorded/words'
 import { withoutSecret } from '../secrets'
 import type { DraftRequest } from '../types'
 import type { Item } from './collection'
 import type { ScriptValue } from './scripts'
 import { sentBy } from './sent'
-import { roleOf } from './sign-up'
+import { isSignUp, roleOf } from './sign-up'
 import { VARIABLE, type Variables } from './variables'
 
 const say = message.importers.doubts
 
 /** A script can set a variable from one that another script has set. */
 const DEPTH_MAX = 5
+/** the field `id` of a query or of JSON */
+const ID_FIELD = /(?:[?&]id=|"id"\s*:\s*"?)(\$\{[^{}]*\}|[\w-]+)/
 
 export class Chain {
   /** by variable, in the order of the collection; empty if only running a script would tell its value */
@@ -26,14 +30,17 @@ export class Chain {
   private readonly taken = new Set<string>()
   private readonly keeps: Map<Item, NonNullable<DraftRequest['keep']>>
 
+  /** @param withheld are never sent, so no request can have a value from them */
   constructor(
     private readonly items: readonly Item[],
     private readonly variables: Variables,
+    private readonly withheld: ReadonlySet<Item> = new Set(),
   ) {
     this.keeps = new Map(items.map((item) => [item, {}]))
     for (const item of items) {
       // Where two requests would wait for each other, the earlier one goes first, as in Postman's runner.
       sentBy(item, (text) => variables.fill(text, item, (name) => void this.canWait(item, name)))
+      if (withheld.has(item)) continue
       for (const [name, value] of [...item.before, ...item.after].flatMap(({ sets }) => [...sets])) {
         if (!this.setters.has(name)) this.setters.set(name, [])
         if (value !== null && !('text' in value && value.text === '')) this.setters.get(name)!.push({ item, value })
@@ -42,15 +49,35 @@ export class Chain {
   }
 
   requests(): DraftRequest[] {
+    const requests = this.drafts()
+    const withheld = this.items.filter((_, index) => requests[index]!.isDestructive)
+    if (withheld.every((item) => Object.keys(this.keeps.get(item)!).length === 0)) return requests
+    return new Chain(this.items, this.variables, new Set([...this.withheld, ...withheld])).requests()
+  }
+
+  private drafts(): DraftRequest[] {
     const requests = this.items.map((item) => this.requestOf(item))
+    const hasOwnAccount = this.items.some(isSignUp)
+    const created = this.createdIds(hasOwnAccount)
     return requests.map((request, index) => {
       const item = this.items[index]!
       const keep = this.keeps.get(item)!
       const names = Object.keys(keep)
-      const isWrite = item.method !== 'GET'
-      const isSetup = isWrite && names.length > 0 && (roleOf(item) !== null || names.every(isSecretName))
-      return { ...request, keep, isSetup }
+      const id = subjectOf(request)
+      const isDestructive =
+        looksDestructive(request) ||
+        overwritesExisting(request, id === undefined ? null : created.has(id), hasOwnAccount)
+      const isAboutAccount = roleOf(item) === 'login' || isSignUp(item) || names.every(isSecretName)
+      const isSetup = item.method !== 'GET' && names.length > 0 && isAboutAccount && !isDestructive
+      return { ...request, keep, isSetup, isDestructive }
     })
+  }
+
+  /** Returns the placeholders that name what the run has created. Without a sign-up, a login names an existing user. */
+  private createdIds(hasOwnAccount: boolean): Set<string> {
+    const creating = this.items.filter((item) => item.method === 'POST' && (hasOwnAccount || roleOf(item) !== 'login'))
+    const names = creating.flatMap((item) => Object.keys(this.keeps.get(item)!))
+    return new Set(['uuid', ...names].map((name) => `\${${name}}`))
   }
 
   private requestOf(item: Item): DraftRequest {
@@ -111,4 +138,12 @@ export class Chain {
     }
     return `\${${this.placeholders.get(variable)}}`
   }
+}
+
+/** Returns the id of the thing that a request is about: the last one in its path, or else its field `id`. */
+function subjectOf({ path, body }: DraftRequest): string | undefined {
+  const segments = path.split('?')[0]!.split('/')
+  const inPath = segments.findLast((segment) => segment.includes('${') || looksLikeId(segment))
+  const content = body === null || 'form' in body ? '' : 'json' in body ? body.json : body.body
+  return inPath?.replace(/\.[a-z]+$/, '') ?? ID_FIELD.exec(`${path} ${content}`)?.[1]
 }

@@ -15,7 +15,7 @@ export interface Item {
   pathValues: Map<string, string>
   headers: Pairs
   body: ItemBody | null
-  auth: { type: string; settings: Map<string, string> } | null
+  auth: { type: string; settings: Map<string, string>; isInherited: boolean } | null
   /** those of the collection first, and its own last */
   before: Script[]
   after: Script[]
@@ -84,10 +84,11 @@ function inheritedBy(entry: Fields, auth: unknown, above: Inherited): Inherited 
   const written = fieldsOf(auth)[type]
   // Format 2.0 has an object where 2.1 has a list.
   const settings = Array.isArray(written) ? pairsOf(written) : Object.entries(fieldsOf(written))
-  const own = { type, settings: new Map(settings.map(([name, value]) => [name, textOf(value)])) }
+  const own = { type, isInherited: false, settings: new Map(settings.map(([name, value]) => [name, textOf(value)])) }
+  const inherited = above.auth && { ...above.auth, isInherited: true }
   const variables = variablesOf(entry.variable)
   return {
-    auth: type === '' || type === 'inherit' ? above.auth : type === 'noauth' ? null : own,
+    auth: type === '' || type === 'inherit' ? inherited : type === 'noauth' ? null : own,
     before: [...above.before, ...scriptsOf('prerequest')],
     after: [...above.after, ...scriptsOf('test')],
     variables: variables.length > 0 ? [...above.variables, ...variables] : above.variables,

@@ -2,9 +2,10 @@
 import { FaultlineError } from '../../../failure'
 import { message } from '../../../languages/message'
 import { METHODS } from '../../named/sent'
-import { namesIn } from '../../texts/names'
 import { dataOf, fieldsOf } from '../data'
-import { findingsIn, IMPORTED_MAX, isLocal, named } from '../imported'
+import { findingsIn, IMPORTED_MAX, named } from '../imported'
+import { secretFor } from '../secrets'
+import { isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
 import type { DraftSource, Findings } from '../types'
 import { Chain } from './chain'
 import { collectionIn, environmentIn, type Item, itemsOf } from './collection'
@@ -39,33 +40,26 @@ export function readPostman(source: DraftSource, sources: readonly DraftSource[]
   )
   const { items: all, disabled } = itemsOf(source.name, collection)
   const items = all.slice(0, IMPORTED_MAX).map((read) => read())
-  const servers = new Map(
-    items.map((item) => [item, partsOfUrl(variables.fill(item.url, item, () => undefined)).server]),
-  )
-  const main = mainServerOf([...servers.values()])
+  const servers = serversOf(items, variables)
+  const main = mainServerOf([...servers.values()].map(({ server }) => server))
   const reasons = items.map((item) => reasonToLeaveOut(item, servers.get(item)!, main))
   const drafted = items.filter((_, index) => reasons[index] === null)
   renewAccount(drafted)
-  // `localhost` and `127.0.0.1` with the same port are one service.
-  const origins = new Map<string, URL>()
-  const requests = new Chain(drafted, variables).requests().map((request, index) => {
-    const url = URL.parse(servers.get(drafted[index]!)!)
-    if (url === null || !isLocal(url)) return request
-    if (!origins.has(url.port)) origins.set(url.port, new URL(url.origin))
-    return { ...request, origin: origins.get(url.port)! }
-  })
-  const unknown = namesIn(main).map((name) => name.replace('env.', ''))
+  const requests = new Chain(drafted, variables)
+    .requests()
+    .map((request, index) => ({ ...request, origin: originOf(servers.get(drafted[index]!)!.server, main) }))
+  const unknown = [...servers.values()].find(({ server }) => server === main)?.unknown ?? []
+  const remote = remoteHostOf(main)
+  const labelOf = (item: Item): string => {
+    const { server, unknown: lacking } = servers.get(item)!
+    return `${item.name || item.method}${server !== main && lacking.length > 0 ? ` (${lacking.join(', ')})` : ''}`
+  }
   const leftOut = [
     ...(unknown.length > 0 ? [omitted.unknownServer(unknown)] : []),
-    ...(unknown.length === 0 && URL.canParse(main) && !isLocal(new URL(main))
-      ? [omitted.server(new URL(main).host)]
-      : []),
+    ...(remote === null ? [] : [omitted.server(remote)]),
     ...named(omitted.disabled, disabled),
-    ...(['otherHost', 'upload', 'otherMethod'] as const).flatMap((reason) =>
-      named(
-        omitted[reason],
-        items.filter((_, index) => reasons[index] === reason).map(({ name, method }) => name || method),
-      ),
+    ...(['otherHost', 'unknownHost', 'upload', 'otherMethod'] as const).flatMap((reason) =>
+      named(omitted[reason], items.filter((_, index) => reasons[index] === reason).map(labelOf)),
     ),
     ...(all.length > IMPORTED_MAX ? [omitted.unread(all.length - IMPORTED_MAX, IMPORTED_MAX)] : []),
     ...named(omitted.dynamic, [...variables.approximated]),
@@ -74,16 +68,30 @@ export function readPostman(source: DraftSource, sources: readonly DraftSource[]
   return findingsIn(source, requests, leftOut)
 }
 
-/** Returns the server that gets the most requests. One on this computer goes first. */
-function mainServerOf(servers: readonly string[]): string {
-  const local = servers.filter((one) => isLocal(URL.parse(one)))
-  const groups = Map.groupBy(local.length > 0 ? local : servers.filter(Boolean), (one) => one)
-  return [...groups.values()].toSorted((a, b) => b.length - a.length)[0]?.[0] ?? ''
+interface ItemServer {
+  server: string
+  /** the `{{variables}}` in it that have no value */
+  unknown: string[]
 }
 
-function reasonToLeaveOut({ method, body }: Item, server: string, main: string) {
+/** A URL that comes from an answer, such as a `Location`, names no server. */
+function serversOf(items: readonly Item[], variables: Variables): Map<Item, ItemServer> {
+  const sets = items.flatMap(({ after }) => after.flatMap((script) => [...script.sets]))
+  const fromAnswers = new Set(sets.flatMap(([name, value]) => (value === null || 'text' in value ? [] : [name])))
+  return new Map(
+    items.map((item) => {
+      const used = new Set<string>()
+      const url = variables.fill(item.url, item, (name) => (fromAnswers.has(name) ? '${kept}' : void used.add(name)))
+      const { server } = partsOfUrl(url)
+      const unknown = [...used].filter((name) => server.includes(secretFor(name))).map((name) => `{{${name}}}`)
+      return [item, { server, unknown }]
+    }),
+  )
+}
+
+function reasonToLeaveOut({ method, body }: Item, { server, unknown }: ItemServer, main: string) {
   if (!METHODS.includes(method)) return 'otherMethod'
   if (body?.mode === 'file') return 'upload'
-  const isKnown = server !== '' && !server.includes('${')
-  return isKnown && server !== main && !isLocal(URL.parse(server)) ? 'otherHost' : null
+  if (!isOtherServer(server, main)) return null
+  return unknown.length > 0 ? 'unknownHost' : 'otherHost'
 }

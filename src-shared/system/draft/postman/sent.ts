@@ -14,6 +14,7 @@ type Fill = (text: string) => string
 
 /** a string of JSON, or a comment, which Postman removes from JSON */
 const STRING_OR_COMMENT = /("[^"\\]*(?:\\.[^"\\]*)*"?)|\/\/[^\n]*|\/\*.*?(?:\*\/|$)/gs
+const PATH_VARIABLE = /(?<=\/):([\w-]+)(?=[/?#.]|$)/
 /** An export often lacks the token, such as the one from Postman's OAuth dialog. */
 const NO_TOKEN = '{{api_token}}'
 
@@ -24,17 +25,18 @@ const NO_TOKEN = '{{api_token}}'
 export function partsOfUrl(url: string): { server: string; account: string | undefined; target: string } {
   if (/^\$\{(?!env\.)/.test(url)) return { server: '', account: undefined, target: url }
   const [, scheme = 'http://', account, host = '', target = ''] =
-    /^([a-z]+:\/\/)?(?:([^/@]*)@)?([^/?#]*)([^#]*)/is.exec(url)!
+    /^([a-z]+:\/\/)?(?:([^/?#]*)@)?([^/?#]*)([^#]*)/is.exec(url)!
   return { server: host && `${scheme}${host}`, account, target: target.startsWith('/') ? target : `/${target}` }
 }
 
 export function sentBy(item: Item, fill: Fill): DraftRequest {
   const request = emptyRequest(item.method)
-  const url = item.url.replace(
-    /(?<=\/):([\w-]+)(?=[/?#.]|$)/g,
-    (_, name: string) => item.pathValues.get(name) || `{{${name}}}`,
-  )
-  const { account, target } = partsOfUrl(fill(url))
+  const url = item.url
+    .split(PATH_VARIABLE)
+    .map((part, index) =>
+      index % 2 === 0 ? fill(part) : withoutSecret(part, fill(item.pathValues.get(part) || `{{${part}}}`)),
+    )
+  const { account, target } = partsOfUrl(url.join(''))
   const credentials = credentialsOf(item, fill, request)
   const query = credentials.query.length > 0 ? `${target.includes('?') ? '&' : '?'}${queryOf(credentials.query)}` : ''
   const headers = [

@@ -1,21 +1,33 @@
 /** Makes the sign-up of a collection repeatable: it gets fresh values, and the requests with the same ones follow it. */
 import { accountRoleOf, USER_FIELD } from '../accounts'
+import { SIGN_UP } from '../recorded/roles'
 import type { Item, Pairs } from './collection'
 import { textSetBy } from './variables'
 
 const JSON_FIELD = /"([\w-]{1,60})"\s*:\s*"([^"\\]{1,200})"/g
 
+const pathOf = ({ url }: Item): string => url.replace(/^(?:\w+:\/\/)?[^/]*|\?.*/g, '')
+
 export const roleOf = (item: Item) =>
   accountRoleOf(
     item.method,
-    item.url.replace(/^(?:\w+:\/\/)?[^/]*|\?.*/g, ''),
-    fieldsOf(item).map(([name]) => name),
+    pathOf(item),
+    bodyFieldsOf(item).map(([name]) => name),
   )
+
+/**
+ * A request with credentials creates an account for someone else. One that is named as a sign-up often inherits a token
+ * from its collection, and doesn't need it.
+ */
+export function isSignUp(item: Item): boolean {
+  const hasAuth = item.auth !== null && !(item.auth.isInherited && SIGN_UP.test(pathOf(item)))
+  return roleOf(item) === 'signUp' && !hasAuth && !item.headers.some(([name]) => /^authorization$/i.test(name))
+}
 
 /** Changes the items in place, as if a script of the sign-up had set variables for the user's name and address. */
 export function renewAccount(items: readonly Item[]): void {
-  const signUp = items.find((item) => roleOf(item) === 'signUp')
-  for (const [field, value] of signUp ? fieldsOf(signUp).filter(([name]) => USER_FIELD.test(name)) : []) {
+  const signUp = items.find(isSignUp)
+  for (const [field, value] of signUp ? bodyFieldsOf(signUp).filter(([name]) => USER_FIELD.test(name)) : []) {
     const variable = /^\{\{([^{}$]+)\}\}$/.exec(value)?.[1]
     const isFresh = variable === undefined ? value.includes('{{') : textSetBy(signUp!, variable) !== undefined
     if (isFresh) continue
@@ -25,7 +37,7 @@ export function renewAccount(items: readonly Item[]): void {
   }
 }
 
-function fieldsOf({ body }: Item): Pairs {
+function bodyFieldsOf({ body }: Item): Pairs {
   if (body?.mode === 'raw') return [...body.text.matchAll(JSON_FIELD)].map(([, name, value]) => [name!, value!])
   return body && 'fields' in body ? body.fields : []
 }
