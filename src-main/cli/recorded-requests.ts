@@ -59,6 +59,7 @@ export function summaryOf({ count, file, text, names, leftOut, problem }: SavedR
   const next = [
     ...(problem === null ? [] : [say.copied(translated(problem))]),
     ...(unset.length > 0 ? [texts.drafts.export(unset)] : []),
+    texts.drafts.copied,
     `faultline system try ${shellWord(shown)}`,
     `faultline checkup ${shellWord(shown)}`,
   ]

@@ -94,6 +94,7 @@ async function descriptionFile(
     next: [
       ...(doubts > 0 ? [texts.drafts.resolve(doubts)] : []),
       ...(variables.length > 0 ? [texts.drafts.export(variables)] : []),
+      texts.drafts.copied,
       `faultline system try ${shellWord(file)}`,
     ],
     remedy: otherName,

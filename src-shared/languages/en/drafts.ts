@@ -4,8 +4,8 @@ import { grammar } from './grammar'
 export const drafts = {
   header: (files: string[]) => `Drafted from ${grammar.and(files)}. \`faultline handbook services\` explains the keys.`,
   resolve: (doubts: number) => `Check the ${doubts === 1 ? 'line' : `${doubts} lines`} marked TODO.`,
-  export: (variables: string[]) =>
-    `Set ${grammar.and(variables)} in your environment. Other secrets may have been copied, so read the draft before you share it.`,
+  export: (variables: string[]) => `Set ${grammar.and(variables)} in your environment.`,
+  copied: 'Secrets that were not recognized may have been copied, so read the draft before you share it.',
   paste: 'Paste the text, then press Ctrl-D.',
   input: 'standard input',
   destructive:
@@ -21,7 +21,13 @@ export const drafts = {
       `Left out what is inherited from ${service}: \`extends\` names a service that doesn't exist.`,
     keys: (keys: string[]) => `Left out keys that only apply to containers: ${keys.join(', ')}.`,
     images: (services: string[]) =>
-      `Left out ${grammar.and(services)}. Faultline starts no images, so a draft has only those that your services are seen to use. To run such a service, name its command with --run.`,
+      `Left out ${grammar.and(services)}. Faultline doesn't start containers, so a draft has only the images that your services refer to. To run such a service, name its command with --run.`,
+    steps: (services: string[]) =>
+      `Left out ${grammar.and(services)}. Faultline doesn't start containers, so it can't run a step that is an image. Name the step's command with --run.`,
+    databases: (services: string[]) => `Left out ${grammar.and(services)}: your services use another SQL database.`,
+    noReplicas: (services: string[]) => `Left out ${grammar.and(services)}, whose number of replicas is 0.`,
+    composeFailed:
+      'Docker Compose could not resolve the project, so Faultline read the files itself. `docker compose config` may show why.',
     tooMany: (count: number, max: number) =>
       `The draft has ${count} services, and a description can have ${max}. Delete those that you don't need.`,
     beyondLimit: (count: number, max: number) =>
@@ -39,8 +45,7 @@ export const drafts = {
     noAnchor: (name: string) => `no anchor &${name} comes before its alias`,
     keyTwice: (key: string) => `a map has the key ${key} twice`,
     notCompose: (file: string, path: string) => `${file} is not a valid compose file. Check ${path}.`,
-    cycle: (file: string) =>
-      `In ${file}, \`include\` or \`extends\` leads in a circle, or through more than 20 levels.`,
+    cycle: (file: string) => `In ${file}, \`include\` or \`extends\` has a cycle, or more than 20 levels.`,
     expands: (file: string) => `The aliases, variables and included files of ${file} expand to more than 4 MiB.`,
     notCommand: '--run needs the name of a service and its command, on one line.',
     commandLike: "Write it like this: --run 'web=npm start'",
@@ -74,10 +79,16 @@ export const drafts = {
       'Its Dockerfile could not be read, or lacks the stage in `target`. Add the variables that the image sets.',
     mounts: (paths: string[]) =>
       `Its container mounts ${grammar.and(paths)}. Check that the program finds these files, and that a run may change them.`,
-    ownPort: (port: number) =>
-      `Faultline passes a free port in PORT. If this service always listens on ${port}, add \`port: ${port}\`.`,
+    ownPort: (variable: string, port: number) =>
+      `Faultline passes a free port in ${variable}. If this service always listens on ${port}, add \`port: ${port}\`.`,
     guessedPort: (variable: string, service: string) =>
       `${variable} is a guess. The service has to read the port of ${service} from a variable, because it is not the usual one.`,
+    addedPort: (variable: string, service: string) =>
+      `${variable} had only the host of ${service}, and now has host:port. Check that the service accepts that.`,
+    missingStep: (step: string) =>
+      `It waits for the step ${step}, which is an image and doesn't run. Draft again with --run '${step}=COMMAND'.`,
+    cutCommand:
+      "Compose uses no shell, so this command ends before its first operator, such as `&&`. To run the rest too, write `sh -c '…'`.",
     fixedPort: (service: string, port: number) =>
       `Start it with 127.0.0.1:${port} as the address of ${service}, or no fault reaches that link. A container needs the host's network for that.`,
     noAddress: (service: string) =>
@@ -87,7 +98,7 @@ export const drafts = {
     freshPart: (address: string) =>
       `No process starts this server, so a fresh, empty one is used. To use yours, write \`at: ${address}\` instead.`,
     unlisted: (address: string) =>
-      `No process starts a server at ${address}, so it has to run already. Give it a name.`,
+      `No process starts a server at ${address}, so it must already be running. Rename this service.`,
     remote: (host: string) => `The load goes to ${host}. Make sure that this is a system that you may test.`,
     otherTarget: (host: string) => `No service is known at ${host}. Check \`to\`.`,
     fixedId: 'This path has a fixed id. To use fresh ones, `keep` the id in the request that creates it.',

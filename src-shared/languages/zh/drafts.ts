@@ -5,7 +5,8 @@ import { grammar } from './grammar'
 export const drafts: typeof en.drafts = {
   header: (files) => `根据 ${grammar.and(files)} 生成的草稿。各个键的含义见 \`faultline handbook services\`。`,
   resolve: (doubts) => `检查标有 TODO 的 ${doubts} 行。`,
-  export: (variables) => `在环境中设置 ${grammar.and(variables)}。其他密钥可能已被复制，分享草稿前请先读一遍。`,
+  export: (variables) => `在环境中设置 ${grammar.and(variables)}。`,
+  copied: '未被识别的密钥可能已被复制，分享草稿前请先读一遍。',
   paste: '请粘贴文本，然后按 Ctrl-D。',
   input: '标准输入',
   destructive: '它会删除、覆盖或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
@@ -18,7 +19,13 @@ export const drafts: typeof en.drafts = {
     noBase: (service) => `已略去从 ${service} 继承的内容：\`extends\` 指定的服务不存在。`,
     keys: (keys) => `已略去只适用于容器的键：${keys.join('、')}。`,
     images: (services) =>
-      `已略去 ${grammar.and(services)}。Faultline 不启动镜像，所以草稿只保留已发现被你的服务使用的镜像。要运行这样的服务，请用 --run 指定它的命令。`,
+      `已略去 ${grammar.and(services)}。Faultline 不启动容器，所以草稿只保留你的服务引用的镜像。要运行这样的服务，请用 --run 指定它的命令。`,
+    steps: (services) =>
+      `已略去 ${grammar.and(services)}。Faultline 不启动容器，所以无法运行镜像形式的步骤。请用 --run 指定该步骤的命令。`,
+    databases: (services) => `已略去 ${grammar.and(services)}：你的服务使用的是另一个 SQL 数据库。`,
+    noReplicas: (services) => `已略去 ${grammar.and(services)}，因为其副本数为 0。`,
+    composeFailed:
+      'Docker Compose 未能解析该项目，因此由 Faultline 自行读取这些文件。可用 `docker compose config` 查看原因。',
     tooMany: (count, max) => `草稿中有 ${count} 个服务，而一份描述最多只能有 ${max} 个。请删除不需要的服务。`,
     beyondLimit: (count, max) => `已略去 ${count} 个请求：一份描述最多容纳 ${max} 个请求，请求很大时则更少。`,
   },
@@ -61,9 +68,16 @@ export const drafts: typeof en.drafts = {
     partSettings: (part, ignored) => `${part} 使用自己的设置和数据启动。以下内容没有复制：${ignored.join('、')}。`,
     noDockerfile: '无法读取它的 Dockerfile，或其中没有 `target` 指定的阶段。请补上镜像设置的变量。',
     mounts: (paths) => `它的容器挂载了 ${grammar.and(paths)}。请确认程序能找到这些文件，并且允许运行修改它们。`,
-    ownPort: (port) => `Faultline 通过 PORT 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
+    ownPort: (variable, port) =>
+      `Faultline 通过 ${variable} 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
     guessedPort: (variable, service) =>
       `${variable} 是猜测的。${service} 不使用默认端口，所以此服务必须从变量中读取它的端口。`,
+    addedPort: (variable, service) =>
+      `${variable} 原来只有 ${service} 的主机名，现在是 host:port。请确认此服务接受这种写法。`,
+    missingStep: (step) =>
+      `它要等待步骤 ${step}，但该步骤是镜像，不会运行。请用 --run '${step}=COMMAND' 重新生成草稿。`,
+    cutCommand:
+      "Compose 不使用 shell，所以此命令在第一个运算符（例如 `&&`）之前就结束了。要运行其余部分，请写成 `sh -c '…'`。",
     fixedPort: (service, port) =>
       `启动它时把 ${service} 的地址设为 127.0.0.1:${port}，否则故障到不了这条链路。容器需要使用宿主机网络才能做到。`,
     noAddress: (service) =>
@@ -72,7 +86,7 @@ export const drafts: typeof en.drafts = {
       `它可能会调用 ${host}，运行期间该主机会收到真实流量。要在那里注入故障，请用 \`at\` 添加一个服务。`,
     freshPart: (address) =>
       `没有进程启动这个服务器，因此使用一个全新的空实例。要使用你自己的，请改写为 \`at: ${address}\`。`,
-    unlisted: (address) => `没有进程在 ${address} 启动服务器，所以它必须已经在运行。请给它起个名字。`,
+    unlisted: (address) => `没有进程在 ${address} 启动服务器，所以它必须已经在运行。请为此服务改名。`,
     remote: (host) => `负载会发往 ${host}。请确认你有权测试这个系统。`,
     otherTarget: (host) => `${host} 上没有已知的服务。请检查 \`to\`。`,
     fixedId: '此路径包含固定的 id。要使用新的 id，请在创建它的请求中用 `keep` 保存。',

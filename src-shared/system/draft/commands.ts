@@ -11,6 +11,11 @@ export function lineOf(words: readonly string[]): string {
   return words.map((word) => (/^[\w@%+=:,./\uE000\uE001-]+$/.test(word) ? word : quote(word))).join(' ')
 }
 
+/** Variables that a shell or a container sets by itself, so the user's environment need not have them. */
+const OF_SHELL = '(?:HOSTNAME|S?RANDOM|SECONDS|(?:OLD)?PWD|PPID|E?UID|IFS|LINENO|OPTARG|OPTIND|REPLY|BASH\\w*)'
+const IS_OF_SHELL = new RegExp(`^${OF_SHELL}$`)
+const USES_SHELL = new RegExp(String.raw`\$\{?${OF_SHELL}\b`)
+
 const ASSIGNMENT = /(?:env +)?([A-Za-z_]\w*)=((?:[^\s"'\\;&|`(]|"[^"`(]*"|'[^']*')*) +(?![ ;&|])/y
 
 /**
@@ -22,6 +27,7 @@ export function withoutAssignments(line: string, env: Variables): { rest: string
   let end = 0
   ASSIGNMENT.lastIndex = 0
   for (let found; (found = ASSIGNMENT.exec(line)) !== null; end = ASSIGNMENT.lastIndex) {
+    if (USES_SHELL.test(found[2]!)) break
     const values: string[] = []
     const marked = withVariables(found[2]!, env, ({ name, value }) => `\0${values.push(value ?? `\${env.${name}}`)}\0`)
     const word = isComplete(marked) ? (split(marked)[0] ?? '') : marked
@@ -37,7 +43,7 @@ export function withoutAssignments(line: string, env: Variables): { rest: string
 export function filledLine(line: string, env: Variables): string {
   const ownNames = new Set(line.match(/(?<![\w$-])\w+(?==)|(?<=\b(?:for|read) )\w+/g))
   return withVariables(line, env, ({ name, value, written }) => {
-    const isOfShell = ownNames.has(name) || (value === undefined && !/^[A-Z]/.test(name))
+    const isOfShell = ownNames.has(name) || (value === undefined && (!/^[A-Z]/.test(name) || IS_OF_SHELL.test(name)))
     // Only a short, plain word means the same in every place of a command.
     const isPlain = value === undefined || /^[\w@%+=:,./-]{0,200}$/.test(value.replace(PLACEHOLDER, 'x'))
     return isOfShell || !isPlain ? asDescribed(written) : (value ?? `\${env.${name}}`)

@@ -79,7 +79,7 @@ export function draftDescription(
   })
   const joined = joinServices(
     found.flatMap((one) => one.services),
-    (commands && servicesOfProcfile(commands, known)) ?? [],
+    (commands && servicesOfProcfile(commands, [])) ?? [], // they run as they are, and become no parts
   )
   const origins = found.flatMap((one) => one.requests.flatMap(({ origin }) => origin ?? []))
   const { services, ...connected } = connectServices(joined, known, origins)

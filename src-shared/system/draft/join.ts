@@ -10,6 +10,9 @@ import { DRAFTED_MAX, type DraftService } from './types'
  */
 export function joinServices(found: readonly DraftService[], commands: readonly DraftService[]): DraftService[] {
   if (found.length > DRAFTED_MAX) throw new FaultlineError('usage', message.drafts.problems.tooMany(DRAFTED_MAX))
+  const names = commands.map(serviceName)
+  const repeated = commands.find((_, index) => names.indexOf(names[index]!) < index)
+  if (repeated) throw new FaultlineError('usage', message.drafts.problems.twice(repeated.name))
   const joined = new Map<string, DraftService>()
   const isContainer = ({ image }: DraftService): boolean => image !== null
   for (const service of [...found, ...commands]) {
@@ -24,13 +27,16 @@ export function joinServices(found: readonly DraftService[], commands: readonly 
 
 /** The service keeps its variables, its addresses and what it depends on. A program also keeps its folder. */
 function withCommand(service: DraftService, process: DraftService): DraftService {
-  if ('use' in service.is && 'use' in process.is) return service
-  const isPart = 'use' in service.is || 'use' in process.is
+  if ('use' in service.is && 'use' in process.is) return { ...service, doubts: [...service.doubts, ...process.doubts] }
+  const isPart = 'use' in process.is || ('use' in service.is && service.image === null)
+  const { env, more, doubts } = isPart ? { ...process, env: service.env } : (service.outside ?? service)
   return {
     ...service,
     is: process.is,
     published: service.image === null ? process.published : service.published,
-    more: isPart ? process.more : 'run' in service.is ? service.more : { ...process.more, ...service.more },
-    doubts: [],
+    env,
+    more: 'run' in service.is ? more : { ...process.more, ...more },
+    doubts,
+    outside: null,
   }
 }

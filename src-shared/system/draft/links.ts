@@ -6,6 +6,7 @@ import { filledLine } from './commands'
 import { type KnownPart, partKnownAs, partOf } from './known-parts'
 import { isSecret, withoutPasswords, withoutSecret, withoutSecretSettings } from './secrets'
 import { DRAFTED_MAX, type DraftService, draftService } from './types'
+import { withoutUnnamedSecrets } from './unnamed-secrets'
 
 const say = message.drafts.doubts
 
@@ -56,11 +57,12 @@ class Caller {
       const [{ password }, ofContainer] = [linkOf(to, partOf(to, this.parts)), new Set(Object.values(to.env))]
       for (const [name, value] of passwords) if (password !== null && ofContainer.has(value)) env[name] = password
     }
-    for (const name of names) env[name] = withoutSecretSettings(withoutPasswords(name, env[name]!), name)
+    for (const name of names)
+      env[name] = withoutUnnamedSecrets(withoutSecretSettings(withoutPasswords(name, env[name]!), name), name)
     if ('run' in is && is.run !== null) {
       const withUrls = withLinkedUrls(filledLine(is.run, env), (...address) => this.linkTo(true, ...address))
       const linked = withLinkedOptions(withUrls, (...address) => this.linkTo(false, ...address))
-      is.run = withoutPasswords(this.caller.name, withoutSecretSettings(linked, null))
+      is.run = withoutUnnamedSecrets(withoutPasswords(this.caller.name, withoutSecretSettings(linked, null)), null)
     }
     return this.called
   }
@@ -83,8 +85,10 @@ class Caller {
       )
       const to = link(value, Number(env[companions.port]) || (LOCAL_HOSTS.includes(value) && hint?.port) || null)
       if (!to) return
-      if (!Object.hasOwn(env, companions.port)) doubts.push(say.guessedPort(companions.port, to.name))
-      Object.assign(env, { [name]: to.host, [companions.port]: to.port })
+      const hasPort = Object.hasOwn(env, companions.port)
+      const isWhole = !hasPort && /(?:ur[il]|dsn)$/i.test(name)
+      if (!hasPort) doubts.push(isWhole ? say.addedPort(name, to.name) : say.guessedPort(companions.port, to.name))
+      Object.assign(env, isWhole ? { [name]: to.address } : { [name]: to.host, [companions.port]: to.port })
     }
     const to = links[0]!
     if (companions.password !== undefined && to.password !== null) env[companions.password] = to.password
@@ -102,6 +106,7 @@ class Caller {
       ? caller
       : (serviceAt([...others, caller], host, dialled) ?? (mayAdd ? this.unlistedAt(host, dialled, ofScheme) : null))
     if (!to && scheme !== undefined && !isLocal) caller.doubts.push(say.outside(host))
+    if (to === caller && isLocal && caller.ports.length === 0) caller.port ??= caller.published.get(dialled) ?? null
     if (!to || to === caller) return null
     const [part, port] = [partOf(to, parts), isLocal ? to.published.get(dialled)! : written]
     if (!part) to.port ??= port

@@ -1,4 +1,5 @@
 /** Reads the processes of a Procfile, with the variables of the `.env` beside it. */
+import { message } from '../../languages/message'
 import { withoutAssignments } from './commands'
 import { type KnownPart, partKnownAs } from './known-parts'
 import { portOptionsIn } from './own-port'
@@ -7,11 +8,12 @@ import { type DraftService, draftService, type DraftSource } from './types'
 import {
   describedVariables,
   expansionLimit,
+  firstReading,
   lookupIn,
   type OnUse,
-  standInsFor,
   type Variables,
   variablesIn,
+  withStandIns,
 } from './variables'
 
 const PROCESS = /^\s*([\w-]+):\s*(\S.*)$/
@@ -20,6 +22,8 @@ const FIRST_PORT = 5_000
 const PORT_STEP = 100
 /** A number of a command that may be its port. One in a URL, or after `localhost`, may be that of another server. */
 const NUMBER = /(?<=[ =:])(?=\d{4})(?<!:\/\/\S{0,200}|(?:localhost|127\.0\.0\.1)(?::| \S{0,20} ?))\d{4,5}(?![\w.])/g
+/** A program alone, or with only its port. */
+const WITHOUT_SETTINGS = /^\S+(?: +(?:-p|--port)[ =]\S+)?$/
 
 /** Returns null if the text is no Procfile. */
 export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPart[]): DraftService[] | null {
@@ -40,7 +44,11 @@ export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPar
     const numbers = [assigned['PORT'], ...(rest.match(NUMBER) ?? [])].map(Number).filter(Boolean)
     const part = partKnownAs(parts, 'programs', nameOf(rest.split(' ')[0]!))
     if (part)
-      return draftService(name!, { is: { use: part.use }, published: samePorts(numbers.concat(part.port ?? [])) })
+      return draftService(name!, {
+        is: { use: part.use },
+        published: samePorts(numbers.concat(part.port ?? [])),
+        doubts: WITHOUT_SETTINGS.test(rest) ? [] : [message.drafts.doubts.partSettings(part.use, ['command'])],
+      })
     const given = (Number(first) || FIRST_PORT) + PORT_STEP * index
     const usesGiven = dialled.has(given) && !assigned['PORT'] && portOptionsIn(rest).length === 0
     return draftService(name!, {
@@ -59,5 +67,6 @@ function variablesBeside(source: DraftSource): Variables {
   const [text, count] = [source.read('.env'), expansionLimit('.env')]
   const read = (given: Variables, onUse: OnUse = () => {}) =>
     variablesIn(text, (earlier) => lookupIn([given, earlier], onUse, count))
-  return describedVariables(read(standInsFor((onUse) => read({}, onUse))))
+  const { first, standIns } = firstReading((onUse) => read({}, onUse))
+  return describedVariables(withStandIns(read(standIns), first, standIns))
 }

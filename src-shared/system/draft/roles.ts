@@ -18,7 +18,11 @@ const commandOf = ({ is }: DraftService): string => ('run' in is && is.run) || '
 
 /** Whether a service has the name of a step, such as `migrate`, and nothing to listen on. */
 export const looksLikeStep = (service: DraftService): boolean =>
-  !('use' in service.is) && service.published.size === 0 && STEP.test(wordsOf(service)) && !namesPort(service)
+  !('use' in service.is) &&
+  !service.hasOwnPort &&
+  service.published.size === 0 &&
+  STEP.test(wordsOf(service)) &&
+  !namesPort(service)
 
 /** Options and their values don't count, as in `gunicorn --workers 2 -k uvicorn.workers.UvicornWorker`. */
 export const looksLikeWorker = (service: DraftService): boolean =>

@@ -35,12 +35,15 @@ export function connectServices(
   for (const worker of workersAmong(all, called)) worker.more['port'] = 'none'
 
   const unused = unusedImages(all, calls, asked)
-  const services = all.filter((service) => !unused.includes(service))
+  const steps = all.filter((one) => isImage(one) && one.isStep)
+  const databases = otherDatabases(all, called, parts)
+  const services = all.filter((service) => ![unused, steps, databases].some((list) => list.includes(service)))
   for (const service of services) {
     const callees = [...(calls.get(service) ?? [])]
     const unlinked = dependenciesOf(service, services).filter((one) => listens(one) && !callees.includes(one))
     if ('at' in service.is) describeRunning(service, [...callees, ...unlinked], services)
     else if ('run' in service.is) describeProgram(service, unlinked, services)
+    service.doubts.push(...dependenciesOf(service, steps).map(({ name }) => say.missingStep(name)))
   }
   keepPublishedPorts(services, calls, parts)
   keepPasswords(services, calls, parts)
@@ -48,11 +51,16 @@ export function connectServices(
   return {
     services,
     leftOut: [
-      ...(unused.length > 0 ? [leftOut.images(unused.map(({ name }) => name))] : []),
+      ...naming(unused, leftOut.images),
+      ...naming(steps, leftOut.steps),
+      ...naming(databases, leftOut.databases),
       ...(services.length > SERVICES_MAX ? [leftOut.tooMany(services.length, SERVICES_MAX)] : []),
     ],
   }
 }
+
+const naming = (services: readonly DraftService[], sentence: (names: string[]) => Message): Message[] =>
+  services.length > 0 ? [sentence(services.map(({ name }) => name))] : []
 
 /** Moves the variables before a command into `env`, and finds the port that the command or a variable names. */
 function readCommand(service: DraftService, parts: readonly KnownPart[]): void {
@@ -77,9 +85,11 @@ const listens = ({ isStep, more }: DraftService): boolean => !isStep && more['po
 const dependenciesOf = ({ dependsOn }: DraftService, services: readonly DraftService[]): DraftService[] =>
   services.filter(({ name }) => dependsOn.includes(name))
 
+const isImage = ({ is, image }: DraftService): boolean => 'at' in is && image !== null
+
 /**
  * Faultline can't start an image. So where it starts the application, an image that the application doesn't need would
- * only stop the run, and so would a step that is an image.
+ * only stop the run.
  */
 function unusedImages(services: readonly DraftService[], calls: Calls, asked: readonly DraftService[]): DraftService[] {
   const programs = services.filter(({ is }) => 'run' in is)
@@ -89,7 +99,19 @@ function unusedImages(services: readonly DraftService[], calls: Calls, asked: re
     const reachable = dependenciesOf(service, services).filter(({ published }) => published.size > 0)
     if (!('use' in service.is)) for (const other of [...(calls.get(service) ?? []), ...reachable]) needed.add(other)
   }
-  return services.filter((one) => 'at' in one.is && one.image !== null && (one.isStep || !needed.has(one)))
+  return services.filter((one) => isImage(one) && !one.isStep && !needed.has(one))
+}
+
+/** A project often offers several SQL databases to choose from. Once one is named, the others are not needed. */
+function otherDatabases(
+  services: readonly DraftService[],
+  called: ReadonlySet<DraftService>,
+  parts: readonly KnownPart[],
+): DraftService[] {
+  const databases = services.filter((one) => partOf(one, parts)?.seeds.some((ending) => ending.endsWith('sql')))
+  if (!databases.some((one) => called.has(one))) return []
+  const awaited = new Set(services.flatMap(({ is, dependsOn }) => ('run' in is ? dependsOn : [])))
+  return databases.filter((one) => one.image !== null && !called.has(one) && !awaited.has(one.name))
 }
 
 /** @param unlinked what it depends on without having its address */

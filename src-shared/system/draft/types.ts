@@ -49,8 +49,9 @@ export interface DraftSource {
 export interface InstalledCompose {
   /** COMPOSE_PROFILES of the user's shell */
   profiles: string | undefined
+  isInstalled(): boolean
   /**
-   * Returns what `config --format json` prints; null = Compose is not installed, or refuses the project.
+   * Returns what `config --format json` prints; null = it has not resolved the project.
    * @param variables all that it gets of an environment
    */
   config(files: readonly string[], variables: Variables): string | null
@@ -70,6 +71,8 @@ export interface DraftService {
   isIsolated: boolean
   /** the ports that its file declares */
   ports: number[]
+  /** whether one of them is declared for the service itself, and not only for an image that others may share */
+  hasOwnPort: boolean
   /** the one that links lead to, once its command or a caller has named it */
   port: number | null
   /** by each port at which this computer reaches it: its own */
@@ -85,6 +88,8 @@ export interface DraftService {
   calls: Record<string, number>
   /** what the draft couldn't know */
   doubts: Message[]
+  /** of a container: what holds instead if the user names its command */
+  outside: Pick<DraftService, 'env' | 'more' | 'doubts'> | null
 }
 
 /** Where an answer has a value, as a description writes it: `order.id`, `{ header: 'Location' }`. */
@@ -125,6 +130,7 @@ export const draftService = (name: string, known: Pick<DraftService, 'is'> & Par
   hosts: [],
   isIsolated: false,
   ports: [],
+  hasOwnPort: false,
   port: null,
   published: new Map(),
   isStep: false,
@@ -133,5 +139,6 @@ export const draftService = (name: string, known: Pick<DraftService, 'is'> & Par
   dependsOn: [],
   calls: {},
   doubts: [],
+  outside: null,
   ...known,
 })

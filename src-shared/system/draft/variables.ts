@@ -9,25 +9,34 @@ import { isSecret } from './secrets'
 
 export type Variables = Readonly<Record<string, string>>
 
-/** Returns the value of a variable. @param operator that of `${NAME:-default}`, without the colon; empty = none */
-export type Lookup = (name: string, operator: string) => string | undefined
+/**
+ * Returns the value of a variable.
+ * @param operator that of `${NAME:-default}`, without the colon; empty = none
+ * @param alias another name that gets just this value, as in `ALIAS=${NAME}`
+ */
+export type Lookup = (name: string, operator: string, alias?: string) => string | undefined
 
 /** Is told of each variable that a text uses, and of its value. */
-export type OnUse = (name: string, operator: string, value: string | undefined) => void
+export type OnUse = (name: string, operator: string, value: string | undefined, alias?: string) => void
 
 const PIECE = /\$\$|\$([A-Za-z_]\w*)|\$\{([A-Za-z_]\w*)(?:\}|(:?)([-+?]))|[{}]|[^${}]+|\$/g
+const ONE_VARIABLE = /^(?:([\w.-]+)=)?\$(?:\w+|\{[^{}]*\})$/
 
 /**
  * Resolves `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}` and `$$`, nested to any depth.
  * A variable without a value is empty.
+ *
+ * @param key whose value the text is
  */
-export function interpolate(text: string, lookup: Lookup): string {
+export function interpolate(text: string, lookup: Lookup, key?: string): string {
+  const whole = ONE_VARIABLE.exec(text)
+  const alias = whole ? (whole[1] ?? key) : undefined
   /** for each open brace: what its end adds, and whether the text around it is used */
   const open: { end: string; isUsed: boolean }[] = []
   let [result, isUsed] = ['', true]
   for (const [piece, bare, braced, colon, operator = ''] of text.matchAll(PIECE)) {
     const name = bare ?? braced
-    const value = name !== undefined && isUsed ? lookup(name, operator) : undefined
+    const value = name !== undefined && isUsed ? lookup(name, operator, alias) : undefined
     let added = name !== undefined ? (value ?? '') : piece === '$$' ? '$' : piece
     if (operator !== '') {
       const isSet = value !== undefined && (colon === '' || value !== '')
@@ -41,6 +50,12 @@ export function interpolate(text: string, lookup: Lookup): string {
     if (isUsed) result += added
   }
   return result
+}
+
+/** Splits `NAME=value`. A name alone has no value. */
+export function nameAndValue(line: string): [string, string | null] {
+  const at = line.indexOf('=')
+  return at < 0 ? [line, null] : [line.slice(0, at), line.slice(at + 1)]
 }
 
 /** A value in quotes can have several lines. A name alone takes its value from outside. */
@@ -59,7 +74,8 @@ export function variablesIn(text: string | null, lookupWith: (earlier: Variables
     const written =
       quoted?.replace(/\\(.)/g, (pair, char: string) => ESCAPES[char] ?? pair) ?? bare?.split(' #')[0]!.trim()
     const value =
-      literal?.replaceAll("\\'", "'") ?? (written === undefined ? lookup(name!, '+') : interpolate(written, lookup))
+      literal?.replaceAll("\\'", "'") ??
+      (written === undefined ? lookup(name!, '+') : interpolate(written, lookup, name))
     if (value !== undefined) found[name!] = value
   }
   return found
@@ -68,10 +84,10 @@ export function variablesIn(text: string | null, lookupWith: (earlier: Variables
 /** Returns a lookup in which the first scope that has a variable decides. @param count of `expansionLimit` */
 export const lookupIn =
   (scopes: readonly Readonly<Record<string, string | null>>[], onUse: OnUse, count: (chars: number) => void): Lookup =>
-  (name, operator) => {
+  (name, operator, alias) => {
     const value = scopes.find((scope) => Object.hasOwn(scope, name) && scope[name] !== null)?.[name] ?? undefined
     count(value?.length ?? 0)
-    onUse(name, operator, value)
+    onUse(name, operator, value, alias)
     return value
   }
 
@@ -92,22 +108,31 @@ export const standIn = (name: string): string => `\uE000${name}\uE001`
 const STAND_IN = /\uE000(\w+)\uE001/g
 
 /**
- * Returns the stand-ins with which files are read a second time: one for each secret that they use, and one for each
- * variable that has neither a value nor a default.
- *
- * @param read reads the files a first time
+ * Reads files a first time, and returns the stand-ins with which to read them again: one for each secret that they use,
+ * and one for each variable that has neither a value nor a default.
  */
-export function standInsFor(read: (onUse: OnUse) => void): Variables {
+export function firstReading<T>(read: (onUse: OnUse) => T): { first: T; standIns: Variables } {
   const [needed, unset, known] = [new Set<string>(), new Set<string>(), new Set<string>()]
-  read((name, operator, value) => {
+  const first = read((name, operator, value, alias = name) => {
     if (operator === '+') return
-    const isHidden = value ? isSecret(name, value) : isSecretName(name) && isSecret(name, name)
+    const isHidden = value
+      ? isSecret(name, value) || isSecret(alias, value)
+      : isSecretName(name) && isSecret(name, name)
     if (isHidden || (operator === '?' && !value)) needed.add(name)
     else (value === undefined && operator === '' ? unset : known).add(name)
   })
   const names = [...needed, ...[...unset].filter((name) => !known.has(name))]
-  return Object.fromEntries(names.map((name) => [name, standIn(name)]))
+  return { first, standIns: Object.fromEntries(names.map((name) => [name, standIn(name)])) }
 }
+
+/** Puts the stand-ins into variables that are copied from the file that has the real values. */
+export const withStandIns = (copied: Variables, real: Variables, standIns: Variables): Variables =>
+  Object.fromEntries(
+    Object.entries(copied).map(([name, value]) => [
+      name,
+      Object.hasOwn(standIns, name) && value === real[name] ? standIns[name]! : value,
+    ]),
+  )
 
 /** Returns a value as a description writes it: stand-ins become placeholders, and `${` stays text. */
 export const asDescribed = (value: string): string =>

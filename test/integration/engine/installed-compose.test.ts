@@ -38,7 +38,7 @@ describe.skipIf(findOnPath('docker-compose') === null)('with Compose installed',
     const { compose, ...source } = draftSourceAt(join(folder, 'compose.yaml'), folder)
     let printed = null
     const config = (files, variables) => (printed = compose.config(files, variables))
-    const byCompose = loadProject({ ...source, compose: { config } })
+    const byCompose = loadProject({ ...source, compose: { ...compose, config } })
     expect(printed).toContain('"services"')
     expect(loadProject(source)).toEqual(byCompose)
   })

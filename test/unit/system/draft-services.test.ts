@@ -113,8 +113,8 @@ x-app: &app { build: ., command: run, environment: { <<: *env } }`
     [{ 'compose.yaml': WEB + doubling('x-0: &a0 {}', (a, b) => `x-${b}: &a${b} { <<: [*a${a}, *a${a}] }`) }, 'expand'],
     [{ 'compose.yaml': WEB, '.env': doubling('V0=x', (a, b) => `V${b}=$V${a}$V${a}`) }, 'expand'],
     [{ 'compose.yaml': WEB, Dockerfile: doubling('FROM a\nENV V=x', () => 'ENV V=$V$V') }, 'expand'],
-    [{ 'compose.yaml': 'include: [compose.yaml]' }, 'leads in a circle'],
-    [{ 'compose.yaml': 'services: { a: { extends: b }, b: { extends: a } }' }, 'leads in a circle'],
+    [{ 'compose.yaml': 'include: [compose.yaml]' }, 'has a cycle'],
+    [{ 'compose.yaml': 'services: { a: { extends: b }, b: { extends: a } }' }, 'has a cycle'],
     [{ 'compose.yaml': 'services: &a { web: *a }' }, 'no anchor &a'],
     [{ 'compose.yaml': 'services: { web: {}, web: {} }' }, 'the key web twice'],
     [{ 'compose.yaml': 'services: { web: { environment: 5 } }' }, 'Check services.web.environment'],
@@ -313,6 +313,117 @@ describe('an application beside its containers', () => {
   })
 })
 
+describe('a secret without the name of one', () => {
+  it('is recognized by its form', () => {
+    const { services, text } = ofProcfile('web: a', 'PAY=sk_live_hush\nCHAT=https://hooks.slack.com/services/T/B/hush')
+    expect(services.web.env).toEqual({ PAY: '${env.PAY}', CHAT: '${env.CHAT}' })
+    expect(text).toContain('TODO It may call hooks.slack.com')
+  })
+
+  const env = 'PW_X=hush\nLINK=x-${PW_X}'
+  it.each(['{ POSTGRES_PASSWORD: "${PW_X}" }', '[POSTGRES_PASSWORD=$PW_X]'])(
+    'is recognized by its use in %s',
+    (use) => {
+      const web = 'web: { build: ., command: a, env_file: .env, environment: { A: "${LINK}" } }'
+      const { services, text } = ofCompose(`${web}\n  db: { image: postgres, environment: ${use} }`, { '.env': env })
+      expect(services.web.env.A).toBe('x-${env.PW_X}')
+      expect(text).not.toContain('hush')
+    },
+  )
+
+  it('is recognized by its use in .env', () =>
+    expect(ofProcfile('web: a', `${env}\nTOKEN=$PW_X`).text).not.toContain('hush'))
+})
+
+describe('--run', () => {
+  it.each(['build: .', 'image: ours'])('keeps what still holds for a container with %s', (origin) => {
+    const keys = 'scale: 2, volumes: ["./data:/data"], environment: [PATH=/bin, HOME=/root, A=1]'
+    const { services, text } = ofCompose(`web: { ${origin}, ${keys} }`, {}, 'web: ./web')
+    expect(services.web).toEqual({ run: './web', replicas: 2, env: { A: '1' } })
+    expect(text).toMatch(/TODO .*container: PATH, HOME[^]*TODO .*mounts data/)
+    expect(text).not.toContain('No command was found')
+  })
+
+  it('is refused twice for one name', () => expect(() => drafted({}, [], 'web: a\nweb: b')).toThrow('defined twice'))
+
+  it('runs the program of a part, which a Procfile replaces with a TODO', () => {
+    const line = 'r: redis-server ./my.conf'
+    expect(drafted({}, [], line).services.r.run).toBe('redis-server ./my.conf')
+    expect(ofProcfile(line).text).toContain('TODO valkey starts with its own settings')
+    expect(ofProcfile('r: redis-server --port 6380').text).not.toContain('own settings')
+  })
+})
+
+describe('a draft says what it goes without:', () => {
+  it.each(['image: flyway/flyway', 'image: "postgres:16", command: psql -f a.sql'])('the step with %s', (keys) => {
+    const project = `schema: { ${keys} }
+  web: { build: ., command: a, depends_on: { schema: { condition: service_completed_successfully } } }`
+    const { said, text } = ofCompose(project)
+    expect(said).toMatch(/^Left out schema.*a step that is an image[^\n]*$/)
+    expect(text).toMatch(/TODO It waits for the step schema.*\n  web:/)
+    expect(ofCompose(project, {}, 'schema: ./migrate').services.web.after).toEqual(['schema'])
+  })
+
+  it('names of an account that a part does not take', () =>
+    expect(ofCompose('db: { image: postgres, environment: [POSTGRES_DB=my.db, POSTGRES_USER=$DBU] }').text).toContain(
+      'not copied: POSTGRES_USER, POSTGRES_DB.',
+    ))
+
+  it('a service without replicas', () => {
+    const { services, said } = ofCompose('web: { build: . }\n  old: { build: ., deploy: { replicas: 0 } }')
+    expect(Object.keys(services)).toEqual(['web'])
+    expect(said).toContain('Left out old')
+  })
+
+  it('the end of a command', () => {
+    const web = 'web: { build: ., command: npm install && npm start }'
+    const override = { 'compose.override.yaml': 'services: { web: { command: [npm, start] } }' }
+    expect(ofCompose(web).text).toMatch(/TODO Compose uses no shell[^]*run: npm install\n/)
+    expect(ofCompose(web, override).text).not.toContain('no shell')
+    expect(ofCompose('web: { build: ., command: sh -c "a && b" }').text).not.toContain('no shell')
+  })
+
+  it('the SQL database that the application does not name', () => {
+    const project = 'mysql: { image: mysql, ports: ["3306:3306"] }\n  pg: { image: postgres, ports: ["5432:5432"] }'
+    const { services, said } = ofCompose(project, {}, 'web: a --url=jdbc:mysql://localhost/x')
+    expect(services).toEqual({ mysql: { use: 'mysql' }, web: { run: 'a --url=jdbc:mysql://${mysql}/x' } })
+    expect(said).toContain('Left out pg')
+    expect(ofCompose(project, {}, 'web: a').services).toHaveProperty('pg')
+  })
+
+  it.each([true, false])('Compose, if it is installed (%s) and fails', (isInstalled) => {
+    const compose = { isInstalled: () => isInstalled, config: () => null }
+    const source = { name: 'a.yaml', path: '/p/a.yaml', text: 'services: { a: {} }', folder: '.', read: () => null }
+    const { text } = draftDescription('Test', [{ ...source, compose }], shippedParts)
+    expect(text.includes('Compose could not resolve')).toBe(isInstalled)
+  })
+})
+
+describe('a port', () => {
+  it('of its own makes a service no step, unlike that of its image', () => {
+    const project = 'setup-wizard: { build: ., command: a, expose: [9000] }\n  migrate: { build: ., command: b }'
+    const { services } = ofCompose(project, { Dockerfile: 'FROM a\nEXPOSE 80' })
+    expect([services.setup_wizard.once, services.migrate.once]).toEqual([undefined, true])
+  })
+
+  it('gets no variable beside a URL', () => {
+    const project = 'web: { build: ., command: a, environment: [CACHE_URL=cache] }\n  cache: { image: redis }'
+    expect(ofCompose(project).services.web.env).toEqual({ CACHE_URL: '${cache}' })
+  })
+
+  it("is replaced in a program's own URL", () =>
+    expect(ofProcfile('web: uvicorn a:app', 'PORT=3000\nAPI_URL=http://localhost:3000/a').services.web.env).toEqual({
+      API_URL: 'http://127.0.0.1:${port}/a',
+      UVICORN_PORT: '${port}',
+    }))
+
+  it('needs no TODO if the program is known to read its variable', () => {
+    const textOf = (command) => ofCompose(`web: { build: ., command: ${command}, ports: [8000] }`).text
+    expect(textOf('uvicorn a:app')).not.toContain('free port')
+    expect(textOf('java -jar a.jar')).toContain('free port in SERVER_PORT')
+  })
+})
+
 describe('the sample request', () => {
   const SERVERS = `sql: { image: example/store, ports: ["3306:3306"] }
   mail: { image: mailhog/mailhog, ports: ["8025:8025"] }
@@ -335,6 +446,15 @@ describe('a command', () => {
     ['java -jar target/*.jar', "sh -c 'java -jar target/*.jar'"],
     ['for i in 1 2; do a ${i}; done', "sh -c 'for i in 1 2; do a ${$}{i}; done'"],
     ["exec a 'b; $C' ${D:-e}", "a 'b; $C' e"],
+    ['node s.js ${HOSTNAME} $RANDOM', "sh -c 'node s.js ${$}{HOSTNAME} $RANDOM'"],
+    ['ID=$RANDOM node s.js', "sh -c 'ID=$RANDOM node s.js'"],
+    ['a --trust 10.0.0.0/8,0.0.0.0/0 --host 0.0.0.0', 'a --trust 10.0.0.0/8,0.0.0.0/0 --host 127.0.0.1'],
+    ['a -w 8080 -p 8080', 'a -w 8080 -p ${port}'],
+    ['mysql -u a -phush b', 'mysql -u a -p${env.MYSQL_PASSWORD} b'],
+    ["mysql -p'hu;sh' && mkdir -pv a", `sh -c 'mysql -p'"'"'\${env.MYSQL_PASSWORD}'"'"' && mkdir -pv a'`],
+    ['redis-cli -a hush ping', 'redis-cli -a ${env.REDIS_PASSWORD} ping'],
+    ['curl -su "bob:hush" a', 'curl -su "bob:${env.CURL_PASSWORD}" a'],
+    ['pay sk_live_hush', 'pay ${env.STRIPE_KEY}'],
     ['./manage.py runserver', './manage.py runserver 127.0.0.1:${port}'],
   ])('%s becomes %s', (line, run) => expect(ofProcfile(`web: ${line}`).services.web.run).toBe(run))
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { jsonOf } from '../../../text'
 import { pathIn } from '../paths'
 import { isSecret } from '../secrets'
-import { interpolate, type Lookup, standIn } from '../variables'
+import { interpolate, type Lookup, nameAndValue, standIn } from '../variables'
 import type { Build, Mount } from './project'
 
 /** Words, or a line that a shell runs. */
@@ -97,7 +97,7 @@ class Stage {
       case 'ENV': {
         const [name = '', ...rest] = this.wordsOf(text)
         const pairs = name.includes('=') ? [name, ...rest].map(nameAndValue) : [[name, rest.join(' ')]]
-        Object.assign(image.env, Object.fromEntries(pairs.filter(([, value]) => value !== undefined)))
+        Object.assign(image.env, Object.fromEntries(pairs.filter(([, value]) => value !== null)))
         break
       }
       case 'WORKDIR':
@@ -154,5 +154,3 @@ class Stage {
 }
 
 const listIn = (text: string): string[] | null => z.array(z.string()).safeParse(jsonOf(text)).data ?? null
-
-const nameAndValue = (word: string) => /^([^=]*)(?:=(.*))?$/s.exec(word)!.slice(1) as [string, string | undefined]

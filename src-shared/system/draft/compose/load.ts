@@ -7,9 +7,9 @@ import type { Message } from '../../../languages/text'
 import { jsonOf } from '../../../text'
 import { folderOf, nameOf } from '../paths'
 import type { DraftSource } from '../types'
-import { standInsFor, type Variables } from '../variables'
+import { firstReading, type Variables, withStandIns } from '../variables'
 import { type ComposeProject, projectOf } from './project'
-import { type ComposeFile, resolveProject } from './resolve'
+import { type ComposeFile, type Resolution, resolveProject } from './resolve'
 
 const say = message.drafts.leftOut
 
@@ -29,24 +29,31 @@ export function withComposeFilesJoined(sources: readonly DraftSource[]): DraftSo
 }
 
 /** @throws FaultlineError `usage` for a file that is not valid, or that expands beyond the limit */
-export function loadProject(source: DraftSource): { project: ComposeProject; leftOut: Message[] } {
+export function loadProject(source: DraftSource): Pick<Resolution, 'project' | 'cut' | 'leftOut'> {
   const { further = [], compose } = source
   const beside = USUAL_NAME.test(source.name) ? overrideBeside(source) : null
   const files: (ComposeFile & { path?: string | undefined })[] = [source, ...further]
   if (beside && further.length === 0) files.push(beside)
   const input = { files, name: nameOf(folderOf(source.path ?? 'project/file')), read: source.read }
   const fixed = { PWD: '.', ...(compose?.profiles && { COMPOSE_PROFILES: compose.profiles }) }
-  const given = { ...standInsFor((onUse) => resolveProject(input, fixed, onUse)), ...fixed }
-  const own = resolveProject(input, given)
+  // Compose gets no project that is beyond our limits or on other hosts, and this reading finds the secrets.
+  const { first, standIns } = firstReading((onUse) => resolveProject(input, fixed, onUse))
+  const given = { ...standIns, ...fixed }
   const paths = files.map(({ path }) => path)
-  const canAsk = !own.hasRemoteFiles && paths.every((path) => path !== undefined)
-  const project = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
+  const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined) && compose?.isInstalled()
+  const ofCompose = canAsk ? projectIn(compose!.config(paths, given)) : null
+  const own = ofCompose ? first : resolveProject(input, given)
   const order = new Map(own.project.map(({ name }, index) => [name, index]))
   return {
-    // Compose sorts the services by name.
-    project:
-      project?.toSorted((one, other) => (order.get(one.name) ?? 0) - (order.get(other.name) ?? 0)) ?? own.project,
-    leftOut: [...unreadFiles(files, beside, own.variables), ...own.leftOut],
+    project: (ofCompose ?? own.project)
+      .toSorted((one, other) => (order.get(one.name) ?? 0) - (order.get(other.name) ?? 0)) // Compose sorts by name
+      .map((one) => ({ ...one, environment: withStandIns(one.environment, first.variables, standIns) })),
+    cut: own.cut,
+    leftOut: [
+      ...(canAsk && !ofCompose ? [say.composeFailed] : []),
+      ...unreadFiles(files, beside, own.variables),
+      ...own.leftOut,
+    ],
   }
 }
 

@@ -3,7 +3,8 @@
  * form stays as it is, and `projectOf` reports it.
  */
 import { pathIn } from '../paths'
-import { isMapping, type Mapping, mapValues, Replacement, type Value } from './values'
+import { nameAndValue } from '../variables'
+import { isMapping, type Mapping, mapValues, Replacement, settled, type Value } from './values'
 
 /** @param folder in which the paths of the file begin */
 type Form = (value: Value, folder: string) => Value
@@ -78,6 +79,22 @@ const service = withKeys({
   secrets: grants,
 })
 
+/** By each key with a command: the one that keeps what `wordsOf` cuts off, and that is merged along with it. */
+const REST_KEYS = { command: 'x-rest-of-command', entrypoint: 'x-rest-of-entrypoint' }
+
+function withRests(value: Value): Value {
+  if (!isMapping(value)) return value
+  const rests = Object.entries(REST_KEYS).flatMap(([key, restKey]) => {
+    const line = settled(value[key] ?? null)
+    return Object.hasOwn(value, key) ? [[restKey, typeof line === 'string' ? line.replace(WORD, '').trim() : '']] : []
+  })
+  return { ...value, ...Object.fromEntries(rests) }
+}
+
+/** Whether the command of a service in the long form has lost its end. */
+export const isCut = (written: Value): boolean =>
+  isMapping(written) && Object.values(REST_KEYS).some((key) => written[key])
+
 export const longForm: Form = withKeys({
   include: eachItem(
     orText(
@@ -85,18 +102,13 @@ export const longForm: Form = withKeys({
       withKeys({ path: eachItem(path), env_file: eachItem(path), project_directory: path }),
     ),
   ),
-  services: eachValue(service),
+  services: eachValue((value, folder) => service(withRests(value), folder)),
   configs: files,
   secrets: files,
 })
 
 const isTexts = (value: Value): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
-
-function nameAndValue(line: string): [string, string | null] {
-  const at = line.indexOf('=')
-  return at < 0 ? [line, null] : [line.slice(0, at), line.slice(at + 1)]
-}
 
 const WORD = /[ \t\r\n]*((?:'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\.|[^ \t\r\n'"\\;&|<>])+)/gsy
 const QUOTED = /'([^']*)'|"([^"\\]*(?:\\.[^"\\]*)*)"|\\./gs

@@ -15,7 +15,7 @@ import {
   type Variables,
   variablesIn,
 } from '../variables'
-import { longForm } from './long-form'
+import { isCut, longForm } from './long-form'
 import { type ComposeProject, projectOf } from './project'
 import { isMapping, type Mapping, mapValues, merged, settled, type Value, valuesIn } from './values'
 
@@ -47,6 +47,8 @@ export interface Resolution {
   leftOut: Message[]
   /** whether it includes or extends something on another host */
   hasRemoteFiles: boolean
+  /** the services whose command has lost what follows an operator */
+  cut: string[]
 }
 
 /**
@@ -87,7 +89,8 @@ class Resolver {
     )
     const read = projectOf({ ...whole, services })
     if ('invalid' in read) throw new FaultlineError('usage', problems.notCompose(this.title, read.invalid))
-    return { ...read, variables, leftOut: [...this.leftOut.values()], hasRemoteFiles: this.hasRemoteFiles }
+    const cut = Object.keys(services).filter((name) => isCut(services[name]!))
+    return { ...read, variables, cut, leftOut: [...this.leftOut.values()], hasRemoteFiles: this.hasRemoteFiles }
   }
 
   private projectName(variables: Variables): string {
@@ -125,7 +128,7 @@ class Resolver {
     if (depth > DEPTH_MAX) throw new FaultlineError('usage', problems.cycle(this.title))
     const lookup = this.lookup(variables)
     const content = longForm(
-      valuesIn(file, (text) => interpolate(text, lookup), this.count),
+      valuesIn(file, (text, key) => interpolate(text, lookup, key), this.count),
       folder,
     )
     const known = Object.entries(isMapping(content) ? content : {}).filter(([key]) => !key.startsWith('x-'))

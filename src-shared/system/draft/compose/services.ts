@@ -29,23 +29,34 @@ const HEALTH_URL =
 
 /** Returns null if the file has no services. */
 export function readCompose(source: DraftSource, parts: readonly KnownPart[]): Findings | null {
-  const { project, leftOut } = loadProject(source)
+  const { project, cut, leftOut } = loadProject(source)
   if (project.length === 0 && leftOut.length === 0) return null
   const count = expansionLimit(source.name)
   const builds = new Map(project.flatMap(({ image, build }) => (image && build ? [[image, build]] : [])))
   const steps = new Set(
     project.flatMap(({ dependsOn }) => dependsOn.flatMap((one) => (one.mustComplete ? one.name : []))),
   )
-  const services = project.map((written) => {
+  const started = project.filter(({ replicas }) => replicas > 0)
+  const services = started.map((written) => {
     const container = { ...written, build: written.build ?? builds.get(written.image ?? '') ?? null }
     const image = imageBuiltFor(container, source, count)
     const inside = { container, image, files: new ContainerFiles(container, image, source), source }
     const service = serviceOf(inside, steps.has(container.name))
     const part = service.isStep ? null : partFor(inside, project, parts)
-    if (part) return asPart(service, part, inside)
-    return isProgram(inside) ? asProgram(service, inside) : service
+    const { is, env, more, doubts } = asProgram(service, inside)
+    if (part || !isProgram(inside)) {
+      const { cwd: _, ...anywhere } = more // the user's command doesn't come from the folder of this image
+      return { ...(part ? asPart(service, part, inside) : service), outside: { env, more: anywhere, doubts } }
+    }
+    const ofCommand = [
+      is.run === null ? say.nameCommand(container.name) : say.outsideContainer,
+      ...(cut.includes(container.name) ? [say.cutCommand] : []),
+    ]
+    return { ...service, is, env, more, doubts: [...ofCommand, ...doubts], outside: { env, more, doubts } }
   })
-  const ignored = project.flatMap(({ otherKeys }, index) => ('at' in services[index]!.is ? [] : otherKeys))
+  const idle = project.filter(({ replicas }) => replicas <= 0).map(({ name }) => name)
+  if (idle.length > 0) leftOut.push(omitted.noReplicas(idle))
+  const ignored = started.flatMap(({ otherKeys }, index) => ('at' in services[index]!.is ? [] : otherKeys))
   const keys = [...new Set(ignored)].filter((key) => !HARMLESS_KEY.test(key))
   return { services, requests: [], leftOut: [...leftOut, ...(keys.length > 0 ? [omitted.keys(keys)] : [])] }
 }
@@ -90,6 +101,7 @@ function serviceOf({ container, image }: Inside, isStep: boolean): DraftService 
     hosts,
     isIsolated: !isOnHostNetwork,
     ports: own,
+    hasOwnPort: ports.length > 0,
     published: new Map(published),
     dependsOn: container.dependsOn.map((one) => one.name),
     env: describedVariables(container.environment),
@@ -117,9 +129,12 @@ function partFor({ container, image }: Inside, project: ComposeProject, parts: r
 function asPart(found: DraftService, part: KnownPart, { container, image, files, source }: Inside): DraftService {
   const env = describedVariables({ ...image?.env, ...container.environment })
   const service: DraftService = { ...found, is: { use: part.use }, env, more: {} }
+  const unfit = new Set<string>()
   for (const key of ACCOUNT) {
-    const value = part[key].map((name) => env[name]).find(Boolean)
-    if (value !== undefined && /^[A-Za-z_][\w-]*$/.test(value)) service.more[key] = value
+    const name = part[key].find((one) => env[one])
+    if (name === undefined) continue
+    if (/^[A-Za-z_][\w-]{0,59}$/.test(env[name]!)) service.more[key] = env[name]!
+    else unfit.add(name)
   }
   const scripts = files.initScripts().map((path) => pathIn(source.folder, path))
   const seed = scripts.filter((path) => part.seeds.some((ending) => path.replace(/\.gz$/, '').endsWith(ending)))
@@ -128,6 +143,7 @@ function asPart(found: DraftService, part: KnownPart, { container, image, files,
   const ofAccount = [...part.user, ...part.database]
   const ignored = [
     ...(container.command === null ? [] : ['command']),
+    ...unfit,
     ...Object.keys(env).filter((name) => !ofAccount.includes(name) && !isSecretName(name)),
     ...container.mounts.filter((mount) => !isInitScript(mount)).map((mount) => mount.source),
   ]
@@ -138,7 +154,8 @@ function asPart(found: DraftService, part: KnownPart, { container, image, files,
   return service
 }
 
-function asProgram(service: DraftService, inside: Inside): DraftService {
+/** Returns how it runs on this computer. Its doubts hold for any command. */
+function asProgram(service: DraftService, inside: Inside) {
   const { container, image, files, source } = inside
   const context = container.build && !isRemote(container.build.context) ? container.build.context : '.'
   const workingDir = container.workingDir ?? image?.workingDir
@@ -157,20 +174,19 @@ function asProgram(service: DraftService, inside: Inside): DraftService {
   })
   const { env, unknown } = variablesOf(inside, onThisComputer)
   const cwd = pathIn(source.folder, folder)
-  const doubts: Message[] = [line === '' ? say.nameCommand(container.name) : say.outsideContainer]
+  const doubts: Message[] = []
   if (unknown.length > 0) doubts.push(say.containerPaths(unknown))
   if (container.build && !image) doubts.push(say.noDockerfile)
   const mounted = container.mounts.filter((mount) => mount.source !== folder).map((mount) => mount.source)
   if (mounted.length > 0) doubts.push(say.mounts(mounted))
   return {
-    ...service,
     is: { run: line || null },
     env,
     more: {
       ...(cwd !== '.' && { cwd }),
       ...(container.replicas > 1 && { replicas: container.replicas }),
       ...service.more,
-    },
+    } as DraftService['more'],
     doubts,
   }
 }

@@ -25,13 +25,13 @@ export const COMPOSE_CHARS_MAX = 256 * 1024
 const CHARS_PER_VALUE = 16
 
 /**
- * @param resolved is applied to each text that is no key
+ * @param resolved is applied to each text that is no key, with the key whose value it is
  * @param count is given the size of each value, also of each one that an alias repeats
  * @throws FaultlineError `usage` for invalid YAML, or too much of it
  */
 export function valuesIn(
   { name, text }: { name: string; text: string },
-  resolved: (text: string) => string,
+  resolved: (text: string, key?: string) => string,
   count: (chars: number) => void,
 ): Value {
   if (text.length > COMPOSE_CHARS_MAX)
@@ -47,7 +47,7 @@ export function valuesIn(
     count(chars)
   }
 
-  function valueOf(node: Node | null): Value {
+  function valueOf(node: Node | null, key?: string): Value {
     if (node === null) return null
     if (isAlias(node)) {
       const anchor = anchors.get(node.source)
@@ -56,19 +56,21 @@ export function valuesIn(
       return anchor.value
     }
     const before = size
-    const plain = untagged(node)
+    const plain = untagged(node, key)
     const value = node.tag === '!reset' ? new Replacement() : node.tag === '!override' ? new Replacement(plain) : plain
     grow(CHARS_PER_VALUE + (typeof plain === 'string' ? plain.length : 0))
     if (node.anchor) anchors.set(node.anchor, { value, size: size - before })
     return value
   }
 
-  function untagged(node: Node): Value {
-    if (isSeq<Node>(node)) return node.items.map(valueOf)
-    if (!isMap<Node, Node>(node)) return isScalar(node) && node.value !== null ? resolved(String(node.value)) : null
+  function untagged(node: Node, ownKey?: string): Value {
+    if (isSeq<Node>(node)) return node.items.map((item) => valueOf(item))
+    if (!isMap<Node, Node>(node))
+      return isScalar(node) && node.value !== null ? resolved(String(node.value), ownKey) : null
     const [own, inherited] = [new Map<string, Value>(), [] as Mapping[]]
     for (const pair of node.items) {
-      const [key, value] = [String(isScalar(pair.key) ? pair.key.source : valueOf(pair.key)), valueOf(pair.value)]
+      const key = String(isScalar(pair.key) ? pair.key.source : valueOf(pair.key))
+      const value = valueOf(pair.value, key)
       grow(key.length)
       if (own.has(key)) throw invalid(problems.keyTwice(key))
       if (key === '<<') inherited.push(...(Array.isArray(value) ? value : [value]).filter(isMapping))

@@ -14,6 +14,7 @@ const STEERING = /^(?:LD_|DYLD_|GCONV_|OTEL_|DOCKER_(?:HOST|CONFIG|CONTEXT|CERT|
 /** @param folder that of the project */
 export const installedCompose = (folder: string): InstalledCompose => ({
   profiles: process.env['COMPOSE_PROFILES'],
+  isInstalled: () => PROGRAMS.some(([name]) => findOnPath(name) !== null),
   config(files, variables) {
     if (Object.keys(variables).some((name) => STEERING.test(name))) return null
     const args = [...files.flatMap((file) => ['--file', file]), 'config', '--format', 'json', '--no-path-resolution']
