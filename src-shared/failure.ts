@@ -1,6 +1,7 @@
 /** Expected failures. Any other exception is an internal error and is reported with its stack trace. */
 import { message } from './languages/message'
 import { isMessage, type Message, type Text } from './languages/text'
+import type { PlanEnv } from './plan/plan'
 
 export type FailureCode =
   /** wrong arguments or an error in a file */
@@ -24,7 +25,7 @@ export type FailureCode =
 /** With the code `untrusted`: the path of the description, and the nodes and settings with which it was to run. */
 export interface Untrusted {
   file: string
-  use?: { nodes: string[]; settings: Record<string, string>; env?: Record<string, Record<string, string>> | undefined }
+  use?: { nodes: string[]; settings: Record<string, string>; env?: PlanEnv | undefined }
 }
 
 /** An expected failure: `text` says what happened, `remedy` what to do (null = nothing in particular). */

@@ -3,6 +3,7 @@ import type { SystemUse } from '@shared/api/systems'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { padded, widthOf } from '@shared/result/words/width'
+import { splitShortPath } from '@shared/system/plan-env'
 import type { TrialStep } from '@shared/system/trial'
 import { dataFolder } from '../engine/processes/paths'
 import type { TrialOptions } from '../engine/systems/described/trial/steps'
@@ -32,7 +33,7 @@ export const trialOptions = {
  * `options` are those of a trial that prints its steps.
  */
 export async function prepareTrial(name: string, given: ValuesOf<typeof trialOptions>, out: Output) {
-  const use = useOf(given.set)
+  const use = readAssignments(given.set)
   const { file, text, ...system } = await trustedDescription(name, given.trust, use, (setting) => `--set ${setting}`)
   const data = dataFolder()
   await sweepAll(data.root)
@@ -66,10 +67,10 @@ function stepLines({ step, node, request, answer, pattern, ok, warning, remedy }
 }
 
 /** A name such as `web.PAY_TIMEOUT_MS` is the variable of a service. Any other one is a setting. */
-function useOf(assignments: readonly [string, string][]): SystemUse {
+function readAssignments(assignments: readonly [string, string][]): SystemUse {
   const [settings, env] = [new Map<string, string>(), new Map<string, Record<string, string>>()]
   for (const [name, value] of assignments) {
-    const [, service, variable] = /^(\w+)\.(.+)$/.exec(name) ?? []
+    const [service, variable] = splitShortPath(name) ?? []
     if (service === undefined) settings.set(name, value)
     else env.set(service, { ...env.get(service), [variable!]: value })
   }

@@ -13,7 +13,7 @@ import { dataFolder } from '../engine/processes/paths'
 import { systemFileNamed } from '../engine/shipped'
 import { disclosureOf } from '../engine/systems/described/loading/disclosure'
 import { configure, useOf } from '../engine/systems/described/loading/located'
-import { mayRun, trust } from '../engine/systems/described/loading/trust'
+import { mayRun, newValuesIn, trust } from '../engine/systems/described/loading/trust'
 import { flag } from './options'
 import { answerTo, BadPlan, note as printNote } from './output'
 import { readText } from './plan-file'
@@ -43,7 +43,8 @@ export async function trustedDescription(
   const { reviewed, ...found } = configure({ file, text, isShipped }, description, use, settingLabel)
   const data = dataFolder()
   if (!mayRun(data, reviewed)) {
-    if (!isAccepted) await askForTrust(disclosureOf(found, use.nodes, use.env), visible(name))
+    if (!isAccepted)
+      await askForTrust(disclosureOf(found, use.nodes, use.env), visible(name), newValuesIn(data, reviewed))
     trust(data, file, reviewed.text)
   }
   return { ...found, file, text }
@@ -57,20 +58,22 @@ export async function trustSystemOf({ cluster }: Plan, isAccepted: boolean): Pro
 
 /**
  * Shows what would run, and asks whether to run it.
+ * @param variables those whose values are the only reason to ask
  * @throws FaultlineError if the answer isn't yes, or if nobody can answer
  */
-async function askForTrust(disclosure: Disclosure, file: string): Promise<void> {
-  printNote(questionOf(disclosure, file))
+async function askForTrust(disclosure: Disclosure, file: string, variables: readonly string[]): Promise<void> {
+  printNote(questionOf(disclosure, file, variables))
   const { notAccepted, notRun, addTrust } = message.commands.trust
-  if (!process.stdin.isTTY || !process.stderr.isTTY) throw usageError(notAccepted(file), addTrust)
+  const problem = variables.length === 0 ? notAccepted(file) : message.planEnv.notAccepted(file, variables)
+  if (!process.stdin.isTTY || !process.stderr.isTTY) throw usageError(problem, addTrust)
   if (!/^y(es)?$/i.test(await answerTo(texts.commands.trust.question))) throw usageError(notRun(file), addTrust)
 }
 
 /** Each line of a file begins with a bar, so that it can't pass for a line of the question. */
-function questionOf(disclosure: Disclosure, file: string): string {
+function questionOf(disclosure: Disclosure, file: string, variables: readonly string[]): string {
   const say = texts.window.systems.trust
   return [
-    say.text(file),
+    say.text(file, variables),
     ...disclosure.flatMap(({ section, items }) => [
       '',
       `${say.sections[section]} (${items.length})`,

@@ -9,7 +9,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path'
 import type { UnreadableFile } from '@shared/api/contract'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import { applyEdits, setValue, valueAt } from '@shared/plan/editing/edit'
 import { parsePlan, type PlanVariant } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
@@ -246,24 +246,10 @@ const readPartFile = remembered((file, text): Part | null => {
 
 /** Reads a part of the team's own. Never throws. @param folder of the description that uses it */
 export function readOwnPart(reference: string, folder: string): FoundPart {
-  const file = systemPath(reference, folder)
-  try {
-    const text = readDecoded(file)
-    const { description, problems } = parsePart(text)
-    const version = sha256Of(`${realpathSync(dirname(file))}\0${text}`)
-    if (description) return { description, home: dirname(file), own: { file, version } }
-    const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
-    const { line, column, message: problem, suggestion } = first!
-    return {
-      problem: message.ownParts.wrong(reference, line, column, problem, suggestion, more.length),
-      suggestion: null,
-    }
-  } catch (error) {
-    return {
-      problem: message.ownParts.unreadable(reference, fileErrorText(error)),
-      suggestion: nearestFile(reference, file),
-    }
-  }
+  const { file, text, found } = readReferenced(reference, folder, parsePart, message.ownParts)
+  if ('problem' in found) return found
+  const version = sha256Of(`${realpathSync(dirname(file))}\0${text}`)
+  return { description: found.description, home: dirname(file), own: { file, version } }
 }
 
 /**
@@ -285,28 +271,32 @@ export interface SystemFile {
 
 /** Reads the description that a plan names. Never throws: `found` says what is wrong. */
 export function readSystem(reference: string, folder: string): SystemFile {
+  const { unreadableDescription, wrongDescription } = message.archive.file
+  return readReferenced(reference, folder, parseSystem, {
+    unreadable: unreadableDescription,
+    wrong: (name, line, column, problem, _suggestion, more) => wrongDescription(name, line, column, problem, more),
+  })
+}
+
+/** Reads the description or the part that another file names. */
+function readReferenced(
+  reference: string,
+  folder: string,
+  parse: (text: string, folder: string) => ParsedDescription,
+  say: Pick<typeof message.ownParts, 'unreadable' | 'wrong'>,
+): SystemFile {
   const file = systemPath(reference, folder)
+  const refused = (problem: Message, suggestion: string | null) => ({ file, text: '', found: { problem, suggestion } })
   try {
     const text = readDecoded(file)
-    const { description, problems } = parseSystem(text, dirname(file))
+    const { description, problems } = parse(text, dirname(file))
     const warnings = problems.map((one) => message.archive.file.warning(reference, one.line, one.message))
     if (description) return { file, text, found: { description, warnings } }
     const [first, ...more] = problems.filter(({ severity }) => severity === 'error')
-    const problem = message.archive.file.wrongDescription(
-      reference,
-      first!.line,
-      first!.column,
-      first!.message,
-      more.length,
-    )
-    return { file, text: '', found: { problem, suggestion: null } }
+    const { line, column, message: problem, suggestion } = first!
+    return refused(say.wrong(reference, line, column, problem, suggestion, more.length), null)
   } catch (error) {
-    const suggestion = nearestFile(reference, file)
-    return {
-      file,
-      text: '',
-      found: { problem: message.archive.file.unreadableDescription(reference, fileErrorText(error)), suggestion },
-    }
+    return refused(say.unreadable(reference, fileErrorText(error)), nearestFile(reference, file))
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Installs a Kafka broker for the tests, into the cache. Debian and conda-forge have none, so Maven fetches Apache's jars
- * from the repository that the user has configured. Two scripts stand in for those of Apache's download.
+ * Installs a Kafka broker for the tests, into the cache. Maven fetches Apache's jars from the repository that the user
+ * has configured. Two scripts stand in for those of Apache's download.
  */
 import fs from 'node:fs'
 import path from 'node:path'

@@ -16,7 +16,12 @@ const sections = computed(() =>
 </script>
 
 <template>
-  <DialogBox v-model:open="isOpen" is-wide :title="title" :text="t.systems.trust.text(visible(entry?.file ?? ''))">
+  <DialogBox
+    v-model:open="isOpen"
+    is-wide
+    :title="title"
+    :text="t.systems.trust.text(visible(entry?.file ?? ''), entry?.newValues ?? [])"
+  >
     <!-- The counts show that there is more below, if the list has to be scrolled. -->
     <p>{{ sections.map(({ name, items }) => `${name} (${items.length})`).join(' · ') }}</p>
     <div class="runs in-column gap-3" role="group" tabindex="0" :aria-label="title">

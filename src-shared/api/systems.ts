@@ -54,6 +54,8 @@ export const systemEntry = z.object({
   runs: disclosure,
   /** whether a person has accepted these commands, or the description ships */
   isTrusted: z.boolean(),
+  /** the variables whose values are the only reason to ask, such as `web.DB_PORT` */
+  newValues: z.array(z.string()),
   /** changes with the file, its place, its own parts, and the free texts of `use` */
   version: z.string(),
   /** the first program that is missing, and how to get it; null = all are there */

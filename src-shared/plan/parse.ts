@@ -38,7 +38,7 @@ import {
 import { type FigureComparison, readFigureComparison, readSearch, type Search } from './variants/run-comparison'
 import { applySettings, problemOfVariant, readVariants, type Variant, variantTitle } from './variants/variants'
 
-const PLAN_BYTES_MAX = 1024 * 1024
+export const PLAN_BYTES_MAX = 1024 * 1024
 /** One for each entry of the longest timeline. */
 const ALIASES_MAX = 500
 const PROBLEMS_MAX = 100

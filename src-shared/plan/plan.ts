@@ -221,6 +221,9 @@ export interface DrillSection extends ValuesOf<typeof drillFields> {
   steps: TimelineEntry[]
 }
 
+/** The values that a plan gives to variables, by service and variable. */
+export type PlanEnv = Record<string, Record<string, string>>
+
 export interface Plan {
   faultline: 1
   title: string
@@ -232,7 +235,7 @@ export interface Plan {
     described: {
       reference: string
       settings: Record<string, string>
-      env?: Record<string, Record<string, string>>
+      env?: PlanEnv
     } | null
     etcd: EtcdSettings
     nodes: PlanNode[]

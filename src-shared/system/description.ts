@@ -12,6 +12,13 @@ import type { Setting } from './sections/settings'
 
 export type { ClientProgram }
 
+/** The file of a team's own part. */
+export interface OwnFile {
+  file: string
+  /** changes with the text of the file, and with its place */
+  version: string
+}
+
 export interface Description {
   system: 1
   name: string
@@ -88,7 +95,9 @@ export interface Service {
     name: string
     home: string
     /** absent for a part that ships */
-    own?: { file: string; version: string }
+    own?: OwnFile
+    /** the names under `offers` in its file; the service has more, such as `hosts` */
+    offered: string[]
     settings: Record<string, string>
     seed: string[]
   } | null

@@ -2,28 +2,36 @@
  * The variables that a plan gives to services: `cluster: { env: { web: { PAY_TIMEOUT_MS: 300 } } }`.
  *
  * Nobody has accepted the commands of a plan, and a variable such as NODE_OPTIONS runs code. So a plan replaces only
- * variables that the description has. An amount in place of an amount is harmless. Any other text needs a person's trust.
+ * variables that the description has. Another amount of the same kind is harmless. Any other value needs a person's trust.
  */
 import { message } from '../languages/message'
 import type { Message } from '../languages/text'
+import type { PlanEnv } from '../plan/plan'
 import { described } from '../plan/reading/field'
 import type { PlanMap } from '../plan/reading/map'
 import { nearestWord } from '../plan/reading/nearest'
 import { type ValueHelp, writtenText } from '../plan/reading/source'
 import { parseDuration } from '../plan/reading/units'
+import { scaleOf } from '../plan/variants/scale'
 import { type Description, forAll, isApplication, type Service } from './description'
 import { withoutPasswords, withoutSecret, withoutSecretSettings } from './draft/secrets'
 import { assignmentsOf } from './texts/command'
 import { fill, namesIn } from './texts/placeholders'
+import { variableOf } from './texts/secrets'
 
 const say = message.planEnv
 
-/** Values by service and variable. */
-export type PlanEnv = Record<string, Record<string, string>>
-
 const VALUE_LENGTH_MAX = 2_000
-/** `300`, `1.5s`, `64MiB`, `10%`, or a switch */
-const AMOUNT = /^(?:-?\d+(?:\.\d+)?(?:[a-z]{1,3}|%)?|true|false|yes|no|on|off)$/i
+const NUMBER = /^-?\d+(?:\.\d+)?$/
+/** A bare number can also be a switch, a port or a database. So it is an amount only if the name ends in one of these. */
+const AMOUNT_WORDS = [
+  'MS|MILLIS|MILLISECONDS|S|SECS?|SECONDS|MINUTES|BYTES|[KMG]B|PERCENT',
+  'TIMEOUT|DEADLINE|TTL|DELAY|INTERVAL|BACKOFF|RETRIES|ATTEMPTS',
+  'SIZE|COUNT|LIMIT|THRESHOLD|MAX|MIN|POOL|WORKERS|THREADS|CONNECTIONS|CONNS|CONCURRENCY',
+]
+const NAME_OF_AMOUNT = new RegExp(`(?:^|_)(?:${AMOUNT_WORDS.join('|')})$`, 'i')
+/** as in `DISABLE_RATE_LIMIT` */
+const NAME_OF_SWITCH = /(?:^|_)(?:ENABLE|DISABLE|USE|SKIP|IGNORE|ALLOW|NO)_/i
 
 export const entriesOf = (env: PlanEnv = {}): [service: string, name: string, value: string][] =>
   Object.entries(env).flatMap(([service, own]) =>
@@ -33,6 +41,12 @@ export const entriesOf = (env: PlanEnv = {}): [service: string, name: string, va
 /** Returns the values by the short form of their paths, such as `web.PAY_TIMEOUT_MS`. */
 export const byShortPath = (env?: PlanEnv): Record<string, string> =>
   Object.fromEntries(entriesOf(env).map(([service, name, value]) => [`${service}.${name}`, value]))
+
+/** Splits the short form of a path; null = it has another form. */
+export function splitShortPath(path: string): [service: string, name: string] | null {
+  const match = /^(\w+)\.(\w+)$/.exec(path.trim())
+  return match && [match[1]!, match[2]!]
+}
 
 /** Returns the variables of the services that the lab starts with the user's command, as the description has them. */
 export const variablesOf = ({ services }: Description): PlanEnv =>
@@ -99,12 +113,20 @@ function problemOfValue(description: Description, service: string, name: string,
   const lost = before.filter((word) => !now.includes(word))
   const link = lost.find((word) => serviceNamed(description, service).calls.some(({ to }) => to === word.split('.')[0]))
   if (link !== undefined) return say.losesLink(name, `${service}->${link.split('.')[0]!}`, link)
-  if (isHarmless(description, service, name, value)) return null
-  const masked = withoutSecretSettings(withoutPasswords(name, withoutSecret(name, value)), name)
-  return masked !== value || lost.some((word) => word.startsWith('env.')) ? say.secret(name) : null
+  return value !== written && hasSecret(name, value, written) ? say.secret(name) : null
 }
 
-/** Returns the values that a person has to accept, because they could run other code. All must be valid. */
+/** `AUTH: ${env.API_TOKEN}` is as secret as `API_TOKEN`. `SECRET_TTL: 60` only says something about a secret. */
+function hasSecret(name: string, value: string, written: string): boolean {
+  if (NAME_OF_AMOUNT.test(name) && areAmounts(name, [value])) return false
+  const [word = ''] = namesIn(written)
+  const source = written === `\${${word}}` ? variableOf(word) : null
+  return [name, source ?? name].some(
+    (one) => withoutSecretSettings(withoutPasswords(one, withoutSecret(one, value)), one) !== value,
+  )
+}
+
+/** Returns the values that a person has to accept, because they could run other code or reach other data. All must be valid. */
 export const freeTextsIn = (description: Description, env?: PlanEnv): Record<string, string> =>
   Object.fromEntries(
     entriesOf(env)
@@ -131,8 +153,14 @@ const isFixed = (description: Description, service: string, name: string): boole
 
 function isHarmless(description: Description, service: string, name: string, value: string): boolean {
   const usual = defaultOf(description, service, name)
-  return value === usual || (AMOUNT.test(value) && AMOUNT.test(usual))
+  return value === usual || areAmounts(name, [usual, value])
 }
+
+/** Whether the values of a variable are amounts of one kind, such as times or sizes. */
+const areAmounts = (name: string, values: readonly string[]): boolean =>
+  values.some((value) => NUMBER.test(value))
+    ? values.every((value) => NUMBER.test(value)) && NAME_OF_AMOUNT.test(name) && !NAME_OF_SWITCH.test(name)
+    : scaleOf(values) !== null
 
 /** Returns the description's value, with the defaults of the settings that it names. */
 function defaultOf(description: Description, service: string, name: string): string {
@@ -145,6 +173,6 @@ function defaultOf(description: Description, service: string, name: string): str
 /** Describes a variable for the editor and for the forms of Compare. */
 function fieldOf(description: Description, service: string, name: string): ValueHelp {
   const initial = defaultOf(description, service, name)
-  const kind = /^-?[\d.]+$/.test(initial) ? 'integer' : parseDuration(initial).ok ? 'duration' : 'text'
+  const kind = /^-?\d+$/.test(initial) ? 'integer' : parseDuration(initial).ok ? 'duration' : 'text'
   return { kind, help: say.help(service, name), initial, format: String }
 }

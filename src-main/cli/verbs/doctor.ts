@@ -6,6 +6,7 @@ import { translated } from '@shared/languages/translated'
 import { checkDescription, examine } from '../../engine/doctor'
 import { loggedErrors } from '../../engine/processes/error-log'
 import { dataFolder } from '../../engine/processes/paths'
+import { systemFileNamed } from '../../engine/shipped'
 import { writeNew } from '../../output/write'
 import { appArguments, appEnvironment, startableElectron } from '../../setup/electron.mjs'
 import { withoutNodeSwitches } from '../../setup/environment.mjs'
@@ -33,7 +34,7 @@ export const doctor = verb({
       return result.ok ? EXIT.held : EXIT.missing
     }
     const data = dataFolder()
-    const own = file === undefined ? [] : [checkDescription(file, resolve(file))]
+    const own = file === undefined ? [] : [checkDescription(file, resolve(systemFileNamed(file).file))]
     const checks = [...(await examine(data)), ...own]
     const ok = checks.every((check) => check.ok || !check.needed)
     const lines = aligned(

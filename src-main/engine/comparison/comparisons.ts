@@ -21,6 +21,7 @@ import { seedsFor } from '../study/conditions'
 import { CurrentStudy } from '../study/current'
 import { RunStudy, type RunStudyRequest } from '../study/run-study'
 import type { Study } from '../study/study'
+import { withTrustOfEnds } from '../systems/described/loading/located'
 import { estimatedMs } from './estimate'
 import { TrialStudy } from './trial-study'
 
@@ -45,7 +46,7 @@ export function comparisonStudy({ plan, comparison, ...rest }: ComparisonRequest
   const request = { ...rest, title: plan.title, seeds }
   if (kind === 'trials') return new TrialStudy(comparison, request) as Study<ComparisonResult>
   return new RunStudy<ComparisonResult>(
-    kind === 'figures' ? figureDesign(comparison) : searchDesign(comparison),
+    kind === 'figures' ? figureDesign(comparison) : searchDesign(withTrustOfEnds(comparison, rest.data)),
     request,
   )
 }

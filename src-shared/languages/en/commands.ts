@@ -16,7 +16,7 @@ export const commands = {
     question: 'Run them? [y/N]',
     notAccepted: (file: string) => `Nobody has accepted the commands of ${file} yet.`,
     notRun: (file: string) => `The commands of ${file} were not run.`,
-    addTrust: 'Read the file, then add --trust to run its commands.',
+    addTrust: 'Read the list above, then add --trust to run it.',
   },
   run: {
     swept: (kind: string, what: string) => `Cleaned up after an engine that was killed: ${kind} ${what}`,

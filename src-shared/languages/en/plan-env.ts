@@ -19,5 +19,8 @@ export const planEnv = {
     `${name} has the address of the link ${link}. Keep \${${word}} in its value, or no fault on that link reaches the calls`,
   secret: (name: string) =>
     `${name} has a secret, and each run stores its plan. Use \${env.NAME} for the secret, in the description and in the plan`,
-  setByPlan: 'set by the plan',
+  setByPlan: 'set by the plan or by --set',
+  notAccepted: (system: string, variables: readonly string[]) =>
+    `Nobody has accepted yet what ${system} gets for ${listed(variables)}.`,
+  startAgain: 'Start the plan again to review and accept it. In a script, add --trust.',
 }

@@ -16,7 +16,7 @@ export const commands: typeof en.commands = {
     question: '是否执行？[y/N]',
     notAccepted: (file) => `${file} 中的命令尚未经过确认。`,
     notRun: (file) => `没有执行 ${file} 中的命令。`,
-    addTrust: '请先阅读该文件，再加上 --trust 执行其中的命令。',
+    addTrust: '请先阅读上面列出的内容，再加上 --trust 执行。',
   },
   run: {
     swept: (kind, what) => `已清理引擎被强行结束后的残留：${kind} ${what}`,

@@ -15,5 +15,7 @@ export const planEnv: typeof en.planEnv = {
   losesLink: (name, link, word) =>
     `${name} 含有链路 ${link} 的地址。请在值中保留 \${${word}}，否则这条链路上的故障影响不到这些调用`,
   secret: (name) => `${name} 含有机密，而每次运行都会保存计划。请在描述文件和计划中都用 \${env.NAME} 表示机密`,
-  setByPlan: '由计划设置',
+  setByPlan: '由计划或 --set 设置',
+  notAccepted: (system, variables) => `${system} 的 ${variables.join('、')} 的新值尚未经过确认。`,
+  startAgain: '请重新启动计划，查看并确认。在脚本中请加上 --trust。',
 }

@@ -3,6 +3,7 @@ import type { Document, LineCounter } from 'yaml'
 import { message } from '../../languages/message'
 import type { Message, Text } from '../../languages/text'
 import type { Problem } from '../plan'
+import { withVariablesHidden } from './template'
 
 const SYNTAX_PROBLEMS_MAX = 20
 /** Characters of a line that are searched for the cause of an error. */
@@ -23,11 +24,12 @@ export function syntaxProblems(document: Document, lines: LineCounter): Problem[
  * Looks for mistakes of typing in the lines with errors. One such mistake can cause errors in many places, so the
  * others are left out.
  *
- * @param hasPlaceholders whether `${…}` is part of the format, as in system descriptions and `cluster.env`
+ * @param hasPlaceholders whether `${…}` is part of the format, as in system descriptions. In `cluster.env` it always is
  * @returns null if there are none
  */
 export function causesOf(planText: string, problems: readonly Problem[], hasPlaceholders = false): Problem[] | null {
   const rows = planText.split(/\r?\n/)
+  const templateRows = hasPlaceholders ? [] : withVariablesHidden(planText).split(/\r?\n/)
   const byLine = new Map(
     problems
       .filter(({ severity }) => severity === 'error')
@@ -36,9 +38,9 @@ export function causesOf(planText: string, problems: readonly Problem[], hasPlac
   )
   const found = [...byLine.values()].toReversed().flatMap(({ line, path }) => {
     const row = (rows[line - 1] ?? '').slice(0, ROW_MAX)
-    const cause = [hasPlaceholders || path.startsWith('cluster.env.') ? unquotedPlaceholder : placeholder, ...causes]
-      .map((find) => find(row))
-      .find((one) => one !== null)
+    const cause =
+      placeholder((templateRows[line - 1] ?? '').slice(0, ROW_MAX)) ??
+      [unquotedPlaceholder, ...causes].map((find) => find(row)).find((one) => one !== null)
     if (!cause) return []
     const { at, length, message, suggestion, text = String(suggestion ?? '') } = cause
     return [

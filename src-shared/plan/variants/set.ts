@@ -7,11 +7,13 @@ import { wrongKindOf } from '../../file-kinds'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { Systems } from '../../system/in-plan'
+import { splitShortPath } from '../../system/plan-env'
 import { applyEdit, asYaml, pathSteps, setValue } from '../editing/edit'
-import { outlineOf, type ParsedPlan, parsePlan } from '../parse'
+import { outlineOf, type ParsedPlan, parsePlan, PLAN_BYTES_MAX } from '../parse'
 import { nearestWord } from '../reading/nearest'
 import { joinPath, type Source } from '../reading/source'
 import { inOrder, problemAt } from '../reading/syntax'
+import { masked, PLACEHOLDER, unmasked, withVariablesHidden, withVariablesShown } from '../reading/template'
 import { applySettings } from './variants'
 
 /** Why a value can't be set, and what to write instead. */
@@ -48,7 +50,7 @@ export function setValues(text: string, settings: readonly string[], systems: Sy
 
 /** Returns the path that a command line means: `web.PAY_TIMEOUT_MS` is short for `cluster.env.web.PAY_TIMEOUT_MS`. */
 export function wholePath(typed: string, text: string, systems: Systems): string {
-  const [, head, name] = /^(\w+)\.(\w+)$/.exec(typed.trim()) ?? []
+  const [head, name] = splitShortPath(typed) ?? []
   const source = head === undefined ? null : outlineOf(text, systems)?.source
   if (!source || source.maps.get('')?.known.includes(head!)) return typed
   const whole = `cluster.env.${head!}.${name!}`
@@ -83,9 +85,9 @@ function withValue(text: string, path: string, value: string, systems: Systems):
 /** As `parsePlan`, but names placeholders as the cause of what is wrong with them. */
 export function parseTemplate(text: string, systems: Systems, capacityPerS?: number): ParsedPlan {
   const parsed = parsePlan(text, systems, capacityPerS)
-  if (parsed.plan) return parsed
-  const kept = placeholdersOfVariables(text, systems)
-  const places = [...text.matchAll(PLACEHOLDER)].filter(([placeholder]) => !kept.includes(placeholder))
+  if (parsed.plan || text.length > PLAN_BYTES_MAX) return parsed
+  const template = withVariablesHidden(text)
+  const places = [...template.matchAll(PLACEHOLDER)]
   if (places.length === 0 || wrongKindOf(text, 'plan') !== null) return parsed
   const problems = places.map(({ 0: placeholder, index }) => {
     const before = text.slice(0, index).split('\n')
@@ -96,27 +98,11 @@ export function parseTemplate(text: string, systems: Systems, capacityPerS?: num
       message.planSyntax.set.fillIn,
     )
   })
-  const others = parsePlan(masked(text, kept), systems, capacityPerS).problems.filter(({ line, column }) =>
-    problems.every((one) => one.line !== line || one.column !== column),
+  const others = parsePlan(withVariablesShown(masked(template)), systems, capacityPerS).problems.filter(
+    ({ line, column }) => problems.every((one) => one.line !== line || one.column !== column),
   )
   return { ...parsed, problems: inOrder([...problems, ...others]) }
 }
-
-const PLACEHOLDER = /\$\{(\w+)\}/g
-
-/** Returns those that a value in `cluster.env` has to keep, such as `${db}`. They are no part of a template. */
-const placeholdersOfVariables = (text: string, systems: Systems): string[] =>
-  [...(outlineOf(masked(text), systems)?.source.values ?? [])].flatMap(([path, { initial }]) =>
-    path.startsWith('cluster.env.') ? (String(initial).match(PLACEHOLDER) ?? []) : [],
-  )
-
-/**
- * YAML reads `${X}` as the start of a map in some places. These private characters replace its signs one by one, so
- * that positions stay.
- */
-const masked = (text: string, kept: readonly string[] = []): string =>
-  text.replace(PLACEHOLDER, (whole, name: string) => (kept.includes(whole) ? whole : `\uE000\uE001${name}\uE002`))
-const unmasked = (text: string): string => text.replace(/\uE000\uE001(\w+)\uE002/g, '${$1}')
 
 /** Whether the plan has an unknown key on the way to this value. */
 function isUnknown(path: string, text: string, systems: Systems): boolean {

@@ -2,7 +2,7 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import type { PlanMap } from '../../plan/reading/map'
-import type { Description } from '../description'
+import type { Description, OwnFile } from '../description'
 
 export interface Part {
   description: Description
@@ -10,12 +10,6 @@ export interface Part {
   home: string
   /** absent = it ships with Faultline */
   own?: OwnFile
-}
-
-export interface OwnFile {
-  file: string
-  /** changes with the text of the file, and with its place */
-  version: string
 }
 
 export type FoundPart = Part | { problem: Message; suggestion: string | null }

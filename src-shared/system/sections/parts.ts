@@ -46,6 +46,7 @@ export function readPart(name: string, map: PlanMap, whole: Description, parts: 
       name: partName,
       home: part.home,
       ...(part.own && { own: part.own }),
+      offered: Object.keys(description.offers),
       settings,
       seed: readSeed(map, partName, description),
     },

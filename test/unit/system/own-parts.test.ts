@@ -91,6 +91,7 @@ it('is shown in the question, and a change to it asks again', () => {
       '${cache.url}: burrow://${address}',
     ]),
   )
+  expect(shown.join()).not.toContain('${cache.hosts}:')
   trustVersion(file, version, data)
   expect(entry().isTrusted).toBe(true)
   writeFileSync(partFile, PART.replace('--port', '--other --port'))

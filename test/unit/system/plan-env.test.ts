@@ -4,13 +4,19 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withComparison } from '@shared/plan/editing/compare-edit'
 import { outlineOf, parsePlan } from '@shared/plan/parse'
+import type { PlanEnv } from '@shared/plan/plan'
+import type { Search } from '@shared/plan/variants/run-comparison'
 import { parseTemplate, setValues, wholePath } from '@shared/plan/variants/set'
 import { timeoutsOf } from '@shared/plan/variants/timeout-costs'
 import { noDescriptions } from '@shared/system/in-plan'
-import type { PlanEnv } from '@shared/system/plan-env'
 import { portable, systemsFrom } from '../../../src-main/engine/plans'
 import type { DataFolder } from '../../../src-main/engine/processes/paths'
-import { descriptionFor, systemEntryOf, trustVersion } from '../../../src-main/engine/systems/described/loading/located'
+import {
+  descriptionFor,
+  systemEntryOf,
+  trustVersion,
+  withTrustOfEnds,
+} from '../../../src-main/engine/systems/described/loading/located'
 import { unusedSections } from '../../../src-main/export/exported'
 import { newFolder } from '../../folder'
 
@@ -27,6 +33,19 @@ services:
       API_TOKEN: \${env.TOKEN}
       BACKUP_URL: ftp://backup
       WORKERS: 4
+      DRY_RUN: true
+      NODE_TLS_REJECT_UNAUTHORIZED: 1
+      DISABLE_RATE_LIMIT: 0
+      DB_PORT: 15432
+      REDIS_DB: 15
+      DB_POOL_SIZE: 5
+      PATIENCE: 2s
+      SAMPLED: 0.5
+      PIN_PASSWORD: 1234
+      SECRET_TTL: 60
+      TOKEN_TTL: \${env.TOKEN_TTL}
+      LOG_LEVEL: \${env.LOG_LEVEL}
+      UPSTREAM: \${env.UPSTREAM_TOKEN}
   payments: { run: node payments.js, env: { PORT: 8123 } }
   cache: { use: valkey }
 requests: { home: { to: web, http: GET / } }
@@ -61,6 +80,8 @@ it.each<[PlanEnv, RegExp, string | null]>([
   [{ web: { BACKUP_URL: 'ftp://backup/${env.TOKEN}' } }, /only use the placeholders/, null],
   [{ web: { BACKUP_URL: 'ftp://me:hunter2@backup' } }, /has a secret/, null],
   [{ web: { API_TOKEN: 'hunter2' } }, /has a secret/, null],
+  [{ web: { PIN_PASSWORD: '987654' } }, /has a secret/, null],
+  [{ web: { UPSTREAM: 'hunter2' } }, /has a secret/, null],
   [{ web: { WORKERS: '8' } }, /command of web decides/, null],
   [{ payments: { PORT: '8124' } }, /port or the command/, null],
 ])('refuses %j, also in a plan that was read without its description', (env, problem, suggestion) => {
@@ -89,6 +110,29 @@ it('does not take the address of a link for the placeholder of a template', () =
   expect(errors.map(({ message }) => String(message))).toEqual([expect.stringContaining('${SEED}')])
 })
 
+describe('a placeholder in the value of a variable', () => {
+  const errorsOf = (text: string) =>
+    parseTemplate(text, shop().systems).problems.flatMap((one) =>
+      one.severity === 'error' ? [String(one.message)] : [],
+    )
+  const legal = planWith({ web: { PAYMENTS_URL: 'http://${payments}/v2' } })
+
+  it.each([
+    [planWith({ web: { BACKUP_URL: '${t}' } }), /only use the placeholders/],
+    [`${planWith()}variants: { other: { cluster.env.web.BACKUP_URL: "\${t}" } }\n`, /only use the placeholders/],
+    [legal.replace('env:', 'netwrok: {}, env:'), /netwrok/],
+    [legal.replace('shop.yaml', 'gone.yaml'), /can't be read/],
+    [`${legal}seed: \${payments}\n`, /\$\{payments\}/],
+  ])('is no part of a template: %s', (text, problem) => {
+    expect(errorsOf(text)).toEqual([expect.stringMatching(problem)])
+  })
+
+  it('gets quotation marks suggested', () => {
+    const text = legal.replace(/env: .*/, 'env: { web: { PAYMENTS_URL: ${payments} } } }')
+    expect(parseTemplate(text, shop().systems).problems).toMatchObject([{ suggestion: '"${payments}"' }])
+  })
+})
+
 describe('trust', () => {
   const use = (web: Record<string, string>) => ({ nodes: [], settings: {}, env: { web } })
 
@@ -103,9 +147,49 @@ describe('trust', () => {
 
     const { runs, version } = entryWith(code)
     const item = runs.find(({ section }) => section === 'env')!.items.find(({ name }) => name === 'web NODE_OPTIONS')!
-    expect([item.text, String(item.note)]).toEqual(['--require ./x.js', 'set by the plan'])
+    expect([item.text, String(item.note)]).toEqual(['--require ./x.js', 'set by the plan or by --set'])
     trustVersion(file, version, data, use(code))
     expect(others.map((web) => entryWith(web).isTrusted)).toEqual([false, false, true])
+  })
+
+  it.each([
+    ['DB_POOL_SIZE', '50', false],
+    ['PATIENCE', '300ms', false],
+    ['SECRET_TTL', '5', false],
+    ['PATIENCE', '64MiB', true],
+    ['PATIENCE', '0', true],
+    ['PAY_TIMEOUT_MS', '1s', true],
+    ['DRY_RUN', 'false', true],
+    ['NODE_TLS_REJECT_UNAUTHORIZED', '0', true],
+    ['DISABLE_RATE_LIMIT', '1', true],
+    ['DB_PORT', '5432', true],
+    ['REDIS_DB', '0', true],
+    ['TOKEN_TTL', '5', true],
+    ['LOG_LEVEL', 'debug', true],
+  ])('asks about %s=%s: %s', (name, value, isAsked) => {
+    const { file, data } = shop()
+    const entryWith = (web: Record<string, string>) => systemEntryOf(file, '', data, use(web))
+    expect(entryWith({ [name]: value }).newValues).toEqual([]) // the file itself is new
+    trustVersion(file, entryWith({}).version, data)
+    expect(entryWith({ [name]: value })).toMatchObject({
+      isTrusted: !isAsked,
+      newValues: isAsked ? [`web.${name}`] : [],
+    })
+  })
+
+  it('covers the values of a search once both its ends are accepted', () => {
+    const { file, data, systems } = shop()
+    const text = `${planWith({}, file)}expect: [{ metric: availability, is: ">= 90%" }]
+compare: { find: cluster.env.web.TOKEN_TTL, between: [1, 100] }`
+    const search = withTrustOfEnds(parsePlan(text, systems).comparison as Search, data)
+    const entryAt = (value: number) => systemEntryOf(file, '', data, use({ TOKEN_TTL: String(value) }))
+    const accept = (value: number) =>
+      trustVersion(file, entryAt(value).version, data, use({ TOKEN_TTL: String(value) }))
+    const mayTry = (value: number) => search.at(value) !== null && entryAt(value).isTrusted
+    accept(1)
+    expect([10, 100].map(mayTry)).toEqual([false, false])
+    accept(100)
+    expect([10, 101].map(mayTry)).toEqual([true, false])
   })
 
   it('is needed for a text even if the description ships', () => {
@@ -114,7 +198,7 @@ describe('trust', () => {
       settings: {},
       env: { orders: { PAY_TIMEOUT_MS: 'x' } },
     })
-    expect(entry.isTrusted).toBe(false)
+    expect(entry).toMatchObject({ isTrusted: false, newValues: ['orders.PAY_TIMEOUT_MS'] })
   })
 })
 
@@ -136,6 +220,7 @@ describe('paths', () => {
   it('are offered to the editor and the window, with the value of the description', () => {
     const { values } = outlineOf(planWith(), shop().systems)!.source
     expect(values.get('cluster.env.web.PAY_TIMEOUT_MS')).toMatchObject({ kind: 'integer', initial: '1000' })
+    expect(values.get('cluster.env.web.SAMPLED')).toMatchObject({ kind: 'text', initial: '0.5' })
     expect(values.has('cluster.env.payments.PORT')).toBe(false)
   })
 

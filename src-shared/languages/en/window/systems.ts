@@ -1,9 +1,12 @@
 /** Texts about systems that files describe. */
+import { listed } from '../grammar'
+
 export const systems = {
   file: 'A description…',
   trust: {
     title: (name: string) => `Run the commands of ${name}?`,
-    text: (file: string) => `${file} is new here, or what it runs has changed. It runs all of this on your computer:`,
+    text: (file: string, variables: readonly string[]) =>
+      `${variables.length === 0 ? `${file} is new here, or what it runs has changed.` : `${file} gets a value for ${listed(variables)} that is not in its description.`} It runs all of this on your computer:`,
     sections: {
       commands: 'Commands',
       programs: 'Programs',
@@ -14,7 +17,7 @@ export const systems = {
       requests: 'Requests to the nodes',
     },
     scope:
-      'The remaining placeholders become the name, folder and ports of each node. Your answer covers this file in this folder, with any settings. Faultline does not check the programs and scripts that it names.',
+      'The remaining placeholders become the name, folder and ports of each node. Your answer covers this file in this folder, with any settings, and with other amounts for variables, such as timeouts and sizes. For a search, it also covers the values between its two ends. Faultline does not check the programs and scripts that it names.',
     run: 'Run them',
     cancel: 'Cancel',
   },

@@ -9,6 +9,7 @@ import type { Disclosure, DisclosedItem } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import type { PlanEnv } from '@shared/plan/plan'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import {
   type Ask,
@@ -19,7 +20,7 @@ import {
   type Service,
   textFor,
 } from '@shared/system/description'
-import { entriesOf, type PlanEnv } from '@shared/system/plan-env'
+import { entriesOf } from '@shared/system/plan-env'
 import { addressText } from '@shared/system/sections/addresses'
 import { getsHttpsProxy, originText } from '@shared/system/sections/origins'
 import { commandOf, splitCommand } from '@shared/system/texts/command'
@@ -82,7 +83,7 @@ function sectionsOfService(scene: Scene, all: readonly Service[]): Disclosure {
       return { section, items: section === 'commands' ? [{ name: service, text: part.name, note: say.part }] : [] }
     if (section === 'commands' && canned) return { section, items: [cannedItem(service, canned)] }
     if (section === 'commands') return { section, items: own.map((item) => ({ note: origin(), ...item })) }
-    if (section === 'values' && part) return { section, items: [...own, ...offersOf(scene)] }
+    if (section === 'values' && part) return { section, items: [...own, ...offerItems(scene)] }
     if (section !== 'requests') return { section, items: own }
     const addresses = [
       ...(at ? [{ name: service, text: visible(addressText(at)), note: say.connects }] : []),
@@ -107,15 +108,17 @@ function cannedItem(name: string, { answers, host }: NonNullable<Service['canned
 }
 
 /** What a part offers becomes a part of its callers' commands and variables. */
-const offersOf = ({ description, service }: Scene): DisclosedItem[] =>
-  Object.entries(description.offers).map(([name, value]) => ({
-    name: `\${${service!.name}.${name}}`,
-    text: visible(
-      value.kind === 'by-node'
-        ? [...Object.values(value.own), value.others ?? ''].join(' ').trim()
-        : `${value.each}${value.separator}…`,
-    ),
-  }))
+const offerItems = ({ description, service }: Scene): DisclosedItem[] =>
+  Object.entries(description.offers)
+    .filter(([name]) => service!.part!.offered.includes(name))
+    .map(([name, value]) => ({
+      name: `\${${service!.name}.${name}}`,
+      text: visible(
+        value.kind === 'by-node'
+          ? [...Object.values(value.own), value.others ?? ''].join(' ').trim()
+          : `${value.each}${value.separator}…`,
+      ),
+    }))
 
 function sectionsOf(scene: Scene): Disclosure {
   const { description, settings } = scene

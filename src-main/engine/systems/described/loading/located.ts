@@ -6,6 +6,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { nearestWord } from '@shared/plan/reading/nearest'
+import type { Search } from '@shared/plan/variants/run-comparison'
 import type { Description } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
@@ -20,7 +21,7 @@ import { findPrograms, provideEtcd, replacementsIn } from '../nodes/commands'
 import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
 import { disclosureOf } from './disclosure'
-import { mayRun, type Reviewed, reviewedOf, trust, versionOf } from './trust'
+import { mayRun, newValuesIn, type Reviewed, reviewedOf, trust, versionOf } from './trust'
 import { expectVersions } from './versions'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
@@ -37,11 +38,13 @@ export async function locateDescribed({
   const { reference } = described!
   const { text, reviewed, ...options } = descriptionFor(described!)
   const { description } = options
-  if (!mayRun(dataFolder(), reviewed))
-    throw new FaultlineError('untrusted', message.systems.untrusted(reference), message.systems.howToTrust(reference), {
-      file: reviewed.file,
-      use: useOf({ described, nodes }),
-    })
+  if (!mayRun(dataFolder(), reviewed)) {
+    const { file, ofPlan } = reviewed
+    const [problem, remedy] = ofPlan
+      ? [message.planEnv.notAccepted(reference, ofPlan.variables), message.planEnv.startAgain]
+      : [message.systems.untrusted(reference), message.systems.howToTrust(reference)]
+    throw new FaultlineError('untrusted', problem, remedy, { file, use: useOf({ described, nodes }) })
+  }
   if (description.client.kind === 'none')
     throw new FaultlineError('usage', message.services.run.noClient(description.name))
   await provideEtcd(description)
@@ -163,6 +166,7 @@ export function systemEntryOf(reference: string, folder: string, data: DataFolde
     found,
     runs: configured && use ? disclosureOf(configured, use.nodes, use.env) : [],
     isTrusted: mayRun(data, reviewed),
+    newValues: newValuesIn(data, reviewed),
     version: versionOf(file, reviewed.text),
     missing: description === null ? null : missingProgram(isFileReference(reference) ? file : reference),
   }
@@ -179,6 +183,23 @@ export function trustVersion(file: string, version: string, data: DataFolder, us
   if (versionOf(file, text) !== version)
     throw new FaultlineError('untrusted', message.systems.changedMeanwhile(file), message.systems.reviewAgain, { file })
   trust(data, file, text)
+}
+
+/** Returns the search so that the answers for its two ends also count for each value that it tries between them. */
+export function withTrustOfEnds(search: Search, data: DataFolder): Search {
+  if (!search.path.startsWith('cluster.env.')) return search
+  const reviewedIn = ({ plan }: { plan: Plan }): Reviewed => descriptionFor(plan.cluster.described!).reviewed
+  const at: Search['at'] = (value) => {
+    const configuration = search.at(value)
+    if (!configuration || value < Math.min(...search.between) || value > Math.max(...search.between))
+      return configuration
+    // The ends are read last, so that a file that changes meanwhile gets no trust.
+    const reviewed = reviewedIn(configuration)
+    if (!mayRun(data, reviewed) && search.configurations.every((end) => mayRun(data, reviewedIn(end))))
+      trust(data, reviewed.file, reviewed.text)
+    return configuration
+  }
+  return { ...search, at }
 }
 
 function missingProgram(reference: string): SystemEntry['missing'] {

@@ -4,9 +4,10 @@
  */
 import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import type { PlanEnv } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { parseDescription } from '@shared/system/parse'
-import { freeTextsIn, type PlanEnv } from '@shared/system/plan-env'
+import { freeTextsIn } from '@shared/system/plan-env'
 import { ownFilesOf } from '@shared/system/sections/own-parts'
 import { visible } from '@shared/visible'
 import { replaceFile } from '../../../../output/write'
@@ -19,16 +20,24 @@ export interface Reviewed {
   text: string
   /** all of it ships with Faultline, so nobody is asked */
   isShipped: boolean
+  /** present if it has values of a plan: the short paths of their variables, and what is left without them */
+  ofPlan?: { variables: string[]; rest: Reviewed }
 }
 
 /** Adds to the text of a description what else decides which code runs: its own parts, and a plan's free texts for variables. */
 export function reviewedOf(own: Reviewed, description: Description, env?: PlanEnv): Reviewed {
-  const more = [
-    ...ownFilesOf(description).map(({ version }) => version),
-    ...Object.entries(freeTextsIn(description, env)),
-  ]
-  return more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
+  const including = (more: readonly unknown[]): Reviewed =>
+    more.length === 0 ? own : { file: own.file, text: `${own.text}\0${JSON.stringify(more)}`, isShipped: false }
+  const parts = ownFilesOf(description).map(({ version }) => version)
+  const values = Object.entries(freeTextsIn(description, env))
+  if (values.length === 0) return including(parts)
+  const variables = values.map(([path]) => visible(path))
+  return { ...including([...parts, ...values]), ofPlan: { variables, rest: including(parts) } }
 }
+
+/** Returns the variables whose values are the only reason to ask; none if the description itself isn't accepted. */
+export const newValuesIn = (data: DataFolder, { ofPlan }: Reviewed): string[] =>
+  ofPlan && mayRun(data, ofPlan.rest) ? ofPlan.variables : []
 
 export const mayRun = (data: DataFolder, { file, text, isShipped }: Reviewed): boolean =>
   isShipped || isTrusted(data, file, text)
