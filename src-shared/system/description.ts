@@ -125,6 +125,8 @@ export interface ServiceCall {
   each: string[]
   /** the caller uses the service's own HTTPS address, which the lab's HTTPS proxy leads into the link */
   isByName: boolean
+  /** present if the caller has the link only because no service names that stand-in */
+  isImplied?: true
 }
 
 export interface Address {

@@ -119,6 +119,8 @@ export interface ServiceLinks {
   portOf(node: string, name: string): number
   /** Returns the pid of the HTTPS proxy by name, if there is one. */
   processes(): Record<string, number | null>
+  /** Warns of stand-ins that get no calls, and breaks the run if the load seems to reach the real host. `check` does so too. */
+  checkStandIns(use: LinkUse): Promise<void>
   /** Reports links that their services don't use. It is called once, when the load has run for a while. */
   check(use: LinkUse): Promise<void>
 }

@@ -46,6 +46,8 @@ const say = message.lab
 /** limits the size of the database; a trace takes about 5 KB */
 const TRACES_MAX = 10_000
 const LINKS_CHECKED_BEFORE_MS = 400
+/** The first requests have had time to reach a stand-in, and few can have reached the real host. */
+const STAND_INS_CHECKED_AT_MS = 2_000
 const TIMELINE_EVERY_MS = 20
 /** Set to 1, a run is a control: nothing of the lab is between nodes and clients, so faults on links fail. */
 const DIRECT_ENV = 'FAULTLINE_DIRECT'
@@ -265,6 +267,7 @@ export class Experiment {
     const conditions = runConditions({ clock, halt, source, leaders: this.leaders, cluster: this.cluster })
     let isOver = false
     const guards = this.watchGuards({ ...conditions, isHalted: () => isOver || conditions.isHalted() })
+    const standIns = this.checkStandIns()
     journal.phase('warmup')
     journal.step('')
     if (this.warmUp && !(await this.untilSteady(this.warmUp, conditions))) {
@@ -277,7 +280,7 @@ export class Experiment {
       : this.until(planDurationMs(source.plan))
     const phases = Promise.all([walked, end]).then(() => (isOver = true))
     void phases.then(() => this.shortenGrace())
-    await Promise.race([halt.halted, Promise.all([phases, this.checkLinks(), timeline, guards])])
+    await Promise.race([halt.halted, Promise.all([phases, standIns, this.checkLinks(), timeline, guards])])
   }
 
   /** @returns whether the run goes on. Faults would show nothing in a system that is bad without them */
@@ -409,11 +412,21 @@ export class Experiment {
     }
   }
 
-  /** Looks a moment before the faults, so that it doesn't delay the first one. */
+  private async checkStandIns(): Promise<void> {
+    if (!this.warmUp && this.linksCheckedAtMs <= STAND_INS_CHECKED_AT_MS) return
+    await this.until(STAND_INS_CHECKED_AT_MS)
+    if (!this.context.halt.reason) await this.cluster.system.serviceLinks?.checkStandIns(this.linkUse)
+  }
+
   private async checkLinks(): Promise<void> {
-    const { halt, source } = this.context
-    await this.until(source.plan.phases.warmupMs + source.plan.phases.baselineMs - LINKS_CHECKED_BEFORE_MS)
-    if (!halt.reason) await this.cluster.system.serviceLinks?.check(this.linkUse)
+    await this.until(this.linksCheckedAtMs)
+    if (!this.context.halt.reason) await this.cluster.system.serviceLinks?.check(this.linkUse)
+  }
+
+  /** A moment before the faults, so that the check doesn't delay the first one. */
+  private get linksCheckedAtMs(): number {
+    const { warmupMs, baselineMs } = this.context.source.plan.phases
+    return warmupMs + baselineMs - LINKS_CHECKED_BEFORE_MS
   }
 
   private async watchGuards(conditions: RunConditions): Promise<void> {

@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { message } from '@shared/languages/message'
+import { asMessage, message } from '@shared/languages/message'
 import { expectedDurationMs, runsMs } from '@shared/plan/time/phases'
 import { withFixedRates } from '@shared/plan/time/until-steady'
 import { summaryOf } from '@shared/result/outcome'
@@ -21,6 +21,7 @@ import {
 import { acquireMeasuring, type Measuring } from '../../janitor/measuring'
 import type { JournalListener } from '../run/journal'
 import { Run } from '../run/run'
+import { isFinding } from '../systems/described/third-parties/findings'
 import { Study, type StudyRequest } from './study'
 
 export interface RunListener extends JournalListener {
@@ -38,6 +39,8 @@ export class RunStudy<Result extends object> extends Study<Result> {
   private readonly soFar: { seeds: number[]; runs: StudyRun[] }
   /** from its beginning until it is judged */
   private current: Run | null = null
+  /** the findings that have been passed on */
+  private readonly findings = new Set<string>()
 
   constructor(
     private readonly design: Design<Result>,
@@ -105,7 +108,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
 
   /** Returns null if the study was stopped while it waited for the computer. */
   private async beginRun({ variant, round }: Slot): Promise<Run | null> {
-    const { store, data, seeds, onRun, onEvent, onStep, onFrame } = this.request
+    const { store, data, seeds, onRun, onStep, onFrame } = this.request
     const seed = seeds[round]!
     const isAgain = this.soFar.runs.some(
       (run) => run.variant === variant && run.report.plan.seed === seed && run.report.end !== 'CANCELED',
@@ -117,13 +120,21 @@ export class RunStudy<Result extends object> extends Study<Result> {
     const { plan: written, text: planText } = this.design.variant(variant, this.soFar)
     // Only a check-up looks for a rate. The runs of other studies are compared, so they all need the same.
     const plan = this.kind === 'checkup' ? written : withFixedRates(written)
-    const run = new Run({ plan, planText, seed, store, data, measuring, onEvent, onStep, onFrame })
+    const run = new Run({ plan, planText, seed, store, data, measuring, onEvent: this.onEvent, onStep, onFrame })
     await run.begin()
     store.studies.addRun(this.id, run.id, variant)
     if (this.kind !== 'repeat') store.saveLabels(run.id, { note: '', tags: [this.id] }) // a repeat is one entry in the list
     onRun?.(run)
     if (this.stoppedBy !== null) run.stop(this.stoppedBy)
     return run
+  }
+
+  /** A study shows no log of its runs, so a finding about the description becomes its own note, once. */
+  private readonly onEvent: JournalListener['onEvent'] = (atMs, event) => {
+    this.request.onEvent?.(atMs, event)
+    if (event.kind !== 'note' || !isFinding(event.text) || this.findings.has(String(event.text))) return
+    this.findings.add(String(event.text))
+    this.note(asMessage(event.text))
   }
 
   /**

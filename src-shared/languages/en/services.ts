@@ -142,6 +142,7 @@ export const services = {
   },
 
   run: {
+    finding: (what: string, remedy: string) => `${what} ${remedy}`,
     linkUnused: (link: string) => `Nothing has passed the link ${link} so far, so a fault on it may reach nothing.`,
     noNodesOption: 'The description of the services gives the nodes, so --nodes has no effect on them.',
     noClient: (name: string) => `${name} has neither client nor requests, so no load can be sent to it.`,

@@ -6,7 +6,7 @@ export const thirdParties = {
     help: {
       answers: 'canned answers by route, instead of a command, e.g. { "POST /charges": { status: 201 } }',
       host: 'the HTTPS host that the canned answers stand in for, e.g. api.provider.example',
-      usualDelay: 'how long each canned answer takes, unless it has its own delay: a duration, or a setting',
+      defaultDelay: 'how long each canned answer takes, unless it has its own delay: a duration, or a setting',
       status: 'the status of the answer',
       headers: 'the headers of the answer',
       json: 'the body as JSON, e.g. { id: "ch_${uuid}" }',
@@ -30,9 +30,16 @@ export const thirdParties = {
 
   run: {
     refused: (caller: string, url: string) => `${caller} called ${url}, and Faultline refused the call.`,
-    nameHost: (caller: string, url: string) =>
-      `To allow it, add a service with at: ${url}, or one with answers and host: ${url}. Then list that service under calls of ${caller}.`,
-    addCall: (caller: string, service: string) => `To allow it, add calls: [${service}] to ${caller}.`,
+    nameHost: (url: string) =>
+      `Describe that host as a service NAME, with at: ${url}, or with answers and host: ${url}.`,
+    addCall: (caller: string, service: string) => `To allow the call, add calls: [${service}] to ${caller}.`,
+    passOrigin: (caller: string, service: string) =>
+      `To allow the call, add a variable with the value \${${service}.origin} to the env of ${caller}.`,
+    unproxied: (caller: string, urls: readonly string[]) =>
+      `${caller} gets no HTTPS proxy, so any calls that it makes to ${listed(urls)} reach the real host.`,
+    usePort: (caller: string, service: string) =>
+      `If it makes such calls, add calls: { ${service}: 18080 } to ${caller}, and set its base URL to http://127.0.0.1:18080.`,
+    useRun: (caller: string) => `If it makes such calls, describe ${caller} as a service with run.`,
     distrusted: (caller: string, url: string) =>
       `${caller} ended the TLS handshake with the stand-in for ${url}. It probably doesn't trust Faultline's certificate.`,
     trustIt: (service: string) =>
@@ -40,11 +47,15 @@ export const thirdParties = {
     unanswered: (service: string, calls: readonly string[], more: number) =>
       `${service} has no canned answer for ${listed(more > 0 ? [...calls, plural(more, 'other call')] : calls)}, and answered 501.`,
     addAnswer: (service: string, call: string) => `Add "${call}" to the answers of ${service}.`,
-    mayBypass: (caller: string, url: string) =>
-      `If ${caller} does call ${url}, its client ignores HTTPS_PROXY, and these calls go straight to the real host. Let the client use that proxy before you run a plan.`,
+    notCalled: (service: string, callers: readonly string[]) =>
+      `So far, ${service} has had no call from ${callers.join(' or ')}.`,
+    mayBypass: (callers: readonly string[], url: string) =>
+      `If ${callers.join(' or ')} does call ${url}, its client may be ignoring HTTPS_PROXY. These calls then go directly to the real host, so make sure that the client uses the proxy.`,
+    connectedDirectly: (caller: string, address: string, url: string) =>
+      `${caller} is connected directly to ${address}, and has not called the stand-in for ${url}. The load may be reaching the real host, so Faultline stopped the run. Let the client use HTTPS_PROXY. If this connection is to another host, list that host under NO_PROXY in the env of ${caller}.`,
     wrongName: (caller: string, service: string, url: string) =>
       `${caller} reaches ${url} at 127.0.0.1, so a client that checks the name in the certificate refuses it. For such a client, pass \${${service}.origin} instead of \${${service}.url}.`,
     listUnderCalls: (service: string, url: string) =>
-      `Add calls: [${service}] to the service that calls ${url}, so that these calls pass a link.`,
+      `Add calls: [${service}] to the service that calls ${url}, or pass it \${${service}.origin}, so that these calls pass a link.`,
   },
 }

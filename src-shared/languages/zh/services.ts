@@ -123,6 +123,7 @@ export const services: typeof en.services = {
   },
 
   run: {
+    finding: (what, remedy) => `${what}${remedy}`,
     linkUnused: (link) => `到目前为止没有流量经过链路 ${link}，其上的故障可能不起作用。`,
     noNodesOption: '节点由服务的描述文件决定，--nodes 对它们无效。',
     noClient: (name) => `${name} 既没有 client 也没有 requests，无法向它发送负载。`,

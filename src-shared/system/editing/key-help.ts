@@ -8,7 +8,7 @@ const { top, service, request } = message.ownSystems.help
 const { nodes, port, because } = message.descriptions.help
 const { after, logs } = message.workers.description
 const help = message.keyHelp.description
-const { answers, ...canned } = message.thirdParties.description.help
+const { answers, host, defaultDelay, ...canned } = message.thirdParties.description.help
 
 const { setup, loaders, seed, password, neededFor } = message.parts.help
 const { http, headers, body, basicAuth } = request
@@ -18,7 +18,7 @@ const { children, unprivileged, offers, knownAs, promises, remedies, write, read
 /** The keys of the maps whose path, without the indexes of lists, matches the pattern. */
 const MAPS: [path: RegExp, keys: Record<string, Text>][] = [
   [/^$/, { ...top, nodes, children, unprivileged, offers, knownAs, setup, loaders, promises, remedies }],
-  [/^services\.\w+$/, { ...service, after, password, seed, answers }],
+  [/^services\.\w+$/, { ...service, after, password, seed, answers, host, delay: defaultDelay }],
   [/^services\.\w+\.answers\.[^.]+$/, canned],
   [/^requests\.[\w-]+$/, request],
   [/^requests\.[\w-]+\.keep\.\w+$/, { ...message.keyHelp.keep }],

@@ -6,6 +6,7 @@ import type { PlanMap } from '../../plan/reading/map'
 import { nearestWord } from '../../plan/reading/nearest'
 import { writtenText } from '../../plan/reading/source'
 import type { Address, Service } from '../description'
+import { normalHost } from '../host-names'
 import { oneOrMore } from '../named/expected'
 
 const say = message.services.description
@@ -34,7 +35,7 @@ export function readAddress(map: PlanMap): { at: Address; scheme: string | null 
 
 /** Reads `host`, with or without `https://`. */
 export function readHost(map: PlanMap): Address | null {
-  const written = map.readOptional('host', hostText)?.trim().toLowerCase()
+  const written = map.readOptional('host', hostText)?.trim()
   if (written === undefined) return null
   const { at } = parseAddress(written.includes('://') ? written : `https://${written}`)
   if (at?.isTls) return at
@@ -43,13 +44,14 @@ export function readHost(map: PlanMap): Address | null {
   return null
 }
 
-/** `at` is null if the text is not an address. */
+/** `at` is null if the text is not an address. The host of an HTTPS address is normalized. */
 function parseAddress(written: string): { at: Address | null; scheme: string | null } {
   const [, word, host, number] = ADDRESS.exec(written) ?? []
   const scheme = word?.toLowerCase() ?? null
   const port = number === undefined ? USUAL_PORTS[scheme ?? ''] : Number(number)
   if (host === undefined || port === undefined || port < 1 || port >= 2 ** 16) return { at: null, scheme }
-  return { at: { host: host.replace(/^\[|\]$/g, ''), port, isTls: scheme === 'https' }, scheme }
+  const [name, isTls] = [host.replace(/^\[|\]$/g, ''), scheme === 'https']
+  return { at: { host: isTls ? normalHost(name) : name, port, isTls }, scheme }
 }
 
 const hostText = text({ help: ofThirdParties.help.host, maxLength: 300 })

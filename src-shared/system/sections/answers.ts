@@ -28,7 +28,7 @@ export function readAnswers(service: PlanMap, { settings }: Description): Canned
   const ofSettings = knownNames({ ports: [], settings, values: {} }).filter((name) =>
     Object.hasOwn(settings, name.split('.')[0]!),
   )
-  const usualDelay = service.readOptional('delay', delayField(settings, say.help.usualDelay)) ?? 0
+  const defaultDelay = service.readOptional('delay', delayField(settings, say.help.defaultDelay)) ?? 0
   return all.keys.map((written) => {
     const reading = routeParameter.read(all.keyNode(written))
     if (!reading.ok) source.error(all.at(written), reading.message, reading.suggestion, all.keyNode(written))
@@ -40,7 +40,7 @@ export function readAnswers(service: PlanMap, { settings }: Description): Canned
       status: map.readOr('status', status),
       headers: readCommon(map, names).headers,
       body: readBody(map, names),
-      delay: map.readOptional('delay', delayField(settings, say.help.delay)) ?? usualDelay,
+      delay: map.readOptional('delay', delayField(settings, say.help.delay)) ?? defaultDelay,
     }
   })
 }

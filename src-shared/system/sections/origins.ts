@@ -22,7 +22,7 @@ export const originText = ({ host, port }: Address): string =>
   `https://${host.includes(':') ? `[${host}]` : host}${port === 443 ? '' : `:${port}`}`
 
 /** Whether the lab starts a service with a command of the user, and so can give it variables. */
-const takesVariables = (service: Service): boolean => isApplication(service) && !service.at && !service.canned
+export const takesVariables = (service: Service): boolean => isApplication(service) && !service.at && !service.canned
 
 /**
  * Whether a service gets the lab's HTTPS proxy. Beside a stand-in, all do: one that lacks the link would otherwise reach
@@ -36,10 +36,10 @@ export function linkOrigins(services: readonly Service[], maps: ReadonlyMap<stri
   for (const called of services) {
     const [origin, map] = [originOf(called), maps.get(called.name)!]
     if (origin) called.description.offers[ORIGIN] = { kind: 'by-node', ...forAll(originText(origin)) }
-    if (called.canned?.host) linkStandIn(called, originText(called.canned.host), services, map)
-    for (const caller of services.filter(({ calls }) =>
-      calls.some(({ to, isByName }) => isByName && to === called.name),
-    )) {
+    if (called.canned?.host) linkStandIn(called, services)
+    const callers = services.filter(({ calls }) => calls.some(({ to, isByName }) => isByName && to === called.name))
+    if (origin && (called.canned || callers.length > 0)) refuseTwin(called, originText(origin), services, map)
+    for (const caller of callers) {
       const { path } = maps.get(caller.name)!
       if (caller.at) map.source.error(path, say.noProxy(caller.name), `\${${called.name}.url}`)
       else if (!origin && !map.source.isBroken(map.path))
@@ -48,11 +48,16 @@ export function linkOrigins(services: readonly Service[], maps: ReadonlyMap<stri
   }
 }
 
+/** The proxy finds a link by its host and port, so these have to belong to one service. */
+function refuseTwin(called: Service, url: string, services: readonly Service[], map: PlanMap): void {
+  const twin = services.find((other) => other !== called && originOf(other) && originText(originOf(other)!) === url)
+  const key = called.canned ? 'host' : 'at'
+  if (twin) map.source.error(map.at(key), say.hostTwice(url, twin.name), null, map.node(key))
+}
+
 /** If no service names a stand-in, any of them may have its host in the code. */
-function linkStandIn(standIn: Service, url: string, services: readonly Service[], map: PlanMap): void {
-  const twin = services.find((other) => other !== standIn && originOf(other) && originText(originOf(other)!) === url)
-  if (twin) map.source.error(map.at('host'), say.hostTwice(url, twin.name), null, map.node('host'))
+function linkStandIn(standIn: Service, services: readonly Service[]): void {
   if (services.some(({ calls }) => calls.some(({ to }) => to === standIn.name))) return
   for (const caller of services.filter(takesVariables))
-    caller.calls.push({ to: standIn.name, port: null, each: [], isByName: true })
+    caller.calls.push({ to: standIn.name, port: null, each: [], isByName: true, isImplied: true })
 }

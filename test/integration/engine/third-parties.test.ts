@@ -78,6 +78,24 @@ timeline:
   expect(sandbox.leftovers()).toEqual(NOTHING)
 })
 
+it('warns once in a study of a stand-in without calls and of a refused host', async () => {
+  sandbox.file('ours.yaml', CANNED.replace(/requests:.*/s, 'requests: { other: { http: GET /elsewhere, ok: 502 } }\n'))
+  const plan = sandbox.file(
+    'plan.yaml',
+    `faultline: 1
+title: t
+cluster: { system: ./ours.yaml }
+load: { rate: 20/s }
+phases: { warmup: 0s, baseline: 3s, faults: 1s, recovery: 1s }
+`,
+  )
+  const { stderr } = await sandbox.run('run', plan, '--trust', '--repeat', '2')
+  expect(stderr.match(/pay has had no call from web|Faultline refused the call/g)).toEqual([
+    'Faultline refused the call',
+    'pay has had no call from web',
+  ])
+})
+
 it('lets a caller verify the certificate of a real host through its link, and says which edit that takes', async () => {
   const certificates = await certificatesFor(['localhost'])
   const api = createServer(certificates, (_, response) => response.end('{}'))

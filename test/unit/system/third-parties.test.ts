@@ -1,16 +1,28 @@
 /** Descriptions with canned answers, and with services that are called by their own HTTPS address. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import tls from 'node:tls'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { routeReader } from '@shared/plan/faults/route'
 import type { Description } from '@shared/system/description'
 import { getsHttpsProxy } from '@shared/system/sections/origins'
 import { scenesOf } from '@shared/system/texts/scenes'
 import { Secrets } from '@shared/system/texts/secrets'
+import { LinkUse } from '../../../src-main/engine/cluster/link-use'
 import { parseSystem } from '../../../src-main/engine/plans'
 import { disclosureOf } from '../../../src-main/engine/systems/described/loading/disclosure'
 import { commandsOf } from '../../../src-main/engine/systems/described/nodes/commands'
-import { proxyVariables, trustVariables } from '../../../src-main/engine/systems/described/third-parties/variables'
+import { findingOf, unproxiedCallers } from '../../../src-main/engine/systems/described/third-parties/findings'
+import {
+  directConnection,
+  standInLinks,
+  unusedStandIns,
+} from '../../../src-main/engine/systems/described/third-parties/unused-stand-ins'
+import {
+  proxyVariables,
+  trustVariables,
+  withoutPlainProxy,
+} from '../../../src-main/engine/systems/described/third-parties/variables'
 import { newFolder } from '../../folder'
 
 const parsed = (services: string) =>
@@ -40,6 +52,7 @@ function envOfWeb(description: Description): Record<string, string> {
 }
 
 const WEB = '\n  web: { run: node web.mjs }'
+const PAY = '\n  pay: { host: pay.example, answers: { /*: 200 } }'
 const API = '\n  api: { at: "https://api.provider.example" }'
 
 describe('canned answers', () => {
@@ -89,7 +102,7 @@ describe('a service with an HTTPS address', () => {
   it('has its own URL as its origin', () => {
     const description = described(`
   web: { run: node web.mjs, env: { API: "\${api.origin}", PAY: "\${pay.origin}/v1" } }${API}
-  pay: { host: "HTTPS://Pay.example:8443/", answers: { /*: 200 } }`)
+  pay: { host: "HTTPS://Pay.example.:8443/", answers: { /*: 200 } }`)
     expect(envOfWeb(description)).toMatchObject({
       API: 'https://api.provider.example',
       PAY: 'https://pay.example:8443/v1',
@@ -108,7 +121,62 @@ describe('a service with an HTTPS address', () => {
   })
 })
 
+describe('the warnings about a stand-in', () => {
+  function useOf(...links: string[]): LinkUse {
+    const use = new LinkUse()
+    for (const link of links) use.of(link).connections++
+    return use
+  }
+  const warnings = (services: string, ...used: string[]): string[] =>
+    unusedStandIns(standInLinks(described(services).services), useOf(...used)).map(String)
+
+  it('come once if no implied link was used, and for each named link that was not', () => {
+    const implied = `${WEB}\n  admin: { run: a }${PAY}`
+    expect(warnings(implied)).toEqual([expect.stringContaining('pay has had no call from web or admin.')])
+    expect(warnings(implied, 'web->pay')).toEqual([])
+    const named = `\n  web: { run: a, calls: [pay] }\n  admin: { run: a, calls: [pay] }${PAY}`
+    expect(warnings(named, 'web->pay')).toEqual([expect.stringContaining('no call from admin.')])
+  })
+
+  it.each([
+    ['', '203.0.113.9', 443, true],
+    ['', '203.0.113.9', 5432, false],
+    ['', '127.0.0.1', 443, false],
+    [', env: { NO_PROXY: s3.example }', '203.0.113.9', 443, false],
+  ])(
+    'become a reason to stop for a caller%s that is connected to %s:%i: %s',
+    (env, remoteAddress, remotePort, stops) => {
+      const [link] = standInLinks(described(`\n  web: { run: a${env} }${PAY}`).services)
+      const socket = { pid: 1, address: '192.0.2.1', port: 50_000, remoteAddress, remotePort }
+      expect(directConnection(link!, [socket]) !== null).toBe(stops)
+    },
+  )
+
+  it("name a service that can't get the proxy, until it has the fixed port that they suggest", () => {
+    const beside = (web: string) => unproxiedCallers(described(`\n  web: ${web}\n  db: { use: valkey }${API}${PAY}`))
+    expect(beside('{ at: "localhost:7000" }').map(({ what, remedy }) => `${what} ${remedy}`)).toEqual([
+      expect.stringMatching(/^web gets no HTTPS proxy.* https:..pay.example reach the real host.*{ pay: 18080 }/),
+    ])
+    expect(beside('{ at: "localhost:7000", calls: { pay: 18080 } }')).toEqual([])
+    expect(beside('{ run: a }')).toEqual([])
+  })
+
+  it('suggest the origin to a caller with fixed ports, which can have no list under calls', () => {
+    const web = (env: string) => `\n  web: { run: a, calls: { db: 15432 }${env} }\n  db: { use: valkey }${API}`
+    const { services } = described(web(''))
+    const { remedy } = findingOf({ why: 'refused', target: 'api.provider.example:443' }, services[0]!, services)
+    expect(String(remedy)).toContain('${api.origin} to the env of web')
+    expect(linksIn(described(web(', env: { API: "${api.origin}" }')))).toEqual(['web->db', 'web->api'])
+  })
+})
+
+it('accepts two services at one HTTPS address if neither is called by name', () => {
+  described(`${WEB}${API}\n  twin: { at: "https://api.provider.example" }`)
+})
+
 it.each([
+  [`${WEB}${PAY}\n  api: { at: "https://PAY.example." }`, /also the address of api/, null],
+  [`\n  web: { run: a, calls: [api] }${API}\n  b: { at: "https://API.provider.example:443" }`, /address of b/, null],
   [`${WEB}\n  pay: { answers: {} }`, /has no route/, '{ "GET /ping": 204 }'],
   [`${WEB}\n  pay: { answers: { post charges: 201 } }`, /post charges/, 'POST /charges'],
   [`${WEB}\n  pay: { answers: { /a: { stauts: 201 } } }`, /stauts/, 'status'],
@@ -140,10 +208,36 @@ describe('the variables of a caller', () => {
       HTTPS_PROXY: 'http://127.0.0.1:9',
       NO_PROXY: 'wiki.corp.example,127.0.0.1,localhost,::1',
       no_proxy: 'wiki.corp.example,127.0.0.1,localhost,::1',
+      npm_config_https_proxy: 'http://127.0.0.1:9',
+      npm_config_no_proxy: 'wiki.corp.example,127.0.0.1,localhost,::1',
       JAVA_TOOL_OPTIONS: expect.stringMatching(/^-Xmx1g .*proxyPort=9 /),
     })
     expect(proxyVariables({}, 9, ['localhost'])['NO_PROXY']).toBe('127.0.0.1,::1')
     expect(proxyVariables({ NO_PROXY: '10.0.0.0/8' }, 9, ['10.1.2.3'])['NO_PROXY']).toBe('127.0.0.1,localhost,::1')
+  })
+
+  it('read * anywhere in an exception as any text', () => {
+    const NO_PROXY = 'api.*,*provider*,a*.example,wiki.*,*.corp.*'
+    expect(proxyVariables({ NO_PROXY }, 9, ['api.provider.example'])['NO_PROXY']).toMatch(/^wiki\.\*,\*\.corp\.\*,127/)
+  })
+
+  it('empty an inherited proxy for plain HTTP, but not one in the description', () => {
+    const inherited = { HTTP_PROXY: 'a', http_proxy: 'a', ALL_PROXY: 'a', npm_config_proxy: 'a', NO_PROXY: '*' }
+    expect(withoutPlainProxy(inherited, { http_proxy: 'b' })).toEqual({})
+    expect(withoutPlainProxy(inherited, {})).toEqual({
+      http_proxy: '',
+      HTTP_PROXY: '',
+      ALL_PROXY: '',
+      npm_config_proxy: '',
+    })
+  })
+
+  it("keep the authorities of the system's store", () => {
+    const company = '-----BEGIN CERTIFICATE-----\nCCCC\n-----END CERTIFICATE-----'
+    const store = vi.spyOn(tls, 'getCACertificates').mockReturnValue([company])
+    onTestFinished(() => store.mockRestore())
+    const folder = newFolder()
+    expect(readFileSync(trustVariables({}, folder, '', folder)['SSL_CERT_FILE']!, 'utf8')).toContain(company)
   })
 
   it("add the lab's authority to those that the user trusts", () => {

@@ -13,6 +13,7 @@ import type { Place, Scene } from '@shared/system/texts/placeholders'
 import { type Configured, type Layout, sceneOf, scenesOf, wholeScene } from '@shared/system/texts/scenes'
 import { type Secrets, variablesIn } from '@shared/system/texts/secrets'
 import type { NodeReport } from '../../../node/protocol'
+import { platform } from '../../../platform'
 import type { LinkUse } from '../../cluster/link-use'
 import { canRunDirectly } from '../../cluster/mesh'
 import type { NodeProcess } from '../../cluster/node-process'
@@ -44,6 +45,7 @@ import { Roles, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
 import { noteOf, unansweredCalls } from './third-parties/findings'
 import { HttpsProxy } from './third-parties/https-proxy'
+import { directConnection, standInLinks, unusedStandIns } from './third-parties/unused-stand-ins'
 
 const GONE_WITHIN_MS = 3_000
 /** The end of an answer over TCP shows only by silence. */
@@ -71,6 +73,7 @@ export class Described implements System<WatchedNode> {
   scenes: Scene[] = []
   startOrder: StartOrder | undefined
   private opened: Clients | null = null
+  private hasWarnedOfStandIns = false
   private readonly router: LinkProcess
   private readonly roles: Roles
 
@@ -101,6 +104,7 @@ export class Described implements System<WatchedNode> {
         wiring,
         portOf: (node, name) => this.placeOf(node).ports[name]!.own,
         processes: () => (this.httpsProxy.child ? this.httpsProxy.processes() : {}),
+        checkStandIns: (use) => this.checkStandIns(use),
         check: (use) => this.checkLinks(use),
       }
     }
@@ -132,7 +136,7 @@ export class Described implements System<WatchedNode> {
     this.scenes = scenesOf(this.configured, settings.services, layout)
     this.startOrder = startOrderOf(this.scenes, lab, this.nodeProcesses)
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes))
-    await this.httpsProxy.start(this.scenes)
+    await this.httpsProxy.start(this.configured.description, this.scenes)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return
     const nodes = members.map(({ id, peer }): RoutedNode => ({
@@ -204,8 +208,24 @@ export class Described implements System<WatchedNode> {
     return serviceOf(this.cluster.settings, node)?.hasPeers ?? false
   }
 
+  private async checkStandIns(use: LinkUse): Promise<void> {
+    const links = standInLinks(this.configured.description.services)
+    const unused = links.filter(({ link }) => !use.isUsed(link))
+    if (this.cluster.settings.direct || unused.length === 0) return
+    const pids = await this.nodeProcesses.lookSoon()
+    for (const link of unused) {
+      const { places } = this.scenes.find(({ service }) => service!.name === link.caller.name)!
+      const own = places.flatMap(({ id }) => pids.get(id) ?? [])
+      const reason = directConnection(link, await platform.socketsOf(own, 'tcp'))
+      if (reason) return this.cluster.broken(reason)
+    }
+    if (!this.hasWarnedOfStandIns) for (const warning of unusedStandIns(links, use)) this.cluster.note('error', warning)
+    this.hasWarnedOfStandIns = true
+  }
+
   private async checkLinks(use: LinkUse): Promise<void> {
     if (this.cluster.settings.direct) return
+    await this.checkStandIns(use)
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar
     for (const { what, remedy } of bypasses) this.cluster.leaked(sentences([message.systems.sentence(what), remedy]))
@@ -214,9 +234,11 @@ export class Described implements System<WatchedNode> {
     for (const service of services)
       for (const call of service.calls.filter(({ isByName }) => service.at || isByName)) {
         const link = `${service.name}->${call.to}`
-        if (use.isUsed(link) || bypasses.some((bypass) => bypass.link === link)) continue
         const called = services.find(({ name }) => name === call.to)!
-        this.cluster.note('error', sentences([message.services.run.linkUnused(link), howToLink(service, called, call)]))
+        const isStandIn = call.isByName && called.canned
+        if (isStandIn || use.isUsed(link) || bypasses.some((bypass) => bypass.link === link)) continue
+        const what = message.services.run.linkUnused(link)
+        this.cluster.note('error', noteOf({ what, remedy: howToLink(service, called, call) }))
       }
   }
 

@@ -12,7 +12,7 @@ const say = message.services.trial
 /** Says how a service gets the address of its link. @param call absent = the description has no such link */
 export function howToLink({ name, at }: Service, called: Service, call?: ServiceCall): Message {
   const to = called.name
-  if (call?.isByName) return message.thirdParties.run.mayBypass(name, originText(originOf(called)!))
+  if (call?.isByName) return message.thirdParties.run.mayBypass([name], originText(originOf(called)!))
   if (call?.port) return say.useFixedPort(name, to, call.port)
   return at ? say.addFixedPort(name, to) : say.usePlaceholder(name, to)
 }

@@ -2,19 +2,19 @@
 import { join } from 'node:path'
 import { originOf } from '@shared/system/sections/origins'
 import { addressText } from '@shared/system/sections/addresses'
-import type { Address, Service } from '@shared/system/description'
+import type { Address, Description, Service } from '@shared/system/description'
 import type { Scene } from '@shared/system/texts/placeholders'
 import { addressName, sceneOf } from '@shared/system/texts/scenes'
 import { Forwarder } from '../../../cluster/forwarder'
 import type { ClusterContext } from '../../../cluster/system'
 import type { Command } from '../nodes/commands'
-import { type Finding, findingOf, noteOf } from './findings'
+import { type Finding, findingOf, noteOf, unproxiedCallers } from './findings'
 import type { ProxyConfig, ProxyReport } from './proxy-process'
 import type { Tunnel } from './tunnels'
-import { proxyVariables, trustVariables } from './variables'
+import { proxyVariables, trustVariables, withoutPlainProxy } from './variables'
 
 export class HttpsProxy extends Forwarder<ProxyReport> {
-  /** the calls that got to no link, each kind once */
+  /** the calls that got to no link, or that can't get to one; each kind once */
   readonly findings: Finding[] = []
   private services: Service[] = []
   /** in PEM; null = no service stands in for a host */
@@ -24,9 +24,10 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
     super(cluster, 'https')
   }
 
-  /** Does nothing if no service needs the proxy. @throws FaultlineError if the process does not start */
-  async start(scenes: readonly Scene[]): Promise<void> {
+  /** Starts no process if no service needs the proxy. @throws FaultlineError if the process does not start */
+  async start(description: Description, scenes: readonly Scene[]): Promise<void> {
     this.services = scenes.map(({ service }) => service!)
+    for (const finding of unproxiedCallers(description)) this.found(finding)
     const callers = [...this.cluster.mesh.httpsProxies].map(([node, port]) => ({
       node,
       port,
@@ -45,8 +46,8 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
     const port = this.cluster.mesh.httpsProxies.get(node)
     if (port === undefined) return {}
     const own = { ...process.env, ...env }
-    const hosts = this.services.flatMap((service) => originOf(service)?.host.toLowerCase() ?? [])
-    const proxied = proxyVariables(own, port, hosts)
+    const hosts = this.services.flatMap((service) => originOf(service)?.host ?? [])
+    const proxied = { ...withoutPlainProxy(process.env, env), ...proxyVariables(own, port, hosts) }
     if (this.authority === null) return proxied
     return {
       ...proxied,
@@ -58,7 +59,7 @@ export class HttpsProxy extends Forwarder<ProxyReport> {
   private tunnelsOf(node: string): [string, Tunnel][] {
     const own = this.cluster.mesh.addresses.filter(({ from }) => from === node)
     const tunnel = (to: Pick<Address, 'host' | 'port'>, port: number, isStandIn = false): [string, Tunnel] => [
-      addressText(to).toLowerCase(),
+      addressText(to),
       { port, isStandIn },
     ]
     return [

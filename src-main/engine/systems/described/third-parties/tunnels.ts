@@ -6,6 +6,7 @@ import { Agent, createServer, type IncomingMessage, request as send, type Server
 import { Agent as SecureAgent } from 'node:https'
 import { isIP, type Socket } from 'node:net'
 import { type SecureContext, TLSSocket } from 'node:tls'
+import { normalHost } from '@shared/system/host-names'
 import { dial, join } from '../../../processes/sockets'
 
 /** Where a CONNECT leads. */
@@ -28,7 +29,7 @@ const NOT_NAMED = 'Not named in the description (Faultline)'
 const agents = new WeakMap<Socket, Map<Tunnel, Agent>>()
 
 /**
- * @param tunnels by host and port, in lower case
+ * @param tunnels by normalized host and port
  * @param secureContext with the certificate of the stand-ins, if there are any
  */
 export function tunnelServer(
@@ -64,8 +65,7 @@ export function tunnelServer(
   })
 }
 
-/** A name may end with a point. */
-const normalized = (target: string): string => target.toLowerCase().replace(/\.(?=:\d+$)/, '')
+const normalized = (target: string): string => target.replace(/^.*(?=:\d+$)/, normalHost)
 
 /** Confirms the tunnel only when the link has accepted it, so that a link that refuses or hangs does so for the caller. */
 function open(caller: Socket, port: number, onOpen: (link: Socket) => void): void {

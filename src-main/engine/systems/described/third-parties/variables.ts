@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join, resolve } from 'node:path'
-import { rootCertificates } from 'node:tls'
+import tls from 'node:tls'
 import { LOOPBACK } from '../../../../setup/environment.mjs'
 
 type Variables = Readonly<Record<string, string | undefined>>
@@ -17,6 +17,8 @@ const BUNDLES = [
   'AWS_CA_BUNDLE',
   'HTTPLIB2_CA_CERTS',
 ]
+/** The variables that name a proxy for plain HTTP. */
+const PLAIN_PROXY = /^(?:(?:npm_config_)?http|npm_config|all)_proxy$/i
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g
 const BUNDLE_BYTES_MAX = 10e6
 /** It protects nothing: a trust store has only public certificates. */
@@ -24,7 +26,7 @@ const STORE_PASSWORD = 'changeit'
 
 /**
  * Returns the variables that lead HTTPS calls to the proxy. They replace a proxy of the user, and any exception that
- * would let a named host pass it. Plain HTTP is left alone.
+ * would let a named host pass it.
  *
  * @param own the variables that the process would have otherwise
  * @param hosts the hosts that have to go through the proxy
@@ -42,6 +44,9 @@ export function proxyVariables(own: Variables, port: number, hosts: readonly str
     https_proxy: url,
     NO_PROXY: direct.join(),
     no_proxy: direct.join(),
+    // axios reads these before the others.
+    npm_config_https_proxy: url,
+    npm_config_no_proxy: direct.join(),
     NODE_USE_ENV_PROXY: '1',
     ...withJavaOptions(own, {
       'https.proxyHost': '127.0.0.1',
@@ -51,10 +56,32 @@ export function proxyVariables(own: Variables, port: number, hosts: readonly str
   }
 }
 
-/** Clients read an entry of NO_PROXY in different ways. This is true if any of them may apply it to the host. */
+/**
+ * Returns empty values for the inherited variables that name a proxy for plain HTTP. With fewer exceptions and with
+ * NODE_USE_ENV_PROXY, that proxy would get calls that it didn't get before.
+ *
+ * @param written the variables in the description. If they name such a proxy, nothing changes
+ */
+export function withoutPlainProxy(inherited: Variables, written: Variables): Record<string, string> {
+  const namesIn = (variables: Variables): string[] => Object.keys(variables).filter((name) => PLAIN_PROXY.test(name))
+  return namesIn(written).length > 0 ? {} : Object.fromEntries(namesIn(inherited).map((name) => [name, '']))
+}
+
+/**
+ * Clients read an entry of NO_PROXY in different ways. This is true if any of them may apply it to the host.
+ * `*` stands for any text.
+ */
 function mayCover(entry: string, host: string): boolean {
   if (isIP(host)) return entry.includes(host) || /[/*-]/.test(entry) || host.endsWith(entry)
-  return host.endsWith(entry.toLowerCase().replace(/^\*?\.?|\.?(?::\d+)?$/g, ''))
+  const pattern = entry.toLowerCase().replace(/^\*?\.?|\.?(?::\d+)?$/g, '')
+  const parts = pattern.split('*')
+  const end = parts.pop()!
+  let rest = host
+  for (const part of parts) {
+    if (!rest.includes(part)) return false
+    rest = rest.slice(rest.indexOf(part) + part.length)
+  }
+  return rest.endsWith(end)
 }
 
 /**
@@ -67,7 +94,7 @@ export function trustVariables(own: Variables, cwd: string, authority: string, f
   mkdirSync(folder, { recursive: true })
   const trustedBy = (variable: string): string[] => {
     const file = own[variable] || own['SSL_CERT_FILE']
-    return [authority, ...((file && certificatesIn(resolve(cwd, file))) || rootCertificates)]
+    return [authority, ...((file && certificatesIn(resolve(cwd, file))) || defaultAuthorities())]
   }
   const saved = (content: string | Buffer, extension: string): string => {
     const file = join(folder, `${createHash('sha256').update(content).digest('hex').slice(0, 16)}.${extension}`)
@@ -83,6 +110,12 @@ export function trustVariables(own: Variables, cwd: string, authority: string, f
   }
 }
 
+/** Returns the public authorities and those of the system's store, which Node.js can read since 22.15. */
+function defaultAuthorities(): string[] {
+  const { getCACertificates } = tls as { getCACertificates?: (store: 'system') => string[] }
+  return [...new Set([...tls.rootCertificates, ...(getCACertificates?.('system') ?? [])].map((pem) => pem.trim()))]
+}
+
 /** Returns null unless the path is a file with certificates. */
 function certificatesIn(path: string): string[] | null {
   try {
@@ -93,7 +126,7 @@ function certificatesIn(path: string): string[] | null {
   }
 }
 
-/** A JVM takes the last value of a property, and splits its options at blanks outside of quotes. */
+/** A JVM takes the last value of a property, and splits its options at spaces outside of quotes. */
 function withJavaOptions(own: Variables, properties: Record<string, string>): { JAVA_TOOL_OPTIONS: string } {
   const options = Object.entries(properties).map(([name, value]) =>
     /[\s']/.test(value) ? `-D${name}="${value}"` : `-D${name}=${value}`,

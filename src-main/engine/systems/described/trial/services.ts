@@ -15,7 +15,7 @@ import type { RunEvent } from '@shared/run/records/event'
 import { namedRequestsOf, type Service, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
-import { originOf, originText } from '@shared/system/sections/origins'
+import { originOf, originText, takesVariables } from '@shared/system/sections/origins'
 import { withPort } from '@shared/system/texts/command'
 import { type Configured, sceneOf } from '@shared/system/texts/scenes'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -32,6 +32,7 @@ import { askedText } from '../nodes/ask'
 import { commandsOf, findPrograms } from '../nodes/commands'
 import { type Described, describedSystem } from '../system'
 import { certificateHint, unansweredCalls } from '../third-parties/findings'
+import { isSpare, standInLinks } from '../third-parties/unused-stand-ins'
 import { checkNamedRequests } from './requests'
 import {
   ASK_EVERY_MS,
@@ -272,6 +273,7 @@ class ServicesTrial {
       performance.now() - sinceMs < (service.kind === 'worker' ? USED_BY_WORKER_WITHIN_MS : USED_WITHIN_MS)
     while (links.some(isAwaited) && !this.isAborted()) await delay(ASK_EVERY_MS)
     await this.cluster.relay.finish()
+    const toStandIns = standInLinks(services)
     for (const { service, call, link } of links.filter((one) => !this.bypasses.has(one.link))) {
       const { calls, connections, bytes } = this.use.of(link)
       const step = { step: 'link', request: link } as const
@@ -285,7 +287,7 @@ class ServicesTrial {
           ok: true,
           remedy: certificateHint(service, called, call) ?? note,
         })
-      else
+      else if (!isSpare(link, toStandIns, (other) => this.isUsedByRequests(other)))
         this.report({
           ...step,
           answer: calls > 0 ? say.onlyChecks : say.unused,
@@ -298,7 +300,7 @@ class ServicesTrial {
       this.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
     const linked = [...links, ...this.bypasses.values()].flatMap(({ link }) => endsOf(link))
     for (const { name, nodes, isWorker } of this.plan.cluster.services) {
-      const origin = originOf(named(name))
+      const origin = services.some(takesVariables) && originOf(named(name))
       const advice = isWorker ? ofWorkers.linkWorker : say.linkOrRemove
       if (!linked.includes(name) && !this.sent.some(({ to }) => to === name))
         this.report({
