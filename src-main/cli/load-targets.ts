@@ -1,6 +1,7 @@
 /** Reads the addresses after `load --to`: where the clients of a plan reach its nodes or services. */
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
+import { sendable } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { Target } from '../engine/elsewhere/load'
 import { usageError } from './values'
@@ -12,8 +13,8 @@ const say = message.commands.load
  * replicas. If requests go to several services, each address names its own: `web=http://host:8080`.
  */
 export function targetsOf(words: readonly string[], plan: Plan): Target[] {
-  const { cluster, workload } = plan
-  const asked = [...new Set(workload.requests.flatMap(({ to }) => to ?? []))]
+  const { cluster, workload, loads } = plan
+  const asked = [...new Set(sendable(workload.requests, loads).flatMap(({ to }) => to ?? []))]
   if (asked.length === 0 && words.length !== 1 && words.length !== cluster.nodes.length)
     throw usageError(say.wrongCount(cluster.nodes.length, words.length), say.oneForEach)
   const targets = words.map((word, index): Target => {

@@ -2,6 +2,7 @@
  * The types of a parsed system description: how to start, watch and use a system that Faultline has no code for. All
  * defaults are filled in. Texts still have their placeholders (`placeholders.ts`).
  */
+import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
 import type { ClientProgram } from './client/program'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
@@ -245,6 +246,14 @@ export const groupsOf = (description: Description): Description[] =>
 
 export const namedRequestsOf = ({ client }: Description): NamedRequest[] =>
   client.kind === 'named' ? client.requests : []
+
+/** Returns a description without the requests that can't be sent, whose secrets are therefore not needed. */
+export function withSendable(description: Description, loads?: Mixes): Description {
+  const { client } = description
+  return client.kind === 'named'
+    ? { ...description, client: { ...client, requests: sendable(client.requests, loads) } }
+    : description
+}
 
 /** Returns the program that makes requests, if there is one. */
 export const clientProgramOf = ({ client }: Description): ClientProgram | null =>

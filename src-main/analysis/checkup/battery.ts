@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { httpLinks } from '@shared/plan/capabilities'
+import { sendable } from '@shared/plan/load/workload'
 import type { Plan, PlanNode, PlanService } from '@shared/plan/plan'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import { entryServices, linkNames } from '@shared/plan/topology/services'
@@ -66,7 +67,7 @@ export const probeOf = (battery: readonly Experiment[]): Experiment | undefined 
 function experimentsOn(service: PlanService, plan: Plan): Experiment[] {
   const { name, calls, hasPeers } = service
   const inbound = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
-  const isEntry = entryServices([service], plan.workload.requests).length > 0
+  const isEntry = entryServices([service], sendable(plan.workload.requests, plan.loads)).length > 0
   // Only a run can tell whether requests depend on a worker, because no link leads to it.
   const isWorker = inbound.length === 0 && calls.length > 0
   const ofNodes = isEntry || isWorker ? {} : { links: [...inbound, ...calls.map((called) => `${name}->${called}`)] }

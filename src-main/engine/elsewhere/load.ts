@@ -123,7 +123,7 @@ export async function sendLoad(
  * The requests of a described system. Their placeholders can name what a node has elsewhere too: its id, and no port of
  * this computer.
  */
-function requestsFor({ cluster }: Plan, targets: readonly Target[]): WorkloadConfig['described'] {
+function requestsFor({ cluster, loads }: Plan, targets: readonly Target[]): WorkloadConfig['described'] {
   const { description, home, settings } = descriptionFor(cluster.described!)
   const { client } = description
   if (client.kind !== 'requests' && (client.kind !== 'named' || client.program !== null))
@@ -149,6 +149,7 @@ function requestsFor({ cluster }: Plan, targets: readonly Target[]): WorkloadCon
       valueOf: (name) => fill(`\${${name}}`, scene, places[0]!.id),
       services: Object.fromEntries(services),
       program: null,
+      loads,
       variables: variablesIn(description),
     },
   )

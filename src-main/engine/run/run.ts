@@ -131,7 +131,7 @@ export class Run {
    */
   async begin(): Promise<void> {
     const toxiproxy = await locateToxiproxy()
-    const system = await locateSystem(this.request.plan.cluster)
+    const system = await locateSystem(this.request.plan.cluster, this.request.plan.loads)
     await expectPowerCuts(this.request.plan, [this.request.data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
     const description = system.described?.description

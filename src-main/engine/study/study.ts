@@ -108,9 +108,9 @@ export abstract class Study<Result extends object> {
   async begin(): Promise<void> {
     const { title, planText, seeds, store, data, allowConcurrent = false, extended } = this.request
     const { signal } = this.beginning
-    for (const { cluster } of this.plans) {
+    for (const { cluster, loads } of this.plans) {
       signal.throwIfAborted()
-      this.systems.push(await locateSystem(cluster))
+      this.systems.push(await locateSystem(cluster, loads))
     }
     const { conditions, watched } = await conditionsOf(this.plans, this.systems, signal)
     signal.throwIfAborted()

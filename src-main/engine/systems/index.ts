@@ -1,5 +1,6 @@
 /** The systems that plans can run on. To add one, write a folder that implements `System`, and list it here. */
 import { FaultlineError } from '@shared/failure'
+import type { Mixes } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { Description } from '@shared/system/description'
 import { VERSION } from '@shared/version'
@@ -25,14 +26,16 @@ export interface LocatedSystem {
 /**
  * Finds the system of a plan on this computer. The first time, etcd may have to be downloaded or built.
  *
+ * @param loads of the plan that will run; they decide which requests with the weight 0 can be sent
  * @throws FaultlineError `missing`
  */
 export async function locateSystem(
   cluster: Pick<Plan['cluster'], 'system' | 'etcd' | 'described' | 'nodes' | 'services'>,
+  loads: Mixes = [],
 ): Promise<LocatedSystem> {
   switch (cluster.system) {
     case 'described':
-      return locateDescribed(cluster)
+      return locateDescribed(cluster, loads)
     case 'faultline':
       return { name: `faultline ${VERSION}`, create: faultlineSystem, program: entryPath('node') }
     case 'etcd': {

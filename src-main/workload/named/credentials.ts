@@ -2,7 +2,7 @@
  * Finds the credentials among the values that named requests send, and hides them. A value is one if it has a name such
  * as `token`, or is sent under a name such as `Authorization`. Ids and user names stay readable.
  */
-import { isSecretName } from '@shared/system/texts/secret-names'
+import { isSecretName, SCHEME } from '@shared/system/texts/secret-names'
 import { BUILT_IN, type Body, type KeptFrom, type NamedRequest, placeholdersOf } from '@shared/system/named/request'
 import { namesIn } from '@shared/system/texts/placeholders'
 import type { Secrets } from '@shared/system/texts/secrets'
@@ -115,7 +115,7 @@ const unquoted = (text: string): string => (jsonOf(`"${text}"`) as string | null
 
 /** A service may log a credential without its scheme, and a cookie without its name and its attributes. */
 function partsOf(text: string): string[] {
-  const bare = text.replace(/^(?:Bearer|Basic|Token|JWT|Api-?Key|OAuth|Bot) +/i, '')
+  const bare = text.replace(SCHEME, '')
   const cookies = bare.matchAll(/(?:^|; (?!(?:path|domain|expires|max-age)=))[\w.-]+=([^;=][^;]{7,})/gi)
   return [bare, ...Array.from(cookies, ([, value]) => value!)]
 }

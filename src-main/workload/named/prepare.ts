@@ -2,13 +2,16 @@
 import { resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import { type Mixes, sendable } from '@shared/plan/load/workload'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import type { StartableProgram } from '@shared/system/client/program'
 import {
   BUILT_IN,
   type Endpoint,
+  inOrderOfNeeds,
   keptValuesOf,
   type NamedClient,
+  type NamedRequest,
   type NamedWorkload,
   placeholdersOf,
 } from '@shared/system/named/request'
@@ -27,6 +30,8 @@ export interface Surroundings {
   services: Record<string, Endpoint>
   /** the client's `program`, as it was found on this computer */
   program: StartableProgram | null
+  /** without them, no request with the weight 0 is prepared */
+  loads?: Mixes | undefined
   /** all secrets of the description, by variable */
   variables?: string[]
   /** gets the credentials that are known before the first request */
@@ -36,9 +41,10 @@ export interface Surroundings {
 /** @throws FaultlineError if a secret is missing, or a file can't be used */
 export function prepareNamed(
   client: NamedClient,
-  { home, valueOf, services, program, variables = [], onCredential }: Surroundings,
+  { home, valueOf, services, program, loads, variables = [], onCredential }: Surroundings,
 ): NamedWorkload {
-  const { requests, lists, node, ca, isHttps, isInsecure } = client
+  const requests = requestsToSend(client.requests, loads)
+  const { lists, node, ca, isHttps, isInsecure } = client
   const isOfRequests = (name: string): boolean =>
     BUILT_IN.some((one) => one === name) || variableOf(name) !== null || Object.hasOwn(lists, name.split('.')[0]!)
   const own = requests.flatMap((request) => {
@@ -65,6 +71,20 @@ export function prepareNamed(
     throw new FaultlineError('usage', message.requests.files.tooMuch(KILOBYTES_MAX), message.requests.files.useFiles)
   void new NamedRequests(workload, 0, secretsOf(workload, onCredential)) // it reads all that the generator will read
   return workload
+}
+
+/** @throws FaultlineError `usage` if one of them needs a request that has the weight 0 and is in no mix */
+function requestsToSend(all: readonly NamedRequest[], loads: Mixes | undefined): NamedRequest[] {
+  const requests = sendable(all, loads)
+  const possible = inOrderOfNeeds(requests)
+  const keeperOf = (value: string, among: readonly NamedRequest[]): NamedRequest | undefined =>
+    among.find(({ keep }) => Object.hasOwn(keep, value))
+  for (const request of requests) {
+    const lacking = keptValuesOf(request, all).find((value) => !keeperOf(value, possible))
+    if (lacking !== undefined)
+      throw new FaultlineError('usage', message.requests.needsWithheld(request.name, keeperOf(lacking, all)!.name))
+  }
+  return requests
 }
 
 /** Returns the absolute path of a file that a description names. */

@@ -2,7 +2,8 @@
 import { grammar } from './grammar'
 
 export const drafts = {
-  header: (files: string[]) => `Drafted from ${grammar.and(files)}. \`faultline handbook services\` explains the keys.`,
+  header: (files: string[]) =>
+    `Drafted from ${grammar.and(files)}. \`faultline handbook services\` explains the keys, and \`faultline handbook drafts\` what a draft assumes.`,
   resolve: (doubts: number) => `Check the ${doubts === 1 ? 'line' : `${doubts} lines`} marked TODO.`,
   export: (variables: string[]) => `Set ${grammar.and(variables)} in your environment.`,
   copied: 'Secrets that were not recognized may have been copied, so read the draft before you share it.',
@@ -11,6 +12,8 @@ export const drafts = {
   destructive:
     'It removes, overwrites or revokes something, so it is not sent. Remove `weight: 0` to add it to the mix.',
   leftOut: {
+    existing: (names: string[], more: number) =>
+      `Left out requests that the description already has: ${grammar.and(more > 0 ? [...names, `${more} more`] : names)}.`,
     profiles: (services: string[], profiles: string[]) =>
       `Left out ${grammar.and(services)}, whose profile is not active. To include a profile, draft again with COMPOSE_PROFILES=${profiles.join(',')}.`,
     file: (path: string) => `Left out ${path}, which could not be read.`,

@@ -68,6 +68,8 @@ export const requests = {
     set: (name: string) => `Start Faultline from a shell after export ${name}=…`,
   },
 
+  needsWithheld: (name: string, needed: string) =>
+    `The request ${name} needs ${needed}, which has weight: 0. Name ${needed} in the mix too, or remove its weight.`,
   files: {
     unreadable: (file: string, key: string, reason: string) => `Could not read ${file} (${key}): ${reason}`,
     relative: 'The path is relative to the folder of the description.',

@@ -3,7 +3,8 @@ import type * as en from '../en/drafts'
 import { grammar } from './grammar'
 
 export const drafts: typeof en.drafts = {
-  header: (files) => `根据 ${grammar.and(files)} 生成的草稿。各个键的含义见 \`faultline handbook services\`。`,
+  header: (files) =>
+    `根据 ${grammar.and(files)} 生成的草稿。各个键的含义见 \`faultline handbook services\`，草稿所做的假定见 \`faultline handbook drafts\`。`,
   resolve: (doubts) => `检查标有 TODO 的 ${doubts} 行。`,
   export: (variables) => `在环境中设置 ${grammar.and(variables)}。`,
   copied: '未被识别的密钥可能已被复制，分享草稿前请先读一遍。',
@@ -11,6 +12,8 @@ export const drafts: typeof en.drafts = {
   input: '标准输入',
   destructive: '它会删除、覆盖或撤销某些内容，因此不会被发送。删掉 `weight: 0` 即可把它加入负载。',
   leftOut: {
+    existing: (names, more) =>
+      `已略去描述中已有的请求：${names.join('、')}${more > 0 ? `，以及另外 ${more} 个` : ''}。`,
     profiles: (services, profiles) =>
       `已略去 ${grammar.and(services)}，因为其 profile 未启用。要包含某个 profile，请设置 COMPOSE_PROFILES=${profiles.join(',')} 后重新生成草稿。`,
     file: (path) => `已略去 ${path}：无法读取该文件。`,

@@ -63,6 +63,8 @@ export const requests: typeof en.requests = {
     set: (name) => `请先在 shell 中执行 export ${name}=…，再从那里启动 Faultline`,
   },
 
+  needsWithheld: (name, needed) =>
+    `请求 ${name} 需要 ${needed}，而后者带有 weight: 0。请在 mix 中也写上 ${needed}，或删掉它的 weight。`,
   files: {
     unreadable: (file, key, reason) => `无法读取 ${file}（${key}）：${reason}`,
     relative: '路径相对于描述文件所在的目录。',

@@ -36,11 +36,25 @@ export function requestsMeantBy(op: string, { requests }: Workload): string[] {
   return requests.filter(({ isRead }) => op === (isRead ? 'read' : 'write')).map(({ name }) => name)
 }
 
+/** The client groups of a plan. */
+export type Mixes = readonly { mix: Record<string, number> }[]
+
 interface Loaded {
   workload: Workload
-  loads: readonly { mix: Record<string, number> }[]
+  loads: Mixes
 }
 
-/** Returns the requests that any client group sends. */
+const isInMix = (name: string, loads: Mixes): boolean => loads.some(({ mix }) => (mix[name] ?? 0) > 0)
+
+/**
+ * Returns the requests that can be sent, for their own sake or for a value that they keep. One with the weight 0 can't,
+ * unless a mix names it.
+ */
+export const sendable = <R extends Pick<WorkloadRequest, 'name' | 'weight'>>(
+  requests: readonly R[],
+  loads: Mixes = [],
+): R[] => requests.filter(({ name, weight }) => weight !== 0 || isInMix(name, loads))
+
+/** Returns the requests that any client group sends for their own sake. */
 export const requestsSent = ({ workload, loads }: Loaded): WorkloadRequest[] =>
-  workload.requests.filter(({ name }) => loads.some(({ mix }) => (mix[name] ?? 0) > 0))
+  workload.requests.filter(({ name }) => isInMix(name, loads))

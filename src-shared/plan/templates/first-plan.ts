@@ -1,4 +1,5 @@
 /** Writes a first plan for a described system, which its user then adapts. */
+import { sendable } from '../load/workload'
 import { texts } from '../../languages'
 import { type Description, namedRequestsOf } from '../../system/description'
 import { isMixed } from '../../system/named/request'
@@ -43,7 +44,7 @@ export function firstPlan(
   }))
   // A fault that only a worker meets is not exercised, unless a request waits for its jobs or checks them.
   const workers = services.filter(({ isWorker }) => isWorker)
-  const entries = services.filter((service) => entryServices([service], plan.workload.requests).length > 0)
+  const entries = services.filter((service) => entryServices([service], sendable(plan.workload.requests)).length > 0)
   const reached = Array.from(reachedFrom(plan.cluster, entries), ({ name }) => name)
   const called = inUse.filter(({ name }) => inUse.some((one) => reached.includes(one.name) && one.calls.includes(name)))
   const faults = called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entries[0] ?? services[0]!)

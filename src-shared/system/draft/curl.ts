@@ -2,6 +2,7 @@
 import { FaultlineError } from '../../failure'
 import { message } from '../../languages/message'
 import { jsonOf } from '../../text'
+import { SCHEME } from '../texts/secret-names'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
@@ -148,9 +149,11 @@ export function headersOf(options: CurlOptions): Record<string, string> {
   })
   return Object.fromEntries(
     lines.flatMap((line) => {
-      const [, name, kind = '', value] = /^([\w-]+):\s*((?:Bearer|Basic|Token) +)?(\S.*)$/is.exec(line) ?? []
-      if (name === undefined || isNoise(name, value!)) return []
-      return [[name, kind + withoutSecret(kind === '' ? name : 'token', value!)]]
+      const [, name, written = ''] = /^([\w-]+):\s*(\S.*)$/s.exec(line) ?? []
+      const [scheme = ''] = SCHEME.exec(written) ?? []
+      const value = written.slice(scheme.length)
+      if (name === undefined || isNoise(name, value)) return []
+      return [[name, scheme + withoutSecret(scheme === '' ? name : 'token', value)]]
     }),
   )
 }

@@ -1,36 +1,31 @@
 /** Recognizes the requests that a load must not repeat unasked, because they delete something or lock a user out. */
-import { wordsOf } from './recorded/words'
-import type { DraftRequest } from './types'
+import { PLACEHOLDER } from '../texts/names'
+import { isPasswordName } from '../texts/secret-names'
+import { type Asking, fieldsOf, operationOf } from './operation'
+import { isLoginName, wordsOf } from './words'
 
-const VERB =
-  /^(?:delete|destroy|remove|purge|wipe|erase|truncate|flush|reset|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/
-/** a form's `_method`, an `action`, a method of JSON-RPC, or the first field of a GraphQL mutation */
-const OPERATION =
-  /(?:[?&"]|\b_)(?:method|action)"?(?:=|: ?")([\w.-]{1,60})|\bmutation\b[^{]{0,500}\{(?:\s|\\n)*(\w{1,60})/g
+export const isDestructiveVerb = (word: string): boolean =>
+  /^(?:delete|destroy|remove|purge|wipe|erase|truncate|clear|empty|flush|reset|revoke|deactivate|unsubscribe|shutdown|logout|logoff|signout)$/.test(
+    word,
+  )
 
-export function looksDestructive({ method, path, body }: Pick<DraftRequest, 'method' | 'path' | 'body'>): boolean {
-  if (method === 'DELETE') return true
-  const content =
-    body === null ? '' : 'form' in body ? JSON.stringify(body.form) : 'json' in body ? body.json : body.body
-  const operations = [...`${path} ${content}`.matchAll(OPERATION)].map(([, named, field]) => (named ?? field)!)
-  const names = [
-    ...path
-      .split('?')[0]!
-      .replace(/\$\{[^{}]*\}/g, '')
-      .split('/'),
-    ...operations,
-  ]
-  const isWrite = !['GET', 'HEAD', 'OPTIONS'].includes(method)
-  const changesPassword =
-    /(?:old|current|new)_?password\d?"\s*:\s*"[^"]/i.test(content) ||
-    (method !== 'POST' && /password"\s*:\s*"[^"]/i.test(content))
-  return (isWrite && changesPassword) || names.some((name) => isDestructiveName(name, isWrite))
+export function looksDestructive(request: Asking): boolean {
+  const { method, procedures, actions, isQuery } = operationOf(request)
+  if (method === 'DELETE' || request.method === 'DELETE') return true
+  const segments = request.path.split('?')[0]!.replace(PLACEHOLDER, '').split('/')
+  const names = [...segments, ...(isQuery ? [] : [...procedures, ...actions])]
+    .map((name) => wordsOf(name.replace(/\.[a-z]{2,4}$/, '')))
+    .filter((words) => words.length <= 3) // a longer name is a slug, such as `how-to-delete-a-branch`
+  if (names.some((words) => [words[0] ?? '', words.at(-1) ?? '', words.join('')].some(isDestructiveVerb))) return true
+  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && changesPassword(request, method, names.flat())
 }
 
-/** A longer name is a slug, such as `how-to-delete-a-branch`. */
-function isDestructiveName(name: string, isWrite: boolean): boolean {
-  const words = wordsOf(name.replace(/\.[a-z]{2,4}$/, ''))
-  if (words.length > 3) return false
-  const isAboutPassword = isWrite && words.includes('password') && !/log|sign|verify|with/i.test(name)
-  return isAboutPassword || [words[0], words.at(-1), words.join('')].some((word) => VERB.test(word ?? ''))
+/** @param words those of its path and its operation */
+function changesPassword({ body }: Asking, method: string, words: readonly string[]): boolean {
+  const passwords = fieldsOf(body).filter(([name, value]) => isPasswordName(name) && value !== '')
+  if (passwords.some(([name]) => method !== 'POST' || /old|current|new/i.test(name))) return true
+  const isChange = method !== 'POST' || words.some((word) => /^(?:change|update|set|new|forgot)$/.test(word))
+  // `/auth/password` is a change, unlike `/login/password` and `/auth-with-password`.
+  const own = words.filter((word) => !/^(?:auth|tokens?|sessions?)/.test(word))
+  return words.includes('password') && (isChange || !(own.includes('with') || isLoginName(own.join(' '))))
 }

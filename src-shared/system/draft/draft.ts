@@ -23,7 +23,7 @@ import { harReader } from './recorded/har'
 import { entrance } from './roles'
 import { connectServices } from './services'
 import type { DraftRequest, DraftService, DraftSource, Findings, Reader } from './types'
-import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
+import { commentOf, lacksLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
 export type { DraftSource }
 
@@ -110,7 +110,7 @@ export function draftDescription(
       remarksOn(request),
     ),
   )
-  if (lackLoad(requests)) {
+  if (lacksLoad(requests)) {
     const to = entrance(services) ?? targets[0]
     add('requests', 'home', { to: to ? serviceName(to) : '', http: 'GET /' }, [to ? say.noRequests : say.noEntrance])
   }

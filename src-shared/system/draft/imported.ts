@@ -4,7 +4,7 @@ import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { BUILT_IN } from '../named/request'
 import { isReserved } from '../sections/services'
-import { nounOfPath } from './recorded/words'
+import { nounOfPath } from './words'
 import type { DraftRequest, DraftSource, Findings } from './types'
 
 /** of a file, with those to which it refers */

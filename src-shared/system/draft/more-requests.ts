@@ -1,5 +1,5 @@
 /** Adds requests to the text of a description: typed ones, those of a pasted file, or recorded ones. */
-import { Document, isCollection, isMap, isSeq, Scalar, visit } from 'yaml'
+import { Document, isCollection, isMap, Scalar, visit } from 'yaml'
 import { FaultlineError } from '../../failure'
 import { texts } from '../../languages'
 import { message } from '../../languages/message'
@@ -9,8 +9,10 @@ import { KEYS_MAX } from '../../plan/reading/map'
 import { readYaml } from '../../plan/reading/yaml'
 import { requestsOfTyped } from './curl'
 import { findingsOf } from './draft'
+import { type Existing, existingIn, matchExisting } from './existing'
+import { named } from './imported'
 import type { DraftRequest, DraftSource, FoundRequests } from './types'
-import { commentOf, lackLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
+import { commentOf, lacksLoad, namesOf, remarksOn, requestOf, withinLimit, withOwnValues } from './writing'
 
 /** The request of a draft or a template that only stands for real ones. */
 const STAND_IN = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: GET \/)\n(?! {3}))/m
@@ -25,12 +27,12 @@ const FILE_START = /^\s*(?:(?:#[^\n]*\n|---\s)\s*)*(?:\{|["']?[\w-]+["']?:\s)/
 export function withRequests(text: string, typed: string, to: string | null): string {
   const source = { name: texts.ownSystems.typed, text: typed, folder: '.', read: () => null }
   const file = FILE_START.test(typed) ? findingsOf(source, []) : null
-  if (file?.services.length === 0) return withDrafted(text, file, () => to).text
+  if (file?.services.length === 0) return withFindings(text, [file], to)
   const requests = requestsOfTyped(source)
-  if (requestNamesIn(text).length + requests.length > KEYS_MAX)
+  if (existingIn(text).length + requests.length > KEYS_MAX)
     throw new FaultlineError('usage', message.ownSystems.tooManyRequests(KEYS_MAX))
   const keeping = requests.map((request) => ({ ...request, keep: keptBy(request, requests) }))
-  return withDrafted(text, { requests: keeping, leftOut: [] }, () => to).text
+  return withDrafted(text, { requests: keeping, leftOut: [] }, () => to, { mayRepeat: true }).text
 }
 
 /**
@@ -49,34 +51,59 @@ export function withRequestsOf(
     if (findings?.services.length === 0) return findings
     throw new FaultlineError('usage', message.importers.problems.noRequests(source.name))
   })
-  return found.reduce((now, findings) => withDrafted(now, findings, () => to).text, text)
+  return withFindings(text, found, to)
+}
+
+/** @throws FaultlineError `usage` that says why, if no request is added */
+function withFindings(text: string, found: readonly FoundRequests[], to: string | null): string {
+  const leftOut: Message[] = []
+  const edited = found.reduce((now, findings) => {
+    const added = withDrafted(now, findings, () => to)
+    leftOut.push(...added.leftOut)
+    return added.text
+  }, text)
+  if (edited === text && leftOut.length > 0) throw new FaultlineError('usage', message.grammar.sentences(leftOut))
+  return edited
 }
 
 /**
  * Adds drafted requests in place of the sample request. The comments stay, and a new one says what was left out.
  * @param targetOf returns the service that gets a request; null for a cluster
+ * @param mayRepeat whether a request is also added if the description has one with its route
  * @returns the new text, the names of the added requests, and all that was left out
  * @throws FaultlineError `usage` if the description is not valid YAML
  */
 export function withDrafted(
-  text: string,
+  written: string,
   found: FoundRequests,
   targetOf: (request: DraftRequest) => string | null,
+  { mayRepeat = false } = {},
 ): { text: string; names: string[]; leftOut: Message[] } {
-  const taken = requestNamesIn(text)
-  const renamed = { ...found, requests: withOwnValues(found.requests, valueNamesIn(text)) }
-  const { requests, leftOut } = withinLimit(renamed, Math.max(0, KEYS_MAX - taken.length))
+  const text = written.replaceAll('\r\n', '\n')
+  const existing = existingIn(text)
+  const taken = existing.map(({ name }) => name)
+  const own = withOwnValues(found.requests, valueNamesIn(text, existing))
+  const real = existing.filter(({ name }) => name !== 'home' || !STAND_IN.test(text))
+  const { requests: all, known } = matchExisting(own, mayRepeat ? [] : real, targetOf)
+  const { requests, leftOut } = withinLimit(
+    {
+      requests: all.filter((request) => !known.has(request)),
+      leftOut: [...found.leftOut, ...named(message.drafts.leftOut.existing, [...known.values()])],
+    },
+    Math.max(0, KEYS_MAX - taken.length),
+  )
   const names = namesOf(requests, taken)
+  const nameOf = (request: DraftRequest): string | undefined => known.get(request) ?? names[requests.indexOf(request)]
   const edits = requests.flatMap((request, index) => {
     const path = `requests.${names[index]}`
     const comment = commentOf([...(index === 0 ? leftOut : []), ...remarksOn(request)], request.doubts)
     return [
       (now: string) =>
-        setValue(now, path, flowYaml(requestOf(request, targetOf(request), names[requests.indexOf(request.after!)]))),
+        setValue(now, path, flowYaml(requestOf(request, targetOf(request), request.after && nameOf(request.after)))),
       (now: string) => commented(now, path, comment),
     ]
   })
-  const hasStandIn = !lackLoad(requests) && STAND_IN.test(text)
+  const hasStandIn = !lacksLoad(requests) && STAND_IN.test(text)
   if (hasStandIn) edits.push((now) => removeValue(now, 'requests.home'))
   const edited = edits.reduce(
     (now, edit) => {
@@ -86,20 +113,15 @@ export function withDrafted(
     },
     hasStandIn ? text.replace(STAND_IN, '') : text,
   )
-  return { text: edited, names, leftOut }
+  return { text: /^.*\r\n/.test(written) ? edited.replaceAll('\n', '\r\n') : edited, names, leftOut }
 }
 
 const keysOf = (node: unknown): string[] => (isMap(node) ? node.items.map(({ key }) => String(key)) : [])
 
-const requestNamesIn = (text: string): string[] => keysOf(readYaml(text)?.get('requests'))
-
 /** Returns the names of the settings, the lists and the kept values. */
-function valueNamesIn(text: string): Set<string> {
+function valueNamesIn(text: string, existing: readonly Existing[]): Set<string> {
   const document = readYaml(text)
-  const kept = requestNamesIn(text).flatMap((name) => {
-    const keep = document!.getIn(['requests', name, 'keep'])
-    return isMap(keep) ? keysOf(keep) : (isSeq(keep) ? keep.items : [keep ?? '']).map(String)
-  })
+  const kept = existing.flatMap(({ keep }) => Object.keys(keep))
   return new Set([...keysOf(document?.get('settings')), ...keysOf(document?.get('lists')), ...kept])
 }
 

@@ -1,6 +1,6 @@
 /** Replaces the secrets in other tools' files with placeholders, so that a draft can be shared. */
 import { PLACEHOLDER } from '../texts/names'
-import { isSecretName } from '../texts/secret-names'
+import { isSecretName, SCHEME } from '../texts/secret-names'
 
 /** `USE_SECRETS_MANAGER=false` only switches something off. */
 const SWITCH = /^(?:true|false|yes|no|on|off|)$/i
@@ -10,8 +10,8 @@ const ABOUT_SECRET = /^no-|(?:file|path|name)$/i
 /** `scheme://user:password@`, `https://token@`, and Go's `user:password@tcp(` */
 const PASSWORD_IN_ADDRESS =
   /(?<=:\/\/[^\s/:]{0,200}:)(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
-/** `--password `, `password=`, or `"password": ` */
-const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|": ?(?=")))(?:(?:Bearer|Basic) )?/g
+/** `--password `, `password=`, or before a quoted value `"password": ` and `password: ` */
+const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|"?:\s{0,9}(?=")))/g
 const QUOTED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"/sy
 const WORD = /(?:(?!,[\w-]{1,60}=)[^\s;&'"])+/y
 /** A connection string of .NET ends each value with a semicolon, so a value can have blanks. */
@@ -58,8 +58,9 @@ export function withoutSecretSettings(text: string, variable: string | null): st
   const unquoted = variable !== null && /;[\w ]{1,60}=/.test(text) ? UP_TO_SEMICOLON : WORD
   let [result, copied] = ['', 0]
   for (const label of text.matchAll(LABEL)) {
-    const [name, at] = [(label[1] ?? label[2]!).replace(/^-+/, ''), label.index + label[0].length]
+    const [name, end] = [(label[1] ?? label[2]!).replace(/^-+/, ''), label.index + label[0].length]
     if (label.index < copied || !isSecretName(name)) continue
+    const at = end + schemeAt(text, end).length
     const quoted = matchAt(QUOTED, text, at)
     const value = quoted?.slice(1, -1) ?? matchAt(unquoted, text, at) ?? ''
     if (!isSecret(name, value)) continue
@@ -69,6 +70,10 @@ export function withoutSecretSettings(text: string, variable: string | null): st
   }
   return result + text.slice(copied)
 }
+
+/** In lower case, a word such as `token` is rather the secret itself. */
+const schemeAt = (text: string, at: number): string =>
+  /[A-Z]/.test(text[at] ?? '') ? (SCHEME.exec(text.slice(at, at + 20))?.[0] ?? '') : ''
 
 function matchAt(sticky: RegExp, text: string, at: number): string | undefined {
   sticky.lastIndex = at

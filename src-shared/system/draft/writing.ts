@@ -13,14 +13,17 @@ import type { DraftRequest, FoundRequests } from './types'
 /** All requests together. A description may have 1 MiB, and YAML takes more room than JSON. */
 const SENT_CHARS_MAX = 300_000
 
+const textsOf = ({ path, headers, basicAuth, body, keep }: DraftRequest): string =>
+  JSON.stringify([path, headers, basicAuth, body, keep])
+
+export const valuesUsedBy = (request: DraftRequest): string[] => namesIn(textsOf(request))
+
 /**
  * Leaves out the requests that a description has no room for, first those that stay out of the mix. A request comes
  * with those that keep its values.
  */
 export function withinLimit({ requests, leftOut }: FoundRequests, room = KEYS_MAX): FoundRequests {
-  const sent = new Map(
-    requests.map((one) => [one, JSON.stringify([one.path, one.headers, one.basicAuth, one.body, one.keep])]),
-  )
+  const sent = new Map(requests.map((one) => [one, textsOf(one)]))
   const keepers = new Map(
     requests.toReversed().flatMap((one) => Object.keys(one.keep ?? {}).map((name) => [name, one] as const)),
   )
@@ -51,7 +54,14 @@ export function withOwnValues(requests: readonly DraftRequest[], taken: Set<stri
   const kept = [...new Set(requests.flatMap(({ keep = {} }) => Object.keys(keep)))]
   const clashing = kept.filter((name) => taken.has(name))
   for (const name of kept) taken.add(name)
-  const names = new Map(clashing.map((name) => [name, placeholderName(name, taken)]))
+  return withValuesRenamed(requests, new Map(clashing.map((name) => [name, placeholderName(name, taken)])))
+}
+
+/** @param names the new ones, by the old ones */
+export function withValuesRenamed(
+  requests: readonly DraftRequest[],
+  names: ReadonlyMap<string, string>,
+): DraftRequest[] {
   const nameOf = (name: string): string => names.get(name) ?? name
   const renamed = <T>(value: T): T =>
     JSON.parse(JSON.stringify(value), (_, one: unknown) =>
@@ -128,7 +138,7 @@ const isWithheld = (request: DraftRequest): boolean =>
   !request.isSetup && (request.isDestructive ?? looksDestructive(request))
 
 /** Whether a load would send nothing, so that a description needs the sample request. */
-export const lackLoad = (requests: readonly DraftRequest[]): boolean =>
+export const lacksLoad = (requests: readonly DraftRequest[]): boolean =>
   requests.every((request) => request.isSetup || isWithheld(request))
 
 /** Returns what a comment says about a request, beside its doubts. */

@@ -1,5 +1,6 @@
 /** Reads the named requests of a description: `requests`, `lists`, and what `client` says about all of them. */
 import { isMap } from 'yaml'
+import { sendable } from '../../plan/load/workload'
 import { message } from '../../languages/message'
 import { choice, flag, integer, text } from '../../plan/reading/field'
 import { missing } from '../../plan/reading/format'
@@ -211,7 +212,7 @@ function readService(map: PlanMap, targets: readonly RequestTarget[]): string | 
 function checkKeptValues(written: PlanMap, requests: readonly NamedRequest[]): void {
   const { source } = written
   const possible = inOrderOfNeeds(requests)
-  const sent = inOrderOfNeeds(requests.filter(({ weight }) => weight > 0))
+  const sent = inOrderOfNeeds(sendable(requests))
   for (const request of requests) {
     const needs = keptValuesOf(request, requests)
     const lackingIn = (keepers: readonly NamedRequest[]): string | undefined =>

@@ -5,6 +5,7 @@
  * client may have left. Only the other waits count, and only if most of them took about the same time.
  */
 import { faultOf } from '@shared/plan/faults'
+import { sendable } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import type { SeenTimeout } from '@shared/run/figures/impact'
 import { median } from '@shared/stats/quantiles'
@@ -27,13 +28,14 @@ const endOf = ({ atMs, tookMs }: TimedCall): number => atMs + tookMs
 const hasLeft = (request: Request): boolean => isFailed(request) && request.status === undefined
 
 /** Returns the names of the requests that go to services from which no calls lead to this one. */
-function requestsPast(service: string, { cluster, workload }: Plan): string[] {
+function requestsPast(service: string, { cluster, workload, loads }: Plan): string[] {
   const above = new Set([service])
   for (const called of above)
     for (const { name, calls } of cluster.services) if (calls.includes(called)) above.add(name)
-  const past = workload.requests.filter(({ to }) => to !== null && !above.has(to))
+  const requests = sendable(workload.requests, loads)
+  const past = requests.filter(({ to }) => to !== null && !above.has(to))
   // If none leads to it, it may get its work in a way that the lab doesn't know.
-  return past.length === workload.requests.length ? [] : past.map(({ name }) => name)
+  return past.length === requests.length ? [] : past.map(({ name }) => name)
 }
 
 /** Returns the waits on a link that its caller gave up for no reason that the records show. */
@@ -101,11 +103,12 @@ export function timeoutOf(givenUp: readonly TimedCall[]): SeenTimeout | null {
 export function isIdleClose(
   { ms }: SeenTimeout,
   { isHttp, caller: { name } }: SeenLink,
-  { cluster, workload }: Plan,
+  { cluster, workload, loads }: Plan,
   requests: readonly Request[],
 ): boolean {
   const servesUsers =
-    workload.requests.some(({ to }) => to === name) || cluster.services.some(({ calls }) => calls.includes(name))
+    sendable(workload.requests, loads).some(({ to }) => to === name) ||
+    cluster.services.some(({ calls }) => calls.includes(name))
   const hasWaited = (request: Request): boolean =>
     hasLeft(request) || request.settledMs - request.sentMs >= ms - toleranceMs(ms)
   return !isHttp && servesUsers && !requests.some(hasWaited)

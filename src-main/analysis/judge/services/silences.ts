@@ -4,6 +4,7 @@
  * A silence counts only where a call would have been seen: the called service listened, no fault refused or dropped new
  * connections, and the caller ran. Traffic other than HTTP is read every 200 ms, which limits the precision of its times.
  */
+import { sendable } from '@shared/plan/load/workload'
 import type { PlanService } from '@shared/plan/plan'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
@@ -182,7 +183,7 @@ function timesUnreachable(node: string, { run, results }: Scene): Interval[] {
 /** A service that nobody calls at the time has no reason to call others. One that nobody ever calls has its own work. */
 function hadWork({ name }: PlanService, time: Interval, { plan, links }: Scene): boolean {
   const incoming = links.filter(({ link }) => endsOf(link)[1] === name)
-  if (incoming.length === 0 || plan.workload.requests.some(({ to }) => to === name)) return true
+  if (incoming.length === 0 || sendable(plan.workload.requests, plan.loads).some(({ to }) => to === name)) return true
   const middle = { fromMs: time.fromMs + lengthMs(time) / 4, toMs: time.toMs - lengthMs(time) / 4 }
   return incoming.some((link) => countIn(usesOf(link), middle) >= WORK_MIN)
 }

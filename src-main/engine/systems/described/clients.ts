@@ -1,4 +1,5 @@
 /** How clients use a described system: what the load generator gets, and the engine's own check that a node serves. */
+import type { Mixes } from '@shared/plan/load/workload'
 import type { PlanService } from '@shared/plan/plan'
 import { type DescribedClient, requestsOf } from '@shared/system/client/client'
 import type { NamedClient, NamedWorkload } from '@shared/system/named/request'
@@ -28,13 +29,14 @@ export class Clients implements ClientAccess {
   constructor(
     private readonly cluster: ClusterContext,
     private readonly scene: Scene,
+    loads: Mixes,
   ) {
     const { client } = scene.description
     const { services } = cluster.settings
     this.node = client.node
     if (client.kind === 'requests') this.described = requestsOf(client, scene)
     else if (client.kind === 'program') this.described = startable(client, scene, cluster.lab)
-    else if (client.kind === 'named') this.described = namedWorkloadOf(client, scene, services, cluster.lab)
+    else if (client.kind === 'named') this.described = namedWorkloadOf(client, scene, services, cluster.lab, loads)
   }
 
   /**
@@ -93,6 +95,7 @@ export function namedWorkloadOf(
   scene: Scene,
   services: readonly PlanService[],
   lab: Lab,
+  loads?: Mixes,
 ): NamedWorkload {
   const withPlaceholders = { ...scene, secrets: undefined }
   const endpoints = scene.description.services.map(({ name, at, description }) => {
@@ -103,6 +106,7 @@ export function namedWorkloadOf(
     home: scene.home,
     valueOf: (name) => fill(`\${${name}}`, withPlaceholders, scene.places[0]!.id),
     services: Object.fromEntries(endpoints),
+    loads,
     variables: variablesIn(scene.description),
     onCredential: lab.hide,
     program: client.program && startable(client.program, scene, lab),

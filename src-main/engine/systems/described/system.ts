@@ -5,6 +5,7 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { type Text, unpacked } from '@shared/languages/text'
+import type { Mixes } from '@shared/plan/load/workload'
 import { serviceOf } from '@shared/plan/topology/services'
 import { servicesOf } from '@shared/system/description'
 import { addressText } from '@shared/system/sections/addresses'
@@ -52,9 +53,9 @@ const GONE_WITHIN_MS = 3_000
 const LOOK_WITHIN_MS = 300
 
 export const describedSystem =
-  (configured: Configured, secrets: Secrets): SystemFactory =>
+  (configured: Configured, secrets: Secrets, loads: Mixes = []): SystemFactory =>
   (cluster) =>
-    new Described(cluster, configured, secrets)
+    new Described(cluster, configured, secrets, loads)
 
 export class Described implements System<WatchedNode> {
   readonly extraPorts: number
@@ -81,6 +82,7 @@ export class Described implements System<WatchedNode> {
     private readonly cluster: ClusterContext,
     private readonly configured: Configured,
     private readonly secrets: Secrets,
+    private readonly loads: Mixes,
   ) {
     const { description } = configured
     const { services, nodes, direct } = cluster.settings
@@ -135,7 +137,7 @@ export class Described implements System<WatchedNode> {
     const layout = this.layout()
     this.scenes = scenesOf(this.configured, settings.services, layout)
     this.startOrder = startOrderOf(this.scenes, lab, this.nodeProcesses)
-    this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes))
+    this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.loads)
     await this.httpsProxy.start(this.configured.description, this.scenes)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))
     if (settings.direct || members.length === 0) return

@@ -1,7 +1,7 @@
 /** Finds the operation whose answer has the id that another one needs: by `links`, or by paths and the answers' fields. */
 import type { FieldPath } from '../../named/request'
 import { fieldsOf, textOf } from '../data'
-import { nounOf } from '../recorded/words'
+import { nounOf } from '../words'
 import type { Operation } from './operations'
 
 /** Where a value can be kept. */

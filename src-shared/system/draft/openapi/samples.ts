@@ -1,7 +1,8 @@
 /** Makes up the value of a body or a parameter, from its examples and defaults, or else from its schema. */
 import { sample } from 'openapi-sampler'
+import { isPasswordName } from '../../texts/secret-names'
 import { USER_FIELD } from '../accounts'
-import { isIdName, isPasswordName } from '../recorded/words'
+import { isIdName } from '../words'
 import { type Fields, isFields, listOf } from '../data'
 import { withoutPlaceholders } from '../../texts/names'
 import type { OpenApiDocument } from './document'

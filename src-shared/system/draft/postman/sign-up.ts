@@ -1,6 +1,6 @@
 /** Makes the sign-up of a collection repeatable: it gets fresh values, and the requests with the same ones follow it. */
 import { accountRoleOf, USER_FIELD } from '../accounts'
-import { SIGN_UP } from '../recorded/roles'
+import { isSignUpName } from '../words'
 import type { Item, Pairs } from './collection'
 import { textSetBy } from './variables'
 
@@ -20,7 +20,7 @@ export const roleOf = (item: Item) =>
  * from its collection, and doesn't need it.
  */
 export function isSignUp(item: Item): boolean {
-  const hasAuth = item.auth !== null && !(item.auth.isInherited && SIGN_UP.test(pathOf(item)))
+  const hasAuth = item.auth !== null && !(item.auth.isInherited && isSignUpName(pathOf(item)))
   return roleOf(item) === 'signUp' && !hasAuth && !item.headers.some(([name]) => /^authorization$/i.test(name))
 }
 

@@ -3,9 +3,10 @@
  *
  * A request only needs values of requests that were recorded before it, so no two can wait for each other.
  */
+import { isDestructiveVerb } from '../destructive'
 import type { Offer } from './offers'
 import type { Field } from './sent'
-import { placeOf, type Step } from './trace'
+import { placeOf, type Source, type Step } from './trace'
 
 /** A request of the draft. */
 export interface Flow {
@@ -19,8 +20,12 @@ export interface Flow {
 
 export interface Kept extends Omit<Offer, 'value'> {
   by: Flow
+  /** a value that its request has sent, and keeps under this other name */
+  copies?: Kept
 }
 
+/** What can be done to an order or the like only once, beside deleting it. */
+const ONLY_ONCE = /^(?:pay|cancel|confirm|checkout|complete|approve|reject|refund|ship|close|publish)$/
 const COOKIES = { cookies: 'all' }
 
 /** @returns the requests in the order of the recording, and the number of routes beyond `routesMax` */
@@ -39,7 +44,35 @@ export function flowsOf(steps: readonly Step[], routesMax: number): { flows: Flo
   const flows = split.filter(
     (flow) => flow.keeps.size > 0 || needed.has(flow) || !keeping.has(`${flow.step.route} ${flow.step.session}`),
   )
-  return { flows: flows.toSorted((a, b) => a.step.index - b.step.index), beyond: routes.length - chosen.length }
+  flows.sort((a, b) => a.step.index - b.step.index)
+  chainStages(flows, steps)
+  return { flows, beyond: routes.length - chosen.length }
+}
+
+/** Returns the id in a path such as `/orders/7/pay`, which the request uses up. */
+export function usedUpIn({ sent, role }: Step): Field | undefined {
+  const [verb, id] = sent.fields.filter(({ place }) => place === 'path').toReversed()
+  return verb && role !== 'read' && (ONLY_ONCE.test(verb.value) || isDestructiveVerb(verb.value)) ? id : undefined
+}
+
+/** If the recording has paid an order and then refunded it, the payment keeps the id anew for the refund. */
+function chainStages(flows: readonly Flow[], steps: readonly Step[]): void {
+  const sourceOf = (step: Step): Source | undefined => {
+    const origin = step.origins.get(usedUpIn(step)!)
+    return origin?.kind === 'kept' && !step.isDestructive ? origin.source : undefined
+  }
+  const stages = Map.groupBy(steps, sourceOf)
+  for (const { step, needs } of flows.filter((flow) => sourceOf(flow.step))) {
+    const before = stages.get(sourceOf(step))!.findLast((one) => one.index < step.index && one.route !== step.route)
+    const earlier = flows.find((one) => one.step.route === before?.route && one.step.index < step.index)
+    const id = earlier?.needs.get(usedUpIn(earlier.step)!)
+    if (!earlier || !id) continue
+    const own = needs.get(usedUpIn(step)!)!
+    const name = `${own.name}_after_${earlier.step.sent.fields.findLast(({ place }) => place === 'path')!.value}`
+    const kept = earlier.keeps.get(name) ?? { from: '', name, kind: 'id', nouns: id.nouns, by: earlier, copies: id }
+    earlier.keeps.set(name, kept)
+    for (const [field, one] of needs) if (one === own) needs.set(field, kept)
+  }
 }
 
 /** Ranks the repeats of a route. The best one has the ids of what the recording has created, and a user who is logged in. */

@@ -41,7 +41,7 @@ export const harReader: Reader = {
     const lacksCookies = !exchanges.some(
       ({ headers, answer }) => hasSensitive(headers) || hasSensitive(answer?.headers),
     )
-    const found = requestsOfExchanges(exchanges, lacksCookies)
+    const found = requestsOfExchanges(exchanges, { lacksCookies, hasOtherSites: true })
     if (found.requests.length === 0)
       throw new FaultlineError(
         'usage',

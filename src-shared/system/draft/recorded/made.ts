@@ -1,7 +1,8 @@
 /** Makes up the values that a service accepts only once, in a form that passes the usual validation. */
 import { withoutPlaceholders } from '../../texts/names'
 import type { Field, Filling } from './sent'
-import { isIdName, isPasswordName, nounOf, UUID, wordsOf } from './words'
+import { isPasswordName } from '../../texts/secret-names'
+import { isIdName, nounOf, UUID, wordsOf } from '../words'
 
 /** Letters and digits, different for each request and each run. A UUID is too long for most names. */
 export const UNIQUE = '${run}${counter}'
@@ -40,7 +41,7 @@ export function madeFor(field: Field, { role, noun, method, last }: Making): Fil
   if (isNumber) return undefined
 
   const [, domain] = /^[^\s@]+(@[\w.-]+)$/.exec(value) ?? []
-  const isLoginName = (role === 'signUp' || PERSON.test(noun)) && LOGIN_NAME.test(word)
-  if (domain || isLoginName) return { text: `${/^[a-z]{0,6}/i.exec(value)![0].toLowerCase()}${UNIQUE}${domain ?? ''}` }
+  const isUserName = (role === 'signUp' || PERSON.test(noun)) && LOGIN_NAME.test(word)
+  if (domain || isUserName) return { text: `${/^[a-z]{0,6}/i.exec(value)![0].toLowerCase()}${UNIQUE}${domain ?? ''}` }
   return isOwnId || isTitle ? extended : undefined
 }

@@ -1,11 +1,11 @@
 /** Finds the values in a recorded answer that a later request could send, and how `keep` would get each of them. */
 import { setCookieOf } from '../../named/cookies'
 import { decoded, findInPage, piecesOf, targetOf, wordFollowing } from '../../named/pages'
+import { SCHEME } from '../../texts/secret-names'
 import type { KeptAs } from '../types'
 import { type Answer, headersOf, isPage, locationOf } from './exchange'
-import { keysTo, type Leaf, leavesOf } from './json-leaves'
-import { SCHEME } from './sent'
-import { isCredentialName, isCsrfName, isIdName, isKeyName, looksLikeId, looksRandom, nounOf, wordsOf } from './words'
+import { keysTo, type Leaf, leavesOf } from '../json-leaves'
+import { isCredentialName, isCsrfName, isIdName, isKeyName, looksLikeId, looksRandom, nounOf, wordsOf } from '../words'
 
 export interface Offer {
   value: string

@@ -5,14 +5,16 @@ import { leadsTo } from '../../named/pages'
 import { named } from '../imported'
 import { LOCAL_HOSTS } from '../links'
 import { type Answered, type Exchange, headerOf, isPage, locationOf, typeOf } from './exchange'
-import { looksLikeId, looksRandom } from './words'
+import { looksLikeId, looksRandom } from '../words'
 
 const say = message.recordings.leftOut
 
 const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']
 const STATIC_TYPE = /^(?:image|font|audio|video)\/|css|(?:java|ecma)script|wasm|font|manifest/
-const STATIC_PATH =
-  /\.(?:[cm]?js|[jt]sx|ts|vue|s?css|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|wasm|webmanifest)$|^\/(?:@vite|@fs|_next\/static|__webpack|\.well-known\/appspecific)/i
+const STATIC_FILE =
+  /\.(?:[cm]?js|[jt]sx|ts|vue|s?css|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|wasm)$/i
+/** These are static even if they are JSON. */
+const STATIC_PATH = /\.(?:map|webmanifest)$|^\/(?:@vite|@fs|_next\/static|__webpack|\.well-known\/appspecific)/i
 /** A fresh database has no second page. */
 const NEXT_PAGE = /[?&](?:cursor|(?:next_?)?page_?token|starting_after)=[^&]/i
 /** All requests together have to fit into the configuration of the load generator. */
@@ -20,23 +22,28 @@ const BODY_CHARS_MAX = 32 * 1024
 
 type Reason = 'static' | 'preflights' | 'otherHosts' | 'failed' | 'streams' | 'uploads' | 'laterPages'
 
-export function relevantOf(all: readonly Exchange[]): { exchanges: Answered[]; leftOut: Message[] } {
+/** @param hasOtherSites whether only the requests to one site count */
+export function relevantOf(
+  all: readonly Exchange[],
+  hasOtherSites: boolean,
+): { exchanges: Answered[]; leftOut: Message[] } {
   const overHttp = all.flatMap((one) => {
     const url = /^(?:http|ws)s?:/i.test(one.url) ? URL.parse(one.url) : null
     return url ? [{ ...one, method: one.method.toUpperCase(), url }] : []
   })
-  const site = siteOf(overHttp.filter((one) => !isStatic(one)))
+  const site = hasOtherSites ? siteOf(overHttp.filter((one) => hasSucceeded(one) && !isStatic(one))) : null
   const accepted = new Set(overHttp.filter(isAcceptedForm).map(lineOf))
   const reasonOf = (one: Seen): Reason | undefined => {
     const { method, url, answer, body } = one
     if (isStatic(one)) return 'static'
-    if (!isOfSite(url.hostname, site)) return 'otherHosts'
+    if (site !== null && !isOfSite(url.hostname, site)) return 'otherHosts'
     if (method === 'OPTIONS' && headerOf(one, 'access-control-request-method') !== undefined) return 'preflights'
     if (url.protocol.startsWith('ws') || answer?.status === 101 || (answer && typeOf(answer) === 'text/event-stream'))
       return 'streams'
-    if (!answer || answer.status < 200 || answer.status >= 400 || !METHODS.includes(method)) return 'failed'
+    if (!hasSucceeded(one) || !METHODS.includes(method)) return 'failed'
     if (isFormShownAgain(one) && accepted.has(lineOf(one))) return 'failed'
-    const isLost = body === null && Number(headerOf(one, 'content-length')) > 0
+    const hasBody = Number(headerOf(one, 'content-length')) > 0 || headerOf(one, 'transfer-encoding') !== undefined
+    const isLost = body === null && hasBody
     if (isLost || (body !== null && (body.length > BODY_CHARS_MAX || /[\0\uFFFD]/.test(body)))) return 'uploads'
     return NEXT_PAGE.test(url.search) ? 'laterPages' : undefined
   }
@@ -67,8 +74,14 @@ function lineOf({ method, url }: Seen): string {
   return `${method} ${segments.map((one) => (looksLikeId(one) || looksRandom(one) ? '*' : one)).join('/')}`
 }
 
-const isStatic = ({ method, url, answer }: Seen): boolean =>
-  method === 'GET' && (STATIC_PATH.test(url.pathname) || (answer !== null && STATIC_TYPE.test(typeOf(answer))))
+const hasSucceeded = ({ answer }: Seen): boolean => answer !== null && answer.status >= 200 && answer.status < 400
+
+/** An API may answer `/packages/chart.js` with JSON. */
+function isStatic({ method, url: { pathname }, answer }: Seen): boolean {
+  const type = answer ? typeOf(answer) : ''
+  const isFile = STATIC_FILE.test(pathname) && !type.includes('json')
+  return method === 'GET' && (isFile || STATIC_PATH.test(pathname) || STATIC_TYPE.test(type))
+}
 
 const isFormShownAgain = ({ method, url, answer }: Seen): boolean =>
   method === 'POST' && answer !== null && (answer.status === 200 || leadsTo(locationOf(answer) ?? '', url.pathname))
@@ -77,14 +90,14 @@ const isAcceptedForm = (one: Seen): boolean =>
   one.method === 'POST' && one.answer !== null && locationOf(one.answer) !== undefined && !isFormShownAgain(one)
 
 /** Returns the host that the recording is about: the one with most pages, or else with most requests. */
-function siteOf(all: readonly Seen[]): string {
+function siteOf(all: readonly Seen[]): string | null {
   const hosts = [...Map.groupBy(all, ({ url }) => (LOCAL_HOSTS.includes(url.hostname) ? 'localhost' : url.hostname))]
   if (hosts.some(([host]) => host === 'localhost')) return 'localhost'
   const ranked = hosts.map(([host, own]) => ({
     host,
     rank: own.filter(({ answer }) => answer && isPage(answer)).length * all.length + own.length,
   }))
-  return ranked.toSorted((a, b) => b.rank - a.rank)[0]?.host ?? ''
+  return ranked.toSorted((a, b) => b.rank - a.rank)[0]?.host ?? null
 }
 
 /** `api.example.com` belongs to `example.com` and to `www.example.com`. */

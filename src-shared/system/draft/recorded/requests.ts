@@ -4,29 +4,32 @@ import type { Message } from '../../../languages/text'
 import { KEYS_MAX } from '../../../plan/reading/map'
 import { piecesOf, targetOf } from '../../named/pages'
 import { placeholderName } from '../imported'
+import type { Operation } from '../operation'
 import { secretFor } from '../secrets'
-import type { DraftRequest, FoundRequests } from '../types'
+import type { DraftRequest, FoundRequests, KeptAs } from '../types'
 import { type Exchange, locationOf } from './exchange'
-import { type Flow, flowsOf, type Kept } from './flows'
+import { type Flow, flowsOf, type Kept, usedUpIn } from './flows'
 import { patternOf } from './offers'
 import { relevantOf } from './relevant'
-import { operationOf } from './roles'
 import type { Field, Filling } from './sent'
 import { Trace } from './trace'
-import { isVerb, looksLikeId, nounOf } from './words'
+import { isVerb, looksLikeId, nounOf } from '../words'
 
 const { doubts: say, leftOut: sayLeftOut } = message.recordings
 
-/** What can be done to an order or the like only once. */
-const ONLY_ONCE =
-  /\}\/(?:pay|cancel|confirm|checkout|complete|approve|reject|refund|close|publish|delete|destroy|remove)\/?$/
+interface Recording {
+  /** whether it may have been stripped of its cookies and credentials */
+  lacksCookies?: boolean
+  /** whether it has all that a browser has sent, also to other sites than the system */
+  hasOtherSites?: boolean
+}
 
-/**
- * @param exchanges in the order in which their requests were sent
- * @param lacksCookies whether the recording may have been stripped of its cookies and credentials
- */
-export function requestsOfExchanges(exchanges: readonly Exchange[], lacksCookies = false): FoundRequests {
-  const relevant = relevantOf(exchanges)
+/** @param exchanges in the order in which their requests were sent */
+export function requestsOfExchanges(
+  exchanges: readonly Exchange[],
+  { lacksCookies = false, hasOtherSites = false }: Recording = {},
+): FoundRequests {
+  const relevant = relevantOf(exchanges, hasOtherSites)
   const { steps, slugs } = new Trace(relevant.exchanges, lacksCookies)
   const { flows, beyond } = flowsOf(steps, KEYS_MAX)
   const users = Map.groupBy(
@@ -92,6 +95,7 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
     if (kept) return { text: `\${${names.get(kept)}}`, isNumber: kept.isNumber, hasScheme: kept.hasScheme }
     return origin && 'filling' in origin ? origin.filling : undefined
   }
+  const fromOf = ({ from, copies }: Kept): KeptAs => (copies ? `\${${names.get(copies)}}` : from)
   const written = step.sent.write(fill)
   const isOfEarlierLogin = step.cookiesOf === 'earlier' && !context.hasLogin && !needs.has('cookies')
   if (needs.has('cookies')) written.headers['Cookie'] = `\${${names.get(needs.get('cookies')!)}}`
@@ -100,47 +104,48 @@ function requestOf(flow: Flow, isSetup: boolean, context: Context): DraftRequest
   return {
     ...written,
     doubts: [...doubtsAbout(flow, context), ...(isOfEarlierLogin ? [say.earlierLogin] : [])],
-    name: nameOf(written, operationOf(step.sent.fields)),
+    name: nameOf(written, step.operation),
     ...(location !== undefined && {
       ok: [answer.status],
       redirect: patternOf(piecesOf(targetOf(location).split('?')[0]!), slugs) || undefined,
     }),
     keep: Object.fromEntries(
-      [...keeps.values()].flatMap((kept) => (names.has(kept) ? [[names.get(kept)!, kept.from]] : [])),
+      [...keeps.values()].flatMap((kept) => (names.has(kept) ? [[names.get(kept)!, fromOf(kept)]] : [])),
     ),
-    forget: usedUpBy(flow, written.path, context),
+    forget: usedUpBy(flow, context),
     ...(step.role === 'read' && method === 'POST' && { isRead: true }),
     isSetup,
     isDestructive: step.isDestructive,
   }
 }
 
-/** Returns the operation, or names such as `get_notes`, `get_note`, `post_notes_new` and `post_note_like`. */
-function nameOf({ method, path }: DraftRequest, operation: string): string {
-  if (!/^(?:|put|patch|delete)$/i.test(operation)) return operation
+/** Returns the procedure, or names such as `get_notes`, `get_note`, `post_note_like` and `post_api_create`. */
+function nameOf({ path }: DraftRequest, { method, procedures, actions }: Operation): string {
+  if (procedures[0]) return procedures[0]
   const segments = path.split('?')[0]!.split('/').filter(Boolean)
   const isValue = (segment = ''): boolean => segment.includes('${') || looksLikeId(segment)
   const words = segments.flatMap((segment, index) =>
     isValue(segment) ? [] : isValue(segments[index + 1]) ? nounOf(segment) : segment,
   )
   const isAboutOwner = isValue(segments.at(-2)) || isVerb(segments.at(-1) ?? '')
-  return [operation || method, ...(words.length > 0 ? words.slice(isAboutOwner ? -2 : -1) : ['home'])]
+  return [method, ...(words.length > 0 ? words.slice(isAboutOwner ? -2 : -1) : ['home']), ...actions.slice(0, 1)]
     .join('_')
     .toLowerCase()
 }
 
 /** A login uses up its form, since many frameworks end the session of the form. A payment uses up its order. */
-function usedUpBy(flow: Flow, path: string, { names, usesOf }: Context): string[] {
+function usedUpBy(flow: Flow, { names, usesOf }: Context): string[] {
   const needed = [...new Set(flow.needs.values())]
   const isOwnForm = ({ by }: Kept): boolean => by.step.role === 'read' && usesOf(by).every((use) => use.flow === flow)
-  const isEnded = (kept: Kept): boolean => path.replace(ONLY_ONCE, '}\n').endsWith(`\${${names.get(kept)}}\n`)
-  const usedUp = isEntrance(flow) ? needed.filter(isOwnForm) : flow.step.role === 'read' ? [] : needed.filter(isEnded)
+  const ended = flow.needs.get(usedUpIn(flow.step)!)
+  const usedUp = isEntrance(flow) ? needed.filter(isOwnForm) : ended ? [ended] : []
   return usedUp.map((kept) => names.get(kept)!)
 }
 
 function doubtsAbout({ step, keeps, after }: Flow, { names }: Context): Message[] {
   const ofFields = [...step.origins].flatMap(([{ place, name }, origin]) => {
     if (origin.kind === 'fixed') return [place === 'path' ? say.fixedPath : say.fixedField(name)]
+    if (origin.kind === 'random') return [say.random(place === 'path' || name === '' ? null : name)]
     return origin.kind === 'lost' ? [say.lost(origin.filling.text)] : []
   })
   const listed = [...keeps.values()].filter((kept) => kept.kind === 'listed' && names.has(kept))

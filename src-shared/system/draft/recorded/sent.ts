@@ -1,12 +1,14 @@
 /** Takes a recorded request apart into its values, and writes it again with placeholders for some of them. */
 import { decoded, piecesOf, targetOf } from '../../named/pages'
-import { withoutPlaceholders } from '../../texts/names'
+import { PLACEHOLDER, withoutPlaceholders } from '../../texts/names'
+import { SCHEME } from '../../texts/secret-names'
 import { isNoise, withOwnHost } from '../curl'
 import { multipartOf } from '../imported'
+import { withoutPasswords, withoutSecretSettings } from '../secrets'
 import type { DraftRequest } from '../types'
 import { type Answered, headerOf, typeOf } from './exchange'
-import { keysTo, type Leaf, leavesOf } from './json-leaves'
-import { isCredentialName } from './words'
+import { keysTo, type Leaf, leavesOf } from '../json-leaves'
+import { isCredentialName } from '../words'
 
 /** A value in a request. */
 export interface Field {
@@ -44,7 +46,17 @@ type Parts = (string | Field)[]
 /** They are about one connection, one cache or one trace. Cookies are kept as a whole. */
 const OF_ONE_TIME =
   /^(?::.*|host|cookie|content-type|content-encoding|transfer-encoding|expect|keep-alive|proxy-.*|if-(?!match).*|range|purpose|traceparent|tracestate|baggage|sentry-trace|x-forwarded-.*|postman-token)$/i
-export const SCHEME = /^(?:Bearer|Token|JWT|Api-?Key|OAuth) +/i
+/** What comes before a value in a text: `<name attribute="a">`, `name=`, `name: ` or `"name": `, and its quote */
+const LABEL =
+  /<(?:[\w.-]{1,60}:)?([\w.-]{1,60})(?:\s[^<>]{0,300})?(?<!\/)>(<!\[CDATA\[)?|(?<![\w.-])([\w.-]{1,60})["']?[ \t]{0,9}[=:][ \t]{0,9}(["']?)/g
+/** by what has opened a value */
+const VALUE: Record<string, RegExp> = {
+  '>': /^\s*([^<]*)/,
+  '<![CDATA[': /^(.*?)(?=\]\]>|$)/s,
+  '"': /^((?:[^"\\]|\\.)*)/s,
+  "'": /^([^']*)/,
+  '': /^((?:(?!&[\w.-]{1,60}=).)*)/,
+}
 
 export function sentOf(exchange: Answered): Sent {
   const target = partsOfTarget(targetOf(exchange.url.pathname + exchange.url.search))
@@ -56,7 +68,7 @@ export function sentOf(exchange: Answered): Sent {
       const written: DraftRequest = {
         method: exchange.method,
         origin: new URL(exchange.url.origin),
-        path: textOf(target, fill, inTarget),
+        path: targetTextOf(target, fill),
         ...headers.write(fill),
         body: null,
         isInsecure: false,
@@ -68,12 +80,24 @@ export function sentOf(exchange: Answered): Sent {
   }
 }
 
-/** @param encode is applied to the values that stay */
-function textOf(parts: Parts, fill: Fill, encode = withoutPlaceholders): string {
-  return parts
-    .map((part) => (typeof part === 'string' ? withoutPlaceholders(part) : (fill(part)?.text ?? encode(part.value))))
-    .join('')
+function textOf(parts: Parts, fill: Fill): string {
+  const pieces = parts.map((part) =>
+    typeof part === 'string' ? withoutPlaceholders(part) : (fill(part)?.text ?? withoutPlaceholders(part.value)),
+  )
+  // A value can have secrets inside: it may be an address, JSON, or a query of GraphQL.
+  const owner = parts.find((part) => typeof part !== 'string')?.name || 'url'
+  return withoutSecretSettings(withoutPasswords(owner, pieces.join('')), null)
 }
+
+const targetTextOf = (parts: Parts, fill: Fill): string =>
+  parts.map((part) => (typeof part === 'string' ? withoutPlaceholders(part) : encoded(textOf([part], fill)))).join('')
+
+/** Placeholders stay. */
+const encoded = (text: string): string =>
+  text
+    .split(PLACEHOLDER)
+    .map((piece, index) => (index % 2 === 0 || piece === '$' ? inTarget(piece) : `\${${piece}}`))
+    .join('')
 
 const inTarget = (value: string): string =>
   encodeURIComponent(value.replace(/\p{Surrogate}/gu, '\uFFFD')).replace(/%(?:2C|3A|40)/g, decodeURIComponent)
@@ -166,18 +190,7 @@ function bodyOf(exchange: Answered): Body {
   const boundary = /^multipart\/form-data.*boundary="?([^";]+)/i.exec(type)?.[1]
   if (boundary) return multipartBodyOf(text, boundary)
   if (typeOf(exchange) === 'application/x-www-form-urlencoded') return formOf(text)
-  // The words of XML and other texts are named after the word before them, as in <token>abc or token="abc".
-  const parts = text
-    .split(/([\w.~+-]+)/)
-    .map((piece, index, pieces): Parts[number] =>
-      index % 2 === 0
-        ? piece
-        : {
-            place: 'text',
-            name: /^\s*(?:>|[=:]\s*["']?)$/.test(pieces[index - 1]!.slice(0, 20)) ? (pieces[index - 2] ?? '') : '',
-            value: piece,
-          },
-    )
+  const parts = partsOfText(text)
   return {
     parts,
     write(request, fill) {
@@ -186,6 +199,36 @@ function bodyOf(exchange: Answered): Body {
     },
   }
 }
+
+/** In XML and other texts, each word is a field. A credential is one up to its closing tag, quote or line end. */
+function partsOfText(text: string): Parts {
+  const parts: Parts[] = []
+  const labels = new RegExp(LABEL)
+  let taken = 0
+  for (let label = labels.exec(text); label; label = labels.exec(text)) {
+    const name = label[1] ?? label[3]!
+    if (!isCredentialName(name)) {
+      if (label[1]) labels.lastIndex = label.index + 1 + name.length // its attributes are labels too
+      continue
+    }
+    const [whole, written] = VALUE[label[2] ?? label[4] ?? '>']!.exec(text.slice(labels.lastIndex))!
+    const value = written!.replace(SCHEME, '')
+    const from = labels.lastIndex + whole.length - value.length
+    parts.push(wordsIn(text.slice(taken, from)), [{ place: 'text', name, value: value.trimEnd() }])
+    labels.lastIndex = taken = from + value.trimEnd().length
+  }
+  return [...parts.flat(), ...wordsIn(text.slice(taken))]
+}
+
+/** A word is named after the word before it, as in `<id>7` or `id="7"`. */
+const wordsIn = (text: string): Parts =>
+  text.split(/([\w.~+-]+)/).map((piece, index, pieces) => {
+    if (index % 2 === 0) return piece
+    const isLabelled = /^\s*(?:>|[=:]\s*["']?)$/.test(pieces[index - 1]!.slice(0, 20))
+    // What follows the closing tag of a credential is not its value.
+    const name = isLabelled && !pieces[index - 3]?.endsWith('</') ? (pieces[index - 2] ?? '') : ''
+    return { place: 'text', name, value: piece }
+  })
 
 /** `json` gives a placeholder the type of its value. If the service has got another type, the JSON is a text. */
 function jsonBodyOf(text: string, leaves: readonly Leaf[], type: string): Body {

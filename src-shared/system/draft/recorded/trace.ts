@@ -1,17 +1,19 @@
 /** Follows a recording from its start, and finds for each value of each request where it came from. */
 import { cookiesIn, setCookieOf } from '../../named/cookies'
+import { isPasswordName } from '../../texts/secret-names'
 import { looksDestructive } from '../destructive'
+import { type Operation, operationOf, routeOf } from '../operation'
 import { isSecret, secretFor } from '../secrets'
 import { type Answered, headersOf, isPage } from './exchange'
 import { madeFor, type Making } from './made'
 import { type Offer, offersOf } from './offers'
-import { operationOf, type Role, roleOf } from './roles'
+import { type Role, roleOf } from './roles'
 import { type Field, type Filling, type Sent, sentOf } from './sent'
 import {
   isCredentialName,
   isCsrfName,
+  isDate,
   isIdName,
-  isPasswordName,
   isSessionName,
   looksLikeId,
   looksRandom,
@@ -19,13 +21,14 @@ import {
   nounOfPath,
   slugOf,
   wordsOf,
-} from './words'
+} from '../words'
 
 /** A recorded request, with what is known about it. */
 export interface Step {
   index: number
   exchange: Answered
   sent: Sent
+  operation: Operation
   role: Role
   /** what its path is about */
   noun: string
@@ -49,8 +52,8 @@ export type Origin =
   | { kind: 'kept'; source: Source }
   /** `secret` is typed or configured. `lost` is a value of a session that no recorded answer has */
   | { kind: 'made' | 'secret' | 'lost'; filling: Filling }
-  /** an id that no recorded answer has */
-  | { kind: 'fixed' }
+  /** an id that no recorded answer has, or another such value that may be a secret */
+  | { kind: 'fixed' | 'random' }
 
 /** Names the place of a value, which is the same in the repeats of a route. Their made-up texts differ. */
 export const placeOf = ({ from, name }: Pick<Offer, 'from' | 'name'>): string =>
@@ -84,7 +87,7 @@ export class Trace {
     private readonly lacksCookies: boolean,
   ) {
     for (const { method, answer, url } of exchanges)
-      if (method === 'GET' && !looksDestructive({ method, path: url.pathname, body: null }))
+      if (method === 'GET' && !looksDestructive({ method, path: url.pathname, headers: {}, body: null }))
         for (const { name, isCleared } of headersOf(answer, 'set-cookie').map(setCookieOf))
           if (isCleared && !isSessionName(name)) this.passing.add(name)
     for (const exchange of exchanges) this.add(exchange)
@@ -93,15 +96,17 @@ export class Trace {
   private add(exchange: Answered): void {
     const { url } = exchange
     const sent = sentOf(exchange)
-    const isDestructive = looksDestructive(sent.write(() => undefined))
-    const guessed = roleOf(exchange, sent.fields, this.session !== '')
-    const role = isDestructive && guessed !== 'read' ? 'write' : guessed
+    const asRecorded = sent.write(() => undefined)
+    const [operation, isDestructive] = [operationOf(asRecorded), looksDestructive(asRecorded)]
     const cookies = cookiesIn(headersOf(exchange, 'cookie').join('; '))
+    const addsCookie = this.cookiesSetBy(exchange).some((name) => !cookies.has(name) && !this.cookieNames.has(name))
+    const guessed = roleOf(exchange, sent.fields, operation, { isLoggedIn: this.session !== '', addsCookie })
+    const role = isDestructive && guessed !== 'read' ? 'write' : guessed
     for (const [name, value] of cookies) if (looksRandom(value)) this.secrets.set(value, name)
     const isOfEarlierLogin =
       role !== 'login' && [...cookies.keys()].some((name) => isCredentialName(name) && !isCsrfName(name))
     const step: Step = {
-      ...{ index: this.steps.length, exchange, sent, role, isDestructive, route: '', session: this.session },
+      ...{ index: this.steps.length, exchange, sent, operation, role, isDestructive, route: '', session: this.session },
       noun: role === 'login' || role === 'signUp' ? 'user' : nounOfPath(url.pathname),
       origins: new Map(),
       hasCookies: cookies.size > 0 || this.lacksCookies,
@@ -110,7 +115,7 @@ export class Trace {
     }
     this.steps.push(step)
     this.findOrigins(step)
-    step.route = routeOf(step)
+    step.route = routeOfStep(step)
     this.noteCookies(step)
     this.noteOffers(step)
   }
@@ -194,8 +199,14 @@ export class Trace {
     if (isOfSession || JWT.test(value) || (known !== undefined && !isPasswordName(known)))
       return { kind: 'lost', filling: { text: secretFor(own || known || 'token') } }
     if (isSecret(own, value)) return { kind: 'secret', filling: { text: secretFor(own) } }
-    const isId = place === 'path' ? looksLikeId(value) : place !== 'header' && isIdName(name) && looksLikeId(value)
-    return isId && role !== 'login' ? { kind: 'fixed' } : undefined
+    const isNamedAsId = place === 'path' || (place !== 'header' && isIdName(name))
+    if (isNamedAsId && looksLikeId(value) && !isDate(value)) return role === 'login' ? undefined : { kind: 'fixed' }
+    return looksRandom(value) && !isSlug(value) ? { kind: 'random' } : undefined
+  }
+
+  private cookiesSetBy({ answer }: Answered): string[] {
+    const set = headersOf(answer, 'set-cookie').map(setCookieOf)
+    return set.flatMap(({ name, isCleared }) => (isCleared || this.passing.has(name) ? [] : name))
   }
 
   /**
@@ -203,8 +214,7 @@ export class Trace {
    * since some frameworks rewrite theirs in every answer.
    */
   private noteCookies(step: Step): void {
-    const set = headersOf(step.exchange.answer, 'set-cookie').map(setCookieOf)
-    const names = set.flatMap(({ name, isCleared }) => (isCleared || this.passing.has(name) ? [] : name))
+    const names = this.cookiesSetBy(step.exchange)
     if (step.isDestructive) {
       if (!/(?:log|sign).?(?:out|off)|session/i.test(step.route)) return
       ;[this.session, this.cookiesOf] = ['', null]
@@ -253,6 +263,10 @@ export class Trace {
   }
 }
 
+/** Words and short numbers, as in `summer-sale-2024`. */
+const isSlug = (value: string): boolean =>
+  value.split(/[_./:-]/).every((word) => /^(?:[a-z]{0,15}|\d{1,4})$/i.test(word))
+
 /** A test user often has its name as its password. */
 const madeKeyOf = ({ name, value }: Field): string => `${isPasswordName(name)}:${value}`
 
@@ -265,8 +279,8 @@ function keysOf({ place, name, parent, value }: Field, step: Step): string[] {
   return [...nouns, ''].map((one) => `${one}:${value}`)
 }
 
-function routeOf({ exchange: { method, url }, sent, origins, isDestructive }: Step): string {
-  const { path } = sent.write((field) => (origins.has(field) ? { text: '*' } : undefined))
-  const query = [...new Set(url.searchParams.keys())].toSorted()
-  return [method, url.origin + path.split('?')[0]!, ...query, operationOf(sent.fields), isDestructive].join(' ')
+function routeOfStep({ exchange, sent, origins, isDestructive }: Step): string {
+  const isVarying = (field: Field): boolean => field.place === 'path' && (origins.has(field) || isDate(field.value))
+  const request = sent.write((field) => (isVarying(field) ? { text: '*' } : undefined))
+  return [exchange.url.origin, routeOf(request), isDestructive].join(' ')
 }

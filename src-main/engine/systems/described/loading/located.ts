@@ -4,10 +4,11 @@ import type { SystemEntry, SystemUse } from '@shared/api/systems'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import type { Mixes } from '@shared/plan/load/workload'
 import type { Plan } from '@shared/plan/plan'
 import { nearestWord } from '@shared/plan/reading/nearest'
 import type { Search } from '@shared/plan/variants/run-comparison'
-import type { Description } from '@shared/system/description'
+import { type Description, withSendable } from '@shared/system/description'
 import { isFileReference } from '@shared/system/in-plan'
 import { entriesOf, problemWith, withEnv } from '@shared/system/plan-env'
 import { readSetting, type SettingTexts, settingText } from '@shared/system/sections/settings'
@@ -25,11 +26,10 @@ import { mayRun, newValuesIn, type Reviewed, reviewedOf, trust, versionOf } from
 import { expectVersions } from './versions'
 
 /** @throws FaultlineError that says what to correct, in the plan or in the description */
-export async function locateDescribed({
-  described,
-  nodes,
-  services,
-}: Pick<Plan['cluster'], 'described' | 'nodes' | 'services'>): Promise<{
+export async function locateDescribed(
+  { described, nodes, services }: Pick<Plan['cluster'], 'described' | 'nodes' | 'services'>,
+  loads: Mixes,
+): Promise<{
   name: string
   create: SystemFactory
   described: { text: string; description: Description }
@@ -52,7 +52,7 @@ export async function locateDescribed({
   await expectVersions(scenesOf(options, services))
   return {
     name: replacements.length === 0 ? description.name : `${description.name} (${replacements.join(', ')})`,
-    create: describedSystem(options, Secrets.of(description, process.env)),
+    create: describedSystem(options, Secrets.of(withSendable(description, loads), process.env), loads),
     described: { text, description },
     otherFolders: otherFoldersOf(description),
   }

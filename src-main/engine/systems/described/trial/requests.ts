@@ -2,6 +2,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
+import { sendable } from '@shared/plan/load/workload'
+import { KEYS_MAX } from '@shared/plan/reading/map'
 import { UNNAMED } from '@shared/plan/topology/service-names'
 import {
   inOrderOfNeeds,
@@ -35,7 +37,7 @@ export async function checkNamedRequests(
   let broken: Message | null = null
   const sender = new NamedSender(workload, nodes, (what) => (broken = what), steps.lab.hide)
   const good: NamedRequest[] = []
-  const ordered = inOrderOfNeeds(workload.requests.filter(({ weight }) => weight > 0))
+  const ordered = inOrderOfNeeds(sendable(workload.requests))
   // A request that deletes what others need comes last, unless they need what it keeps.
   const needed = ordered.flatMap((request) => keptValuesOf(request, ordered))
   const isLast = ({ forget, keep }: NamedRequest): boolean =>
@@ -82,7 +84,10 @@ export async function checkNamedRequests(
 /** Only a request that can be repeated without harm is sent again. */
 async function send(sender: NamedSender, { name, isIdempotent }: NamedRequest, node: string): Promise<SentRequest> {
   for (const untilMs = performance.now() + REPEATED_FOR_MS; ; await delay(ASK_EVERY_MS)) {
-    const sent = await sender.send(name, ANSWER_WITHIN_MS, node)
+    let sent = await sender.send(name, ANSWER_WITHIN_MS, node)
+    // If an earlier request has used up a value, those that keep a new one are sent first.
+    for (let keepers = 0; sent.name !== name && sent.outcome === 'ok' && keepers < KEYS_MAX; keepers++)
+      sent = await sender.send(name, ANSWER_WITHIN_MS, node)
     const mayPass = sent.outcome !== 'ok' && (sent.status ?? 500) >= 500
     if (!mayPass || !isIdempotent || performance.now() > untilMs) return sent
   }

@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { sendable } from '@shared/plan/load/workload'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { entryNodes } from '@shared/plan/topology/services'
@@ -247,7 +248,10 @@ class ServicesTrial {
     await checkNamedRequests(this, this.system.clients.described as NamedWorkload, entries, () =>
       this.lookForBypasses(),
     )
-    return namedRequestsOf(options.description).map(({ to, http }) => ({ to, route: `${http?.method} ${http?.path}` }))
+    return sendable(namedRequestsOf(options.description)).map(({ to, http }) => ({
+      to,
+      route: `${http?.method} ${http?.path}`,
+    }))
   }
 
   private async watchingBypasses<T>(work: Promise<T>): Promise<T> {

@@ -2,6 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { withSendable } from '@shared/system/description'
 import { brokenRules } from '@shared/system/sections/rules'
 import { valuesOf } from '@shared/system/sections/settings'
 import { Secrets, variablesIn } from '@shared/system/texts/secrets'
@@ -41,10 +42,11 @@ async function tryOnce(options: TrialOptions): Promise<boolean> {
 
 /** Returns null if one is missing. */
 function checkSecrets({ description, onStep }: TrialOptions): Secrets | null {
-  const variables = variablesIn(description)
+  const used = withSendable(description)
+  const variables = variablesIn(used)
   const step = { step: 'secrets', request: variables.join(', ') } as const
   try {
-    const secrets = Secrets.of(description, process.env)
+    const secrets = Secrets.of(used, process.env)
     hide(variables, secrets)
     if (variables.length > 0) onStep(stepOf({ ...step, ok: true }))
     return secrets

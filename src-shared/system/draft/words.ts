@@ -1,5 +1,5 @@
 /** Tells from names and from the look of values what they are: ids, tokens, passwords, and what they belong to. */
-import { isSecretName } from '../../texts/secret-names'
+import { isSecretName } from '../texts/secret-names'
 
 export const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
 const ID_WORD = /^(?:ids?|uuid|guid|uid|pk|slug|sku)$/
@@ -35,8 +35,13 @@ export const isIdName = (name: string): boolean => ID_WORD.test(wordsOf(name).at
 
 export const isKeyName = (name: string): boolean => isIdName(name) || KEY_WORD.test(wordsOf(name).at(-1) ?? '')
 
-export const isPasswordName = (name: string): boolean =>
-  wordsOf(name).some((word) => /^(?:pass(?:word|wd|phrase)?|pwd)\d?$/.test(word))
+export const isSignUpName = (name: string): boolean =>
+  /\b(?:sign ?up|register|registrations?|join|create ?(?:user|account))\b/.test(wordsOf(name).join(' '))
+
+export const isLoginName = (name: string): boolean =>
+  /\b(?:(?:log|sign) ?[io]ns?|sessions?|o?auth[n2]?|authenticat(?:e|ion)|authorize|tokens?|verify|otp|2fa)\b/.test(
+    wordsOf(name).join(' '),
+  )
 
 export const isCsrfName = (name: string): boolean =>
   /[cx]srf|authenticity_token|^_token$|RequestVerificationToken/i.test(name)
@@ -44,18 +49,20 @@ export const isCsrfName = (name: string): boolean =>
 export const isSessionName = (name: string): boolean =>
   /sess(?:ion)?(?:[_-]?(?:id|key))?$|(?:^|[._-])(?:sid|jwt|auth)$|remember_/i.test(name)
 
-export const isCredentialName = (name: string): boolean =>
-  isSecretName(name) || isPasswordName(name) || isCsrfName(name) || isSessionName(name)
+export const isCredentialName = (name: string): boolean => isSecretName(name) || isCsrfName(name) || isSessionName(name)
 
 /** Whether a segment of a path looks like an id, unlike `v2`, `oauth2` and `app.4f2a.js`. */
 export const looksLikeId = (word: string): boolean =>
   /^\d+$/.test(word) || (word.length >= 6 && /\d/.test(word) && !/^[a-z]+\d$/i.test(word) && !EXTENSION.test(word))
 
+export const isDate = (value: string): boolean => /^\d{4}-\d\d(?:$|-\d\d(?:$|[T ]))/.test(value)
+
 /** Whether a value is too unusual to be in two places by chance. A date is not. */
 export const looksRandom = (value: string): boolean =>
   /^[\w.~+/=%:|-]{16,}$/.test(value) &&
   /\d|[a-z][A-Z].*[A-Z]/.test(value.slice(0, 100)) &&
-  !/^\d{4}-\d\d-|^\/|^https?:/.test(value)
+  !isDate(value) &&
+  !/^\/|^https?:/.test(value)
 
 /** Returns a title as frameworks write it in a path. */
 export const slugOf = (title: string): string => (title.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).join('-')

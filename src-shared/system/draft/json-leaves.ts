@@ -1,5 +1,5 @@
 /** Lists the strings and numbers in a text of JSON with their places, so that numbers keep their digits. */
-import { jsonOf } from '../../../text'
+import { jsonOf } from '../../text'
 
 export interface Leaf {
   /** keys, and indexes as numbers */
