@@ -123,7 +123,8 @@ class Drafter {
     this.fields = new Map(operations.filter(isCreating).map((one) => [one, this.fieldsSentBy(one)]))
     // A request that may never be sent can't give an id.
     const givers = operations.filter(
-      ({ method, path }) => /^(?:GET|POST)$/.test(method) && !looksDestructive({ method, path, body: null }),
+      ({ method, path }) =>
+        /^(?:GET|POST)$/.test(method) && !looksDestructive({ method, path, headers: {}, body: null }),
     )
     this.ids = new IdSources(givers, (one) => this.fields.get(one) ?? [])
     const login = loginOf(document, operations, (one) => this.fields.get(one) ?? [])

@@ -8,7 +8,7 @@ import { withoutPasswords, withoutSecretSettings } from '../secrets'
 import type { DraftRequest } from '../types'
 import { type Answered, headerOf, typeOf } from './exchange'
 import { keysTo, type Leaf, leavesOf } from '../json-leaves'
-import { isCredentialName } from '../words'
+import { isCredentialName, looksRandom } from '../words'
 
 /** A value in a request. */
 export interface Field {
@@ -109,7 +109,8 @@ function partsOfTarget(target: string): Parts {
     // In 7.json, only the number is an id.
     const [, word = segment, rest = ''] = /^(\d+)(\.[a-z]+)$/.exec(segment) ?? []
     const field: Field = { place: 'path', name: segments[index - 1] ?? '', value: decoded(word) }
-    return [index > 0 ? '/' : '', word === '' || /[;=$(+]/.test(word.slice(0, 15)) ? word : field, rest]
+    const isSyntax = /[;=$(+]/.test(word.slice(0, 15)) && !looksRandom(word)
+    return [index > 0 ? '/' : '', word === '' || isSyntax ? word : field, rest]
   })
   const ofQuery = (query?.split('&') ?? []).flatMap((pair, index): Parts => {
     const [, name = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(pair)!
