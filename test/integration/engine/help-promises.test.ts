@@ -62,6 +62,17 @@ async function stoppedAt(sign: RegExp, words: string[]): Promise<string> {
   return output()
 }
 
+/** Presses Ctrl-C while the command waits behind another one. */
+async function stoppedInQueue(words: string[]): Promise<string> {
+  const place = joinQueue('First', runtimeFolder({ XDG_RUNTIME_DIR: sandbox.dir }))
+  try {
+    place.ask()
+    return await stoppedAt(/Waiting for “First”/, words)
+  } finally {
+    place.release()
+  }
+}
+
 describe('without a cluster', () => {
   it('plan expand and export use the value, the variant and the seed that are given', async () => {
     const changes = ['--variant', 'long', '--set', 'title=Changed', '--seed', '4711']
@@ -71,10 +82,24 @@ describe('without a cluster', () => {
   })
 
   it('plan check sees a value that --set overrides, and a variant that does not exist', async () => {
-    const checked = (...words: string[]) => start(['plan', 'check', 'plan.yaml', '--seed', '3', ...words]).ended
+    const checked = (...words: string[]) => start(['plan', 'check', 'plan.yaml', ...words]).ended
     expect(await checked('--variant', 'long')).toMatchObject({ code: 0 })
     expect(await checked('--variant', 'lung')).toMatchObject({ code: 2, stderr: expect.stringContaining('long') })
     expect(await checked('--set', 'cluster.nodes=0')).toMatchObject({ code: 2 })
+  })
+
+  it('plan check refuses a --seed with which two faults overlap too much', async () => {
+    const faults = [
+      '{ id: a, at: 1s, for: 4s, fault: crash, target: n1 }',
+      '{ id: b, at: 2s, for: 1s, spread: 6s, fault: crash, target: n2 }',
+    ]
+    const limited = `${PLAN.replace(/^timeline:[^]*/m, '')}blastRadius: { nodes: 1 }\ntimeline: [${faults}]\n`
+    const file = sandbox.file('spread.yaml', `${limited}seed: 3\n`)
+    await said('plan', 'check', file)
+    expect(await start(['plan', 'check', file, '--seed', '1']).ended).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('errors with seed 1'),
+    })
   })
 
   it('a plan can come from standard input', async () => {
@@ -102,7 +127,9 @@ describe('without a cluster', () => {
   it('plans and faults list what there is, and sim replays a seed with some of its faults', async () => {
     expect(await said('plans')).toContain('leader-crash')
     expect(await said('faults', 'slow', 'network')).toContain('latency')
-    await said('sim', '--seeds', '3..3', '--keep', '0')
+    const stepsOf = async (...words: string[]): Promise<number> =>
+      JSON.parse(await said('sim', '--seeds', '3..3', '--faults', 'all', '--json', ...words)).steps
+    expect(await stepsOf('--keep', '0')).not.toBe(await stepsOf())
   })
 
   it('handbook prints a page, and completion a script for each shell', async () => {
@@ -209,6 +236,8 @@ describe('without a cluster', () => {
     [['load', '--plan', 'plan.yaml', '--to', ADDRESS, '--set', 'load.rate=fast'], 'load.rate'],
     [['drill', 'plan.yaml', '--set', 'cluster.nodes=0'], 'less than 1'],
     [['compare', 'plan.yaml', '--by', 'goodput', '--against', 'beauty'], 'beauty'],
+    [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,10/s'], 'both ends are the same'],
+    [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,90/s', '--difference', 'tiny'], 'difference'],
   ])('faultline %j is refused before anything starts', async (words, cause) => {
     expect(await start(words).ended).toMatchObject({ code: 2, stderr: expect.stringContaining(cause) })
   })
@@ -218,7 +247,6 @@ it.each([
   [['checkup', 'faultline', '--wait']],
   [['system', 'try', 'shop', '--wait']],
   [['compare', 'plan.yaml', '--find', 'load.rate', '--between', '10/s,90/s', '--difference', '20/s', '--wait']],
-  [['compare', 'timeouts', '--add-missing', '--wait']],
   [['compare', 'on-ours.yaml', '--vary', 'load.rate=10/s,20/s', '--by', 'goodput', '--trust', '--wait']],
   [['record', 'ours.yaml', '--trust', '--wait']],
   [['gate', 'plan.yaml', '--wait']],
@@ -228,13 +256,14 @@ it.each([
   [['scenarios', 'recovery', '--wait']],
   [['load', '--plan', 'plan.yaml', '--to', ADDRESS, '--wait']],
 ])('faultline %j waits for its turn', async (words) => {
-  const place = joinQueue('First', runtimeFolder({ XDG_RUNTIME_DIR: sandbox.dir }))
-  try {
-    place.ask()
-    expect(await stoppedAt(/Waiting for “First”/, words)).toContain('Nothing was measured')
-  } finally {
-    place.release()
-  }
+  expect(await stoppedInQueue(words)).toContain('Nothing was measured')
+})
+
+it('compare --add-missing adds something slow to a comparison of timeouts', async () => {
+  const vary = 'load.client.readTimeout=200ms,1s'
+  const words = ['plan.yaml', '--set', 'variants={}', '--vary', vary, '--by', 'goodput', '--wait']
+  expect(await stoppedInQueue(['compare', ...words, '--add-missing'])).toMatch(/Added to the plan.*latency/)
+  expect(await stoppedInQueue(['compare', ...words])).not.toContain('Added to the plan')
 })
 
 describe('with --verbose', () => {

@@ -81,6 +81,6 @@ it('two runs are compared, and the comparison is exported', async () => {
 })
 
 it('--plan finds the runs of a plan by its title', async () => {
-  const [{ title }] = await listed()
-  expect([await listed('--plan', title), await listed('--plan', 'Another')]).toMatchObject([[{}, {}], []])
+  expect(await listed('--plan', 'Title of run-a')).toMatchObject([{ run: 'run-a' }])
+  expect(await listed('--plan', 'Title of')).toEqual([])
 })
