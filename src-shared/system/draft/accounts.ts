@@ -1,20 +1,26 @@
-/** Recognizes the requests of an API that create an account or log in, where there is no answer to tell by. */
+/** Recognizes the requests that create an account or log in, by their names and their fields. */
 import { isPasswordName } from '../texts/secret-names'
 import { looksDestructive } from './destructive'
 import { isLoginName, isSignUpName, nounOfPath } from './words'
+
+type AccountRole = 'signUp' | 'login'
 
 /** says whose account it is */
 export const USER_FIELD = /^(?:e-?mail(?:_?address)?|user(?:_?name)?|login|identifier|identity)$/i
 
 /** @param fields the names in the body */
-export function accountRoleOf(method: string, path: string, fields: readonly string[]): 'signUp' | 'login' | null {
+export function accountRoleOf(method: string, path: string, fields: readonly string[]): AccountRole | null {
   if (method !== 'POST' || !fields.some(isPasswordName) || !fields.some((name) => USER_FIELD.test(name))) return null
   const body = { form: Object.fromEntries(fields.map((name) => [name, 'sample'])) }
   if (looksDestructive({ method, path, headers: {}, body })) return null
-  const last = lastSegmentOf(path)
-  if (isSignUpName(last)) return 'signUp'
-  if (isLoginName(last)) return 'login'
-  return /^(?:user|account)$/.test(nounOfPath(path)) ? 'signUp' : isLoginName(path) ? 'login' : null
+  return roleByName(lastSegmentOf(path), path) ?? (isLoginName(path) ? 'login' : null)
+}
+
+/** @param name what a request that sends a password is called: the end of its path, or its operation */
+export function roleByName(name: string, path: string): AccountRole | null {
+  if (isSignUpName(name)) return 'signUp'
+  if (isLoginName(name)) return 'login'
+  return /^(?:user|account|member|customer)$/.test(nounOfPath(path)) ? 'signUp' : null
 }
 
 /** Tells how plainly a path names a login: `/auth/login` more than `/auth/verify`, and that more than `/auth/confirm`. */

@@ -6,7 +6,7 @@ import { SCHEME } from '../texts/secret-names'
 import { type CurlOptions, curlOptionsOf, urlsIn } from './curl-options'
 import { LOCAL_HOSTS } from './links'
 import { firstCommandIn } from './pasted-command'
-import { hidden, isSecret, secretFor, withoutSecret, withoutSecretFields } from './secrets'
+import { hidden, isSecret, secretFor, withoutInnerSecrets, withoutSecret, withoutSecretFields } from './secrets'
 import type { DraftRequest, DraftSource } from './types'
 
 const { doubts: say, problems } = message.drafts
@@ -165,14 +165,22 @@ export function bodyOf(data: string, headers: Record<string, string>, isJson: bo
   const fields = [...new URLSearchParams(data)]
   const isForm = /^[^\s={[]+=/.test(data) && new Set(fields.map(([name]) => name)).size === fields.length
   const masked = data.replace(
-    /"([\w-]+)"(\s*:\s*)"(?!\$\{)((?:[^"\\]|\\.)+)"/g,
-    (whole, name: string, colon: string, value: string) =>
-      isSecret(name, value) ? `"${name}"${colon}"${secretFor(name)}"` : whole,
+    /"([\w-]+)"(\s*:\s*)("(?!\$\{)(?:[^"\\]|\\.)+")/g,
+    (_, name: string, colon: string, quoted: string) => `"${name}"${colon}${withoutSecretsInJson(name, quoted)}`,
   )
   delete headers[header]
   if (type.startsWith('application/json') && /^\s*[[{]/.test(data) && jsonOf(data) !== null) return { json: masked }
   if (type.includes('x-www-form-urlencoded') && isForm)
     return { form: Object.fromEntries(fields.map(([name, value]) => [name, withoutSecret(name, value)])) }
   headers[header] = type
-  return { body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(masked) : masked }
+  return {
+    body: type.includes('x-www-form-urlencoded') ? withoutSecretFields(masked) : withoutInnerSecrets('url', masked),
+  }
+}
+
+/** @param quoted a string of JSON, which stays as it is written unless it has a secret */
+function withoutSecretsInJson(name: string, quoted: string): string {
+  const value = String(jsonOf(quoted) ?? quoted.slice(1, -1))
+  const safe = isSecret(name, value) ? secretFor(name) : withoutInnerSecrets(name, value)
+  return safe === value ? quoted : JSON.stringify(safe)
 }

@@ -12,6 +12,8 @@ const PASSWORD_IN_ADDRESS =
   /(?<=:\/\/[^\s/:]{0,200}:)(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
 /** `--password `, `password=`, or before a quoted value `"password": ` and `password: ` */
 const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|"?:\s{0,9}(?=")))/g
+/** an opening tag, its name without a prefix, and the text up to the closing tag */
+const XML_ELEMENT = /(<(?:[\w.-]{1,60}:)?([\w.-]{1,60})(?:\s[^<>]*)?(?<!\/)>)([^<]+|<!\[CDATA\[[^<]*)(?=<\/)/g
 const QUOTED = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"/sy
 const WORD = /(?:(?!,[\w-]{1,60}=)[^\s;&'"])+/y
 /** A connection string of .NET ends each value with a semicolon, so a value can have blanks. */
@@ -49,6 +51,13 @@ export const withoutSecretFields = (text: string): string =>
 /** @param owner the variable or service that has this text; the placeholder is named after it */
 export const withoutPasswords = (owner: string, text: string): string =>
   text.replace(PASSWORD_IN_ADDRESS, (password) => hidden(`${owner}_password`, password))
+
+/** Replaces the secrets inside a value or a body: in an address, in the arguments of GraphQL, or in elements of XML. */
+export const withoutInnerSecrets = (owner: string, text: string): string =>
+  withoutSecretSettings(withoutPasswords(owner, text), null).replace(
+    XML_ELEMENT,
+    (_, tag: string, name: string, value: string) => tag + withoutSecret(name, value),
+  )
 
 /**
  * Replaces the secrets among the options of a command, or the fields of a connection string.

@@ -243,6 +243,20 @@ describe('bodies', () => {
     expect(graphql('mutation { a }').read).toBeUndefined()
   })
 
+  it('have no password in GraphQL, XML or an address', () => {
+    const query = 'mutation { login(name: "ann", password:"hunter2") { id } }'
+    const xml = '<a:Login><Name>ann</Name><a:Password Type="text">hunter2</a:Password></a:Login>'
+    expect([
+      sentWith({ body: { mode: 'graphql', graphql: { query } } }).json.query,
+      sentWith({ body: { mode: 'raw', raw: xml } }).body,
+      sentWith({ body: raw('{"db": "postgres://u:hunter2@h/db"}') }).json.db,
+    ]).toEqual([
+      query.replace('hunter2', '${env.PASSWORD}'),
+      xml.replace('hunter2', '${env.PASSWORD}'),
+      'postgres://u:${env.DB_PASSWORD}@h/db',
+    ])
+  })
+
   it('keep a variable without quotes, and no foreign placeholder', () => {
     expect(sentWith({ body: raw('{"n": {{$randomInt}}, "t": "${x}"}') }).body).toBe('{"n": ${counter}, "t": "${$}{x}"}')
   })

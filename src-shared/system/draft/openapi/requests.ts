@@ -15,7 +15,7 @@ import {
   queryOf,
 } from '../imported'
 import { Needs } from '../needs'
-import { isSecret, secretFor, withoutPasswords, withoutSecret } from '../secrets'
+import { isSecret, secretFor, withoutInnerSecrets, withoutSecret } from '../secrets'
 import { isLocal, isOtherServer, mainServerOf, originOf, remoteHostOf } from '../servers'
 import type { DraftRequest, DraftSource, Findings } from '../types'
 import { nameByPath } from '../writing'
@@ -315,7 +315,8 @@ class Drafter {
   }
 }
 
-const withoutSecrets = (name: string, example: string): string => withoutPasswords(name, withoutSecret(name, example))
+const withoutSecrets = (name: string, example: string): string =>
+  withoutInnerSecrets(name, withoutSecret(name, example))
 
 /** FastAPI appends the path and the method to the name of the function. */
 function nameOf({ id, method, path }: Operation): string {

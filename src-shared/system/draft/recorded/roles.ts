@@ -1,7 +1,8 @@
 /** Tells what a recorded request does: it reads, writes, creates something, makes an account, or logs in. */
 import { isPasswordName } from '../../texts/secret-names'
+import { roleByName } from '../accounts'
 import type { Operation } from '../operation'
-import { isLoginName, isSignUpName, looksLikeId, nounOfPath } from '../words'
+import { isLoginName, isSignUpName, looksLikeId } from '../words'
 import { type Answered, locationOf } from './exchange'
 import type { Making } from './made'
 import type { Field } from './sent'
@@ -30,11 +31,9 @@ export function roleOf(
   const passwords = fields.filter(({ place, name, value }) => place === 'body' && isPasswordName(name) && value !== '')
   if (passwords.length > 0) {
     const isRepeated = passwords.length > 1 && passwords.every(({ value }) => value === passwords[0]!.value)
-    if (isSignUpName(words)) return 'signUp'
-    if (isLoginName(words)) return 'login'
-    if ((isRepeated && !isLoggedIn) || /^(?:user|account|member|customer)$/.test(nounOfPath(url.pathname)))
-      return 'signUp'
-    if (!isLoggedIn) return 'login'
+    const named = roleByName(words, url.pathname)
+    if (named) return named
+    if (!isLoggedIn) return isRepeated ? 'signUp' : 'login'
   } else if (addsCookie && isLoginName(words) && !isSignUpName(words)) return 'login'
 
   const hasResult =
