@@ -12,18 +12,12 @@ import type { FaultSpec, Plan } from '@shared/plan/plan'
 import type { DrawnTarget } from '@shared/plan/schedule'
 import { dials, reachedFrom, serviceOf } from '@shared/plan/topology/services'
 import type { FaultResult } from '@shared/run/report'
-import { binomialTail } from '@shared/stats/binomial'
-import { ascending, quantile } from '@shared/stats/quantiles'
 import { type FaultFinding, inForce } from './faults'
-import { gapsBetween, type Interval } from './intervals'
-import { FALSE_OUTAGES_MAX } from './recovery'
-import { type Request, requestsIn } from './requests'
+import { gapsBetween } from './intervals'
+import { othersInForce, wasSlower } from './slowdown'
 import type { TimedRun } from './timed-run'
 
 const say = message.exercise
-
-/** Without a fault, this share of the requests is slower than the usual time. */
-const SLOW_SHARE = 0.1
 
 /** Returns the faults, with the reason at each one that no request is shown to have met. */
 export function withExerciseElsewhere(faults: readonly FaultFinding[], plan: Plan, run: TimedRun): FaultFinding[] {
@@ -68,39 +62,14 @@ const canMissCalls = ({ fault }: FaultSpec, { links }: DrawnTarget, { cluster }:
   fault !== 'partition' && links.some(({ from, to }) => serviceOf(cluster, from) !== serviceOf(cluster, to))
 
 /** Whether requests began to fail, or were slower, while this fault alone was in force. */
-export function wasFelt({ spec, result }: FaultFinding, faults: readonly FaultFinding[], run: TimedRun): boolean {
+function wasFelt(finding: FaultFinding, faults: readonly FaultFinding[], run: TimedRun): boolean {
+  const { spec, result } = finding
   const force = inForce(result, run.horizonMs)
   if (force === null) return false
-  const others = faults.flatMap((other) =>
-    other.result === result ? [] : (inForce(other.result, run.horizonMs) ?? []),
-  )
-  const alone = gapsBetween(others, force)
+  const alone = gapsBetween(othersInForce(result, faults, run), force)
   // An onset is attributed to a fault until the next one begins, even if this one has ended.
   const { onset_ms: onsetMs } = result
   if (onsetMs !== null && alone.some(({ fromMs, toMs }) => onsetMs >= fromMs && onsetMs < toMs)) return true
   // For a fault on calls, an engine adds a proxy that also slows the calls that it misses.
-  if (faultOf(spec.fault).hook) return false
-  const calm = gapsBetween([force, ...others], run.measured)
-  return [...Map.groupBy(run.requests, ({ op }) => op).values()].some((own) =>
-    isSlower(timesIn(own, alone), timesIn(own, calm), spec),
-  )
-}
-
-const timesIn = (requests: readonly Request[], intervals: readonly Interval[]): Float64Array =>
-  ascending(
-    intervals.flatMap((interval) => requestsIn(requests, interval).flatMap(({ responseMs }) => responseMs ?? [])),
-  )
-
-/**
- * Whether more requests were clearly slow than chance explains: by half of the fault's delay, or twice as slow as usual
- * if it has none. A slow request that is still good causes no onset.
- */
-function isSlower(duringMs: Float64Array, calmMs: Float64Array, { values: { latency } }: FaultSpec): boolean {
-  const usualMs = quantile(calmMs, 1 - SLOW_SHARE)
-  if (usualMs === null) return false
-  const limitMs = usualMs + (typeof latency === 'number' ? latency / 2 : usualMs)
-  const slow = duringMs.filter((ms) => ms > limitMs).length
-  // Few calm requests say little about the usual time.
-  const chance = Math.max(SLOW_SHARE, 1 / (calmMs.length + 1))
-  return slow > 0 && binomialTail(slow, duringMs.length, chance) <= FALSE_OUTAGES_MAX
+  return !faultOf(spec.fault).hook && wasSlower(finding, faults, run)
 }

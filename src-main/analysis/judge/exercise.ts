@@ -13,10 +13,11 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { ascending, median } from '@shared/stats/quantiles'
-import { wasFelt, withExerciseElsewhere } from './exercise-elsewhere'
+import { withExerciseElsewhere } from './exercise-elsewhere'
 import { type FaultFinding, inForce } from './faults'
 import type { Interval } from './intervals'
 import { countIn, LONG_MS, type SeenLink, unseenIn } from './links/seen'
+import { othersInForce, wasSlower } from './slowdown'
 import type { TimedRun } from './timed-run'
 
 const say = message.exercise
@@ -70,12 +71,11 @@ function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
   const force = inForce(result, run.horizonMs)
   if (force === null) return null
   const isOnWorker = result.targets.flatMap(endsOf).some((node) => serviceOf(plan.cluster, node)?.isWorker)
-  // Faults that follow each other closely share an onset. Failures that begin under a later one say nothing of a worker.
-  const isOfLaterFault = (result.onset_ms ?? 0) > force.toMs && !isOnlyCause(result, records)
-  if (wasFailing && !(isOnWorker && isOfLaterFault)) return null
+  // Faults that are close in time share an onset, and failures under another fault say nothing of a worker.
+  if (isOnWorker && !isRemedy && !revives ? isOnlyCause(result, records) : wasFailing) return null
   // No link leads to a worker, but a request that waits for its job shows a delay on the worker's links. Under other
   // faults, slower requests prove nothing: a worker that starts takes processor time from all services.
-  if (isOnWorker && typeof spec.values['latency'] === 'number' && wasFelt(finding, faults, run)) return null
+  if (isOnWorker && typeof spec.values['latency'] === 'number' && wasSlower(finding, faults, run)) return null
   const reasons = result.targets.map((target) => whyUnreached(target, force, records))
   return reasons.includes(null) ? null : (reasons[0] ?? null)
 }
@@ -83,7 +83,7 @@ function whyNotExercised(finding: FaultFinding, records: Records): Text | null {
 /** Whether requests began to fail after a fault, while no other one was in force. */
 function isOnlyCause(own: FaultResult, { faults, run }: Records): boolean {
   const { onset_ms: onsetMs } = own
-  const others = faults.flatMap(({ result }) => (result === own ? [] : (inForce(result, run.horizonMs) ?? [])))
+  const others = othersInForce(own, faults, run)
   return onsetMs !== null && !others.some(({ fromMs, toMs }) => onsetMs >= fromMs - LONG_MS && onsetMs <= toMs)
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
 import type { LinkTraffic } from '@shared/run/records/calls'
 import { markdownOf } from '../../../src-main/report/markdown'
-import { atNs, expectation, TOTAL_MS } from './run'
+import { atNs, expectation, fault, TOTAL_MS } from './run'
 import { callAt, isInFault, judgeShop, ofOrders, REFUSED, service, type Shop } from './shop'
 
 const SERVICES = [
@@ -89,6 +89,26 @@ describe('a fault on a worker without a port', () => {
   it('is not exercised by requests that are only slower while it is down', () => {
     expect(faultIn({ ...crash('worker'), course: ofOrders(() => ({ tookMs: 54 })) }).unexercised).toBe(true)
   })
+
+  it('is exercised if requests fail while no other fault is in force', () => {
+    expect(faultIn({ ...crash('worker'), course: ofOrders(() => REFUSED) })).not.toHaveProperty('not_shown')
+  })
+
+  it.each<Shop>([crash('worker'), { fault: { link: 'worker->payments', values: { latency: 50 } } }])(
+    'is not exercised by the failures of another fault (%#)',
+    (shop) => {
+      const stages = { requested: 20_000, acknowledged: 20_000, observed: 20_000, undone: 22_000 }
+      const { faults } = judged({
+        ...shop,
+        services,
+        moreCalls: ownWork,
+        moreFaults: [{ id: 'g', fault: 'crash', values: {}, target: { text: 'web', kind: 'node', node: 'web' } }],
+        events: fault('g', stages, ['web']),
+        course: (_, ms) => (ms >= 19_980 && ms < 22_000 ? REFUSED : undefined),
+      }).report
+      expect(faults.map(({ unexercised }) => unexercised)).toEqual([true, undefined])
+    },
+  )
 
   it('is exercised if requests that wait for its jobs are slower', () => {
     const fault = { link: 'worker->payments', values: { latency: 50 } }

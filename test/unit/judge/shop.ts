@@ -33,6 +33,8 @@ export interface Shop {
   /** every n-th request is an order */
   orderEvery?: number
   fault?: { kind?: string; link?: string; node?: string; values?: Record<string, unknown>; requestedMs?: number } | null
+  /** further entries of the timeline, as they differ from `f`. Their stages are among `events` */
+  moreFaults?: Partial<TimelineEntry>[]
   moreCalls?: LinkCall[]
   moreTraffic?: LinkTraffic[]
   events?: RunEvent[]
@@ -69,7 +71,7 @@ export function judgeShop(shop: Shop = {}): ReportModel {
       { name: 'search', isRead: true, to: 'web' },
     ]),
     loads: [{ ...usual.loads[0]!, ratePerS: 50, mix: { order: 1, search: orderEvery - 1 } }],
-    timeline: shop.fault === null ? [] : [entry],
+    timeline: shop.fault === null ? [] : [entry, ...(shop.moreFaults ?? []).map((own) => ({ ...entry, ...own }))],
     ...shop.plan,
   })
   const calls = node ? [] : [{ method: 'POST', path: `/proxies/${link.replace('->', '-')}/toxics`, body: null }]
