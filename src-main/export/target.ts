@@ -216,7 +216,8 @@ const SERVICE_KEYS = `# labels: all pods of the service have them. Leave them ou
 
 function exampleOf(service: PlanService): string {
   const own = exampleName(service)
-  const keys = [`labels: { app: ${own} }`, `host: ${own}`, ...(service.speaks === 'http' ? ['port: 8080'] : [])]
+  const address = [`host: ${own}`, ...(service.speaks === 'http' ? ['port: 8080'] : [])]
+  const keys = [`labels: { app: ${own} }`, ...(service.isWorker ? [] : address)]
   if (!service.hasPeers) return `  ${service.name}: { ${keys.join(', ')} }\n`
   const ofCluster = [
     `pods: { ${examplePods(service)} }`,

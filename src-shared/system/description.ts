@@ -212,9 +212,12 @@ export interface ClientRequests {
   elsewhere: Pattern | null
 }
 
+/** Returns all entries of the key `services`. Use it for callers and commands, since steps have these too. */
+export const servicesAndSteps = ({ services, steps }: Description): Service[] => [...services, ...steps]
+
 /** Returns the services and steps that a description starts. A file without `services` describes the nodes of its only one. */
 export function servicesOf(description: Description): Service[] {
-  if (description.services.length > 0) return [...description.services, ...description.steps]
+  if (description.services.length > 0) return servicesAndSteps(description)
   return [serviceOfNodes(UNNAMED, description)]
 }
 

@@ -26,7 +26,6 @@ import { readClient, readReady, readStatus } from './sections/requests'
 import { readRules } from './sections/rules'
 import { readPreparation } from './sections/seed'
 import { MAIN_PORT, readServices } from './sections/services'
-import { needsNoPort } from './sections/workers'
 import { knownNames } from './texts/placeholders'
 import { type Names, readCommand } from './texts/texts'
 
@@ -177,7 +176,6 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
   if (source.isBroken('services')) return common
   const targets = all.map(({ name, kind, calls }) => ({ name, kind, calls: calls.map(({ to }) => to) }))
   const client = readNamedRequests(root, { source, nodes: [], known: knownNames(common) }, targets)
-  const asked = client.requests.map(({ to }) => to)
   const steps = all.filter(({ kind }) => kind === 'step')
   const lasting = all.filter(({ kind }) => kind !== 'step')
   const services = lasting.map((service) => {
@@ -186,8 +184,7 @@ function readSystemOfServices(root: PlanMap, parts: Parts): Description {
     // Single calls can't be seen inside TLS.
     const speaks = isTls ? 'tcp' : isAsked ? 'http' : service.speaks
     const description = isTls && isAsked ? withTrust(service.description, client) : service.description
-    const kind = needsNoPort(service, all, asked) ? 'worker' : service.kind
-    return { ...service, kind, speaks, description } satisfies Service
+    return { ...service, speaks, description } satisfies Service
   })
   const nodes = services.flatMap(({ description }) => description.nodes)
   return { ...common, nodes, services, steps, client }

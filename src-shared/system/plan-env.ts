@@ -13,7 +13,7 @@ import { nearestWord } from '../plan/reading/nearest'
 import { type ValueHelp, writtenText } from '../plan/reading/source'
 import { parseDuration } from '../plan/reading/units'
 import { scaleOf } from '../plan/variants/scale'
-import { type Description, forAll, isApplication, type Service } from './description'
+import { type Description, forAll, isApplication, type Service, servicesAndSteps } from './description'
 import { withoutPasswords, withoutSecret, withoutSecretSettings } from './draft/secrets'
 import { assignmentsOf } from './texts/command'
 import { fill, namesIn } from './texts/placeholders'
@@ -49,9 +49,9 @@ export function splitShortPath(path: string): [service: string, name: string] | 
 }
 
 /** Returns the variables of the services that the lab starts with the user's command, as the description has them. */
-export const variablesOf = ({ services }: Description): PlanEnv =>
+export const variablesOf = (whole: Description): PlanEnv =>
   Object.fromEntries(
-    services
+    servicesAndSteps(whole)
       .filter((service) => isApplication(service) && service.at === null && !service.canned)
       .map(({ name, description }) => [
         name,
@@ -136,15 +136,16 @@ export const freeTextsIn = (description: Description, env?: PlanEnv): Record<str
 
 /** Returns the description with the plan's values in place of its own. */
 export function withEnv(description: Description, env: PlanEnv = {}): Description {
-  const services = description.services.map((service) => {
+  const changed = (service: Service): Service => {
     const given = Object.entries(Object.hasOwn(env, service.name) ? env[service.name]! : {})
     const own = { ...service.description.env, ...Object.fromEntries(given.map(([name, text]) => [name, forAll(text)])) }
     return { ...service, description: { ...service.description, env: own } }
-  })
-  return { ...description, services }
+  }
+  return { ...description, services: description.services.map(changed), steps: description.steps.map(changed) }
 }
 
-const serviceNamed = ({ services }: Description, name: string): Service => services.find((one) => one.name === name)!
+const serviceNamed = (whole: Description, name: string): Service =>
+  servicesAndSteps(whole).find((one) => one.name === name)!
 
 /** The lab has to know the port before the start, and an assignment in the command wins over `env`. */
 const isFixed = (description: Description, service: string, name: string): boolean =>

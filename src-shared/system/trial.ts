@@ -1,7 +1,7 @@
 /** The steps of `system try`, and the places in a description that they are about. */
 import { isMessage, type Message, type Text } from '../languages/text'
 import { startOf } from '../plan/editing/edit'
-import type { Description } from './description'
+import { type Description, servicesAndSteps } from './description'
 import { namesIn } from './texts/placeholders'
 
 /** One line of the result. The keys are public. */
@@ -50,13 +50,14 @@ export function placeOfStep(text: string, description: Description, step: TrialS
 }
 
 /** The same for a failure before the first step. It is about the service that its message names first. */
-export function placeOfFailure(text: string, { services, steps }: Description, message: Text): number | null {
-  const service = [...services, ...steps].find(({ name }) => isMessage(message) && message.values[0] === name)
+export function placeOfFailure(text: string, description: Description, message: Text): number | null {
+  const service = servicesAndSteps(description).find(({ name }) => isMessage(message) && message.values[0] === name)
   return service ? firstPlace(text, pathsIn(service.name, ['run', 'use', 'at'])) : null
 }
 
 /** Returns the paths that a step may be about, the most exact one first. */
-function pathsOf({ step, node, request, pattern }: TrialStep, { services, steps }: Description): string[] {
+function pathsOf({ step, node, request, pattern }: TrialStep, whole: Description): string[] {
+  const services = servicesAndSteps(whole)
   if (step === 'request') return ['.http', ''].map((key) => `requests.${request?.split(':')[0]}${key}`)
   if (step === 'link' && request !== null) {
     const [from = '', to = ''] = request.split('->')
@@ -64,7 +65,7 @@ function pathsOf({ step, node, request, pattern }: TrialStep, { services, steps 
     const naming = env.filter(([, { others }]) => namesIn(others ?? '').some((name) => name.split('.')[0] === to))
     return pathsIn(from, [`calls.${to}`, ...naming.map(([variable]) => `env.${variable}`), 'run'])
   }
-  const service = [...services, ...steps].find(({ description }) => node !== null && description.nodes.includes(node))
+  const service = services.find(({ description }) => node !== null && description.nodes.includes(node))
   if (service) return pathsIn(service.name, [...(step === 'ready' ? ['ready'] : []), 'run', 'use', 'at'])
   const section = { start: 'run', restart: 'run', write: 'client.write', read: 'client.read' }[step as string] ?? step
   return [...(pattern ? [pattern.split(' ')[0]!] : []), section]

@@ -65,11 +65,10 @@ export const probeOf = (battery: readonly Experiment[]): Experiment | undefined 
 
 /** A service is broken as a whole for those that call it, and then node by node. */
 function experimentsOn(service: PlanService, plan: Plan): Experiment[] {
-  const { name, calls, hasPeers } = service
+  const { name, calls, hasPeers, isWorker } = service
   const inbound = linkNames(plan.cluster).filter((link) => endsOf(link)[1] === name)
   const isEntry = entryServices([service], sendable(plan.workload.requests, plan.loads)).length > 0
   // Only a run can tell whether requests depend on a worker, because no link leads to it.
-  const isWorker = inbound.length === 0 && calls.length > 0
   const ofNodes = isEntry || isWorker ? {} : { links: [...inbound, ...calls.map((called) => `${name}->${called}`)] }
   const nodes = plan.cluster.nodes.filter(({ id, spare }) => service.nodes.includes(id) && !spare)
   const asCalled = inbound.length > 0 ? asDependency(service, nodes, inbound, plan) : []

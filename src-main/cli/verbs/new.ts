@@ -7,6 +7,7 @@ import { translated } from '@shared/languages/translated'
 import { asYaml } from '@shared/plan/editing/edit'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
+import { namedRequestsOf } from '@shared/system/description'
 import { parseSystem } from '../../engine/plans'
 import { dataFolder } from '../../engine/processes/paths'
 import { systemFileNamed } from '../../engine/shipped'
@@ -113,7 +114,9 @@ function planOn(system: string, file: string): { text: string; notes: string[] }
   const reference = isShipped ? system : way.startsWith('../') ? way : `./${way}`
   const unused = unusedLinksOf(dataFolder(), found, written)
   const { untried, unusedLinks } = texts.services.firstPlan
-  const isUnknown = unused === null && !isShipped && description.services.some(({ calls }) => calls.length > 0)
+  const asked = namedRequestsOf(description).map(({ to }) => to)
+  const hasLinkFaults = description.services.some(({ name, calls }) => asked.includes(name) && calls.length > 0)
+  const isUnknown = unused === null && !isShipped && hasLinkFaults
   return {
     text: firstPlan(description, reference, titleOf(file), unused ?? []),
     notes: isUnknown ? [untried(shellWord(system))] : unused?.length ? [unusedLinks(unused)] : [],

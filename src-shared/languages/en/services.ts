@@ -137,7 +137,7 @@ export const services = {
     unusedLinks: (links: readonly string[]) =>
       `No request used ${listed(links)} in the last trial, so this plan has no fault there.`,
     untried: (system: string) =>
-      `The plan has faults on all links. After “faultline system try ${system}”, a new one leaves out those that no request uses.`,
+      `The plan has faults on all links that requests could use. After “faultline system try ${system}”, a new one leaves out those that no request uses.`,
     expect: 'delete the lines of requests that may fail, such as writes without their database',
   },
 

@@ -53,6 +53,13 @@ export const workers = {
       'This worker counts as ready because it keeps running. To wait until it takes jobs, write ready: { logs: PATTERN }.',
     noLine: (node: string, output: string) =>
       `Correct ready.logs, or allow more time with readyWithin. Check the log level, and that ${node} doesn't buffer its output (for Python, set PYTHONUNBUFFERED=1). Its output ends: ${output}`,
+    noPortYet: (ms: number) => `it has run for ${duration(ms)}, and listens on no port`,
+    mayBeWorker: (name: string) =>
+      `If ${name} is a worker, write port: none. Otherwise the trial waits for it until readyWithin is over.`,
+    idleLink: (worker: string) =>
+      `${worker} has not used this link since it became ready, so a fault on it may reach nothing`,
+    ifJobNeedsIt: (remedy: string) =>
+      `If only a job needs this link, add a request that creates such a job. If there is one: ${remedy}`,
     workUnchecked: (worker: string) =>
       `This doesn't show whether ${worker} gets its jobs done. A fault on it counts only if a request notices it.`,
     linkWorker: (name: string) =>

@@ -118,7 +118,7 @@ export const services: typeof en.services = {
     timeline: '每次一个故障',
     unusedLinks: (links) => `上次试运行时没有请求用到 ${listed(links)}，所以这个计划不在那里注入故障。`,
     untried: (system) =>
-      `这个计划在所有链路上都注入故障。执行“faultline system try ${system}”之后，新计划会略过没有请求用到的链路。`,
+      `这个计划在请求可能用到的所有链路上都注入故障。执行“faultline system try ${system}”之后，新计划会略过没有请求用到的链路。`,
     expect: '允许失败的请求（例如数据库不可用时的写入），请删除对应的行',
   },
 

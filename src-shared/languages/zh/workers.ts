@@ -44,6 +44,11 @@ export const workers: typeof en.workers = {
     readyAsItRuns: '这个 worker 持续运行，因此视为就绪。要等到它开始接收任务，请写 ready: { logs: PATTERN }。',
     noLine: (node, output) =>
       `请改正 ready.logs，或用 readyWithin 延长等待时间。请检查日志级别，并确认 ${node} 没有缓冲输出（Python 可设置 PYTHONUNBUFFERED=1）。输出的结尾：${output}`,
+    noPortYet: (ms) => `它已运行 ${duration(ms)}，但没有监听任何端口`,
+    mayBeWorker: (name) => `如果 ${name} 是 worker，请写 port: none。否则试运行会一直等待它，直到超过 readyWithin。`,
+    idleLink: (worker) => `${worker} 就绪后没有用到这条链路，其上的故障可能不起作用`,
+    ifJobNeedsIt: (remedy) =>
+      `如果只有任务才需要这条链路，请添加一个会创建这种任务的请求。如果已有这样的请求：${remedy}`,
     workUnchecked: (worker) => `这不能说明 ${worker} 是否完成了任务。只有请求受到影响，它上面的故障才算被触发。`,
     linkWorker: (name) =>
       `如果 ${name} 是 worker，请把队列的地址传给它，例如 \${queue.url}。否则请把 \${${name}} 传给用到它的服务，或者删除它。`,

@@ -199,12 +199,15 @@ function readService(map: PlanMap, targets: readonly RequestTarget[]): string | 
     return named.name
   }
   if (map.has('to')) return map.read('to', choice({ help: help.to, options: all })) ?? all[0]!
-  // A worker or a step may call the service that users call too, but a part that it uses is hardly that one.
-  const entries = services.flatMap(({ name, kind }) =>
-    (kind === 'nodes' ? targets : services).some(({ calls }) => calls.includes(name)) ? [] : name,
-  )
-  const callers = entries.filter((name) => services.some((one) => one.name === name && one.calls.length > 0))
-  const candidates = [callers, entries, all].find((some) => some.length > 0)!
+  const isCalledBy = (callers: readonly RequestTarget[], { name }: RequestTarget): boolean =>
+    callers.some(({ calls }) => calls.includes(name))
+  const uncalled = services.filter((one) => !isCalledBy(targets, one))
+  // A worker or a step may call the server that users call too, but a part that it uses is hardly that one.
+  const entries = uncalled.some(({ kind }) => kind === 'server')
+    ? uncalled
+    : services.filter((one) => !isCalledBy(one.kind === 'nodes' ? targets : services, one))
+  const callers = entries.filter(({ calls }) => calls.length > 0)
+  const candidates = [callers, entries, services].find((some) => some.length > 0)!.map(({ name }) => name)
   if (candidates.length > 1) map.source.error(map.at('to'), say.whichService(candidates), `to: ${candidates[0]}`)
   return candidates[0]!
 }

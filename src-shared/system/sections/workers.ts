@@ -3,9 +3,7 @@ import { message } from '../../languages/message'
 import { type Field, flag, integer } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
 import { writtenText } from '../../plan/reading/source'
-import { type Service, textFor } from '../description'
-import { withPort } from '../texts/command'
-import { namesIn } from '../texts/placeholders'
+import type { Service } from '../description'
 
 const say = message.workers.description
 
@@ -43,22 +41,4 @@ export function readKind(map: PlanMap, ready: readonly unknown[]): Pick<Service,
   refuse(['speaks'], say.notOfWorker)
   if (ready.length > 0) map.source.error(map.at('ready'), say.readyWithoutPort, '{ logs: PATTERN }')
   return { kind: 'worker', port: null }
-}
-
-/**
- * Whether a service is a worker without saying so: nothing calls it, no request goes to it, and its description
- * mentions no port. Nobody could connect to it, so there is no reason to wait until it listens.
- *
- * @param asked the services that requests go to
- */
-export function needsNoPort(service: Service, all: readonly Service[], asked: readonly (string | null)[]): boolean {
-  const { name, kind, at, speaks, description } = service
-  const { run, env, files, ports, ready } = description
-  const texts = [run, env, files].flatMap((section) => Object.values(section).flatMap((by) => textFor(by, name) ?? []))
-  const namesPort = texts
-    .flatMap((text) => namesIn(withPort(text)))
-    .some((word) => ['port', 'PORT', name].includes(word.split('.')[0]!))
-  const hasPort = at !== null || service.port !== null || ports.length > 1 || namesPort
-  const isUsed = asked.includes(name) || all.some(({ calls }) => calls.some(({ to }) => to === name))
-  return kind === 'server' && !hasPort && !isUsed && ready.length === 0 && speaks === 'tcp'
 }

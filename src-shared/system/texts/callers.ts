@@ -3,7 +3,7 @@
  * own link. It tells the callers apart by the port at which they arrive.
  */
 import type { PlanService } from '../../plan/plan'
-import type { Description, Service } from '../description'
+import { type Description, type Service, servicesAndSteps } from '../description'
 import { namesIn } from './names'
 
 /** What the text of a value with `callers` can name, for one caller after the other. */
@@ -16,13 +16,13 @@ export interface Caller {
   linkPort: number
 }
 
-/** Returns the nodes that call a service. @param shape a service that it doesn't list has the nodes of its description */
+/** Returns the nodes and steps that call a service. @param shape a service that it doesn't list has the nodes of its description */
 export const callersOf = (
   { name }: Service,
-  { services }: Description,
+  whole: Description,
   shape: readonly Pick<PlanService, 'name' | 'nodes'>[],
 ): string[] =>
-  services
+  servicesAndSteps(whole)
     .filter(({ calls }) => calls.some(({ to }) => to === name))
     .flatMap((caller) => shape.find((one) => one.name === caller.name)?.nodes ?? caller.description.nodes)
 

@@ -60,6 +60,18 @@ it('suggests port: none for a service that never listens', async () => {
   expect(failed).toMatchObject([{ answer: expect.stringMatching(/nothing listens on port \d+ .*port: none/) }])
 })
 
+it('warns early of a service that nobody needs and that does not listen, and of an idle link of a worker', async () => {
+  const { code, steps } = await tried(`${WEB}
+  late: { run: "sh -c 'sleep 13; exec node service.mjs'" }
+  jobs: { run: sleep 600, port: none, env: { QUEUE: "\${queue.url}" } }`)
+  expect(steps.filter(({ warning }) => warning)).toMatchObject([
+    { step: 'ready', node: 'late', remedy: expect.stringContaining('write port: none') },
+    { request: 'jobs->queue', answer: expect.stringMatching(/^jobs has not used this link/) },
+    { step: 'link', node: 'late' },
+  ])
+  expect(code).toBe(0)
+})
+
 it('keeps steps out of the result, and does not call a worker’s faults survived', async () => {
   describing(`${WEB}
   jobs: { run: "node worker.mjs \${queue.url}", port: none, replicas: 2, ready: { logs: "^taking jobs$" } }

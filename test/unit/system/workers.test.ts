@@ -5,11 +5,14 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { type Description, namedRequestsOf, servicesOf } from '@shared/system/description'
-import { scenesOf } from '@shared/system/texts/scenes'
+import { variablesOf, withEnv } from '@shared/system/plan-env'
+import { sceneOf, scenesOf } from '@shared/system/texts/scenes'
 import { batteryOf } from '../../../src-main/analysis/checkup/battery'
 import { parseSystem } from '../../../src-main/engine/plans'
+import { fixedLinksOf } from '../../../src-main/engine/systems/described/links/held-links'
 import { disclosureOf } from '../../../src-main/engine/systems/described/loading/disclosure'
 import { readinessOf } from '../../../src-main/engine/systems/described/nodes/ready'
+import { newKubernetesTarget } from '../../../src-main/export/target'
 import { NewLines } from '../../../src-main/janitor/new-lines'
 import { newFolder } from '../../folder'
 
@@ -35,19 +38,19 @@ describe('a worker', () => {
     expect(services.at(-1)).toMatchObject({ kind: 'worker', port: null, replicas: 2 })
   })
 
-  it('need not say so if nobody could connect to it', () => {
-    expect(kindOf('{ run: "work ${queue.port}" }')).toBe('worker')
-    expect(kindOf('{ run: work, ready: [] }')).toBe('worker')
-    expect(kindOf('{ run: work, ready: { logs: up } }')).toBe('worker')
-    for (const key of ['port: 81', 'ready: GET /', 'ports: [admin]', 'speaks: http', 'env: { A: "${jobs.port}" }'])
-      expect(kindOf(`{ run: work, ${key} }`)).toBe('server')
-    for (const jobs of ['{ run: work $PORT }', '{ run: "work ${port}" }', '{ at: "localhost:81" }'])
-      expect(kindOf(jobs)).toBe('server')
+  it('has to say so, even if nothing calls it', () => {
+    expect(kindOf('{ run: "work ${queue.port}" }')).toBe('server')
   })
 
   it.each([
     ['calls what the server calls', `${WEB}\n  jobs: { run: "work \${queue}", port: none }`],
     ['calls the server', `${WEB}\n  jobs: { run: "work \${web}", port: none }`],
+    ['alone calls a server', '\n  jobs: { run: "a ${mail}", port: none }\n  mail: { run: a }\n  web: { run: a }'],
+    ['calls a server with a dependency', `${WEB}\n  jobs: { run: "a \${b}", port: none }\n  b: { run: "a \${queue}" }`],
+    [
+      'calls the server, beside an unused part',
+      `${WEB}\n  jobs: { run: "a \${web}", port: none }\n  b: { use: valkey }`,
+    ],
     ['alone has a dependency', '\n  jobs: { run: "work ${db}", port: none }\n  db: { use: valkey }\n  web: { run: a }'],
   ])('is not the default target of requests if it %s', (_, services) => {
     expect(namedRequestsOf(described(services, 'GET /'))[0]!.to).toBe('web')
@@ -82,7 +85,7 @@ describe('ready by a line of the output', () => {
   })
 
   it('counts only what was printed since the start, without colours', async () => {
-    const description = described(`${WEB}\n  jobs: { run: a, ready: { logs: "^\${id} is up$" } }`)
+    const description = described(`${WEB}\n  jobs: { run: a, port: none, ready: { logs: "^\${id} is up$" } }`)
     const log = join(newFolder(), 'jobs.log')
     appendFileSync(log, 'jobs is up\n')
     const unmet = readinessOf(scenesOf({ description, home: '/', settings: {} }).at(-1)!, 'jobs', new NewLines(log))
@@ -110,6 +113,24 @@ describe('a step', () => {
     const { services, steps, nodes } = described(WEB + MIGRATE, 'GET /')
     expect([services, steps].map((all) => all.map(({ name }) => name))).toEqual([['web', 'queue'], ['migrate']])
     expect(nodes).toEqual(['web', 'queue'])
+  })
+
+  it('is a caller for which Kafka has a port', () => {
+    const description = described(`${WEB}\n  bus: { use: kafka }\n  topics: { run: "create \${bus}", once: true }`)
+    const bus = sceneOf(scenesOf({ description, home: '/', settings: {} }), 'bus')
+    expect(bus.description.ports).toContain('for:topics')
+  })
+
+  it('has fixed ports that can be held', () => {
+    const description = described(`${WEB}\n  migrate: { run: a, once: true, calls: { queue: 7001 } }`)
+    expect(fixedLinksOf(description)).toMatchObject([{ from: 'migrate', to: 'queue', port: 7001 }])
+  })
+
+  it('gets variables from a plan', () => {
+    const description = described(`${WEB}\n  seed: { run: a, once: true, env: { ROW_COUNT: 10 } }`)
+    const text = 'faultline: 1\ntitle: t\ncluster: { system: ./a.yaml, env: { seed: { ROW_COUNT: 500 } } }'
+    const { env } = parsePlan(text, () => ({ description })).plan!.cluster.described!
+    expect(variablesOf(withEnv(description, env))['seed']).toEqual({ ROW_COUNT: '500' })
   })
 
   it('runs after what it calls, and before the services that the user starts', () => {
@@ -190,6 +211,10 @@ describe('a system with a worker and a step', () => {
   ])('refuses %s', (fault, why) => {
     const { problems } = planned(`{ id: f, at: 0s, for: 1s, ${fault} }`)
     expect(String(problems.find(({ severity }) => severity === 'error')?.message)).toMatch(why)
+  })
+
+  it('gets a target for Kubernetes without a host for the worker', () => {
+    expect(newKubernetesTarget(planned('').plan!)).toContain('  jobs: { labels: { app: jobs } }\n')
   })
 
   it('shows the step in the trust question', () => {

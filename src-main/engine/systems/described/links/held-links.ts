@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Address, Description } from '@shared/system/description'
+import { type Address, type Description, servicesAndSteps } from '@shared/system/description'
 import { linkName } from '../../../cluster/mesh'
 import { entryPath } from '../../../processes/paths'
 import { CAN_DROP } from '../../../relay/gate'
@@ -19,10 +19,10 @@ export interface FixedLink {
   at: Address | null
 }
 
-export const fixedLinksOf = ({ services }: Description): FixedLink[] =>
-  services.flatMap(({ name: from, calls }) =>
+export const fixedLinksOf = (description: Description): FixedLink[] =>
+  servicesAndSteps(description).flatMap(({ name: from, calls }) =>
     calls.flatMap(({ to, port }) => {
-      const { speaks, at } = services.find(({ name }) => name === to)!
+      const { speaks, at } = description.services.find(({ name }) => name === to)!
       return port === null ? [] : [{ from, to, port, speaks, at }]
     }),
   )

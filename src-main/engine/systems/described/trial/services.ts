@@ -13,7 +13,7 @@ import { entryNodes } from '@shared/plan/topology/services'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
-import { namedRequestsOf, type Service, textFor } from '@shared/system/description'
+import { namedRequestsOf, type Service, servicesAndSteps, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { originOf, originText, takesVariables } from '@shared/system/sections/origins'
@@ -58,6 +58,8 @@ const USED_BY_WORKER_WITHIN_MS = 5_000
 const REPORTED_WITHIN_MS = 300
 /** A service that listens elsewhere for so long will hardly open the right port. */
 const WRONG_PORT_FOR_MS = 10_000
+/** Most servers listen by then. */
+const NO_PORT_FOR_MS = 10_000
 const BYPASSES_EVERY_MS = 500
 const GROUP = 'client'
 
@@ -195,7 +197,7 @@ class ServicesTrial {
 
   private async becomesReady(): Promise<boolean> {
     const watching = new AbortController()
-    const wrongPorts = this.watchPorts(watching.signal)
+    const watches = [this.watchPorts(watching.signal), this.watchForWorkers(watching.signal)]
     try {
       await this.cluster.ready(() => this.hasFailed || this.isAborted())
     } catch (error) {
@@ -203,7 +205,7 @@ class ServicesTrial {
       if (!this.hasFailed) this.explain(error)
     } finally {
       watching.abort()
-      await wrongPorts
+      await Promise.all(watches)
     }
     return !this.hasFailed && !this.isAborted()
   }
@@ -234,6 +236,29 @@ class ServicesTrial {
           ? { answer: say.otherHost(http), remedy: say.listenOnLoopback }
           : { answer, remedy: say.passPort(ports[0]!) }
         this.report({ step: 'ready', node, ...problem })
+      }
+  }
+
+  /** Notices a worker without `port: none`. It may also be a slow server, so the trial goes on. */
+  private async watchForWorkers(signal: AbortSignal): Promise<void> {
+    const { description } = this.options
+    const needed = [...namedRequestsOf(description), ...servicesAndSteps(description).flatMap(({ calls }) => calls)]
+    const sinceMs = new Map<string, number>()
+    const unneeded = new Set(
+      description.services
+        .filter(
+          ({ name, kind, at, canned }) => kind === 'server' && !at && !canned && !needed.some(({ to }) => to === name),
+        )
+        .map(({ name }) => name),
+    )
+    while (await delay(5 * ASK_EVERY_MS, true, { signal }).catch(() => false))
+      for (const { id: node } of this.cluster.nodes.filter(({ state }) => state === 'starting')) {
+        const { name } = sceneOf(this.system.scenes, node).service!
+        if (!sinceMs.has(node)) sinceMs.set(node, performance.now())
+        if (performance.now() - sinceMs.get(node)! < NO_PORT_FOR_MS || !unneeded.delete(name)) continue
+        if ((await this.system.nodeProcesses.listenersOf(node)).length > 0) continue
+        const answer = ofWorkers.noPortYet(NO_PORT_FOR_MS)
+        this.report({ step: 'ready', node, answer, warning: true, remedy: ofWorkers.mayBeWorker(name) })
       }
   }
 
@@ -284,6 +309,10 @@ class ServicesTrial {
       const called = named(call.to)
       const remedy = howToLink(service, called, call)
       const note = service.kind === 'worker' ? ofWorkers.workUnchecked(service.name) : null
+      const [unused, ifItShould] =
+        service.kind === 'worker'
+          ? [ofWorkers.idleLink(service.name), ofWorkers.ifJobNeedsIt]
+          : [say.unused, say.ifItShould]
       if (this.isUsedByRequests(link))
         this.report({
           ...step,
@@ -294,10 +323,10 @@ class ServicesTrial {
       else if (!isSpare(link, toStandIns, (other) => this.isUsedByRequests(other)))
         this.report({
           ...step,
-          answer: calls > 0 ? say.onlyChecks : say.unused,
+          answer: calls > 0 ? say.onlyChecks : unused,
           warning: true,
           unused: true,
-          remedy: call.isByName ? remedy : say.ifItShould(remedy),
+          remedy: call.isByName ? remedy : ifItShould(remedy),
         })
     }
     for (const { link, isDescribed, what, remedy } of this.bypasses.values())
