@@ -100,10 +100,10 @@ function whyUnreached(target: string, force: Interval, records: Records): Text |
   return reach.services.has(caller.name) ? say.onlyBackground(link) : whyNoRequest(caller.name, records)
 }
 
-/** Says of a worker whether it has used its links. That doesn't show that it has finished its jobs. */
+/** Says of a worker whether it has sent anything, if only to poll. That doesn't show that it has finished its jobs. */
 function whyNoRequest(name: string, { plan, run, links }: Records): Text {
   if (!plan.cluster.services.some((service) => service.name === name && service.isWorker)) return say.noRequestTo(name)
-  const used = links.filter((link) => link.caller.name === name && isUsedIn(link, run.measured))
+  const used = links.filter((link) => link.caller.name === name && sendingMs(link, run.measured).length > 0)
   return used.length > 0
     ? say.workUnchecked(
         name,

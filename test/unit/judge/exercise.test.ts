@@ -80,6 +80,11 @@ describe('a fault on a worker without a port', () => {
     },
   )
 
+  it('is said to have sent data if the worker only polls', () => {
+    const polls = every(700).map((ms) => callAt(ms, { link: 'worker->payments', request: 'GET /health' }))
+    expect(`${faultIn({ ...crash('worker'), moreCalls: polls }).not_shown}`).toContain('worker sent data')
+  })
+
   it('is not said to have met traffic if the worker sent nothing', () => {
     expect(`${faultIn({ ...crash('worker'), moreCalls: [] }).not_shown}`).toMatch(
       /no request was seen to lead to worker/,
