@@ -40,8 +40,8 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
   const { first, standIns } = firstReading((onUse) => resolveProject(input, fixed, onUse))
   const given = { ...standIns, ...fixed }
   const paths = files.map(({ path }) => path)
-  const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined) && compose?.isInstalled()
-  const ofCompose = canAsk ? projectIn(compose!.config(paths, given)) : null
+  const canAsk = !first.hasRemoteFiles && paths.every((path) => path !== undefined)
+  const ofCompose = canAsk ? projectIn(compose?.config(paths, given) ?? null) : null
   const own = ofCompose ? first : resolveProject(input, given)
   const order = new Map(own.project.map(({ name }, index) => [name, index]))
   return {
@@ -50,7 +50,7 @@ export function loadProject(source: DraftSource): Pick<Resolution, 'project' | '
       .map((one) => ({ ...one, environment: withStandIns(one.environment, first.variables, standIns) })),
     cut: own.cut,
     leftOut: [
-      ...(canAsk && !ofCompose ? [say.composeFailed] : []),
+      ...(canAsk && !ofCompose && compose?.isInstalled() ? [say.composeFailed] : []),
       ...unreadFiles(files, beside, own.variables),
       ...own.leftOut,
     ],
