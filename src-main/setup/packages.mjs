@@ -87,7 +87,7 @@ export async function installPackages(missing, log) {
     return `these packages are missing (Debian names): ${missing.map((names) => names[0]).join(', ')}. Install them with your package manager`
   if (process.getuid?.() !== 0) {
     const names = await knownNames(missing)
-    return `run: sudo apt-get install -y --no-install-recommends ${names.join(' ')}`
+    return `run: sudo apt-get install -y --no-remove --no-install-recommends ${names.join(' ')}`
   }
   log(`installing Debian packages: ${missing.map((names) => names[0]).join(' ')}`)
   /** @param {string[]} args */
@@ -108,8 +108,8 @@ export async function installPackages(missing, log) {
 
 const aptEnvironment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
 
-/** @param {string[]} names */
-const installArguments = (names) => ['install', '-y', '-qq', '--no-install-recommends', ...names]
+/** Without --no-remove, apt would uninstall what conflicts with a package, such as MySQL for MariaDB. @param {string[]} names */
+export const installArguments = (names) => ['install', '-y', '-qq', '--no-remove', '--no-install-recommends', ...names]
 
 /** Returns the name in each group that this system can install, or the first if unknown. @param {string[][]} groups */
 async function knownNames(groups) {

@@ -1,11 +1,21 @@
 // Finds the packages that are missing on a computer without a desktop.
 import { describe, expect, it } from 'vitest'
-import { hasDisplay, installableIn, isDebianLike, librariesIn } from '../../../src-main/setup/packages.mjs'
+import {
+  hasDisplay,
+  installableIn,
+  installArguments,
+  isDebianLike,
+  librariesIn,
+} from '../../../src-main/setup/packages.mjs'
 
 it('reads the list of installed libraries', () => {
   const listing =
     '412 libs found in cache\n\tlibgtk-3.so.0 (libc6,x86-64) => /lib/libgtk-3.so.0\n\tlibnss3.so (libc6,x86-64) => /lib/libnss3.so\n'
   expect(librariesIn(listing)).toEqual(new Set(['libgtk-3.so.0', 'libnss3.so']))
+})
+
+it('never lets apt remove a package that is in the way', () => {
+  expect(installArguments(['mariadb-server-core'])).toContain('--no-remove')
 })
 
 it('recognizes Debian and its derivatives', () => {
