@@ -20,10 +20,12 @@ values:
   user: app                       # for services: it may do everything, and needs no password
   password: faultline
   database: app
+  accounts: ${user} ${database}   # it gets a line for each account that callers name
   pgPorts: { all: "${pg.port}" }
   pgHosts: { all: 127.0.0.1 }
   stores: { all: "${etcd.public}" }
 env:
+  ACCOUNTS: ${accounts}
   ETCD_ENABLE_V2: true            # see start.sh. As a flag, etcd 3.6 would refuse it
 run:
   etcd: >-
@@ -52,8 +54,10 @@ files:
   setup.sh: |                     # Patroni passes the address of the new database
     set -e
     psql -qc 'CREATE TABLE kv (key text PRIMARY KEY, value text)' "$1"
-    [ '${user}' = postgres ] || psql -qc 'CREATE ROLE "${user}" LOGIN SUPERUSER' "$1"
-    [ '${database}' = postgres ] || psql -qc 'CREATE DATABASE "${database}"' "$1"
+    echo '${accounts}' | awk '
+      $1 != "postgres" && !users[$1]++ { print "CREATE ROLE \"" $1 "\" LOGIN SUPERUSER;" }
+      $2 !~ /^(postgres|template[01])$/ && !databases[$2]++ { print "CREATE DATABASE \"" $2 "\";" }
+    ' | psql -q "$1"
   patroni.yml: |
     scope: faultline
     name: ${id}
@@ -84,7 +88,7 @@ ready:                            # both replicas have copied the database, and 
   - { port: rest, http: GET /cluster, ok: '("role": "(sync_standby|replica)", "state": "(running|streaming)".*){2}' }
 status: { port: rest, http: GET /patroni, leader: '"state": "running".*"role": "(master|primary)"', follower: '"role"', term: '"timeline": (\d+)' }
 loaders:
-  .sql: &load sh "${home}/parts/postgresql-seed.sh" ${pgHosts} ${pgPorts} ${user} ${database} ${file}
+  .sql: &load node "${home}/parts/sql-seed.mjs" postgresql ${file} sh "${home}/parts/postgresql-seed.sh" ${pgHosts} ${pgPorts} ${user} ${database} ${file}
   .sh: *load
   .dump: *load
 knownAs: { names: [patroni] }

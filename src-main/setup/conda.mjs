@@ -2,22 +2,30 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { recentFailure, rememberFailure } from './download.mjs'
+import { postgresqlFolders } from './environment.mjs'
 import { exclusively } from './exclusive.mjs'
 import { cacheFolder } from './places.mjs'
 import { withProgress } from './progress.mjs'
 import { findOnPath, reasonOf, run } from './run.mjs'
 
 /**
- * The packages of each program. Each program has an environment of its own, so that one that can't be had doesn't keep
- * the others away.
+ * The packages of each program, with their major versions. Each program has an environment of its own, so that one that
+ * can't be had doesn't keep the others away.
  * @type {Record<string, string[]>}
  */
 const PACKAGES = {
-  'docker-compose': ['docker-compose'],
-  mongod: ['mongodb', 'mongo-tools'],
-  mysqld: ['mysql-server', 'mysql-client'],
-  'rabbitmq-server': ['rabbitmq-server'],
+  'docker-compose': ['docker-compose=5'],
+  mongod: ['mongodb=8', 'mongo-tools=100'],
+  mysqld: ['mysql-server=9', 'mysql-client=9'],
+  postgres: ['postgresql=17'],
+  'rabbitmq-server': ['rabbitmq-server=4'],
+  'redis-server': ['redis-server=8'],
 }
+
+/** The tests use the computer's own PostgreSQL and Redis, since its Patroni and its Sentinel belong to those. */
+const isOnComputer = (/** @type {string} */ program) =>
+  ['postgres', 'redis-server'].includes(program) &&
+  findOnPath(program, [process.env['PATH'] ?? '', ...postgresqlFolders()].join(path.delimiter)) !== null
 
 const installMs = 600_000
 const rememberMs = 10 * 60_000
@@ -33,7 +41,7 @@ export const condaFolders = () => Object.keys(PACKAGES).filter(isInstalled).map(
  * @param {(line: string) => void} log
  */
 export async function installFromConda(log) {
-  for (const program of Object.keys(PACKAGES).filter((one) => !isInstalled(one))) {
+  for (const program of Object.keys(PACKAGES).filter((one) => !isInstalled(one) && !isOnComputer(one))) {
     const problem = await exclusively(`${environmentOf(program)}.lock`, () => install(program, log), {
       timeoutMs: 2 * installMs,
       onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${program}`),
@@ -43,15 +51,24 @@ export async function installFromConda(log) {
   }
 }
 
-/** @param {string} program */
-const environmentOf = (program) => path.join(cacheFolder(), 'conda', program)
+/**
+ * For root, PostgreSQL runs as another user, who can't read root's home folder.
+ * @param {string} program
+ */
+function environmentOf(program) {
+  const isShared = program === 'postgres' && process.getuid?.() === 0
+  return path.join(isShared ? '/var/cache/faultline' : cacheFolder(), 'conda', program)
+}
 
-/** An environment can't be moved, so this file says that it is complete, and what it has. @param {string} program */
+/** An environment can't be moved, so this file says that it is complete. @param {string} program */
 const receiptOf = (program) => path.join(environmentOf(program), 'installed.txt')
 
 /** @param {string} program */
-const isInstalled = (program) =>
-  fs.existsSync(receiptOf(program)) && fs.readFileSync(receiptOf(program), 'utf8') === PACKAGES[program]?.join(' ')
+function isInstalled(program) {
+  if (!fs.existsSync(receiptOf(program))) return false
+  const records = fs.readdirSync(path.join(environmentOf(program), 'conda-meta'))
+  return (PACKAGES[program] ?? []).every((one) => records.some((name) => name.startsWith(`${one.replace('=', '-')}.`)))
+}
 
 /**
  * @param {string} program

@@ -1,4 +1,5 @@
 // Prepares the environment variables and the working folder of Faultline's programs.
+import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 
@@ -41,7 +42,7 @@ function provideHome(env) {
 }
 
 /** Homebrew's folders on Apple silicon and on Intel */
-export const HOMEBREW = ['/opt/homebrew', '/usr/local']
+const HOMEBREW = ['/opt/homebrew', '/usr/local']
 
 /**
  * Appends Homebrew's programs to PATH. An app that the Finder starts gets only the folders of the system.
@@ -84,3 +85,15 @@ export const canRunEngine = (version) => isAtLeast(version, version.startsWith('
 
 /** Compares versions number by number: 3.10.1 is newer than 3.4. @param {string} version @param {string} least */
 export const isAtLeast = (version, least) => version.localeCompare(least, 'en', { numeric: true }) >= 0
+
+/** Debian, Red Hat and Homebrew keep each version of PostgreSQL in a folder of its own. The newest comes first. */
+export function postgresqlFolders() {
+  /** @param {string} folder @param {RegExp} name */
+  const inside = (folder, name) =>
+    (fs.existsSync(folder) ? fs.readdirSync(folder) : []).flatMap((one) =>
+      name.test(one) ? path.join(folder, one, 'bin') : [],
+    )
+  const brewed = HOMEBREW.flatMap((folder) => inside(path.join(folder, 'opt'), /^postgresql@\d/))
+  const found = [...inside('/usr/lib/postgresql', /^\d/), ...inside('/usr', /^pgsql-\d/), ...brewed]
+  return found.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))
+}

@@ -47,7 +47,7 @@ export interface Description {
   ready: ReadyCheck[]
   /** the command that runs after each start, when a node has passed `ready`; null = there is none */
   setup: string | null
-  /** by the ending of a seed file: the command that loads it */
+  /** by the extension of a seed file: the command that loads it */
   loaders: Record<string, string>
   /** null = no node leads */
   status: Status | null
@@ -143,7 +143,7 @@ export interface Program {
   or: string | null
   /** by setting: the first version that takes another value than the default, such as `2.10` */
   since: Record<string, string>
-  /** endings of seed files, if only their loaders need it; empty = it is always needed */
+  /** extensions of seed files, if only their loaders need it; empty = it is always needed */
   for: string[]
 }
 

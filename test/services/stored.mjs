@@ -18,7 +18,7 @@ const stores = {
     const items = new MongoClient(url, { serverSelectionTimeoutMS: 500 }).db().collection('items')
     return {
       add: (name) => items.insertOne({ name }, { writeConcern: { journal: true } }),
-      list: async () => (await items.find().toArray()).map(({ name }) => name),
+      list: async () => (await items.find().sort('_id').toArray()).map(({ name }) => name),
     }
   },
 

@@ -43,7 +43,8 @@ while (!(await run({ hello: 1 })).includes('isWritablePrimary\0\x01')) await del
 // A client looks for its user in the database of its URL, or with authSource in admin.
 const created = new Set()
 for (const line of process.env.ACCOUNTS.split('\n')) {
-  const [, user, database, password] = /^(\S+) (\S+) (.*)$/.exec(line)
+  const [, user, database, escaped] = /^(\S+) (\S+) (.*)$/s.exec(line)
+  const password = JSON.parse(`"${escaped.replaceAll('"', '\\"')}"`)
   for (const source of password === '' ? [] : ['admin', database]) {
     if (created.has(`${source}.${user}`)) continue
     created.add(`${source}.${user}`)

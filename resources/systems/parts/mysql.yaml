@@ -23,6 +23,8 @@ env:                              # the variables of the image, which scripts am
   MYSQL_DATABASE: ${database}
   ACCOUNTS: ${accounts}
 files:
+  accounts.sh: |                  # adds root, with the password of the first user
+    printf '%s\n' "$ACCOUNTS" | sed -e '1{h;s/^[^ ]*/root/;x;}' -e '$G'
   start.sh: |
     set -e
     server=$(command -v mysqld || command -v mariadbd)
@@ -48,13 +50,12 @@ files:
       mv new data
     fi
     {
-      echo "SET sql_mode = 'NO_BACKSLASH_ESCAPES';"
       echo "DROP USER IF EXISTS root@'127.0.0.1';"
-      printf '%s\n' "$ACCOUNTS" "root $MYSQL_DATABASE $MYSQL_ROOT_PASSWORD" | sed "s/'/''/g" | while read -r user database password; do
-        echo "CREATE DATABASE IF NOT EXISTS \`$database\`;"
-        printf '%s\n' "CREATE USER IF NOT EXISTS '$user'@'%' IDENTIFIED BY '$password';"
-        echo "GRANT ALL ON *.* TO '$user'@'%' WITH GRANT OPTION;"
-      done
+      sh accounts.sh | sed -E 's/^[^ ]+ ([^ ]+) .*/CREATE DATABASE IF NOT EXISTS `\1`;/'
+      sh accounts.sh | awk '!seen[$1]++' | sed "s/'/''/g" | sed -E "s/^([^ ]+) [^ ]+ (.*)/\\
+    CREATE USER IF NOT EXISTS '\1'@'%' IDENTIFIED BY '\2';\\
+    ALTER USER '\1'@'%' IDENTIFIED BY '\2';\\
+    GRANT ALL ON *.* TO '\1'@'%' WITH GRANT OPTION;/"
     } > accounts.sql
     mkdir -p files
     exec "$server" --no-defaults --datadir="$PWD/data" $options --init-file="$PWD/accounts.sql" --secure-file-priv="$PWD/files" \
@@ -65,10 +66,11 @@ files:
     MYSQL_PWD=$MYSQL_PASSWORD exec "$CLIENT" --no-defaults --default-character-set=utf8mb4 --user="$MYSQL_USER" "$@" --protocol=tcp --host=127.0.0.1 --port=${sql.port}
   login.sh: |                     # MySQL 8 lets a client without TLS log in only if the password is in its cache
     command -v mysql > /dev/null || exit 0
-    printf '%s\n' "$ACCOUNTS" "root - $MYSQL_ROOT_PASSWORD" | while read -r user _ password; do
+    sh "${dir}/accounts.sh" | while IFS= read -r line; do
+      user=$(printf %s "$line" | cut -d' ' -f1) password=$(printf %b "$(printf %s "$line" | cut -d' ' -f3-)")
       MYSQL_PWD=$password mysql --no-defaults --user="$user" --protocol=tcp --host=127.0.0.1 --port=${sql.port} --execute='DO 0' > /dev/null 2>&1 || true
     done
-  load.sh: |                      # $1 is sql or sh, and $2 the file
+  load.sh: |                      # $1 is sql or sh, and $2 the file. sql-seed.mjs sets the lists of names
     set -e
     dir=$(dirname "$0") path=$PATH
     CLIENT=$(command -v mysql || command -v mariadb)
@@ -81,15 +83,28 @@ files:
     LC_ALL=C grep -aoE 'DEFINER=`[^`]+`@`[^`]+`' "$2" | sort -u | while IFS== read -r _ account; do
       echo "CREATE USER IF NOT EXISTS $account ACCOUNT LOCK; GRANT ALL ON *.* TO $account;"
     done | mysql
-    # A script may create the database or the user that its application names, and those exist already.
-    LC_ALL=C sed -E '/^[^;]*IF +NOT +EXISTS/I!s/^( *CREATE +(DATABASE|SCHEMA|USER)) /\1 IF NOT EXISTS /I' "$2" | mysql --database="$MYSQL_DATABASE"
+    # A script may create a user or a database that the part has made for a caller. Those make way, and the file is loaded
+    # as it is, by a user of its own. The accounts are restored afterwards.
+    has() { printf '%s\n' "$1" | grep -qxF -e "$2"; }
+    password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+    echo "CREATE USER IF NOT EXISTS faultline_seed; ALTER USER faultline_seed IDENTIFIED BY '$password';
+      GRANT ALL ON *.* TO faultline_seed WITH GRANT OPTION;" | mysql
+    MYSQL_USER=faultline_seed MYSQL_PASSWORD=$password
+    printf '%s\n' "$NEW_USERS" | sed '/./s/.*/DROP USER IF EXISTS &;/' | mysql
+    for database in $(printf '%s\n' "$ACCOUNTS" | cut -d' ' -f2 | sort -u); do
+      if has "$NEW_DATABASES" "$database" && [ -z "$(mysql --database="$database" --execute='SHOW TABLES')" ]; then
+        mysql --execute="DROP DATABASE \`$database\`"
+      fi
+    done
+    if has "$OWN_DATABASES" "$MYSQL_DATABASE"; then mysql < "$2"; else mysql --database="$MYSQL_DATABASE" < "$2"; fi
+    mysql < "$dir/accounts.sql"
 run:
   mysql: sh start.sh
 ready:                            # the greeting, which the server sends only when it has run accounts.sql
   - { send: "", ok: '^.\x00{3}\n\d+\.' }
 setup: sh login.sh
 loaders:
-  .sql: sh "${dir}/load.sh" sql ${file}
+  .sql: node "${home}/sql-seed.mjs" mysql ${file} sh "${dir}/load.sh" sql ${file}
   .sh: sh "${dir}/load.sh" sh ${file}
 offers:
   url: mysql://${user}:${password}@${address}/${database}

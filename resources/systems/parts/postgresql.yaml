@@ -1,4 +1,4 @@
-# One PostgreSQL server, for `use: postgresql`. It has one user, which may do everything and needs no password.
+# One PostgreSQL server, for `use: postgresql`. It has the users of its callers, which may do everything and need no password.
 system: 1
 name: PostgreSQL
 nodes: 1
@@ -15,13 +15,19 @@ values:
   user: app
   password: faultline             # any other one works too
   database: app
+  accounts: ${user} ${database}   # it gets a line for each account that callers name
+env:
+  ACCOUNTS: ${accounts}
 files:
   start.sh: |
     set -e
     if [ ! -d data ]; then        # a crash in between leaves no half-made database
       rm -rf new
       initdb --no-sync --auth trust --encoding UTF8 --locale C --username '${user}' new
-      [ '${database}' = postgres ] || echo 'CREATE DATABASE "${database}"' | postgres --single -F -D new postgres
+      echo '${accounts}' | awk '
+        $1 != "${user}" && !users[$1]++ { print "CREATE ROLE \"" $1 "\" LOGIN SUPERUSER" }
+        $2 !~ /^(postgres|template[01])$/ && !databases[$2]++ { print "CREATE DATABASE \"" $2 "\"" }
+      ' | postgres --single -F -D new postgres
       mv new data
     fi
     rm -f data/postmaster.pid     # a killed server may still be in the process table, as a zombie
@@ -34,7 +40,7 @@ unprivileged: [postgres]
 ready:                            # a login of the user x. A server that is still starting refuses it with the code 57P03
   - { send: "\0\0\0\x10\0\x03\0\0user\0x\0\0", ok: '^R' }
 loaders:
-  .sql: &load sh "${home}/postgresql-seed.sh" 127.0.0.1 ${pg.port} ${user} ${database} ${file}
+  .sql: &load node "${home}/sql-seed.mjs" postgresql ${file} sh "${home}/postgresql-seed.sh" 127.0.0.1 ${pg.port} ${user} ${database} ${file}
   .sh: *load
   .dump: *load
 offers:

@@ -39,7 +39,7 @@ files:
     load_definitions = ${dir}/definitions.json
   start.sh: |
     set -e
-    accounts() { printf '%s\n' "$ACCOUNTS" "guest / guest" | sed 's/["\\]/\\&/g'; }
+    accounts() { printf '%s\n' "$ACCOUNTS" "guest / guest" | sed 's/"/\\"/g'; }
     users=$(accounts | awk '!seen[$1]++' | sed -E 's|^([^ ]+) [^ ]+ (.*)|{"name":"\1","password":"\2","tags":"administrator"}|' | paste -sd, -)
     hosts=$(accounts | cut -d' ' -f2 | sort -u | sed 's|.*|{"name":"&"}|' | paste -sd, -)
     rights=$(accounts | awk '{ users[$1]; hosts[$2] } END { for (user in users) for (host in hosts) print user, host }' |

@@ -49,8 +49,6 @@ export const services = {
     oneCluster: (first: string) => `only one service can be a cluster, and ${first} is one already`,
     notOfPart: (key: string, part: string) => `${part} has no ${key}`,
     partNotHere: (part: string) => `the part ${part} is not available here`,
-    severalAccounts: (service: string, key: string) =>
-      `the callers of ${service} differ in their ${key}, but it has only one`,
   },
 
   plan: {

@@ -9,12 +9,16 @@ export const parts: typeof en.parts = {
     loaders: '对每种初始数据文件的扩展名（如 .sql），把 ${file} 加载到服务器的命令',
     neededFor: '初始数据文件的扩展名；只有加载这些文件时才需要该程序',
   },
+  unknownLogin: (service, key) =>
+    `Faultline 无法确定 ${service} 的某个调用方使用的 ${key}，它可能无法登录；请在 ${service} 上设置 \`${key}\``,
+  severalPasswords: (service, user) =>
+    `${service} 的用户 ${user} 被指定了不同的密码，但只有一个生效：${service} 自己设置的密码，没有则用第一个调用方的密码`,
   takesNoSeed: (part) => `${part} 不能加载初始数据`,
   placeholderInSeed: '初始数据文件的路径不能含有占位符；它相对于描述文件',
-  notEnding: (ending) => `“${ending}”不是有效的文件扩展名`,
+  notExtension: (extension) => `“${extension}”不是有效的文件扩展名`,
   noSeed: (service, entry, path) => `找不到 ${service} 的初始数据 ${entry}：文件或目录 ${path} 不存在。`,
-  nothingToLoad: (service, entry, part, endings) =>
-    `${service} 的初始数据 ${entry} 中没有可加载的内容。${part} 能加载以 ${endings.join('、')} 结尾的文件，后面也可以再带 .gz。`,
+  nothingToLoad: (service, entry, part, extensions) =>
+    `${service} 的初始数据 ${entry} 中没有可加载的内容。${part} 能加载以 ${extensions.join('、')} 结尾的文件，后面也可以再带 .gz。`,
   settingUp: '正在进行初始化',
   loading: (file) => `正在加载 ${file}`,
   setupFailed: (node, output) => `${node} 的初始化失败：${output}`,

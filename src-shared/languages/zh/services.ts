@@ -47,7 +47,6 @@ export const services: typeof en.services = {
     oneCluster: (first) => `只能有一个服务是集群，而 ${first} 已经是集群`,
     notOfPart: (key, part) => `${part} 没有 ${key}`,
     partNotHere: (part) => `这里无法使用组件 ${part}`,
-    severalAccounts: (service, key) => `${service} 的各调用方使用了不同的 ${key}，但它只有一个`,
   },
 
   plan: {

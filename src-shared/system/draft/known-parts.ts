@@ -6,7 +6,7 @@ export type KnownPart = KnownAs & {
   use: string
   /** what callers can write after the name of its service, such as `password` */
   offered: string[]
-  /** the endings of the files that it takes as `seed` */
+  /** the extensions of the files that it takes as `seed` */
   seeds: string[]
 }
 

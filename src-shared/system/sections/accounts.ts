@@ -5,32 +5,22 @@
 import { message } from '../../languages/message'
 import { text } from '../../plan/reading/field'
 import type { PlanMap } from '../../plan/reading/map'
-import { anyOf } from '../../plan/reading/nearest'
 import { type Description, forAll, type Service, type Value } from '../description'
-import { assignmentsOf } from '../texts/command'
-import { literally, namesIn, PLACEHOLDER, SECRET } from '../texts/placeholders'
+import { DOLLAR, fill, namesIn, PLACEHOLDER, type Scene, SECRET } from '../texts/placeholders'
 import { readText } from '../texts/texts'
 import { ACCOUNT } from './known-as'
+import { LOGIN, type Login, loginInUrl, type LoginKey, loginsInVariables } from './logins'
 
 const say = message.services.description
 
-/** The values of a part that its service can choose, and that its callers can name. */
-export const LOGIN = [...ACCOUNT, 'password'] as const
-type Key = (typeof LOGIN)[number]
-type Account = Partial<Record<Key, string>>
+type Account = Partial<Record<LoginKey, string>>
 
-/** A part with this value checks passwords. It is the text for one account, and gets a line for each. */
-const ALL = 'accounts'
+/** In a part, this value is the text for one account. It gets a line for each, and the main account is the first. */
+export const ACCOUNTS = 'accounts'
 
-/** What connection strings and variables call each of them. `DB_NAME` names a database, but `QUEUE_NAME` doesn't. */
-const WORDS: Record<Key, string> = {
-  user: 'user(?:[_ ]?(?:name|id))?|uid',
-  database: 'database(?:_?name)?|db(?:_?name)?|(?<=db_?|database_?)name|v(?:irtual_?)?host',
-  password: 'pass(?:word|wd)?|pwd',
-}
 /** Scripts can put such a name in quotes. A virtual host of RabbitMQ can have slashes. */
 const NAME = /^[\w./-]{1,60}$/
-const ADDRESS_WORD = /(?:host(?:_?name)?|addr(?:ess)?|server|service|ur[il]|dsn|port)$/i
+const isName = (written: string | null | undefined): written is string => NAME.test(written ?? '')
 
 const name = text({ help: say.help.account, maxLength: 60, pattern: /^[A-Za-z_][\w-]*$/, like: say.help.accountLike })
 const password = text({ help: message.parts.help.password, maxLength: 200 })
@@ -56,102 +46,90 @@ export function useAccountsOfCallers(
   texts: readonly string[],
   map: PlanMap,
 ): void {
-  const { description } = part
-  const values = (description.values = { ...description.values })
-  const hasSeveral = Object.hasOwn(values, ALL)
-  const inUrls = texts.map((written) => inUrl(written, part.name))
-  const ofCallers = services.flatMap((caller) => (caller.part ? [] : inVariables(caller, part)))
-  const named = [...ofCallers, ...inUrls].filter((account) => Object.keys(account).length > 0)
-  for (const key of ACCOUNT.filter((one) => !map.has(one) && Object.hasOwn(values, one))) {
-    const differing = [...new Set(inUrls.flatMap((account) => account[key] ?? []))]
-    if (differing.length > 1 && !hasSeveral)
-      map.source.error(map.path, say.severalAccounts(part.name, key), anyOf(differing))
-    const first = differing[0] ?? named.find((account) => key in account)?.[key]
-    if (first !== undefined) values[key] = asValue(first)
+  const values = (part.description.values = { ...part.description.values })
+  const line = textOf(values[ACCOUNTS])
+  const checksPasswords = namesIn(line).includes('password')
+  const keys = (checksPasswords ? LOGIN : ACCOUNT).filter((key) => Object.hasOwn(values, key))
+  const inUrls = texts.map((written) => loginInUrl(written, part.name))
+  const logins = [...services.flatMap((caller) => (caller.part ? [] : loginsInVariables(caller, part))), ...inUrls]
+  const named = logins.map((login) => accountOf(login, keys, part.name))
+  for (const key of keys.filter((one) => !map.has(one)))
+    if (logins.some((login, index) => login[key] !== undefined && login[key] !== '' && !(key in named[index]!)))
+      map.source.warn(map.path, message.parts.unknownLogin(part.name, key))
+
+  // The default account exists in any case. Variables choose another main account only if no caller asks for that one.
+  const byDefault: Account = {}
+  const plainUrls = inUrls.filter(({ user }) => user === undefined || isName(user))
+  for (const key of ACCOUNT.filter((one) => keys.includes(one) && !map.has(one))) {
+    const inUrl = plainUrls.map((login) => login[key]).find(isName)
+    byDefault[key] = inUrl ?? textOf(values[key])
+    const ofCaller = isAskedFor(key, part, texts) ? undefined : named.map((account) => account[key]).find(isName)
+    values[key] = asValue(inUrl ?? ofCaller ?? byDefault[key])
   }
-  if (!hasSeveral) return
-  const user = textOf(values['user'])
-  const passwordOf = (wanted: string): string => {
-    const own = named.filter((account) => (account.user ?? user) === wanted)
-    const given = own.find((account) => 'password' in account)?.password
-    return given ?? (own.some((account) => 'user' in account) && !map.has('password') ? '' : '${password}')
-  }
-  const lines = [{}, ...named].map((account: Account) => {
-    const own: Record<string, string> = { ...account, password: passwordOf(account.user ?? user) }
-    return textOf(values[ALL]).replace(PLACEHOLDER, (whole, word: string) => own[word] ?? whole)
+  if (line === '') return
+
+  const main = { user: textOf(values['user']), database: textOf(values['database']) }
+  const complete = (account: Account): Account => ({
+    ...account,
+    user: isName(account.user) ? account.user : main.user,
+    database: isName(account.database) ? account.database : main.database,
   })
-  values[ALL] = asValue([...new Set(lines)].join('\n'))
-  if (passwordOf(user) !== '${password}') values['password'] = asValue(passwordOf(user))
+  const initial = textOf(values['password'])
+  const passwordOf = (user: string, offered: string): string => {
+    const own = logins.flatMap((login, index) => (complete(named[index]!).user === user ? { login, index } : []))
+    const ofCallers = own.flatMap(({ index }) => named[index]!.password ?? [])
+    const isMain = user === main.user
+    const given = isMain
+      ? [...(map.has('password') ? [initial] : []), ...ofCallers.filter((one) => one !== OFFERED)]
+      : ofCallers.map((one) => (one === OFFERED ? offered : one))
+    if (new Set(given).size > 1) map.source.warn(map.path, message.parts.severalPasswords(part.name, user))
+    const hasNone = own.some(({ login }) => login.user === user) && own.every(({ login }) => !('password' in login))
+    return given[0] ?? (hasNone && !map.has('password') ? '' : initial)
+  }
+  const accounts = [{}, byDefault, ...named].map(complete)
+  const passwords = new Map<string, string>()
+  for (const { user } of checksPasswords ? accounts : [])
+    if (!passwords.has(user!)) passwords.set(user!, passwordOf(user!, passwords.get(main.user) ?? initial))
+  if (checksPasswords) values['password'] = asValue(passwords.get(main.user)!)
+  const lines = accounts.map((account) => {
+    const own: Record<string, string> = { ...account, password: onOneLine(passwords.get(account.user!) ?? '') }
+    return line.replace(PLACEHOLDER, (whole, word: string) => own[word] ?? whole)
+  })
+  values[ACCOUNTS] = asValue([...new Set(lines)].join('\n'))
 }
+
+/** Fills the secrets into the accounts of a part. */
+export const filledAccounts = (scene: Scene, node: string): string =>
+  fill(textOf(scene.description.values[ACCOUNTS]), scene, node, {}, onOneLine)
+
+/** SQL, JSON and `printf %b` all understand these escapes. */
+const onOneLine = (written: string): string =>
+  written.replace(/[\\\n\r\t]/g, (char) => JSON.stringify(char).slice(1, -1))
 
 const asValue = (written: string): Value => ({ kind: 'by-node', ...forAll(written) })
 
 const textOf = (value: Value | undefined): string => (value?.kind === 'by-node' ? (value.others ?? '') : '')
 
-/** Reads `scheme://user:password@${db}/database`, or Go's `user:password@tcp(${db})/database`. */
-function inUrl(written: string, service: string): Account {
-  const login = String.raw`([^\s:@/'"=]{1,100})(?::([^\s@]{0,200}))?@`
-  const address = String.raw`(?:\$\{${service}(?:\.\w+)?\}:?){1,2}`
-  const path = String.raw`(?:/([\w.%-]+))?`
-  const [, user, password, database] =
-    new RegExp(`://(?:${login})?${address}${path}`).exec(written)?.map((one) => one && decoded(one)) ??
-    new RegExp(String.raw`(?<![^\s='"])${login}tcp\(${address}\)${path}`).exec(written) ??
-    []
-  return usable({ user, password, database }, service)
+/** Stands for the value of the main account, which a caller has asked for with a placeholder such as `${db.user}`. */
+const OFFERED = '${offered}'
+
+/** Leaves out what isn't known before the start. A password can contain secrets. */
+function accountOf(login: Login, keys: readonly LoginKey[], service: string): Account {
+  const isKnown = (key: LoginKey, written: string): boolean =>
+    key === 'password' ? namesIn(written).every((word) => word === DOLLAR || SECRET.test(word)) : isName(written)
+  return Object.fromEntries(
+    keys.flatMap((key) => {
+      const written = login[key] ?? null
+      if (written === `\${${service}.${key}}`) return [[key, OFFERED]]
+      return written !== null && isKnown(key, written) ? [[key, written]] : []
+    }),
+  )
 }
 
-/** Undoes the escapes of a URL, unless they are not valid or would make a placeholder. */
-function decoded(written: string): string {
-  try {
-    const plain = decodeURIComponent(written)
-    return namesIn(plain).length > namesIn(written).length ? written : plain
-  } catch {
-    return written
-  }
-}
-
-/**
- * Returns an account for each variable that has the address of the part. What its value doesn't say is taken from the
- * variables with the same beginning: `DB_USER` belongs to `DB_HOST`.
- */
-function inVariables({ name: caller, description }: Service, part: Service): Account[] {
-  const variables = [
-    ...Object.entries(description.env).map(([variable, { others }]) => [variable, others ?? ''] as const),
-    ...Object.entries(assignmentsOf(description.run[caller]?.others ?? '')),
-  ]
-  const plain = (variable: string): string => variable.replace(/[._-]+/g, '_').toLowerCase()
-  const among = (pairs: readonly (readonly [string, string])[], prefix: string): Account => {
-    const valueOf = (key: Key): string | undefined => {
-      const word = new RegExp(`^${literally(prefix)}_?(?:${WORDS[key]})$`)
-      return pairs.find(([one]) => word.test(plain(one)))?.[1]
-    }
-    return usable(Object.fromEntries(LOGIN.map((key) => [key, valueOf(key)])), part.name)
-  }
-  const address = new RegExp(String.raw`\$\{${part.name}(?:\.hosts?)?\}`)
-  return variables
-    .filter(([, value]) => address.test(value))
-    .map(([variable, value]) => {
-      const prefix = plain(variable).replace(ADDRESS_WORD, '').replace(/_$/, '')
-      return { ...(prefix && among(variables, prefix)), ...among(fieldsIn(value), ''), ...inUrl(value, part.name) }
-    })
-}
-
-/** Returns the fields of a query, or of a connection string such as `Server=…;User Id=shop` or `host=… user=shop`. */
-function fieldsIn(value: string): [string, string][] {
-  const [, query] = value.split('?', 2)
-  const fields = query?.split('&').map(decoded) ?? value.split(value.includes(';') ? ';' : ' ')
-  return fields.flatMap((field) => {
-    const [, key, written] = /^([^=]+)=(.*)$/s.exec(field.trim()) ?? []
-    return key === undefined ? [] : [[key, written!]]
-  })
-}
-
-/** Leaves out what isn't known before the start. A password can be a secret, or the one that the part offers. */
-function usable(found: Record<string, string | undefined>, service: string): Account {
-  const { password: given } = found
-  const isKnown = given !== undefined && !given.includes('\n') && namesIn(given).every((word) => SECRET.test(word))
-  return {
-    ...Object.fromEntries(ACCOUNT.flatMap((key) => (NAME.test(found[key] ?? '') ? [[key, found[key]]] : []))),
-    ...(isKnown ? { password: given } : given === `\${${service}.password}` && { password: '${password}' }),
-  }
+/** Whether a text gets this value of the part, as `${db.user}` does, or inside an offer such as `${db.url}`. */
+function isAskedFor(key: LoginKey, { name: service, description }: Service, texts: readonly string[]): boolean {
+  const forms = Object.entries(description.offers).flatMap(([form, value]) =>
+    form === key || namesIn(textOf(value)).includes(key) ? `${service}.${form}` : [],
+  )
+  return texts.flatMap(namesIn).some((word) => forms.includes(word))
 }

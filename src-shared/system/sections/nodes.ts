@@ -104,8 +104,8 @@ export function readPrograms(root: PlanMap, settings: Description['settings']): 
       if (!isMap(map!.node(name))) return [name, { get: map!.read(name, get) ?? '', or: null, since: {}, for: [] }]
       const program = map!.map(name, { known: ['get', 'or', 'since', 'for'] })
       const since = readVersions(program.map('since', { known: Object.keys(settings) }), Object.keys(settings))
-      const endings = program.items('for').map(({ node }) => writtenText(node) ?? '')
-      return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or), since, for: endings }]
+      const extensions = program.items('for').map(({ node }) => writtenText(node) ?? '')
+      return [name, { get: program.read('get', get) ?? '', or: program.readOptional('or', or), since, for: extensions }]
     }),
   )
 }

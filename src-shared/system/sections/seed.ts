@@ -9,7 +9,7 @@ import { type Names, readCommand } from '../texts/texts'
 
 const say = message.parts
 
-const ENDING = /^\.[a-z\d]+$/
+const EXTENSION = /^\.[a-z\d]+$/
 const path = text({ help: say.help.seed, maxLength: 1_000 })
 
 /** Reads `seed`: one path, or a list of them. */
@@ -28,9 +28,13 @@ export function readSeed(map: PlanMap, part: string, { loaders }: Description): 
 /** Reads `setup` and `loaders` of a part. */
 export function readPreparation(root: PlanMap, names: Names): Pick<Description, 'setup' | 'loaders'> {
   const map = root.openMap('loaders')
-  const loaders = (map?.keys ?? []).map((ending) => {
-    if (!ENDING.test(ending)) root.source.error(map!.at(ending), say.notEnding(ending), '.sql', map!.keyNode(ending))
-    return [ending, readCommand(map!.at(ending), map!.node(ending), { ...names, known: [...names.known, 'file'] })]
+  const loaders = (map?.keys ?? []).map((extension) => {
+    if (!EXTENSION.test(extension))
+      root.source.error(map!.at(extension), say.notExtension(extension), '.sql', map!.keyNode(extension))
+    return [
+      extension,
+      readCommand(map!.at(extension), map!.node(extension), { ...names, known: [...names.known, 'file'] }),
+    ]
   })
   return {
     setup: root.has('setup') ? readCommand('setup', root.node('setup'), names) : null,

@@ -1,8 +1,9 @@
 /** Places a description: says what the placeholders stand for in each of its services. */
 import type { PlanService } from '../../plan/plan'
 import { type Description, isApplication, type Service, servicesOf } from '../description'
-import { LOGIN } from '../sections/accounts'
+import { ACCOUNTS, filledAccounts } from '../sections/accounts'
 import { addressText } from '../sections/addresses'
+import { LOGIN } from '../sections/logins'
 import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
@@ -61,13 +62,19 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
     const ids = shape.find((one) => one.name === name)?.nodes ?? description.nodes
     const places = ids.map((id) => layout?.placeOf(id, description, service) ?? unplaced(id, description))
     const scene = { description, home, settings, places, service, secrets: layout?.secrets }
-    if (part)
-      return {
+    if (part) {
+      const own: Scene = {
         ...scene,
         home: part.home,
         settings: settingsOfPart(service, whole, settings).settings,
         ...(layout && { callers: callers.map((id) => ({ id, linkPort: layout.portOf(addressName(id, name)) })) }),
       }
+      const hasAccounts = description.values[ACCOUNTS]?.kind === 'by-node'
+      return {
+        ...own,
+        given: (word, node) => (word === ACCOUNTS && hasAccounts ? filledAccounts(own, node) : undefined),
+      }
+    }
     const given = (word: string, node: string): string | undefined => {
       const isPort = word === MAIN_PORT || word === 'PORT'
       const [head, form = ''] = isPort ? [name, 'port'] : word.split('.')

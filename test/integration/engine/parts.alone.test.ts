@@ -8,6 +8,7 @@ import type { UpLine } from '../../../src-main/engine/run/up'
 import { platform } from '../../../src-main/platform'
 import { isLoopback } from '../../../src-main/platform/addresses'
 import { condaFolderOf } from '../../../src-main/setup/conda.mjs'
+import { postgresqlFolders } from '../../../src-main/setup/environment.mjs'
 import { cacheFolder, inRoot } from '../../../src-main/setup/places.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { until } from '../../until'
@@ -15,6 +16,8 @@ import { emptySandbox, kill } from './command-line'
 
 const sandbox = emptySandbox()
 const NOTHING = { processes: [], labs: [] }
+/** longer than `readyWithin` of RabbitMQ, so that the part's own message is seen */
+const START_MS = 190_000
 const PATH = process.env['PATH']!.split(delimiter)
 
 const caller = (url: string): string =>
@@ -23,14 +26,18 @@ const caller = (url: string): string =>
 const describing = (services: string[], requests = '{ list: { to: web, http: GET / } }'): string =>
   sandbox.file('ours.yaml', `system: 1\nname: Ours\nrequests: ${requests}\nservices:\n  ${services.join('\n  ')}\n`)
 
-function needs({ skip }: TestContext, programs: readonly string[], folders = [...PATH, '/usr/sbin']): void {
-  for (const program of programs) if (!findOnPath(program, folders.join(delimiter))) skip(`${program} is not installed`)
+const has = (program: string, folders = [...PATH, '/usr/sbin']): boolean =>
+  findOnPath(program, folders.join(delimiter)) !== null
+
+function needs({ skip }: TestContext, programs: readonly string[], folders?: string[]): void {
+  for (const program of programs) if (!has(program, folders)) skip(`${program} is not installed`)
 }
 
 /** As people write them for the image, and as mysqldump writes a trigger. */
 const MYSQL_SEED = {
   '1-schema.sql': `CREATE DATABASE orders;
-CREATE USER 'shop'@'%' IDENTIFIED BY 'unused';
+CREATE USER
+  'shop'@'%' IDENTIFIED BY 'unused';
 FLUSH PRIVILEGES;
 USE orders;
 CREATE TABLE items (id INT PRIMARY KEY AUTO_INCREMENT, name TEXT);
@@ -40,7 +47,9 @@ DELIMITER ;;
 END */;;
 DELIMITER ;
 `,
-  '2-rows.sql.gz': gzipSync("INSERT INTO items (name) VALUES ('TEA');"),
+  '2-rows.sql.gz': gzipSync(
+    "INSERT INTO items (name) VALUES ('TEA'), ('\ncreate user x'), ('\ncreate database orders;');",
+  ),
   '3-more.sh': `mysql -uroot -p"$MYSQL_ROOT_PASSWORD" "$MYSQL_DATABASE" <<< "INSERT INTO items (name) VALUES ('茶')"`,
 }
 
@@ -49,7 +58,12 @@ function writeSeed(folder: string, files: Record<string, string | Buffer>): void
   for (const [name, content] of Object.entries(files)) writeFileSync(join(sandbox.dir, folder, name), content)
 }
 
-const mysql = { use: 'mysql', url: "mysql://shop:p%40ss'%5Cw@${db}/orders", seed: MYSQL_SEED, seeded: ['tea', '茶'] }
+const mysql = {
+  use: 'mysql',
+  url: "mysql://shop:%20p%40ss'%5Cw%0Ax%20@${db}/orders",
+  seed: MYSQL_SEED,
+  seeded: ['tea', '\ncreate user x', '\ncreate database orders;', '茶'],
+}
 const SERVERS = [
   { ...mysql, name: 'MariaDB', programs: ['mariadbd', 'mariadb'], folders: ['/usr/sbin', '/usr/bin'] },
   { ...mysql, name: 'MySQL', programs: ['mysqld', 'mysql'], folders: [condaFolderOf('mysqld')] },
@@ -58,8 +72,8 @@ const SERVERS = [
     use: 'mongodb, settings: { replicaSet: true }',
     programs: ['mongod', 'mongoimport'],
     folders: PATH,
-    url: 'mongodb://root:example@${db}/orders?authSource=admin&directConnection=true',
-    seed: { 'items.json': '[{ "name": "tea" }, { "name": "茶" }]' },
+    url: 'mongodb://root:ex%22am%5Cple@${db}/orders?authSource=admin&directConnection=true',
+    seed: { 'items.json': '[{ "_id": 1, "name": "tea" }, { "_id": 2, "name": "茶" }]' },
     seeded: ['tea', '茶'],
   },
   {
@@ -67,7 +81,7 @@ const SERVERS = [
     use: 'rabbitmq',
     programs: ['rabbitmq-server'],
     folders: PATH,
-    url: 'amqp://shop:se%22cret@${db}/orders',
+    url: 'amqp://shop:se%22c%5Cr%0Aet%20@${db}/orders',
     seed: null,
     seeded: [],
   },
@@ -75,6 +89,7 @@ const SERVERS = [
 
 it.for(SERVERS)(
   '$name serves a caller with an account of its own, keeps its data through a crash, and leaves nothing',
+  { timeout: 2 * START_MS + 60_000 },
   async ({ use, programs, folders, url, seed, seeded }, context) => {
     needs(context, programs, folders)
     if (seed) writeSeed('init', seed)
@@ -87,7 +102,7 @@ it.for(SERVERS)(
       XDG_CACHE_HOME: dirname(cacheFolder()),
       PATH: [...folders, ...PATH].join(delimiter),
     })
-    await until('it is up', () => going.stdout().includes('\n') || going.child.exitCode !== null, 120_000)
+    await until('it is up', () => going.stdout().includes('\n') || going.child.exitCode !== null, START_MS)
     expect(going.child.exitCode, going.stderr()).toBe(null)
     const { nodes, admin, token } = JSON.parse(going.stdout()) as UpLine
     const web = nodes[0]!.client
@@ -105,7 +120,7 @@ it.for(SERVERS)(
     await call('/nodes/db/calls/SIGKILL')
     await until('the caller notices the crash', async () => !(await fetch(web)).ok)
     await call('/nodes/db/start')
-    await until('it is back', async () => (await fetch(web)).ok, 120_000)
+    await until('it is back', async () => (await fetch(web)).ok, START_MS)
     expect(await list()).toEqual([...seeded, 'milk'])
 
     kill(going.pid, 'SIGTERM')
@@ -115,16 +130,23 @@ it.for(SERVERS)(
   },
 )
 
-it('a fault on the link reaches the client of each server', async (context) => {
-  needs(context, ['mysqld', 'mysql', 'mongod', 'rabbitmq-server'])
-  const parts = ['mysql', 'mongodb', 'rabbitmq']
+/** Each part, with its keys and the sets of programs with which it can run. */
+const LINKED = {
+  mysql: ['seed: items.sql', ['mysqld', 'mysql'], ['mariadbd', 'mariadb']],
+  mongodb: ['settings: { replicaSet: true }', ['mongod']],
+  rabbitmq: ['', ['rabbitmq-server']],
+} as const
+
+it('a fault on the link reaches the client of each server', { timeout: START_MS + 60_000 }, async (context) => {
+  const installed = Object.entries(LINKED).filter(([, [, ...sets]]) => sets.some((set) => set.every((one) => has(one))))
+  const parts = installed.map(([part]) => part)
+  if (parts.length === 0) context.skip('none of the servers is installed')
+  for (const part of Object.keys(LINKED)) if (!parts.includes(part)) await context.annotate(`${part} is not installed`)
   sandbox.file('items.sql', 'CREATE TABLE items (id INT, name TEXT);')
   describing(
     [
       ...parts.map((part) => `${part}_web: ${caller(`\${${part}.url}`)}`),
-      'mysql: { use: mysql, seed: items.sql }',
-      'mongodb: { use: mongodb, settings: { replicaSet: true } }',
-      'rabbitmq: { use: rabbitmq }',
+      ...installed.map(([part, [keys]]) => `${part}: { use: ${part}, ${keys} }`),
     ],
     JSON.stringify(Object.fromEntries(parts.map((part) => [part, { to: `${part}_web`, http: 'GET /' }]))),
   )
@@ -154,23 +176,42 @@ it('a fault on the link reaches the client of each server', async (context) => {
   ).toEqual(plan.expect.map(() => true))
 })
 
-it('loads dumps and scripts into PostgreSQL and Valkey, and fails the start at the first error', async (context) => {
-  needs(context, ['psql', 'redis-cli'])
+/** Returns the output of a start that fails. */
+async function failureOf(db: string, ...callers: string[]): Promise<string> {
+  const file = describing([`web: ${caller('postgres://shop@${db}/orders')}`, ...callers, `db: { ${db} }`])
+  const { code, stdout } = await sandbox.run('system', 'try', file, '--trust')
+  expect([code, stdout.includes('start  web'), sandbox.leftovers()], stdout).toEqual([99, false, NOTHING])
+  return stdout
+}
+
+it('loads dumps and scripts into PostgreSQL as they are, and fails the start at the first error', async (context) => {
+  needs(context, ['postgres', 'initdb', 'psql'], [...PATH, ...postgresqlFolders()])
   writeSeed('init', {
-    '1.sql': 'CREATE USER shop;\nCREATE DATABASE orders;\n\\connect orders\nCREATE TABLE items (name text);',
-    '2.sql': 'ALTER TABLE public.items OWNER TO "Old Owner";\nCOPY public.items (name) FROM stdin;\ntea\n\\.\n',
-    '3.sh': `psql --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" -c "INSERT INTO items VALUES ('milk')"`,
+    '1.sql': `CREATE ROLE staff;
+CREATE USER shop
+  WITH PASSWORD 'a' IN ROLE staff;
+CREATE DATABASE orders OWNER shop;
+\\connect orders
+CREATE TABLE items (name text);
+grant select on items to bob;
+GRANT SELECT ON items TO a, B;`,
+    '2.sql': `ALTER TABLE public.items OWNER TO "Old Owner";
+COPY public.items (name) FROM stdin;
+create user shop ;
+\\.
+`,
+    '3.sh': `psql --username clerk --dbname books -c 'SELECT 1'
+psql --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" -c "INSERT INTO items VALUES ('milk')"`,
     '4.sql': "SELECT string_agg(name, ' and ')::int FROM items;",
   })
-  sandbox.file('keys.redis', '# a comment\nSET drink "green tea"\r\nINCR drink')
-  const failureOf = async (db: string): Promise<string> => {
-    const file = describing([`web: ${caller('postgres://shop@${db}/orders')}`, `db: { ${db} }`])
-    const { code, stdout } = await sandbox.run('system', 'try', file, '--trust')
-    expect([code, stdout.includes('start  web'), sandbox.leftovers()]).toEqual([99, false, NOTHING])
-    return stdout
-  }
-  expect(await failureOf('use: postgresql, seed: init')).toMatch(
-    /db could not load the seed init\/4\.sql: .*"tea and milk"/,
+  const other = 'other: { run: node a, env: { DB_HOST: "${db.host}", DB_USER: clerk, DB_NAME: books } }'
+  expect(await failureOf('use: postgresql, seed: init', other)).toMatch(
+    /db could not load the seed init\/4\.sql: .*"create user shop ; and milk"/,
   )
+})
+
+it('loads commands into Valkey, and fails the start at the first error', async (context) => {
+  needs(context, has('valkey-server') ? ['valkey-cli'] : ['redis-server', 'redis-cli'])
+  sandbox.file('keys.redis', '# a comment\nSET drink "green tea"\r\nINCR drink')
   expect(await failureOf('use: valkey, seed: keys.redis')).toMatch(/the seed keys\.redis: .*value is not an integer/)
 })

@@ -29,7 +29,7 @@ import { type Configured, scenesOf, wholeScene, withFile } from '@shared/system/
 import { variablesIn } from '@shared/system/texts/secrets'
 import { visible, visibleLines } from '@shared/visible'
 import { locate } from '../nodes/commands'
-import { seedFilesOf } from '../nodes/seed-files'
+import { neededFor, seedNamesOf } from '../nodes/seed-files'
 
 /** Stands for a node that a plan may add. No real node can have this name. */
 const FURTHER = '…'
@@ -46,12 +46,16 @@ export function disclosureOf(given: Configured, nodes: readonly string[] = [], e
   const shape = [{ name: UNNAMED, nodes: [...new Set([...nodes, ...given.description.nodes])] }]
   const scenes = scenesOf(given, shape).map((scene): Scene => ({ ...scene, beforeStart: 'own' }))
   const whole = wholeScene(given, scenes)
+  const withNeeded = (scene: Scene): Scene => ({
+    ...scene,
+    description: neededFor(scene.service ? seedNamesOf(scene.service, given.home) : [], scene.description),
+  })
   const all: Disclosure = [
     ...scenes
       .filter((scene) => scene !== whole)
-      .flatMap((scene) => sectionsOfService(scene, given.description.services)),
+      .flatMap((scene) => sectionsOfService(withNeeded(scene), given.description.services)),
     { section: 'commands', items: given.description.services.flatMap((service) => seedItems(service, given.home)) },
-    ...sectionsOf(whole),
+    ...sectionsOf(withNeeded(whole)),
   ]
   const names = [...new Set(all.map(({ section }) => section))]
   return names.flatMap((section) => {
@@ -174,16 +178,12 @@ const preparingCommands = ({ setup, loaders }: Description): Record<string, ByNo
     Object.entries({ ...(setup && { setup }), ...loaders }).map(([name, text]) => [name, forAll(text)]),
   )
 
-/** Returns the seed files that there are now, or the entries as written if one of them gives no file. */
-function seedItems(service: Service, home: string): DisclosedItem[] {
-  const item = (path: string) => ({ name: `${service.name} seed`, text: visible(path), note: message.parts.disclosed })
-  try {
-    return seedFilesOf(service, home).map(({ path }) => item(path))
-  } catch (error) {
-    if (error instanceof FaultlineError) return service.part!.seed.map((entry) => item(resolve(home, entry)))
-    throw error
-  }
-}
+const seedItems = (service: Service, home: string): DisclosedItem[] =>
+  seedNamesOf(service, home).map((name) => ({
+    name: `${service.name} seed`,
+    text: visible(resolve(home, name)),
+    note: message.parts.disclosed,
+  }))
 
 function sceneOf(given: Omit<Scene, 'places'>, ids: readonly string[]): Scene {
   const ports = Object.fromEntries(given.description.ports.map((name) => [name, { own: 0, public: 0 }]))

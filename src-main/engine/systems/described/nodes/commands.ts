@@ -1,6 +1,6 @@
 /** What a description makes of a node: its config files, and the commands of its processes. */
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, delimiter, dirname, join, resolve } from 'node:path'
+import { statSync } from 'node:fs'
+import { basename, delimiter, dirname, resolve } from 'node:path'
 import { quote } from 'shlex'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -19,14 +19,14 @@ import { fill, type Place, type Scene, filledTextFor } from '@shared/system/text
 import { type Configured, scenesOf, type Shape, wholeScene } from '@shared/system/texts/scenes'
 import { TOKEN_ENV } from '../../../../janitor/identity'
 import { NODE_ENV } from '../../../../janitor/node-finder'
-import { HOMEBREW } from '../../../../setup/environment.mjs'
+import { postgresqlFolders } from '../../../../setup/environment.mjs'
 import { findEtcd, installedEtcd } from '../../../../setup/etcd.mjs'
 import { findOnPath } from '../../../../setup/run.mjs'
 import type { Lab } from '../../../lab'
 import { withoutSecrets } from '../../../processes/logs'
 import { nodeRuntime } from '../../../processes/processes'
 import { cannedProgram } from '../third-parties/canned'
-import { seedFilesOf } from './seed-files'
+import { neededFor, seedFilesOf } from './seed-files'
 
 export interface Command {
   node: string
@@ -128,17 +128,12 @@ export function findPrograms(configured: Configured, shape?: Shape): Map<string,
 }
 
 /** @param home the folder to which seeds are relative */
-function commandsIn(
-  { description: { run, programs, setup, loaders }, places, service }: Scene,
-  home: string,
-): string[] {
+function commandsIn({ description, places, service }: Scene, home: string): string[] {
+  const seed = seedFilesOf(service!, home).map(({ name }) => name)
+  const { run, programs, setup, loaders } = neededFor(seed, description)
   const ofNodes = places.flatMap(({ id }) => Object.values(run).flatMap((by) => textFor(by, id) ?? []))
-  const endings = seedFilesOf(service!, home).map(({ ending }) => ending)
-  const named = Object.entries(programs) // a script can start them
-    .filter(([, program]) => program.for.length === 0 || program.for.some((ending) => endings.includes(ending)))
-    .map(([word]) => quote(word))
-  const preparing = [setup ?? '', ...endings.map((ending) => loaders[ending]!)]
-  return [...named, ...ofNodes, ...preparing, ...Object.values(service?.commands ?? {})]
+  const named = Object.keys(programs).map((word) => quote(word)) // a script can start them
+  return [...named, ...ofNodes, setup ?? '', ...Object.values(loaders), ...Object.values(service?.commands ?? {})]
 }
 
 function programsIn(scene: Scene, commands: readonly string[]): [string, string][] {
@@ -190,15 +185,6 @@ export function locate(word: string, scene: Scene): { program: string; env: Reco
 
 /** Debian installs servers here, and only root has these folders in PATH. */
 const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin']
-
-/** Debian, Red Hat and Homebrew keep each version of PostgreSQL in a folder of its own. The newest comes first. */
-function postgresqlFolders(): string[] {
-  const inside = (folder: string, name: RegExp): string[] =>
-    (existsSync(folder) ? readdirSync(folder) : []).flatMap((one) => (name.test(one) ? join(folder, one, 'bin') : []))
-  const brewed = HOMEBREW.flatMap((folder) => inside(join(folder, 'opt'), /^postgresql@\d/))
-  const found = [...inside('/usr/lib/postgresql', /^\d/), ...inside('/usr', /^pgsql-\d/), ...brewed]
-  return found.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))
-}
 
 function find(word: string, home: string): string | null {
   const path = resolve(home, word)

@@ -50,7 +50,7 @@ export function preparationOf(
     doing: say.loading(file.name),
     run: () =>
       plainFileOf(file, join(place.dir, 'seed'))
-        .then((path) => execute(loaders[file.ending]!, withFile(scene, path), dirname(file.path)))
+        .then((path) => execute(loaders[file.extension]!, withFile(scene, path), dirname(file.path)))
         .catch(errorText)
         .then((problem) => (problem === null ? null : say.seedFailed(scene.service!.name, file.name, problem))),
   })

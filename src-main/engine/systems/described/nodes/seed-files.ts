@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import type { Service } from '@shared/system/description'
+import type { Description, Service } from '@shared/system/description'
 
 const say = message.parts
 
@@ -15,10 +15,10 @@ export interface SeedFile {
   name: string
   path: string
   /** the key in `loaders`: `.sql`, also for `dump.sql.gz` */
-  ending: string
+  extension: string
 }
 
-const PACKED = /\.gz$/i
+const COMPRESSED = /\.gz$/i
 
 /**
  * Returns the files in the order in which they are loaded. A folder gives its files by name, without those that the part
@@ -28,21 +28,46 @@ const PACKED = /\.gz$/i
  * @throws FaultlineError `missing` for an entry that gives no file
  */
 export function seedFilesOf({ name: service, part, description }: Service, home: string): SeedFile[] {
-  const endings = Object.keys(description.loaders)
+  const extensions = Object.keys(description.loaders)
   const fileAt = (name: string): SeedFile => ({
     name,
     path: resolve(home, name),
-    ending: extname(name.replace(PACKED, '')).toLowerCase(),
+    extension: extensionOf(name),
   })
   return (part?.seed ?? []).flatMap((entry) => {
     const path = resolve(home, entry)
     if (kindOf(path) === null) throw new FaultlineError('missing', say.noSeed(service, entry, path))
     const names = kindOf(path) === 'folder' ? namesIn(path).map((name) => join(entry, name)) : [entry]
-    const files = names.map(fileAt).filter((file) => endings.includes(file.ending) && kindOf(file.path) === 'file')
-    if (files.length === 0) throw new FaultlineError('missing', say.nothingToLoad(service, entry, part!.name, endings))
+    const files = names
+      .map(fileAt)
+      .filter((file) => extensions.includes(file.extension) && kindOf(file.path) === 'file')
+    if (files.length === 0)
+      throw new FaultlineError('missing', say.nothingToLoad(service, entry, part!.name, extensions))
     return files
   })
 }
+
+/** Returns the names of the seed files that there are now, or the entries as written if one of them gives no file. */
+export function seedNamesOf(service: Service, home: string): string[] {
+  try {
+    return seedFilesOf(service, home).map(({ name }) => name)
+  } catch (error) {
+    if (error instanceof FaultlineError) return service.part!.seed
+    throw error
+  }
+}
+
+/** Returns a description without the loaders and programs that these seed files don't need. */
+export function neededFor(names: readonly string[], description: Description): Description {
+  const isUsed = (extension: string): boolean => names.some((name) => extensionOf(name) === extension)
+  const programs = Object.entries(description.programs).filter(
+    ([, one]) => one.for.length === 0 || one.for.some(isUsed),
+  )
+  const loaders = Object.entries(description.loaders).filter(([extension]) => isUsed(extension))
+  return { ...description, programs: Object.fromEntries(programs), loaders: Object.fromEntries(loaders) }
+}
+
+const extensionOf = (name: string): string => extname(name.replace(COMPRESSED, '')).toLowerCase()
 
 /** Hidden files are left out: macOS puts a `._rows.sql` beside `rows.sql`. */
 const namesIn = (folder: string): string[] =>
@@ -56,18 +81,18 @@ function kindOf(path: string): 'file' | 'folder' | null {
 }
 
 /**
- * Returns the path of a file, or of a copy that is unpacked and has no byte order mark. The copy is UTF-8, also if
+ * Returns the path of a file, or of a copy that is decompressed and has no byte order mark. The copy is UTF-8, also if
  * PowerShell has written the dump as UTF-16.
  *
  * @param folder for the copy, which has the name of the file without `.gz`
  */
 export async function plainFileOf({ path }: SeedFile, folder: string): Promise<string> {
-  if (!PACKED.test(path) && encodingOf(await beginningOf(path)) === null) return path
-  const copy = join(folder, basename(path).replace(PACKED, ''))
+  if (!COMPRESSED.test(path) && encodingOf(await beginningOf(path)) === null) return path
+  const copy = join(folder, basename(path).replace(COMPRESSED, ''))
   await mkdir(dirname(copy), { recursive: true })
   const steps = [
     createReadStream(path),
-    ...(PACKED.test(path) ? [createGunzip()] : []),
+    ...(COMPRESSED.test(path) ? [createGunzip()] : []),
     asUtf8,
     createWriteStream(copy),
   ]
