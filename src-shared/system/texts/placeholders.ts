@@ -106,7 +106,9 @@ function valueOf(name: string, scene: Scene, node: string): string {
     return scene.secrets ? scene.secrets.valueOf(name.slice('env.'.length)) : `\${${name}}`
   const ofOthers: Scene = beforeStart ? { ...scene, beforeStart: 'other' } : scene
   const [head = '', ...rest] = name.split('.')
-  if (rest.length > 0 && places.some(({ id }) => id === head)) return valueOf(rest.join('.'), ofOthers, head)
+  // The node of a part is named after its service, which can have the name of one of its ports: `pg`.
+  if (rest.length > 0 && places.some(({ id }) => id === head) && !knownNames(description).includes(name))
+    return valueOf(rest.join('.'), ofOthers, head)
   const place = places.find(({ id }) => id === node)!
   const port = place.ports[head]
   if (beforeStart === 'own' && (port || ['id', 'number', 'dir'].includes(name))) return `\${${name}}`

@@ -159,3 +159,10 @@ describe.each(['postgresql', 'postgresql-patroni'])('%s', (part) => {
     expect(filled(text, 'web0', use, { TEXT: text }, env)).toBe(offered)
   })
 })
+
+it('lets a service have the name of a port of its part', () => {
+  const { description } = parseSystem(
+    'system: 1\nname: T\nrequests: { home: GET / }\nservices:\n  pg: { use: postgresql }\n  web: { run: "./web ${pg}" }',
+  )
+  expect(fill('${pg.port}', scenesOf({ description: description!, home: '/', settings: {} })[0]!, 'pg')).toBe('0')
+})
