@@ -53,6 +53,7 @@ export const record = verb({
           return
         }
         const failure = await runTests(command, { url: [...urls.values()][0]!, token, interrupt, out })
+        out.line('') // its last line may not have ended
         hasCommandFailed = failure !== null
         if (failure !== null && !interrupt.aborted) out.line(say.commandFailed(program, failure))
       },

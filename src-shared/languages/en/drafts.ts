@@ -85,7 +85,7 @@ export const drafts = {
     ownPort: (variable: string, port: number) =>
       `Faultline passes a free port in ${variable}. If this service always listens on ${port}, add \`port: ${port}\`.`,
     guessedPort: (variable: string, service: string) =>
-      `${variable} is a guess. The service has to read the port of ${service} from a variable, because it is not the usual one.`,
+      `${variable} is a guess. If the service always uses the usual port of ${service}, give its link that port: \`calls: { ${service}: PORT }\`.`,
     addedPort: (variable: string, service: string) =>
       `${variable} had only the host of ${service}, and now has host:port. Check that the service accepts that.`,
     missingStep: (step: string) =>

@@ -88,6 +88,8 @@ export const services = {
     exited: (node: string, how: string, output: string) => `${node} exited (${how}). Its output ends: ${output}`,
     notReady: (node: string, output: string) =>
       `Correct ready, or allow more time with readyWithin. The output of ${node} ends: ${output}`,
+    usualPort: (from: string, to: string, port: number) =>
+      `The output of ${from} names port ${port}, the usual one of ${to}. If ${from} always uses it, add calls: { ${to}: ${port} }.`,
     listensElsewhere: (ports: string, port: number) => `it listens on port ${ports}, not on ${port}`,
     passPort: (port: number) =>
       `Let it take its port from PORT, or pass \${port} in its command. If it can only use this one, write port: ${port}.`,

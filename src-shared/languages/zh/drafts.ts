@@ -74,7 +74,7 @@ export const drafts: typeof en.drafts = {
     ownPort: (variable, port) =>
       `Faultline 通过 ${variable} 传入一个空闲端口。如果此服务总是监听 ${port}，请加上 \`port: ${port}\`。`,
     guessedPort: (variable, service) =>
-      `${variable} 是猜测的。${service} 不使用默认端口，所以此服务必须从变量中读取它的端口。`,
+      `${variable} 是猜测的。如果此服务总是使用 ${service} 的默认端口，请让它的链路使用该端口：\`calls: { ${service}: PORT }\`。`,
     addedPort: (variable, service) =>
       `${variable} 原来只有 ${service} 的主机名，现在是 host:port。请确认此服务接受这种写法。`,
     missingStep: (step) =>

@@ -81,6 +81,8 @@ export const services: typeof en.services = {
     start: (name, count) => `${name}：${count} 个服务`,
     exited: (node, how, output) => `${node} 已退出（${how}）。输出的结尾：${output}`,
     notReady: (node, output) => `请改正 ready，或用 readyWithin 延长等待时间。${node} 输出的结尾：${output}`,
+    usualPort: (from, to, port) =>
+      `${from} 的输出提到了端口 ${port}，这是 ${to} 的默认端口。如果 ${from} 总是使用该端口，请添加 calls: { ${to}: ${port} }。`,
     listensElsewhere: (ports, port) => `它监听的是端口 ${ports}，而不是 ${port}`,
     passPort: (port) => `请让它从 PORT 读取端口，或在命令中传入 \${port}。如果它只能用这个端口，请写 port: ${port}。`,
     otherHost: (port) => `它监听了端口 ${port}，但地址不是 127.0.0.1`,

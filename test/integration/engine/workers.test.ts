@@ -56,7 +56,7 @@ it.each([
 })
 
 it('suggests port: none for a service that never listens', async () => {
-  const { failed } = await tried('\n  web: { run: sleep 600, readyWithin: 1s }')
+  const { failed } = await tried(`${WEB}\n  jobs: { run: sleep 600, readyWithin: 1s }`)
   expect(failed).toMatchObject([{ answer: expect.stringMatching(/nothing listens on port \d+ .*port: none/) }])
 })
 

@@ -53,7 +53,8 @@ export async function unmetCheck(scene: Scene, id: string): Promise<Message | nu
     const accepting = await Promise.all(ports.map(isAccepting))
     if (ports.length === 0 || accepting.includes(true)) return null
     const notListening = message.systems.node.notListening(ports.join(', '))
-    return isApplication(scene.service) ? message.grammar.noted(notListening, say.ifWorker) : notListening
+    const mayBeWorker = isApplication(scene.service) && scene.service!.speaks !== 'http'
+    return mayBeWorker ? message.grammar.noted(notListening, say.ifWorker) : notListening
   }
   const unmet = await Promise.all(
     checks.map(async ({ ask: asked, ok }) => {

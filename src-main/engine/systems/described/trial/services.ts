@@ -13,7 +13,7 @@ import { entryNodes } from '@shared/plan/topology/services'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import type { RunEvent } from '@shared/run/records/event'
-import { namedRequestsOf, type Service, servicesAndSteps, textFor } from '@shared/system/description'
+import { isApplication, namedRequestsOf, type Service, servicesAndSteps, textFor } from '@shared/system/description'
 import type { NamedWorkload } from '@shared/system/named/request'
 import { addressText } from '@shared/system/sections/addresses'
 import { originOf, originText, takesVariables } from '@shared/system/sections/origins'
@@ -26,7 +26,7 @@ import type { StepState } from '../../../cluster/startup'
 import { monitoringOf } from '../../../cluster/system'
 import type { Lab } from '../../../lab'
 import { RunClock } from '../../../processes/clock'
-import { logTail } from '../../../processes/logs'
+import { logEnd, logTail } from '../../../processes/logs'
 import { isAccepting } from '../../../processes/ports'
 import { type Bypass, howToLink } from '../links/bypasses'
 import { askedText } from '../nodes/ask'
@@ -47,6 +47,7 @@ import {
   type TrialOptions,
   type TrialSteps,
 } from './steps'
+import { usualPortRemedies } from './usual-ports'
 
 const say = message.services.trial
 const ofWorkers = message.workers.trial
@@ -172,7 +173,9 @@ class ServicesTrial {
       const { node, code, signal } = event
       const how = signal ?? message.processes.exitCode(code)
       const failure = this.cluster.runnerOf(node).startFailure()
-      const remedy = failure ? asMessage(failure.text) : say.exited(node, how, this.outputOf(node))
+      const remedy = failure
+        ? asMessage(failure.text)
+        : this.withCauses(node, say.exited(node, how, this.outputOf(node)))
       this.report({ step: 'start', node, remedy })
     }
   }
@@ -217,8 +220,16 @@ class ServicesTrial {
     for (const { id: node } of waiting) {
       const answer = this.system.readiness.waitsFor(node)
       const advice = isAbout(answer ?? '', 'workers.ready.noLine') ? ofWorkers.noLine : say.notReady
-      this.report({ step: 'ready', node, answer, remedy: advice(node, this.outputOf(node)) })
+      this.report({ step: 'ready', node, answer, remedy: this.withCauses(node, advice(node, this.outputOf(node))) })
     }
+  }
+
+  /** Puts what the output of a node shows before the general remedy for its failed start. */
+  private withCauses(node: string, remedy: Message): Message {
+    const { service } = sceneOf(this.system.scenes, node)
+    const output = isApplication(service) ? logEnd(this.lab.logFile(node)) : ''
+    const causes = usualPortRemedies(service!, this.options.description.services, output)
+    return causes.length === 0 ? remedy : message.grammar.sentences([...causes, remedy])
   }
 
   /** Notices a service that ignores PORT, long before its time to start is over. */
