@@ -23,6 +23,7 @@ import { canRead, inLine, loweredRates, MARGIN_MS, promisesOf } from './base-pla
 import type { Demand, Experiment } from './battery'
 
 const RETURN_MS_MIN = 10_000
+const RESTARTING = ['crash', 'power-cut', 'rolling-restart']
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
 const CALLS_FACTOR_MAX = 5
 
@@ -51,7 +52,7 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
   const { id, name, entry } = experiment
   const faultMs = lengthOf(experiment, basis)
   const holdMs = Math.max(holdMsOf(basis.plan), Math.min(5_000, faultMs - MARGIN_MS))
-  const returnMs = Math.max(RETURN_MS_MIN, 2 * basis.faultMs)
+  const returnMs = Math.max(RETURN_MS_MIN, 2 * basis.faultMs, wholeSeconds(2 * restartMsOf(experiment, basis)))
   const values = {
     title: inLine(texts.grammar.labelled(basis.description?.name ?? basis.plan.cluster.system, translated(name))),
     'phases.faults': formatDuration(faultMs),
@@ -79,6 +80,12 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
     ...expectationsOf(experiment, basis, returnMs).map((one) => `  - ${inLine({ ...one, is: quoted(one.is) })}`),
     '',
   ].join('\n')
+}
+
+/** Returns how long the whole system took to start, if the experiment starts a part of it again. A JVM can need 20 s. */
+function restartMsOf({ entry }: Experiment, { control }: Basis): number {
+  if (!RESTARTING.includes(entry?.fault ?? '') || !control?.started || !control.load_start) return 0
+  return Date.parse(control.load_start) - Date.parse(control.started)
 }
 
 /** Returns how long the fault of an experiment lasts. */

@@ -75,6 +75,21 @@ it.each([
 })
 
 it.each([
+  ['gateway-dies', 23.5, 47_000],
+  ['gateway-dies', 2, 10_000],
+  ['payments-silent', 23.5, 10_000],
+])('after %s, a system that took %d s to start has %d ms to recover', async (id, seconds, limitMs) => {
+  const { text, plan, systems } = await examined('shop')
+  const [started, load_start] = [0, seconds * 1_000].map((ms) => new Date(ms).toISOString())
+  const control = { started, load_start, impact: [], links: [] }
+  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
+  const experiment = batteryOf(plan).find((one) => one.id === id)!
+  expect(planOf(experiment, basis)).toMatch(
+    new RegExp(`recovery.from_heal, fault: ${id}, is: "<= ${limitMs / 1_000}s"`),
+  )
+})
+
+it.each([
   ['crash-leader', 'leader', true],
   ['crash-leader', 'lead', false],
   ['payments1-dies', 'payments', false],
