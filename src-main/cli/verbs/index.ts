@@ -18,7 +18,6 @@ const groups = {
     plan: async () => (await import('./plan')).plan,
     faults: async () => (await import('./faults')).faults,
     system: async () => (await import('./system')).system,
-    schema: async () => (await import('./schema')).schema,
   },
   results: {
     runs: async () => (await import('./runs')).runs,
@@ -46,6 +45,7 @@ const groups = {
   maintain: {
     doctor: async () => (await import('./doctor')).doctor,
     clean: async () => (await import('./clean')).clean,
+    schema: async () => (await import('./schema')).schema,
     completion: async (): Promise<Verb> => (await import('./completion')).completion(loaders),
   },
 }

@@ -4,7 +4,7 @@ import { shippedParts } from '../../../src-main/engine/plans'
 import { usualPortRemedies } from '../../../src-main/engine/systems/described/trial/usual-ports'
 
 function remedies(output, calls = '') {
-  const text = `system: 1\nname: x\nservices:\n  web: { run: ./web${calls} }\n  db: { use: mysql }\nrequests: { a: GET / }`
+  const text = `system: 1\nname: x\nservices:\n  web: { run: ./web${calls} }\n  db: { use: mysql }\nrequests: { a: { to: web, http: GET / } }`
   const { services } = parseDescription(text, shippedParts).description
   return usualPortRemedies(services[0], services, output).join()
 }

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { FaultlineError } from '@shared/failure'
 import { asMessage, isAbout, message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import { sendable } from '@shared/plan/load/workload'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
