@@ -51,7 +51,8 @@ function answerOf(run: StudyRun, expectation: ExpectationResult): boolean | null
   const { report } = run
   if (isProof(expectation) && expectation.held === false) return false
   if (!isUsable(report)) return null
-  const answer = isUnseenLink(expectation, report) ? true : countedAnswer(report, expectation)
+  const isExcused = isUnseenLink(expectation, report) || isIdleGap(expectation, report)
+  const answer = isExcused ? true : countedAnswer(report, expectation)
   return answer === true && missedNodes(run).length > 0 ? null : answer
 }
 
@@ -60,6 +61,10 @@ const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }:
   metric === 'calls' &&
   held === null &&
   links.some((one) => one.link === link && one.periods.some(({ unseen }) => unseen !== undefined))
+
+/** With many requests and a low rate, seconds can pass between two of a name. That is no outage if all were good. */
+const isIdleGap = ({ metric, op }: ExpectationResult, { by_request: all = [] }: Report): boolean =>
+  metric === 'unavailability.longest' && all.find(({ name }) => name === op)?.availability?.requests === 1
 
 /** Returns the nodes that a rolling restart had not reached when its time was over. */
 export function missedNodes({ report, timeline }: StudyRun): string[] {

@@ -60,7 +60,8 @@ function sentenceOf(alike: ExpectationResult[], report: Report, basis: Context):
     case 'unavailability.longest': {
       const ms = Math.min(...values)
       if ((fault!.onset_ms ?? 0) >= (fault!.undone_ms ?? Infinity)) return say.outageAfter(requests, ms)
-      return say.outage(requests, ms, lastsUntilHealed(report, ms), unaffected(report))
+      const working = unaffected(report).filter((name) => !requests.includes(name))
+      return say.outage(requests, ms, lastsUntilHealed(report, ms), working)
     }
     case 'availability.slices':
       return say.badSeconds(requests, 1 - Math.max(...values))

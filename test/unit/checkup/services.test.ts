@@ -54,6 +54,12 @@ describe('a request that needs the broken service', () => {
   })
 })
 
+it('a long pause between requests that were all good is no outage', async () => {
+  const more = { by_request: [{ name: 'view', errors: [], availability: { requests: 1 } }] }
+  const { state } = await rowOf('payments-down', { values: { 'unavailability.longest view': 3_000 }, more })
+  expect(state).toBe('survived')
+})
+
 it('one wrong answer hides no outage', async () => {
   const { findings } = await rowOf('payments-down', viewsFail({ 'wrong_answers view': 1 }))
   expect(findings.map(({ finding }) => finding)).toEqual(['wrong-answers', 'outage'])
