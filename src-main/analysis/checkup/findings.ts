@@ -62,9 +62,17 @@ const isUnseenLink = ({ metric, held, link }: ExpectationResult, { links = [] }:
   held === null &&
   links.some((one) => one.link === link && one.periods.some(({ unseen }) => unseen !== undefined))
 
-/** With many requests and a low rate, seconds can pass between two of a name. That is no outage if all were good. */
-const isIdleGap = ({ metric, op }: ExpectationResult, { by_request: all = [] }: Report): boolean =>
-  metric === 'unavailability.longest' && all.find(({ name }) => name === op)?.availability?.requests === 1
+/**
+ * With many requests and a low rate, seconds can pass between two of a name. That is no outage if all were good since the
+ * baseline.
+ */
+export function isIdleGap({ metric, op, observed }: ExpectationResult, report: Report): boolean {
+  const whole = report.by_request?.find(({ name }) => name === op)
+  const ratio = whole?.availability?.requests ?? null
+  if (metric !== 'unavailability.longest' || observed === null || ratio === null) return false
+  const before = report.impact?.find(({ fault }) => fault === null)?.requests.find(({ name }) => name === op)
+  return Math.round((1 - ratio) * whole!.requests.total) <= (before ? before.total - before.good : 0)
+}
 
 /** Returns the nodes that a rolling restart had not reached when its time was over. */
 export function missedNodes({ report, timeline }: StudyRun): string[] {

@@ -23,6 +23,8 @@ import { canRead, inLine, loweredRates, MARGIN_MS, promisesOf } from './base-pla
 import type { Demand, Experiment } from './battery'
 
 const RETURN_MS_MIN = 10_000
+/** The first start also loads seeds and runs steps, which no restart repeats. */
+const RESTART_MS_MAX = 30_000
 const RESTARTING = ['crash', 'power-cut', 'rolling-restart']
 /** Three retries are common. More calls than that, relative to the run without a fault, are a retry storm. */
 const CALLS_FACTOR_MAX = 5
@@ -85,7 +87,7 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
 /** Returns how long the whole system took to start, if the experiment starts a part of it again. A JVM can need 20 s. */
 function restartMsOf({ entry }: Experiment, { control }: Basis): number {
   if (!RESTARTING.includes(entry?.fault ?? '') || !control?.started || !control.load_start) return 0
-  return Date.parse(control.load_start) - Date.parse(control.started)
+  return Math.min(RESTART_MS_MAX, Date.parse(control.load_start) - Date.parse(control.started))
 }
 
 /** Returns how long the fault of an experiment lasts. */

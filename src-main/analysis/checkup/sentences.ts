@@ -8,7 +8,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import type { FindingKind } from '@shared/run/studies/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Experiment } from './battery'
-import { duringFault, missedFor, wasNoticed } from './findings'
+import { duringFault, isIdleGap, missedFor, wasNoticed } from './findings'
 import { type Basis, type CheckedMetric, usualCalls } from './plans'
 
 const say = message.checkups.noticed
@@ -138,8 +138,12 @@ const isRefusal = (status: number): boolean => status >= 400 && status < 500 && 
 
 const numberOf = ({ observed, at_least }: ExpectationResult): number => Number(observed ?? at_least)
 
-const longestOutageMs = ({ expectations }: Report): number =>
-  Math.max(0, ...expectations.filter(({ metric }) => metric === 'unavailability.longest').map(numberOf))
+function longestOutageMs(report: Report): number {
+  const outages = report.expectations.filter(
+    (one) => one.metric === 'unavailability.longest' && !isIdleGap(one, report),
+  )
+  return Math.max(0, ...outages.map(numberOf))
+}
 
 /** Whether an outage of this length reaches the end of the fault, even if it began with the first failure. */
 function lastsUntilHealed({ faults: [fault] }: Report, ms: number): boolean {

@@ -30,7 +30,7 @@ export const drafts = {
     databases: (services: string[]) => `Left out ${grammar.and(services)}: your services use another SQL database.`,
     noReplicas: (services: string[]) => `Left out ${grammar.and(services)}, whose number of replicas is 0.`,
     composeFailed:
-      'Docker Compose could not resolve the project, so Faultline read the files itself. `docker compose config` may show why.',
+      'Faultline read the files itself, because Docker Compose failed or could not be used for them. `docker compose config` shows whether they have errors.',
     tooMany: (count: number, max: number) =>
       `The draft has ${count} services, and a description can have ${max}. Delete those that you don't need.`,
     beyondLimit: (count: number, max: number) =>

@@ -28,7 +28,7 @@ export const drafts: typeof en.drafts = {
     databases: (services) => `已略去 ${grammar.and(services)}：你的服务使用的是另一个 SQL 数据库。`,
     noReplicas: (services) => `已略去 ${grammar.and(services)}，因为其副本数为 0。`,
     composeFailed:
-      'Docker Compose 未能解析该项目，因此由 Faultline 自行读取这些文件。可用 `docker compose config` 查看原因。',
+      'Docker Compose 解析失败或无法用于这些文件，因此由 Faultline 自行读取。可用 `docker compose config` 检查文件是否有错。',
     tooMany: (count, max) => `草稿中有 ${count} 个服务，而一份描述最多只能有 ${max} 个。请删除不需要的服务。`,
     beyondLimit: (count, max) => `已略去 ${count} 个请求：一份描述最多容纳 ${max} 个请求，请求很大时则更少。`,
   },

@@ -9,7 +9,7 @@ const ABOUT_SECRET = /^no-|(?:file|path|name)$/i
 
 /** `scheme://user:password@`, `https://token@`, and Go's `user:password@tcp(` */
 const PASSWORD_IN_ADDRESS =
-  /(?<=:\/\/[^\s/:]{0,200}:)(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
+  /(?<=:\/\/[^\s/:"<>]{0,200}:)(?!\d+["<])(?:[^\s/?#]+|(?!\d+[/?#])[^\s@]{1,200})(?=@)|(?<=https?:\/\/)[^\s/@:?#]+(?=@[^\s/@]*(?:[\s/]|$))|(?<=(?:^|[\s='"])[^\s/@:='"]{1,200}:)\S{1,200}(?=@(?:tcp|unix)\()/g
 /** `--password `, `password=`, or before a quoted value `"password": ` and `password: ` */
 const LABEL = /(?<![\w.-])(?:--([\w-]{1,60}) +(?!-)|([\w.-]{1,60})(?:=|"?:\s{0,9}(?=")))/g
 /** an opening tag, its name without a prefix, and the text up to the closing tag */

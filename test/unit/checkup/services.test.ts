@@ -55,7 +55,7 @@ describe('a request that needs the broken service', () => {
 })
 
 it('a long pause between requests that were all good is no outage', async () => {
-  const more = { by_request: [{ name: 'view', errors: [], availability: { requests: 1 } }] }
+  const more = { by_request: [{ name: 'view', errors: [], requests: { total: 90 }, availability: { requests: 1 } }] }
   const { state } = await rowOf('payments-down', { values: { 'unavailability.longest view': 3_000 }, more })
   expect(state).toBe('survived')
 })

@@ -395,7 +395,7 @@ describe('a draft says what it goes without:', () => {
     const compose = { isInstalled: () => isInstalled, config: () => null }
     const source = { name: 'a.yaml', path: '/p/a.yaml', text: 'services: { a: {} }', folder: '.', read: () => null }
     const { text } = draftDescription('Test', [{ ...source, compose }], shippedParts)
-    expect(text.includes('Compose could not resolve')).toBe(isInstalled)
+    expect(text.includes('Faultline read the files itself')).toBe(isInstalled)
   })
 })
 

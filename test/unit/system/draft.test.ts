@@ -325,6 +325,14 @@ describe('requests from curl commands', () => {
     expect(requests.post_w.form).toEqual({ a: '1b=2' })
   })
 
+  it('takes a URL and an e-mail address in one text for no password, and hides a bypass header', () => {
+    const body = '{"site":"https://a.example","api":"http://b.example:8080","email":"a@b.example"}'
+    const headers = "-H 'Content-Type: text/plain' -H 'x-protection-bypass: s3cr3tvalue'"
+    const { requests, text } = drafted(source(`curl localhost:3000/users ${headers} -d '${body}'`))
+    expect(requests.post_users.body).toBe(body)
+    expect(text).not.toContain('s3cr3tvalue')
+  })
+
   it('keeps the digits of a long number', () => {
     expect(drafted(source(`curl localhost --json '{"id":12345678901234567891}'`)).text).toContain(
       '12345678901234567891',

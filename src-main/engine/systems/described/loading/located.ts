@@ -39,10 +39,12 @@ export async function locateDescribed(
   const { text, reviewed, ...options } = descriptionFor(described!)
   const { description } = options
   if (!mayRun(dataFolder(), reviewed)) {
-    const { file, ofPlan } = reviewed
-    const [problem, remedy] = ofPlan
-      ? [message.planEnv.notAccepted(reference, ofPlan.variables), message.planEnv.startAgain]
-      : [message.systems.untrusted(reference), message.systems.howToTrust(reference)]
+    const { file } = reviewed
+    const newValues = newValuesIn(dataFolder(), reviewed)
+    const [problem, remedy] =
+      newValues.length > 0
+        ? [message.planEnv.notAccepted(reference, newValues), message.planEnv.startAgain]
+        : [message.systems.untrusted(reference), message.systems.howToTrust(reference)]
     throw new FaultlineError('untrusted', problem, remedy, { file, use: useOf({ described, nodes }) })
   }
   if (description.client.kind === 'none')

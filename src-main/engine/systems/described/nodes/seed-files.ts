@@ -4,7 +4,7 @@ import { mkdir } from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
-import { FaultlineError } from '@shared/failure'
+import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Description, Service } from '@shared/system/description'
 
@@ -71,13 +71,21 @@ const extensionOf = (name: string): string => extname(name.replace(COMPRESSED, '
 
 /** Hidden files are left out: macOS puts a `._rows.sql` beside `rows.sql`. */
 const namesIn = (folder: string): string[] =>
-  readdirSync(folder)
+  reading(folder, () => readdirSync(folder))
     .filter((name) => !name.startsWith('.'))
     .toSorted()
 
 function kindOf(path: string): 'file' | 'folder' | null {
-  const stats = statSync(path, { throwIfNoEntry: false })
+  const stats = reading(path, () => statSync(path, { throwIfNoEntry: false }))
   return stats?.isFile() ? 'file' : stats?.isDirectory() ? 'folder' : null
+}
+
+function reading<T>(path: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    throw new FaultlineError('missing', message.drafts.problems.unreadable(path, messageOf(error)))
+  }
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Service } from '@shared/system/description'
 
 /** @param output what the caller has printed @returns a remedy for each part whose usual port it names */
 export function usualPortRemedies(caller: Service, services: readonly Service[], output: string): Message[] {
+  if (caller.replicas > 1 || caller.replicasFrom !== null) return [] // replicas can't share a fixed port
   const named = output.match(/(?<=(?:localhost|127\.0\.0\.1|::1\]?):)\d+/g)?.map(Number) ?? []
   return services.flatMap(({ name, description }) => {
     const port = description.knownAs?.port ?? null
