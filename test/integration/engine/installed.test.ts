@@ -13,8 +13,8 @@ import { installedPackage } from '../../../src-main/setup/npm-package.mjs'
 import { Sandbox } from './command-line'
 
 const CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
-/** the largest size of the npm package; the Chinese font takes 4.7 MB */
-const PACKAGE_MB_MAX = 7.5
+/** the largest size of the npm package; the Chinese font takes 4.7 MB, and the parsers for drafts and certificates 0.3 MB */
+const PACKAGE_MB_MAX = 8
 
 const sandbox = new Sandbox()
 let packed: { size: number; filename: string; files: { path: string }[] }
