@@ -2,7 +2,7 @@
  * Runs the commands of the handbook and the READMEs that end at once, as a reader would: one after another, in one
  * folder.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
@@ -28,17 +28,26 @@ const commands = [
 const sandbox = new Sandbox()
 afterAll(() => sandbox.close())
 
-const readersFiles = {
-  'docker-compose.yml': `services:
+const COMPOSE = `services:
   web: { build: ., command: node web.js, ports: [8080:8080], environment: { REDIS_URL: "redis://cache" } }
   cache: { image: redis }
-`,
+`
+const visit = {
+  request: { method: 'GET', url: 'http://localhost:5000/orders', headers: [] },
+  response: { status: 200, headers: [], content: { mimeType: 'application/json', text: '[]' } },
+}
+const readersFiles = {
+  'docker-compose.yml': COMPOSE,
+  'compose.yaml': COMPOSE,
+  Procfile: 'web: node web.js\n',
+  'visit.har': JSON.stringify({ log: { version: '1.2', entries: [visit] } }),
   'requests.txt': 'curl localhost:8080/orders\n',
   'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/guides/services.md', 'utf8'))![1]!,
 }
 for (const [name, text] of Object.entries(readersFiles)) writeFileSync(join(sandbox.dir, name), text)
 
 it.each(commands.map((words) => [words.join(' '), words] as const))('faultline %s', async (_command, words) => {
+  rmSync(join(sandbox.dir, 'ours.yaml'), { force: true }) // several examples draft it, each in its own way
   const { code, stdout, stderr } = await sandbox.launch(process.execPath, [CLI, ...words], {}, sandbox.dir).ended
   expect(code, stderr).toBe(0)
   expect(stdout).not.toBe('')
