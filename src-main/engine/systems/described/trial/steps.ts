@@ -56,6 +56,8 @@ export const stopStep = (left: Text): GivenStep => ({
 export interface TrialOptions extends Configured {
   data: DataFolder
   onStep(step: TrialStep): void
+  /** for a compose project: says what takes time between two steps, such as the build of an image */
+  onProgress?(doing: Text): void
   /** gets the end of each node's output, again and again */
   onLogs?(logs: Record<string, string>): void
   isAborted(): boolean

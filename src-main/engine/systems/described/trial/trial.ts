@@ -2,7 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { asMessage, isAbout, message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { withSendable } from '@shared/system/description'
+import { type Description, withSendable } from '@shared/system/description'
 import { brokenRules } from '@shared/system/sections/rules'
 import { valuesOf } from '@shared/system/sections/settings'
 import { Secrets, variablesIn } from '@shared/system/texts/secrets'
@@ -25,6 +25,20 @@ export async function trySystem(options: TrialOptions): Promise<boolean> {
   if (unusable[0]) throw new FaultlineError('missing', unusable[0])
   return hasWorked
 }
+
+/**
+ * Surveys a compose project, unless a current survey is stored. Other descriptions need none. Afterwards, descriptions and
+ * plans have to be parsed again, since parsing applies the stored survey. The caller has asked for trust, and has the turn.
+ *
+ * @returns whether the description can run now. If not, a step has said why, or `isAborted` has ended the survey
+ * @throws FaultlineError as `trySystem` does
+ */
+export async function ensureSurveyed(options: Omit<TrialOptions, 'sendRequests'>): Promise<boolean> {
+  return !needsSurvey(options.description) || trySystem(options)
+}
+
+export const needsSurvey = (description: Description): boolean =>
+  (description as { compose?: { isSurveyed: boolean } }).compose?.isSurveyed === false
 
 async function tryOnce(options: TrialOptions): Promise<boolean> {
   const { description, settings } = options
