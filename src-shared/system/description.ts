@@ -5,6 +5,7 @@
 import { type Mixes, sendable } from '../plan/load/workload'
 import { UNNAMED } from '../plan/topology/service-names'
 import type { ClientProgram } from './client/program'
+import type { ServiceSurvey } from './compose/survey'
 import type { Body, NamedClient, NamedRequest, Trust } from './named/request'
 import type { KnownAs } from './sections/known-as'
 import type { Promises, Remedy } from './sections/promises'
@@ -65,6 +66,48 @@ export interface Description {
   services: Service[]
   /** the entries of `services` that run once. They have ended before the load begins, so plans don't know them */
   steps: Service[]
+  /** present if services come from a compose project */
+  compose?: ComposeChoice & {
+    /** changes with the resolved project, but not with its secrets */
+    version: string
+    /** false = ports, links and steps are only guessed, so it has to be surveyed before a run */
+    isSurveyed: boolean
+    /** false = its requests are the pages that the survey has found, if any */
+    hasOwnRequests: boolean
+  }
+}
+
+/** The key `compose`. Paths are as written, and relative to the description. */
+export interface ComposeChoice {
+  files: string[]
+  profiles: string[]
+  /** keys of the services that don't start */
+  without: string[]
+  /** mounted folders that begin empty, instead of as a copy */
+  empty: string[]
+}
+
+/** The place of a service in a compose project. */
+export interface Composed {
+  /** its key in the compose file; null = only the description has it */
+  key: string | null
+  /** false = the description says how it runs, and containers reach it through a stand-in */
+  isContainer: boolean
+  /** by the names in `description.ports`: the numbers at which containers reach it. Empty for workers and steps */
+  ports: Record<string, number>
+  /** the variables of a container that the description or a plan has set */
+  changedVariables: string[]
+  /** the variables of a container that contain a secret. `description.env` has all others */
+  secretVariables: string[]
+  /** what the description says, which no survey changes; null = the survey decides */
+  written: {
+    kind: Service['kind'] | null
+    port: number | null
+    speaks: Service['speaks'] | null
+    calls: ServiceCall[]
+  }
+  /** what the compose file suggests. Its `calls` are all that are possible */
+  expected: ServiceSurvey
 }
 
 export interface Service {
@@ -104,6 +147,8 @@ export interface Service {
   } | null
   /** present if it consists of canned answers. `host`: the HTTPS address that they stand in for */
   canned?: { answers: CannedAnswer[]; host: Address | null }
+  /** present on every service of a description with `compose` */
+  composed?: Composed
   description: Description
 }
 
@@ -242,6 +287,8 @@ export const serviceOfNodes = (name: string, description: Description): Service 
 /** Whether a service is a program of the user: it runs in the user's folder, gets `PORT`, and can name other services. */
 export const isApplication = (service: Service | undefined): boolean =>
   service !== undefined && service.kind !== 'nodes'
+
+export const isContainer = (service: Service | undefined): boolean => service?.composed?.isContainer === true
 
 /** Returns the descriptions that say how nodes start. */
 export const groupsOf = (description: Description): Description[] =>

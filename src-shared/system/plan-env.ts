@@ -139,7 +139,11 @@ export function withEnv(description: Description, env: PlanEnv = {}): Descriptio
   const changed = (service: Service): Service => {
     const given = Object.entries(Object.hasOwn(env, service.name) ? env[service.name]! : {})
     const own = { ...service.description.env, ...Object.fromEntries(given.map(([name, text]) => [name, forAll(text)])) }
-    return { ...service, description: { ...service.description, env: own } }
+    const composed = service.composed && {
+      ...service.composed,
+      changedVariables: [...service.composed.changedVariables, ...given.map(([name]) => name)],
+    }
+    return { ...service, ...(composed && { composed }), description: { ...service.description, env: own } }
   }
   return { ...description, services: description.services.map(changed), steps: description.steps.map(changed) }
 }

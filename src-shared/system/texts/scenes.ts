@@ -1,6 +1,6 @@
 /** Places a description: says what the placeholders stand for in each of its services. */
 import type { PlanService } from '../../plan/plan'
-import { type Description, isApplication, type Service, servicesOf } from '../description'
+import { type Description, isApplication, isContainer, type Service, servicesOf } from '../description'
 import { ACCOUNTS, filledAccounts } from '../sections/accounts'
 import { addressText } from '../sections/addresses'
 import { LOGIN } from '../sections/logins'
@@ -8,7 +8,7 @@ import { settingsOfPart } from '../sections/parts'
 import { MAIN_PORT } from '../sections/services'
 import type { SettingTexts } from '../sections/settings'
 import { callersOf, withPortsFor } from './callers'
-import { fill, type Place, type Scene } from './placeholders'
+import { fill, knownNames, type Place, type Scene } from './placeholders'
 import type { Secrets } from './secrets'
 
 /** A description with the choices of a plan. */
@@ -81,9 +81,10 @@ export function scenesOf(configured: Configured, shape: Shape = [], layout?: Lay
       const called = scenes.find((other) => other.service!.name === head)
       if (!called) return undefined
       if (!layout) return `\${${word}}`
+      if (isContainer(service)) return offered(form, called, inNetwork(called.service!))
       const own = places.find(({ id }) => id === node)!
-      if (head !== name) return offered(form, called, node, layout)
-      return offered(form, { ...called, places: [own] }, node, { portOf: () => own.ports[MAIN_PORT]!.own })
+      if (head !== name) return offered(form, called, onHost(node, head!, layout))
+      return offered(form, { ...called, places: [own] }, () => ({ host: LOOPBACK, port: own.ports[MAIN_PORT]!.own }))
     }
     return isApplication(service) ? { ...scene, given } : scene
   })
@@ -102,29 +103,38 @@ const unplaced = (id: string, { ports }: Description): Place => ({
   ports: Object.fromEntries(ports.map((name) => [name, { own: 0, public: 0 }])),
 })
 
+/** Returns the address at which a caller reaches a service, or else the named port of one of its nodes. */
+type Reach = (one?: { node: string; port: string }) => { host: string; port: number }
+
+const LOOPBACK = '127.0.0.1'
+
+const onHost =
+  (caller: string, called: string, { portOf }: Layout): Reach =>
+  (one) => ({ host: LOOPBACK, port: portOf(addressName(caller, one?.node ?? called, one?.port)) })
+
+/** A container calls the stand-in of the service, which leads the connection into its link. */
+const inNetwork =
+  ({ name, composed }: Service): Reach =>
+  (one) => ({
+    host: composed!.key ?? name,
+    port: composed!.ports[one?.port ?? ''] ?? Object.values(composed!.ports)[0]!,
+  })
+
 /** Fills in `${db}`, `${db.url}` and the like for a caller. Every address in it is one of that caller's links. */
-function offered(form: string, called: Scene, caller: string, { portOf }: Pick<Layout, 'portOf'>): string {
-  const { description, service, places } = called
-  const main = { host: '127.0.0.1', port: portOf(addressName(caller, service!.name)) }
+function offered(form: string, called: Scene, reach: Reach): string {
+  const { description, places } = called
+  const main = reach()
   if (form === 'host' || form === 'port') return String(main[form])
   if (form === '') return addressText(main)
-  const seen = (node: string, name: string) => ({
-    // Only the ports that the offer names have an address.
-    get own(): number {
-      return portOf(addressName(caller, node, name))
-    },
-    public: 0,
-  })
   const scene: Scene = {
     ...called,
     description: { ...description, values: { ...description.offers, ...description.values } },
-    places: places.map(({ id }) => ({
-      id,
-      dir: '',
-      ports: Object.fromEntries(description.ports.map((name) => [name, seen(id, name)])),
-    })),
+    places: places.map(({ id }) => unplaced(id, description)),
     given: (word, node) => {
       if (word === 'address') return addressText(main)
+      const [port = '', part] = word.split('.')
+      if (description.ports.includes(port) && knownNames(description).includes(word) && part !== 'public')
+        return part === 'port' ? String(reach({ node, port }).port) : addressText(reach({ node, port }))
       const isInUrl = /url$/i.test(form) && LOGIN.some((key) => key === word) && Object.hasOwn(description.values, word)
       return isInUrl ? encodeURIComponent(fill(`\${${word}}`, called, node)) : undefined
     },

@@ -1,0 +1,33 @@
+/** Keeps the latest survey of each compose project in the data folder, since nothing is written into the user's. */
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { type Survey, surveySchema } from '@shared/system/compose/survey'
+import { type Description, isContainer, servicesAndSteps } from '@shared/system/description'
+import { jsonOf } from '@shared/text'
+import { replaceFile } from '../../../../output/write'
+import { dataFolder } from '../../../processes/paths'
+
+/**
+ * Returns null if there is no valid survey of this version of the project.
+ * @param home the folder of the description, which has `compose`
+ */
+export function readSurvey(description: Description, home: string): Survey | null {
+  const file = fileOf(description, home)
+  const { data } = surveySchema.safeParse(existsSync(file) ? jsonOf(readFileSync(file, 'utf8')) : null)
+  return data?.version === description.compose!.version ? data : null
+}
+
+export function saveSurvey(description: Description, home: string, survey: Survey): void {
+  const file = fileOf(description, home)
+  mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
+  replaceFile(file, `${JSON.stringify(survey, null, 2)}\n`)
+}
+
+/** Descriptions share a survey if they run the same services of the same files, and the same ones as containers. */
+function fileOf(description: Description, home: string): string {
+  const files = description.compose!.files.map((file) => resolve(realpathSync(home), file))
+  const services = servicesAndSteps(description).map((service) => `${service.name} ${isContainer(service)}`)
+  const hash = createHash('sha256').update(JSON.stringify([files, services.toSorted()]))
+  return join(dataFolder().root, 'surveys', `${hash.digest('hex')}.json`)
+}

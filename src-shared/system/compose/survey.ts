@@ -1,0 +1,143 @@
+/**
+ * A compose file doesn't say on which ports its services listen, which of them call each other, and which run once. A
+ * survey finds that out by watching the project, and completes the description.
+ */
+import { z } from 'zod'
+import { type Description, type Service, type ServiceCall, servicesAndSteps } from '../description'
+import type { NamedClient, NamedRequest } from '../named/request'
+import { MAIN_PORT } from '../sections/services'
+import { withoutPlaceholders } from '../texts/names'
+
+const port = z.int().min(1).max(65_535)
+
+export const surveySchema = z.object({
+  /** the `version` of the project that was watched */
+  version: z.string(),
+  /** by our name of the service */
+  services: z.record(
+    z.string(),
+    z.object({
+      ports: z.array(port),
+      /** null = it listens on none */
+      mainPort: port.nullable(),
+      speaks: z.enum(['http', 'tcp']),
+      isStep: z.boolean(),
+      calls: z.array(z.string()),
+      /** a path whose GET was answered well */
+      page: z.string().nullable(),
+    }),
+  ),
+})
+
+export type Survey = z.infer<typeof surveySchema>
+export type ServiceSurvey = Survey['services'][string]
+
+/**
+ * Returns a description with `compose` as a survey has found it. What the description says stays. A service that the
+ * survey lacks has the ports of the compose file and only its written links, so the first survey starts from an empty one.
+ */
+export function withSurvey(description: Description, { services }: Survey): Description {
+  const surveyed = completed(description, ({ name, composed }) =>
+    Object.hasOwn(services, name) ? services[name]! : { ...composed!.expected, speaks: 'tcp', calls: [], page: null },
+  )
+  return { ...surveyed, compose: { ...description.compose!, isSurveyed: Object.keys(services).length > 0 } }
+}
+
+/** Returns a description with all that a survey might find, so that a plan can be checked before the first one. */
+export const withExpected = (description: Description): Description =>
+  completed(description, ({ composed }) => composed!.expected, { mayCallWorkers: true })
+
+/** Gives the containers the links of a plan. The stored survey may have gained others since the plan was read. */
+export function withLinksOf(
+  description: Description,
+  planned: readonly { name: string; calls: string[] }[],
+): Description {
+  const services = description.services.map((service) => {
+    const calls = planned.find(({ name }) => name === service.name)?.calls
+    return calls ? withCalls(service, calls, description.services) : service
+  })
+  return { ...description, services }
+}
+
+function completed(
+  description: Description,
+  surveyOf: (service: Service) => ServiceSurvey,
+  { mayCallWorkers = false } = {},
+): Description {
+  const shaped = servicesAndSteps(description).map((service) => withPorts(service, surveyOf(service)))
+  const callable = shaped.filter(({ kind }) => kind !== 'step' && (kind !== 'worker' || mayCallWorkers))
+  const all = shaped.map((service) => withCalls(service, surveyOf(service).calls, callable))
+  const services = all.filter(({ kind }) => kind !== 'step')
+  const pages = services.flatMap((service) => {
+    const { page } = surveyOf(service)
+    return page === null || service.kind === 'worker' ? [] : [pageRequest(service.name, page)]
+  })
+  return {
+    ...description,
+    services,
+    steps: all.filter(({ kind }) => kind === 'step'),
+    nodes: services.flatMap((service) => service.description.nodes),
+    client: description.compose!.hasOwnRequests ? description.client : clientOf(pages),
+  }
+}
+
+/** Decides the protocol of a service, and for a container also its kind and its ports. */
+function withPorts(service: Service, found: ServiceSurvey): Service {
+  const composed = service.composed!
+  const { written, expected } = composed
+  const speaks = written.speaks ?? found.speaks
+  if (!composed.isContainer) return { ...service, speaks }
+  const main = written.port ?? found.mainPort ?? (written.kind === 'server' ? expected.mainPort : null)
+  const kind = written.kind ?? (found.isStep || expected.isStep ? 'step' : main === null ? 'worker' : 'server')
+  const others = found.ports.filter((number) => number !== main).map((number) => [`${MAIN_PORT}${number}`, number])
+  const ports: Record<string, number> = kind === 'server' ? { [MAIN_PORT]: main, ...Object.fromEntries(others) } : {}
+  return {
+    ...service,
+    kind,
+    speaks,
+    composed: { ...composed, ports },
+    description: { ...service.description, ports: kind === 'server' ? Object.keys(ports) : [MAIN_PORT] },
+  }
+}
+
+/** A container calls what the description says and what it was found to call, each on all of its ports. */
+function withCalls(service: Service, found: readonly string[], callable: readonly Service[]): Service {
+  const { isContainer, written } = service.composed!
+  if (!isContainer) return service
+  const names = new Set([...written.calls.map(({ to }) => to), ...found])
+  const calls = callable
+    .filter(({ name }) => name !== service.name && names.has(name))
+    .map(({ name, composed }): ServiceCall => ({
+      to: name,
+      port: null,
+      each: Object.keys(composed!.ports).slice(1),
+      isByName: false,
+    }))
+  return { ...service, calls }
+}
+
+function clientOf(requests: NamedRequest[]): Description['client'] {
+  const common = { node: null, port: '' }
+  if (requests.length === 0) return { kind: 'none', ...common }
+  const plain = { lists: {}, program: null, isHttps: false, ca: null, isInsecure: false }
+  return { kind: 'named', requests, ...common, ...plain } satisfies NamedClient
+}
+
+/** The request is named after its service. */
+const pageRequest = (service: string, path: string): NamedRequest => ({
+  name: service,
+  to: service,
+  isRead: true,
+  isIdempotent: true,
+  isSetup: false,
+  weight: 1,
+  after: [],
+  http: { method: 'GET', path: withoutPlaceholders(path), headers: {}, basicAuth: null },
+  body: null,
+  ok: [[200, 399]],
+  redirect: null,
+  contains: [],
+  has: [],
+  keep: {},
+  forget: [],
+})
