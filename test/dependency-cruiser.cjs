@@ -8,8 +8,9 @@ const root = process.env.FAULTLINE_LINT_ROOT ?? path.resolve(__dirname, '..')
 
 /** Modules of src-main, lowest layer first. Modules in one layer don't import each other. */
 const mainLayers = [
-  ['raft', 'output', 'platform'],
-  ['node', 'workload', 'janitor', 'burner', 'setup'],
+  ['raft', 'output', 'platform', 'setup'],
+  ['containers'],
+  ['node', 'workload', 'janitor', 'burner'],
   ['store', 'report', 'export'],
   ['analysis'],
   ['sim'],
@@ -96,7 +97,7 @@ module.exports = {
       { path: '^src-main/sim/' },
       {
         path: [
-          '^src-main/(workload|janitor|setup|platform)/',
+          '^src-main/(workload|janitor|containers|setup|platform)/',
           '^src-main/node/(http/|(main|node|log|reports|metrics|traces)\\.ts$)',
         ],
       },

@@ -10,6 +10,8 @@ import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Call } from '@shared/plan/schedule'
 import { Secrets } from '@shared/system/texts/secrets'
+import type { Engine } from '../containers/engine'
+import { removeLabelled } from '../containers/labels'
 import { identify } from '../janitor/identity'
 import { type Ledger, type LedgerRecord, openLedger } from '../janitor/ledger'
 import { acquireLock, type Lock } from '../janitor/lock'
@@ -51,6 +53,8 @@ export class Lab {
   private janitor: ChildProcess | null = null
   /** names of the services that wait for their `start` command */
   private readonly stopped = new Set<string>()
+  /** the container engines in which it has created things, by their endpoints */
+  private readonly engines = new Map<string, Engine>()
   private closing = false
   private closed = false
 
@@ -146,6 +150,13 @@ export class Lab {
     if (!this.closed) this.appendEnd({ type: 'service-started', name })
   }
 
+  /** Must be called before anything is created in a container engine. What has the lab's label is removed at its end. */
+  usesEngine(engine: Engine): void {
+    if (this.engines.has(engine.endpoint)) return
+    this.ledger.append({ type: 'container-engine', lab: this.id, address: engine.address })
+    this.engines.set(engine.endpoint, engine)
+  }
+
   faultUndone(id: string): void {
     this.appendEnd({ type: 'lease-undone', id })
   }
@@ -163,7 +174,7 @@ export class Lab {
   }
 
   /**
-   * Ends the janitor and removes the folder. A second call does nothing.
+   * Removes the lab's containers, ends the janitor and removes the folder. A second call does nothing.
    *
    * @param areProcessesGone otherwise they are killed first. The folder stays if one of them survives, so that the next
    *   start tries again.
@@ -172,6 +183,7 @@ export class Lab {
   async close(areProcessesGone = true): Promise<boolean> {
     if (this.closing) return true
     this.closing = true
+    const areContainersGone = await this.removeContainers() // while the janitor still watches
     if (this.janitor) tell(this.janitor, { type: 'done' })
     const janitorGone = !this.janitor || (await ended(this.janitor, JANITOR_WITHIN_MS))
     this.closed = true
@@ -179,7 +191,7 @@ export class Lab {
     if (this.options.logsDir !== undefined) keepLogs(join(this.dir, 'logs'), this.options.logsDir)
     this.handOverTimedLogs()
     this.stopHiding()
-    if (areProcessesGone && this.stopped.size === 0) {
+    if (areProcessesGone && areContainersGone && this.stopped.size === 0) {
       removeSharedMemory(this.nodesDir)
       if (this.options.keepDir !== undefined) keepOpenFolders(this.token, this.options.keepDir)
       removeOpenFolder(this.token)
@@ -189,6 +201,12 @@ export class Lab {
       await sweep(this.dir)
     }
     return janitorGone
+  }
+
+  /** @returns false if some may be left; the sweep then tries again, and keeps the folder if it fails too */
+  private async removeContainers(): Promise<boolean> {
+    const removals = [...this.engines.values()].map((engine) => removeLabelled(engine, this.id))
+    return (await Promise.allSettled(removals)).every(({ status }) => status === 'fulfilled')
   }
 
   private handOverTimedLogs(): void {

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { callMethods } from '@shared/plan/schedule'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
+import { engineAddress } from '../containers/address'
 import { identity } from './identity'
 import { userCommand } from './user-command'
 
@@ -33,6 +34,8 @@ const ledgerRecord = z.discriminatedUnion('type', [
   /** A service that the lab didn't start is about to be stopped. The command starts it again. */
   z.object({ type: z.literal('service-stopped'), name: z.string(), start: userCommand }),
   z.object({ type: z.literal('service-started'), name: z.string() }),
+  /** The lab is about to create things with its label in a container engine. */
+  z.object({ type: z.literal('container-engine'), lab: z.string().min(1), address: engineAddress }),
   /** only earlier versions wrote it */
   z.object({ type: z.literal('run') }),
 ])
@@ -47,6 +50,7 @@ export interface Outstanding {
   processes: RecordOf<'process-started'>[]
   leases: RecordOf<'lease'>[]
   stopped: RecordOf<'service-stopped'>[]
+  engines: RecordOf<'container-engine'>[]
   /** number of complete lines that are not valid records; they are ignored */
   unreadable: number
 }
@@ -89,7 +93,7 @@ export function outstanding(text: string): Outstanding {
   const processes = new Map<number, RecordOf<'process-started'>>()
   const leases = new Map<string, RecordOf<'lease'>>()
   const stopped = new Map<string, RecordOf<'service-stopped'>>()
-  const found: Outstanding = { token: null, processes: [], leases: [], stopped: [], unreadable: 0 }
+  const found: Outstanding = { token: null, processes: [], leases: [], stopped: [], engines: [], unreadable: 0 }
   for (const line of text.split('\n').slice(0, -1)) {
     const record = ledgerRecord.safeParse(jsonOf(line)).data
     if (!record) {
@@ -117,6 +121,9 @@ export function outstanding(text: string): Outstanding {
         break
       case 'service-started':
         stopped.delete(record.name)
+        break
+      case 'container-engine':
+        found.engines.push(record)
         break
     }
   }

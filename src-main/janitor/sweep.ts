@@ -1,12 +1,15 @@
 /**
- * Undoes what a dead engine left behind: resumes stopped processes, ends running ones, and removes the engine's
- * folders. It never touches a lab whose lock is held, nor a process that the lab has not started.
+ * Undoes what a dead engine left behind: resumes stopped processes, ends running ones, and removes the lab's
+ * containers and folders. It never touches a lab whose lock is held, nor anything that the lab has not started.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf } from '@shared/failure'
+import { setTimeout as delay } from 'node:timers/promises'
+import { errorText, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
+import { Engine } from '../containers/engine'
+import { type Labelled, removeLabelled } from '../containers/labels'
 import { pidsWithVariable } from '../platform'
 import { endProcess, identify, isSame, isStopped, sendSignal, TOKEN_ENV, type Identity } from './identity'
 import { NodeFinder } from './node-finder'
@@ -21,12 +24,12 @@ import { runUserCommand, untilStopsEnded } from './user-command'
 const say = message.janitor
 
 export interface Undone {
-  kind: 'stopped process' | 'process' | 'fault'
+  kind: 'stopped process' | 'process' | 'fault' | Labelled['kind']
   what: Text
 }
 
 export interface Failed {
-  kind: Undone['kind'] | 'folder' | 'ledger'
+  kind: Undone['kind'] | 'folder' | 'ledger' | 'container engine'
   what: Text
   why: Text
 }
@@ -40,6 +43,8 @@ export interface Swept {
 
 /** A younger folder without a ledger may belong to an engine that is still starting. */
 const SETTING_UP_MS = 60_000
+/** A container engine finishes what it was asked to create, also if the caller has died. Only then it lists it. */
+const CREATING_MS = 2_000
 
 /**
  * Cleans up all labs of a data folder whose engine is gone. A lab that can't be read, for example another user's, is
@@ -69,7 +74,7 @@ async function labFolders(labs: string): Promise<string[]> {
 }
 
 /**
- * Cleans up one lab. It takes about 4 s at most, however many processes there are.
+ * Cleans up one lab. Its processes take about 4 s at most, however many there are.
  *
  * @returns what was undone and what could not be; after a failure the folder stays, so that the next cleanup tries
  *   again
@@ -90,6 +95,7 @@ export async function sweep(labDir: string): Promise<Swept> {
     await endProcesses([...left.processes, ...unrecorded(left, finder)], swept)
     if (swept.failed.length === 0) await endProcesses(unrecorded(left, finder), swept) // those that were just starting
     await startServices(left, labDir, swept)
+    await removeContainers(left, swept)
     removeSharedMemory(join(labDir, 'nodes'))
     if (left.token !== null && swept.failed.length === 0) removeOpenFolder(left.token)
     settleFaults(left, swept)
@@ -174,6 +180,25 @@ async function startServices({ stopped, token }: Outstanding, labDir: string, sw
     else swept.failed.push({ kind: 'fault', what, why: message.processes.cannotStart(name, start.program) })
   }
   ledger.close()
+}
+
+/** Removes what has the lab's label in the container engines that it has used. */
+async function removeContainers({ engines }: Outstanding, swept: Swept): Promise<void> {
+  for (const { lab, address } of engines) {
+    try {
+      const engine = await Engine.at(address)
+      const remove = async (): Promise<number> => {
+        const removed = await removeLabelled(engine, lab)
+        swept.undone.push(...removed.map(({ kind, name }) => ({ kind, what: name })))
+        return removed.length
+      }
+      await remove()
+      do await delay(CREATING_MS)
+      while ((await remove()) > 0)
+    } catch (error) {
+      swept.failed.push({ kind: 'container engine', what: address.endpoint, why: say.containersStay(errorText(error)) })
+    }
+  }
 }
 
 /** Toxics live in Toxiproxy, crashes and pauses in the node. Once all processes have ended, no fault is left. */

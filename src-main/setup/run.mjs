@@ -26,15 +26,16 @@ const tidyMs = 5_000
  *   started
  * @param {string} [options.cwd]
  * @param {NodeJS.ProcessEnv} [options.env]
+ * @param {string} [options.input] its stdin
  * @param {boolean} [options.show] print its output; otherwise it is captured
  * @param {boolean} [options.ownGroup] start it in its own process group, and send signals to the whole group. The group
  *   never outlives this process
  * @param {string} [options.scratch] with `ownGroup`: a folder to remove if this process dies before the program has ended
- * @param {(line: string) => void} [options.onLine] gets each line of its stderr
+ * @param {(line: string) => void} [options.onLine] gets each line of its output
  * @param {AbortSignal} [options.stop] ends the program early, like the timeout
  * @returns {Promise<Ended>}
  */
-export function run(command, args, { timeoutMs, cwd, env, show, ownGroup, scratch, onLine, stop }) {
+export function run(command, args, { timeoutMs, cwd, env, input, show, ownGroup, scratch, onLine, stop }) {
   const grouped = ownGroup === true && process.platform !== 'win32'
   return new Promise((resolve) => {
     const watchdog = grouped ? startWatchdog(scratch) : null // first, since starting it takes a while
@@ -42,14 +43,16 @@ export function run(command, args, { timeoutMs, cwd, env, show, ownGroup, scratc
       cwd,
       env: env ?? process.env,
       detached: grouped,
-      stdio: ['ignore', show ? 'inherit' : 'pipe', show ? 'inherit' : 'pipe'],
+      stdio: [input === undefined ? 'ignore' : 'pipe', show ? 'inherit' : 'pipe', show ? 'inherit' : 'pipe'],
     })
     let stdout = ''
     let stderr = ''
     let timedOut = false
     child.stdout?.setEncoding('utf8').on('data', (text) => (stdout = keepEnd(stdout + text)))
     child.stderr?.setEncoding('utf8').on('data', (text) => (stderr = keepEnd(stderr + text)))
-    if (onLine && child.stderr) createInterface({ input: child.stderr }).on('line', onLine)
+    child.stdin?.on('error', () => {}).end(input) // a program that fails may not read it
+    for (const output of [child.stdout, child.stderr])
+      if (onLine && output) createInterface({ input: output }).on('line', onLine)
     /** @type {NodeJS.Timeout | undefined} */
     let lastDeadline
     const end = () => {

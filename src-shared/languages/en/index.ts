@@ -4,6 +4,7 @@ import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from '.
 import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
+import { containerEngine } from './container-engine'
 import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
@@ -86,6 +87,7 @@ export const texts = {
   checkups,
   commands,
   configurations,
+  containerEngine,
   course,
   dataChecks,
   database,

@@ -10,6 +10,10 @@ export const janitor = {
     fault: 'fault',
     folder: 'folder',
     ledger: 'ledger',
+    container: 'container',
+    network: 'network',
+    volume: 'volume',
+    'container engine': 'container engine',
   },
   unrecorded: 'unrecorded process',
   process: (name: string, pid: number) => `${name} (pid ${pid})`,
@@ -17,6 +21,8 @@ export const janitor = {
     `it can't be read (${reason}). End the remaining processes by hand, then delete the folder`,
   unreadableLines: (lines: number) =>
     `${plural(lines, 'line')} can't be read (another version?). End the remaining processes by hand, then delete the folder`,
+  containersStay: (reason: string) =>
+    `${reason} The lab’s containers may still exist. Run \`faultline clean\` when the container engine works again`,
   stillRunning: (processes: readonly string[]) => `still running: ${processes.join(', ')}`,
   signalRefused: (signal: string, pid: number, reason: string) => `${signal} to pid ${pid}: ${reason}`,
   survived: (pid: number, ms: number) => `pid ${pid} still exists ${ms} ms after SIGKILL`,

@@ -1,12 +1,11 @@
 /** Lets Docker Compose resolve a project, where it is installed. It gets no engine to talk to, and fetches nothing. */
 import { spawnSync } from 'node:child_process'
-import { homedir } from 'node:os'
-import { join } from 'node:path'
+import { FaultlineError } from '@shared/failure'
 import type { InstalledCompose } from '@shared/system/draft/types'
 import type { Variables } from '@shared/system/draft/variables'
-import { findOnPath } from '../../../../setup/run.mjs'
+import { dockerFolder } from '../../../../containers/address'
+import { type Compose, findCompose, OFFLINE } from '../../../../containers/compose'
 
-const PROGRAMS = [['docker', 'compose'], ['docker-compose']] as const
 const WITHIN_MS = 15_000
 const PRINTED_BYTES_MAX = 16 * 1024 * 1024
 /** A compose file chooses the names of the variables, and these would steer the program itself. */
@@ -15,7 +14,7 @@ const STEERING = /^(?:LD_|DYLD_|GCONV_|OTEL_|DOCKER_(?:HOST|CONFIG|CONTEXT|CERT|
 /** @param folder that of the project */
 export const installedCompose = (folder: string): InstalledCompose => ({
   profiles: process.env['COMPOSE_PROFILES'],
-  isInstalled: () => printedBy(['version'], folder, {}) !== null, // `docker` may lack the plugin
+  isInstalled: () => composeOrNull() !== null,
   config(files, variables) {
     if (Object.keys(variables).some((name) => STEERING.test(name))) return null
     const args = [...files.flatMap((file) => ['--file', file]), 'config', '--format', 'json', '--no-path-resolution']
@@ -23,21 +22,21 @@ export const installedCompose = (folder: string): InstalledCompose => ({
   },
 })
 
-/** Returns what the first Compose that succeeds has printed. */
+function composeOrNull(): Compose | null {
+  try {
+    return findCompose()
+  } catch (error) {
+    if (error instanceof FaultlineError) return null
+    throw error
+  }
+}
+
+/** Returns what Compose has printed; null if it is missing or has failed. */
 function printedBy(args: readonly string[], folder: string, variables: Variables): string | null {
-  const env = {
-    ...variables,
-    DOCKER_CONFIG: process.env['DOCKER_CONFIG'] ?? join(homedir(), '.docker'), // has the plugin
-    DOCKER_HOST: 'unix:///dev/null',
-    COMPOSE_EXPERIMENTAL_GIT_REMOTE: 'false',
-    COMPOSE_EXPERIMENTAL_OCI_REMOTE: 'false',
-  }
-  for (const [name, ...verb] of PROGRAMS) {
-    const program = findOnPath(name)
-    if (program === null) continue
-    const options = { cwd: folder, env, timeout: WITHIN_MS, maxBuffer: PRINTED_BYTES_MAX }
-    const { status, stdout } = spawnSync(program, [...verb, ...args], { ...options, encoding: 'utf8' })
-    if (status === 0) return stdout
-  }
-  return null
+  const compose = composeOrNull()
+  if (compose === null) return null
+  const env = { ...variables, ...OFFLINE, DOCKER_CONFIG: dockerFolder() } // that folder has the plugin
+  const options = { cwd: folder, env, timeout: WITHIN_MS, maxBuffer: PRINTED_BYTES_MAX }
+  const { status, stdout } = spawnSync(compose.program, [...compose.args, ...args], { ...options, encoding: 'utf8' })
+  return status === 0 ? stdout : null
 }
