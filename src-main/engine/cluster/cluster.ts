@@ -10,17 +10,17 @@ import type { PlanService } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { serviceOf } from '@shared/plan/topology/services'
 import type { Kill } from '@shared/run/figures/interventions'
-import type { NodeSample, ProbeReading, QuorumAck, RunEvent } from '@shared/run/records/event'
+import type { NodeExit } from '@shared/run/records/event'
+import { isStopped } from '../../janitor/identity'
 import { removeOwnFolder } from '../../janitor/own-folder'
 import type { NodeReport } from '../../node/protocol'
-import type { TraceReport } from '../../node/traces'
 import type { Lab } from '../lab'
 import { CONTROL, controlProbes, controlReading, nodeOfClientTarget } from '../probes/health'
 import type { LinkEnd } from '../probes/link'
 import { Prober } from '../probes/prober'
 import type { RunClock } from '../processes/clock'
 import { logTail } from '../processes/logs'
-import { ended, exited } from '../processes/processes'
+import { ended, exited, type Running } from '../processes/processes'
 import type { RunningToxiproxy } from '../processes/toxiproxy'
 import { CAN_DROP } from '../relay/gate'
 import type { LinkState } from '../relay/protocol'
@@ -29,6 +29,7 @@ import { ClientPaths } from './client-paths'
 import { Disks } from './disks'
 import { portsBeside } from './fixed-ports'
 import { type GracePeriod, GracePeriods, MEMBER_GRACE_MS, SERVICE_GRACE_MS, SUSPENDED } from './grace'
+import type { ClusterListener } from './listener'
 import { applyNodeEvent, Members } from './members'
 import { clientPort, dialPort, linkName, type Mesh, planMesh, portsNeeded, portsOf } from './mesh'
 import {
@@ -42,13 +43,15 @@ import {
   type StartChange,
 } from './node-process'
 import { Proxies } from './proxies'
-import { type OnLinkRecords, Relay } from './relay'
+import { Relay } from './relay'
+import { Restarts } from './restarts'
 import type { Runner } from './runner'
-import { Startup, type StepState } from './startup'
+import { Startup } from './startup'
 import type { ClusterContext, ClusterSettings, System } from './system'
 
 const { cluster: say, states } = message.lab
 const { labelled } = message.grammar
+const { outOfMemory } = message.containerNodes
 
 const STOP_GRACE_MS = 2_000
 
@@ -65,6 +68,7 @@ export class Cluster implements ClusterContext {
     (event) => this.listener.event(event),
   )
   readonly gracePeriods = new GracePeriods()
+  readonly restarts = new Restarts((id) => this.startNode(id))
   private readonly runners = new Map<string, Runner>()
   private planned: Mesh | null = null
   private startup: Startup | null = null
@@ -237,10 +241,10 @@ export class Cluster implements ClusterContext {
   startNode(id: string): void {
     const node = this.node(id)
     if (node.state !== 'down') throw new FaultlineError('usage', say.notDown(id, states[node.state]))
-    const logFile = this.lab.logFile(id)
+    this.restarts.cancel(id)
     const child = this.runnerOf(id).launch()
     this.system.watch(node, child, (report) => this.report(node, report))
-    const pid = child.pid ?? null // a service that the lab didn't start has none
+    const pid = child.pid ?? null // a container has none, nor has a service that the lab didn't start
     Object.assign(node, {
       child,
       pid,
@@ -252,18 +256,33 @@ export class Cluster implements ClusterContext {
       sample: null,
     })
     node.lives.started(this.clock.nowNs())
-    this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-started', node: id, pid })
+    const process = { node: id, pid, ...(child.container && { container: child.container }) }
+    const started = (atNs: number): void => {
+      node.lives.update({ startedNs: atNs })
+      this.listener.event({ atNs, kind: 'node-started', ...process })
+    }
+    if (child.container) child.once('start', started)
+    else started(this.clock.nowNs())
     this.reportTimeouts(node)
     this.clientPortChanged(node, true)
-    child.on('exit', (code, signal) => {
-      if (node.child !== child) return
-      const expected = this.stopping || this.expectedExits.delete(id) || areFatal(node.failpoints) || this.hasLeft(id)
-      Object.assign(node, { child: null, pid: null, state: 'down' })
-      this.clientPortChanged(node, false)
-      node.lives.update({ exitedNs: this.clock.nowNs() })
-      this.listener.event({ atNs: this.clock.nowNs(), kind: 'node-exited', node: id, pid, code, signal, expected })
-      if (!expected) this.note('error', labelled(message.lab.process.exited(id, code, signal), logTail(logFile)))
-    })
+    child.on('exit', (code, signal) => node.child === child && this.exited(node, child, { ...process, code, signal }))
+  }
+
+  private exited(node: NodeProcess, { exit }: Running, end: Omit<NodeExit, 'kind' | 'expected'>): void {
+    const { id } = node
+    const staysDown = this.stopping || this.expectedExits.delete(id) || areFatal(node.failpoints) || this.hasLeft(id)
+    const expected = staysDown && (exit?.wasSignalled ?? true)
+    const restartMs = staysDown ? null : (this.runnerOf(id).restartsAfterMs?.() ?? null)
+    if (restartMs !== null) this.restarts.plan(id, restartMs)
+    Object.assign(node, { child: null, pid: null, state: 'down' })
+    this.clientPortChanged(node, false)
+    const atNs = exit?.atNs ?? this.clock.nowNs()
+    node.lives.update({ exitedNs: atNs })
+    const facts = { ...(exit?.isOutOfMemory && { isOutOfMemory: true }), ...(restartMs !== null && { restarts: true }) }
+    this.listener.event({ atNs, kind: 'node-exited', ...end, expected, ...facts })
+    if (expected) return
+    const how = exit?.isOutOfMemory ? outOfMemory(id) : message.lab.process.exited(id, end.code, end.signal)
+    this.note('error', labelled(how, logTail(this.lab.logFile(id))))
   }
 
   clientPortChanged(node: NodeProcess, isStarted: boolean): void {
@@ -301,11 +320,18 @@ export class Cluster implements ClusterContext {
   /** Sends a signal to a node's process. After SIGKILL, its exit is expected. Does nothing if the node is down. */
   signal(id: string, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
     const node = this.node(id)
+    if (signal === 'SIGKILL') this.restarts.cancel(id)
     if (!node.child) return
     node.child.kill(signal)
     if (signal === 'SIGKILL' && node.child) this.expectedExits.add(id)
     if (signal === 'SIGSTOP') node.state = 'paused'
     if (signal === 'SIGCONT' && node.state === 'paused') node.state = 'running'
+  }
+
+  /** Whether the operating system or the container engine says that the node is suspended. */
+  isSuspended(id: string): boolean {
+    const { pid } = this.node(id)
+    return this.runnerOf(id).isSuspended?.() ?? (pid !== null && isStopped(pid))
   }
 
   /** Whether the node was killed or told to stop, and its process has not exited yet. */
@@ -321,6 +347,7 @@ export class Cluster implements ClusterContext {
   async stopNode(id: string, grace = this.graceOf(id)): Promise<Kill | null> {
     const node = this.node(id)
     const { child } = node
+    this.restarts.cancel(id)
     if (!child) return null
     this.expectedExits.add(id)
     const isPaused = node.state === 'paused'
@@ -328,14 +355,15 @@ export class Cluster implements ClusterContext {
     if (!isPaused) runner.shutDown(child)
     const commandMs = runner.endsWithinMs
     const kill = commandMs !== null ? null : isPaused ? SUSPENDED : await grace((ms) => exited(child, ms))
-    if (await ended(child, commandMs ?? 0)) return kill
+    if (await ended(child, commandMs ?? 0, runner.killedWithinMs)) return kill
     this.expectedExits.delete(id)
     throw new FaultlineError('instrument', say.notStopped(id, commandMs ?? kill!.afterMs))
   }
 
   /** @param graceMs null = the default for this node */
   graceOf(id: string, graceMs: number | null = null): GracePeriod {
-    return this.gracePeriods.of(graceMs ?? (this.serviceOf(id).hasPeers ? MEMBER_GRACE_MS : SERVICE_GRACE_MS))
+    const usualMs = this.serviceOf(id).hasPeers ? MEMBER_GRACE_MS : SERVICE_GRACE_MS
+    return this.gracePeriods.of(graceMs ?? this.runnerOf(id).graceMs ?? usualMs)
   }
 
   /** Returns all ports that this cluster can listen on. */
@@ -359,15 +387,16 @@ export class Cluster implements ClusterContext {
     this.stopping = true
     this.prober.stop()
     this.clientPaths?.stop()
+    for (const { id } of this.nodes) this.restarts.cancel(id)
     const left = await this.burners.endAll()
     await Promise.all(
-      this.nodes.map(async (node) => {
-        const { child, pid } = node
-        if (!child || !pid) return
-        if (node.state === 'paused') this.signal(node.id, 'SIGCONT')
-        if (this.system.isSlowToShutDown && !this.lab.keepsData) child.kill('SIGKILL')
-        else this.runnerOf(node.id).shutDown(child)
-        if (!(await ended(child, STOP_GRACE_MS))) left.push(node.id)
+      this.nodes.map(async ({ id, child, state }) => {
+        const runner = this.runnerOf(id)
+        if (!child || runner.atEnd === 'leave') return
+        if (state === 'paused') this.signal(id, 'SIGCONT')
+        if (runner.atEnd === 'kill' || (this.system.isSlowToShutDown && !this.lab.keepsData)) child.kill('SIGKILL')
+        else runner.shutDown(child)
+        if (!(await ended(child, STOP_GRACE_MS, runner.killedWithinMs))) left.push(id)
       }),
     )
     const failed = (error: unknown): void => this.broken(errorText(error)) // the rest has to be closed all the same
@@ -439,23 +468,4 @@ export class Cluster implements ClusterContext {
       }
     }
   }
-}
-
-/** Receives the reports of a cluster. Times are in ns since the run's origin. */
-export interface ClusterListener {
-  event(event: RunEvent): void
-  /** a step that runs once has begun or ended */
-  step?: (name: string, state: StepState) => void
-  ack?: (ack: QuorumAck) => void
-  sample?: (sample: NodeSample) => void
-  /** a control probe has ended, with or without an answer */
-  probe?: (reading: ProbeReading) => void
-  /** a process that carries connections has held them up for this time; it reports several times a second */
-  stall?: (process: string, ms: number) => void
-  /** what services have sent each other; several times a second */
-  linkRecords?: OnLinkRecords
-  /** traces of single requests, if the settings enable them */
-  traces?: (node: string, report: TraceReport) => void
-  /** the cluster can't continue, e.g. because Toxiproxy can't be restarted */
-  broken(what: Text): void
 }

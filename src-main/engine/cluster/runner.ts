@@ -1,6 +1,6 @@
 /**
- * How a node is run, whatever it is: as one process, as the commands of a description, or at an address. A node keeps
- * its runner through all its starts.
+ * How a node is run, whatever it is: as one process, as the commands of a description, as a container, or at an
+ * address. A node keeps its runner through all its starts.
  */
 import type { ChildProcess } from 'node:child_process'
 import type { FaultlineError } from '@shared/failure'
@@ -26,6 +26,21 @@ export interface Runner<R extends Running = Running> {
   hasProcesses(): boolean
   /** Puts back what belongs to the user, at the end of the run. */
   restore(): Promise<void>
+
+  // The rest is absent for processes that the lab has started itself.
+
+  /** what happens to a running node at the end of the run; absent = it is shut down */
+  readonly atEnd?: 'kill' | 'leave'
+  /** how long a graceful stop may take, unless its fault says so */
+  readonly graceMs?: number
+  /** how long it may take until the exit of a killed node is reported */
+  readonly killedWithinMs?: number
+  /** Whether the program that runs the node has confirmed that it is suspended. */
+  isSuspended?(): boolean
+  /** Resolves when the start and all signals so far have acted, with the time at which the last one did. */
+  lastEffect?(): Promise<number>
+  /** Returns when a node that has just exited by itself is started again; null = it stays down. */
+  restartsAfterMs?(): number | null
 }
 
 /** One of several processes of a node. The others keep running while a fault acts on it. */

@@ -5,17 +5,21 @@ import { message } from '@shared/languages/message'
 import { logTail } from '../processes/logs'
 import { currentLeader, type NodeProcess } from './node-process'
 import { missingCondition } from './readiness'
+import type { Restarts } from './restarts'
 import type { ClusterContext, OneTimeStep, System } from './system'
 
 const say = message.lab.cluster
 
 const CHECK_EVERY_MS = 20
+/** A node that exits this often, while nothing else is left to become ready, will not start. */
+const EXITS_MAX = 5
 
 /** A step that has begun, and what has become of it. */
 export type StepState = { is: 'running' } | { is: 'done'; tookMs: number } | { is: 'failed'; error: unknown }
 
 interface StartingCluster extends ClusterContext {
   readonly system: System
+  readonly restarts: Restarts
   /** Whether a node can lead or follow. */
   readonly hasRole: (node: string) => boolean
   startNode(node: string): void
@@ -23,6 +27,8 @@ interface StartingCluster extends ClusterContext {
 
 export class Startup {
   private readonly states = new Map<string, StepState>()
+  /** the last time at which a step was running, or a node was in its first start */
+  private progressNs = 0
 
   /** @param nodes those that run from the beginning, without the spare ones */
   constructor(
@@ -46,8 +52,8 @@ export class Startup {
    * Starts the rest. Resolves when every step has ended, every node is healthy, all know the same leader, and each client
    * path responds.
    *
-   * @throws FaultlineError `missing` with the condition that was not met in time, or as soon as a node has exited or a
-   *   step has failed
+   * @throws FaultlineError `missing` with the condition that was not met in time, or as soon as a step has failed, or a
+   *   node has exited that no restart policy brings up
    */
   async finish(isAborted: () => boolean): Promise<void> {
     const { readiness } = this.cluster.system
@@ -57,7 +63,9 @@ export class Startup {
       const isInStep = [...this.states.values()].some(({ is }) => is === 'running')
       if (this.startDue() || isInStep) deadlineMs = Date.now() + readiness.withinMs
       const missing = await missingCondition(this.nodes, readiness, this.cluster.hasRole)
-      this.throwFailure()
+      if (isInStep || this.nodes.some(({ state, lives }) => state === 'starting' && lives.list.length === 1))
+        this.progressNs = this.cluster.clock.nowNs()
+      this.throwFailure(Date.now() > deadlineMs)
       if (missing === null && this.steps.every(({ name }) => this.isReady(name))) return
       if (missing !== null && Date.now() > deadlineMs) throw new FaultlineError('missing', say.notReady(missing))
       await delay(CHECK_EVERY_MS)
@@ -91,11 +99,13 @@ export class Startup {
   }
 
   /** @throws the reason why waiting is in vain. A node that has exited comes first, since it may be why a step failed */
-  private throwFailure(): void {
-    const { lab } = this.cluster
+  private throwFailure(isLate: boolean): void {
+    const { lab, restarts } = this.cluster
     const [failure] = this.nodes.flatMap(({ id }) => this.cluster.runnerOf(id).startFailure() ?? [])
     if (failure) throw failure
-    const down = this.nodes.find(({ state, lives }) => state === 'down' && lives.list.length > 0)
+    const mayReturn = ({ id, lives }: NodeProcess): boolean =>
+      restarts.isPlanned(id) && !isLate && lives.endsSince(this.progressNs).length < EXITS_MAX
+    const down = this.nodes.find((node) => node.state === 'down' && node.lives.list.length > 0 && !mayReturn(node))
     if (down) throw new FaultlineError('missing', say.exitedAtStart(down.id, logTail(lab.logFile(down.id))))
     for (const state of this.states.values()) if (state.is === 'failed') throw state.error
   }

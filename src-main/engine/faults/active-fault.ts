@@ -115,10 +115,12 @@ export class ActiveFault {
       await this.end()
       return this.isDeclined ? null : failure
     }
+    const actedNs = await this.calls.effectOf(atOnce, this.requestedNs)
     if (this.undoing) return null // the run was stopped in the meantime
     this.acknowledgedNs = this.emit(
       'acknowledged',
       atOnce.some((call) => this.letsConnect(call)) ? { connectionsOpen: true } : {},
+      actedNs,
     )
     this.state = 'active'
     this.cluster.prober.start(
@@ -236,6 +238,7 @@ export class ActiveFault {
     if (this.undo.length > 0) this.emit('undo-requested')
     await this.applying
     await this.script
+    const beganNs = this.cluster.clock.nowNs()
     const failures: Text[] = []
     for (const call of this.undo) {
       try {
@@ -251,12 +254,13 @@ export class ActiveFault {
       return false
     }
     const unexercised = failedBefore ? null : this.exercise?.whyNot(this.cluster.clock.nowNs())
-    const undoneNs = this.emit('undone', {
+    const facts = {
       ...(this.undo.length === 0 && { detail: message.lab.fault.permanent }),
       ...(unexercised && { unexercised }),
       ...kills,
       ...(this.stops.size > 0 && this.failure === null && { notStopped: Array.from(this.stops, ({ path }) => path) }),
-    })
+    }
+    const undoneNs = this.emit('undone', facts, await this.calls.effectOf(this.undo, beganNs))
     this.cluster.lab.faultUndone(this.spec.id)
     this.isUndone = true
     this.goneNs = undoneNs
@@ -323,14 +327,16 @@ export class ActiveFault {
     }
   }
 
+  /** @param actedNs when the stage was reached; null = now */
   private emit(
     stage: FaultStage,
     facts: Pick<
       RunEvent & { kind: 'fault' },
       'calls' | 'undo' | 'detail' | 'size' | 'droppedBytes' | 'connectionsOpen' | 'unexercised' | 'kills' | 'notStopped'
     > = {},
+    actedNs: number | null = null,
   ): number {
-    const atNs = this.cluster.clock.nowNs()
+    const atNs = actedNs ?? this.cluster.clock.nowNs()
     if (stage === 'failed') this.failure ??= facts.detail ?? ''
     const process = this.spec.values['process']
     const event: RunEvent = {

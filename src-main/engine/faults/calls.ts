@@ -85,6 +85,17 @@ export class CallPerformer {
     return isOnProxy(call) ? this.cluster.links.undo(call) : this.perform(call)
   }
 
+  /**
+   * Waits for calls that were performed, but act only later, as those on containers do.
+   * @returns when the last of them acted; null = there is no such call, or none has changed anything since `sinceNs`
+   */
+  async effectOf(calls: readonly Call[], sinceNs: number): Promise<number | null> {
+    const onNodes = calls.filter(({ method }) => method === 'SIGNAL' || method === 'START' || method === 'STOP')
+    const timesNs = await Promise.all(onNodes.map(async ({ path }) => this.cluster.runnerOf(path).lastEffect?.()))
+    const lastNs = Math.max(...timesNs.map((atNs) => atNs ?? -Infinity))
+    return lastNs >= sinceNs ? lastNs : null
+  }
+
   /** @param part the process to stop; absent = the whole node */
   private async stop({ path: node, body }: Call, part?: NodePart): Promise<void> {
     const grace = this.cluster.graceOf(node, (body as StopBody)?.graceMs)
@@ -118,7 +129,8 @@ export class CallPerformer {
 
   private async untilExited(id: string, isThere: () => boolean): Promise<void> {
     const { clock } = this.cluster
-    const deadlineNs = clock.nowNs() + (this.cluster.runnerOf(id).endsWithinMs ?? EXIT_WITHIN_MS) * 1e6
+    const { endsWithinMs, killedWithinMs } = this.cluster.runnerOf(id)
+    const deadlineNs = clock.nowNs() + (endsWithinMs ?? killedWithinMs ?? EXIT_WITHIN_MS) * 1e6
     while (isThere()) {
       if (clock.nowNs() > deadlineNs) throw new FaultlineError('instrument', message.lab.cluster.notExited(id))
       await delay(CHECK_EVERY_MS)

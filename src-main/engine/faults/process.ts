@@ -9,6 +9,7 @@ import type { NodePart } from '../cluster/runner'
 import { allNodes, type Evidence, type Observation, type ObserversOf, sizeOf, type ValuesOf } from './fault'
 
 const { process: say, quantities } = message.effects
+const { containerNodes } = message
 
 type Where = Pick<Observation, 'cluster' | 'drawn' | 'requestedNs'> & { values?: unknown }
 
@@ -88,10 +89,11 @@ export const processObservers: ObserversOf<typeof processFaults> = {
     withinMs: () => 2_000,
     isThere(observation) {
       const isSuspended = (target: NodeProcess | NodePart): boolean => {
-        const pids = 'pids' in target ? target.pids() : target.pid === null ? [] : [target.pid]
+        if (!('pids' in target)) return observation.cluster.isSuspended(target.id)
+        const pids = target.pids()
         return pids.length > 0 && countStopped(pids) === pids.length
       }
-      return allTargets(observation, isSuspended, say.suspended)
+      return allTargets(observation, isSuspended, hitsContainer(observation) ? containerNodes.paused : say.suspended)
     },
     isGone(observation) {
       if (partNamed(observation) !== null)
@@ -100,12 +102,18 @@ export const processObservers: ObserversOf<typeof processFaults> = {
           (part) => part.state === 'running' && 'pids' in part && countStopped(part.pids()) === 0,
           say.running,
         )
-      const isReporting = ({ pid, sample }: NodeProcess): boolean =>
-        pid !== null && (sample?.atNs ?? 0) > observation.acknowledgedNs && countStopped([pid]) === 0
+      const { cluster, acknowledgedNs } = observation
+      const isResumed = ({ id, state }: NodeProcess): boolean => state !== 'down' && !cluster.isSuspended(id)
+      if (hitsContainer(observation)) return allNodes(observation, isResumed, say.running)
+      const isReporting = (node: NodeProcess): boolean => (node.sample?.atNs ?? 0) > acknowledgedNs && isResumed(node)
       return allNodes(observation, isReporting, say.reporting)
     },
   },
 }
+
+/** The state of a container comes from its engine, which may report no samples of it. */
+const hitsContainer = ({ cluster, drawn }: Where): boolean =>
+  drawn.nodes.some((id) => cluster.node(id).child?.container)
 
 const countStopped = (pids: readonly number[]): number =>
   [...platform.statesOf(pids).values()].filter(({ isStopped }) => isStopped).length

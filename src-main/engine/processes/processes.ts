@@ -83,8 +83,13 @@ export function tell(child: Running, message: object): void {
   })
 }
 
-/** A child process, or several that count as one. It emits `exit` with the code and the signal. */
-export type Running = EventEmitter & Pick<ChildProcess, 'pid' | 'exitCode' | 'signalCode' | 'kill'>
+/** A child process, several that count as one, or a container. It emits `exit` with the code and the signal. */
+export interface Running extends EventEmitter, Pick<ChildProcess, 'pid' | 'exitCode' | 'signalCode' | 'kill'> {
+  /** the short id of a container. It has no pid, begins to run only later, and then emits `start` with that time */
+  readonly container?: string
+  /** how a container has ended; its engine reports that only later */
+  readonly exit?: { atNs: number; wasSignalled: boolean; isOutOfMemory: boolean } | null
+}
 
 export const hasExited = ({ exitCode, signalCode }: Running): boolean => exitCode !== null || signalCode !== null
 
@@ -104,10 +109,10 @@ const KILLED_WITHIN_MS = 2_000
 /**
  * Waits for a child that was asked to end, and kills it if that takes too long. Resolves with whether it has exited.
  */
-export async function ended(child: Running, withinMs: number): Promise<boolean> {
+export async function ended(child: Running, withinMs: number, killedWithinMs = KILLED_WITHIN_MS): Promise<boolean> {
   if (await exited(child, withinMs)) return true
   child.kill('SIGKILL')
-  return exited(child, KILLED_WITHIN_MS)
+  return exited(child, killedWithinMs)
 }
 
 /** Resolves with the first message that is meant; null if the child exits before it, or after the deadline. */

@@ -10,7 +10,6 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
-import { isStopped } from '../../janitor/identity'
 import type { Cluster } from '../cluster/cluster'
 import type { ActiveFault } from '../faults/active-fault'
 import type { Lab } from '../lab'
@@ -120,7 +119,7 @@ export const faultChecks = (cluster: Cluster): Undo[] => [
     act: async () =>
       listed(
         say.stillPaused,
-        cluster.nodes.filter(({ pid }) => pid !== null && isStopped(pid)).map(({ id }) => id),
+        cluster.nodes.filter(({ id, child }) => child && cluster.isSuspended(id)).map(({ id }) => id),
       ),
   },
 ]

@@ -5,6 +5,7 @@ import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
+import { containerNodes } from './container-nodes'
 import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
@@ -88,6 +89,7 @@ export const texts = {
   commands,
   configurations,
   containerEngine,
+  containerNodes,
   course,
   dataChecks,
   database,

@@ -6,6 +6,7 @@ import { checkups } from './checkups'
 import { commands } from './commands'
 import { configurations } from './configurations'
 import { containerEngine } from './container-engine'
+import { containerNodes } from './container-nodes'
 import { course } from './course'
 import { dataChecks } from './data-checks'
 import { database } from './database'
@@ -87,6 +88,7 @@ export const texts: typeof en.texts = {
   commands,
   configurations,
   containerEngine,
+  containerNodes,
   course,
   dataChecks,
   database,

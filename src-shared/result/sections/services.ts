@@ -56,7 +56,8 @@ export function factText(fact: ServiceFact): Text {
         signal === null
           ? (isByLab ? say.stoppedByLab : say.exited)(node, at, fact.code)
           : (isByLab ? say.killedByLab : say.killed)(node, at, signal)
-      return grammar.sentences([end, backMs === null ? say.notBack : say.back(timeText(backMs))])
+      const cause = fact.out_of_memory ? [texts.containerNodes.hadNoMemory] : []
+      return grammar.sentences([end, ...cause, backMs === null ? say.notBack : say.back(timeText(backMs))])
     }
     case 'stopped-calling': {
       const silence = fact.may_have_tried ? say.noCallArrived : fact.after_unseen ? say.notCalling : say.stoppedCalling

@@ -77,14 +77,17 @@ const sentences: { [K in Exclude<RunEventKind, NodeEvent['kind']>]: (event: Of<K
 
 /** What a node does; null = another event reports it. */
 const nodeSentences: { [K in NodeEvent['kind']]: (event: Of<K>) => Message | null } = {
-  'node-started': ({ node, pid }) => (pid === null ? message.services.run.awaited(node) : say.started(node, pid)),
+  'node-started': ({ node, pid, container }) => {
+    if (container) return message.containerNodes.started(node, container)
+    return pid === null ? message.services.run.awaited(node) : say.started(node, pid)
+  },
   'node-ready': ({ node }) => say.ready(node),
-  'node-exited': ({ node, pid, code, signal, expected }) =>
-    pid === null
-      ? message.services.run.stoppedByCommand(node)
-      : signal !== null
-        ? say.killed(node, signal, expected)
-        : say.exited(node, code, expected),
+  'node-exited': ({ node, pid, container, code, signal, expected, isOutOfMemory, restarts }) => {
+    if (pid === null && !container) return message.services.run.stoppedByCommand(node)
+    const ending = signal === null ? say.exited(node, code, expected) : say.killed(node, signal, expected)
+    const end = isOutOfMemory ? message.containerNodes.killedForMemory(node) : ending
+    return restarts ? message.grammar.sentences([end, message.containerNodes.restarts]) : end
+  },
   'last-words': ({ node, text }) => say.lastWords(node, text),
   role: roleSentence,
   campaign: ({ node, term, pre }) => say.campaign(node, term, pre),

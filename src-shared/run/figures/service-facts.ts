@@ -36,6 +36,8 @@ interface Exited {
   /** both null: a command of the description stopped it */
   code: number | null
   signal: string | null
+  /** the kernel has killed its container for lack of memory */
+  out_of_memory?: true
   by_lab: boolean
   /** when it was ready again; null = not until the end of the run */
   back_ms: number | null

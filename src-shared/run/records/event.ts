@@ -76,16 +76,9 @@ export type RunEvent = { atNs: number } & (
   | { kind: 'load-end' }
   | ({ kind: 'long-wait' } & LongWait)
   /** a node process was spawned, is ready (log replayed, serving), or exited */
-  | { kind: 'node-started'; node: string; pid: number | null }
+  | { kind: 'node-started'; node: string; pid: number | null; container?: string }
   | { kind: 'node-ready'; node: string; pid: number | null; boot: string }
-  | {
-      kind: 'node-exited'
-      node: string
-      pid: number | null
-      code: number | null
-      signal: string | null
-      expected: boolean
-    }
+  | NodeExit
   /** the last line in the log of a node that stopped itself, with the reason */
   | { kind: 'last-words'; node: string; text: Text }
   /** the role of a node or its known leader changed */
@@ -195,6 +188,22 @@ export interface QuorumAck {
   term: number
   sentNs: number
   atNs: number
+}
+
+export interface NodeExit {
+  kind: 'node-exited'
+  node: string
+  /** null without `container`: the lab didn't start the service, and a command of the description has stopped it */
+  pid: number | null
+  /** the short id of its container */
+  container?: string
+  code: number | null
+  signal: string | null
+  expected: boolean
+  /** the kernel has killed it for lack of memory */
+  isOutOfMemory?: boolean
+  /** its restart policy starts it again */
+  restarts?: boolean
 }
 
 /** What is known about a node at one time. Counters are cumulative since its start. */

@@ -10,7 +10,10 @@ export function exits({ plan, run }: Scene): ServiceFact[] {
     const { node, atMs, code, signal, expected } = event
     const service = plan.cluster.services.find(({ nodes }) => nodes.includes(node))
     if (service === undefined) return []
-    const end = event.pid === null ? { code: null, signal: null } : { code, signal }
+    const isSeen = event.pid !== null || event.container !== undefined
+    const end = isSeen
+      ? { code, signal, ...(event.isOutOfMemory && { out_of_memory: true as const }) }
+      : { code: null, signal: null }
     const backMs = readyAfter(node, atMs, run)
     return [{ service: service.name, kind: 'exited', at_ms: atMs, node, ...end, by_lab: expected, back_ms: backMs }]
   })

@@ -41,7 +41,7 @@ import { CommandRunner } from './nodes/command-runner'
 import { givenPorts } from './nodes/commands'
 import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
-import { startOrderOf } from './nodes/one-time-steps'
+import { runCommandStep, startOrderOf } from './nodes/one-time-steps'
 import { Roles, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
 import { noteOf, unansweredCalls } from './third-parties/findings'
@@ -136,7 +136,7 @@ export class Described implements System<WatchedNode> {
     const { lab, mesh, settings } = this.cluster
     const layout = this.layout()
     this.scenes = scenesOf(this.configured, settings.services, layout)
-    this.startOrder = startOrderOf(this.scenes, lab, this.nodeProcesses)
+    this.startOrder = startOrderOf(this.scenes, (scene) => runCommandStep(scene, lab, this.nodeProcesses))
     this.opened = new Clients(this.cluster, wholeScene(this.configured, this.scenes), this.loads)
     await this.httpsProxy.start(this.configured.description, this.scenes)
     const members = mesh.nodes.filter(({ id }) => this.isMember(id))

@@ -27,6 +27,7 @@ const FOUND_WITHIN_MS = 2_000
 
 export class AddressRunner implements Runner<OutsideNode> {
   readonly endsWithinMs = STOPPED_WITHIN_MS
+  readonly atEnd = 'leave'
   readonly parts = new Map<string, never>()
   /** since the last start */
   private running: OutsideNode | null = null

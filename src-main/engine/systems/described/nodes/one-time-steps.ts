@@ -1,12 +1,13 @@
 /** Runs the steps of a description (`once: true`), and says what each node and step waits for. */
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { Scene } from '@shared/system/texts/placeholders'
 import { sceneOf } from '@shared/system/texts/scenes'
 import type { StartOrder } from '../../../cluster/system'
 import type { Lab } from '../../../lab'
 import { logTail } from '../../../processes/logs'
-import { exited } from '../../../processes/processes'
+import { exited, hasExited, type Running } from '../../../processes/processes'
 import { commandsOf } from './commands'
 import { prepareFolder } from './folders'
 import type { NodeProcesses } from './node-processes'
@@ -15,11 +16,11 @@ const say = message.workers.step
 
 const SHOWN_LINES = 8
 
-export function startOrderOf(scenes: readonly Scene[], lab: Lab, processes: NodeProcesses): StartOrder {
+export function startOrderOf(scenes: readonly Scene[], runStep: (scene: Scene) => Promise<void>): StartOrder {
   return {
     steps: scenes
       .filter(({ service }) => service!.kind === 'step')
-      .map((scene) => ({ name: scene.service!.name, run: () => runStep(scene, lab, processes) })),
+      .map((scene) => ({ name: scene.service!.name, run: () => runStep(scene) })),
     before(name) {
       const { after } = sceneOf(scenes, name).service!
       return scenes.flatMap(({ service, places }) => (after.includes(service!.name) ? places.map(({ id }) => id) : []))
@@ -28,19 +29,32 @@ export function startOrderOf(scenes: readonly Scene[], lab: Lab, processes: Node
 }
 
 /** Whatever the command leaves running, such as the daemon of a build tool, ends with it. */
-async function runStep(scene: Scene, lab: Lab, processes: NodeProcesses): Promise<void> {
+export async function runCommandStep(scene: Scene, lab: Lab, processes: NodeProcesses): Promise<void> {
   const { name } = scene.service!
   const { readyWithinMs } = scene.description
   prepareFolder(lab, scene, name)
   const [command] = commandsOf(scene, name)
   if (!command) throw new FaultlineError('usage', message.systems.noCommand(name), message.systems.addCommand)
   const child = processes.startOne(command)
-  const isInTime = await exited(child, readyWithinMs)
+  await exited(child, readyWithinMs)
   processes.signal(name, 'SIGKILL')
-  const { exitCode, signalCode } = child
-  if (exitCode === 0) return
-  const output = logTail(lab.logFile(name), SHOWN_LINES)
-  if (!isInTime) throw new FaultlineError('missing', say.notEnded(name, readyWithinMs, output), say.allowMore(name))
-  const how = signalCode ?? message.processes.exitCode(exitCode)
-  throw new FaultlineError('missing', processes.explainExit(command, exitCode) ?? say.failed(name, how, output))
+  if (child.exitCode === 0) return
+  const explanation = hasExited(child) ? processes.explainExit(command, child.exitCode) : null
+  if (explanation) throw new FaultlineError('missing', explanation)
+  throw stepFailure(name, child, lab.logFile(name), readyWithinMs, say.allowMore(name))
+}
+
+/** Says how a step has failed, with the end of its output. @param ifLate the remedy if it still runs */
+export function stepFailure(
+  name: string,
+  step: Running,
+  logFile: string,
+  withinMs: number,
+  ifLate: Message,
+): FaultlineError {
+  const output = logTail(logFile, SHOWN_LINES)
+  if (!hasExited(step)) return new FaultlineError('missing', say.notEnded(name, withinMs, output), ifLate)
+  const ending = step.signalCode ?? message.processes.exitCode(step.exitCode)
+  const how = step.exit?.isOutOfMemory ? message.containerNodes.noMemory : ending
+  return new FaultlineError('missing', say.failed(name, how, output))
 }

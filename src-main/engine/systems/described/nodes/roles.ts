@@ -1,4 +1,5 @@
 /** Follows each node of a described system while it runs: whether it is ready, which role it has, and what it uses. */
+import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Message } from '@shared/languages/text'
 import type { LinkSample, NodeSample, Role } from '@shared/run/records/event'
@@ -25,14 +26,20 @@ export interface WatchedNode extends Running {
   readonly isEnding: boolean
   /** what it prints since this start; absent = the lab doesn't see that */
   readonly output?: NewLines
+  /** Returns what it has not done yet, besides `ready`; null = nothing. It is asked when `ready` is met. */
+  unmetCheck?(): Promise<Message | null>
+  /** Returns what it uses; null = nothing new is known. Absent = the lab measures its processes */
+  takeUsage?(): Usage | null
   /** gives it its accounts and its first data; absent = the lab doesn't start it */
   prepare?(onStep: (doing: Message) => void): Promise<void>
 }
 
+export type Usage = Pick<NodeSample, 'cpuMs' | 'rssBytes'>
+
 /** What the system knows of each node. */
 export interface Nodes {
   sceneOf(node: string): Scene
-  usageOf(node: string): { cpuMs: number; rssBytes: number }
+  usageOf(node: string): Usage
   linksOf(node: string): LinkSample[]
 }
 
@@ -82,11 +89,11 @@ export class Roles {
         report({ type: 'event', event: { atNs, kind: 'role', node: node.id, ...now, ...polled } })
       polledNs = askedNs
       last = now
-      // The processes of a service that the lab didn't start are unknown, so there is nothing to sample.
-      if (child.pid !== undefined && (isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6)) {
-        sampledNs = atNs
-        report({ type: 'sample', sample: this.sampleOf(node, now, boot, atNs) })
-      }
+      const isDue = isLeaderless || atNs - sampledNs >= settings.reportEveryMs * 1e6
+      const usage = isDue ? this.usageOf(node.id, child) : null
+      if (usage === null) return
+      sampledNs = atNs
+      report({ type: 'sample', sample: this.sampleOf(node, now, boot, atNs, usage) })
     }
     child.on('change', () => publish(this.statusUnderFault(node.id), clock.nowNs()))
     while (!isOver()) {
@@ -99,7 +106,9 @@ export class Roles {
 
   /** Resolves when a node passes all checks of `ready` and is prepared, or has ended. */
   private async untilChecked(id: string, child: WatchedNode): Promise<void> {
-    const unmetCondition = readinessOf(this.nodes.sceneOf(id), id, child.output)
+    if (child.container) await once(child, 'start')
+    const unmetReady = readinessOf(this.nodes.sceneOf(id), id, child.output)
+    const unmetCondition = async () => (await unmetReady()) ?? (await child.unmetCheck?.()) ?? null
     for (let unmet; !child.isEnding && (unmet = await unmetCondition()) !== null;) {
       this.unmet.set(id, unmet)
       await delay(STATUS_EVERY_MS)
@@ -165,14 +174,19 @@ export class Roles {
     return leaders[0]?.[0] ?? null
   }
 
+  /** The processes of a service that the lab didn't start are unknown, so there is nothing to sample. */
+  private usageOf(id: string, child: WatchedNode): Usage | null {
+    return child.pid === undefined ? (child.takeUsage?.() ?? null) : this.nodes.usageOf(id)
+  }
+
   /** The system reports neither its log nor its disk, so the sample has only what is seen from outside. */
   private sampleOf(
     { id }: NodeProcess,
     status: Status & { leader: string | null },
     boot: string,
     atNs: number,
+    { cpuMs, rssBytes }: Usage,
   ): NodeSample {
-    const { cpuMs, rssBytes } = this.nodes.usageOf(id)
     const known = status.role === 'running' && status.term === 0 ? { role: status.role } : status
     return { atNs, node: id, boot, ...known, cpuMs, rssBytes, links: this.nodes.linksOf(id) }
   }

@@ -1,0 +1,32 @@
+/** Containers while they run: their starts and exits, their health checks, and an engine that fails. */
+import { duration } from './numbers'
+
+export const containerNodes = {
+  started: (node: string, container: string) => `${node} was started (container ${container}).`,
+  notStarted: (node: string, reason: string) => `The container engine could not start ${node}: ${reason}`,
+  outOfMemory: (node: string) => `${node} was killed because it ran out of memory`,
+  killedForMemory: (node: string) => `${node} ran out of memory and was killed.`,
+  noMemory: 'out of memory',
+  hadNoMemory: 'Its container had run out of memory.',
+  restarts: 'Its restart policy starts it again.',
+  paused: (who: string) => `${who} paused, as the container engine confirms`,
+  allowStepMore: (name: string) =>
+    `Allow more time with readyWithin. If ${name} is meant to keep running, write once: false.`,
+
+  health: {
+    failed: (command: string, how: string, output: string) =>
+      `its health check "${command}" fails (${how})${output === '' ? '' : `: ${output}`}`,
+    late: (command: string, ms: number) => `its health check "${command}" did not end within ${duration(ms)}`,
+    unusable: (node: string, output: string) =>
+      `The health check of ${node} can't run in its image, so Faultline doesn't wait for it: ${output}`,
+  },
+
+  engine: {
+    gone: (engine: string, reason: string) =>
+      `${engine} stopped answering while the containers were running (${reason}). Start it again; "faultline clean" then removes what is left.`,
+    refused: (engine: string, action: string, node: string, reason: string) =>
+      `${engine} failed to carry out "${action}" for ${node}: ${reason}`,
+    notInState: (state: string) => `its state is ${state}`,
+    left: (reason: string) => `containers (${reason})`,
+  },
+}

@@ -1,0 +1,29 @@
+/** Containers while they run: their starts and exits, their health checks, and an engine that fails. */
+import type * as en from '../en/container-nodes'
+import { duration } from './numbers'
+
+export const containerNodes: typeof en.containerNodes = {
+  started: (node, container) => `${node} 已启动（容器 ${container}）。`,
+  notStarted: (node, reason) => `容器引擎无法启动 ${node}：${reason}`,
+  outOfMemory: (node) => `${node} 因内存耗尽被杀掉`,
+  killedForMemory: (node) => `${node} 内存耗尽，已被杀掉。`,
+  noMemory: '内存耗尽',
+  hadNoMemory: '它的容器当时已耗尽内存。',
+  restarts: '它的重启策略会再次启动它。',
+  paused: (who) => `${who} 已暂停，容器引擎已确认`,
+  allowStepMore: (name) => `请用 readyWithin 放宽时限。如果 ${name} 本应持续运行，请写 once: false。`,
+
+  health: {
+    failed: (command, how, output) => `它的健康检查“${command}”未通过（${how}）${output === '' ? '' : `：${output}`}`,
+    late: (command, ms) => `它的健康检查“${command}”没有在 ${duration(ms)} 内结束`,
+    unusable: (node, output) => `${node} 的健康检查无法在其镜像中运行，因此 Faultline 不再等待它：${output}`,
+  },
+
+  engine: {
+    gone: (engine, reason) =>
+      `容器运行期间，${engine} 不再响应（${reason}）。请重新启动它，然后用 "faultline clean" 清除残留。`,
+    refused: (engine, action, node, reason) => `${engine} 未能对 ${node} 执行“${action}”：${reason}`,
+    notInState: (state) => `它的状态是 ${state}`,
+    left: (reason) => `容器（${reason}）`,
+  },
+}
