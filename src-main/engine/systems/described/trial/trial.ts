@@ -37,8 +37,7 @@ export async function ensureSurveyed(options: Omit<TrialOptions, 'sendRequests'>
   return !needsSurvey(options.description) || trySystem(options)
 }
 
-export const needsSurvey = (description: Description): boolean =>
-  (description as { compose?: { isSurveyed: boolean } }).compose?.isSurveyed === false
+export const needsSurvey = (description: Description): boolean => description.compose?.isSurveyed === false
 
 async function tryOnce(options: TrialOptions): Promise<boolean> {
   const { description, settings } = options
