@@ -112,6 +112,18 @@ export class Engine {
     return this.http.send('POST', `${this.prefix}/exec/${Id}/start`, start, ({ socket }) => socket, true)
   }
 
+  /** The same for the main process of a container, which need not have started yet. */
+  attach(container: string): Promise<Socket> {
+    const request = { query: { stream: true, stdin: true, stdout: true, stderr: true } }
+    return this.http.send(
+      'POST',
+      `${this.prefix}/containers/${container}/attach`,
+      request,
+      ({ socket }) => socket,
+      true,
+    )
+  }
+
   /**
    * Connects to a TCP port of a container that has Node. A published port may accept the connection and close it at
    * once, if nothing listens behind it yet.

@@ -9,6 +9,7 @@ export interface TrialStep {
   step:
     | ('start' | 'ready' | 'status' | 'write' | 'read' | 'restart' | 'links' | 'addresses' | 'stop')
     | ('secrets' | 'running' | 'once' | 'request' | 'link')
+    | ('image' | 'ports')
   node: string | null
   /** the command or the request */
   request: string | null

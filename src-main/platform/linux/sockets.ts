@@ -3,14 +3,12 @@
  * searches the tables, which can have thousands of rows, without blocking this process. Without it, /proc/net is read.
  */
 import { createReadStream, readFileSync } from 'node:fs'
-import { SocketAddress } from 'node:net'
 import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { OpenSocket, Protocol, Sockets } from '../platform'
+import { endIn, type Row, rowsIn } from '../socket-tables'
 import { askSoon } from '../tools'
 import { allPids, privateFolder, privateLink } from './proc'
-
-type Row = Omit<OpenSocket, 'pid'> & { inode: string }
 
 export const linuxSockets: Sockets = {
   socketsOf: async (pids, protocol) => (pids.length === 0 ? [] : heldBy(pids, await openRows(protocol))),
@@ -96,12 +94,7 @@ async function ss(...args: string[]): Promise<Row[] | null> {
 const CONNECTED_OR_LISTENING = /01|0A/
 
 function readTables(protocol: Protocol, states = CONNECTED_OR_LISTENING): Row[] {
-  return [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap(linesOf).flatMap((line) => {
-    const [, local = '', remote = '', state = '', , , , , , inode = ''] = line.trim().split(/\s+/)
-    if (!states.test(state)) return []
-    const [[address, port], [remoteAddress, remotePort]] = [endIn(local), endIn(remote)]
-    return [{ address, port, remoteAddress, remotePort, inode }]
-  })
+  return [`/proc/net/${protocol}`, `/proc/net/${protocol}6`].flatMap((table) => rowsIn(textOf(table), states))
 }
 
 /** Reads only the start of a table, where the listeners are. */
@@ -120,19 +113,10 @@ async function listensIn(table: string, port: number): Promise<boolean> {
   }
 }
 
-function linesOf(table: string): string[] {
+function textOf(table: string): string {
   try {
-    return readFileSync(table, 'latin1').trim().split('\n').slice(1)
+    return readFileSync(table, 'latin1')
   } catch {
-    return [] // a kernel without IPv6 has no second table
+    return '' // a kernel without IPv6 has no second table
   }
-}
-
-/** Reads `0100007F:1F90`: an address in little-endian words of 32 bits, and a port. */
-function endIn(text: string): [address: string, port: number] {
-  const [words = '', hexPort = ''] = text.split(':')
-  const [bytes, port] = [Buffer.from(words, 'hex').swap32(), Number.parseInt(hexPort, 16)]
-  if (bytes.length === 4) return [bytes.join('.'), port]
-  const groups = bytes.toString('hex').match(/.{4}/g)!.join(':')
-  return [`[${new SocketAddress({ address: groups, family: 'ipv6' }).address}]`, port]
 }

@@ -70,6 +70,7 @@ import { shell } from './shell'
 import { simulator } from './simulator'
 import { story } from './story'
 import { studies } from './studies'
+import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
 import { training } from './training'
@@ -158,6 +159,7 @@ export const texts = {
   simulator,
   story,
   studies,
+  surveys,
   systems,
   thirdParties,
   training,

@@ -18,6 +18,8 @@ export const systems = {
       once: 'runs once',
       request: 'request',
       link: 'link',
+      image: 'images',
+      ports: 'ports',
     },
     wrongGroup: (captured: string, written: string) =>
       `The group in client.read.ok captured ${captured}, but ${written} was written. Put the parentheses around the value.`,

@@ -72,6 +72,7 @@ import { shipped } from './shipped'
 import { simulator } from './simulator'
 import { story } from './story'
 import { studies } from './studies'
+import { surveys } from './surveys'
 import { systems } from './systems'
 import { thirdParties } from './third-parties'
 import { training } from './training'
@@ -157,6 +158,7 @@ export const texts: typeof en.texts = {
   simulator,
   story,
   studies,
+  surveys,
   systems,
   thirdParties,
   training,

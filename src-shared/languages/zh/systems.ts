@@ -19,6 +19,8 @@ export const systems: typeof en.systems = {
       once: '一次性步骤',
       request: '请求',
       link: '链路',
+      image: '镜像',
+      ports: '端口',
     },
     wrongGroup: (captured, written) =>
       `client.read.ok 中的分组取到的是 ${captured}，而写入的是 ${written}。请用括号括住值所在的部分。`,

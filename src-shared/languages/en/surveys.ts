@@ -1,0 +1,75 @@
+/** The trial of a compose project, which finds its ports, steps and links by watching it. */
+import { listed, plural } from './grammar'
+import { duration } from './numbers'
+
+const ports = (numbers: readonly number[]): string =>
+  `${numbers.length === 1 ? 'port' : 'ports'} ${listed(numbers.map(String))}`
+
+export const surveys = {
+  start: {
+    waitingFor: (services: readonly string[]) => `Waiting for ${listed(services)}`,
+    restarted: (times: number) => `it exited ${times === 1 ? 'once' : `${times} times`}, and was started again`,
+    startsLater: (service: string) => `Runs start ${service} after the services that it calls at its start.`,
+    without: (service: string, key: string) =>
+      `If the project works without ${service}, leave it out: write compose: { without: [${key}] } in a description, beside its files.`,
+    once: (service: string) =>
+      `${service} has ended by itself, so it counts as a step: runs wait for its end before the load begins.`,
+    again: (services: readonly string[]) =>
+      `The project starts again, now that the port of ${listed(services)} is known.`,
+    noLookout: (node: string, reason: string) => `Faultline can't see the sockets of ${node}: ${reason}`,
+  },
+
+  ports: {
+    listens: (numbers: readonly number[]) => `it listens on ${ports(numbers)}`,
+    listensWithMain: (numbers: readonly number[], main: number) =>
+      `it listens on ${ports(numbers)}; the main one is ${main}`,
+    worker: 'it listens on no port, so it counts as a worker',
+    ifSlow: (service: string, port: number) =>
+      `If ${service} only starts slowly, write services.${service}.port: ${port} in a description. The trial then waits for that port.`,
+    loopback: (numbers: readonly number[]) =>
+      `it listens on ${ports(numbers)} only at 127.0.0.1, which nothing outside its container can reach`,
+    listenOnAll: (service: string) => `Let ${service} listen at 0.0.0.0.`,
+    udp: (numbers: readonly number[]) => `it listens for UDP on ${ports(numbers)}`,
+    udpIsLost: (service: string) =>
+      `Links carry only TCP, so UDP that is sent to the name ${service} doesn't arrive. If the project needs it, let it use TCP.`,
+  },
+
+  pages: {
+    noPage: (service: string) => `No request goes to ${service}, since it has no page that answers well.`,
+    fails: (node: string, output: string) => `No request goes to ${node}. Its output ends: ${output}`,
+    noRequests: 'the project has no requests, so no load can be sent to it',
+    record: 'Record some with “faultline record FILE”, or write them under requests in a description.',
+  },
+
+  links: {
+    used: (connections: number, numbers: readonly number[]) =>
+      `${plural(connections, 'connection')} to ${ports(numbers)}`,
+    onlyAtStart: 'it was used at the start, but not by a request, so a fault on it may reach nothing',
+    addRequest: 'Add a request that needs it, for example with “faultline record FILE”.',
+    seenEarlier: 'an earlier trial has found this link, but nothing has used it this time',
+    notConnected: (from: string, to: string) => `${from} depends on ${to}, but has not connected to it`,
+    ifItCalls: (from: string, to: string) =>
+      `Plans have no fault on this link. If ${from} uses it, add a request that needs it, or write services.${from}.calls: [${to}].`,
+    uncalled: (service: string) => `nothing has called ${service}, so a fault on it may reach nobody`,
+    requestOrWithout: (service: string, key: string) =>
+      `Add a request that needs ${service}, or leave it out with compose: { without: [${key}] }.`,
+    idleWorker: (service: string, ms: number) =>
+      `${service} listens on no port, and has called no service within ${duration(ms)}`,
+  },
+
+  direct: {
+    tcp: (from: string, to: string, port: number) =>
+      `${from} has connected to port ${port} of ${to} by its IP address, so no fault on a link reaches this traffic`,
+    useName: (service: string) =>
+      `Use the name ${service}. If it tells its callers an address, as Redis Cluster and Nacos do, let it advertise that name. Otherwise only faults on containers and load are valid.`,
+    udp: (from: string, to: string, port: number) =>
+      `${from} sends UDP to port ${port} of ${to}, which no fault on a link reaches`,
+    getsUdp: (node: string, numbers: readonly number[]) =>
+      `${node} receives UDP and listens for it on ${ports(numbers)}, which no fault on a link reaches`,
+    avoidUdp: "Switch it off in the service's settings, or let it use TCP.",
+    unix: (from: string, to: string, path: string) =>
+      `${from} is connected to the Unix socket ${path} of ${to}, which no fault on a link reaches`,
+    useTcp: (service: string) =>
+      `Connect to ${service} by its name and a TCP port. Otherwise only faults on containers and load are valid.`,
+  },
+}
