@@ -4,18 +4,12 @@ import { devNull } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { ResolvedProject } from '@shared/system/compose/resolved'
 import { findOnPath, reasonOf, run } from '../setup/run.mjs'
 import { dockerFolder, environmentFor } from './address'
 import type { Engine } from './engine'
 
 const say = message.containerEngine
-
-/** A compose project in the canonical form of `compose config`. Its texts are literal: a `$` is one `$`. */
-export interface ResolvedProject {
-  name: string
-  services: Record<string, Record<string, unknown>>
-  [key: string]: unknown
-}
 
 export interface Compose {
   program: string

@@ -4,12 +4,13 @@ import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
+import type { ResolvedProject } from '@shared/system/compose/resolved'
 import { resolveProject as followFiles } from '@shared/system/draft/compose/resolve'
 import { SOURCE_BYTES_MAX } from '@shared/system/draft/types'
 import type { Variables } from '@shared/system/draft/variables'
 import { jsonOf } from '@shared/text'
 import { z } from 'zod'
-import { findCompose, OFFLINE, type ResolvedProject } from './compose'
+import { findCompose, OFFLINE } from './compose'
 
 export type { ResolvedProject }
 

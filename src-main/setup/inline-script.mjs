@@ -26,4 +26,5 @@ export async function bundledScript(entry) {
 /** Constants that the bundler replaces in `src-main`. */
 export const mainConstants = async () => ({
   FILM_PLAYER: JSON.stringify(await bundledScript('src-renderer/player/page.ts')),
+  COPIER_SCRIPT: JSON.stringify(await bundledScript('src-main/engine/systems/described/containers/copier.ts')),
 })

@@ -34,6 +34,7 @@ import { journals } from './journals'
 import { keyHelp } from './key-help'
 import { judging } from './judging'
 import { lab } from './lab'
+import { labProject } from './lab-project'
 import { links } from './links'
 import { liveServices } from './live-services'
 import { metricHelp } from './metric-help'
@@ -120,6 +121,7 @@ export const texts = {
   keyHelp,
   judging,
   lab,
+  labProject,
   links,
   liveServices,
   metricHelp,

@@ -18,6 +18,7 @@ import { Secrets } from '@shared/system/texts/secrets'
 import type { SystemFactory } from '../../../cluster/system'
 import { readSystem } from '../../../plans'
 import { dataFolder, type DataFolder } from '../../../processes/paths'
+import { provideImages } from '../containers/images'
 import { findPrograms, provideEtcd, replacementsIn } from '../nodes/commands'
 import { otherFoldersOf } from '../nodes/folders'
 import { describedSystem } from '../system'
@@ -50,6 +51,7 @@ export async function locateDescribed(
   if (description.client.kind === 'none')
     throw new FaultlineError('usage', message.services.run.noClient(description.name))
   await provideEtcd(description)
+  await provideImages(options)
   const replacements = replacementsIn(findPrograms(options, services), description)
   await expectVersions(scenesOf(options, services))
   return {

@@ -1,0 +1,103 @@
+/** Fills the lab's volumes with copies of the paths that the user's project writes to. */
+import { buffer } from 'node:stream/consumers'
+import { join } from 'node:path'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Copy } from '@shared/system/compose/mounts'
+import { jsonOf } from '@shared/text'
+import { z } from 'zod'
+import { type Engine, STAND_IN_IMAGE } from '../../../../containers/engine'
+import type { CopyOrder, CopyReport } from './copier'
+import type { PlacedCopy } from './generated-project'
+
+/** `copier.ts`, bundled by `mainConstants` */
+declare const COPIER_SCRIPT: string
+
+const say = message.labProject
+
+/** The limits for all copies of one start together. */
+export const COPIED_BYTES_MAX = 2_000_000_000
+export const COPIED_FILES_MAX = 200_000
+
+const COPIED_WITHIN_MS = 15 * 60_000
+/** A volume is a folder, so it holds a copied file under this name. */
+const FILE = '/file'
+
+export interface CreatedVolume {
+  Name: string
+  Mountpoint: string
+}
+
+export interface CopyOptions {
+  labels: Record<string, string>
+  createVolume(name: string): Promise<CreatedVolume>
+  /** returns how the description names a path */
+  written(path: string): string
+  signal: AbortSignal | undefined
+}
+
+/** @throws FaultlineError if the copies are too large, or one of them fails; the reason of the signal */
+export async function makeCopies(
+  engine: Engine,
+  copies: readonly Copy[],
+  options: CopyOptions,
+): Promise<Map<Copy, PlacedCopy>> {
+  if (copies.length === 0) return new Map()
+  const volumes: CreatedVolume[] = []
+  for (const i of copies.keys()) volumes.push(await options.createVolume(`copy-${i + 1}`))
+  const report = await runCopier(engine, copies, volumes, options)
+  if (report.outcome !== 'copied') {
+    const path = options.written(join(copies[report.copy]!.path, report.below))
+    const problem =
+      report.outcome === 'failed'
+        ? say.notCopied(path, report.code)
+        : say.tooLarge(path, COPIED_BYTES_MAX / 1e9, COPIED_FILES_MAX)
+    throw new FaultlineError('usage', problem, say.beginEmpty(path))
+  }
+  return new Map(
+    copies.map((copy, i) => [copy, { volume: volumes[i]!.Name, path: placeIn(volumes[i]!.Mountpoint, copy) }]),
+  )
+}
+
+const placeIn = (folder: string, { kind }: Copy): string => (kind === 'file' ? folder + FILE : folder)
+
+async function runCopier(
+  engine: Engine,
+  copies: readonly Copy[],
+  volumes: readonly CreatedVolume[],
+  { labels, signal }: CopyOptions,
+): Promise<CopyReport> {
+  const order: CopyOrder = {
+    copies: copies.map((copy, i) => ({ ...copy, from: `/from/${i}`, to: placeIn(`/to/${i}`, copy) })),
+    bytesMax: COPIED_BYTES_MAX,
+    filesMax: COPIED_FILES_MAX,
+  }
+  const mounts = copies.flatMap(({ path, kind }, i) => [
+    ...(kind === 'missing' ? [] : [{ Type: 'bind', Source: path, Target: `/from/${i}`, ReadOnly: true }]),
+    { Type: 'volume', Source: volumes[i]!.Name, Target: `/to/${i}` },
+  ])
+  const body = {
+    Image: STAND_IN_IMAGE,
+    Entrypoint: ['node', '-e', COPIER_SCRIPT, JSON.stringify(order)],
+    Cmd: [],
+    User: '0',
+    Tty: true, // its output then has no frames
+    Labels: labels,
+    HostConfig: {
+      Mounts: mounts,
+      NetworkMode: 'none',
+      SecurityOpt: ['label=disable'], // with SELinux, it reads the user's files without relabelling them
+      LogConfig: { Type: 'json-file' },
+    },
+  }
+  const { Id } = await engine.call('POST', '/containers/create', { body, schema: z.object({ Id: z.string() }) })
+  const container = `/containers/${Id}`
+  await engine.call('POST', `${container}/start`)
+  await engine.call('POST', `${container}/wait`, { withinMs: COPIED_WITHIN_MS, signal })
+  const logs = await engine.stream('GET', `${container}/logs`, { query: { stdout: true, stderr: true, tail: 20 } })
+  const printed = (await buffer(logs)).toString().trim()
+  await engine.call('DELETE', container, { query: { v: true } })
+  const report = jsonOf(printed.split('\n').at(-1)!) as CopyReport | undefined
+  if (!report?.outcome) throw new FaultlineError('instrument', say.copierFailed(printed))
+  return report
+}

@@ -1,0 +1,150 @@
+/**
+ * Turns the user's project into the lab's, which has one service for each node. Of the user's keys it takes only those
+ * that `isolation.ts` keeps, so a key that nobody has thought about never reaches the engine.
+ */
+import { keysThatAre, ownerOf } from '@shared/system/compose/isolation'
+import { type Copy, type Mount, type Mounts, reachesEngine } from '@shared/system/compose/mounts'
+import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
+import type { FileUse, ResolvedMount, ResolvedProject, ResolvedService } from '@shared/system/compose/resolved'
+
+export interface LabNode {
+  id: string
+  /** that of its service in the user's project */
+  key: string
+  /** they replace those of the project */
+  variables: Record<string, string>
+}
+
+/** What the lab has prepared in the engine. */
+export interface Prepared {
+  /** of the lab's project */
+  name: string
+  labels: Record<string, string>
+  /** ids by the key of a service */
+  images: Record<string, string>
+  mounts: Mounts
+  /** names by their keys in the user's project */
+  networks: Record<string, string>
+  volumes: Record<string, string>
+  copies: ReadonlyMap<Copy, PlacedCopy>
+}
+
+export interface PlacedCopy {
+  volume: string
+  /** where the copied folder or file is on the engine's computer */
+  path: string
+}
+
+/** Its value is the id of a container's node. */
+export const NODE_LABEL = 'dev.faultline.node'
+
+/** Traefik and Watchtower act on every container of the engine that doesn't have these labels. */
+const KEEP_AWAY = { 'traefik.enable': 'false', 'com.centurylinklabs.watchtower.enable': 'false' }
+/** Every engine has this driver, and can follow it. The user's may send the lines elsewhere. */
+const LOGGING = { driver: 'json-file', options: { 'max-size': '50m', 'max-file': '2' } }
+
+export function generatedProject(
+  project: ResolvedProject,
+  nodes: readonly LabNode[],
+  prepared: Prepared,
+): ResolvedProject {
+  const services = nodes.map((node) => [serviceKeyOf(node), serviceOf(project, node, nodes, prepared)] as const)
+  const volumes = services
+    .flatMap(([, service]) => service.volumes!)
+    .flatMap(({ type, source }) => (type === 'volume' && source ? source : []))
+  return {
+    name: prepared.name,
+    services: Object.fromEntries(services),
+    networks: existing(Object.values(prepared.networks)),
+    volumes: existing(volumes),
+    configs: fromFiles(project.configs),
+    secrets: fromFiles(project.secrets),
+  }
+}
+
+/** The engine resolves this name to the container, so it must be one that no code dials. */
+const serviceKeyOf = ({ id }: LabNode): string => `faultline-node-${id}`
+
+const existing = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, { name, external: true }]))
+
+/** Compose mounts these read-only. `inline-files.ts` writes the other ones. */
+const fromFiles = (files: ResolvedProject['configs'] = {}) =>
+  Object.fromEntries(Object.entries(files).filter(([, file]) => !isInline(file)))
+
+export const isInline = (file: object | undefined): boolean =>
+  file !== undefined && !('file' in file || 'external' in file)
+
+function serviceOf(project: ResolvedProject, node: LabNode, nodes: readonly LabNode[], prepared: Prepared) {
+  const own = project.services[node.key]!
+  const renamed = (key: string): string => serviceKeyOf(nodes.find((other) => other.key === key)!)
+  const shared = (['network_mode', 'ipc', 'pid'] as const).flatMap((mode) => {
+    const owner = ownerOf(own[mode])
+    return owner === null ? [] : [[mode, `service:${renamed(owner)}`]]
+  })
+  const mounted = (kind: 'configs' | 'secrets'): FileUse[] =>
+    (own[kind] ?? []).filter(({ source }) => !isInline(project[kind]?.[source]))
+  const service: ResolvedService = {
+    ...Object.fromEntries([...keysThatAre('kept', own), ...keysThatAre('asked', own), ...shared]),
+    image: prepared.images[node.key]!,
+    pull_policy: 'never',
+    // The engine would resolve a `hostname` to the container, past its stand-in.
+    environment: { ...(own.hostname && { HOSTNAME: own.hostname }), ...own.environment, ...node.variables },
+    labels: { ...userLabelsOf(own, prepared.mounts), ...prepared.labels, [NODE_LABEL]: node.id },
+    logging: LOGGING,
+    volumes: prepared.mounts.services[node.key]!.map((mount) => volumeOf(mount, prepared)),
+    volumes_from: (own.volumes_from ?? []).map((entry) => entry.replace(/^[^:]+/, renamed)),
+    configs: mounted('configs'),
+    secrets: mounted('secrets'),
+    ...(own.deploy?.resources && { deploy: { resources: own.deploy.resources } }),
+  }
+  return service.network_mode ? service : { ...service, ...networkingOf(project, node.key, prepared) }
+}
+
+/** A project with the engine's socket may need its labels. Otherwise only the user's running programs would read them. */
+function userLabelsOf({ labels = {} }: ResolvedService, mounts: Mounts): Record<string, string> {
+  if (!reachesEngine(mounts)) return KEEP_AWAY
+  return Object.fromEntries(Object.entries(labels).filter(([name]) => !name.startsWith('com.docker.compose.')))
+}
+
+/** A service's names belong to its stand-in. Inside the container they mean 0.0.0.0, so it can still bind to them. */
+function networkingOf(project: ResolvedProject, key: string, prepared: Prepared): ResolvedService {
+  const { networks, extra_hosts: hosts = [] } = project.services[key]!
+  const keys = networkKeysOf(project, key)
+  const written = Array.isArray(hosts)
+    ? hosts
+    : Object.entries(hosts).flatMap(([name, addresses]) => [addresses].flat().map((address) => `${name}:${address}`))
+  const taken = written.map((entry) => entry.split(/[=:]/)[0])
+  const names = new Set(keys.flatMap((network) => hostNamesOf(project, key, network)))
+  return {
+    networks: Object.fromEntries(
+      keys.map((network) => [prepared.networks[network]!, { priority: networks?.[network]?.priority ?? 0 }]),
+    ),
+    extra_hosts: [...written, ...[...names].filter((name) => !taken.includes(name)).map((name) => `${name}:0.0.0.0`)],
+  }
+}
+
+function volumeOf(mount: Mount, { volumes, copies }: Prepared): ResolvedMount {
+  const { written } = mount
+  const { target, read_only = false } = written
+  switch (mount.kind) {
+    case 'private':
+      return written
+    case 'volume':
+      return { ...written, source: volumes[mount.key]! }
+    case 'external':
+      // The engine fills an empty volume from the image, even a read-only one.
+      return { ...written, source: mount.name, volume: { ...written.volume, nocopy: true } }
+    case 'host': {
+      const { selinux: _, ...bind } = written.bind ?? {}
+      return { ...written, bind: { ...bind, create_host_path: false } }
+    }
+    case 'copy': {
+      const { volume, path } = copies.get(mount.copy)!
+      if (mount.below === '.' && mount.copy.kind !== 'file')
+        return { type: 'volume', source: volume, target, read_only, volume: { nocopy: true } }
+      // Engines before Docker 26 can't mount a part of a volume.
+      const source = mount.below === '.' ? path : `${path}/${mount.below}`
+      return { type: 'bind', source, target, read_only, bind: { create_host_path: false } }
+    }
+  }
+}

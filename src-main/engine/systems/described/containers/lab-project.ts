@@ -1,0 +1,261 @@
+/**
+ * The lab's copy of a compose project in the engine: networks, volumes, and a created container for each node and step.
+ * All of it is new and has the lab's label, so it can run beside the user's own.
+ */
+import { join, relative } from 'node:path'
+import { FaultlineError } from '@shared/failure'
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import type { Mounts } from '@shared/system/compose/mounts'
+import { hostNamesOf, networkKeysOf } from '@shared/system/compose/networks'
+import type { ResolvedService } from '@shared/system/compose/resolved'
+import { changedVariablesOf } from '@shared/system/compose/variables'
+import { isContainer, type Service, servicesAndSteps } from '@shared/system/description'
+import type { Scene } from '@shared/system/texts/placeholders'
+import { z } from 'zod'
+import { runCompose } from '../../../../containers/compose'
+import type { Engine } from '../../../../containers/engine'
+import { labelsOf, removeLabelled } from '../../../../containers/labels'
+import type { Lab } from '../../../lab'
+import { type CreatedVolume, makeCopies } from './copies'
+import { generatedProject, type LabNode, NODE_LABEL } from './generated-project'
+import { provideImages } from './images'
+import { inlineFilesOf, variablesFor, writeInlineFiles } from './inline-files'
+import { type Composing, lookAt, mountsOf, type UserProject, userProjectOf } from './user-project'
+
+const say = message.labProject
+
+/** What the project and the image say about a container. */
+export interface ContainerSpec {
+  hasHealthcheck: boolean
+  /** as the key `restart` has it. The engine never restarts a container of the lab */
+  restart: string
+  stopSignal: string
+  stopGraceMs: number
+  /** the TCP ports in the image's `EXPOSE` and in `expose` */
+  imagePorts: number[]
+}
+
+const STOP_GRACE_S = 10
+const HOOK_WITHIN_MS = 10 * 60_000
+const MTU = 'com.docker.network.driver.mtu'
+
+const created = z.object({ Id: z.string() })
+const inspected = z.object({
+  Id: z.string(),
+  Config: z.object({
+    Labels: z.record(z.string(), z.string()),
+    Healthcheck: z.object({ Test: z.array(z.string()).nullish() }).nullish(),
+    StopSignal: z.union([z.string(), z.number()]).nullish(),
+    StopTimeout: z.number().nullish(),
+    ExposedPorts: z.record(z.string(), z.unknown()).nullish(),
+  }),
+})
+
+export class LabProject {
+  readonly labels: Record<string, string>
+  private readonly name: string
+  private readonly user: UserProject
+  private readonly mounts: Mounts
+  /** by their keys in the user's project */
+  private readonly networks = new Map<string, { id: string; name: string }>()
+  private readonly containers = new Map<string, z.infer<typeof inspected>>()
+
+  private constructor(
+    private readonly lab: Lab,
+    readonly engine: Engine,
+    private readonly configured: Composing,
+    private readonly nodes: readonly LabNode[],
+  ) {
+    this.labels = labelsOf(lab.id)
+    this.name = `faultline-${lab.id}`
+    this.user = userProjectOf(configured)
+    this.mounts = mountsOf(configured)
+  }
+
+  /**
+   * Creates all of it, and starts none of its containers. If that fails, the lab removes what exists when it closes.
+   *
+   * @param signal ends the copying. Compose is left to finish, so that nothing appears after the cleanup
+   */
+  static async create(
+    { lab }: { lab: Lab },
+    engine: Engine,
+    configured: Composing,
+    scenes: readonly Scene[],
+    signal?: AbortSignal,
+  ): Promise<LabProject> {
+    const nodes = scenes
+      .filter(({ service }) => isContainer(service))
+      .flatMap((scene) =>
+        scene.places.map(({ id }) => ({
+          id,
+          key: scene.service!.composed!.key!,
+          variables: changedVariablesOf(scene.service!, scene, id),
+        })),
+      )
+    const project = new LabProject(lab, engine, configured, nodes)
+    await project.create(signal)
+    return project
+  }
+
+  /** Returns the id of the container of a node or a step. */
+  containerOf(node: string): string {
+    return this.containers.get(node)!.Id
+  }
+
+  /**
+   * Returns the networks of a service, with the names that its stand-in takes there. A service that only the description
+   * has is on all of them.
+   */
+  networksOf(service: string): { id: string; aliases: string[] }[] {
+    const { key } = this.services.find(({ name }) => name === service)!.composed!
+    const { project } = this.user
+    if (key === null) return [...this.networks.values()].map(({ id }) => ({ id, aliases: [service] }))
+    return networkKeysOf(project, key).map((network) => ({
+      id: this.networks.get(network)!.id,
+      aliases: hostNamesOf(project, key, network),
+    }))
+  }
+
+  specOf(node: string): ContainerSpec {
+    const { Healthcheck, StopSignal, StopTimeout, ExposedPorts } = this.containers.get(node)!.Config
+    return {
+      hasHealthcheck: (Healthcheck?.Test?.[0] ?? 'NONE') !== 'NONE',
+      restart: restartOf(this.writtenFor(node)),
+      stopSignal: String(StopSignal || 'SIGTERM'),
+      stopGraceMs: (StopTimeout ?? STOP_GRACE_S) * 1000,
+      imagePorts: Object.keys(ExposedPorts ?? {}).flatMap((port) =>
+        /^\d+(?:\/tcp)?$/.test(port) ? parseInt(port) : [],
+      ),
+    }
+  }
+
+  /** Runs the hooks of a running container, as Compose does when it starts or stops one. @throws FaultlineError */
+  async runHooks(node: string, when: 'post_start' | 'pre_stop'): Promise<void> {
+    for (const { command, user, privileged, working_dir, environment = {} } of this.writtenFor(node)[when] ?? []) {
+      const Env = Object.entries(environment).map(([name, value]) => (value === null ? name : `${name}=${value}`))
+      const settings = { Cmd: command, User: user, Privileged: privileged, WorkingDir: working_dir, Env }
+      const body = { ...settings, AttachStdout: true, AttachStderr: true }
+      const { Id } = await this.engine.call('POST', `/containers/${this.containerOf(node)}/exec`, {
+        body,
+        schema: created,
+      })
+      await this.engine.call('POST', `/exec/${Id}/start`, { body: {}, withinMs: HOOK_WITHIN_MS })
+      const schema = z.object({ ExitCode: z.number() })
+      const { ExitCode } = await this.engine.call('GET', `/exec/${Id}/json`, { schema })
+      if (ExitCode !== 0) throw new FaultlineError('usage', say.hookFailed(when, node, ExitCode))
+    }
+  }
+
+  /** Returns a remedy for a node that doesn't start and has a copied folder, which may be torn; null = it has none. */
+  remedyForCopies(node: string): Message | null {
+    const folders = this.mounts.services[this.keyOf(node)]!.flatMap((mount) => {
+      if (mount.kind !== 'copy' || mount.written.read_only) return []
+      const isEmpty = ['.', mount.below].some((path) => mount.copy.empty.includes(path))
+      const { path, kind } = lookAt(mount.written.source!)
+      return isEmpty || kind !== 'folder' ? [] : this.asWritten(path)
+    })
+    return folders.length === 0 ? null : say.mayBeTorn(node, folders)
+  }
+
+  /** Removes all that has the lab's label, the stand-ins too. */
+  async remove(): Promise<void> {
+    await removeLabelled(this.engine, this.lab.id)
+  }
+
+  private get services(): Service[] {
+    return servicesAndSteps(this.configured.description)
+  }
+
+  private keyOf(node: string): string {
+    return this.nodes.find(({ id }) => id === node)!.key
+  }
+
+  private writtenFor(node: string): ResolvedService {
+    return this.user.project.services[this.keyOf(node)]!
+  }
+
+  /** Returns a path as `compose.empty` would list it. */
+  private asWritten(path: string): string {
+    const below = relative(lookAt(this.configured.home).path, path)
+    return below.startsWith('../..') ? path : below.startsWith('..') ? below : `./${below}`
+  }
+
+  private async create(signal: AbortSignal | undefined): Promise<void> {
+    const { engine, labels, mounts, nodes, user } = this
+    const { ids: images } = (await provideImages(this.configured, { signal }))!
+    const inline = new Map(user.keys.map((key) => [key, inlineFilesOf(user.project, key)]))
+    const variables = variablesFor([...inline.values()].flat(), user, join(this.lab.dir, 'variables.json'))
+    this.lab.usesEngine(engine)
+    const copies = await makeCopies(engine, mounts.copies, {
+      labels,
+      signal,
+      createVolume: (name) => this.createVolume(name),
+      written: (path) => this.asWritten(path),
+    })
+    const prepared = { networks: await this.createNetworks(), volumes: await this.createVolumes() }
+    signal?.throwIfAborted()
+    if (nodes.length === 0) return
+    const generated = generatedProject(user.project, nodes, {
+      name: this.name,
+      labels,
+      images,
+      mounts,
+      copies,
+      ...prepared,
+    })
+    await runCompose(engine, generated, ['create'], { folder: user.folder })
+    await this.findContainers()
+    for (const { id, key } of nodes) await writeInlineFiles(engine, this.containerOf(id), inline.get(key)!, variables)
+  }
+
+  /** Each is a plain bridge with addresses that the engine chooses, also in place of an external one. Returns their names. */
+  private async createNetworks(): Promise<Record<string, string>> {
+    const { project } = this.user
+    const keys = this.services.flatMap(({ composed }) =>
+      composed!.key === null ? [] : networkKeysOf(project, composed!.key),
+    )
+    for (const key of new Set(keys)) {
+      const { internal = false, driver_opts: { [MTU]: mtu } = {} } = project.networks?.[key] ?? {}
+      const name = `${this.name}_${key}`
+      const body = { Name: name, Driver: 'bridge', Internal: internal, Labels: this.labels, Options: { [MTU]: mtu } }
+      const { Id } = await this.engine.call('POST', '/networks/create', { body, schema: created })
+      this.networks.set(key, { id: Id, name })
+    }
+    return Object.fromEntries([...this.networks].map(([key, { name }]) => [key, name]))
+  }
+
+  /** Returns their names. Only a tmpfs keeps its options, since the others lead to a folder or a server of the user. */
+  private async createVolumes(): Promise<Record<string, string>> {
+    const mounts = Object.values(this.mounts.services).flat()
+    const names: Record<string, string> = {}
+    for (const key of new Set(mounts.flatMap((mount) => (mount.kind === 'volume' ? mount.key : [])))) {
+      const { type, o = '' } = this.user.project.volumes?.[key]?.driver_opts ?? {}
+      const options = type === 'tmpfs' ? { type, device: 'tmpfs', ...(o && { o }) } : {}
+      names[key] = (await this.createVolume(`volume-${key}`, options)).Name
+    }
+    return names
+  }
+
+  private createVolume(name: string, options: object = {}): Promise<CreatedVolume> {
+    const body = { Name: `${this.name}_${name}`, Labels: this.labels, DriverOpts: options }
+    const schema = z.object({ Name: z.string(), Mountpoint: z.string() })
+    return this.engine.call('POST', '/volumes/create', { body, schema })
+  }
+
+  private async findContainers(): Promise<void> {
+    const query = { all: true, filters: { label: [`com.docker.compose.project=${this.name}`] } }
+    for (const { Id } of await this.engine.call('GET', '/containers/json', { query, schema: z.array(created) })) {
+      const container = await this.engine.call('GET', `/containers/${Id}/json`, { schema: inspected })
+      this.containers.set(container.Config.Labels[NODE_LABEL]!, container)
+    }
+  }
+}
+
+/** `deploy.restart_policy` comes before `restart`, as in Compose. */
+function restartOf({ restart = 'no', deploy }: ResolvedService): string {
+  if (!deploy?.restart_policy) return restart
+  const { condition = 'no', max_attempts = 0 } = deploy.restart_policy
+  return { any: 'always', none: 'no', 'on-failure': `on-failure:${max_attempts}` }[condition] ?? condition
+}
