@@ -1,7 +1,7 @@
 /** Folders for the files of a test. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, onTestFinished, TestRunner } from 'vitest'
 
 /**
@@ -13,5 +13,15 @@ export function newFolder(): string {
   const remove = (): void => rmSync(folder, { recursive: true, force: true })
   if (TestRunner.getCurrentTest() === undefined) afterAll(remove)
   else onTestFinished(remove)
+  return folder
+}
+
+/** Creates such a folder with these files, by their paths in it. */
+export function folderWith(files: Record<string, string>): string {
+  const folder = newFolder()
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
   return folder
 }

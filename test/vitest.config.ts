@@ -1,4 +1,4 @@
-// Unit and integration tests.
+// Unit tests, integration tests, and those on a container engine.
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
@@ -80,6 +80,16 @@ export default defineConfig({
           setupFiles: [here('own-ports.ts')],
           maxWorkers: 1,
           sequence: { groupOrder: 2 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'containers',
+          include: ['test/containers/**/*.test.ts'],
+          setupFiles: [here('own-ports.ts')],
+          maxWorkers: 1, // they share one engine
+          sequence: { groupOrder: 3 },
         },
       },
     ],

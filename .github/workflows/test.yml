@@ -45,6 +45,8 @@ jobs:
           test -z "$left"
 
       - run: npm test
+        env: # GitHub's Macs can't run the virtual machine that containers need
+          FAULTLINE_TEST_ENGINE: ${{ runner.os == 'macOS' && 'optional' || 'required' }}
       - name: Write a bug report
         if: failure()
         run: npm run -s faultline -- doctor --report

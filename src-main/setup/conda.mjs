@@ -39,9 +39,10 @@ export const condaFolders = () => Object.keys(PACKAGES).filter(isInstalled).map(
 /**
  * Installs the programs that are missing. The tests of one that can't be installed are skipped.
  * @param {(line: string) => void} log
+ * @param {string[]} [programs] default: all
  */
-export async function installFromConda(log) {
-  for (const program of Object.keys(PACKAGES).filter((one) => !isInstalled(one) && !isOnComputer(one))) {
+export async function installFromConda(log, programs = Object.keys(PACKAGES)) {
+  for (const program of programs.filter((one) => !isInstalled(one) && !isOnComputer(one))) {
     const problem = await exclusively(`${environmentOf(program)}.lock`, () => install(program, log), {
       timeoutMs: 2 * installMs,
       onWait: (owner) => log(`waiting for process ${owner.pid}, which is installing ${program}`),

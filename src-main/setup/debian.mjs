@@ -8,17 +8,17 @@ import { withProgress } from './progress.mjs'
 import { findOnPath, reasonOf, run } from './run.mjs'
 import { lasted } from './say.mjs'
 
-const debianMs = 120_000
+const aptMs = 60_000
 const rememberMs = 10 * 60_000
 
 /**
  * Downloads the package with apt, which verifies its signature, and unpacks it into the cache. It uses package lists of
  * its own, because those of the system may be missing, and only root can update them.
- * @param {{ name: string, size: string, to: string, log: (line: string) => void }} options `to`: folder for the files
- *   of the package
+ * @param {{ name: string, others?: string[], size: string, to: string, log: (line: string) => void }} options
+ *   `others`: further packages, which come with all that this computer lacks for them. `to`: folder for their files
  * @returns {Promise<{ what: string, problem: import('./message.mjs').Text | null }>}
  */
-export async function unpackDebianPackage({ name, size, to, log }) {
+export async function unpackDebianPackage({ name, others, size, to, log }) {
   const what = `apt-get download ${name}`
   const [aptGet, unpack] = [findOnPath('apt-get'), findOnPath('dpkg-deb')]
   if (aptGet === null || unpack === null) return { what, problem: message.notDebian }
@@ -32,25 +32,35 @@ export async function unpackDebianPackage({ name, size, to, log }) {
     for (const part of ['lists/partial', 'cache/archives/partial'])
       fs.mkdirSync(path.join(folder, part), { recursive: true })
     const places = ['-qq', '-o', `Dir::State::Lists=${folder}/lists`, '-o', `Dir::Cache=${folder}/cache`]
-    for (const order of [['update'], ['download', name]]) {
-      const ended = await withProgress(`downloading ${name}`, log, () =>
+    /** @param {string[]} order */
+    const apt = (order) =>
+      withProgress(`downloading ${name}`, log, () =>
         run(aptGet, [...places, ...order], {
           cwd: folder,
-          timeoutMs: debianMs / 2,
+          timeoutMs: aptMs,
           env: { ...process.env, LC_ALL: 'C' },
           ownGroup: true,
           scratch: folder,
         }),
       )
-      if (ended.code === 0) continue
-      rememberFailure(name, reasonOf(ended))
-      return { what, problem: reasonOf(ended) }
+    const names = [name, ...(others ?? [])]
+    let fetched = await apt(['update'])
+    if (fetched.code === 0 && others) {
+      fetched = await apt(['--simulate', '--no-install-recommends', 'install', ...names])
+      names.push(...(fetched.stdout.match(/(?<=^Inst )\S+/gm) ?? []))
     }
-    const archive = fs.readdirSync(folder).find((file) => file.endsWith('.deb'))
-    if (archive === undefined) return { what, problem: 'apt-get downloaded no package' }
+    if (fetched.code === 0) fetched = await apt(['download', ...new Set(names)])
+    if (fetched.code !== 0) {
+      rememberFailure(name, reasonOf(fetched))
+      return { what, problem: reasonOf(fetched) }
+    }
+    const archives = fs.readdirSync(folder).filter((file) => file.endsWith('.deb'))
+    if (archives.length === 0) return { what, problem: 'apt-get downloaded no package' }
     const draft = path.join(folder, 'unpacked')
-    const ended = await run(unpack, ['-x', path.join(folder, archive), draft], { timeoutMs: 30_000 })
-    if (ended.code !== 0) return { what, problem: reasonOf(ended) }
+    for (const archive of archives) {
+      const ended = await run(unpack, ['-x', path.join(folder, archive), draft], { timeoutMs: aptMs })
+      if (ended.code !== 0) return { what, problem: reasonOf(ended) }
+    }
     fs.rmSync(to, { recursive: true, force: true })
     fs.renameSync(draft, to)
     log(`unpacked ${name} in ${lasted(sinceMs)}`)

@@ -18,7 +18,12 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.m
  * @property {(report: any) => Result[]} resultsOf
  * @property {boolean} opensWindows
  *
- * @typedef {{ level: string, program: Program, projects: string[], mayRepeat: boolean }} Stage
+ * @typedef {object} Stage
+ * @property {string} level
+ * @property {Program} program
+ * @property {string[]} projects
+ * @property {boolean} mayRepeat
+ * @property {string} [besideEngine] it runs beside a container engine; the pattern of its files
  *
  * @typedef {object} Options
  * @property {string} checkout the folder that contains test/
@@ -34,6 +39,7 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './test-results.m
 const repeatedMax = 20
 /** Ends a program that hangs. */
 const programMsMax = 40 * 60_000
+const withEngine = [process.execPath, inRoot('test/container-engine/with-engine.mjs')]
 
 /** @type {Program} */
 const vitest = {
@@ -60,15 +66,29 @@ const playwright = {
 
 /**
  * Returns the stages of a level, or of the whole suite.
- * @param {string} [level] unit, integration or e2e
+ * @param {string} [level] unit, integration, containers or e2e
  * @returns {Stage[]}
  */
 export function stagesOf(level) {
   return [
     { level: 'unit', program: vitest, projects: level ? ['unit'] : ['checks', 'unit'], mayRepeat: false },
     { level: 'integration', program: vitest, projects: ['integration', 'integration-alone'], mayRepeat: true },
+    {
+      level: 'containers',
+      program: vitest,
+      projects: ['containers'],
+      mayRepeat: true,
+      besideEngine: 'test/containers/**/*.test.ts',
+    },
     { level: 'e2e', program: playwright, projects: ['e2e'], mayRepeat: true },
     { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true },
+    {
+      level: 'e2e',
+      program: playwright,
+      projects: ['e2e-containers'],
+      mayRepeat: true,
+      besideEngine: 'test/e2e/**/*.containers.spec.ts',
+    },
   ].filter((stage) => level === undefined || stage.level === level)
 }
 
@@ -84,10 +104,35 @@ export async function runStages(stages, options) {
   const all = []
   for (const stage of stages) {
     if (options.stop?.aborted) break
-    const results = await runStage(stage, options)
+    const files = stage.besideEngine === undefined ? null : chosenFiles(stage.besideEngine, options)
+    if (files?.length === 0) continue
+    const results = (files && (await withoutEngine(files, options))) ?? (await runStage(stage, options))
     all.push(...(options.paths.length > 0 ? results : orFailure(stage.projects.join(', '), results)))
   }
   return orFailure(options.paths.join(', '), all)
+}
+
+/** @param {string} pattern @param {Options} options */
+function chosenFiles(pattern, { checkout, paths }) {
+  const isChosen = (/** @type {string} */ file) => paths.length === 0 || paths.some((part) => file.includes(part))
+  return fs.globSync(pattern, { cwd: checkout }).filter(isChosen)
+}
+
+/**
+ * Tries the container engine. Without one, each file counts as skipped. In CI it counts as failed, unless
+ * FAULTLINE_TEST_ENGINE=optional says that this computer can't have an engine.
+ * @param {string[]} files
+ * @param {Options} options
+ * @returns {Promise<Result[] | null>} null = there is an engine
+ */
+async function withoutEngine(files, { env, stop, log }) {
+  const [command, ...words] = [...withEngine, 'true']
+  const ended = await run(command, words, { env, timeoutMs: programMsMax, ownGroup: true, stop, onLine: log })
+  if (ended.code === 0) return null
+  const why = `no container engine: ${reasonOf(ended)}`
+  const state = env['CI'] && env['FAULTLINE_TEST_ENGINE'] !== 'optional' ? 'failed' : 'skipped'
+  log(`${state}: ${files.join(', ')}: ${why}`)
+  return files.map((name) => ({ name, state, why }))
 }
 
 /** @param {Stage} stage @param {Options} options */
@@ -106,12 +151,13 @@ async function runStage(stage, options) {
  * @param {Options} options
  * @returns {Promise<Result[]>}
  */
-async function runOnce({ program, projects }, args, { checkout, env, paths, show, needsDisplay, stop }) {
+async function runOnce({ program, projects, besideEngine }, args, { checkout, env, paths, show, needsDisplay, stop }) {
   const report = path.join(checkout, 'test-results', `${program.name}.json`)
   fs.rmSync(report, { force: true }) // an old report must not be counted
   const display = program.opensWindows && needsDisplay ? ['xvfb-run', '-a', '-s', '-screen 0 1920x1080x24'] : []
   const chosen = projects.map((project) => `--project=${project}`)
-  const [command, ...words] = [...display, process.execPath, ...program.command, ...paths, ...chosen, ...args]
+  const around = [...(besideEngine ? withEngine : []), ...display]
+  const [command, ...words] = [...around, process.execPath, ...program.command, ...paths, ...chosen, ...args]
   const ended = await run(command, words, { cwd: checkout, env, timeoutMs: programMsMax, show, ownGroup: true, stop })
   const results = fs.existsSync(report) ? program.resultsOf(JSON.parse(fs.readFileSync(report, 'utf8'))) : []
   if (ended.code === 0 || (ended.code === 1 && results.some(({ state }) => state === 'failed'))) return results

@@ -49,25 +49,29 @@ process.exitCode = exitCode
  */
 async function prepare() {
   const sinceMs = Date.now()
+  const [hasServers, hasWindows] = ['integration', 'e2e'].map((one) => level === undefined || level === one)
   const [isReady, etcd, problems] = await Promise.all([
     makeReady(),
     findEtcd({ log: say }),
-    preparePackages().then(async (failed) => [...failed, ...(level === 'integration' ? [] : await prepareWindows())]),
-    level === 'e2e' ? null : installFromConda(say),
+    preparePackages(hasServers, hasWindows).then(async (failed) => [
+      ...failed,
+      ...(hasWindows ? await prepareWindows() : []),
+    ]),
+    hasServers ? installFromConda(say) : null,
   ])
-  if (level !== 'e2e') await installKafka(say) // Maven may be one of the packages
+  if (hasServers) await installKafka(say) // Maven may be one of the packages
   if (!isReady) problems.unshift('the app could not be built')
   if (!etcd.ok) say(`${etcd.message}\n${etcd.remedy}\nThe tests with real etcd members will be skipped.`)
   say(`set-up finished in ${lasted(sinceMs)}`)
   return problems.map((why) => ({ name: 'set-up', state: 'failed', why }))
 }
 
-/** @returns {Promise<string[]>} what failed */
-async function preparePackages() {
-  const ofWindows = level === 'integration' ? [] : await missingPackages({ virtualDisplay: !hasDisplay() })
-  const remedy = await installPackages([...ofWindows, ...(level === 'e2e' ? [] : missingPrograms('tools'))], say)
+/** @param {boolean} hasServers @param {boolean} hasWindows @returns {Promise<string[]>} what failed */
+async function preparePackages(hasServers, hasWindows) {
+  const ofWindows = hasWindows ? await missingPackages({ virtualDisplay: !hasDisplay() }) : []
+  const remedy = await installPackages([...ofWindows, ...(hasServers ? missingPrograms('tools') : [])], say)
   // One at a time, so that a package that can't be had doesn't keep the others away.
-  for (const packages of level === 'e2e' ? [] : missingPrograms('servers')) {
+  for (const packages of hasServers ? missingPrograms('servers') : []) {
     const problem = await installPackages([packages], say)
     if (problem !== null) say(`${problem}\nThe test with ${packages[0]} will be skipped.`)
   }

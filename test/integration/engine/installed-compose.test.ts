@@ -1,7 +1,7 @@
 /** Compares Faultline's own resolver of compose projects with the real Compose, and runs `new` with and without it. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { loadProject } from '@shared/system/draft/compose/load'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -9,22 +9,13 @@ import { parse } from 'yaml'
 import { draftSourceAt } from '../../../src-main/engine/systems/described/loading/draft-source'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { PROJECTS } from '../../compose-projects'
-import { newFolder } from '../../folder'
+import { folderWith } from '../../folder'
 import { Sandbox } from './command-line'
 
 const CLI = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url))
 
 const sandbox = new Sandbox()
 afterAll(() => sandbox.close())
-
-function folderWith(files: Record<string, string>): string {
-  const folder = newFolder()
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
-  }
-  return folder
-}
 
 async function draftIn(folder: string, args: string[], env = {}): Promise<string> {
   const { ended } = sandbox.launch(process.execPath, [CLI, 'new', 'ours.yaml', ...args], env, folder)
