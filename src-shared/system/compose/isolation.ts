@@ -39,7 +39,8 @@ const RULES: Record<string, Rule> = {
   pid: namespace,
   network_mode: networkMode,
   volumes_from: (value) => (listOf(value).some((one) => String(one).startsWith('container:')) ? 'refused' : 'replaced'),
-  security_opt: (value) => (listOf(value).every((one) => /^no-new-privileges/.test(String(one))) ? 'kept' : 'asked'),
+  security_opt: (value) =>
+    listOf(value).every((one) => String(one).startsWith('no-new-privileges')) ? 'kept' : 'asked',
   post_start: hooks,
   pre_stop: hooks,
 }
